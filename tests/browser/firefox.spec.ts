@@ -12,12 +12,13 @@ import { checkTexts, toolsTexts, wallsTexts } from './words.ts';
 
 const executablePath = process.env['FIREFOX'];
 
-test.skip(!executablePath, 'no Firefox is installed');
+test.skip(!executablePath && !process.env['CI'], 'no Firefox is installed');
 
 let browser: Browser;
 let shown: Awaited<ReturnType<typeof screen>> | undefined;
 
 test.beforeAll(async () => {
+  expect(executablePath, 'CI needs Firefox: install it, or set FIREFOX').toBeTruthy();
   // Without a screen Firefox draws nothing in 3D.
   shown = hasScreen ? await screen() : undefined;
   browser = await puppeteer.launch({
@@ -144,7 +145,8 @@ test('the three walls are seen from another side, and again when their context w
   const { page, said } = await open('walls.html#1.lifecycle.c~t3~s1-2~a~f');
   await answers(page, words.free.open);
   // Without a picture the table stands in its place.
-  if (await page.evaluate(() => document.createElement('canvas').getContext('webgl2') !== null)) {
+  const hasWebGl = await page.evaluate(() => document.createElement('canvas').getContext('webgl2') !== null);
+  if (hasWebGl) {
     const canvas = await seen(page, 'canvas');
     const picture = async () => Buffer.from(await canvas.screenshot()).toString('base64');
     const before = await picture();
@@ -156,4 +158,6 @@ test('the three walls are seen from another side, and again when their context w
   } else await seen(page, 'td');
   expect(said.filter((line) => !line.includes('WebGL'))).toEqual([]);
   await page.close();
+  test.skip(!hasWebGl && !process.env['CI'], 'this Firefox has no WebGL2: only the fallback table was tested');
+  expect(hasWebGl, 'CI needs WebGL2 in Firefox: install xvfb and Mesa').toBe(true);
 });

@@ -1,6 +1,6 @@
 // The third engine: the whole way and a check in WebKitGTK, driven over WebDriver on a screen of its own, wherever both are installed.
 import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { pathToFileURL } from 'node:url';
@@ -8,17 +8,13 @@ import { test } from '@playwright/test';
 import { en } from '../../web/src/text/en.ts';
 import { dist } from './elsewhere.ts';
 import { expect } from './lab.ts';
-import { has, hasScreen, screen } from './screen.ts';
+import { screen } from './screen.ts';
 import { checkTexts, toolsTexts, wallsTexts } from './words.ts';
 
-/** WebKit's own small browser, which stands beside its libraries. */
-const browser = ['/usr/lib', '/usr/libexec']
-  .filter((folder) => existsSync(folder))
-  .flatMap((folder) => readdirSync(folder).map((name) => `${folder}/${name}`))
-  .flatMap((folder) => ['webkit2gtk-4.1', 'webkit2gtk-4.0', 'webkitgtk-6.0'].map((name) => `${folder}/${name}/MiniBrowser`))
-  .find((path) => existsSync(path));
+/** WebKit's MiniBrowser. xtask sets this when the driver and Xvfb are installed too. */
+const browser = process.env['WEBKIT'];
 
-test.skip(!browser || !has('WebKitWebDriver') || !hasScreen, 'no WebKit, or no screen for it, is installed');
+test.skip(!browser && !process.env['CI'], 'no WebKit, or no screen for it, is installed');
 
 let shown: Awaited<ReturnType<typeof screen>>;
 let driver: ChildProcess;
@@ -34,6 +30,7 @@ async function ask(method: string, path: string, body?: unknown): Promise<unknow
 const run = (script: string, ...args: unknown[]) => ask('POST', '/execute/sync', { script, args });
 
 test.beforeAll(async () => {
+  expect(browser, 'CI needs WebKit: install webkit2gtk-driver and xvfb').toBeTruthy();
   shown = await screen();
   const port = await new Promise<number>((done) => {
     const server = createServer().listen(0, '127.0.0.1', () => {

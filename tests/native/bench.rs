@@ -1,4 +1,4 @@
-//! Native speeds, each as a ratio to a peer measured in the same run; printed, never asserted.
+//! Native speeds, each as a ratio to a peer measured in the same run. Results are asserted, times only printed.
 #![allow(clippy::disallowed_types, reason = "a benchmark needs a clock")]
 
 use canonical::{BodyHash, canonical_json};
@@ -6,7 +6,6 @@ use flow::{Parameter, Settings, Simulation};
 use lifecycle::{Action, Adversary, Body, Fixture, Lifecycle, Policy, Rules, Variant};
 use machine::{Bounds, Check, Ended, Machine, Model, Progress, Transition};
 use schedule::bulk::{Bulk, Kind, bytes_for};
-use stateright::{Checker as _, Model as _};
 use std::hint::black_box;
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -33,23 +32,32 @@ fn main() {
         return;
     }
     let adversary = |rules| Adversary::new(rules).expect("the bounds are narrow");
-    check("the course's rules", adversary(Rules::default()));
+    assert_eq!(check("the course's rules", adversary(Rules::default())), 3360);
+    // tests/browser/check.bench.ts compares this count with those of Node and the page.
     check("wide rules", adversary(wide()));
-    check("six counters", Counters(6));
-    check("seven counters", Counters(7));
-    check("seven counters, dense", DenseCounters(Counters(7)));
+    let [fewer, more] = sized([6, 7], [2, 3]);
+    for count in [fewer, more] {
+        assert_eq!(check(&format!("{count} counters"), Counters(count)), 10_u32.pow(count.into()));
+    }
+    let dense = check(&format!("{more} counters, dense"), DenseCounters(Counters(more)));
+    assert_eq!(dense, 10_u32.pow(more.into()));
+}
+
+/// Selects the size of a workload: `--smoke` runs each benchmark once at a tiny size.
+fn sized<T>(full: T, smoke: T) -> T {
+    if std::env::args().any(|argument| argument == "--smoke") { smoke } else { full }
 }
 
 /// Hundreds of thousands of states: a consume that goes back, a redrive that begins the age anew, wide bounds.
 fn wide() -> Rules {
-    let receives = 10.try_into().expect("10 is not 0");
-    let policy = Policy { receive_budget: receives, redrive_budget: 5, ttl: 60 };
+    let receives = sized(10, 2).try_into().expect("neither is 0");
+    let policy = Policy { receive_budget: receives, redrive_budget: sized(5, 2), ttl: sized(60, 8) };
     let variants = [Variant::ConsumeReturns, Variant::ResetsAge];
     Rules { variants: variants.into_iter().collect(), ..Rules::with(policy) }
 }
 
-/// Our exhaustive check beside stateright's breadth-first one, of one model, on one thread.
-fn check<M: Model + Copy + Sync + Send + 'static>(name: &str, model: M) {
+/// Our exhaustive check beside stateright's breadth-first one, of one model, on one thread. Returns the number of states.
+fn check<M: Model + Copy + Sync + Send + 'static>(name: &str, model: M) -> u32 {
     let bounds = Bounds { states: 20_000_000, ..Bounds::default() };
     let whole = || {
         let mut check = Check::new(model, bounds);
@@ -58,26 +66,37 @@ fn check<M: Model + Copy + Sync + Send + 'static>(name: &str, model: M) {
     };
     let done = whole();
     let ours = best_of(3, || drop(black_box(whole())));
-    let peer = best_of(1, || {
-        let checker = Peer(model).checker().threads(1).spawn_bfs().join();
-        assert_eq!(checker.unique_state_count(), done.progress().states as usize);
-    });
     let Progress { states, steps, depth, .. } = done.progress();
     let per_second = |time: Duration| f64::from(states) / time.as_secs_f64() / 1e3;
     let bytes = u32::try_from(done.memory()).map_or(f64::INFINITY, f64::from) / f64::from(states);
-    println!(
-        "check of {name}: {states} states, {steps} steps, depth {depth}; {:.0} thousand states/s, {bytes:.1} bytes/state; \
-         stateright {:.0} thousand states/s; ratio {:.1} (budget 10)",
+    print!(
+        "check of {name}: {states} states, {steps} steps, depth {depth}; {:.0} thousand states/s, {bytes:.1} bytes/state; ",
         per_second(ours),
-        per_second(peer),
-        peer.as_secs_f64() / ours.as_secs_f64(),
     );
+    #[cfg(feature = "speed")]
+    {
+        use stateright::{Checker as _, Model as _};
+        let peer = best_of(1, || {
+            let checker = Peer(model).checker().threads(1).spawn_bfs().join();
+            assert_eq!(checker.unique_state_count(), states as usize);
+        });
+        println!(
+            "stateright {:.0} thousand states/s; ratio {:.1} (budget 10; 40 with a dense index)",
+            per_second(peer),
+            peer.as_secs_f64() / ours.as_secs_f64(),
+        );
+    }
+    #[cfg(not(feature = "speed"))]
+    println!("stateright skipped");
+    states
 }
 
 /// The same model as stateright sees it.
+#[cfg(feature = "speed")]
 #[derive(Clone)]
 struct Peer<M>(M);
 
+#[cfg(feature = "speed")]
 impl<M: Model + Sync + Send> stateright::Model for Peer<M> {
     type State = u64;
     type Action = u16;
@@ -191,6 +210,10 @@ fn bodies() {
         serde_json::from_str(include_str!("../vectors/canonical_json.json")).expect("the vectors are JSON");
     let small: Vec<String> =
         vectors.iter().filter_map(|entry| Some(entry["json"].as_str()?.to_owned())).collect();
+    for (text, vector) in small.iter().zip(&vectors) {
+        let canonical = canonical_json(text.as_bytes()).expect("the texts are JSON");
+        assert_eq!(vector["sha256"], BodyHash::of(&canonical).to_string());
+    }
     let large = vec![order(1000)];
     for (name, texts) in [("the 500 vectors", small), ("one order of 1,000 lines", large)] {
         let bytes: u32 = texts.iter().filter_map(|text| u32::try_from(text.len()).ok()).sum();
@@ -209,7 +232,7 @@ fn bodies() {
                 speed(peer),
                 peer.as_secs_f64() / ours.as_secs_f64()
             ),
-            None => println!("; no python3 here to compare with"),
+            None => println!("; Python skipped: python3 did not run"),
         }
     }
 }
@@ -252,6 +275,10 @@ fn steps() {
         Action::Consume,
     ];
     let count = u32::try_from(path.len()).expect("a short path");
+    let end = path.iter().fold(lab.initial(), |world, action| lab.apply(&world, action).state);
+    let view = serde_json::to_value(lab.view(&end)).expect("a view is JSON");
+    assert_eq!(view["record"]["total_receives"], 3);
+    assert_eq!(view["record"]["body"]["canonical"], "{}");
     let time = best_of(2000, || {
         let mut world = lab.initial();
         for action in &path {
@@ -265,8 +292,9 @@ fn steps() {
 
 /// An M/M/8 with failures and backoff, of ten million events: the world of tests/browser/flow.bench.ts.
 fn flow() {
+    let seconds = sized(5631, 20);
     let set = [
-        (Parameter::Length, 5_631_000),
+        (Parameter::Length, seconds * 1000),
         (Parameter::Rate, 48_000),
         (Parameter::Workers, 8),
         (Parameter::Service, 8_000),
@@ -284,12 +312,14 @@ fn flow() {
         events = black_box(run).events();
     });
     let count = u32::try_from(events).map_or(f64::NAN, f64::from);
+    // 800 arrivals, 889 attempts and 89 retries a second.
+    assert!((1700.0..1850.0).contains(&(count / f64::from(seconds))), "{events} events in {seconds} s");
     println!("flow: {:.2} million events/s, {events} events", count / time.as_secs_f64() / 1e6);
 }
 
 /// Timers from the first that is put in to the last that rings, in each store.
 fn timers() {
-    for count in [1_000_000, 10_000_000] {
+    for count in sized(vec![1_000_000, 10_000_000], vec![100_000]) {
         for kind in Kind::ALL {
             // The heap and the wheel need many seconds for the larger number.
             let runs = if kind == Kind::BucketCalendar || count == 1_000_000 { 3 } else { 1 };
@@ -312,7 +342,7 @@ fn timers() {
 /// The same work where it has to outlive the machine: a table, claims of 500 with a lease, and each timer marked DONE when it has rung,
 /// every commit on the disk.
 fn durable_timers() {
-    const TIMERS: u32 = 20_000;
+    let count: u32 = sized(20_000, 20);
     let file = std::env::temp_dir().join(format!("timers-{}.sqlite", std::process::id()));
     let database = rusqlite::Connection::open(&file).expect("a temporary file can be made");
     database
@@ -327,7 +357,7 @@ fn durable_timers() {
         database.execute(
             "WITH RECURSIVE it (number) AS (SELECT 1 UNION ALL SELECT number + 1 FROM it WHERE number < ?)
             INSERT INTO timers (timer_id, due_at) SELECT number, number * 7919 % 4147200 FROM it",
-            [TIMERS],
+            [count],
         )?;
         let mut claim = database.prepare(
             "UPDATE timers SET status = 'CLAIMED', lease_expires_at = 120 WHERE timer_id IN
@@ -346,10 +376,12 @@ fn durable_timers() {
     };
     run().expect("the statements fit the table");
     let seconds = start.elapsed().as_secs_f64();
+    let done = database.query_row("SELECT count(*) FROM timers WHERE status = 'DONE'", [], |row| row.get(0));
+    assert_eq!(done, Ok(count));
     println!(
-        "{TIMERS} timers in SQLite, every commit on the disk: {:.0} a second, {:.0} ns a timer",
-        f64::from(TIMERS) / seconds,
-        seconds * 1e9 / f64::from(TIMERS)
+        "{count} timers in SQLite, every commit on the disk: {:.0} a second, {:.0} ns a timer",
+        f64::from(count) / seconds,
+        seconds * 1e9 / f64::from(count)
     );
     drop(database);
     for end in ["", "-wal", "-shm"] {
@@ -361,7 +393,7 @@ fn durable_timers() {
 /// A large export, read into evidence, beside the parsing alone of the same bytes.
 fn reading() {
     let body = serde_json::to_string(&order(100)).expect("a text is JSON");
-    let count = 100_000_000 / body.len();
+    let count = sized(100_000_000, 100_000) / body.len();
     let record = |number| {
         format!(
             r#"{{"MessageId":"m-{number}","Body":{body},"Attributes":{{"SentTimestamp":"1773134130250","ApproximateReceiveCount":"7","DeadLetterQueueSourceArn":"arn:aws:sqs:eu-west-1:000000000000:orders"}}}}"#
@@ -380,7 +412,7 @@ fn reading() {
     let speed =
         |time: Duration| u32::try_from(export.len()).map_or(f64::NAN, f64::from) / time.as_secs_f64() / 1e6;
     println!(
-        "an export of {count} records read into evidence: {:.0} MB/s (budget 50); parsed alone by serde_json {:.0} MB/s; ratio {:.2}",
+        "an export of {count} records read into evidence: {:.0} MB/s (budget 100); parsed alone by serde_json {:.0} MB/s; ratio {:.2}",
         speed(ours),
         speed(peer),
         peer.as_secs_f64() / ours.as_secs_f64()
@@ -397,19 +429,23 @@ fn judging() {
              \"aws_lambda_function\" \"f{at}\" {{\n  function_name = \"f{at}\"\n  timeout = 60\n  memory_size = 512\n  runtime = \
              \"nodejs22.x\"\n}}\n\nresource \"aws_lambda_event_source_mapping\" \"m{at}\" {{\n  event_source_arn = \
              aws_sqs_queue.q{at}.arn\n  function_name = aws_lambda_function.f{at}.arn\n  batch_size = 1\n}}\n\n",
-            30 + at
+            30 + at % 30
         )
     };
-    let text: String = (0..60).map(queue).collect();
+    let queues = sized(60, 3);
+    let text: String = (0..queues).map(queue).collect();
     let judge =
         || settings::judge(text.as_bytes(), &settings::Answers::default(), settings::Bounds::default());
-    let findings = judge().map(|it| it.hearings.iter().map(|it| it.findings.len()).sum::<usize>());
+    let report = judge().expect("the text is Terraform");
+    // Each visibility timeout is too short for its function.
+    assert_eq!(report.hearings.iter().filter(|it| !it.findings.is_empty()).count(), queues as usize);
+    let findings: usize = report.hearings.iter().map(|it| it.findings.len()).sum();
     let time = best_of(5, || drop(black_box(judge())));
-    println!("settings: {} lines and {findings:?} findings in {} ms", text.lines().count(), time.as_millis());
+    println!("settings: {} lines and {findings} findings in {} ms", text.lines().count(), time.as_millis());
 }
 
 fn best_of(runs: u32, mut work: impl FnMut()) -> Duration {
-    (0..runs)
+    (0..sized(runs, 1))
         .map(|_| {
             let start = Instant::now();
             work();

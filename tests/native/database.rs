@@ -239,7 +239,7 @@ fn outcome_of_model(strategy: &Strategy, dies_before: Option<usize>) -> Outcome 
 #[ignore = "started by the test below"]
 #[expect(clippy::disallowed_methods, reason = "the process is told so by the one that starts it")]
 fn consume() {
-    let Ok(told) = std::env::var("CONSUME") else { return };
+    let told = std::env::var("CONSUME").expect("only the test below starts this, and it sets CONSUME");
     let mut told = told.split('|');
     let mut next = || told.next().unwrap();
     let (name, dies_before, run, folder) = (next(), next(), next(), PathBuf::from(next()));

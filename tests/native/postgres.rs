@@ -55,7 +55,7 @@ impl Server {
         let number = STARTED.fetch_add(1, Ordering::Relaxed);
         // Short, for a socket's path may have about a hundred characters.
         let folder = std::env::temp_dir().join(format!("timers-pg-{}-{number}", std::process::id()));
-        let (programs, runner) = (programs()?, runner()?);
+        let (programs, runner) = (programs(), runner()?);
         let stop = ["stop", "-w", "-t", "600", "-m", "immediate", "-D"];
         let keeper = Command::new("sh")
             .args(["-c", "trap '' INT TERM HUP; read -r _; \"$@\"; rm -rf \"$0\""])
@@ -145,22 +145,9 @@ fn output(line: &[&str]) -> Result<Output, String> {
     command.output().map_err(|fault| format!("{program}: {fault}"))
 }
 
-/// Where the server's programs are: where `pg_config` says, on the path, or where Debian keeps them.
-fn programs() -> Result<PathBuf, String> {
-    let told = Command::new("pg_config").arg("--bindir").output();
-    let told =
-        told.ok().and_then(|told| String::from_utf8(told.stdout).ok()).map(|told| PathBuf::from(told.trim()));
-    let versions = std::fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
-    let mut versions: Vec<PathBuf> = versions.map(|version| version.path().join("bin")).collect();
-    versions.sort();
-    let has_all = |folder: &PathBuf| {
-        let runs = |program| output(&[folder.join(program).to_str()?, "--version"]).ok();
-        ["initdb", "pg_ctl", "postgres", "psql"]
-            .into_iter()
-            .all(|it| runs(it).is_some_and(|it| it.status.success()))
-    };
-    let places = told.into_iter().chain([PathBuf::new()]).chain(versions.into_iter().rev());
-    places.into_iter().find(has_all).ok_or_else(|| "this machine has no PostgreSQL server".into())
+/// The folder of the server's programs, which `cargo xtask test` finds. If it is empty, they are on the PATH.
+fn programs() -> PathBuf {
+    std::env::var_os("POSTGRES_BIN").unwrap_or_default().into()
 }
 
 /// How to run a program as somebody whom the server accepts.
@@ -212,22 +199,14 @@ impl Drop for Client {
 }
 
 impl Postgres {
-    /// A new server; none, and one line that says why, where the machine cannot have one.
-    pub(crate) fn start() -> Option<Self> {
-        match Server::start() {
-            Ok(server) => {
-                let mut own = server.connect();
-                own.ask(CLOCK);
-                // Settings of a role hold for connections that begin after them.
-                own = server.connect();
-                Some(Postgres { own, workers: std::array::from_fn(|_| server.connect()), server })
-            }
-            Err(why) => {
-                // Past the harness, which keeps to itself what a test that passes prints.
-                let _ = writeln!(std::io::stderr(), "skipped, without PostgreSQL: {why}");
-                None
-            }
-        }
+    /// Starts a new server, or fails the test.
+    pub(crate) fn start() -> Self {
+        let server = Server::start().unwrap_or_else(|why| {
+            panic!("PostgreSQL did not start: {why}. Is POSTGRES_BIN the folder that contains `initdb`?")
+        });
+        server.connect().ask(CLOCK);
+        // Settings of a role hold for connections that begin after them.
+        Postgres { own: server.connect(), workers: std::array::from_fn(|_| server.connect()), server }
     }
 }
 

@@ -276,8 +276,9 @@ fn sqlite_comes_to_what_the_model_comes_to_wherever_a_worker_dies() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test`")]
 fn postgres_comes_to_what_the_model_comes_to_wherever_a_worker_dies() {
-    let Some(mut postgres) = Postgres::start() else { return };
+    let mut postgres = Postgres::start();
     let played = play_all(&mut postgres);
     assert!(played > 80, "only {played} runs were played");
 }
@@ -285,13 +286,19 @@ fn postgres_comes_to_what_the_model_comes_to_wherever_a_worker_dies() {
 #[test]
 fn the_query_as_the_course_writes_it_takes_no_claimed_timer_back_in_a_real_database_either() {
     course_and_mended(&mut Sqlite::new("course"));
-    let Some(mut postgres) = Postgres::start() else { return };
+}
+
+#[test]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test`")]
+fn the_query_of_the_course_reclaims_no_timer_in_postgres() {
+    let mut postgres = Postgres::start();
     course_and_mended(&mut postgres);
 }
 
 #[test]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test`")]
 fn for_update_makes_the_second_worker_wait_and_skip_locked_gives_it_the_next_timer() {
-    let Some(mut postgres) = Postgres::start() else { return };
+    let mut postgres = Postgres::start();
     let mut both_poll = |name: &str| {
         let (state, waits) = play(&mut postgres, &format!("1.timers.t~p0~p1...{name}"));
         (state.workers[1].hand, waits)
@@ -301,8 +308,9 @@ fn for_update_makes_the_second_worker_wait_and_skip_locked_gives_it_the_next_tim
 }
 
 #[test]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test`")]
 fn a_real_claim_visits_as_many_rows_as_the_figures_say() {
-    let Some(mut postgres) = Postgres::start() else { return };
+    let mut postgres = Postgres::start();
     let backlog = Backlog { due: 70, batch: 10, workers: 3 };
     for index in Index::ALL {
         let found = claim_cost::visited(&mut postgres, index, backlog);
@@ -312,8 +320,9 @@ fn a_real_claim_visits_as_many_rows_as_the_figures_say() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test`")]
 fn whichever_index_makes_a_claim_cheap_what_a_dead_worker_held_is_taken_back() {
-    let Some(mut postgres) = Postgres::start() else { return };
+    let mut postgres = Postgres::start();
     for index in Index::ALL {
         assert_eq!(claim_cost::taken_back(&mut postgres, index), [0, 10], "{index:?}");
     }

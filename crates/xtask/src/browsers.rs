@@ -2,6 +2,7 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{find, npm_tool, output, program, run};
+use crate::setup::{can_install, install};
 use crate::{root, say};
 use std::path::PathBuf;
 
@@ -15,6 +16,8 @@ pub(crate) struct Browsers {
     pub(crate) chromedriver: PathBuf,
     /// The second engine; without one its walk is skipped.
     pub(crate) firefox: Option<PathBuf>,
+    /// The third engine, if its driver and a virtual display are installed too.
+    pub(crate) webkit: Option<PathBuf>,
 }
 
 impl Browsers {
@@ -36,7 +39,7 @@ const INSTALL: &str = "Install Chromium and its driver so that `chromium` (or `g
 /// Finds what tests need of browsers and fonts, or installs it.
 pub(crate) fn browsers() -> Outcome<Browsers> {
     let missing = missing_packages();
-    if find("apt-get").is_some() && is_root() {
+    if can_install() {
         if !missing.is_empty() {
             install(&missing);
         }
@@ -44,7 +47,7 @@ pub(crate) fn browsers() -> Outcome<Browsers> {
         if shell().is_none() {
             install(&[SHELL]);
         }
-        if find("WebKitWebDriver").is_none() || find("Xvfb").is_none() {
+        if webkit().is_none() {
             install(&["webkit2gtk-driver", "xvfb"]);
         }
     } else if chromium().is_none() && find("brew").is_some() {
@@ -54,10 +57,6 @@ pub(crate) fn browsers() -> Outcome<Browsers> {
     if !draws_thai() {
         say("no Thai font: install one (Noto Sans Thai), or the tests that draw Thai will fail");
     }
-    let firefox = firefox();
-    if firefox.is_none() {
-        say("no Firefox: its walk is skipped; install one, or name it in the variable FIREFOX");
-    }
     let chromedriver =
         chromedriver().ok_or_else(|| Failure::new("no Chromium, or no chromedriver, was found", INSTALL))?;
     let chromium = chromium();
@@ -65,7 +64,13 @@ pub(crate) fn browsers() -> Outcome<Browsers> {
         say("installing Playwright's Chromium");
         run(&mut npm_tool("playwright", &["install", "chromium"]), INSTALL)?;
     }
-    Ok(Browsers { page: shell().or_else(|| chromium.clone()), chromium, chromedriver, firefox })
+    Ok(Browsers {
+        page: shell().or_else(|| chromium.clone()),
+        chromium,
+        chromedriver,
+        firefox: firefox(),
+        webkit: webkit(),
+    })
 }
 
 /// What Debian has of all that is not here.
@@ -81,21 +86,6 @@ fn missing_packages() -> Vec<&'static str> {
         missing.extend(["fontconfig", "fonts-noto-core"]);
     }
     missing
-}
-
-/// Installs what Debian has; a failure is told, and what is still missing then is told by who needs it.
-fn install(packages: &[&str]) {
-    say(&format!("installing {} with apt-get", packages.join(", ")));
-    let words = [&["install", "-y", "-qq", "--no-install-recommends"], packages].concat();
-    if let Err(failure) = apt(&["update", "-qq"]).and_then(|()| apt(&words)) {
-        eprintln!("{failure}");
-    }
-}
-
-fn apt(arguments: &[&str]) -> Outcome {
-    let mut command = program("apt-get", arguments);
-    command.env("DEBIAN_FRONTEND", "noninteractive");
-    run(&mut command, INSTALL)
 }
 
 fn chromium() -> Option<PathBuf> {
@@ -117,6 +107,18 @@ fn firefox() -> Option<PathBuf> {
     named_or_found("FIREFOX", &["firefox-esr", "firefox"])
 }
 
+/// `MiniBrowser`, which is installed beside the libraries of `WebKitGTK`.
+fn webkit() -> Option<PathBuf> {
+    find("WebKitWebDriver").and(find("Xvfb"))?;
+    let roots = ["/usr/lib", "/usr/libexec"].map(PathBuf::from);
+    let subfolders = roots.iter().flat_map(std::fs::read_dir).flatten().flatten().map(|entry| entry.path());
+    let versions = ["webkit2gtk-4.1", "webkit2gtk-4.0", "webkitgtk-6.0"];
+    subfolders
+        .chain(roots.clone())
+        .flat_map(|folder| versions.map(|version| folder.join(version).join("MiniBrowser")))
+        .find(|browser| browser.is_file())
+}
+
 /// The program that a variable names, else the first of these names on the PATH.
 fn named_or_found(variable: &str, names: &[&str]) -> Option<PathBuf> {
     std::env::var_os(variable).map(PathBuf::from).or_else(|| names.iter().find_map(|name| find(name)))
@@ -130,8 +132,4 @@ fn draws_thai() -> bool {
     find("fc-list").is_some()
         && output(&mut program("fc-list", &[":lang=th", "family"]), INSTALL)
             .is_ok_and(|families| !families.trim().is_empty())
-}
-
-fn is_root() -> bool {
-    output(&mut program("id", &["-u"]), INSTALL).is_ok_and(|id| id.trim() == "0")
 }

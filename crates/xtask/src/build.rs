@@ -15,6 +15,14 @@ const PACKAGE: [&str; 1] = ["engine"];
 /// What the stamp of the whole site is called.
 const PAGE: &str = "page";
 
+/// The environment variables that `web/build` reads.
+const VARIABLES: [&str; 1] = ["DLQ_LAB_SITE"];
+
+/// Adds them to a cache key.
+pub(crate) fn with_environment(stamp: Stamp) -> Stamp {
+    stamp.with_variables(&VARIABLES, |name| std::env::var(name).ok())
+}
+
 const VITE: &str = "Mend what Vite names above, then run the command again.";
 
 /// The static site and the other forms, into dist/; gives that folder.
@@ -27,7 +35,8 @@ pub(crate) fn site() -> Outcome<PathBuf> {
         PAGE,
         |file| !tests.iter().any(|tests| file.starts_with(tests)),
         &modules::built()?,
-    )?;
+    )
+    .map(with_environment)?;
     // The build writes its table of sizes last.
     if stamp.is_fresh(&site.join("sizes.md")) {
         return Ok(site);
@@ -53,4 +62,37 @@ fn forms(names: &[&str]) -> Outcome {
     let form = |name: &str| run(&mut npm_tool("vite", &["build", "--mode", name]), VITE);
     form("module")?;
     together(names.iter().map(|name| move || form(name)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Stamp, VARIABLES, root};
+    use regex_lite::Regex;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn a_build_for_another_site_is_not_reused() {
+        let name = format!("site-test-{}", std::process::id());
+        let stamp = |site: Option<&str>| {
+            let value_of = |variable: &str| site.filter(|_| variable == "DLQ_LAB_SITE").map(String::from);
+            Stamp::of(&name, &[]).unwrap().with_variables(&VARIABLES, value_of)
+        };
+        let sites = [None, Some("https://a.example/"), Some("https://b.example/")];
+        for built in sites {
+            stamp(built).remember();
+            assert_eq!(sites.map(|site| stamp(site).is_fresh(&root())), sites.map(|site| site == built));
+        }
+        Stamp::forget(&name);
+    }
+
+    #[test]
+    fn every_variable_that_the_build_reads_is_in_the_cache_key() {
+        let scripts = std::fs::read_dir(root().join("web/build")).unwrap().map(|entry| entry.unwrap().path());
+        let scripts = scripts.filter(|path| path.is_file()).chain([root().join("vite.config.ts")]);
+        let source: String = scripts.flat_map(std::fs::read_to_string).collect();
+        let pattern = Regex::new(r"process\.env\W{1,2}(\w+)").unwrap();
+        let read: BTreeSet<_> =
+            pattern.captures_iter(&source).map(|it| it.get(1).unwrap().as_str()).collect();
+        assert_eq!(read, VARIABLES.into());
+    }
 }

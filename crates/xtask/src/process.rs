@@ -5,6 +5,15 @@ use crate::root;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
+/// Whether this is a CI run, in which no test may be skipped.
+pub(crate) fn is_ci() -> bool {
+    std::env::var("CI").is_ok_and(|value| is_enabled(&value))
+}
+
+fn is_enabled(value: &str) -> bool {
+    !["", "0", "false"].contains(&value.to_lowercase().as_str())
+}
+
 /// A program of this name on the PATH.
 pub(crate) fn find(name: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
@@ -55,4 +64,15 @@ pub(crate) fn output(command: &mut Command, next: &str) -> Outcome<String> {
 fn show(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_enabled;
+
+    #[test]
+    fn ci_is_recognized_as_ci_services_spell_it() {
+        assert_eq!(["true", "True", "1"].map(is_enabled), [true; 3]);
+        assert_eq!(["", "0", "false", "False"].map(is_enabled), [false; 4]);
+    }
 }

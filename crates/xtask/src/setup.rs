@@ -1,10 +1,10 @@
-//! What a bare machine lacks and this project brings: the wasm target and the locked npm packages.
+//! What a bare machine lacks and this project brings: the wasm target, the locked npm packages and system packages.
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{self, find, output, program, run};
 use crate::stamp::Stamp;
 use crate::{root, say};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The target of the core in a page.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
@@ -80,6 +80,48 @@ fn node() -> Outcome {
 fn is_recent(version: &str) -> bool {
     let mut parts = version.trim_start_matches('v').split('.').map_while(|part| part.parse::<u32>().ok());
     (parts.next().unwrap_or(0), parts.next().unwrap_or(0)) >= (20, 19)
+}
+
+/// The folder of the `PostgreSQL` server's programs. Only CI installs them, because Debian's package also starts a service.
+pub(crate) fn postgres() -> Option<PathBuf> {
+    if process::is_ci() && find_postgres().is_none() && can_install() {
+        install(&["postgresql"]);
+    }
+    find_postgres()
+}
+
+/// Looks in `POSTGRES_BIN` if that is set; otherwise where `pg_config` says, on the PATH, and in Debian's folders.
+pub(crate) fn find_postgres() -> Option<PathBuf> {
+    let has_server = |folder: &PathBuf| {
+        ["initdb", "pg_ctl", "postgres", "psql"].iter().all(|name| folder.join(name).is_file())
+    };
+    if let Some(folder) = std::env::var_os("POSTGRES_BIN") {
+        return std::path::absolute(folder).ok().filter(has_server);
+    }
+    let configured = program("pg_config", &["--bindir"]).output().ok();
+    let configured = configured.map(|it| PathBuf::from(String::from_utf8_lossy(&it.stdout).trim()));
+    let on_path = find("initdb").and_then(|initdb| initdb.parent().map(Path::to_path_buf));
+    let versions = std::fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
+    let debian = versions.map(|version| version.path().join("bin")).filter(has_server).max();
+    [configured, on_path, debian].into_iter().flatten().find(has_server)
+}
+
+/// Whether [`install`] can work here.
+pub(crate) fn can_install() -> bool {
+    find("apt-get").is_some() && program("id", &["-u"]).output().is_ok_and(|id| id.stdout == b"0\n")
+}
+
+/// Installs Debian packages. A failure is only printed: the caller checks what is still missing.
+pub(crate) fn install(packages: &[&str]) {
+    say(&format!("installing {} with apt-get", packages.join(", ")));
+    let apt = |arguments: &[&str]| {
+        let next = "Install these packages manually.";
+        run(program("apt-get", arguments).env("DEBIAN_FRONTEND", "noninteractive"), next)
+    };
+    let words = [&["install", "-y", "-qq", "--no-install-recommends"], packages].concat();
+    if let Err(failure) = apt(&["update", "-qq"]).and_then(|()| apt(&words)) {
+        eprintln!("{failure}");
+    }
 }
 
 #[cfg(test)]

@@ -52,6 +52,13 @@ impl Stamp {
         self
     }
 
+    /// The same, made with these environment variables; `value_of` reads one.
+    pub(crate) fn with_variables(self, names: &[&str], value_of: impl Fn(&str) -> Option<String>) -> Self {
+        names.iter().fold(self, |stamp, name| {
+            stamp.made_with(&["\n", name, "=", &value_of(name).unwrap_or_default()])
+        })
+    }
+
     /// Whether it was made from the same, and `product` is still there.
     pub(crate) fn is_fresh(&self, product: &Path) -> bool {
         product.exists()

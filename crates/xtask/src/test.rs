@@ -2,7 +2,7 @@
 
 use crate::browsers::{Browsers, browsers};
 use crate::failure::{Failure, Outcome};
-use crate::process::{cargo, npm_tool, output, program, run};
+use crate::process::{cargo, is_ci, npm_tool, output, program, run};
 use crate::serve::free_port;
 use crate::setup;
 use crate::stamp::Stamp;
@@ -17,32 +17,78 @@ use std::thread;
 const READ: &str = "Read the first failing test above.";
 
 /// Runs them all; the first kind that fails ends it. A kind that passed here is left out until a file that it reads has changed;
-/// `again` runs it all the same.
+/// `again` runs it all the same, and so does CI.
 pub(crate) fn test(again: bool) -> Outcome {
     parts::begin("set-up");
     setup::wasm_target()?;
     setup::npm_packages()?;
     let browsers = browsers()?;
+    let postgres = setup::postgres();
+    let skipped = skipped(
+        is_ci(),
+        &[
+            (POSTGRES, postgres.is_some()),
+            (FIREFOX, browsers.firefox.is_some()),
+            (WEBKIT, browsers.webkit.is_some()),
+        ],
+    )?;
     let programs = programs(&browsers)?;
     let unless_passed = |kind: &'static str, reads: fn(&str) -> bool, tests: &dyn Fn() -> Outcome| {
         parts::begin(kind);
-        let stamp = Stamp::of_checkout(kind, reads, &[])?.made_with(&[&programs]);
-        if !again && stamp.is_fresh(&root()) {
-            println!(
-                "The {kind} passed, and nothing that they read has changed. `cargo xtask test --again` runs them."
-            );
-            return Ok(());
-        }
-        tests()?;
-        stamp.remember();
-        Ok(())
+        // Installing a missing program changes the key, so the tests that were skipped then run.
+        let stamp = Stamp::of_checkout(kind, reads, &[])?.made_with(&[&programs, &skipped]);
+        run_kind(kind, &build::with_environment(stamp), again || is_ci(), tests)
     };
-    unless_passed("native tests", of_the_core, &native)?;
+    unless_passed("native tests", of_the_core, &|| native(postgres.as_deref()))?;
     // Its modules hold most of what the wasm tests are compiled from.
     build::site()?;
     unless_passed("wasm tests in Node", of_the_core, &wasm_in_node)?;
     unless_passed("wasm tests in Chromium", of_the_core, &|| wasm_in_chromium(&browsers))?;
-    unless_passed("page tests", |file| !file.starts_with("tests/native/"), &|| page(&browsers, &[]))
+    unless_passed("page tests", |file| !file.starts_with("tests/native/"), &|| page(&browsers, &[]))?;
+    print!("{skipped}");
+    Ok(())
+}
+
+/// Runs one kind of tests, unless it passed with the same inputs and is not forced.
+fn run_kind(kind: &str, stamp: &Stamp, force: bool, tests: &dyn Fn() -> Outcome) -> Outcome {
+    if !force && stamp.is_fresh(&root()) {
+        println!(
+            "skipped: the {kind}, unchanged since their last run. `cargo xtask test --again` runs them."
+        );
+        return Ok(());
+    }
+    // An earlier pass must not hide a failure of this run.
+    Stamp::forget(kind);
+    tests()?;
+    stamp.remember();
+    Ok(())
+}
+
+/// A program that is optional on a developer's machine and required in CI.
+struct Prerequisite {
+    name: &'static str,
+    install: &'static str,
+}
+
+const POSTGRES: Prerequisite = Prerequisite {
+    name: "PostgreSQL",
+    install: "Install `postgresql`, or set POSTGRES_BIN to the folder that contains `initdb`.",
+};
+const FIREFOX: Prerequisite =
+    Prerequisite { name: "Firefox", install: "Install `firefox-esr`, or set FIREFOX to the executable." };
+const WEBKIT: Prerequisite =
+    Prerequisite { name: "WebKit", install: "Install `webkit2gtk-driver` and `xvfb`." };
+
+/// One line for each prerequisite that was not found. In CI a missing one is a failure.
+fn skipped(is_ci: bool, prerequisites: &[(Prerequisite, bool)]) -> Outcome<String> {
+    let mut lines = Vec::new();
+    for (Prerequisite { name, install }, _) in prerequisites.iter().filter(|(_, found)| !found) {
+        if is_ci {
+            return Err(Failure::new(format!("{name} was not found, and CI skips no test"), *install));
+        }
+        lines.push(format!("skipped: the tests that need {name}. {install}\n"));
+    }
+    Ok(lines.concat())
 }
 
 /// Whether the tests of the core can read a file: of the page they read levels and words, which are data.
@@ -105,9 +151,18 @@ fn page(browsers: &Browsers, filter: &[&str]) -> Outcome {
 const NATIVE: &[&str] =
     &["--workspace", "--exclude=bindings", "--exclude=glue", "--exclude=wasm-tests", "--exclude=xtask"];
 
-fn native() -> Outcome {
+fn native(postgres: Option<&Path>) -> Outcome {
     run(&mut cargo(&["test", "--quiet", "--package", "xtask"]), READ)?;
-    run(&mut cargo(&[&["test", "--quiet"], NATIVE].concat()), READ)
+    run(&mut native_tests(postgres), READ)
+}
+
+/// `cargo test` for the core. Without a `PostgreSQL` folder, the tests that need one are reported as ignored.
+pub(crate) fn native_tests(postgres: Option<&Path>) -> Command {
+    let mut command = cargo(&[&["test", "--quiet"], NATIVE].concat());
+    if let Some(folder) = postgres {
+        command.arg("--features=conformance/postgres").env("POSTGRES_BIN", folder);
+    }
+    command
 }
 
 fn wasm_in_node() -> Outcome {
@@ -137,5 +192,52 @@ pub(crate) fn playwright(browsers: &Browsers, arguments: &[&str]) -> Outcome<Com
     if let Some(firefox) = &browsers.firefox {
         command.env("FIREFOX", firefox);
     }
+    if let Some(webkit) = &browsers.webkit {
+        command.env("WEBKIT", webkit);
+    }
+    // The specs only ask whether it is set.
+    if !is_ci() {
+        command.env_remove("CI");
+    }
     Ok(command)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{FIREFOX, Failure, POSTGRES, Path, Stamp, WEBKIT, native_tests, run_kind, skipped};
+
+    #[test]
+    fn a_missing_program_fails_ci_and_is_reported_as_skipped_elsewhere() {
+        let without = |name: &str| {
+            [POSTGRES, FIREFOX, WEBKIT].map(|it| {
+                let found = it.name != name;
+                (it, found)
+            })
+        };
+        for name in ["PostgreSQL", "Firefox", "WebKit"] {
+            let failure = skipped(true, &without(name)).unwrap_err().to_string();
+            assert!(failure.contains(&format!("{name} was not found")), "{failure}");
+            let report = skipped(false, &without(name)).unwrap();
+            assert!(report.starts_with(&format!("skipped: the tests that need {name}.")), "{report}");
+            assert_eq!(report.lines().count(), 1);
+        }
+        assert_eq!(skipped(true, &without("")).unwrap(), "");
+    }
+
+    #[test]
+    fn a_forced_run_ignores_an_earlier_pass_and_its_failure_cancels_that_pass() {
+        let kind = format!("kind-test-{}", std::process::id());
+        let stamp = Stamp::of(&kind, &[]).unwrap();
+        let failing = || Err(Failure::new("the tests ran", ""));
+        run_kind(&kind, &stamp, false, &|| Ok(())).unwrap();
+        let ran = [false, true, false].map(|force| run_kind(&kind, &stamp, force, &failing).is_err());
+        assert_eq!(ran, [false, true, true]);
+    }
+
+    #[test]
+    fn the_postgres_tests_are_enabled_exactly_when_it_is_installed() {
+        let enables =
+            |folder| native_tests(folder).get_args().any(|it| it == "--features=conformance/postgres");
+        assert_eq!([Some(Path::new("bin")), None].map(enables), [true, false]);
+    }
 }
