@@ -1,29 +1,29 @@
-// The exhaustive check in Node and in Chromium beside the native one, of one model in one run; printed, never asserted.
-import { execFileSync } from 'node:child_process';
+// The exhaustive check in Node and in Chromium beside the native one, of one model in one run. Results are asserted, times only printed.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { test } from '@playwright/test';
+import { nativeNumbers, numbersIn, sized } from './benchmark.ts';
+import { expect, test } from './lab.ts';
+import { checkTexts } from './words.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
 
+const words = checkTexts.en;
+
+const bounds = sized({ receives: 10, redrives: 5, ttl: 60 }, { receives: 2, redrives: 2, ttl: 8 });
+
 /** The wide rules of tests/native/bench.rs, as a link writes them. */
-const WIDE = 'p10-5-60~vaq';
+const WIDE = `p${bounds.receives}-${bounds.redrives}-${bounds.ttl}~vaq`;
 
-/** Thousands of states a second, natively. */
-function native(): number {
-  const printed = execFileSync('cargo', ['speed', 'check'], { cwd: path('../..'), encoding: 'utf8' });
-  return Number(/check of wide rules: .*?; (\d+) thousand states\/s/.exec(printed)?.[1]);
-}
-
-async function inNode(): Promise<number> {
+async function inNode(states: number): Promise<number> {
   const { initSync, CheckLab } = await import(path('../../target/bindings/check.js'));
   initSync({ module: readFileSync(path('../../target/bindings/check_bg.wasm')) });
   let best = 0;
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < sized(3, 1); round++) {
     const check = new CheckLab(WIDE);
     const start = performance.now();
     while (!check.run());
     best = Math.max(best, check.progress().states / (performance.now() - start));
+    expect(check.progress().states).toBe(states);
     check.free();
   }
   return best;
@@ -31,40 +31,25 @@ async function inNode(): Promise<number> {
 
 test('the check in wasm beside the native one, and the page meanwhile', async ({ page }) => {
   test.setTimeout(300_000);
-  await page.goto('./check.html');
-  await page.getByRole('heading', { name: 'Invariants' }).waitFor();
+  const [states = 0, compiled = 0] = nativeNumbers(/check of wide rules: (\d+) states.*?; (\d+) thousand states\/s/);
+  const node = await inNode(states);
+  await page.goto('./check.html?lang=en');
+  // The page opens with one gate switched off.
+  await page.getByRole('button', { name: words.reset }).click();
+  await expect(page.getByRole('status', { name: words.result })).toHaveText(words.holds('3,360'));
   // The element's own worker; the page's main thread is watched for long tasks.
-  const { perSecond, longest } = await page.evaluate(async () => {
-    let longest = 0;
-    new PerformanceObserver((list) => {
-      for (const { duration } of list.getEntries()) longest = Math.max(longest, duration);
-    }).observe({ type: 'longtask' });
-    const inner = document.querySelector('dlq-lab')?.shadowRoot?.querySelector('dlq-lab-check') as HTMLElement;
-    // One at a time, each shown before the next, as a person turns them.
-    const shown = () => new Promise((done) => setTimeout(done, 50));
-    const choose = async (label: number) => {
-      inner.shadowRoot?.querySelectorAll<HTMLInputElement>('fieldset:nth-of-type(4) input')[label]?.click();
-      await shown();
-    };
-    const bound = async (index: number, value: number) => {
-      const slider = inner.shadowRoot?.querySelectorAll<HTMLInputElement>('input[type=range]')[index];
-      if (!slider) return;
-      slider.value = String(value);
-      slider.dispatchEvent(new Event('change'));
-      await shown();
-    };
-    await choose(0);
-    await choose(3);
-    await bound(0, 10);
-    await bound(1, 5);
-    await bound(2, 60);
-    const found = () => /([\d,]+) states, [\d,]+ steps, depth \d+, in ([\d.]+) ms/.exec(inner.shadowRoot?.textContent ?? '');
-    while (!found()?.[1]?.startsWith('812')) await new Promise((done) => setTimeout(done, 50));
-    const [, states = '', milliseconds = ''] = found() ?? [];
-    return { perSecond: Number(states.replaceAll(',', '')) / Number(milliseconds), longest };
+  const tasks = await page.evaluateHandle(() => {
+    const tasks: number[] = [];
+    new PerformanceObserver((list) => tasks.push(...list.getEntries().map(({ duration }) => duration))).observe({ type: 'longtask' });
+    return tasks;
   });
-  const node = await inNode();
-  const compiled = native();
+  for (const [name = ''] of [words.variant.consume_returns, words.variant.resets_age]) await page.getByRole('checkbox', { name }).check();
+  for (const bound of ['receives', 'redrives', 'ttl'] as const) await page.getByRole('slider', { name: words[bound] }).fill(String(bounds[bound]));
+  const result = page.getByRole('region', { name: words.invariants });
+  await expect(result).toContainText(`Checked ${states.toLocaleString('en')} states`);
+  const [milliseconds = 0] = numbersIn(await result.innerText(), /in ([\d.]+) ms/);
+  const perSecond = states / milliseconds;
+  const longest = Math.max(0, ...(await tasks.jsonValue()));
   const line = (name: string, speed: number) => `${name} ${Math.round(speed)} thousand states/s, ${(speed / compiled).toFixed(2)} of native (budget 0.5)`;
   console.log(`check of wide rules: native ${compiled} thousand states/s; ${line('Node', node)}; ${line('Chromium worker', perSecond)}`);
   console.log(`longest task of the page meanwhile: ${Math.round(longest)} ms (budget 50; 0 is none above it)`);

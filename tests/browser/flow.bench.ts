@@ -1,10 +1,11 @@
-// The flows' simulation beside the same M/M/8 with failures and backoff by hand and by a library, in one run; printed, never asserted.
-import { execFileSync } from 'node:child_process';
+// The flows' simulation beside the same M/M/8 with failures and backoff by hand and by a library, in one run. Results are asserted, times only printed.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { test } from '@playwright/test';
-import { byHand, bySimJs, type SimJs } from './flow-peers.ts';
+import { nativeNumbers, sized } from './benchmark.ts';
+import { byHand, bySimJs, type Counted, type SimJs } from './flow-peers.ts';
+import { expect, test, whole } from './lab.ts';
+import { flowTexts } from './words.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
 
@@ -14,14 +15,18 @@ const link = (seconds: number) => `1.flow....guarantees~1~l${seconds * 1000}~r48
 /** Events of that world in a second of its time. */
 const EVENTS_A_SECOND = 1776;
 
-const TEN_MILLION = 10_000_000;
+const EVENTS = sized(10_000_000, 20 * EVENTS_A_SECOND);
+
+const ROUNDS = sized(3, 1);
+
+const words = flowTexts.en;
 
 const millions = (perMillisecond: number) => (perMillisecond / 1000).toFixed(1);
 
 /** The best of a few rounds, in events a millisecond. */
 function best(rounds: number, work: () => number): number {
   let best = 0;
-  for (let round = 0; round < rounds; round++) {
+  for (let round = 0; round < sized(rounds, 1); round++) {
     const start = performance.now();
     const events = work();
     best = Math.max(best, events / (performance.now() - start));
@@ -29,9 +34,10 @@ function best(rounds: number, work: () => number): number {
   return best;
 }
 
-function native(): number {
-  const printed = execFileSync('cargo', ['speed', 'flow'], { cwd: path('../..'), encoding: 'utf8' });
-  return Number(/flow: ([\d.]+) million events\/s/.exec(printed)?.[1]) * 1000;
+/** The events of a peer's run. It must simulate the same system, in which 800 messages complete in 1,776 events. */
+function eventsOf({ events, done }: Counted): number {
+  expect(done / events).toBeCloseTo(800 / EVENTS_A_SECOND, 1);
+  return events;
 }
 
 function simjs(): SimJs {
@@ -49,27 +55,34 @@ test('the flows in wasm beside the native core, a heap by hand and simjs; the pa
   test.setTimeout(600_000);
   const { initSync, FlowLab } = await import(path('../../target/bindings/flow.js'));
   initSync({ module: readFileSync(path('../../target/bindings/flow_bg.wasm')) });
-  const run = (seconds: number, worlds = 1): number => {
+  /** Runs the first worlds of a link in Node: their events in total, and the digest of each. */
+  const inNode = (link: string, worlds: number) => {
     const lab = new FlowLab();
-    lab.open(link(seconds));
+    lab.open(link);
     lab.prepare();
     let events = 0;
+    const digests: string[] = [];
     for (let world = 0; world < worlds; world++) {
       while (!lab.run(world, 1_000_000));
-      events += (lab.figures(world) as { events: number }).events;
+      const figures = lab.figures(world) as { events: number; digest: string };
+      events += figures.events;
+      digests.push(figures.digest);
     }
     lab.free();
-    return events;
+    return { events, digests };
   };
+  const run = (seconds: number) => inNode(link(seconds), 1).events;
   const lengthOf = (events: number) => Math.round(events / EVENTS_A_SECOND);
-  const [core, hand] = [best(3, () => run(lengthOf(TEN_MILLION))), best(3, () => byHand(TEN_MILLION).events)];
-  const library = best(1, () => bySimJs(simjs(), lengthOf(TEN_MILLION / 10) * 1_000_000).events);
-  const compiled = native();
+  const [core, hand] = [best(3, () => run(lengthOf(EVENTS))), best(3, () => eventsOf(byHand(EVENTS)))];
+  const library = best(1, () => eventsOf(bySimJs(simjs(), lengthOf(EVENTS / 10) * 1_000_000)));
+  const [nativeMillions = 0, nativeEvents] = nativeNumbers(/flow: ([\d.]+) million events\/s, (\d+) events/);
+  expect(run(lengthOf(EVENTS))).toBe(nativeEvents);
+  const compiled = nativeMillions * 1000;
   console.log(
-    `flow in Node: ${millions(core)} million events/s (budget 14), ${(core / compiled).toFixed(2)} of native (${millions(compiled)}); ` +
-      `by hand ${millions(hand)}, ratio ${(core / hand).toFixed(2)} (budget 1.3); simjs ${millions(library)}, ratio ${(core / library).toFixed(0)}`,
+    `flow in Node: ${millions(core)} million events/s, ${(core / compiled).toFixed(2)} of native (${millions(compiled)}); ` +
+      `by hand ${millions(hand)}, ratio ${(core / hand).toFixed(2)}; simjs ${millions(library)}, ratio ${(core / library).toFixed(0)}`,
   );
-  const costs = [5, 6, 7, 8].map((power) => {
+  const costs = sized([5, 6, 7, 8], [4]).map((power) => {
     const nanoseconds = 1e6 / best(power < 7 ? 5 : 1, () => run(lengthOf(10 ** power)));
     return `10^${power} ${nanoseconds.toFixed(0)} ns`;
   });
@@ -77,57 +90,59 @@ test('the flows in wasm beside the native core, a heap by hand and simjs; the pa
 
   await page.goto('about:blank');
   const handHere = await page.evaluate(
-    ([source = '', most = '']) => {
+    ([source = '', most = '', rounds = '']) => {
       const work = new Function(`return (${source})`)() as (most: number) => { events: number };
       let best = 0;
-      for (let round = 0; round < 3; round++) {
+      for (let round = 0; round < Number(rounds); round++) {
         const start = performance.now();
         const { events } = work(Number(most));
         best = Math.max(best, events / (performance.now() - start));
       }
       return best;
     },
-    [byHand.toString(), String(TEN_MILLION)],
+    [byHand.toString(), String(EVENTS), String(ROUNDS)],
   );
 
-  /** Opens a link in the page and runs it three times: the shortest time, and of each run the longest task of the page meanwhile. */
-  const inPage = async (link: string) => {
-    await page.goto(`./flow.html#${link}`);
-    return page.evaluate(async () => {
-      const longest = [0, 0, 0];
-      let took = Infinity;
-      let round = 0;
-      const watched = new PerformanceObserver((list) => {
-        for (const { duration } of list.getEntries()) longest[round] = Math.max(longest[round] ?? 0, Math.round(duration));
-      });
-      const inner = () => document.querySelector('dlq-lab')?.shadowRoot?.querySelector('dlq-lab-flow')?.shadowRoot;
-      const turn = () => new Promise((done) => requestAnimationFrame(done));
-      while (!inner()?.querySelector('.more summary')) await turn();
-      inner()?.querySelector<HTMLElement>('.more summary')?.click();
-      while (!inner()?.querySelector('.running button')) await turn();
-      // What loads is not what is measured.
-      while (inner()?.querySelector('progress')) await turn();
-      await new Promise((done) => setTimeout(done, 1000));
-      watched.observe({ type: 'longtask' });
-      for (; round < longest.length; round++) {
+  /** Runs a link in the page, with the same results as in Node: the shortest time, and the longest main-thread task of each run. */
+  const inPage = async (link: string, worlds: number) => {
+    const { events, digests } = inNode(link, worlds);
+    // A link that differs only in its fragment would not reload the page.
+    await page.goto('about:blank');
+    await page.goto(`./flow.html?lang=en#${link}`);
+    await page.locator('details.more > summary').click();
+    const button = page.getByRole('button', { name: words.run, exact: true });
+    const runs = [];
+    for (let round = 0; round < ROUNDS; round++) {
+      await expect(button).toBeVisible();
+      await whole(page);
+      const run = await button.evaluate(async (button: HTMLElement) => {
+        const tasks: PerformanceEntry[] = [];
+        const observer = new PerformanceObserver((list) => tasks.push(...list.getEntries()));
+        observer.observe({ type: 'longtask' });
+        const finished = new Promise<Event>((done) => addEventListener('dlq-lab-step', done, { once: true }));
         const start = performance.now();
-        inner()?.querySelector<HTMLButtonElement>('.running .take')?.click();
-        while (!inner()?.querySelector('progress')) await turn();
-        while (inner()?.querySelector('progress')) await turn();
-        took = Math.min(took, performance.now() - start);
-        await new Promise((done) => setTimeout(done, 500));
-      }
-      return { took, longest };
-    });
+        button.click();
+        const { answer } = ((await finished) as CustomEvent<{ answer: string[] }>).detail;
+        // Until the charts are painted.
+        await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+        const took = performance.now() - start;
+        tasks.push(...observer.takeRecords());
+        observer.disconnect();
+        return { answer, took, longest: Math.round(Math.max(0, ...tasks.map(({ duration }) => duration))) };
+      });
+      expect(run.answer).toEqual(digests);
+      runs.push(run);
+    }
+    return { events, took: Math.min(...runs.map(({ took }) => took)), longest: runs.map(({ longest }) => longest) };
   };
-  const seconds = lengthOf(TEN_MILLION);
-  const events = run(seconds, 3);
-  const { took, longest } = await inPage(link(seconds));
+  // The page offers its Run button only above 600,000 messages, so the smoke sizes are just above that.
+  const { events, took, longest } = await inPage(link(sized(lengthOf(EVENTS), 260)), 3);
   const here = events / took;
   console.log(
-    `flow in Chromium, ${events} events of three worlds in the page: ${millions(here)} million events/s (budget 14), ${(here / compiled).toFixed(2)} of native; ` +
-      `by hand ${millions(handHere)}, ratio ${(here / handHere).toFixed(2)} (budget 1.3); longest task of the page in each run ${longest.join(', ')} ms (budget 50; 0 is none above it)`,
+    `flow in Chromium, ${events} events of three worlds in the page: ${millions(here)} million events/s, ${(here / compiled).toFixed(2)} of native; ` +
+      `by hand ${millions(handHere)}, ratio ${(here / handHere).toFixed(2)} (budget 1.5); longest task of the page in each run ${longest.join(', ')} ms (budget 50; 0 is none above it)`,
   );
-  const large = await inPage('1.flow....idle-consumers~1~l1250000~r24000~w50~q50~s100000');
-  console.log(`a million messages of two worlds in Chromium, from the press to the charts: ${Math.round(large.took)} ms (budget 1000)`);
+  const seconds = sized(1250, 760);
+  const large = await inPage(`1.flow....idle-consumers~1~l${seconds * 1000}~r24000~w50~q50~s100000`, 2);
+  console.log(`${seconds * 800} messages of two worlds in Chromium, from the press to the charts: ${Math.round(large.took)} ms`);
 });

@@ -1,9 +1,13 @@
-// How fast the bench reads a large export, and whether the page's own thread is free meanwhile; printed, never asserted.
+// How fast the bench reads a large export, and whether the page's own thread is free meanwhile. Results are asserted, times only printed.
 import { appendFileSync, rmSync, statSync } from 'node:fs';
-import { test } from './lab.ts';
+import { sized } from './benchmark.ts';
+import { expect, test } from './lab.ts';
 import { benchTexts } from './words.ts';
 
 const words = benchTexts.en;
+
+const RECORDS = sized(10_000, 100);
+const PAGE_TURNS = sized(20, 1);
 
 /** An order with escapes, numbers and two alphabets. */
 const order = JSON.stringify({
@@ -18,7 +22,7 @@ const record = (at: number) =>
 test('a large export in Chromium', async ({ page }, info) => {
   test.setTimeout(300_000);
   const file = info.outputPath('export.jsonl');
-  for (let from = 0; from < 10_000; from += 500) appendFileSync(file, `${Array.from({ length: 500 }, (_, at) => record(from + at)).join('\n')}\n`);
+  for (let from = 0; from < RECORDS; from += 100) appendFileSync(file, `${Array.from({ length: 100 }, (_, at) => record(from + at)).join('\n')}\n`);
   const { size } = statSync(file);
   await page.goto('./bench.html?lang=en');
   await page.getByRole('button', { name: words.read, exact: true }).waitFor();
@@ -33,16 +37,17 @@ test('a large export in Chromium', async ({ page }, info) => {
   };
   const start = Date.now();
   await page.locator('input[type=file]').setInputFiles(file);
-  await page.getByText(words.records(10_000)).waitFor({ timeout: 200_000 });
+  await page.getByText(words.records(RECORDS)).waitFor({ timeout: 200_000 });
   const seconds = (Date.now() - start) / 1000;
-  console.log(`an export of ${(size / 1e6).toFixed(0)} MB and 10,000 records: ${(size / 1e6 / seconds).toFixed(0)} MB/s (budget 20), longest task of the page ${await longest()} (budget 50)`);
+  console.log(`an export of ${(size / 1e6).toFixed(0)} MB and ${RECORDS} records: ${(size / 1e6 / seconds).toFixed(0)} MB/s (budget 25), longest task of the page ${await longest()} (budget 50)`);
   rmSync(file);
   await page.getByText(words.guide.all, { exact: true }).click();
   await page.locator('.decision').waitFor();
   await longest();
-  for (let part = 0; part < 20; part++) await page.getByRole('button', { name: words.later }).click();
+  for (let part = 0; part < PAGE_TURNS; part++) await page.getByRole('button', { name: words.later }).click();
+  await expect(page.getByText(words.page(PAGE_TURNS + 1, RECORDS / 50))).toBeVisible();
   await page.getByRole('textbox', { name: words.ttl, exact: true }).fill('24');
   await page.keyboard.press('Tab');
   await page.locator('.records .held').first().click();
-  console.log(`twenty parts, one change of the terms, one group: longest task ${await longest()} (budget 50)`);
+  console.log(`${PAGE_TURNS} page turns, one change of the terms, one group: longest task ${await longest()} (budget 50)`);
 });

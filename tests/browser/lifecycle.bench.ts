@@ -1,8 +1,9 @@
-// Speeds of the window and of the page; printed, never asserted.
+// Speeds of the window and of the page. Results are asserted, times only printed.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { test } from './lab.ts';
+import { sized } from './benchmark.ts';
+import { expect, test } from './lab.ts';
 
 const window = (file: string) => fileURLToPath(new URL(`../../target/bindings/${file}`, import.meta.url));
 
@@ -21,15 +22,15 @@ test('the window in Chromium', async ({ page }) => {
   });
   await page.goto('bench/');
   const body = JSON.stringify({
-    lines: Array.from({ length: 4000 }, (_, line) => ({ sku: `A-${line}`, name: `สินค้า ${line}`, quantity: line % 7, price: line / 4 })),
+    lines: Array.from({ length: sized(4000, 10) }, (_, line) => ({ sku: `A-${line}`, name: `สินค้า ${line}`, quantity: line % 7, price: line / 4 })),
   });
-  const { perStep, perBody } = await page.evaluate(async (text) => {
+  const { perStep, perBody, receives, canonical } = await page.evaluate(async ({ text, stepRounds, bodyRounds }) => {
     const { default: init, LifecycleLab } = await import('/bench/lifecycle.js' as string);
     await init({ module_or_path: '/bench/lifecycle_bg.wasm' });
     const lab = new LifecycleLab(undefined);
     const path = ['receive_cycle', { supported: [1, 2] }, 'redrive', 'consume', 'tick'];
     const perStep: number[] = [];
-    for (let round = 0; round < 400; round++) {
+    for (let round = 0; round < stepRounds; round++) {
       const start = performance.now();
       for (let again = 0; again < 10; again++) {
         for (const action of path) lab.act(action);
@@ -39,20 +40,25 @@ test('the window in Chromium', async ({ page }) => {
     }
     const bytes = new TextEncoder().encode(text);
     const perBody: number[] = [];
-    for (let round = 0; round < 30; round++) {
+    for (let round = 0; round < bodyRounds; round++) {
       const start = performance.now();
       lab.act({ body: bytes });
       perBody.push(performance.now() - start);
     }
-    return { perStep, perBody };
-  }, body);
+    const canonical: string = lab.act({ body: bytes }).view.record.body.canonical;
+    lab.restart();
+    const receives: number = path.map((action) => lab.act(action)).at(-1).view.record.total_receives;
+    return { perStep, perBody, receives, canonical };
+  }, { text: body, stepRounds: sized(400, 1), bodyRounds: sized(30, 1) });
+  expect(receives).toBe(3);
+  expect(canonical).toBe(JSON.stringify(JSON.parse(body), ['lines', 'name', 'price', 'quantity', 'sku']));
   console.log(`a step and its view across the window: ${spread(perStep)} us (budget: median 60)`);
   console.log(`a body of ${body.length} characters, parsed, hashed and shown: ${spread(perBody)} ms`);
   const python = spawnSync('python3', ['-c', PYTHON], { input: body, encoding: 'utf8' });
   if (python.status === 0) {
     const best = Math.min(...perBody);
     console.log(`  the same without the view in Python: ${Number(python.stdout).toFixed(2)} ms; ratio ${(Number(python.stdout) / best).toFixed(1)} (budget 3)`);
-  }
+  } else console.log('  Python skipped: python3 did not run');
 });
 
 const PYTHON = `
@@ -71,10 +77,11 @@ test('from action to paint, on a processor slowed four times', async ({ lab }) =
   const { page } = lab;
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-  const times = await lab.button(`${lab.text.actions.tick} tick`).evaluate(async (button: HTMLElement) => {
+  const rounds = sized(60, 1);
+  const times = await lab.button(`${lab.text.actions.tick} tick`).evaluate(async (button: HTMLElement, rounds) => {
     const frame = () => new Promise((done) => requestAnimationFrame(done));
     const times: number[] = [];
-    for (let round = 0; round < 60; round++) {
+    for (let round = 0; round < rounds; round++) {
       // An action comes when the page is at rest, and at any moment of a frame.
       await new Promise((done) => setTimeout(done, 100 + ((round * 7) % 17)));
       const start = performance.now();
@@ -89,6 +96,8 @@ test('from action to paint, on a processor slowed four times', async ({ lab }) =
       times.push(performance.now() - start);
     }
     return times;
-  });
+  }, rounds);
+  await lab.touch('age');
+  await expect(page.getByRole('spinbutton', { name: lab.text.controls.clock })).toHaveValue(String(rounds));
   console.log(`action to paint, CPU slowed 4x: ${spread(times)} ms (budget 16 / 50)`);
 });

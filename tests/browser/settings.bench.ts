@@ -1,10 +1,12 @@
-// From a paste of 2,000 lines of settings to the first finding on the screen; printed, never asserted.
+// From a paste of 2,000 lines of settings to the first finding on the screen. Results are asserted, times only printed.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { test, whole } from './lab.ts';
+import type { Report } from '../../web/src/engine/types/settings.ts';
+import { sized } from './benchmark.ts';
+import { expect, test, whole } from './lab.ts';
 import { settingsTexts } from './words.ts';
 
-const ROUNDS = 9;
+const ROUNDS = sized(9, 1);
 
 const one = readFileSync(fileURLToPath(new URL('../settings/02-runner-deregister.tf', import.meta.url)), 'utf8');
 
@@ -17,8 +19,8 @@ function many(lines: number): string {
 }
 
 test('the first finding of many settings', async ({ page }) => {
-  const text = many(2000);
-  const times: { answered: number; seen: number }[] = [];
+  const text = many(sized(2000, 70));
+  const times: { answered: number; seen: number; flagged: number | undefined }[] = [];
   for (let round = 0; round < ROUNDS; round++) {
     await page.goto('./settings.html?lang=en');
     await whole(page);
@@ -28,6 +30,7 @@ test('the first finding of many settings', async ({ page }) => {
         const said = root.querySelector(`[role=status][aria-label="${verdict}"]`);
         const start = performance.now();
         const answered = new Promise<number>((done) => addEventListener('dlq-lab-step', () => done(performance.now() - start), { once: true }));
+        const step = new Promise<Event>((done) => addEventListener('dlq-lab-step', done, { once: true }));
         area.value = text;
         area.dispatchEvent(new InputEvent('input', { bubbles: true, composed: true, inputType: 'insertFromPaste' }));
         const { host } = root as unknown as { host: HTMLElement & { updateComplete: Promise<unknown> } };
@@ -36,11 +39,15 @@ test('the first finding of many settings', async ({ page }) => {
         // What is done after the frame in which it is drawn.
         await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
         if (!said?.isConnected) throw new Error('there is no verdict');
-        return { answered: time, seen: performance.now() - start };
+        const seen = performance.now() - start;
+        const report = ((await step) as CustomEvent<{ answer: { Ok?: Report } }>).detail.answer.Ok;
+        return { answered: time, seen, flagged: report?.hearings.filter(({ findings }) => findings.some(({ code }) => code === 'run_outlives_lease')).length };
       }, { text, verdict: settingsTexts.en.verdict }),
     );
   }
+  // The visibility timeout of every copy is too short for its function.
+  for (const { flagged } of times) expect(flagged).toBe(text.split('visibility_timeout_seconds').length - 1);
   const median = (of: (one: (typeof times)[number]) => number): string => (times.map(of).sort((a, b) => a - b)[Math.floor(ROUNDS / 2)] ?? Number.NaN).toFixed(0);
   // Most of it is the browser's own: it lays out 2,000 lines of a text field before it shows anything else.
-  console.log(`${text.split('\n').length} lines of settings: answered after ${median((it) => it.answered)} ms, seen after ${median((it) => it.seen)} ms (budget 100)`);
+  console.log(`${text.split('\n').length} lines of settings: answered after ${median((it) => it.answered)} ms, seen after ${median((it) => it.seen)} ms`);
 });

@@ -1,14 +1,14 @@
-// Timers by the million: each store in Node and in the page, beside the native one, in one run; printed, never asserted.
-import { execFileSync } from 'node:child_process';
+// Timers by the million: each store in Node and in the page, beside the native one, in one run. Results are asserted, times only printed.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Kind as StoreKind } from '../../web/src/engine/types/bulk.ts';
-import { test, whole } from './lab.ts';
+import type { Kind as StoreKind, Tally } from '../../web/src/engine/types/bulk.ts';
+import { nativeNumbers, numbersIn, sized } from './benchmark.ts';
+import { expect, test, whole } from './lab.ts';
 import { timersTexts } from './words.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
 
-const counts = [1_000_000, 10_000_000];
+const counts = sized([1_000_000, 10_000_000], [100_000]);
 
 /** As the native benchmark names them, and the page. */
 const stores: [native: string, kind: StoreKind][] = [
@@ -19,9 +19,9 @@ const stores: [native: string, kind: StoreKind][] = [
 
 test('a bucket calendar beside a heap and a wheel, natively, in Node and in the page', async ({ page }) => {
   test.setTimeout(900_000);
-  const printed = execFileSync('cargo', ['speed', 'timers'], { cwd: path('../..'), encoding: 'utf8' });
-  console.log(printed.trim());
-  const native = (count: number, name: string) => Number(new RegExp(`^${count} timers, ${name}: ([\\d.]+) s`, 'm').exec(printed)?.[1]);
+  const native = (count: number, name: string) => nativeNumbers(new RegExp(`^${count} timers, ${name}: ([\\d.]+) s`, 'm'))[0] ?? 0;
+  /** For one count, every store fires the same timers in the same order, in Node and in the page. */
+  const digests = new Set<string>();
 
   const { initSync, BulkLab } = await import(path('../../target/bindings/timers.js'));
   initSync({ module: readFileSync(path('../../target/bindings/timers_bg.wasm')) });
@@ -29,8 +29,12 @@ test('a bucket calendar beside a heap and a wheel, natively, in Node and in the 
     const start = performance.now();
     const lab = new BulkLab(store, String(count));
     while (!lab.go_on(1_000_000));
+    const { rung, digest } = lab.tally() as Tally;
     lab.free();
-    return (performance.now() - start) / 1000;
+    const seconds = (performance.now() - start) / 1000;
+    expect(rung).toBe(count);
+    digests.add(digest.slice(0, 6));
+    return seconds;
   };
 
   await page.goto('./timers.html?lang=en');
@@ -53,13 +57,16 @@ test('a bucket calendar beside a heap and a wheel, natively, in Node and in the 
     await row.waitFor({ timeout: 300_000 });
     done += 1;
     const time = row.getByRole('cell').nth(Object.keys(bulk.columns).indexOf('seconds') - 1);
-    return Number(/([\d.]+) s$/.exec((await time.innerText()).trim())?.[1]);
+    digests.add(await row.locator('code').innerText());
+    return numbersIn((await time.innerText()).trim(), /([\d.]+) s$/)[0] ?? 0;
   };
   let done = 0;
 
   for (const count of counts) {
     const times = [];
     for (const [at, [name]] of stores.entries()) times.push([native(count, name), inNode(at, count), await inPage(at, count)]);
+    expect([...digests]).toHaveLength(1);
+    digests.clear();
     const [calendar = []] = times;
     for (const [at, [, kind]] of stores.entries()) {
       const said = (times[at] ?? []).map((time, place) => `${time.toFixed(2)} s (${(time / (calendar[place] ?? Number.NaN)).toFixed(1)})`);
@@ -67,5 +74,5 @@ test('a bucket calendar beside a heap and a wheel, natively, in Node and in the 
     }
   }
   const longest = await page.evaluate(() => (globalThis as unknown as { longest: number }).longest);
-  console.log(`10^7 in the page: budget 1 s; longest task of the page meanwhile ${Math.round(longest)} ms (budget 50; 0 is none above it)`);
+  console.log(`longest task of the page meanwhile ${Math.round(longest)} ms (budget 50; 0 is none above it)`);
 });

@@ -1,19 +1,35 @@
-//! Speeds as ratios taken in one run: printed, never asserted.
+//! The benchmarks: results are asserted; speeds are printed as ratios taken in one run.
 
 use crate::browsers::browsers;
 use crate::failure::Outcome;
-use crate::process::{cargo, run};
-use crate::test::playwright;
-use crate::{build, say};
+use crate::process::{cargo, output, run};
+use crate::test::{native_tests, playwright};
+use crate::{build, parts, setup};
+use std::process::Command;
 
 /// Measures natively, then in wasm and in the page.
 pub(crate) fn bench() -> Outcome {
+    run_all(&mut cargo(&["speed"]), "full")
+}
+
+/// Runs every benchmark once at a tiny size. It reuses what `test` compiled, so the times mean nothing. Stateright is left out: it
+/// enables features of serde, and every crate would be compiled again.
+pub(crate) fn smoke() -> Outcome {
+    let mut native = native_tests(setup::find_postgres().as_deref());
+    run_all(native.args(["--bench", "speed", "--", "--smoke"]), "smoke")
+}
+
+/// The browser benchmarks compare their results and speeds with the report of the native ones (`tests/browser/benchmark.ts`).
+fn run_all(native: &mut Command, size: &str) -> Outcome {
     let next = "Read what it printed above.";
-    say("native");
-    run(&mut cargo(&["speed"]), next)?;
+    parts::begin("native benchmarks");
+    let report = output(native, next)?;
+    print!("{report}");
     build::site()?;
-    say("in the page");
-    run(&mut playwright(&browsers()?, &["--project", "bench", "--workers", "1"])?, next)
+    parts::begin("browser benchmarks");
+    let workers = if size == "smoke" { "100%" } else { "1" };
+    let mut browser = playwright(&browsers()?, &["--project", "bench", "--workers", workers])?;
+    run(browser.env("DLQ_LAB_BENCH_SIZE", size).env("DLQ_LAB_BENCH_NATIVE", report), next)
 }
 
 /// Breaks samples at random for so many minutes, and reads them: dead letters, or what the reader of that name reads.
