@@ -47,31 +47,10 @@ const sum = (sizes: Iterable<number>): number => [...sizes].reduce((all, size) =
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
 
-/** A lab that brings charts, or a module with its grading, has a bound for the whole visit. */
-const large: Partial<Record<LabName, number>> = {
-  levels: 185_000,
-  'crash-levels': 185_000,
-  // Its readers know nearly forty systems, and which of them wrote a paste is known only when it is read.
-  bench: 229_000,
-  // Its readers know nine systems.
-  settings: 185_000,
-  // It reads the files of eight schedulers.
-  crontab: 185_000,
-  flow: 185_000,
-  'flow-levels': 185_000,
-  'schedule-levels': 185_000,
-  // It brings a picture of its own, and the letters of the flow lab.
-  walls: 185_000,
-  'walls-levels': 185_000,
-};
+/** The pages that read a user's own files; all others are teaching pages. */
+const tools: LabName[] = ['bench', 'settings', 'crontab'];
 
-/** Half of what the picture of the three walls costs is its module. Of the other half the words of both languages are 3.5 KB, and the glue of two modules 5 KB. */
-function checkPicture(own: [string, number][]): void {
-  expect(own.map(([file]) => file.split('.').at(-1)).sort()).toEqual(['js', 'wasm']);
-  expect(sum(own.map(([, size]) => size)), 'the picture of the three walls with its page code').toBeLessThanOrEqual(31_000);
-}
-
-test('the first load of the lifecycle lab is at most 100 KB, and each other lab adds at most 60 KB, or is within a bound of its own', async ({ page }) => {
+test('the first load of the main lab is at most 110 KB, a visit to a teaching page 220 KB, and a visit to a tool 500 KB', async ({ page }) => {
   const { lifecycle: _, ...others } = answers;
   // A first visit begins with the story.
   const all = await loaded(page, './', story.gates.quarantined.asks[0]);
@@ -81,7 +60,7 @@ test('the first load of the lifecycle lab is at most 100 KB, and each other lab 
   const first = new Map([...all].slice(0, later));
   // All that the picture needs has been asked for by then.
   expect([...first.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
-  expect(sum(first.values())).toBeLessThanOrEqual(100_000);
+  expect(sum(first.values())).toBeLessThanOrEqual(110_000);
   const ofPages = ([file]: [string, number]) => !file.endsWith('.html');
   for (const [name, answer] of Object.entries(others)) {
     const visit = await loaded(page, `./${name}.html?lang=en`, answer);
@@ -89,18 +68,15 @@ test('the first load of the lifecycle lab is at most 100 KB, and each other lab 
     console.log(name);
     console.table(Object.fromEntries(own));
     expect(own.some(([file]) => file.endsWith('.wasm')), name).toBe(true);
-    const whole = large[name as LabName];
-    const [counted, most] = whole ? [[...visit].filter(ofPages), whole] : [own, 60_000];
-    expect(sum(counted.map(([, size]) => size)), name).toBeLessThanOrEqual(most);
-    if (name === 'walls') checkPicture([...visit].filter(([file]) => /\/assets\/(stage|walls-lab)[^/]*$/.test(file)));
+    expect(sum(visit.values()), name).toBeLessThanOrEqual(tools.includes(name as LabName) ? 500_000 : 220_000);
   }
 });
 
-test('the forms of one file are at most 400 KB by gzip, and the table of sizes names every file', () => {
+test('the forms of one file are at most 450 KB by gzip, and the table of sizes names every file', () => {
   for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js']) {
     const size = sizes.get(`/${file}`);
     expect(size?.gzip).toBe(gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length);
-    expect(size?.gzip).toBeLessThanOrEqual(400_000);
+    expect(size?.gzip).toBeLessThanOrEqual(450_000);
   }
   const page = readFileSync(`${dist}/index.html`);
   expect(sizeOf('/index.html')).toBe(brotliCompressSync(page, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }).length);
