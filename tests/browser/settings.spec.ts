@@ -52,3 +52,16 @@ test('the example is handled twice after a minute, and its changed line ends tha
     await expect(says(page)).toHaveText(words.codes.no_letters(words.deliveries('21')));
   });
 });
+
+test('a source connector is not told to skip records, and a file without a queue is not clean', async ({ page, opened }) => {
+  await opened();
+  await replace(field(page), settings('advice/source-connector.json'));
+  await expect(verdict(page)).toContainText(words.connectNote);
+  await expect(page.getByRole('button', { name: words.apply, exact: true })).toHaveCount(0);
+  await replace(field(page), settings('advice/function-fix.yaml'));
+  await expect(verdict(page)).toContainText(words.roleNote);
+  await press(page, words.apply);
+  await expect(verdict(page).getByRole('heading')).toHaveText(words.none);
+  await replace(field(page), "import { Job } from 'bullmq';\n");
+  await expect(page.getByRole('alert')).toContainText(words.refusals.not_recognized);
+});

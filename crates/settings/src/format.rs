@@ -40,8 +40,13 @@ pub enum Format {
 
 type Read = Result<(Format, Vec<Matter>), Mistake>;
 
-/// Recognises a text and reads it.
+/// Recognises a text and reads it. A text in which no queue was read is an error, never a clean result.
 pub(crate) fn read(text: &str, answers: &Answers, bounds: Bounds) -> Read {
+    let (format, matters) = dispatch(text, answers, bounds)?;
+    if matters.is_empty() { unknown() } else { Ok((format, matters)) }
+}
+
+fn dispatch(text: &str, answers: &Answers, bounds: Bounds) -> Read {
     let start = prompt(text);
     let body = &text[start..];
     if body.trim_start().starts_with(['{', '[']) {
@@ -53,7 +58,7 @@ pub(crate) fn read(text: &str, answers: &Answers, bounds: Bounds) -> Read {
     if is_terraform(text) {
         let stack = terraform::read(text, answers)?;
         let matters = stack.matters(text, answers, bounds);
-        return if matters.is_empty() { unknown() } else { Ok((Format::Terraform, matters)) };
+        return Ok((Format::Terraform, matters));
     }
     let documents = yaml::read(text);
     if let Ok(documents) = &documents
@@ -85,7 +90,7 @@ pub(crate) fn read(text: &str, answers: &Answers, bounds: Bounds) -> Read {
     }
     if celery::is_celery(text) {
         let matters = celery::read(text, answers);
-        return if matters.is_empty() { unknown() } else { Ok((Format::Celery, matters)) };
+        return Ok((Format::Celery, matters));
     }
     // What has the names of a template and is no YAML has a mistake that can be named.
     let is_yaml = text.lines().filter(|it| it.trim_end().ends_with(':') || it.contains(": ")).count() * 2

@@ -93,7 +93,7 @@ impl Group {
         Some(Edit { at: Span::new(span.to, span.to), text: format!(",{space}{new}") })
     }
 
-    fn is_braced(&self, text: &str) -> bool {
+    pub(crate) fn is_braced(&self, text: &str) -> bool {
         self.members.first().is_some_and(|(_, at, _)| text[..*at].trim_end().ends_with(['{', ',']))
     }
 }
@@ -115,7 +115,7 @@ pub(crate) fn beside(text: &str, name: Span, value: Span, new: &str, new_value: 
     Some(Edit { at: Span::new(end, end), text: line })
 }
 
-fn indent_of_line(text: &str, at: usize) -> &str {
+pub(crate) fn indent_of_line(text: &str, at: usize) -> &str {
     let start = text[..at].rfind('\n').map_or(0, |it| it + 1);
     let line = &text[start..];
     &line[..line.len() - line.trim_start().len()]
@@ -134,13 +134,9 @@ pub(crate) fn indent(text: &str, at: usize) -> Option<&str> {
 }
 
 impl Change {
-    /// The lines that edits change; there are two at most.
+    /// The lines that edits change.
     pub(crate) fn of(finding: Code, text: &str, mut edits: Vec<Edit>, value: Option<i64>) -> Option<Self> {
-        if let [first, second] = &edits[..]
-            && first.at.from > second.at.from
-        {
-            edits.swap(0, 1);
-        }
+        edits.sort_by_key(|it| it.at.from);
         let start = text[..edits.first()?.at.from].rfind('\n').map_or(0, |it| it + 1);
         let end = line_end(text, edits.iter().map(|it| it.at.to).max()?);
         let mut new = String::new();

@@ -1,186 +1,98 @@
-//! Whether a name fits a pattern: the part of regular expressions that people write into policies, and topics with `*` and `#`.
+//! Matches names against the patterns of RabbitMQ: regular expressions in policies, and `*` and `#` in topic bindings.
 
-/// Steps of a search at most; a pattern that needs more is not decided.
-const MOST_STEPS: u32 = 100_000;
+/// The longest policy pattern that is compiled, in bytes.
+const MAX_LENGTH: usize = 4096;
 
-/// Whether the pattern is found in the name; none for what is not read here.
-pub(crate) fn fits(pattern: &str, name: &str) -> Option<bool> {
-    let pattern: Vec<char> = pattern.chars().collect();
-    let name: Vec<char> = name.chars().collect();
-    let mut steps = 0;
-    for from in 0..=name.len() {
-        if either(&pattern, &name, from, &mut steps)? {
-            return Some(true);
-        }
-    }
-    Some(false)
+/// The most paths that a backtracking search may have to try; `regress` has no limit of its own.
+const MAX_PATHS: usize = 2_000_000;
+
+/// PCRE syntax that the libraries accept with another meaning.
+const MISREAD: [&str; 7] = ["*+", "++", "?+", "}+", r"\<", r"\>", "{,"];
+
+/// A compiled policy pattern. The broker uses PCRE.
+pub(crate) enum Pattern<'a> {
+    Linear(regex_lite::Regex),
+    Backtracking(regress::Regex, &'a str),
+    /// Invalid, or with syntax that only PCRE has.
+    Unsupported,
 }
 
-/// One of the ways that `|` parts. Groups with ways of their own are written out first.
-fn either(pattern: &[char], name: &[char], from: usize, steps: &mut u32) -> Option<bool> {
-    let mut depth = 0_u32;
-    let mut in_class = false;
-    let mut start = 0;
-    let mut open = None;
-    let mut at = 0;
-    while at < pattern.len() {
-        match pattern[at] {
-            '\\' => at += 1,
-            '[' => in_class = true,
-            ']' => in_class = false,
-            _ if in_class => {}
+impl<'a> Pattern<'a> {
+    pub(crate) fn new(source: &'a str) -> Self {
+        if source.len() > MAX_LENGTH || MISREAD.iter().any(|it| source.contains(it)) {
+            return Pattern::Unsupported;
+        }
+        if let Ok(regex) = regex_lite::Regex::new(source) {
+            return Pattern::Linear(regex);
+        }
+        let (source, flags) = source.strip_prefix("(?i)").map_or((source, ""), |rest| (rest, "i"));
+        // ECMAScript reads an escape that it lacks (`\Q`, `\Z`) as a letter, and a POSIX class as its characters.
+        let is_foreign = |it: char| it.is_ascii_alphabetic() && !"bBdDsSwW".contains(it);
+        if source.split('\\').skip(1).any(|it| it.starts_with(is_foreign))
+            || [":]", "[]", "[^]"].iter().any(|it| source.contains(it))
+            || source.matches(['(', '|']).count() > 128
+        {
+            return Pattern::Unsupported;
+        }
+        regress::Regex::with_flags(source, flags)
+            .map_or(Pattern::Unsupported, |it| Pattern::Backtracking(it, source))
+    }
+
+    /// Whether the pattern occurs in the name; `None` if that cannot be determined.
+    pub(crate) fn matches(&self, name: &str) -> Option<bool> {
+        match self {
+            Pattern::Linear(regex) => Some(regex.is_match(name)),
+            Pattern::Backtracking(regex, source) => {
+                let positions = name.len() + 1;
+                let starts = if source.starts_with('^') { 1 } else { positions };
+                (paths(&mut source.chars(), positions).saturating_mul(starts) <= MAX_PATHS)
+                    .then(|| regex.find(name).is_some())
+            }
+            Pattern::Unsupported => None,
+        }
+    }
+}
+
+/// Estimates from above the paths through a valid pattern, up to the end of the current group.
+fn paths(pattern: &mut std::str::Chars, positions: usize) -> usize {
+    let (mut alternatives, mut sequence, mut last) = (0_usize, 1_usize, 1_usize);
+    while let Some(next) = pattern.next() {
+        match next {
+            ')' => break,
+            '|' => {
+                alternatives = alternatives.saturating_add(sequence.saturating_mul(last));
+                (sequence, last) = (1, 1);
+            }
+            '?' => last = last.saturating_add(1),
+            '*' | '+' | '{' => {
+                last = last
+                    .saturating_pow(u32::try_from(positions).unwrap_or(u32::MAX))
+                    .saturating_mul(positions);
+            }
             '(' => {
-                if depth == 0 && open.is_none() {
-                    open = Some(at);
+                let is_lookaround =
+                    ["?=", "?!", "?<=", "?<!"].iter().any(|it| pattern.as_str().starts_with(it));
+                if pattern.as_str().starts_with('?') {
+                    pattern.next();
                 }
-                depth += 1;
+                let inner = paths(pattern, positions);
+                sequence = sequence.saturating_mul(last);
+                // A lookaround is atomic, so a cheap one adds no paths.
+                last = if is_lookaround && inner <= 8 * positions { 1 } else { inner };
             }
-            ')' => depth = depth.checked_sub(1)?,
-            '|' if depth == 0 => {
-                if either(&pattern[start..at], name, from, steps)? {
-                    return Some(true);
+            _ => {
+                let mut current = Some(next);
+                while let Some(character) = current {
+                    if character == '\\' {
+                        pattern.next();
+                    }
+                    current = if next == '[' && character != ']' { pattern.next() } else { None };
                 }
-                start = at + 1;
-                open = None;
+                (sequence, last) = (sequence.saturating_mul(last), 1);
             }
-            _ => {}
-        }
-        at += 1;
-    }
-    let way = &pattern[start..];
-    let Some(open) = open.filter(|it| *it >= start).map(|it| it - start) else {
-        return here(way, name, from, steps);
-    };
-    let close = closing(way, open)?;
-    // A group that repeats is not read.
-    if matches!(way.get(close + 1), Some('*' | '+' | '?' | '{')) {
-        return None;
-    }
-    let inside = &way[open + 1..close];
-    let inside = if let ['?', ':', rest @ ..] = inside { rest } else { inside };
-    if inside.first() == Some(&'?') {
-        return None;
-    }
-    for part in parts(inside) {
-        *steps += 1;
-        if *steps > MOST_STEPS {
-            return None;
-        }
-        let written = [&way[..open], part, &way[close + 1..]].concat();
-        if either(&written, name, from, steps)? {
-            return Some(true);
         }
     }
-    Some(false)
-}
-
-fn closing(pattern: &[char], open: usize) -> Option<usize> {
-    let mut depth = 0_u32;
-    let mut at = open;
-    while at < pattern.len() {
-        match pattern[at] {
-            '\\' => at += 1,
-            '(' => depth += 1,
-            ')' => {
-                depth -= 1;
-                if depth == 0 {
-                    return Some(at);
-                }
-            }
-            _ => {}
-        }
-        at += 1;
-    }
-    None
-}
-
-fn parts(inside: &[char]) -> Vec<&[char]> {
-    let mut depth = 0_i32;
-    inside
-        .split(|it| {
-            depth += i32::from(*it == '(') - i32::from(*it == ')');
-            *it == '|' && depth == 0
-        })
-        .collect()
-}
-
-/// A way without groups, from here on.
-fn here(pattern: &[char], name: &[char], at: usize, steps: &mut u32) -> Option<bool> {
-    *steps += 1;
-    if *steps > MOST_STEPS {
-        return None;
-    }
-    let Some(first) = pattern.first() else { return Some(true) };
-    match first {
-        '^' => return if at == 0 { here(&pattern[1..], name, at, steps) } else { Some(false) },
-        '$' => return if at == name.len() { here(&pattern[1..], name, at, steps) } else { Some(false) },
-        '*' | '+' | '?' | '{' | ')' => return None,
-        _ => {}
-    }
-    let length = match first {
-        '\\' => 2,
-        '[' => pattern.iter().skip(2).position(|it| *it == ']')? + 3,
-        _ => 1,
-    };
-    let (one, rest) = pattern.split_at_checked(length)?;
-    let (least, most, rest) = match rest.first() {
-        Some('*') => (0, usize::MAX, &rest[1..]),
-        Some('+') => (1, usize::MAX, &rest[1..]),
-        Some('?') => (0, 1, &rest[1..]),
-        Some('{') => return None,
-        _ => (1, 1, rest),
-    };
-    // A second `?` asks for the shortest, which changes no answer.
-    let rest = if most > 1 && rest.first() == Some(&'?') { &rest[1..] } else { rest };
-    let mut taken = 0;
-    loop {
-        if taken >= least && here(rest, name, at + taken, steps)? {
-            return Some(true);
-        }
-        let next = name.get(at + taken).copied();
-        if taken == most || !next.map_or(Some(false), |it| is_one(one, it))? {
-            return Some(false);
-        }
-        taken += 1;
-    }
-}
-
-fn is_one(one: &[char], letter: char) -> Option<bool> {
-    let class = |name: char| match name {
-        'd' => Some(letter.is_ascii_digit()),
-        'w' => Some(letter.is_ascii_alphanumeric() || letter == '_'),
-        's' => Some(letter.is_whitespace()),
-        name if name.is_alphanumeric() => None,
-        name => Some(name == letter),
-    };
-    match one {
-        ['.'] => Some(true),
-        ['\\', name] => class(*name),
-        ['[', inside @ .., ']'] => {
-            let (is_other, mut inside) =
-                if let ['^', rest @ ..] = inside { (true, rest) } else { (false, inside) };
-            let mut is_in = false;
-            while let Some(first) = inside.first() {
-                inside = match inside {
-                    ['\\', name, rest @ ..] => {
-                        is_in |= class(*name)?;
-                        rest
-                    }
-                    [from, '-', to, rest @ ..] => {
-                        is_in |= (*from..=*to).contains(&letter);
-                        rest
-                    }
-                    _ => {
-                        is_in |= *first == letter;
-                        &inside[1..]
-                    }
-                };
-            }
-            Some(is_in != is_other)
-        }
-        [only] => Some(*only == letter),
-        _ => None,
-    }
+    alternatives.saturating_add(sequence.saturating_mul(last))
 }
 
 /// Whether a routing key fits a binding of a topic exchange: `*` is one word, `#` any number of them.
@@ -206,7 +118,7 @@ pub(crate) fn routes(binding: &str, key: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{fits, routes};
+    use super::{Pattern, routes};
 
     #[test]
     fn a_policy_fits_as_the_broker_would_say() {
@@ -215,15 +127,16 @@ mod tests {
             ("^amq\\.", "billing", Some(false)),
             ("^pay\\.", "pay.in", Some(true)),
             ("^(orders|billing)$", "billing", Some(true)),
-            ("^(?!amq\\.).*", "billing", None),
+            ("^(?!amq\\.).*", "billing", Some(true)),
             ("^orders(\\.dlq)$", "orders", Some(false)),
             ("a|b$", "xb", Some(true)),
             ("^[a-c_]+-\\d+$", "ab_-17", Some(true)),
             ("", "any", Some(true)),
-            ("^(a+)+$", "aaaa", None),
-            ("x*x*x*x*x*x*x*x*y", "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxx", None),
+            ("^(a+)+$", "aaaa", Some(true)),
+            ("x*x*x*x*x*x*x*x*y", "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxx", Some(false)),
+            ("^(?!a)(x+)+y", "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxx", None),
         ] {
-            assert_eq!(fits(pattern, name), wanted, "{pattern}");
+            assert_eq!(Pattern::new(pattern).matches(name), wanted, "{pattern}");
         }
     }
 

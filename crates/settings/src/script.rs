@@ -40,10 +40,20 @@ pub(crate) fn read(text: &str, language: Language) -> Vec<Statement> {
             reader.string();
             continue;
         }
-        let name = reader.path();
+        let mut name = reader.path();
         if name.is_empty() {
             reader.at = from + first.len_utf8();
             continue;
+        }
+        // Celery's `conf["name"]` is `conf.name`.
+        if language == Language::Python
+            && name.ends_with("conf")
+            && reader.take_here("[")
+            && matches!(reader.peek(), b'"' | b'\'')
+            && let Value::Text(key) = reader.string()
+            && reader.take_here("]")
+        {
+            name = format!("{name}.{key}");
         }
         let span = Span::new(from, reader.at);
         let after = reader.at;

@@ -5,7 +5,7 @@ use super::table::{colored, columns, csv, plain};
 use super::time::length;
 use super::words::{Words, code_of};
 use super::{Around, Output};
-use settings::{Answers, Bounds, Finding, Harm, Hearing, Kind, Question, Report, judge};
+use settings::{Answers, Bounds, Code, Finding, Format, Harm, Hearing, Kind, Question, Report, judge};
 
 pub(super) const OPTIONS: &[(&str, Takes)] =
     &[("answer", Takes::Value), ("unread", Takes::Value), ("look", Takes::Value), ("busy", Takes::Value)];
@@ -101,6 +101,9 @@ fn shown(report: &Report, words: &Words, is_colored: bool) -> String {
             let parts = parts.into_iter().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(", ");
             text += &format!("  {harm}: {parts} ({})\n", code_of(finding.code));
             text += &mended(finding, words);
+            if let Some(note) = note(report.format, finding.code) {
+                text += &format!("    {}\n", words.setting_text(note));
+            }
         }
     }
     let mut asked: Vec<&Question> = Vec::new();
@@ -114,6 +117,15 @@ fn shown(report: &Report, words: &Words, is_colored: bool) -> String {
         text += &format!("\n{}\n{}", words.said("open"), columns(&asked.iter().map(row).collect::<Vec<_>>()));
     }
     text
+}
+
+/// The name of the sentence to read before acting on a finding.
+fn note(format: Format, code: Code) -> Option<&'static str> {
+    match (format, code) {
+        (Format::KafkaConnect, _) => Some("connectNote"),
+        (_, Code::PushDrops) => Some("roleNote"),
+        _ => None,
+    }
 }
 
 /// The lines to have instead of those that stand there.
@@ -133,6 +145,9 @@ fn mended(finding: &Finding, words: &Words) -> String {
 
 /// What the file does not say, as the page asks it.
 fn ask(question: &Question, words: &Words) -> String {
+    if let Some(names) = question.id.strip_prefix("policy:") {
+        return words.setting_text("policyMatches").replace("{}", &plain(names));
+    }
     match question.id.strip_prefix("value:") {
         None => words.setting("questions", &question.id),
         Some(name) => {

@@ -71,8 +71,20 @@ pub(crate) enum Redrive {
     },
 }
 
+/// How a function is declared; each form has its own property for a DLQ.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Declaration {
+    /// `AWS::Lambda::Function` or `aws_lambda_function`.
+    Resource,
+    /// `AWS::Serverless::Function`.
+    Sam,
+    /// A call of the public Terraform module.
+    Module,
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Function {
+    pub(crate) declaration: Declaration,
     pub(crate) name: String,
     pub(crate) own_name: Option<String>,
     pub(crate) timeout: Fact,

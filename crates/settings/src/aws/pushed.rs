@@ -1,6 +1,6 @@
 //! Functions that are called and not waited for: their messages lie in no queue.
 
-use super::{Function, LONGEST_RETENTION};
+use super::{Declaration, Function, LONGEST_RETENTION};
 use crate::code::Code;
 use crate::hearing::{Matter, Measure, Name};
 use crate::mend::{Change, Edit, Group, Syntax, indent, line_end};
@@ -15,42 +15,85 @@ pub(super) fn matter(function: &Function, text: &str) -> Matter {
     matter.facts = vec![(Name::Timeout, function.timeout.clone())];
     let count = function.retries.known().map(|it| it + 1);
     matter.measures = vec![(Code::PushDrops, Measure { tries: count, ..Measure::default() })];
-    let edits = function.group.as_ref().and_then(|it| add_dlq(it, text));
+    let edits = function.group.as_ref().and_then(|it| add_dlq(function, it, text));
     matter.mends.extend(edits.and_then(|it| Change::of(Code::PushDrops, text, it, None)));
     matter
 }
 
+/// Lambda rejects a DLQ that the function may not send to.
+const PERMISSION: &str = "The function's execution role needs sqs:SendMessage on this queue.";
+
 /// A DLQ for the function, and the queue that it is.
-fn add_dlq(group: &Group, text: &str) -> Option<Vec<Edit>> {
-    let end = if group.syntax == Syntax::Json { group.whole.to } else { line_end(text, group.whole.to) };
-    let at = |at: usize, text: String| Edit { at: Span::new(at, at), text };
-    let edits = match group.syntax {
-        Syntax::Terraform => {
-            let policy = "\n  dead_letter_config {\n    target_arn = aws_sqs_queue.dead_letters.arn\n  }\n";
-            let queue = format!(
-                "\n\nresource \"aws_sqs_queue\" \"dead_letters\" {{\n  message_retention_seconds = {LONGEST_RETENTION}\n}}"
-            );
-            vec![at(group.whole.to - 1, policy.to_owned()), at(end, queue)]
-        }
-        Syntax::Yaml => {
-            let space = indent(text, group.whole.from)?;
-            let policy =
-                group.set(text, "DeadLetterQueue", "{ Type: SQS, TargetArn: !GetAtt DeadLetters.Arn }")?;
-            let queue = format!(
-                "\n{space}DeadLetters:\n{space}  Type: AWS::SQS::Queue\n{space}  Properties: {{ MessageRetentionPeriod: {LONGEST_RETENTION} }}"
-            );
-            vec![policy, at(end, queue)]
-        }
-        // In JSON it is the plain resource, as no person writes SAM in JSON.
-        Syntax::Json => {
-            let target = r#"{ "TargetArn": { "Fn::GetAtt": ["DeadLetters", "Arn"] } }"#;
-            let space = indent(text, group.whole.from)?;
-            let queue = format!(
-                ",\n{space}\"DeadLetters\": {{ \"Type\": \"AWS::SQS::Queue\", \"Properties\": {{ \"MessageRetentionPeriod\": {LONGEST_RETENTION} }} }}"
-            );
-            vec![group.set(text, "DeadLetterConfig", target)?, at(end, queue)]
-        }
-        Syntax::Assignment => return None,
+fn add_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Edit>> {
+    match group.syntax {
+        Syntax::Terraform => terraform_dlq(function, group, text),
+        Syntax::Yaml | Syntax::Json => template_dlq(function, group, text),
+        Syntax::Assignment => None,
+    }
+}
+
+fn insert(at: usize, text: String) -> Edit {
+    Edit { at: Span::new(at, at), text }
+}
+
+/// A resource name that does not occur in the text yet.
+fn unused_name(base: &str, text: &str) -> Option<String> {
+    let numbered = (2..100).map(|number| format!("{base}{number}"));
+    std::iter::once(base.to_owned()).chain(numbered).find(|it| !text.contains(it))
+}
+
+fn terraform_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Edit>> {
+    let name = unused_name(&format!("{}_dlq", function.name.split('.').nth(1)?), text)?;
+    let arn = format!("aws_sqs_queue.{name}.arn");
+    let mut edits = if function.declaration == Declaration::Module {
+        vec![
+            group.set(text, "dead_letter_target_arn", &arn)?,
+            group.set(text, "attach_dead_letter_policy", "true")?,
+        ]
+    } else {
+        // A single-line block cannot contain another block.
+        indent(text, group.whole.to - 1)?;
+        vec![insert(group.whole.to - 1, format!("\n  dead_letter_config {{\n    target_arn = {arn}\n  }}\n"))]
     };
+    let queue = format!(
+        "\n\n# {PERMISSION}\nresource \"aws_sqs_queue\" \"{name}\" {{\n  message_retention_seconds = {LONGEST_RETENTION}\n}}"
+    );
+    edits.push(insert(line_end(text, group.whole.to), queue));
     Some(edits)
+}
+
+/// Inserts before the function and before its first property, which is valid however their values end.
+fn template_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Edit>> {
+    let name = unused_name(&format!("{}Dlq", function.name), text)?;
+    let is_sam = function.declaration == Declaration::Sam;
+    let key = if is_sam { "DeadLetterQueue" } else { "DeadLetterConfig" };
+    if group.members.iter().any(|(it, ..)| it == key) {
+        return None;
+    }
+    // Properties that a YAML alias brings in belong to another resource.
+    let first = group.members.iter().map(|(_, at, _)| *at).find(|at| *at > group.whole.from)?;
+    let gap = |at| indent(text, at).map_or_else(|| " ".to_owned(), |it| format!("\n{it}"));
+    let (queue, property) = if group.syntax == Syntax::Json {
+        let kind = if is_sam { r#""Type": "SQS", "# } else { "" };
+        (
+            format!(
+                r#""{name}": {{ "Type": "AWS::SQS::Queue", "Metadata": {{ "Comment": "{PERMISSION}" }}, "Properties": {{ "MessageRetentionPeriod": {LONGEST_RETENTION} }} }},"#
+            ),
+            format!(r#""{key}": {{ {kind}"TargetArn": {{ "Fn::GetAtt": ["{name}", "Arn"] }} }},"#),
+        )
+    } else {
+        let space = indent(text, group.whole.from)?;
+        let kind = if is_sam { "Type: SQS, " } else { "" };
+        let comma = if group.is_braced(text) { "," } else { "" };
+        (
+            format!(
+                "{name}:\n{space}  # {PERMISSION}\n{space}  Type: AWS::SQS::Queue\n{space}  Properties: {{ MessageRetentionPeriod: {LONGEST_RETENTION} }}"
+            ),
+            format!("{key}: {{ {kind}TargetArn: !GetAtt {name}.Arn }}{comma}"),
+        )
+    };
+    Some(vec![
+        insert(group.whole.from, queue + &gap(group.whole.from)),
+        insert(first, property + &gap(first)),
+    ])
 }

@@ -16,6 +16,8 @@ pub(crate) fn is_program(text: &str) -> bool {
     let has = |it: &str| code.contains(it);
     has("'bullmq'")
         || has("\"bullmq\"")
+        || has("@nestjs/bullmq")
+        || has("BullModule.")
         || (has("new Queue(") && (has("removeOnFail") || has("defaultJobOptions")))
 }
 
@@ -31,9 +33,22 @@ pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
     };
     let workers: Vec<_> = named("Worker").map(|(_, listed)| listed).collect();
     let mut matters = Vec::new();
-    for (_, listed) in named("Queue") {
-        let Some(queue) = listed.first().and_then(Node::name) else { continue };
-        let options = listed.get(1).and_then(|it| it.get("defaultJobOptions"));
+    let mut queues: Vec<_> = named("Queue")
+        .filter_map(|(_, listed)| Some((listed.first()?.name()?, listed.get(1).and_then(job_options))))
+        .collect();
+    // In NestJS a queue without job options has those of `forRoot`, which may be in another file.
+    let unknown = Node::new(Value::Unknown("defaultJobOptions".to_owned()), 0, 0);
+    let inherited = |queue: &Node| {
+        let key = queue.get("configKey").and_then(Node::name);
+        let mut roots = calls().filter(|(name, _)| *name == "BullModule.forRoot");
+        let root = roots.find(|(_, listed)| listed.iter().rev().nth(1).and_then(Node::name) == key);
+        root.map_or(Some(&unknown), |(_, listed)| listed.last().and_then(job_options))
+    };
+    for queue in named("registerQueue").flat_map(|(_, listed)| listed) {
+        let options = job_options(queue).or_else(|| inherited(queue));
+        queues.extend(queue.get("name").and_then(Node::name).map(|name| (name, options)));
+    }
+    for (queue, options) in queues {
         let is_own = |worker: &&&Vec<Node>| worker.first().and_then(Node::name) == Some(queue);
         let worker = workers.iter().find(is_own).and_then(|it| it.get(2));
         // Where jobs are added here, their own options count.
@@ -64,6 +79,11 @@ pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
     matters
 }
 
+/// The default job options in the options of a queue; unknown if those are.
+fn job_options(options: &Node) -> Option<&Node> {
+    if matches!(options.value, Value::Unknown(_)) { Some(options) } else { options.get("defaultJobOptions") }
+}
+
 /// Whether failed jobs are removed at once: `true`, or to keep none of them.
 fn removes(node: Option<&Node>, answers: &Answers) -> Fact {
     let Some(node) = node else { return Fact::default(0) };
@@ -88,8 +108,14 @@ fn matter(
     answers: &Answers,
 ) -> Matter {
     let option = |name: &str| job.and_then(|it| it.get(name)).or_else(|| options?.get(name));
-    let attempts = Fact::count(option("attempts"), "attempts", Some(1), answers);
-    let removed = removes(option("removeOnFail").or_else(|| worker?.get("removeOnFail")), answers);
+    // Options that are defined elsewhere are unknown, not the defaults.
+    let imported = |name: &str| {
+        Some(Node { value: Value::Unknown(format!("{}.{name}", options?.name()?)), span: options?.span })
+    };
+    let attempts =
+        Fact::count(option("attempts").or(imported("attempts").as_ref()), "attempts", Some(1), answers);
+    let removal = option("removeOnFail").or_else(|| worker?.get("removeOnFail"));
+    let removed = removes(removal.or(imported("removeOnFail").as_ref()), answers);
     let lock =
         Fact::milliseconds(worker.and_then(|it| it.get("lockDuration")), "lockDuration", Some(LOCK), answers);
     let is_renewed = worker.and_then(|it| it.get("skipLockRenewal")).and_then(Node::truth) != Some(true);
@@ -132,6 +158,7 @@ fn matter(
 }
 
 fn line(text: &str, like: &Member) -> Option<Edit> {
-    let name = Span::new(like.at, like.at + like.name.len());
+    let quotes = if text[like.at..].starts_with(['"', '\'']) { 2 } else { 0 };
+    let name = Span::new(like.at, like.at + like.name.len() + quotes);
     beside(text, name, like.node.span, "attempts", "5").filter(|it| it.text.ends_with(','))
 }

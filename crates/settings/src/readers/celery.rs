@@ -1,106 +1,37 @@
 //! Celery: settings of the app, in a module, in calls, or in Django's capital letters.
 
+use super::celery_config::{Found, NAMES, app_settings, task_options};
+use super::celery_fixes::fixes;
 use super::rabbitmq::CONSUMER_TIMEOUT;
 use crate::code::Code;
 use crate::fact::{Answers, Fact};
 use crate::hearing::{Answer, Ask, Kind, Matter, Measure, Name};
-use crate::mend::{Change, beside};
 use crate::order::Rules;
-use crate::script::{Given, Language, Statement, read as statements};
-use crate::tree::{Node, Span};
+use crate::script::{Given, Language, read as statements};
+use crate::tree::Node;
 
 /// How long a task is hidden when nobody sets it, in milliseconds.
 const REDIS_LEASE: i64 = 3_600_000;
 const SQS_LEASE: i64 = 1_800_000;
 
-/// Names by which settings are known, the present one first.
-const NAMES: [[&str; 3]; 7] = [
-    ["task_acks_late", "acks_late", "task_acks_late"],
-    ["task_reject_on_worker_lost", "reject_on_worker_lost", "task_reject_on_worker_lost"],
-    ["task_time_limit", "celeryd_task_time_limit", "time_limit"],
-    ["task_soft_time_limit", "celeryd_task_soft_time_limit", "soft_time_limit"],
-    ["broker_url", "broker", "broker_read_url"],
-    ["broker_transport_options", "transport_options", "broker_transport_options"],
-    ["task_serializer", "result_backend", "timezone"],
-];
-
-/// A setting that was found, with the places of its name and its value.
-#[derive(Clone, Debug)]
-struct Found {
-    key: &'static str,
-    written: String,
-    name: Span,
-    node: Node,
-}
-
-/// The present name of a setting, in whatever letters and with whatever prefix it stands.
-fn key(written: &str) -> Option<&'static str> {
-    let last = written.rsplit('.').next().unwrap_or(written).to_ascii_lowercase();
-    let bare = last.strip_prefix("celery_").unwrap_or(&last);
-    NAMES.iter().find(|names| names.contains(&bare) || names.contains(&last.as_str())).map(|names| names[0])
-}
-
-fn collect(all: &[Statement]) -> Vec<Found> {
-    let mut found = Vec::new();
-    let mut add = |written: &str, at: usize, node: &Node| {
-        if let Some(key) = key(written) {
-            let name = Span::new(at, at + written.len());
-            found.push(Found { key, written: written.to_owned(), name, node: node.clone() });
-        }
-    };
-    for statement in all {
-        match &statement.given {
-            Given::Value(node) => {
-                add(&statement.name, statement.span.from, node);
-                // `CELERY = { … }`: a dictionary of settings.
-                for member in node.members() {
-                    add_member(&mut add, member);
-                }
-            }
-            Given::Call(listed, named) => {
-                let last = statement.name.rsplit('.').next().unwrap_or_default();
-                if matches!(last, "update" | "Celery" | "dict" | "add_defaults") {
-                    let maps = listed.iter().chain([named]);
-                    maps.flat_map(Node::members).for_each(|it| add_member(&mut add, it));
-                }
-            }
-        }
-    }
-    found
-}
-
-fn add_member(add: &mut impl FnMut(&str, usize, &Node), member: &crate::tree::Member) {
-    add(&member.name, member.at, &member.node);
-}
-
 /// Whether a program has settings of Celery.
 pub(crate) fn is_celery(text: &str) -> bool {
     let all = text.to_ascii_lowercase();
-    let named = NAMES.iter().take(6).any(|it| all.contains(it[0]))
+    let named = NAMES.iter().take(6).any(|it| all.contains(it.0) || text.contains(it.1))
         || all.contains("shared_task")
         || all.contains("celery(");
-    named && (all.contains(" = ") || all.contains('=')) && !all.contains("kafkalistener")
+    named && (all.contains('=') || all.contains("conf.update(")) && !all.contains("kafkalistener")
 }
 
 pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
     let all = statements(text, Language::Python);
-    let app = collect(&all);
+    let app = app_settings(text, &all);
     let mut matters = Vec::new();
     // A task's own options count before those of the app.
     for statement in &all {
         let last = statement.name.rsplit('.').next().unwrap_or_default();
         if let (Given::Call(_, named), "task" | "shared_task") = (&statement.given, last) {
-            let mut own = Vec::new();
-            let mut add = |written: &str, at: usize, node: &Node| {
-                let key = key(written);
-                own.extend(key.map(|key| Found {
-                    key,
-                    written: written.to_owned(),
-                    name: Span::new(at, at + written.len()),
-                    node: node.clone(),
-                }));
-            };
-            named.members().iter().for_each(|it| add_member(&mut add, it));
+            let own = task_options(named);
             if !own.is_empty() {
                 let rest = &text[statement.span.to..];
                 let task = rest.split("def ").nth(1).and_then(|it| it.split('(').next()).unwrap_or("task");
@@ -192,7 +123,7 @@ fn matter(text: &str, name: &str, found: &[Found], answers: &Answers) -> Matter 
         }
     }
     // A broker's own limit stands in its own file.
-    matter.mends = mends(text, found, lease.known().filter(|_| !is_broker || !limit.is_set()), &limit);
+    matter.mends = fixes(text, found, lease.known().filter(|_| !is_broker || !limit.is_set()), &limit);
     matter.facts = vec![
         (Name::AcksLate, late),
         (Name::RejectsLost, rejects),
@@ -200,56 +131,4 @@ fn matter(text: &str, name: &str, found: &[Found], answers: &Answers) -> Matter 
         (Name::Lease, lease),
     ];
     matter
-}
-
-/// Lines in the style of a setting that is already there.
-fn mends(text: &str, found: &[Found], lease: Option<i64>, limit: &Fact) -> Vec<Change> {
-    let new = |code: Code, settings: &[(&str, String)], value: Option<i64>| {
-        let edits = found.iter().rev().find_map(|like| {
-            // The prefix and the letters of the file: `CELERY_TASK_TIME_LIMIT`, `app.conf.task_time_limit`.
-            let last = like.written.rsplit('.').next()?;
-            let path = &like.written[..like.written.len() - last.len()];
-            let is_capital = last.chars().all(|it| !it.is_lowercase());
-            let prefix = if last.to_ascii_lowercase().starts_with("celery_") { &last[..7] } else { "" };
-            let write = |it: &str| if is_capital { it.to_ascii_uppercase() } else { it.to_owned() };
-            let line = |(name, value): &(&str, String)| {
-                beside(text, like.name, like.node.span, &format!("{path}{prefix}{}", write(name)), value)
-            };
-            settings.iter().map(line).collect::<Option<Vec<_>>>()
-        })?;
-        Change::of(code, text, edits, value)
-    };
-    let truth = || "True".to_owned();
-    let mut mends = vec![
-        new(Code::CrashLoses, &[("task_acks_late", truth()), ("task_reject_on_worker_lost", truth())], None),
-        new(Code::WorkerLostAcked, &[("task_reject_on_worker_lost", truth())], None),
-    ];
-    if let Some(lease) = lease {
-        let options = found.iter().rev().find(|it| it.key == "broker_transport_options");
-        let mend = match (limit.known(), options.and_then(|it| it.node.get("visibility_timeout"))) {
-            // A run that may take longer needs a longer lease.
-            (Some(limit), Some(said)) => {
-                let value = limit / 1000 * 6 / 5;
-                Change::of(
-                    Code::RunOutlivesLease,
-                    text,
-                    vec![crate::mend::Edit { at: said.span, text: value.to_string() }],
-                    Some(value * 1000),
-                )
-            }
-            (Some(limit), None) => {
-                let value = limit / 1000 * 6 / 5;
-                let options = format!("{{\"visibility_timeout\": {value}}}");
-                new(Code::RunOutlivesLease, &[("broker_transport_options", options)], Some(value * 1000))
-            }
-            // Without a limit no lease is long enough.
-            (None, _) => new(
-                Code::RunOutlivesLease,
-                &[("task_time_limit", (lease / 1000 * 4 / 5).to_string())],
-                Some(lease * 4 / 5),
-            ),
-        };
-        mends.push(mend);
-    }
-    mends.into_iter().flatten().collect()
 }

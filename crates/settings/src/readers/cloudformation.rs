@@ -1,7 +1,9 @@
 //! Templates of AWS, in JSON and YAML, and SAM's shorter resources.
 
 use super::terraform::{is_stream, partial, redrive, sources};
-use crate::aws::{BATCH, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY};
+use crate::aws::{
+    BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY,
+};
 use crate::fact::{Answers, Fact};
 use crate::mend::{Group, Syntax};
 use crate::tree::{Member, Node, Span, Value};
@@ -44,7 +46,7 @@ pub(crate) fn read(template: &Node, syntax: Syntax, answers: &Answers) -> Stack 
             "AWS::SQS::Queue" => stack.queues.push(reader.queue(name, &properties, Some(group))),
             "AWS::Lambda::Function" => {
                 letterbox(&properties, &["DeadLetterConfig", "TargetArn"], &mut stack);
-                stack.functions.push(reader.function(name, &properties, group));
+                stack.functions.push(reader.function(name, Declaration::Resource, &properties, group));
             }
             "AWS::Lambda::Alias" | "AWS::Lambda::Version" => {
                 let function = properties.get("FunctionName").and_then(Node::name).unwrap_or_default();
@@ -59,7 +61,7 @@ pub(crate) fn read(template: &Node, syntax: Syntax, answers: &Answers) -> Stack 
                     &["EventInvokeConfig", "DestinationConfig", "OnFailure", "Destination"],
                     &mut stack,
                 );
-                let mut function = reader.function(name.clone(), &properties, group);
+                let mut function = reader.function(name.clone(), Declaration::Sam, &properties, group);
                 reader.events(&name, &properties, &mut function, &mut stack);
                 stack.functions.push(function);
             }
@@ -258,17 +260,16 @@ impl Reader<'_> {
         }
     }
 
-    fn function(&self, name: String, properties: &Node, group: Group) -> Function {
+    fn function(&self, name: String, declaration: Declaration, properties: &Node, group: Group) -> Function {
+        let dlq = if declaration == Declaration::Sam { "DeadLetterQueue" } else { "DeadLetterConfig" };
         let reserved = "ReservedConcurrentExecutions";
         let mut function = Function {
             name,
             own_name: properties.get("FunctionName").and_then(Node::text).map(str::to_owned),
             timeout: self.seconds(properties, "Timeout", TIMEOUT),
             reserved: Fact::count(properties.get(reserved), reserved, None, self.answers),
-            keeps_failures: properties
-                .get("DeadLetterConfig")
-                .or(properties.get("DeadLetterQueue"))
-                .is_some(),
+            declaration,
+            keeps_failures: properties.get(dlq).is_some(),
             is_pushed: false,
             retries: Fact::default(2),
             group: Some(group),

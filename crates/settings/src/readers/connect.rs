@@ -29,6 +29,25 @@ pub(crate) fn config(node: &Node) -> Option<Node> {
     Some(config)
 }
 
+/// Whether the connector is a sink, the only kind that has a DLQ; `None` for an excerpt without class and topics.
+fn is_sink(config: &Node) -> Option<bool> {
+    let class = config.get("connector.class").and_then(Node::name).map(str::to_ascii_lowercase);
+    // The class comes first: some sources, such as those of MirrorMaker, have `topics` too.
+    if let Some(class) = &class {
+        let name = class.rsplit('.').next().unwrap_or(class).replace("resource", "");
+        let (sink, source) = (name.rfind("sink"), name.rfind("source"));
+        if sink != source {
+            return Some(sink > source);
+        }
+        if name.starts_with("mirror") || class.starts_with("io.debezium.") || class.contains(".source.") {
+            return Some(false);
+        }
+    }
+    let is_set = |key| config.get(key).is_some_and(|it| it.text().is_none_or(|it| !it.trim().is_empty()));
+    let has_topics = is_set("topics") || is_set("topics.regex");
+    (has_topics || class.is_some()).then_some(has_topics)
+}
+
 pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answers: &Answers) -> Matter {
     let get = |key: &str| config.get(key);
     let tolerance = get("errors.tolerance");
@@ -43,8 +62,11 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
         };
     let topic =
         get("errors.deadletterqueue.topic.name").and_then(Node::name).filter(|it| !it.trim().is_empty());
+    let is_sink = is_sink(config).or(answers.truth("sink_connector"));
+    let is_source = is_sink == Some(false);
+    let topic = topic.filter(|_| !is_source);
     let goes_on = tolerates.known() == Some(1);
-    let reports = answers.truth("connector_reports");
+    let reports = answers.truth("connector_reports").filter(|_| !is_source);
     let rules = Rules {
         tries: 2,
         has_letters: true,
@@ -54,8 +76,12 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
     };
     let mut matter = Matter::new(get("name").and_then(Node::text).unwrap_or(name).to_owned(), rules);
     matter.dlq = topic.map(str::to_owned);
+    if is_sink.is_none() && goes_on {
+        let drops = Rules { failure_drops: true, ..rules };
+        matter.asks.push(Ask::new("sink_connector", Kind::Truth, vec![(Answer::No, drops, None)]));
+    }
     // Neither setting covers what the connector itself throws.
-    if goes_on && reports.is_none() {
+    if goes_on && reports.is_none() && !is_source {
         let stops = Rules { failure_stops: true, failure_drops: false, ..rules };
         matter.asks.push(Ask::new("connector_reports", Kind::Truth, vec![(Answer::No, stops, None)]));
     }
@@ -66,6 +92,13 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
         matter.asks.push(Ask::new("tolerates_all", Kind::Truth, replies));
     }
     let quote = |it: &str| if syntax == Syntax::Json { format!("\"{it}\"") } else { it.to_owned() };
+    matter.facts.push((Name::Tolerance, tolerates));
+    if is_sink != Some(true) {
+        // Without a DLQ, only stopping the task keeps a failed record.
+        let stop = tolerance.map(|it| crate::mend::Edit { at: it.span, text: quote("none") });
+        matter.mends.extend(stop.and_then(|it| Change::of(Code::NoLetters, text, vec![it], None)));
+        return matter;
+    }
     let own = matter.queue.clone();
     let group = Group::of(config, syntax, config.span);
     let line = |key: &str, value: &str| match syntax {
@@ -88,6 +121,5 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
     ];
     matter.mends =
         mends.into_iter().filter_map(|(code, edits)| Change::of(code, text, edits?, None)).collect();
-    matter.facts.push((Name::Tolerance, tolerates));
     matter
 }

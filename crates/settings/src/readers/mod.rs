@@ -4,6 +4,8 @@ pub(crate) mod terraform;
 pub(crate) mod cloudformation;
 pub(crate) mod rabbitmq;
 pub(crate) mod celery;
+mod celery_config;
+mod celery_fixes;
 pub(crate) mod connect;
 pub(crate) mod spring;
 pub(crate) mod bullmq;

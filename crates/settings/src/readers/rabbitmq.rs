@@ -5,8 +5,9 @@ use crate::fact::{Answers, Fact};
 use crate::hearing::{Answer, Ask, Kind, Matter, Measure, Name};
 use crate::mend::{Change, Edit, Group, Syntax, indent};
 use crate::order::Rules;
-use crate::pattern::{fits, routes};
+use crate::pattern::{Pattern, routes};
 use crate::tree::{Node, Span};
+use std::collections::BTreeMap;
 
 /// How long a broker waits for an acknowledgement, in milliseconds.
 pub(crate) const CONSUMER_TIMEOUT: i64 = 1_800_000;
@@ -54,20 +55,47 @@ pub(crate) fn read(node: &Node, text: &str, answers: &Answers) -> Vec<Matter> {
         _ if !listed.is_empty() => (listed, &[][..]),
         _ => (of("queues"), of("policies")),
     };
-    let broker = Broker {
+    let mut broker = Broker {
         node,
         text,
         answers,
         version: version(node, answers),
         queues,
         policies,
+        selections: BTreeMap::new(),
         // Without exchanges and bindings in the paste nothing can be said of them.
         is_whole: node.get("bindings").is_some() && node.get("exchanges").is_some(),
     };
     if queues.is_empty() {
-        return policies.iter().map(|it| broker.policy_alone(it)).collect();
+        return policies.iter().filter(|it| affects_delivery(it)).map(|it| broker.policy_alone(it)).collect();
     }
+    let compile =
+        |it| Node::get(it, "pattern").and_then(Node::text).map_or(Pattern::Unsupported, Pattern::new);
+    let patterns: Vec<_> = policies.iter().map(compile).collect();
+    broker.selections = queues.iter().map(|it| (it.span.from, broker.select(it, &patterns))).collect();
     queues.iter().filter_map(|it| broker.queue(it)).collect()
+}
+
+/// Whether a policy says anything about how queues deliver or drop messages, unlike one for mirroring or federation.
+fn affects_delivery(policy: &Node) -> bool {
+    let keys = [
+        "dead-letter-",
+        "delivery-limit",
+        "consumer-timeout",
+        "message-ttl",
+        "max-length",
+        "overflow",
+        "expires",
+    ];
+    let definition = policy.get("definition").map_or(&[][..], Node::members);
+    definition.iter().any(|it| keys.iter().any(|key| it.name.starts_with(key)))
+}
+
+/// The result of matching all policies against one queue.
+struct Selection<'a> {
+    policy: Option<&'a Node>,
+    /// A question ID for each policy that would take precedence if its unsupported pattern matched.
+    questions: Vec<String>,
 }
 
 struct Broker<'a> {
@@ -77,6 +105,8 @@ struct Broker<'a> {
     version: Option<i64>,
     queues: &'a [Node],
     policies: &'a [Node],
+    /// By the offset of the queue in the text.
+    selections: BTreeMap<usize, Selection<'a>>,
     is_whole: bool,
 }
 
@@ -126,8 +156,14 @@ impl<'a> Broker<'a> {
 
     /// The one policy that applies: of those that fit, the one of the highest priority.
     fn policy(&self, queue: &Node) -> Option<&'a Node> {
+        self.selections.get(&queue.span.from)?.policy
+    }
+
+    /// A policy whose pattern cannot be evaluated protects no queue until the user confirms that it matches.
+    fn select(&self, queue: &Node, patterns: &[Pattern]) -> Selection<'a> {
         let kind = self.queue_type(queue);
-        let applies = |policy: &&Node| {
+        let (mut matching, mut unknown) = (Vec::new(), Vec::new());
+        for (policy, pattern) in self.policies.iter().zip(patterns) {
             let is_for = match policy.get("apply-to").and_then(Node::text) {
                 None | Some("all" | "queues") => true,
                 Some("classic_queues") => kind == QueueType::Classic,
@@ -135,11 +171,20 @@ impl<'a> Broker<'a> {
                 Some("streams") => kind == QueueType::Stream,
                 _ => false,
             };
-            let pattern = policy.get("pattern").and_then(Node::text).unwrap_or_default();
-            is_for && vhost(policy) == vhost(queue) && fits(pattern, name(queue)).unwrap_or(true)
-        };
-        let priority = |it: &&Node| it.get("priority").and_then(Node::thousandths).unwrap_or_default();
-        self.policies.iter().filter(applies).max_by_key(priority)
+            if !is_for || vhost(policy) != vhost(queue) {
+                continue;
+            }
+            let id = || format!("policy:{}/{}", name(policy), name(queue));
+            match pattern.matches(name(queue)).or_else(|| self.answers.truth(&id())) {
+                Some(true) => matching.push(policy),
+                Some(false) => {}
+                None => unknown.push((policy, id())),
+            }
+        }
+        let priority = |it: &Node| it.get("priority").and_then(Node::thousandths).unwrap_or_default();
+        let policy = matching.into_iter().max_by_key(|it| priority(it));
+        unknown.retain(|(it, _)| Some(priority(it)) >= policy.map(priority));
+        Selection { policy, questions: unknown.into_iter().map(|(_, id)| id).collect() }
     }
 
     /// A setting of a queue: its own argument counts before the policy.
@@ -336,7 +381,12 @@ impl<'a> Broker<'a> {
         matter.dlq = found.first().map(|it| name(it).to_owned());
         matter.measures =
             vec![(Code::NoLetters, Measure { tries: limit.known().map(|it| it + 1), ..Measure::default() })];
-        matter.mends = self.mends(queue, &found);
+        let questions = &self.selections.get(&queue.span.from)?.questions;
+        matter.asks.extend(questions.iter().map(|id| Ask::new(id, Kind::Truth, Vec::new())));
+        // Only one policy applies, so a new one could displace the one in question.
+        if questions.is_empty() {
+            matter.mends = self.mends(queue, &found);
+        }
         let is_unsure = matches!(arrival, Some(Arrival::Unknown));
         let timeout = self.setting(queue, "consumer-timeout");
         self.ask(&mut matter, &limit, timeout, kind, is_unsure);

@@ -54,7 +54,9 @@ pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
             .unwrap_or("sidekiq");
         matters.push(matter(text, name, options.get("retry"), options.get("dead"), fetches, answers));
     }
-    if matters.is_empty() {
+    let has_job =
+        ["Sidekiq::Job", "Sidekiq::Worker", "Sidekiq::IterableJob"].iter().any(|it| code.contains(it));
+    if matters.is_empty() && (has_job || fetches.is_some()) {
         matters.push(matter(text, "sidekiq", None, None, fetches, answers));
     }
     matters

@@ -37,20 +37,32 @@ fn at<'a>(node: &'a Node, path: &str) -> Option<&'a Node> {
 }
 
 pub(crate) fn is_properties(node: &Node) -> bool {
-    at(node, "spring.kafka").is_some() || node.members().iter().any(|it| it.name.starts_with("spring.kafka."))
+    // A producer alone has no consumer settings to check.
+    let has = |section: &str| has_section(node, &format!("spring.kafka{section}"));
+    has(".consumer") || has(".listener") || (has("") && !has(".producer"))
+}
+
+/// Whether anything is set at or below a dotted path.
+fn has_section(node: &Node, path: &str) -> bool {
+    at(node, path).is_some()
+        || node.members().iter().any(|it| {
+            it.name.starts_with(&format!("{path}."))
+                || path.strip_prefix(&format!("{}.", it.name)).is_some_and(|rest| has_section(&it.node, rest))
+        })
 }
 
 pub(crate) fn is_program(text: &str) -> bool {
     let code = uncommented(text, Language::Braces);
-    [
-        "DefaultErrorHandler",
-        "@KafkaListener",
-        "@RetryableTopic",
-        "SeekToCurrentErrorHandler",
-        "springframework.kafka",
-    ]
-    .iter()
-    .any(|it| code.contains(it))
+    let has = |names: &[&str]| names.iter().any(|it| code.contains(it));
+    has(&["DefaultErrorHandler", "@KafkaListener", "@RetryableTopic", "SeekToCurrentErrorHandler"])
+        || (has(&["springframework.kafka"])
+            && has(&[
+                "kafka.listener",
+                "ListenerContainer",
+                "ConsumerFactory",
+                "ConsumerConfig",
+                "RetryTopic",
+            ]))
 }
 
 /// The application's properties.

@@ -1,6 +1,8 @@
 //! Terraform: queues, functions and what connects them, also by the two modules that most projects take.
 
-use crate::aws::{BATCH, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY};
+use crate::aws::{
+    BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY,
+};
 use crate::expression::{MISSING, Names, evaluate, filled, member};
 use crate::fact::{Answers, Fact};
 use crate::hcl::{self, Attribute, Block, Body};
@@ -403,6 +405,7 @@ impl Reader<'_, '_> {
         let answers = self.names.answers;
         let reserved = "reserved_concurrent_executions";
         Function {
+            declaration: Declaration::Resource,
             name,
             own_name: self.value("function_name").and_then(|it| it.text().map(str::to_owned)),
             timeout: self.seconds("timeout", TIMEOUT),
@@ -507,12 +510,27 @@ impl Reader<'_, '_> {
                         Fact::seconds(Some(&kept), "dlq_message_retention_seconds", None, answers);
                     letterbox.redrive = Redrive::None;
                     letterbox.own_name = None;
+                    // A fix for the DLQ edits the `dlq_` arguments; the others configure the source queue.
+                    let group = self.group();
+                    let members = group.members.iter().filter_map(|(name, at, value)| {
+                        Some((name.strip_prefix("dlq_")?.to_owned(), *at, *value))
+                    });
+                    letterbox.group = Some(Group { members: members.collect(), ..group });
                     stack.queues.push(letterbox);
                 }
             }
             stack.queues.push(queue);
         } else if source.contains("/lambda/") || source.contains("terraform-aws-lambda") {
-            stack.functions.push(self.function(name.clone()));
+            let targets = ["dead_letter_target_arn", "destination_on_failure"].map(|it| self.link(it));
+            let has_async_config =
+                self.value("create_async_event_config").is_some_and(|it| it.truth() != Some(false));
+            let keeps_failures = !targets[0].is_empty() || (has_async_config && !targets[1].is_empty());
+            stack.letterboxes.extend(targets.into_iter().filter(|it| !it.is_empty()));
+            stack.functions.push(Function {
+                declaration: Declaration::Module,
+                keeps_failures,
+                ..self.function(name.clone())
+            });
             let mappings = self.value("event_source_mapping");
             for mapping in mappings.iter().flat_map(Node::members) {
                 let node = &mapping.node;

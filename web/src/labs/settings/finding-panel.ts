@@ -124,7 +124,11 @@ export function findingPanel(kind: Kind, chosen: Chosen, doing: Actions, words: 
   // What can be played comes first, as it is what is opened.
   const findings = [...hearing.findings].sort((one, other) => Number(other.run.length > 0) - Number(one.run.length > 0));
   const event = isPlaying ? run[shown - 1]?.event : undefined;
-  const price = tried === undefined && mend ? words.prices[finding.code]?.(mend.value === null ? '' : say.time(mend.value)) : '';
+  const isConnect = kind === 'kafka-connect';
+  const note = isConnect ? words.connectNote : finding.code === 'push_drops' ? words.roleNote : '';
+  // The fix for a source connector adds no DLQ, so the note states the trade-off instead.
+  const hasPrice = !(isConnect && finding.code === 'no_letters');
+  const price = tried === undefined && mend && hasPrice ? words.prices[finding.code]?.(mend.value === null ? '' : say.time(mend.value)) : '';
   const play = html`<button class=${hasPlayed ? '' : 'next'} @click=${isPlaying ? doing.skip : doing.play}>${isPlaying ? words.skip : hasPlayed ? words.again : words.play}</button>`;
   return html`${hearing.findings.length > 1
       ? html`<div class="ways" role="group" aria-label=${words.ways(say.count(hearing.findings.length), false)}>
@@ -148,6 +152,7 @@ export function findingPanel(kind: Kind, chosen: Chosen, doing: Actions, words: 
       <span role="status">${copied}</span>
     </div>
     ${mend ? changed(mend, words) : html`<p class="note">${words.noMend}</p>`}
+    ${note ? html`<p class="note">${note}</p>` : nothing}
     ${turn ? slider(turn, own, tried, doing, words, say) : nothing}
     <details>
       <summary>${words.why}</summary>

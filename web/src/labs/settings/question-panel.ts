@@ -31,6 +31,7 @@ interface Actions {
 }
 
 export function told({ id, kind }: Question, words: SettingsText): string {
+  if (id.startsWith('policy:')) return words.policyMatches.replace('{}', () => id.slice('policy:'.length));
   const name = id.startsWith('value:') ? id.slice('value:'.length) : undefined;
   if (name === undefined) return words.questions[id] ?? id;
   return kind === 'truth' ? words.isUsed(name) : words.value(name);
