@@ -13,9 +13,18 @@ addEventListener('activate', (event) => {
   event.waitUntil(caches.keys().then((names) => Promise.all(names.filter(isOlder).map((name) => caches.delete(name)))));
 });
 
+/** The cached response, if any. Many hosts redirect `x.html` to `x`, so a page is found under both addresses. */
+async function cached(request) {
+  const cache = await caches.open(version);
+  const exact = await cache.match(request, { ignoreSearch: true });
+  if (request.mode !== 'navigate') return exact;
+  const page = exact ?? (await cache.match(`${location.origin}${new URL(request.url).pathname}.html`));
+  // Browsers reject a redirected response to a navigation. A copy has no redirect history.
+  return page?.redirected ? new Response(page.body, page) : page;
+}
+
 addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || new URL(request.url).origin !== location.origin) return;
-  const kept = caches.open(version).then((cache) => cache.match(request, { ignoreSearch: true }));
-  event.respondWith(kept.then((answer) => answer ?? fetch(request)));
+  event.respondWith(cached(request).then((answer) => answer ?? fetch(request)));
 });
