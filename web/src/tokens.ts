@@ -3,7 +3,7 @@ import { css } from 'lit';
 
 export const tokens = css`
   :host {
-    color-scheme: light dark;
+    color-scheme: inherit;
     --ink: light-dark(#1b2740, #e8edf6);
     --ink-soft: light-dark(#4a566e, #aeb9cc);
     --page: light-dark(#f3f5f9, #0d1424);

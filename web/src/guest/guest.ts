@@ -1,5 +1,5 @@
 // The element in somebody else's page: it has its own size, takes that page's colours, and leads its address if it may.
-import { LitElement, type ReactiveController } from 'lit';
+import { css, LitElement, type ReactiveController } from 'lit';
 import type { DlqLab } from '../dlq-lab.ts';
 import { names } from '../labs.ts';
 import { tell } from '../lab.ts';
@@ -10,6 +10,15 @@ const leading = new Set<DlqLab>();
 
 /** Whether this page's address names the moment of such a lab. */
 export const leads = (lab: string): boolean => [...leading].some((element) => element.lab === lab);
+
+/** A host page's background may be any colour, whatever its `color-scheme` says, so the element paints its own. */
+const backdrop = css`
+  :host {
+    box-sizing: border-box;
+    padding: 0.5rem;
+    background: var(--page);
+  }
+`;
 
 class Guest implements ReactiveController {
   readonly #lab: DlqLab;
@@ -26,6 +35,8 @@ class Guest implements ReactiveController {
 
   hostConnected(): void {
     this.#takeSize();
+    const { adoptedStyleSheets } = this.#lab.renderRoot as ShadowRoot;
+    if (backdrop.styleSheet && !adoptedStyleSheets.includes(backdrop.styleSheet)) adoptedStyleSheets.push(backdrop.styleSheet);
     if (!this.#lab.addressed) return;
     leading.add(this.#lab);
     addEventListener('hashchange', this.#open);
@@ -39,10 +50,6 @@ class Guest implements ReactiveController {
 
   hostUpdated(): void {
     const lab = this.#lab;
-    // A page without a colour scheme is light, whatever the system prefers; then the system's choice is followed, as before.
-    const around = lab.parentElement ?? document.documentElement;
-    const isSaid = lab.theme === 'auto' && getComputedStyle(around).colorScheme !== 'normal';
-    lab.style.colorScheme = isSaid ? 'inherit' : '';
     const isMissing = !names.some((name) => name === lab.lab);
     if (isMissing && this.#missed !== lab.lab) tell.refused(lab, 'unknown_lab', lab.lab);
     this.#missed = isMissing ? lab.lab : '';
