@@ -13,14 +13,14 @@ const runtimes = {
     name: 'API',
     prefix: 'LMS',
     end: 'Finish',
-    elements: ['cmi.suspend_data', 'cmi.core.score.raw', 'cmi.core.score.min', 'cmi.core.score.max', 'cmi.core.lesson_status', 'cmi.core.exit'],
+    elements: ['cmi.suspend_data', 'cmi.core.student_id', 'cmi.core.score.raw', 'cmi.core.score.min', 'cmi.core.score.max', 'cmi.core.lesson_status', 'cmi.core.exit'],
     reached: { 'cmi.core.score.raw': '8', 'cmi.core.lesson_status': 'incomplete' },
   },
   '2004': {
     name: 'API_1484_11',
     prefix: '',
     end: 'Terminate',
-    elements: ['cmi.suspend_data', 'cmi.score.raw', 'cmi.score.min', 'cmi.score.max', 'cmi.score.scaled', 'cmi.completion_status', 'cmi.success_status', 'cmi.exit'],
+    elements: ['cmi.suspend_data', 'cmi.learner_id', 'cmi.score.raw', 'cmi.score.min', 'cmi.score.max', 'cmi.score.scaled', 'cmi.completion_status', 'cmi.success_status', 'cmi.exit'],
     reached: { 'cmi.score.scaled': '0.08', 'cmi.score.raw': '8', 'cmi.completion_status': 'incomplete' },
   },
 };

@@ -76,6 +76,9 @@ export class DlqLab extends LitElement {
   /** Where the lesson and the other labs are; only the lab's own pages know. */
   @property({ attribute: false }) addresses: Addresses | undefined;
 
+  /** The learner's ID under a course platform, which then stores the progress. The SCORM page sets it before the lab loads. */
+  @property({ attribute: false }) learner: string | undefined;
+
   /** The lab within; a lab that crashed is replaced by a fresh one. */
   @state() private within: LabElement | undefined;
 
@@ -166,8 +169,8 @@ export class DlqLab extends LitElement {
 
   /** A fresh lab; `kept` is what one that crashed has left. */
   #place(tag: string, link: string, kept?: unknown): void {
-    const { language, level, solved, predict, compact, subject } = this;
-    const given: Partial<LabElement> = { text: texts[language], language, level, solved, compact, subject, way: this.#way, predicting: predict, start: { link }, kept, isCalm: this.#isLed };
+    const { language, level, solved, learner, predict, compact, subject } = this;
+    const given: Partial<LabElement> = { text: texts[language], language, level, solved, learner, compact, subject, way: this.#way, predicting: predict, start: { link }, kept, isCalm: this.#isLed };
     const lab = Object.assign(document.createElement(tag) as LabElement, given);
     lab.addEventListener('dlq-lab-step', () => {
       this.trouble = undefined;

@@ -13,6 +13,8 @@ export interface LabElement extends LitElement {
   level: string;
   /** Completion codes that the page around has kept, one a line. */
   solved?: string;
+  /** The learner's ID under a course platform. */
+  learner?: string | undefined;
   predicting: boolean;
   /** Only what the lab turns about: what can be looked up is left to the lab's own page. */
   compact: boolean;

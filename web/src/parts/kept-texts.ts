@@ -1,6 +1,10 @@
 // Texts that a person wrote, kept by name in this browser; where nothing may be kept, they last as long as the page.
 
-const written = new Map<string, string>();
+/** The values of each changed field. */
+export type Changes = Record<string, string[]>;
+
+/** Changes that are not in storage, by storage key. */
+const unsaved = new Map<string, Changes>();
 
 function stored(place: string): string {
   try {
@@ -10,12 +14,26 @@ function stored(place: string): string {
   }
 }
 
-export const keptTexts = (place: string): URLSearchParams => new URLSearchParams(written.get(place) ?? stored(place));
+export function keptTexts(place: string): URLSearchParams {
+  const texts = new URLSearchParams(stored(place));
+  for (const [name, values] of Object.entries(unsaved.get(place) ?? {})) {
+    texts.delete(name);
+    for (const value of values) texts.append(name, value);
+  }
+  return texts;
+}
 
-export function keepTexts(place: string, texts: URLSearchParams): void {
-  written.set(place, texts.toString());
+/** Keeps changes until the page closes. */
+export function keepInMemory(place: string, changes: Changes): void {
+  unsaved.set(place, { ...unsaved.get(place), ...changes });
+}
+
+/** Merges the changed fields into storage, where another tab may have changed others. */
+export function keepTexts(place: string, changes: Changes): void {
+  keepInMemory(place, changes);
   try {
-    localStorage.setItem(place, texts.toString());
+    localStorage.setItem(place, keptTexts(place).toString());
+    unsaved.delete(place);
   } catch {
     // Full, or forbidden.
   }

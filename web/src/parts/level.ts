@@ -222,7 +222,7 @@ export function listPanel(
           </li>`,
         )}
       </ol>
-      <p class="note">${progress?.kept ? words.kept : words.notKept}</p>
+      <p class="note">${progress?.isOnPlatform ? words.savedOnPlatform : progress?.kept ? words.kept : words.notKept}</p>
       <button @click=${doing.forget}>${words.forget}</button>
     </details>
   </section>`;

@@ -74,6 +74,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LitEl
   @property({ attribute: false }) start = { link: '' };
   /** Codes that the page around has kept, one a line. */
   @property({ attribute: false }) solved = '';
+  /** The learner's ID under a course platform. Learners may share a browser, so its stored progress is then not used. */
+  @property({ attribute: false }) learner: string | undefined;
   @property({ attribute: false }) compact = false;
   @property({ attribute: false }) predicting = false;
 
@@ -116,13 +118,25 @@ export abstract class LevelsElement<Level extends { par: number }> extends LitEl
   override connectedCallback(): void {
     super.connectedCallback();
     if (!this.#levels) void this.#load();
+    addEventListener('storage', this.#syncProgress);
   }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    removeEventListener('storage', this.#syncProgress);
+  }
+
+  readonly #syncProgress = async (event: StorageEvent): Promise<void> => {
+    if (!(await this.#progress?.sync(event))) return;
+    this.requestUpdate();
+    this.#report();
+  };
 
   async #load(): Promise<void> {
     try {
       const levels = await this.load();
       this.#levels = levels;
-      const progress = await Progress.read(levels.place, (list) => levels.roster(list));
+      const progress = await Progress.read(this.learner === undefined ? levels.place : undefined, (list) => levels.roster(list));
       await progress.take(this.solved);
       this.#progress = progress;
       this.#choose(this.start.link || this.level);

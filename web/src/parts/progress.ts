@@ -9,21 +9,29 @@ export type Solved = ReadonlyMap<string, string>;
 /** Judges a list of codes, a row for each line. */
 type Replay = (list: string) => Row[] | Promise<Row[]>;
 
+const codesIn = (list: string | null): string[] => (list ?? '').split('\n').filter(Boolean);
+
+/** A code is `dlq1.LEVEL.…`. */
+const levelOf = (code: string): string => code.split('.')[1] ?? '';
+
 export class Progress {
   /** Whether the browser lets the page keep anything; a sandboxed frame does not. */
   readonly kept: boolean;
-  readonly #place: string;
+  readonly #place: string | undefined;
   readonly #replay: Replay;
   #solved = new Map<string, string>();
+  /** Codes not yet written. Only these are merged into storage, so another tab's additions and resets survive. */
+  readonly #unsaved = new Map<string, string>();
 
-  private constructor(place: string, kept: boolean, replay: Replay) {
+  private constructor(place: string | undefined, kept: boolean, replay: Replay) {
     this.#place = place;
     this.kept = kept;
     this.#replay = replay;
   }
 
-  /** `place` names where they are kept; `replay` reads a list of codes. */
-  static async read(place: string, replay: Replay): Promise<Progress> {
+  /** `place` is the storage key, or undefined when a course platform stores the codes; `replay` reads a list of codes. */
+  static async read(place: string | undefined, replay: Replay): Promise<Progress> {
+    if (place === undefined) return new Progress(place, false, replay);
     let lines: string | null = null;
     let kept = true;
     try {
@@ -40,32 +48,52 @@ export class Progress {
   /** Adds what the page around has kept. */
   async take(list: string): Promise<void> {
     if (!list) return;
-    await this.#learn(list);
-    this.#keep();
+    for (const { level, code } of await this.#learn(list)) this.add(level, code);
   }
 
-  async #learn(list: string): Promise<void> {
-    for (const { level, verdict, code } of await this.#replay(list)) if (verdict === 'right') this.#solved.set(level, code);
+  /** Applies another tab's write, and returns whether that changed the set of solved exercises. */
+  async sync({ key, oldValue, newValue }: StorageEvent): Promise<boolean> {
+    if (key !== this.#place) return false;
+    const codes = codesIn(newValue);
+    const stored = new Set(codes.map(levelOf));
+    const removed = codesIn(oldValue).map(levelOf).filter((level) => !stored.has(level) && this.#solved.has(level));
+    for (const level of removed) this.#solved.delete(level);
+    const unknown = codes.filter((code) => !this.#solved.has(levelOf(code)));
+    const added = unknown.length > 0 ? await this.#learn(unknown.join('\n')) : [];
+    return removed.length + added.length > 0;
+  }
+
+  async #learn(list: string): Promise<Row[]> {
+    const valid = (await this.#replay(list)).filter(({ verdict }) => verdict === 'right');
+    for (const { level, code } of valid) this.#solved.set(level, code);
+    return valid;
   }
 
   get solved(): Solved {
     return this.#solved;
   }
 
+  get isOnPlatform(): boolean {
+    return this.#place === undefined;
+  }
+
   add(level: string, code: string): void {
     this.#solved.set(level, code);
-    this.#keep();
+    this.#unsaved.set(level, code);
+    this.#keep((stored) => [...new Map([...stored.map((it) => [levelOf(it), it] as const), ...this.#unsaved]).values()]);
   }
 
   forget(): void {
     this.#solved.clear();
-    this.#keep();
+    this.#unsaved.clear();
+    this.#keep(() => []);
   }
 
-  #keep(): void {
-    if (!this.kept) return;
+  #keep(update: (stored: string[]) => string[]): void {
+    if (!this.kept || this.#place === undefined) return;
     try {
-      localStorage.setItem(this.#place, [...this.#solved.values()].join('\n'));
+      localStorage.setItem(this.#place, update(codesIn(localStorage.getItem(this.#place))).join('\n'));
+      this.#unsaved.clear();
     } catch {
       // Full, or forbidden meanwhile: what is solved is still known to this page.
     }

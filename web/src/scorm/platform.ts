@@ -16,6 +16,7 @@ interface Version {
   /** What keeps the codes of solved levels, and how many characters of it a platform must take. */
   codes: string;
   room: number;
+  learner: string;
   score: string;
   /** What is said of a whole: how it is named, and the words for "not yet" and "all is solved". */
   states: [name: string, open: string, done: string][];
@@ -32,6 +33,7 @@ const versions: Version[] = [
     end: 'Terminate',
     codes: 'cmi.suspend_data',
     room: 4000,
+    learner: 'cmi.learner_id',
     score: 'cmi.score',
     states: [
       ['cmi.completion_status', 'incomplete', 'completed'],
@@ -48,6 +50,7 @@ const versions: Version[] = [
     end: 'LMSFinish',
     codes: 'cmi.suspend_data',
     room: 4096,
+    learner: 'cmi.core.student_id',
     score: 'cmi.core.score',
     states: [['cmi.core.lesson_status', 'incomplete', 'completed']],
     exit: 'cmi.core.exit',
@@ -103,6 +106,15 @@ class Platform {
     this.#call(this.#version.set, name, value);
   }
 
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  /** The learner's ID; empty if the platform provides none. */
+  get learner(): string {
+    return this.#call(this.#version.get, this.#version.learner);
+  }
+
   /** The codes that were kept, one a line. */
   get codes(): string {
     return this.#call(this.#version.get, this.#version.codes);
@@ -139,9 +151,11 @@ function fitting(codes: string[], room: number): string {
 }
 
 const found = find();
-const platform = found && new Platform(found);
+const session = found && new Platform(found);
+// A platform that refuses the session saves nothing, so the page behaves as it does without one.
+const platform = session?.isOpen ? session : undefined;
 const told = new URLSearchParams(location.search);
-const lab = Object.assign(document.createElement('dlq-lab'), { lab: told.get('lab') ?? 'levels', lang: told.get('lang') ?? '', solved: platform?.codes ?? '' });
+const lab = Object.assign(document.createElement('dlq-lab'), { lab: told.get('lab') ?? 'levels', lang: told.get('lang') ?? '', solved: platform?.codes ?? '', learner: platform?.learner });
 lab.addEventListener('dlq-lab-progress', (event) => platform?.report((event as CustomEvent<Progress>).detail));
 addEventListener('pagehide', () => platform?.end());
 document.querySelector('main')?.append(lab);

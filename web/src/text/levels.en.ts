@@ -10,6 +10,7 @@ export const words = {
   solved: 'solved',
   solvedOf: (solved: number, all: number) => `Solved ${solved} of ${all}.`,
   kept: 'Progress is kept in this browser.',
+  savedOnPlatform: 'Progress is saved by your course platform.',
   notKept: 'This page may not keep anything: progress ends with it. Copy your codes.',
   forget: 'Forget progress',
   whole: 'Whole task',

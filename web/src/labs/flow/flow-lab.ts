@@ -46,6 +46,8 @@ const FIRST: Scene = 'poison';
 /** Where the answers of the production checklist are kept. */
 const CHECKLIST = 'dlq-lab-checklist';
 
+const savedAnswers = () => new Map([...keptTexts(CHECKLIST)] as [CheckRow, string][]);
+
 /** What may be changed and done, where not everything may; the worlds beside the scene's own are then not shown. */
 export interface Limits {
   settings: ReadonlyMap<Parameter, number>;
@@ -105,7 +107,7 @@ export class FlowLabElement extends LitElement {
   @state() private seedFault: SettingFaultView | undefined;
   @state() private scenarioFault: SettingFaultView | undefined;
   @state() private tried = new Map<CheckRow, Tried>();
-  @state() private answers = new Map([...keptTexts(CHECKLIST)] as [CheckRow, string][]);
+  @state() private answers = savedAnswers();
   @state() private failed = false;
 
   #flows: Flows | undefined;
@@ -529,8 +531,8 @@ export class FlowLabElement extends LitElement {
         copy: (text) => void this.#copy(text),
         save: () => this.renderRoot.querySelector<FlowStageElement>('dlq-lab-flow-stage')?.save(),
         answer: (row, answer) => {
-          this.answers = new Map(this.answers).set(row, answer);
-          keepTexts(CHECKLIST, new URLSearchParams([...this.answers]));
+          keepTexts(CHECKLIST, { [row]: [answer] });
+          this.answers = savedAnswers();
         },
       },
       words,

@@ -25,18 +25,20 @@ export class Attempt {
   begin: { link: string };
 
   readonly #engine: LevelsEngine;
+  readonly #learner: string | undefined;
   readonly #passed: (name: string, code: string) => void;
   /** What was done since the level's start; undefined when the way leads past it. */
   #steps: string | undefined = '';
   /** What was predicted, by the steps up to and with its move. */
   readonly #foretold = new Map<string, string>();
 
-  constructor({ name, level }: NamedLevel, engine: LevelsEngine, passed: (name: string, code: string) => void) {
+  constructor({ name, level }: NamedLevel, engine: LevelsEngine, learner: string | undefined, passed: (name: string, code: string) => void) {
     this.name = name;
     this.level = level;
     this.#engine = engine;
+    this.#learner = learner;
     this.#passed = passed;
-    ({ note: this.note, evidence: this.evidence } = draftOf(name));
+    ({ note: this.note, evidence: this.evidence } = draftOf(name, learner));
     this.rules = { ...course, ...offIn(level.start?.rules ?? '') };
     this.trace = level.kind === 'trace' ? new Trace(level, () => engine.lab(level)) : undefined;
     const first = level.kind === 'rules' ? '' : (this.trace?.link ?? home(level.start?.steps ?? '', level.start?.subject));
@@ -53,9 +55,7 @@ export class Attempt {
   }
 
   write(note: NoteForm, evidence: string[]): void {
-    this.note = note;
-    this.evidence = evidence;
-    keepDraft(this.name, { note, evidence });
+    ({ note: this.note, evidence: this.evidence } = keepDraft(this.name, this.#learner, this, { note, evidence }));
     this.#judge();
   }
 

@@ -1,6 +1,6 @@
 // The HOLD note that a learner has begun in a level, kept field by field with the evidence that was ticked.
 import type { NoteForm } from '../../engine/levels.ts';
-import { keepTexts, keptTexts } from '../../parts/kept-texts.ts';
+import { type Changes, keepInMemory, keepTexts, keptTexts } from '../../parts/kept-texts.ts';
 import { emptyNote } from './note-form.ts';
 
 interface Draft {
@@ -8,14 +8,27 @@ interface Draft {
   evidence: string[];
 }
 
-const place = (level: string): string => `dlq-lab-note-${level}`;
+/** Under a course platform each learner has their own key; `v1` is the version of that key's format. */
+const place = (level: string, learner: string | undefined): string =>
+  learner === undefined ? `dlq-lab-note-${level}` : `dlq-lab-learner-v1:${learner}:note-${level}`;
 
-export function draftOf(level: string): Draft {
-  const kept = keptTexts(place(level));
+export function draftOf(level: string, learner: string | undefined): Draft {
+  const kept = keptTexts(place(level, learner));
   const fields = Object.keys(emptyNote).map((name) => [name, kept.get(name) ?? '']);
   return { note: Object.fromEntries(fields) as NoteForm, evidence: kept.getAll('evidence') };
 }
 
-export function keepDraft(level: string, { note, evidence }: Draft): void {
-  keepTexts(place(level), new URLSearchParams([...Object.entries(note), ...evidence.map((one) => ['evidence', one])]));
+/** Saves the edit from `before` to `after`, and returns the draft merged with the edits of other tabs. */
+export function keepDraft(level: string, learner: string | undefined, before: Draft, after: Draft): Draft {
+  const removed = before.evidence.filter((code) => !after.evidence.includes(code));
+  const added = after.evidence.filter((code) => !before.evidence.includes(code));
+  const evidence = new Set([...draftOf(level, learner).evidence, ...added]);
+  const changes: Changes = { evidence: [...evidence].filter((code) => !removed.includes(code)) };
+  for (const name of Object.keys(emptyNote) as (keyof NoteForm)[]) {
+    if (after.note[name] !== before.note[name]) changes[name] = [after.note[name]];
+  }
+  // Learners without an ID would share one key.
+  const save = learner === '' ? keepInMemory : keepTexts;
+  save(place(level, learner), changes);
+  return draftOf(level, learner);
 }

@@ -41,7 +41,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
   protected begin(chosen: NamedLevel): void {
     this.#kept = undefined;
     this.field = undefined;
-    this.attempt = new Attempt(chosen, this.#engine, (name, code) => this.pass(name, code));
+    this.attempt = new Attempt(chosen, this.#engine, this.learner, (name, code) => this.pass(name, code));
   }
 
   protected standing({ level }: NamedLevel): Standing {

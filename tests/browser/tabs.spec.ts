@@ -1,0 +1,83 @@
+// Two tabs share one browser storage: neither may overwrite what the other has saved.
+import type { BrowserContext, Page } from '@playwright/test';
+import { exerciseList, expectSolved, noteField, openNote, solveFirstContact, solvePassingFault } from './exercise.ts';
+import { expect, hearsReady, isReady, test } from './lab.ts';
+import { flowTexts, levelsTexts } from './words.ts';
+
+async function openTab(context: BrowserContext, address: string): Promise<Page> {
+  const tab = await context.newPage();
+  await tab.addInitScript(hearsReady);
+  await tab.goto(address);
+  await isReady(tab);
+  return tab;
+}
+
+/** Waits until a write has reached the other tab's process. */
+async function replicated(from: Page, to: Page): Promise<void> {
+  const stored = (tab: Page) => tab.evaluate(() => ({ ...localStorage }));
+  await expect.poll(() => stored(to)).toEqual(await stored(from));
+}
+
+test('exercises solved in two tabs add up', async ({ context }) => {
+  const first = await openTab(context, './levels.html#first-contact');
+  const second = await openTab(context, './levels.html#passing-fault');
+  await solveFirstContact(first);
+  await replicated(first, second);
+  await solvePassingFault(second);
+  await second.reload();
+  await expectSolved(second, 2);
+  await expectSolved(first, 2);
+});
+
+test('progress that one tab resets is not restored by the other', async ({ context }) => {
+  const first = await openTab(context, './levels.html#first-contact');
+  await solveFirstContact(first);
+  const second = await openTab(context, './levels.html#passing-fault');
+  await expectSolved(second, 1);
+  await exerciseList(first).click();
+  await first.getByRole('button', { name: levelsTexts.en.forget }).click();
+  await replicated(first, second);
+  await solvePassingFault(second);
+  await expectSolved(second, 1);
+  await second.reload();
+  await expectSolved(second, 1);
+});
+
+test('a note keeps the fields and evidence entered in either tab', async ({ context }) => {
+  const first = await openTab(context, './levels.html#hold-note');
+  const second = await openTab(context, './levels.html#hold-note');
+  await openNote(first);
+  await openNote(second);
+  await (await noteField(first, 'operation_id')).fill('order-41');
+  await (await noteField(first, 'evidence')).nth(0).check();
+  await replicated(first, second);
+  await (await noteField(second, 'evidence')).nth(1).check();
+  await (await noteField(second, 'reason')).fill('expired');
+  await second.reload();
+  await openNote(second);
+  await expect(await noteField(second, 'operation_id')).toHaveValue('order-41');
+  await replicated(second, first);
+  await (await noteField(first, 'evidence')).nth(0).uncheck();
+  await first.reload();
+  await openNote(first);
+  await expect(await noteField(first, 'reason')).toHaveValue('expired');
+  const evidence = await noteField(first, 'evidence');
+  await expect(evidence.nth(0)).not.toBeChecked();
+  await expect(evidence.nth(1)).toBeChecked();
+});
+
+test('the checklist keeps the answers entered in either tab', async ({ context }) => {
+  const answers = async (tab: Page) => {
+    await tab.locator('summary').filter({ hasText: flowTexts.en.stage.checklist }).click();
+    return tab.locator('.checklist input');
+  };
+  const first = await openTab(context, './flow.html');
+  const second = await openTab(context, './flow.html');
+  await (await answers(first)).nth(0).fill('14 days');
+  await replicated(first, second);
+  await (await answers(second)).nth(1).fill('on call');
+  await second.reload();
+  const saved = await answers(second);
+  await expect(saved.nth(0)).toHaveValue('14 days');
+  await expect(saved.nth(1)).toHaveValue('on call');
+});
