@@ -2,8 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type LabName, labs } from '../../web/src/labs.ts';
+import { words as storyWords } from '../../web/src/story/words.en.ts';
+import { expectSolved, noteField, openNote } from './exercise.ts';
 import { expect, test, testOf, turnTo, whole } from './lab.ts';
-import { levelsTexts, periodicTexts } from './words.ts';
+import { classTexts, flowTexts, levelsTexts, periodicTexts } from './words.ts';
 
 const progress = JSON.parse(readFileSync(fileURLToPath(new URL('../released/progress.json', import.meta.url)), 'utf8')) as Record<string, string>;
 
@@ -39,4 +41,67 @@ testOf('periodic')('a link of the periodic jobs looks at the part of the day tha
   // Two hours from midnight on, and nothing is marked.
   await turnTo(page, '1.periodic...daaa');
   await expect(page.getByRole('slider', { name: words.move })).toHaveAttribute('aria-valuetext', /^00:00/);
+});
+
+const fixture = (name: string): string => readFileSync(new URL(`../released/${name}`, import.meta.url), 'utf8');
+
+const storage = JSON.parse(fixture('storage.json')) as Record<'localStorage' | 'sessionStorage', Record<string, string>>;
+
+/** The rows of `page-links.tsv` for one page. */
+function pageLinks(file: string): [address: string, facts: string][] {
+  const rows = fixture('page-links.tsv').split('\n').filter((row) => row.startsWith(`${file}#`));
+  expect(rows).not.toEqual([]);
+  return rows.map((row) => row.split('\t') as [string, string]);
+}
+
+test('a stored note, checklist and 3D exercise are restored', async ({ page }) => {
+  await page.addInitScript((entries) => void Object.assign(localStorage, entries), storage.localStorage);
+  await page.goto('./levels.html#hold-note');
+  await openNote(page);
+  await expect(await noteField(page, 'operation_id')).toHaveValue('video-review-17 ทดสอบ & more');
+  await page.goto('./flow.html');
+  await expect(page.locator('li').filter({ hasText: flowTexts.en.rows.choice }).locator('input')).toHaveValue('Kept for 14 days; ดูทุกเช้า');
+  await page.goto('./walls-levels.html');
+  await expectSolved(page, 1);
+});
+
+test.describe('the story', () => {
+  test.use({ isNew: true });
+
+  for (const area of ['localStorage', 'sessionStorage'] as const) {
+    test(`is skipped when ${area} records it as seen`, async ({ page }) => {
+      await page.addInitScript(([area, entries]) => void Object.assign(window[area], entries), [area, storage[area]] as const);
+      await page.goto('./');
+      await expect(page.locator('dlq-lab-lifecycle')).toBeVisible();
+    });
+  }
+
+  test('opens at the gate that its link names', async ({ page }) => {
+    for (const [address, gates] of pageLinks('index.html')) {
+      await page.goto('about:blank');
+      await page.goto(address);
+      await expect(page.getByRole('img', { name: storyWords.gatesStand(Number(gates)) })).toBeVisible();
+    }
+  });
+});
+
+test('class links open the count and its question', async ({ page }) => {
+  for (const [address, question] of pageLinks('class.html')) {
+    await page.goto('about:blank');
+    await page.goto(address);
+    const link = new URL(await page.getByRole('textbox', { name: classTexts.en.link }).inputValue());
+    expect(link.hash).toBe(`#${question}`);
+  }
+});
+
+// The native tests check every link of these two pages; here one link shows that the page passes it to the core.
+test('the config checker and the 3D view open their links', async ({ page }) => {
+  for (const [address, facts] of pageLinks('settings.html').slice(0, 1)) {
+    await page.goto(address);
+    await expect(page.locator('textarea').first()).toHaveValue(new RegExp(facts.replaceAll('; ', '\\b.*'), 's'));
+  }
+  for (const [address, facts] of pageLinks('walls.html').slice(-1)) {
+    await page.goto(address);
+    await expect(page.locator('dlq-lab-walls .picture')).toContainText(facts.split(' ')[2] as string);
+  }
 });

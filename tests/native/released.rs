@@ -5,7 +5,9 @@
 use crate::level_files;
 use delivery::{Account, Delivery, Strategy};
 use flow::{Census, Figures, Flow, Totals};
-use levels::{Graded, Verdict, roster};
+use levels::class::Question;
+use levels::{Graded, Verdict, answer_code, roster};
+use lifecycle::walls::{WallsScreen, WallsSession};
 use lifecycle::{Hold, Lifecycle, State};
 use machine::{LinkFault, Linked, Session};
 use schedule::clocks::{Clocks, Stopwatch, WriterView};
@@ -214,6 +216,7 @@ fn are_right_in(lab: &str, codes: &str) -> usize {
         "crash-levels" => are_right::<levels::crash::Level>("crash", codes),
         "flow-levels" => are_right::<levels::flow::Level>("flow", codes),
         "schedule-levels" => are_right::<levels::schedule::Level>("schedule", codes),
+        "walls-levels" => are_right::<levels::walls::Level>("walls", codes),
         _ => panic!("{lab}: no lab of levels has this name"),
     }
 }
@@ -225,7 +228,7 @@ fn completion_codes_are_right() {
     for (lab, codes) in &codes {
         assert_eq!(are_right_in(lab, &codes.join("\n")), codes.len(), "{lab}");
     }
-    assert_eq!(codes.len(), 4);
+    assert_eq!(codes.len(), 5);
 }
 
 #[test]
@@ -237,4 +240,100 @@ fn progress_that_a_browser_keeps_counts() {
         assert_eq!(are_right_in(lab, codes), codes.lines().count(), "{place}");
     }
     assert_eq!(kept.len(), 4);
+}
+
+#[test]
+fn progress_in_the_storage_snapshot_counts() {
+    let storage: BTreeMap<String, BTreeMap<String, String>> =
+        serde_json::from_str(include_str!("../released/storage.json")).unwrap();
+    let progress: Vec<_> =
+        storage["localStorage"].iter().filter(|(key, _)| key.ends_with("levels")).collect();
+    assert_eq!(progress.len(), 5);
+    for (key, codes) in progress {
+        let lab = key.strip_prefix("dlq-lab-").unwrap();
+        assert_eq!(are_right_in(lab, codes), codes.lines().count(), "{key}");
+    }
+}
+
+fn message_facts(link: &str) -> Result<String, LinkFault> {
+    let (session, _) = opened(Lifecycle::course(), link)?;
+    let world = session.state();
+    let supported: Vec<_> = world.supported.versions().map(|version| version.to_string()).collect();
+    Ok(format!(
+        "id {}; body {}; created {}; supports {}",
+        world.record.operation_id.as_str(),
+        world.record.body.canonical(),
+        world.record.life.created_at,
+        supported.join(","),
+    ))
+}
+
+fn workflow_verdict(link: &str) -> Result<String, LinkFault> {
+    let (session, _) = opened(Workflow { variant: workflow::Variant::default() }, link)?;
+    Ok(format!("verdict {}", code(session.lab().verdict(session.state()))))
+}
+
+fn flow_census(link: &str) -> Result<String, LinkFault> {
+    let (session, _) = opened(Flow::default(), link)?;
+    let mut run = session.lab().run(session.state()).unwrap();
+    while !run.go_on(100_000) {}
+    let Census { produced, waiting, delayed, in_flight, done, dead, expired, lost } = run.figures().census;
+    Ok(format!(
+        "produced {produced} waiting {waiting} delayed {delayed} in_flight {in_flight} done {done} \
+         dead {dead} expired {expired} lost {lost}"
+    ))
+}
+
+#[test]
+fn links_with_a_custom_message_or_a_newer_action() {
+    opens_as_it_did("other-links.tsv", include_str!("../released/other-links.tsv"), |link| {
+        match link.split('.').nth(1) {
+            Some("lifecycle") => message_facts(link),
+            Some("workflow") => workflow_verdict(link),
+            Some("flow") => flow_census(link),
+            _ => panic!("{link}: no test opens links of this lab"),
+        }
+    });
+}
+
+/// The header of `page-links.tsv` and the rows of one page, each without the page's name.
+fn page_links(page: &str) -> String {
+    let mut lines = include_str!("../released/page-links.tsv").lines();
+    let header = lines.next();
+    let rows = lines.filter_map(|line| line.strip_prefix(page)?.strip_prefix('#'));
+    header.into_iter().chain(rows).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn links_of_the_3d_view() {
+    opens_as_it_did("page-links.tsv", &page_links("walls.html"), |link| {
+        let (session, _) = opened(Lifecycle::course(), link)?;
+        let WallsScreen { ending, state, hold, .. } = WallsSession::screen(&session, None);
+        let reason = hold.map(|hold| format!(" {}", hold.reason.code())).unwrap_or_default();
+        Ok(format!("{} {}{reason}", code(ending), state.code()))
+    });
+}
+
+#[test]
+fn links_of_the_config_checker() {
+    // References between resources, and the wrapper of the redrive policy, carry no value from the link.
+    let is_setting = |line: &&str| line.contains(" = ") && !line.contains("= aws_") && !line.ends_with('{');
+    opens_as_it_did("page-links.tsv", &page_links("settings.html"), |link| {
+        let terraform = settings::text_of(link).unwrap_or_else(|| panic!("{link} does not open"));
+        Ok(terraform.lines().map(str::trim).filter(is_setting).collect::<Vec<_>>().join("; "))
+    });
+}
+
+#[test]
+fn class_codes_count_for_the_same_prediction() {
+    let rows: Vec<_> = include_str!("../released/class-codes.tsv").lines().skip(1).collect();
+    assert!(!rows.is_empty());
+    for row in rows {
+        let fields: Vec<_> = row.split('\t').collect();
+        let [link, prediction, pasted, is_right] = fields[..] else { panic!("{row}: expected four columns") };
+        let tally = link.strip_prefix("ask1.").and_then(Question::read).expect(row).tally(pasted);
+        let counted = tally.piles.iter().find(|pile| pile.names.len() == 1).expect(row);
+        assert_eq!(answer_code(counted.answer).expect(row), prediction, "{row}");
+        assert_eq!(counted.right, is_right == "yes", "{row}");
+    }
 }
