@@ -628,3 +628,15 @@ test('every gate of the bench is named as in the lab, in both languages', () => 
   expect(Object.keys(benchTexts.th.codes.why)).toEqual(Object.keys(benchTexts.en.codes.why));
   expect(Object.keys(benchTexts.th.cases)).toEqual(Object.keys(benchTexts.en.cases));
 });
+
+test('a quoted ledger reports its matches, and an unreadable line is named in both views', async ({ page, expert }) => {
+  await expert();
+  await paste(page, letter('{"operation_id":"pay-71"}'));
+  await type(page, words.otherPath, 'body.operation_id');
+  await type(page, words.ledger, '"pay-71","1"\n"pay-72","1"\nnonsense');
+  await expect(page.locator('.fields').getByText(words.ledgerMatches(1, 2))).toBeVisible();
+  await page.getByText(words.guide.all, { exact: true }).click();
+  await expect(page.locator('.fields')).toHaveCount(0);
+  await expect(page.getByText(words.ledgerMatches(1, 2))).toBeVisible();
+  await expect(page.getByRole('alert')).toHaveText(words.badLine(3));
+});

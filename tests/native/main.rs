@@ -29,6 +29,8 @@ mod exports;
 mod decide;
 mod questions;
 mod decisions;
+mod redrive_ledger;
+mod wrong_redrives;
 mod commands;
 mod settings;
 mod delivery;

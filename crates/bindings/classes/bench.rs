@@ -2,9 +2,9 @@
 
 use bindings::{error, from_js, to_js};
 use intake::{
-    BadLine, Batch, Beside, Body, Broken, Decision, Encoding, Form, Format, Inquiry, Ledger, NoCommand,
-    Piece, Policy, Reading, Recognition, Record, Refusal, Resend, Statement, crowd, decide, excerpt, inquire,
-    operation_paths, read_and_keep, resend, siblings,
+    BadLine, Batch, Beside, Body, Broken, Decision, Encoding, Form, Format, Inquiry, Ledger, LedgerMatches,
+    NoCommand, Piece, Policy, Reading, Recognition, Record, Refusal, Resend, Statement, crowd, decide,
+    excerpt, inquire, operation_paths, read_and_keep, resend, siblings,
 };
 use js_sys::Error;
 use lifecycle::REDRIVE_GATES;
@@ -76,6 +76,10 @@ pub(crate) struct Sorted {
     operations: Option<Vec<(String, usize)>>,
     /// The records by what stops each.
     batch: Batch,
+    /// How many ledger entries matched; absent without a ledger.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    ledger: Option<LedgerMatches>,
 }
 
 /// What is still asked about a record, and its text with what was read in it.
@@ -150,7 +154,9 @@ impl BenchLab {
         let records = &self.reading.records;
         let operations = records.iter().any(is_answered).then(|| operation_paths(records));
         let batch = Batch::of(records, &inquiries);
-        to_js(&Sorted { bad_lines, stops, operations, batch })
+        let has_ledger = !self.terms.ledger.trim().is_empty();
+        let ledger = has_ledger.then(|| self.ledger.matches(records, &self.terms.policy));
+        to_js(&Sorted { bad_lines, stops, operations, batch, ledger })
     }
 
     /// What is still asked about a record, and its text with what was read in it; null when there is none of this number.

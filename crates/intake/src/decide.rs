@@ -19,7 +19,8 @@ use crate::policy::{Hazard, Obstacle, Policy, Said, Statement};
 use crate::record::{Absence, Content, Record};
 use crate::redrives::Sign;
 use crate::siblings::{Beside, Sibling};
-use crate::time::{Time, Trap, read_time};
+use crate::time::{Time, Trap};
+use crate::veto::Veto;
 use crate::warning::Caution;
 use canonical::BodyHash;
 use lifecycle::{Evidence, Fact, Gate, GateSet, REDRIVE_GATES, StateName, Verdict, walk};
@@ -256,8 +257,7 @@ pub fn decide(
     let last_sent = said.last_sent.as_ref().map(|said| said.value).max(entry.and_then(|entry| entry.last));
     let (redrives, budget_grounds) = redrives(record, policy, said, entry.map(|entry| entry.redrives));
     let (state, state_grounds) = dead(record, said);
-    let (approved, approval_grounds) =
-        given(said.approved.as_ref(), [Why::Approved, Why::NotApproved, Why::ApprovalUnknown]);
+    let (approved, approval_grounds) = approval(record, said);
     let (fixed, supported, remediation_grounds) = remediation(record, policy, said, last_sent);
     let (effect_known, effect_grounds) = match sibling {
         Sibling::SecondCopy => {
@@ -267,6 +267,11 @@ pub fn decide(
     };
     let was_sent_again = matches!(redrives, Fact::Known(1..));
     let (age, ttl, age_grounds) = age(record, policy, said, was_sent_again);
+    let (redrives, budget_grounds) = if ledger.is_incomplete && budget_grounds.why != Why::BudgetUsedUp {
+        (Fact::Unknown, Grounds::shown(Why::RedrivesUnknown, "ledger").of_unknown())
+    } else {
+        (redrives, budget_grounds)
+    };
     let (intact_id, id_grounds) = identity(operation.as_ref(), policy, said);
     let (intact_body, body_grounds) = match sibling {
         Sibling::OtherBody => {
@@ -339,8 +344,25 @@ fn deletion(record: &Record, policy: &Policy) -> Option<Deletion> {
     Some(of(sent.micros_since_epoch.saturating_add(retention), &sent.source))
 }
 
+/// Gate 2: a rejection in the export outweighs a stated approval.
+fn approval(record: &Record, said: &Statement) -> (Fact<bool>, Grounds) {
+    match record.vetoed(Veto::Rejected) {
+        Some(path) => (Fact::Known(false), Grounds::shown(Why::NotApproved, path)),
+        None => given(said.approved.as_ref(), [Why::Approved, Why::NotApproved, Why::ApprovalUnknown]),
+    }
+}
+
 /// Gate 4: what a person says of the effect; what speaks against it goes before what speaks for it.
 fn effect(record: &Record, said: &Statement) -> (Fact<bool>, Grounds) {
+    for (veto, why) in [
+        (Veto::Succeeded, Why::HasResult),
+        (Veto::LaterCallSucceeded, Why::LaterOneDone),
+        (Veto::EarlierCallSucceeded, Why::SecondCopy),
+    ] {
+        if let Some(path) = record.vetoed(veto) {
+            return (Fact::Known(false), Grounds::shown(why, path));
+        }
+    }
     let Some(hazard) = &said.hazard else {
         let known = said.effect_known.as_ref();
         let of_a_call = record.warnings.iter().find_map(|it| match it.code {
@@ -379,6 +401,9 @@ fn dead(record: &Record, said: &Statement) -> (Fact<StateName>, Grounds) {
         Nature::Pointer => return (Fact::Unknown, Grounds::unknown(Why::OnlyAPointer)),
         Nature::Related => return (Fact::Unknown, Grounds::unknown(Why::NoMessage)),
         Nature::Message => {}
+    }
+    if let Some(path) = record.vetoed(Veto::NotDead) {
+        return (Fact::Known(StateName::Ready), Grounds::shown(Why::NotDead, path));
     }
     if let Some(dead) = &said.dead {
         // Whatever it is instead: not put aside.
@@ -476,7 +501,10 @@ impl Creation<'_> {
 fn created<'a>(record: &'a Record, said: &'a Statement) -> Option<Creation<'a>> {
     let shown = record.clocks.created.as_ref().map(Creation::Shown);
     let stated = said.created.as_ref().map(Creation::Stated);
-    let known = shown.into_iter().chain(stated).min_by_key(Creation::at)?;
+    // A stated creation time cannot be later than any timestamp of the message.
+    let bounds = [&record.earliest_time, &record.clocks.last_attempt];
+    let bounds = bounds.into_iter().flatten().filter(|_| said.created.is_some()).map(Creation::Shown);
+    let known = shown.into_iter().chain(stated).chain(bounds).min_by_key(Creation::at)?;
     // It was there before it was put aside.
     let aside = record.clocks.dead_lettered.as_ref().map(Creation::Shown);
     Some(aside.filter(|aside| aside.at() < known.at()).unwrap_or(known))
@@ -511,15 +539,14 @@ fn age(
             || matches!(record.format, Format::Kafka | Format::EventBridge)
     };
     let is_anew = was_sent_again
-        && said.created.is_none()
+        && said.created.as_ref().is_none_or(|it| it.value > created.at().saturating_add(CLOCKS_DIFFER))
         && matches!(&created, Creation::Shown(time) if is_set_on_sending(time));
     if is_anew && matches!(ttl, Fact::Known(ttl) if age < ttl) {
         return (Fact::Unknown, ttl, created.grounds(Why::YoungSinceSentAgain).of_unknown());
     }
     if let Fact::Known(ttl) = ttl
         && age < ttl
-        && said.created.is_none()
-        && let Some(path) = older_inside(record, policy.now.saturating_sub(ttl))
+        && let Some(path) = older_inside(record, said, policy.now.saturating_sub(ttl))
     {
         return (Fact::Unknown, Fact::Known(ttl), Grounds::shown(Why::OlderByItsBody, path).of_unknown());
     }
@@ -534,13 +561,11 @@ fn age(
     (Fact::Known(age), ttl, grounds)
 }
 
-/// The path of a time in the body that is earlier than the broker's, and not later than `limit`: whoever sent the message anew left
-/// it there.
-fn older_inside(record: &Record, limit: i64) -> Option<&str> {
-    let mut doubts = record.warnings.iter().filter(|it| it.code == Caution::SentAfterATimeInTheBody);
-    let path = doubts.next()?.path.as_str();
-    let (at, _) = read_time(&scalar_at(record.body()?, path.strip_prefix("body.")?)?)?;
-    (at <= limit).then_some(path)
+/// The path of a time in the body that is not later than `limit`, and contradicts the broker's timestamp or a stated creation time.
+fn older_inside<'a>(record: &'a Record, said: &Statement, limit: i64) -> Option<&'a str> {
+    let is_resent = record.warnings.iter().any(|it| it.code == Caution::SentAfterATimeInTheBody);
+    let (at, path) = record.body_time.as_ref().filter(|_| is_resent || said.created.is_some())?;
+    (*at <= limit).then_some(path.as_str())
 }
 
 /// Gate 6: the operation id is the original one, and stays so.

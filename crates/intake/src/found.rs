@@ -32,6 +32,11 @@ impl Object<'_> {
         self.scalar(name).filter(|scalar| !scalar.value.is_empty()).map(Found::from)
     }
 
+    /// The path of a member that is present and null.
+    pub(crate) fn null_path(&self, name: &str) -> Option<String> {
+        self.raw(name).filter(|node| node.is_null()).map(|_| self.path_of(name))
+    }
+
     /// As [`Object::found`], an empty text included.
     pub(crate) fn found_even_empty(&self, name: &str) -> Option<Found> {
         self.scalar(name).map(Found::from)

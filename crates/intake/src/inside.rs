@@ -4,6 +4,7 @@
 
 use crate::body::{Body, Loss};
 use crate::json::Node;
+use crate::record::MIN_PLAUSIBLE_TIME;
 use crate::sort::{groups, sorted};
 use crate::time::read_time;
 use crate::{Candidate, Caution, Content, Doubt, Format, Found, FoundIn, Record, Schema};
@@ -106,6 +107,7 @@ pub(crate) fn look(record: &mut Record) {
         let path = path.clone();
         record.warn(Caution::SentAfterATimeInTheBody, path);
     }
+    record.body_time = inside.times.into_iter().filter(|(at, _)| *at >= MIN_PLAUSIBLE_TIME).min();
 }
 
 /// Whether an object has at its top what a program calls its operation or its schema: an export has that in its body only.

@@ -2,8 +2,11 @@
 //!
 //! It counts redrives, never attempts.
 
+use crate::decide::operation_of;
+use crate::ledger_line::LineParser;
+use crate::policy::Policy;
+use crate::record::Record;
 use crate::sort::groups;
-use crate::time::read_time;
 use serde::Serialize;
 
 /// What a ledger says of one operation.
@@ -23,6 +26,17 @@ pub struct BadLine {
     pub line: u32,
 }
 
+/// How many entries of a ledger name an operation in an export.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct LedgerMatches {
+    /// The entries that were read, one per line.
+    pub entries: u32,
+    /// Those whose operation ID is in the export.
+    pub matched: u32,
+}
+
 /// Redrives by operation id.
 ///
 /// ```
@@ -35,21 +49,39 @@ pub struct BadLine {
 pub struct Ledger {
     /// Sorted, each once.
     operations: Vec<(String, Entry)>,
+    lines: Vec<Line>,
+    /// Whether a line was unreadable. It could name any operation, so no redrive count is known.
+    pub(crate) is_incomplete: bool,
+}
+
+/// A line that reads as an entry.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct Line {
+    /// The operation IDs that it may mean.
+    ids: Vec<String>,
+    /// Whether it starts with `#` and a space. Such a line is reported as an entry only if it matches.
+    is_prose: bool,
 }
 
 impl Ledger {
-    /// Reads lines of an operation id, a count and perhaps a time, between commas, semicolons, tabs or spaces. Empty lines
-    /// and lines from `#` on are left out; of an operation that stands twice the larger count holds.
+    /// Reads CSV rows of an operation ID, a count and an optional time, separated by commas, semicolons, tabs, pipes or spaces.
+    ///
+    /// A header row is optional and may reorder the columns. The highest count of a repeated ID wins. A line that starts with `#` is
+    /// a comment, but if it reads as an entry it also counts for that exact ID, `#` included. While any line is unreadable, no
+    /// message passes the redrive budget gate.
     pub fn read(text: &str) -> (Self, Vec<BadLine>) {
         let mut entries = Vec::new();
+        let mut lines = Vec::new();
         let mut bad = Vec::new();
-        for (number, line) in (1..).zip(text.lines()) {
-            let line = line.trim();
-            if line.is_empty() || line.starts_with('#') {
-                continue;
-            }
-            match entry(line) {
-                Some(entry) => entries.push(entry),
+        let mut parser = LineParser::new();
+        for (number, line) in (1..).zip(text.lines().flat_map(|it| it.trim_end_matches('\r').split('\r'))) {
+            match parser.parse(line) {
+                Some(found) if found.is_empty() => {}
+                Some(found) => {
+                    let ids = found.iter().map(|(id, _)| id.clone()).collect();
+                    lines.push(Line { ids, is_prose: line.trim_start().starts_with("# ") });
+                    entries.extend(found);
+                }
                 None => bad.push(BadLine { line: number }),
             }
         }
@@ -62,23 +94,30 @@ impl Ledger {
             });
             (operation.clone(), known)
         });
-        (Ledger { operations: operations.collect() }, bad)
+        (Ledger { operations: operations.collect(), lines, is_incomplete: !bad.is_empty() }, bad)
     }
 
     /// What it says of an operation.
     pub fn of(&self, operation: &str) -> Option<Entry> {
-        let at = self.operations.binary_search_by(|(known, _)| known.as_str().cmp(operation)).ok()?;
-        self.operations.get(at).map(|(_, entry)| *entry)
+        self.operations.get(self.position(operation)?).map(|(_, entry)| *entry)
     }
-}
 
-fn entry(line: &str) -> Option<(String, Entry)> {
-    let mut parts = line.split([',', ';', '\t', ' ']).filter(|part| !part.is_empty());
-    let operation = parts.next()?.to_owned();
-    let redrives = parts.next()?.parse().ok()?;
-    let last = match parts.next() {
-        None => None,
-        Some(time) => Some(read_time(time)?.0),
-    };
-    parts.next().is_none().then_some((operation, Entry { redrives, last }))
+    /// Counts the entries that name an operation of these records. No match often means a wrong file or a wrong operation ID path.
+    pub fn matches(&self, records: &[Record], policy: &Policy) -> LedgerMatches {
+        let mut is_exported = vec![false; self.operations.len()];
+        for at in records.iter().filter_map(|record| self.position(&operation_of(record, policy)?.value)) {
+            is_exported[at] = true;
+        }
+        let mut counts = LedgerMatches { entries: 0, matched: 0 };
+        for line in &self.lines {
+            let is_match = line.ids.iter().filter_map(|id| self.position(id)).any(|at| is_exported[at]);
+            counts.entries += u32::from(is_match || !line.is_prose);
+            counts.matched += u32::from(is_match);
+        }
+        counts
+    }
+
+    fn position(&self, operation: &str) -> Option<usize> {
+        self.operations.binary_search_by(|(known, _)| known.as_str().cmp(operation)).ok()
+    }
 }

@@ -184,10 +184,8 @@ fn missing(
         }
         Gate::KnownEffect => ask(Question::Effect, true),
         Gate::Age => {
-            let is_creation = matches!(
-                why,
-                Why::CreationUnknown | Why::CreationAhead | Why::YoungSinceSentAgain | Why::OlderByItsBody
-            );
+            let is_creation =
+                matches!(why, Why::CreationUnknown | Why::CreationAhead | Why::YoungSinceSentAgain);
             ask(Question::Creation, is_creation);
             ask(Question::TimeToLive, policy.ttl_seconds.is_none());
         }

@@ -1,5 +1,6 @@
 //! A reading of a paste: what was recognised, the records, the broken ones, or why nothing could be read.
 
+use crate::call_outcome;
 use crate::excerpt::text_of;
 use crate::families::{self, Family, lambda_event, sqs, tool_calls};
 use crate::format::Format;
@@ -9,6 +10,7 @@ use crate::paste::{self, Decoded, Piece};
 use crate::recognize::{Carried, Item, Recognition, recognize};
 use crate::record::{Place, Record};
 use crate::refusal::{Refusal, RefusalCode};
+use crate::veto::Veto;
 use serde::Serialize;
 
 /// What a paste holds.
@@ -174,6 +176,7 @@ fn of_text(Decoded { text, encoding, damage }: Decoded<'_>, wanted: Option<Forma
             Err(flaw) => reading.broken.push(Broken { place, flaw }),
         }
     }
+    call_outcome::hold_duplicates(&mut reading.records);
     if reading.records.is_empty() {
         reading.refusal = Some(Refusal::of(&text, damage, &reading.broken).or_kafka(&text, wanted));
     }
@@ -216,6 +219,9 @@ fn record(piece: &Piece<'_>, place: Place, wanted: Option<Format>) -> Result<(Re
     }
     if piece.is_damaged {
         record.lose_replaced();
+    }
+    if record.vetoed(Veto::NotDead).is_some() {
+        record.put_aside = None;
     }
     inside::look(&mut record);
     record.share_doubts();

@@ -19,6 +19,7 @@ use crate::redrives::{RedriveSign, Redrives, Sign};
 use crate::resend::NoCommand;
 use crate::schema::Schema;
 use crate::time::{Time, Trap, Unit, read_time};
+use crate::veto::Veto;
 use crate::warning::{Caution, Warning};
 use serde::Serialize;
 
@@ -30,6 +31,9 @@ const MOST_OPERATIONS: usize = 64;
 
 /// The largest number that a screen's own numbers hold exactly.
 pub(crate) const LARGEST: u64 = (1 << 53) - 1;
+
+/// 2000-01-01 in microseconds. An earlier value is a duration or a placeholder, and no evidence of age.
+pub(crate) const MIN_PLAUSIBLE_TIME: i64 = 946_684_800_000_000;
 
 /// One dead letter as evidence.
 ///
@@ -96,6 +100,15 @@ pub struct Record {
     /// Why no command of its system sends it as it was, whatever its gates say.
     #[serde(skip)]
     pub(crate) no_command: Option<NoCommand>,
+    /// What the export shows against a redrive, each with the path of its field.
+    #[serde(skip)]
+    pub(crate) vetoes: Vec<(Veto, String)>,
+    /// The earliest timestamp in the metadata: the message is at least this old.
+    #[serde(skip)]
+    pub(crate) earliest_time: Option<Time>,
+    /// The earliest creation time in the body, with its path.
+    #[serde(skip)]
+    pub(crate) body_time: Option<(i64, String)>,
 }
 
 /// What a record was before a person said how its tool printed it.
@@ -103,6 +116,7 @@ pub struct Record {
 struct AsRead {
     body: Body,
     key: Option<Found>,
+    body_time: Option<(i64, String)>,
     operations: Vec<Candidate>,
     schemas: Vec<Schema>,
     warnings: Vec<Warning>,
@@ -191,6 +205,9 @@ impl Record {
             as_read: None,
             along: None,
             no_command: None,
+            vetoes: Vec::new(),
+            earliest_time: None,
+            body_time: None,
         }
     }
 
@@ -226,9 +243,10 @@ impl Record {
     /// ```
     pub fn answer(&mut self, encoding: Option<BodyEncoding>) {
         if let Some(as_read) = self.as_read.take() {
-            let AsRead { body, key, operations, schemas, warnings } = *as_read;
+            let AsRead { body, key, body_time, operations, schemas, warnings } = *as_read;
             self.body = Content::Body(body);
             self.ordering_key = key;
+            self.body_time = body_time;
             self.operations = operations;
             self.schemas = schemas;
             self.warnings = warnings;
@@ -241,6 +259,7 @@ impl Record {
         self.as_read = Some(Box::new(AsRead {
             body: std::mem::replace(body, printed),
             key: self.ordering_key.clone(),
+            body_time: self.body_time.clone(),
             operations: self.operations.clone(),
             schemas: self.schemas.clone(),
             warnings: self.warnings.clone(),
@@ -319,7 +338,12 @@ impl Record {
             (_, Unit::DateWithoutZone) => trap.or(Some(Trap::NoZone)),
             _ => trap,
         };
-        Some(Time { micros_since_epoch, source: scalar.path.clone(), unit, trap })
+        let time = Time { micros_since_epoch, source: scalar.path.clone(), unit, trap };
+        let earliest = self.earliest_time.as_ref().map_or(i64::MAX, |it| it.micros_since_epoch);
+        if (MIN_PLAUSIBLE_TIME..earliest).contains(&micros_since_epoch) {
+            self.earliest_time = Some(time.clone());
+        }
+        Some(time)
     }
 
     pub(crate) fn count(&mut self, object: &Object<'_>, name: &str, meaning: Meaning) -> Option<u64> {

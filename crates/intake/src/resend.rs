@@ -8,6 +8,7 @@ use crate::decide::Decision;
 use crate::families::Again;
 use crate::origin::Part;
 use crate::record::Record;
+use crate::warning::Caution;
 use lifecycle::Gate;
 use serde::Serialize;
 
@@ -145,19 +146,23 @@ pub fn resend(record: &Record, decision: &Decision, file: &str) -> Result<Resend
             Ok(Resend::in_the_store(console, command))
         }
         Again::Row(console, around) => {
-            let id = id_of(record)?;
-            // A row's id is a number or a UUID: `all` would try every job again, and a dash begins an option.
-            let is_plain = id.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
-            if !is_plain || id.is_empty() || id.starts_with('-') {
-                return Err(NoCommand::UnsafeName);
-            }
-            Ok(Resend::in_the_store(console, around.join(id)))
+            Ok(Resend::in_the_store(console, around.join(row_id(id_of(record)?)?)))
         }
     }
 }
 
+/// A row's id is a number or a UUID: `all` would retry every job, and a dash begins an option.
+pub(crate) fn row_id(id: &str) -> Result<&str, NoCommand> {
+    let is_plain = id.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
+    (is_plain && !id.is_empty() && !id.starts_with('-')).then_some(id).ok_or(NoCommand::UnsafeName)
+}
+
 fn id_of(record: &Record) -> Result<&str, NoCommand> {
-    record.broker_id.as_ref().map(|id| id.value.as_str()).ok_or(NoCommand::NameMissing)
+    let id = record.broker_id.as_ref().ok_or(NoCommand::NameMissing)?;
+    // A joined row can have two `id` columns, and either could be the other table's.
+    let is_ambiguous =
+        record.warnings.iter().any(|it| it.code == Caution::DuplicateMember && it.path == id.path);
+    if is_ambiguous { Err(NoCommand::NameMissing) } else { Ok(&id.value) }
 }
 
 pub(crate) fn part(record: &Record, part: Part) -> Option<&str> {

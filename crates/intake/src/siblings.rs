@@ -9,6 +9,7 @@ use crate::origin::Part;
 use crate::policy::Policy;
 use crate::record::Record;
 use crate::sort::{groups, sorted};
+use crate::veto::Veto;
 use serde::Serialize;
 
 /// How a record stands to the others of its operation in the same paste.
@@ -71,21 +72,27 @@ fn shared<K: Ord>(keys: &[Option<K>]) -> impl Iterator<Item = Vec<usize>> {
 fn of_one_operation(records: &[Record], policy: &Policy) -> Vec<Sibling> {
     let keys: Vec<_> = records.iter().map(|record| key(record, policy)).collect();
     let bytes = |at: usize| records[at].body().map(|body| body.bytes.as_slice());
+    // If a copy has finished or is still live, the dead one is the duplicate, whatever their order.
+    let original = |group: &[usize]| {
+        group.iter().copied().find(|at| records[*at].vetoed(Veto::NotDead).is_some()).unwrap_or(group[0])
+    };
     let mut found = vec![Sibling::Alone; records.len()];
     for group in shared(&keys) {
         let is_one = group.iter().all(|&at| bytes(at) == bytes(group[0]));
-        for (index, &at) in group.iter().enumerate() {
-            found[at] = match (is_one, index) {
+        let original = original(&group);
+        for at in group {
+            found[at] = match (is_one, at == original) {
                 (false, _) => Sibling::OtherBody,
-                (true, 0) => Sibling::Alone,
-                (true, _) => Sibling::SecondCopy,
+                (true, true) => Sibling::Alone,
+                (true, false) => Sibling::SecondCopy,
             };
         }
     }
     // An id that names one job only does not tell equal jobs from one another: at most one of them may go.
     let jobs: Vec<_> = records.iter().map(|record| job(record, policy)).collect();
     for group in shared(&jobs) {
-        for at in group.into_iter().skip(1) {
+        let original = original(&group);
+        for at in group.into_iter().filter(|at| *at != original) {
             if found[at] == Sibling::Alone {
                 found[at] = Sibling::SecondCopy;
             }

@@ -41,13 +41,13 @@ NOWHERE = {"HTTP_PROXY": f"http://{HOST}:9", "HTTPS_PROXY": f"http://{HOST}:9", 
 NOWHERE |= {name.lower(): value for name, value in NOWHERE.items()}
 
 
-def run(command, body, env, before=""):
+def run(command, body, env, before="", fails=False):
     """As a person would: the bytes in a file, the command in a shell."""
     with tempfile.TemporaryDirectory() as folder:
         with open(f"{folder}/body.bin", "wb") as out:
             out.write(bytes(body))
         done = subprocess.run(["sh", "-c", before + command], cwd=folder, env={**os.environ, **NOWHERE, **env}, capture_output=True, text=True)
-        if done.returncode:
+        if bool(done.returncode) != fails:
             sys.exit(f"{command}\n{done.stdout}{done.stderr}")
 
 
@@ -122,6 +122,13 @@ def rabbitmq(runs):
                 queue = it["queue"]
                 channel.queue_declare(queue)
                 env = {"RABBITMQ_USER": "guest:guest", "MANAGEMENT_URL": url, "VHOST": "%2F"}
+                run(it["command"], it["body"], {**env, "VHOST": "missing"}, fails=True)
+                run(it["command"], it["body"], env, "rm body.bin\n", fails=True)
+                channel.queue_delete(queue)
+                run(it["command"], it["body"], env, fails=True)
+                channel.queue_declare(queue)
+                run(it["command"], it["body"], {**env, "VHOST": "/"})
+                channel.queue_purge(queue)
                 run(it["command"], it["body"], env)
                 assert channel.queue_declare(queue, passive=True).method.message_count == 1
                 _, properties, body = channel.basic_get(queue, auto_ack=True)
@@ -201,6 +208,10 @@ def bullmq(runs):
             ask("HSET", f"{queue}:{id}", *(part for pair in job.items() for part in pair))
             ask("ZADD", f"{queue}:failed", job["finishedOn"], id)
             env = {"PROGRAM": BULLMQ % it["command"], "QUEUE": it["queue"], "PORT": str(port)}
+            # Another job with the same ID, as on another queue.
+            ask("HSET", f"{queue}:{id}", "timestamp", "1")
+            run('node -e "$PROGRAM"', it["body"], env, fails=True)
+            ask("HSET", f"{queue}:{id}", "timestamp", job["timestamp"])
             run('node -e "$PROGRAM"', it["body"], env)
             assert ask("LRANGE", f"{queue}:wait", "0", "-1") == id
             along = {"atm": ask("HGET", f"{queue}:{id}", "atm"), "failed": int(ask("ZCARD", f"{queue}:failed"))}
@@ -253,6 +264,7 @@ def laravel(runs):
             out.write(LARAVEL)
         programs = "Laravel " + installed("php-laravel-framework")
         for it in runs:
+            run(it["command"], it["body"], {}, f"cd '{home}'\n", fails=True)
             add(json.loads(it["paste"]))
             run(it["command"], it["body"], {}, f"cd '{home}'\n")
             [(queue, body)] = database.execute("DELETE FROM jobs RETURNING queue, payload").fetchall()
@@ -306,6 +318,7 @@ def symfony(runs):
             out.write(SYMFONY)
         programs = "Symfony Messenger " + installed("php-symfony-messenger")
         for it in runs:
+            run(it["command"], it["body"], {}, f"cd '{home}'\n", fails=True)
             add(json.loads(it["paste"]))
             run(it["command"], it["body"], {}, f"cd '{home}'\n")
             with open(f"{home}/arrived", "rb") as file:

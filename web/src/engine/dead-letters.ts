@@ -2,7 +2,7 @@
 import source from 'core:dead_letter';
 import initDeadLetter, { BenchLab } from 'bindings/dead_letter.js';
 import { compile } from './core.ts';
-import type { Decision, Format, Letter, Record, Sending, Sorted, Summary, Terms } from './types/intake.ts';
+import type { Decision, Format, LedgerMatches, Letter, Record, Sending, Sorted, Summary, Terms } from './types/intake.ts';
 
 /** What a decision rests on beside the export; what is left out is unknown, and unknown holds. */
 export type PartialTerms = { policy?: Partial<Terms['policy']> } & Partial<Omit<Terms, 'policy'>>;
@@ -14,9 +14,13 @@ export interface DecidedLetter {
   inquiry: Letter['inquiry'];
 }
 
+/** How many ledger entries matched, and the unreadable lines. While there is one, every message is held. */
+type LedgerReport = LedgerMatches & Pick<Sorted, 'bad_lines'>;
+
 /** The letters of one export. `free()` gives their memory back. */
 export class DeadLetters {
   readonly #lab: BenchLab;
+  #ledger: LedgerReport | undefined;
   /** Which system it is of, how many records it has, and what could not be read. */
   readonly summary: Summary;
 
@@ -39,12 +43,18 @@ export class DeadLetters {
   /** Decides on each letter; without a time of its own, as at this moment. Throws {@link Refused} when the terms are of another shape. */
   decide(terms: PartialTerms = {}): DecidedLetter[] {
     const policy = { now: Date.now() * 1000, supported: [], ...terms.policy };
-    const { stops } = this.#lab.decide({ common: {}, own: [], ledger: '', ...terms, policy }) as Sorted;
+    const { stops, ledger, bad_lines } = this.#lab.decide({ common: {}, own: [], ledger: '', ...terms, policy }) as Sorted;
+    this.#ledger = ledger && { ...ledger, bad_lines };
     return stops.map((_, at) => ({
       record: this.#lab.record(at) as Record,
       decision: this.#lab.decision(at) as Decision,
       inquiry: (this.#lab.letter(at) as Letter).inquiry,
     }));
+  }
+
+  /** The report on the ledger of the last decision; undefined without a ledger. */
+  get ledger(): LedgerReport | undefined {
+    return this.#ledger;
   }
 
   /** The command that sends a letter again by the last decision, or why there is none; `file` has the exact bytes. */

@@ -5,8 +5,8 @@ use super::table::{colored, columns, csv, plain};
 use super::words::{Words, code_of, encoding, named};
 use super::{Around, Output, note, time};
 use intake::{
-    Absence, Beside, Content, Decision, Format, Inquiry, Ledger, Policy, Question, Reading, Record, Said,
-    Standing, Statement, decide, inquire, read, resend, siblings,
+    Absence, Beside, Content, Decision, Format, Inquiry, Ledger, LedgerMatches, Policy, Question, Reading,
+    Record, Said, Standing, Statement, decide, inquire, read, resend, siblings,
 };
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -74,7 +74,7 @@ pub(super) fn run(mut given: Given, words: &Words, around: &mut Around<'_>) -> R
     let statement = statement(&given, policy.now)?;
     let ledger = match given.get("ledger") {
         None => Ledger::default(),
-        Some(file) => ledger(&text(around, Some(file))?)?,
+        Some(file) => ledger((around.read)(Some(file)).map_err(|why| Fault::new("cannot_read", why))?)?,
     };
     let wanted: Option<Format> = given.read("system", "no_such_system", named)?;
     let only = given.number("letter", 1..=u32::MAX)?;
@@ -108,21 +108,27 @@ pub(super) fn run(mut given: Given, words: &Words, around: &mut Around<'_>) -> R
     if given.has("body") {
         return body(&letters, words);
     }
+    let matches = given.has("ledger").then(|| ledger.matches(&reading.records, &policy));
+    // Formats with no place for this line get it on standard error.
+    let mut report = matches
+        .map(|it| words.about("ledger", it.matched).replace("{entries}", &it.entries.to_string()) + "\n");
     let text = if given.has("command") {
         sending(&letters, words)?
     } else if given.has("json") {
-        json(&reading, &letters)
+        report = None;
+        json(&reading, &letters, matches)
     } else if given.has("csv") {
         table(&letters, words)
     } else if given.has("markdown") {
         let notes = letters.iter().map(|letter| note::of(letter, policy.now, words));
         notes.collect::<Vec<_>>().join("\n")
     } else {
-        shown(&reading, &letters, words, around.is_colored)
+        let report = report.take().map(|line| format!("\n{line}")).unwrap_or_default();
+        shown(&reading, &letters, words, around.is_colored) + &report
     };
     let is_held =
         letters.iter().any(|letter| letter.decision.stopped.is_some()) || !reading.broken.is_empty();
-    Ok(Output::said(text, u8::from(is_held)))
+    Ok(Output { complaint: report.unwrap_or_default(), ..Output::said(text, u8::from(is_held)) })
 }
 
 fn judged<'a>(
@@ -215,8 +221,14 @@ fn said<T>(value: T, who: &str, source: &str, when: i64) -> Said<T> {
     Said { value, who: who.to_owned(), source: source.to_owned(), when }
 }
 
-fn ledger(text: &str) -> Result<Ledger, Fault> {
-    let (ledger, bad) = Ledger::read(text);
+fn ledger(bytes: Vec<u8>) -> Result<Ledger, Fault> {
+    let has_content = !matches!(bytes[..], [] | [0xef, 0xbb, 0xbf] | [0xff, 0xfe] | [0xfe, 0xff]);
+    let text = intake::text_of(bytes);
+    // A workbook or damaged UTF-16 decodes to nothing, and must not pass as an empty ledger.
+    if has_content && text.is_empty() {
+        return Err(Fault::new("bad_ledger", "1"));
+    }
+    let (ledger, bad) = Ledger::read(&text);
     match bad.first() {
         None => Ok(ledger),
         Some(bad) => Err(Fault::new("bad_ledger", bad.line.to_string())),
@@ -320,6 +332,8 @@ struct Known<'a> {
     recognition: &'a Option<intake::Recognition>,
     broken: &'a [intake::Broken],
     letters: Vec<KnownLetter<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ledger: Option<LedgerMatches>,
 }
 
 #[derive(Serialize)]
@@ -333,14 +347,18 @@ struct KnownLetter<'a> {
     record: &'a Record,
 }
 
-fn json(reading: &Reading, letters: &[Judged<'_>]) -> String {
+fn json(reading: &Reading, letters: &[Judged<'_>], ledger: Option<LedgerMatches>) -> String {
     let known = letters.iter().map(|Judged { record, decision, inquiry }| {
         let again = resend(record, decision, FILE);
         let no_command = again.as_ref().err().copied();
         KnownLetter { decided: decided(decision), decision, inquiry, command: again.ok(), no_command, record }
     });
-    let known =
-        Known { recognition: &reading.recognition, broken: &reading.broken, letters: known.collect() };
+    let known = Known {
+        recognition: &reading.recognition,
+        broken: &reading.broken,
+        letters: known.collect(),
+        ledger,
+    };
     serde_json::to_string_pretty(&known).map_or_else(|error| error.to_string(), |text| text + "\n")
 }
 

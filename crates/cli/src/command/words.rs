@@ -107,6 +107,10 @@ impl Words {
     }
 
     pub(super) fn question(&self, question: Question) -> String {
+        // The page has labelled answers. Here "yes" is `--effect-known`, so the question must ask for the safe case.
+        if question == Question::Effect {
+            return self.said("effect_question").to_owned();
+        }
         let code = code_of(question);
         self.codes["question"][&code]["ask"].as_str().map_or(code, str::to_owned)
     }

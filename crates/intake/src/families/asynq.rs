@@ -6,6 +6,7 @@ use crate::json::Object;
 use crate::recognize::{Because, Item};
 use crate::resend::{part, quoted};
 use crate::time::{Time, Unit};
+use crate::veto::Veto;
 use crate::{
     Console, Content, Doubt, Format, FoundIn, Meaning, NoCommand, Part, Place, Record, Teller, Variant,
 };
@@ -107,6 +108,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.clocks.last_attempt = time(object, names.failed_at, &mut record);
     record.expires_at = time(object, names.deadline, &mut record);
     let state = object.found(names.state).filter(|state| ["5", "archived"].contains(&state.value.as_str()));
+    record.require_state(object.found(names.state), &["5", "archived"]);
+    for name in ["CompletedAt", "completed_at"] {
+        let completed = time(object, name, &mut record);
+        record.veto(Veto::NotDead, completed.map(|it| it.source));
+    }
     record.put_aside = state.map(|state| state.path);
     record.failure.message = object.found(names.error);
     record.failure.told_by = record.failure.message.is_some().then_some(Teller::Consumer);

@@ -6,6 +6,7 @@ use crate::json::{Node, Object};
 use crate::recognize::{Because, Item};
 use crate::resend::quoted_in_a_program;
 use crate::time::Unit;
+use crate::veto::Veto;
 use crate::{
     Caution, Clocks, Console, Content, Doubt, Format, Found, FoundIn, Meaning, NoCommand, Part, Place,
     Record, Sign, Teller, Variant,
@@ -51,6 +52,14 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.clocks = Clocks { created, last_attempt, dead_lettered, broker_deletes: None };
     // A job that waits for its next try has a reason, too, but has not finished.
     record.put_aside = record.clocks.dead_lettered.as_ref().map(|time| time.source.clone());
+    record.require_state(object.found("state").or_else(|| object.found("status")), &["failed"]);
+    // A job that succeeded on a retry keeps the reason of its earlier failure.
+    let has_value =
+        |name: &&str| object.get(name).is_some_and(|it| !matches!(it.span(), "\"null\"" | "\"\""));
+    let returned = ["returnvalue", "returnValue", "return_value"].into_iter().find(has_value);
+    record.veto(Veto::NotDead, returned.map(str::to_owned));
+    record.not_dead(object.found("isFailed").filter(|it| it.value == "false"));
+    record.veto(Veto::NotDead, object.null_path(name("finishedOn", "finished_at_ms")));
     let mut count = |names: &[&str], meaning| {
         let name = names.iter().find(|name| object.get(name).is_some())?;
         record.count(object, name, meaning)
@@ -115,7 +124,12 @@ fn stack(object: &Object<'_>) -> Option<Found> {
 }
 
 /// Tries the job again where it lies.
-fn again(_: &Record, id: &str) -> Result<(Console, String), NoCommand> {
+fn again(record: &Record, id: &str) -> Result<(Console, String), NoCommand> {
     let job = quoted_in_a_program(id).ok_or(NoCommand::UnsafeName)?;
-    Ok((Console::Javascript, format!("await (await queue.getJob({job})).retry()")))
+    // Each queue numbers its jobs from 1, so on the wrong `queue` the same ID names another job.
+    let guard = record.clocks.created.as_ref().map_or_else(String::new, |created| {
+        let millis = created.micros_since_epoch / 1000;
+        format!("if ((await queue.getJob({job}))?.timestamp !== {millis}) throw new Error('The exported job is not in this queue'); ")
+    });
+    Ok((Console::Javascript, format!("{guard}await (await queue.getJob({job})).retry()")))
 }

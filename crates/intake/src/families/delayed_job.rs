@@ -3,6 +3,7 @@
 use super::{Again, Family};
 use crate::body::{Body, Loss};
 use crate::recognize::{Because, Item};
+use crate::veto::Veto;
 use crate::{Content, Doubt, Format, Found, FoundIn, Meaning, Part, Place, Record, Teller, Variant};
 
 system!(260, DelayedJob, "delayed_job", "A job of `delayed_job`.");
@@ -31,6 +32,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.clocks.dead_lettered = record.time(object, "failed_at", None, None);
     // A job that waits for its next try has an error, too, but no time of failure.
     record.put_aside = object.found("failed_at").map(|found| found.path);
+    record.veto(Veto::NotDead, object.null_path("failed_at"));
     record.count(object, "attempts", Meaning::AttemptsMade);
     record.origin(Part::Queue, object.found("queue"));
     if let Some(error) = object.found("last_error") {

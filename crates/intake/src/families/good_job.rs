@@ -3,6 +3,7 @@
 use super::{Again, Family, active_job, look_in_column};
 use crate::body::{Body, Loss};
 use crate::recognize::{Because, Item};
+use crate::veto::Veto;
 use crate::{Console, Content, Format, Found, Meaning, Part, Place, Record, Teller, Variant};
 
 system!(270, GoodJob, "GoodJob", "A GoodJob job.");
@@ -40,6 +41,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.clocks.created = created.filter(|_| is_first_run);
     record.clocks.last_attempt = record.time(object, "performed_at", None, None);
     record.origin(Part::Queue, object.found("queue_name"));
+    // Only a job that finished with an error is dead, unless an operator discarded it or it was retried as another row.
+    record.veto(Veto::NotDead, object.null_path("finished_at"));
+    record.not_dead(object.found("finished_at").filter(|_| object.found("error").is_none()));
+    record.not_dead(object.found("error").filter(|it| it.value.contains("::DiscardJobError")));
+    record.not_dead(object.found("retried_good_job_id"));
     if let Some(error) = object.found("error") {
         // A job that waits for its next try has an error, too, but has not finished.
         let finished = record.time(object, "finished_at", None, None);

@@ -26,6 +26,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.clocks.created = record.time(object, "CreatedAt", None, None);
     // A job that waits for its next try is in the state «Scheduled».
     record.put_aside = object.found("StateName").filter(|it| it.value == "Failed").map(|it| it.path);
+    record.require_state(object.found("StateName"), &["Failed"]);
     record.failure.condition = object.found("Reason");
     look_in_column(object, "InvocationData", &mut |call| {
         // From version 1.7 on the names are single letters.
@@ -36,6 +37,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     for name in ["Data", "StateData"] {
         look_in_column(object, name, &mut |state| {
             record.clocks.dead_lettered = record.time(state, "FailedAt", None, None);
+            record.not_dead(state.found("SucceededAt").or_else(|| state.found("DeletedAt")));
             record.failure.class = state.found("ExceptionType");
             record.failure.message = state.found("ExceptionMessage");
             record.failure.stack = state.found("ExceptionDetails");

@@ -77,6 +77,7 @@ fn destination(object: &Object<'_>, record: &mut Record) {
         // A destination for what succeeded has the same form.
         let given_up = record.failure.condition.as_ref().filter(|condition| condition.value != "Success");
         record.put_aside = given_up.map(|condition| condition.path.clone());
+        record.not_dead(context.found("condition").filter(|it| it.value == "Success"));
         record.count(&context, "approximateInvokeCount", Meaning::Runs);
     }
     record.clocks.last_attempt =

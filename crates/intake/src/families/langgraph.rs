@@ -3,9 +3,12 @@
 use super::tool_calls::{self, Call, shared};
 use super::{Again, Family};
 use crate::body::{Body, Loss};
+use crate::call_outcome;
 use crate::json::{Node, Object};
 use crate::recognize::{Because, Item};
+use crate::veto::Veto;
 use crate::{Caution, Content, Doubt, Format, FoundIn, Nature, Part, Place, Record, Teller, Variant};
+use std::collections::BTreeSet;
 
 system!(244, LangGraph, "LangGraph", "The state of a LangGraph thread, or a tool call that waits in it.");
 
@@ -16,6 +19,37 @@ const THREAD: &str = "thread_id";
 
 /// The member of a call that names the question to a person.
 const QUESTION: &str = "interrupt_id";
+
+/// The member of a waiting call that says that an identical call of its thread succeeded.
+const DUPLICATE: &str = "repeats_successful_call";
+
+/// A call's tool and arguments, for comparison.
+fn signature(call: &Object<'_>) -> Option<String> {
+    let arguments = call.get("args").or_else(|| call.get("arguments"))?;
+    let arguments = call_outcome::comparable(arguments.span().as_bytes());
+    Some(format!("{}\n{}", call.value("name")?, String::from_utf8_lossy(&arguments)))
+}
+
+/// The signatures of the calls that succeeded in a thread's history.
+fn successful_calls(state: &Object<'_>) -> BTreeSet<String> {
+    let messages = state.object("values").and_then(|it| it.get("messages")?.items()).unwrap_or_default();
+    let (mut ids, mut signatures) = (BTreeSet::new(), BTreeSet::new());
+    for message in messages.into_iter().rev().filter_map(|it| it.object("")) {
+        let message = message.object("kwargs").or_else(|| message.object("data")).unwrap_or(message);
+        if let Some(id) = message.value("tool_call_id")
+            && call_outcome::of_result(&message) == Some(Veto::Succeeded)
+        {
+            ids.insert(id.into_owned());
+        }
+        let calls = message.get("tool_calls").and_then(Node::items).unwrap_or_default();
+        for call in calls.into_iter().filter_map(|it| it.object("")) {
+            if call.value("id").is_some_and(|id| ids.contains(&*id)) {
+                signatures.extend(signature(&call));
+            }
+        }
+    }
+    signatures
+}
 
 fn is_state(object: &Object<'_>) -> bool {
     ["values", "next"].iter().all(|name| object.has(name))
@@ -41,12 +75,16 @@ pub(super) fn requests<'a>(object: &Object<'a>) -> Option<Vec<Call<'a>>> {
         questions = listed.into_iter().filter_map(inside).collect();
     }
     let thread = object.object("checkpoint").and_then(|it| it.get(THREAD));
+    let succeeded = successful_calls(object);
     let mut calls = Vec::new();
     for question in questions {
         let value = question.object("value");
         let asked = value.and_then(|it| it.get("action_requests")?.items()).unwrap_or_default();
         for request in asked.into_iter().filter(|it| inside(*it).is_some_and(|it| it.has("name"))) {
+            let is_duplicate =
+                inside(request).and_then(|it| signature(&it)).is_some_and(|it| succeeded.contains(&it));
             let added = [
+                is_duplicate.then_some((DUPLICATE, Node::TRUE)),
                 shared(tool_calls::TIME, object.get("created_at")),
                 shared(THREAD, thread),
                 shared(QUESTION, question.get("id")),
@@ -83,6 +121,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.operation(object.found(QUESTION), FoundIn::Broker, Some(Doubt::NamesOneJob));
     record.operation(object.found(THREAD), FoundIn::Broker, Some(Doubt::MayBeShared));
     record.origin(Part::Workflow, object.found(THREAD));
+    record.veto(Veto::EarlierCallSucceeded, object.found(DUPLICATE).map(|it| it.path));
     record.put_aside = object.found(QUESTION).map(|it| it.path);
     Some(record)
 }

@@ -16,7 +16,14 @@ pub(super) const FAMILY: Family = Family {
     recognizes,
     read,
     // It puts the job back into its queue, with a new count, and deletes the row.
-    again: Again::Row(Console::Shell, ["php artisan queue:retry ", ""]),
+    // Artisan exits 0 when the job does not exist, so its output is checked too.
+    again: Again::Row(
+        Console::Shell,
+        [
+            "output=$(php artisan queue:retry ",
+            " 2>&1); code=$?; printf '%s\\n' \"$output\"\n[ \"$code\" -eq 0 ] && ! printf %s \"$output\" | grep -q 'Unable to find'",
+        ],
+    ),
     pieces: None,
 };
 

@@ -204,6 +204,8 @@ fn read_headers(headers: &Headers<'_>, record: &mut Record) {
     record.failure.told_by = Some(Teller::Consumer);
     let failed = headers.found("NServiceBus.FailedQ");
     record.put_aside = record.failure.class.as_ref().or(failed.as_ref()).map(|found| found.path.clone());
+    // An audit copy of a message that was processed.
+    record.not_dead(headers.found("NServiceBus.ProcessingEnded").filter(|_| record.put_aside.is_none()));
     record.origin(Part::Queue, failed);
     record.origin(Part::Endpoint, headers.found("NServiceBus.ProcessingEndpoint"));
     if let Content::Body(body) = &mut record.body

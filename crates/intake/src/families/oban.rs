@@ -32,10 +32,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
         .time(object, "discarded_at", None, None)
         .or_else(|| record.time(object, "cancelled_at", None, None));
     // A job that was tried again by hand keeps its old time of death: its state tells where it is now.
-    let is_over =
-        object.value("state").is_none_or(|state| ["discarded", "cancelled"].contains(&state.as_ref()));
-    let death = record.clocks.dead_lettered.as_ref().filter(|_| is_over);
-    record.put_aside = death.map(|time| time.source.clone());
+    match object.found("state") {
+        None => record.not_dead(object.found("cancelled_at").or_else(|| object.found("completed_at"))),
+        state => record.require_state(state, &["discarded"]),
+    }
+    record.put_aside = record.clocks.dead_lettered.as_ref().map(|time| time.source.clone());
     record.count(object, "attempt", Meaning::AttemptsMade);
     record.count(object, "max_attempts", Meaning::Limit);
     record.warn(Caution::CompareTheLimit, "max_attempts");
@@ -86,5 +87,9 @@ fn failure(last: Option<&Object<'_>>, record: &mut Record) {
 /// Tries the job again where it lies.
 fn again(_: &Record, id: &str) -> Result<(Console, String), NoCommand> {
     let is_number = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_digit());
-    is_number.then(|| (Console::Elixir, format!("Oban.retry_job({id})"))).ok_or(NoCommand::UnsafeName)
+    // `retry_job` returns `:ok` for a missing job, and would run a completed one again.
+    let guard = format!("%{{state: \"discarded\"}} = Oban.Repo.get(Oban.config(), Oban.Job, {id})");
+    is_number
+        .then(|| (Console::Elixir, format!("{guard}; Oban.retry_job({id})")))
+        .ok_or(NoCommand::UnsafeName)
 }

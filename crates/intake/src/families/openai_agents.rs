@@ -1,11 +1,13 @@
 //! A tool call in a saved run of OpenAI's agents' kit (`RunState`), with how far it is and what the approval was for.
 
-use super::tool_calls::Call;
+use super::tool_calls::{Call, RESULT};
 use super::{Again, Family, openai};
 use crate::json::{Node, Object};
 use crate::recognize::{Because, Item};
+use crate::veto::Veto;
 use crate::{Caution, Format, Place, Record};
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 system!(240, OpenAiAgents, "OpenAI Agents", "A tool call in a saved run of OpenAI's agents' kit.");
 
@@ -16,6 +18,9 @@ pub(super) const CONTEXT: &str = "context";
 
 /// The member of a call that says whether every call of its tool is approved.
 pub(super) const APPROVED: &str = "approved_by_name";
+
+/// The member of a call that says that a person rejected it.
+pub(super) const REJECTED: &str = "rejected";
 
 /// The member of a call that says how far it is.
 pub(super) const PROGRESS: &str = "tool_invocation";
@@ -44,6 +49,52 @@ pub(super) fn approved<'a>(approvals: Option<&Object<'a>>, call: &Call<'a>) -> N
     if is_by_name() == Some(true) { Node::TRUE } else { Node::NULL }
 }
 
+/// The calls and tools that a person rejected in a saved run.
+#[derive(Default)]
+pub(super) struct Rejections {
+    calls: BTreeSet<String>,
+    tools: BTreeSet<String>,
+    /// Calls approved by ID, which are exempt from a rejection of their tool.
+    approved_calls: BTreeSet<String>,
+}
+
+impl Rejections {
+    /// Reads both layouts: `approvals` by tool name, and the list `function_tool_approvals`.
+    pub(super) fn of(run: &Object<'_>) -> Self {
+        let mut found = Rejections::default();
+        let Some(context) = run.object(CONTEXT) else { return found };
+        if let Some(approvals) = context.object("approvals") {
+            for (tool, decision) in approvals.members() {
+                found.add(tool, decision.object(""));
+            }
+        }
+        let listed = context.get("function_tool_approvals").or_else(|| context.get("functionToolApprovals"));
+        for item in listed.and_then(Node::items).into_iter().flatten().filter_map(|it| it.object("")) {
+            let tool = item.value("tool_key").or_else(|| item.value("toolKey")).unwrap_or_default();
+            found.add(&tool, item.object("decision"));
+        }
+        found
+    }
+
+    fn add(&mut self, tool: &str, decision: Option<Object<'_>>) {
+        let Some(decision) = decision else { return };
+        for (name, calls) in [("rejected", &mut self.calls), ("approved", &mut self.approved_calls)] {
+            let ids = decision.get(name).and_then(Node::items).into_iter().flatten();
+            calls.extend(ids.filter_map(Node::scalar).map(Cow::into_owned));
+        }
+        let is = |name: &str, value: &str| decision.value(name).as_deref() == Some(value);
+        if is("rejected", "true") || is("default_decision", "false") {
+            self.tools.insert(tool.to_owned());
+        }
+    }
+
+    pub(super) fn covers(&self, id: &str, call: &Call<'_>) -> bool {
+        let is_tool_rejected =
+            call.says[0].and_then(Node::scalar).is_some_and(|it| self.tools.contains(&*it));
+        self.calls.contains(id) || is_tool_rejected && !self.approved_calls.contains(id)
+    }
+}
+
 fn recognizes(item: &Item<'_>) -> Option<Because> {
     item.has_all(&["type", APPROVED]).then(|| Because::fields("$schemaVersion"))
 }
@@ -55,8 +106,12 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     if object.get(APPROVED).is_some() {
         record.warn(Caution::ApprovedByName, APPROVED);
     }
+    record.veto(Veto::Rejected, object.found(REJECTED).map(|it| it.path));
     if let Some(progress) = object.object(PROGRESS) {
         let is = |name: &str| progress.value(name).as_deref() == Some("true");
+        if is("completed") && object.get(RESULT).is_none() {
+            record.not_dead(progress.found("completed"));
+        }
         if is("executed") && !is("completed") {
             record.warn(Caution::ConsumerMayHaveRun, progress.path_of("completed"));
         }

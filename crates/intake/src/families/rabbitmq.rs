@@ -340,9 +340,10 @@ fn resend(record: &Record, file: &str) -> Result<Resend, NoCommand> {
     message.push_str(",\"payload_encoding\":\"base64\",\"payload\":\"");
     let names = quoted(queue).and(quoted(&message)).zip(quoted(file));
     let (message, file) = names.ok_or(NoCommand::UnsafeName)?;
-    // The answer is no error where no queue took it, but says so.
+    // The file is read first, or a missing one would publish an empty body. An unrouted message is HTTP 200, and without `-s`
+    // jq 1.6 exits 0 on the empty output of a failed request.
     let command = format!(
-        "{{ printf %s {message}\n  base64 < {file} | tr -d '\\n'\n  printf %s '\"}}'; }} |\n  curl -fsS -u \"$RABBITMQ_USER\" -H 'content-type: application/json' --data-binary @- \"$MANAGEMENT_URL/api/exchanges/$VHOST/amq.default/publish\" |\n  jq -e .routed"
+        "payload=$(base64 < {file}) &&\n{{ printf %s {message}\n  printf %s \"$payload\" | tr -d '\\n'\n  printf %s '\"}}'; }} |\n  curl -fsS -u \"$RABBITMQ_USER\" -H 'content-type: application/json' --data-binary @- \"$MANAGEMENT_URL/api/exchanges/$(printf %s \"$VHOST\" | sed 's|/|%2F|g')/amq.default/publish\" |\n  jq -es '.[0].routed == true'"
     );
     let is_in_danger = record.warnings.iter().any(|it| it.code == Caution::NextLookMayDelete);
     let copy = if is_in_danger { Caveat::NextLookMayDelete } else { Caveat::CopyNotMove };

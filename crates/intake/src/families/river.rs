@@ -24,8 +24,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.clocks.last_attempt = record.time(object, "attempted_at", None, None);
     record.clocks.dead_lettered = record.time(object, "finalized_at", None, None);
     // A job that was done has a time of its end, too.
-    let is_dead = object.value("state").is_some_and(|it| ["discarded", "cancelled"].contains(&it.as_ref()));
-    let death = record.clocks.dead_lettered.as_ref().filter(|_| is_dead);
+    record.require_state(object.found("state"), &["discarded"]);
+    let death = record.clocks.dead_lettered.as_ref().filter(|_| object.found("state").is_some());
     record.put_aside = death.map(|time| time.source.clone());
     record.count(object, "attempt", Meaning::AttemptsMade);
     record.count(object, "max_attempts", Meaning::Limit);
@@ -34,6 +34,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.schema(object.found("kind"), FoundIn::Header);
     record.origin(Part::Worker, object.found("kind"));
     if let Some(metadata) = object.object("metadata") {
+        record.not_dead(metadata.found("cancel_attempted_at"));
         look_at_headers(&mut record, &metadata);
     }
     let errors = object.get("errors").and_then(Node::items).unwrap_or_default();

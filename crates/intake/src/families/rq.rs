@@ -23,6 +23,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.clocks.created = record.time(object, "created_at", None, None);
     record.clocks.last_attempt = record.time(object, "started_at", None, None);
     record.clocks.dead_lettered = record.time(object, "ended_at", None, None);
+    record.require_state(object.found("status"), &["failed"]);
     record.put_aside = object.found("status").filter(|it| it.value == "failed").map(|it| it.path);
     record.origin(Part::Queue, object.found("origin"));
     record.schema(object.found("description"), FoundIn::Header);

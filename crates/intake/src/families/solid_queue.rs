@@ -4,16 +4,15 @@ use super::{Again, Family, active_job, look_in_column};
 use crate::body::{Body, Loss};
 use crate::json::Object;
 use crate::recognize::{Because, Item};
-use crate::{Absence, Caution, Console, Content, Format, Nature, Part, Place, Record, Teller, Variant};
+use crate::resend::{quoted_in_a_program, row_id};
+use crate::veto::Veto;
+use crate::{
+    Absence, Caution, Console, Content, Format, Nature, NoCommand, Part, Place, Record, Teller, Variant,
+};
 
 system!(280, SolidQueue, "Solid Queue", "A Solid Queue job.");
 
-pub(super) const FAMILY: Family = Family {
-    recognizes,
-    read,
-    again: Again::Row(Console::Ruby, ["SolidQueue::FailedExecution.find_by!(job_id: '", "').retry"]),
-    pieces: None,
-};
+pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::Job(again), pieces: None };
 
 fn recognizes(item: &Item<'_>) -> Option<Because> {
     if item.has_all(&["class_name", "arguments", "active_job_id"]) {
@@ -49,7 +48,12 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
         return record.broker_id.is_some().then_some(record);
     };
     record.body = Content::Body(Body::string_or(arguments, Loss::ParsedByTheTool).at("arguments"));
-    record.broker_id = object.found("id");
+    // In a row joined with its failed execution, `id` can be the execution's.
+    let job_id = object.found("job_id");
+    record.along = object.found("active_job_id").filter(|_| job_id.is_none()).map(|it| it.value);
+    record.broker_id = job_id.or_else(|| object.found("id"));
+    record.not_dead(object.found("finished_at"));
+    record.veto(Veto::NotDead, object.null_path("error"));
     let mut is_first_run = false;
     look_in_column(object, "arguments", &mut |job| {
         active_job::read(job, &mut record);
@@ -60,4 +64,14 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.clocks.created = created.filter(|_| is_first_run);
     record.origin(Part::Queue, object.found("queue_name"));
     Some(record)
+}
+
+/// Retries the failed execution. A bare `id` column is first checked against the job's Active Job ID.
+fn again(record: &Record, id: &str) -> Result<(Console, String), NoCommand> {
+    let id = row_id(id)?;
+    let retry = format!("SolidQueue::FailedExecution.find_by!(job_id: '{id}').retry");
+    let Some(active_job_id) = &record.along else { return Ok((Console::Ruby, retry)) };
+    let active_job_id = quoted_in_a_program(active_job_id).ok_or(NoCommand::UnsafeName)?;
+    let guard = format!("SolidQueue::Job.find_by!(id: '{id}', active_job_id: {active_job_id})");
+    Ok((Console::Ruby, format!("{guard} &&\n  {retry}")))
 }

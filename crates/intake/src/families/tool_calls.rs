@@ -8,11 +8,13 @@
 //! - **Only the call is shown**, not the conversation around it, which may hold secrets.
 
 use super::{anthropic, lambda_event, langgraph, mcp, openai, openai_agents, sqs};
+use crate::call_outcome;
 use crate::json::{Node, Object, write_string};
 use crate::paste::Piece;
 use crate::recognize::{Carried, Item, recognize};
 use crate::sort::{groups, sorted};
 use crate::time::read_time;
+use crate::veto::Veto;
 use crate::{Caution, Content, Doubt, Format, Found, FoundIn, Part, Place, Record, Teller, Variant};
 use std::borrow::Cow;
 
@@ -153,6 +155,7 @@ struct Search<'a> {
     /// Whether a saved run is being read, and what it says of approvals.
     is_in_a_run: bool,
     approvals: Option<Object<'a>>,
+    rejections: openai_agents::Rejections,
 }
 
 impl<'a> Search<'a> {
@@ -185,6 +188,7 @@ impl<'a> Search<'a> {
                 self.tell(id, Turn::Progress(node));
             }
             (self.is_in_a_run, self.approvals) = (true, approvals);
+            self.rejections = openai_agents::Rejections::of(&object);
             // The context belongs to the program: it is no conversation, and may hold secrets.
             for (_, inner) in object.members().filter(|(name, _)| *name != openai_agents::CONTEXT) {
                 self.look(inner, time, left - 1);
@@ -202,6 +206,9 @@ impl<'a> Search<'a> {
             if self.is_in_a_run {
                 let approved = openai_agents::approved(self.approvals.as_ref(), call);
                 call.added.push((openai_agents::APPROVED, approved));
+                if self.rejections.covers(&id, call) {
+                    call.added.push((openai_agents::REJECTED, Node::TRUE));
+                }
             }
         }
         self.tell(id, turn);
@@ -237,6 +244,12 @@ impl<'a> Search<'a> {
                             kept[at] = true;
                             calls.push(at);
                             open.push(at);
+                        } else if let Some(first) = calls.last()
+                            && is_rejected(&told[at])
+                            && !is_rejected(&told[*first])
+                        {
+                            // A later snapshot of the run can carry the rejection.
+                            add(&mut told[*first], openai_agents::REJECTED, Node::TRUE);
                         }
                     }
                     Turn::Result(node) => {
@@ -267,6 +280,10 @@ impl<'a> Search<'a> {
         })
         .collect()
     }
+}
+
+fn is_rejected(told: &Told<'_>) -> bool {
+    matches!(&told.turn, Turn::Call(call) if call.added.iter().any(|(name, _)| *name == openai_agents::REJECTED))
 }
 
 fn add<'a>(told: &mut Told<'a>, name: &'static str, node: Node<'a>) {
@@ -306,9 +323,15 @@ pub(super) fn record(
     }
     if let Some(result) = object.object(RESULT) {
         record.failure.message = failure(&result);
+        if let Some(veto) = call_outcome::of_result(&result) {
+            record.veto(veto, Some(RESULT.to_owned()));
+        }
     }
     if let Some(cancelled) = object.object(CANCELLED) {
         let reason = cancelled.object("params").and_then(|it| it.found("reason"));
+        if !reason.as_ref().is_some_and(|it| call_outcome::is_timeout(&it.value)) {
+            record.veto(Veto::NotDead, Some(CANCELLED.to_owned()));
+        }
         record.failure.message = record.failure.message.take().or(reason);
     }
     if record.failure.message.is_some() {

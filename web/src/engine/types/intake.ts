@@ -422,6 +422,14 @@ export type Layer =
   | 'text_line'
   | 'text_after_headers';
 
+/** How many entries of a ledger name an operation in an export. */
+export type LedgerMatches = {
+  /** The entries that were read, one per line. */
+  entries: number;
+  /** Those whose operation ID is in the export. */
+  matched: number;
+};
+
 /** What is still asked about a record, and its text with what was read in it. */
 export type Letter = {
   inquiry: Inquiry;
@@ -763,6 +771,8 @@ export type Sorted = {
   operations: Array<[string, number]> | null;
   /** The records by what stops each. */
   batch: Batch;
+  /** How many ledger entries matched; absent without a ledger. */
+  ledger?: LedgerMatches;
 };
 
 /** How a decision stands. */

@@ -53,7 +53,7 @@ export function allFields({ session, isHidden, guess, group, page, shown, formCo
       ? situationPanel({ name: open, guess, holding }, { guess: on.guess, next: () => on.open(following(open)), back: on.back }, text, words)
       : nothing}
     ${summary && summary.records > 0
-      ? html`${termsPanel(typed, sorted?.operations ?? summary.operations, sorted?.bad_lines ?? [], (typed) => void session.type(typed), words)}
+      ? html`${termsPanel(typed, sorted?.operations ?? summary.operations, sorted, (typed) => void session.type(typed), words)}
         ${recordsPanel({ sorted, group, page, at, isHidden }, { group: on.group, page: on.page, show: (at) => void session.show(at) }, text, words)}`
       : nothing}
     ${record && decision

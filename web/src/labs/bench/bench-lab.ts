@@ -14,6 +14,7 @@ import { casesPanel } from './cases.ts';
 import { formOfExport } from './form-sample.ts';
 import { gateLine } from './gate-line.ts';
 import { groupsPanel } from './groups.ts';
+import { ledgerStatus } from './ledger-status.ts';
 import { letterText } from './letter-text.ts';
 import { hiding } from './mask.ts';
 import { pasteField } from './paste-field.ts';
@@ -180,6 +181,7 @@ export class BenchLabElement extends LitElement {
             words,
           )
         : this.#own()}
+      ${open || this.isWhole ? nothing : ledgerStatus(session.sorted, words)}
       ${pasteField(
         { pasted: this.pasted, wanted: session.wanted, isReading: session.isReading && !open, isTooLarge: session.isTooLarge, summary: open ? undefined : summary },
         {

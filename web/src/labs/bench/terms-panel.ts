@@ -1,7 +1,8 @@
 // The bounds of a decision: time, budgets, schemas, where the operation id stands, and the ledger. What is empty is unknown.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { Summary, Terms } from '../../engine/types/intake.ts';
+import type { Sorted, Summary, Terms } from '../../engine/types/intake.ts';
+import { ledgerStatus } from './ledger-status.ts';
 import type { BenchText } from './texts.ts';
 
 /** What was typed. */
@@ -48,7 +49,7 @@ export function termsOf({ now, ttl, budget, supported, dedupe, retention, operat
   return { policy: { now: momentOf(now) ?? Date.now() * 1000, supported: schemas, ...known }, ledger };
 }
 
-export function termsPanel(typed: Typed, operations: Summary['operations'], badLines: { line: number }[], change: (typed: Typed) => void, words: BenchText): TemplateResult {
+export function termsPanel(typed: Typed, operations: Summary['operations'], sorted: Sorted | undefined, change: (typed: Typed) => void, words: BenchText): TemplateResult {
   const set = (name: keyof Typed) => (event: Event) => change({ ...typed, [name]: (event.target as HTMLInputElement).value });
   const line = (name: keyof Typed, label: string, mode = 'text') => html`<label class="field">
     <span>${label}</span>
@@ -77,6 +78,6 @@ export function termsPanel(typed: Typed, operations: Summary['operations'], badL
       <span>${words.ledger}</span>
       <textarea rows="2" autocomplete="off" spellcheck="false" .value=${typed.ledger} @change=${set('ledger')}></textarea>
     </label>
-    ${badLines.slice(0, 5).map(({ line }) => html`<p class="problem" role="alert">${words.badLine(line)}</p>`)}
+    ${ledgerStatus(sorted, words)}
   </section>`;
 }
