@@ -52,7 +52,11 @@ export interface LabEvents {
   'dlq-lab-progress': CustomEvent<Progress>;
   'dlq-lab-language': CustomEvent<'th' | 'en'>;
   'dlq-lab-theme': CustomEvent<Theme>;
-  /** `failed`, `crashed`, or what is not there: `unknown_lab`, `unknown_level`, `link_broken` … */
+  /**
+   * `failed`, `crashed`, or what is not there: `unknown_lab`, `unknown_level`, `link_broken` …
+   *
+   * Upgrading from `3fad54b`: `code` is any string; narrow it with `code === 'failed' || code === 'crashed'`.
+   */
   'dlq-lab-error': CustomEvent<{ code: string; link: string }>;
 }
 

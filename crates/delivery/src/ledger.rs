@@ -6,6 +6,7 @@ use crate::world::{MOST, State};
 use serde::{Deserialize, Serialize};
 
 /// How a run stands.
+#[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: also match `Held` and `Unapproved`.")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]

@@ -104,6 +104,7 @@ pub fn runs(strategy: &Strategy, faults: FaultModel) -> Cell {
 }
 
 /// How often a world may do each thing, whenever it likes.
+#[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: end a literal with `..Within::default()`.")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]

@@ -76,6 +76,7 @@ mod scenario;
 mod link_codec;
 mod tiny;
 mod view;
+mod compat;
 
 pub use alert::{Alarms, Measure};
 pub use calendar::{Calendar, Planned};
@@ -116,9 +117,8 @@ pub use view::{
     parameter_views as knob_views,
 };
 
-/// What a person does with a scene: methods of [`Session`] now, which need no trait.
-#[deprecated(note = "the methods are those of `Session`")]
-pub trait Playing {}
+#[expect(deprecated, reason = "a released name")]
+pub use compat::Playing;
 
 /// The order within each key.
 #[deprecated(note = "it is `KeyOrder`")]

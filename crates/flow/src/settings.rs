@@ -201,10 +201,10 @@ pub enum SettingProblem {
     TooManyMessages,
 }
 
-impl SettingFault {
-    /// The stable code.
-    pub fn code(&self) -> &'static str {
-        match self.what {
+impl SettingProblem {
+    /// The stable code, as in JSON.
+    pub fn code(self) -> &'static str {
+        match self {
             SettingProblem::TooLong => "scenario_too_long",
             SettingProblem::NotASetting => "scenario_not_a_setting",
             SettingProblem::Unknown => "setting_unknown",
@@ -216,6 +216,13 @@ impl SettingFault {
             SettingProblem::TooManyKinds => "too_many_kinds",
             SettingProblem::TooManyMessages => "too_many_messages",
         }
+    }
+}
+
+impl SettingFault {
+    /// The stable code.
+    pub fn code(&self) -> &'static str {
+        self.what.code()
     }
 }
 

@@ -112,6 +112,7 @@ pub struct InterventionView {
     /// Milliseconds from the start.
     pub at: u32,
     /// What is done.
+    #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub deed: InterventionName,
     /// Its numbers, in the order in which a link writes them.
     pub numbers: Vec<u32>,
@@ -205,6 +206,7 @@ impl Views for Session {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct SettingFaultView {
     /// What is wrong.
+    #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub code: SettingProblem,
     /// Of which setting.
     #[cfg_attr(feature = "types", ts(type = "Parameter | null"))]

@@ -55,11 +55,30 @@ pub enum RubricName {
     Evidence,
 }
 
+impl RubricName {
+    /// The stable code, as in JSON.
+    pub fn code(self) -> &'static str {
+        match self {
+            RubricName::OperationId => "operation_id",
+            RubricName::BodyHash => "body_hash",
+            RubricName::Reason => "reason",
+            RubricName::Receives => "receives",
+            RubricName::Consumer => "consumer",
+            RubricName::Remediation => "remediation",
+            RubricName::DecidedBy => "decided_by",
+            RubricName::RedrivesLeft => "redrives_left",
+            RubricName::NoBodyValue => "no_body_value",
+            RubricName::Evidence => "evidence",
+        }
+    }
+}
+
 /// One point of the checklist.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RubricPoint {
     /// Which.
+    #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub name: RubricName,
     /// Whether the note has it.
     pub met: bool,

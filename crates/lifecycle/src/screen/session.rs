@@ -117,6 +117,8 @@ pub struct PreviewView {
 /// What a [`Session`] shows.
 pub trait SessionViews {
     /// All that a screen shows of the present moment, with the page's options in its link.
+    ///
+    /// Upgrading from `3fad54b`: an implementation of your own must add this method; delegate to the session.
     fn screen(&self, options: &str, with_previews: bool) -> ScreenView;
 
     /// Every moment, in the order in which it was first reached.

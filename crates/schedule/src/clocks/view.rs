@@ -272,6 +272,8 @@ pub struct ScreenView {
 /// What one person at the lab is shown.
 pub trait Views {
     /// All that the screen shows, with what the last action came to.
+    ///
+    /// Upgrading from `3fad54b`: an implementation of your own must add this method; delegate to the session.
     fn screen(&self, answer: Option<Answer>) -> ScreenView;
 
     /// Every moment, in the order in which they were made.

@@ -26,6 +26,7 @@ mod scene;
 mod scenario;
 mod link_codec;
 mod view;
+mod compat;
 
 pub use day::{Counts, DAY, Day, Effect, Kind, Lead, Missed, Run, Why};
 pub use intervention::{Fault, Intervention, MAX_INTERVENTIONS, Refusal};
@@ -44,6 +45,5 @@ pub use intervention::{Intervention as Turn, MAX_INTERVENTIONS as MAX_TURNS};
 pub use settings::{PARAMETERS as KNOBS, Parameter as Knob};
 pub use view::{InterventionView as TurnView, ParameterView as KnobView, parameter_views as knob_views};
 
-/// What a person does with a scene: methods of [`Session`] now, which need no trait.
-#[deprecated(note = "the methods are those of `Session`")]
-pub trait Playing {}
+#[expect(deprecated, reason = "a released name")]
+pub use compat::Playing;

@@ -39,6 +39,19 @@ pub enum FaultName {
     StoreDown,
 }
 
+impl FaultName {
+    /// The stable code, as in JSON.
+    pub fn code(self) -> &'static str {
+        match self {
+            FaultName::Die => "die",
+            FaultName::Return => "return",
+            FaultName::Pause => "pause",
+            FaultName::CutOff => "cut_off",
+            FaultName::StoreDown => "store_down",
+        }
+    }
+}
+
 /// Something that goes wrong.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -46,6 +59,7 @@ pub struct InterventionView {
     /// Seconds from midnight.
     pub at: u32,
     /// What happens.
+    #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub fault: FaultName,
     /// To which replica; null: to none.
     pub replica: Option<u32>,
