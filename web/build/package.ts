@@ -13,12 +13,17 @@ import { languages } from '../src/text/language.ts';
 /** Into `folder`, from what stands in the checkout and in `forms`, where the module was built to. */
 export function writePackage(root: string, forms: string, folder: string): void {
   writeFileSync(`${folder}/package.json`, manifest(root));
+  cpSync(`${forms}/dlq-lab.js`, `${folder}/dlq-lab.js`);
+  for (const file of ['README.md', 'EMBEDDING.md', 'LICENSE-MIT', 'LICENSE-APACHE']) cpSync(`${root}/${file}`, `${folder}/${file}`);
+  writeDeclarations(root, folder);
+}
+
+/** Writes the package's type declarations and the element's manifest into `folder`. */
+export function writeDeclarations(root: string, folder: string): void {
   const each = languages.map((language) => `'${language}'`).join(' | ');
   for (const file of ['dlq-lab.d.ts', 'react.d.ts', 'vue.d.ts', 'custom-elements.json']) {
     writeFileSync(`${folder}/${file}`, readFileSync(`${root}/web/package/${file}`, 'utf8').replaceAll("'th' | 'en'", each));
   }
-  cpSync(`${forms}/dlq-lab.js`, `${folder}/dlq-lab.js`);
-  for (const file of ['README.md', 'EMBEDDING.md', 'LICENSE-MIT', 'LICENSE-APACHE']) cpSync(`${root}/${file}`, `${folder}/${file}`);
   writeTypes(root, `${folder}/engine`);
 }
 

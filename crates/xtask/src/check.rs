@@ -1,16 +1,16 @@
-//! What can be seen without running the lab: formatting, lints, tidy rules, types.
+//! What can be seen without running the lab: formatting, lints, tidy rules, types, released interfaces.
 
 use crate::failure::Outcome;
 use crate::files::files;
 use crate::process::{cargo, npm_tool, run};
 use crate::setup::{self, WASM};
-use crate::{in_turn, modules, parts, tidy, types};
+use crate::{api, in_turn, modules, parts, tidy, types};
 
 /// Runs them all; the first that fails ends it.
 pub(crate) fn check() -> Outcome {
     setup::wasm_target()?;
     setup::npm_packages()?;
-    in_turn(&[format, lints, tidy::tidy, types::compare, page])
+    in_turn(&[format, biome, lints, tidy::tidy, types::compare, page, api::check])
 }
 
 fn format() -> Outcome {
@@ -22,6 +22,14 @@ fn format() -> Outcome {
     run(
         cargo(&["fmt", "--all", "--check", "--"]).args(unseen),
         &format!("Run `cargo fmt --all -- {folder}/*.rs`."),
+    )
+}
+
+fn biome() -> Outcome {
+    parts::begin("TypeScript lints and formatting");
+    run(
+        &mut npm_tool("biome", &["ci", "--error-on-warnings"]),
+        "Run `npx biome check --write`, then fix what it still reports.",
     )
 }
 

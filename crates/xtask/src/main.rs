@@ -14,6 +14,7 @@ mod files;
 mod folder_map;
 mod tidy;
 mod types;
+mod api;
 mod check;
 mod conformance;
 mod test;
@@ -34,13 +35,16 @@ usage: cargo xtask COMMAND
   test --again          the same, with those that passed and have not changed since
   test --page NAME      only the tests of the page whose file or title has NAME
   test --soak N         the tests of the page N times, with every core kept busy
-  check                 formatting, lints, tidy rules, types
+  check                 formatting, lints, tidy rules, types, released interfaces
+  api                   only compare the Rust API and the package's types with every recorded release
+  api --record RELEASE  record this checkout's interfaces in tests/released/api/RELEASE
   types                 write the page's types from the Rust types
   build                 the static site, into dist/
   build MODULE          one module of the core alone, for who works on its lab
   package               the npm package alone, into dist/package/
   conformance FILE...   compare files of vectors with the core
   bench                 measure, as ratios within one run
+  bench --smoke         run each benchmark once at a tiny size, checking results and not times
   fuzz MINUTES [READER] read files that are broken at random: letters, crontabs, or settings of one format, such as terraform
   commands              run the commands that the page prints for dead letters, and record what arrives
   map                   print what each file is, folder by folder
@@ -58,12 +62,15 @@ fn main() -> ExitCode {
         (Some("test"), [page, name]) if page == "--page" => test::some_of_the_page(name),
         (Some("test"), [soak, rounds]) if soak == "--soak" => test::soak(rounds),
         (Some("check"), []) => check::check(),
+        (Some("api"), []) => api::prepare().and_then(|()| api::check()),
+        (Some("api"), [record, release]) if record == "--record" => api::record(release),
         (Some("types"), []) => types::write(),
         (Some("build"), []) => build::site().map(|_| ()),
         (Some("build"), [module]) => modules::one(module),
         (Some("package"), []) => build::package(),
         (Some("conformance"), files) if !files.is_empty() => conformance::conformance(files),
         (Some("bench"), []) => bench::bench(),
+        (Some("bench"), [smoke]) if smoke == "--smoke" => bench::smoke(),
         (Some("fuzz"), [minutes, reader @ ..]) if reader.len() < 2 => bench::fuzz(minutes, reader),
         (Some("commands"), []) => commands::commands(),
         (Some("map"), []) => folder_map::print(),

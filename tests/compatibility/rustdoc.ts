@@ -1,0 +1,124 @@
+// Builds rustdoc JSON for the library crates, and types the parts of that format which the guard reads.
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+
+/** The `format_version` that these types describe. In an enum such as `Type`, exactly one property is present. */
+const FORMAT = 57;
+
+export interface Path {
+  id: number;
+  path: string;
+  args: Args | null;
+}
+export interface Args {
+  angle_bracketed?: {
+    args: { lifetime?: string; type?: Type; const?: { expr: string } }[];
+    constraints: { name: string; binding: { equality?: { type: Type }; constraint?: Bound[] } }[];
+  };
+  parenthesized?: { inputs: Type[]; output: Type | null };
+}
+export interface Bound {
+  trait_bound?: { trait: Path; modifier: string };
+  outlives?: string;
+}
+export interface Generics {
+  params: {
+    name: string;
+    kind: {
+      lifetime?: { outlives: string[] };
+      type?: { bounds: Bound[]; default: Type | null; is_synthetic: boolean };
+      const?: { type: Type };
+    };
+  }[];
+  where_predicates: { bound_predicate?: { type: Type; bounds: Bound[] } }[];
+}
+export interface Callable {
+  sig: { inputs: [string, Type][]; output: Type | null };
+  header: { is_const: boolean; is_unsafe: boolean; is_async: boolean };
+}
+export interface Type {
+  resolved_path?: Path;
+  generic?: string;
+  primitive?: string;
+  tuple?: Type[];
+  slice?: Type;
+  array?: { type: Type; len: string };
+  borrowed_ref?: { lifetime: string | null; is_mutable: boolean; type: Type };
+  raw_pointer?: { is_mutable: boolean; type: Type };
+  impl_trait?: Bound[];
+  dyn_trait?: { traits: { trait: Path }[]; lifetime: string | null };
+  function_pointer?: Callable;
+  qualified_path?: { name: string; args: Args | null; self_type: Type; trait: Path | null };
+}
+interface NamedFields {
+  fields: number[];
+  has_stripped_fields: boolean;
+}
+export type Fields = string | { tuple?: (number | null)[]; plain?: NamedFields; struct?: NamedFields };
+export interface Item {
+  id: number;
+  crate_id: number;
+  name: string | null;
+  attrs: unknown[];
+  inner: {
+    module?: { items: number[] };
+    use?: { name: string; id: number | null; is_glob: boolean; source: string };
+    struct?: { kind: Fields; generics: Generics };
+    struct_field?: Type;
+    enum?: { variants: number[]; generics: Generics };
+    variant?: { kind: Fields; discriminant: { value: string } | null };
+    function?: Callable & { generics: Generics; has_body: boolean };
+    trait?: { items: number[]; generics: Generics; bounds: Bound[]; is_dyn_compatible: boolean };
+    impl?: { generics: Generics; trait: Path | null; for: Type; items: number[]; is_negative: boolean; blanket_impl: Type | null };
+    type_alias?: { type: Type; generics: Generics };
+    constant?: { type: Type };
+    static?: { type: Type };
+    assoc_const?: { type: Type; value: string | null };
+    assoc_type?: { generics: Generics; bounds: Bound[]; type: Type | null };
+  };
+}
+export interface Crate {
+  format_version: number;
+  root: number;
+  index: Record<number, Item>;
+  paths: Record<number, { crate_id: number; path: string[]; kind: string }>;
+  /** Cargo features; not part of rustdoc's output. */
+  features: string[];
+}
+
+export const RUSTDOC_FLAGS = ['-Zunstable-options', '--output-format', 'json', '--document-hidden-items', '--cap-lints', 'allow'];
+
+export function readCrate(file: string, features: string[] = []): Crate {
+  const crate: Crate = { ...JSON.parse(readFileSync(file, 'utf8')), features };
+  if (crate.format_version !== FORMAT) {
+    throw new Error(
+      `${file} has rustdoc JSON format ${crate.format_version}, not ${FORMAT}. Use Rust 1.95, or update tests/compatibility/rustdoc.ts.`,
+    );
+  }
+  return crate;
+}
+
+interface Package {
+  name: string;
+  features: object;
+  dependencies: { name: string; kind: string | null }[];
+}
+
+/** Documents `dlq-lab` and every workspace crate that it depends on, directly or not. */
+export function documentWorkspace(root: string): Crate[] {
+  const env = { ...process.env, RUSTC_BOOTSTRAP: '1', RUSTDOCFLAGS: RUSTDOC_FLAGS.join(' ') };
+  const cargo = (...args: string[]) =>
+    execFileSync('cargo', args, { cwd: root, env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
+  const { packages }: { packages: Package[] } = JSON.parse(cargo('metadata', '--no-deps', '--format-version=1'));
+  const libraries = new Set(packages.filter(({ name }) => name === 'dlq-lab'));
+  for (const { dependencies } of libraries) {
+    for (const other of packages) {
+      if (dependencies.some(({ name, kind }) => name === other.name && kind === null)) libraries.add(other);
+    }
+  }
+  // Build scripts rerun when RUSTC_BOOTSTRAP changes, which would invalidate every other build in a shared target directory.
+  const target = `${root}/target/api`;
+  const selected = [...libraries].map(({ name }) => `--package=${name}`);
+  cargo('doc', '--quiet', '--lib', '--no-deps', '--no-default-features', '--target-dir', target, ...selected);
+  return [...libraries].map(({ name, features }) => readCrate(`${target}/doc/${name.replaceAll('-', '_')}.json`, Object.keys(features)));
+}
