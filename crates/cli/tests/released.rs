@@ -62,7 +62,7 @@ impl Contract {
             match current.json_keys.get(path) {
                 None => found.push(format!("the JSON key {path} is missing")),
                 Some(now) if !types.is_subset(now) => {
-                    found.push(format!("the JSON key {path} was {types:?} and is {now:?}"))
+                    found.push(format!("the JSON key {path} was {types:?} and is {now:?}"));
                 }
                 Some(_) => {}
             }
