@@ -121,6 +121,9 @@ pub enum NoCommand {
 /// let resend = resend(&reading.records[0], &decision, "body.bin").unwrap();
 /// assert_eq!(resend.command, "require 'sidekiq/api'\nSidekiq::DeadSet.new.find_job('b4a5').retry");
 /// ```
+///
+/// # Upgrading
+/// In release `3fad54b` this returned an `Option`; append `.ok()`.
 pub fn resend(record: &Record, decision: &Decision, file: &str) -> Result<Resend, NoCommand> {
     if decision.stopped.is_some() {
         return Err(NoCommand::Held);

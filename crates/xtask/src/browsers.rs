@@ -85,6 +85,10 @@ fn missing_packages() -> Vec<&'static str> {
     if !draws_thai() {
         missing.extend(["fontconfig", "fonts-noto-core"]);
     }
+    // The tests run the redrive commands that the product prints.
+    if find("jq").is_none() {
+        missing.push("jq");
+    }
     missing
 }
 

@@ -32,6 +32,7 @@ const SMALL: Optimisation = Optimisation {
         "profile.release.package.intake.opt-level=\"z\"",
         "profile.release.package.settings.opt-level=\"z\"",
         "profile.release.package.saphyr-parser.opt-level=\"z\"",
+        "profile.release.package.regress.opt-level=\"z\"",
         "profile.release.package.bindings.opt-level=\"z\"",
         // What reads every character of a large export.
         "profile.release.package.scanner.opt-level=3",
