@@ -163,7 +163,8 @@ fn unquote(cell: &str) -> &str {
 fn entry(count: &str, time: &str) -> Option<Entry> {
     let count = unquote(count);
     // Spreadsheets and data frames write whole numbers as `2.0` or `2.00E+00`.
-    let redrives = count.parse().ok().or_else(|| count.parse::<f64>().ok()?.to_string().parse().ok())?;
+    let whole = || canonical::canonical_json(count.as_bytes()).ok()?.strip_suffix(".0")?.parse().ok();
+    let redrives = count.parse().ok().or_else(whole)?;
     let last = match unquote(time) {
         "" | "null" | "NULL" | "\\N" => None,
         time => Some(timestamp(time)?),
