@@ -17,6 +17,7 @@ mod course_cases;
 mod differences;
 mod view;
 mod session;
+mod operator;
 mod laws;
 mod exhaustive;
 mod walls;

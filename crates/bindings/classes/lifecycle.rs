@@ -3,6 +3,7 @@
 
 use bindings::{error, lifecycle_arguments as arguments, to_js};
 use js_sys::Error;
+use lifecycle::operator::Operator;
 use lifecycle::{ActedView, Lifecycle, Session, SessionViews as _};
 use wasm_bindgen::prelude::*;
 
@@ -10,7 +11,7 @@ use wasm_bindgen::prelude::*;
 ///
 /// A refused argument throws an `Error` with `code` and `detail` and leaves the session as it was.
 #[wasm_bindgen]
-pub struct LifecycleLab(Session);
+pub struct LifecycleLab(Session, Operator);
 
 #[wasm_bindgen]
 impl LifecycleLab {
@@ -21,7 +22,15 @@ impl LifecycleLab {
     #[wasm_bindgen(constructor)]
     pub fn new(start: JsValue) -> Result<LifecycleLab, Error> {
         let lab = if start.is_undefined() { Lifecycle::course() } else { arguments::lab(&start)? };
-        Ok(LifecycleLab(Session::new(lab)))
+        Ok(LifecycleLab(Session::new(lab), Operator::default()))
+    }
+
+    /// Runs one command of the operator and returns everything that the page shows next.
+    ///
+    /// # Errors
+    /// Throws when the argument is no command, a link cannot be opened, or the history is full.
+    pub fn run(&mut self, command: JsValue, options: &str) -> Result<JsValue, Error> {
+        to_js(&self.1.run(&mut self.0, &arguments::command(&command)?, options).map_err(error::command)?)
     }
 
     /// The lab as it is now.
@@ -148,7 +157,7 @@ impl LifecycleLab {
     /// # Errors
     /// Throws when the link says nothing.
     pub fn open(&mut self, link: &str) -> Result<String, Error> {
-        self.0.open(link).map_err(error::link)
+        self.0.open(link).inspect(|_| self.1 = Operator::default()).map_err(error::link)
     }
 
     /// Goes back to the start and forgets what was done; the lab there.
@@ -157,6 +166,7 @@ impl LifecycleLab {
     /// As [`LifecycleLab::view`].
     pub fn restart(&mut self) -> Result<JsValue, Error> {
         self.0.restart();
+        self.1 = Operator::default();
         self.view()
     }
 }

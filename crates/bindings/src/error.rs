@@ -2,6 +2,7 @@
 
 use canonical::{BodyError, BodyFault, MAX_BODY_BYTES, MAX_DEPTH};
 use js_sys::{Error, Object, Reflect};
+use lifecycle::operator::CommandError;
 use lifecycle::{MAX_OPERATION_ID_BYTES, MAX_SCHEMAS, OperationIdTooLong, TooWide};
 use machine::{HistoryFull, LinkFault, MAX_LINK, MAX_MOMENTS};
 use wasm_bindgen::JsValue;
@@ -43,6 +44,15 @@ pub fn link(refused: LinkFault) -> Error {
         _ => None,
     };
     error(refused.code(), &limit.map(|limit| ("limit", limit)).into_iter().collect::<Vec<_>>())
+}
+
+/// A command of the operator failed.
+pub fn command(failed: CommandError) -> Error {
+    match failed {
+        CommandError::HistoryFull => history_full(HistoryFull),
+        CommandError::Link(fault) => link(fault),
+        _ => bad_argument("the command failed"),
+    }
 }
 
 /// A body that is refused, with the place of the fault.

@@ -3,6 +3,7 @@
 use crate::error;
 use canonical::MAX_BODY_BYTES;
 use js_sys::{Array, Error, Object, Uint8Array};
+use lifecycle::operator::Command;
 use lifecycle::{
     Action, Approval, Body, Fixture, Lifecycle, MAX_SCHEMAS, Move, OperationId, OutsideEffect, Policy,
     Record, Remediation, Rules, SchemaSet, StateName, World,
@@ -52,6 +53,30 @@ pub fn action(value: &JsValue) -> Result<Action, Error> {
         }
     };
     Ok(Action::Turn(fixture))
+}
+
+/// A command as a page writes it: `"hold"`, `{ jump: 3 }`, `{ act: "redrive" }`.
+///
+/// # Errors
+/// When it is none, or its action is invalid.
+pub fn command(value: &JsValue) -> Result<Command, Error> {
+    let unknown = || error::bad_argument("no such command");
+    let (name, value) = match value.as_string() {
+        Some(name) => (name, JsValue::UNDEFINED),
+        None => <[_; 1]>::try_from(members(value)?).map(|[member]| member).map_err(|_| unknown())?,
+    };
+    Ok(match name.as_str() {
+        "show" => Command::Show,
+        "hold" => Command::Hold,
+        "effect_happened" => Command::EffectHappened,
+        "rewind" => Command::Rewind,
+        "undo" => Command::Undo,
+        "redo" => Command::Redo,
+        "act" => Command::Act(action(&value)?),
+        "jump" => Command::Jump(number(&value)?),
+        "open" => Command::Open(text(&value)?),
+        _ => return Err(unknown()),
+    })
 }
 
 /// A move as a page writes it.

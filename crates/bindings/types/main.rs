@@ -132,6 +132,7 @@ fn intake(to: &mut Declarations) {
 fn lifecycle(to: &mut Declarations) {
     to.add::<lifecycle::StepView>();
     to.add::<lifecycle::ActedView>();
+    to.add::<lifecycle::operator::LabScreen>();
     to.add::<lifecycle::MomentView>();
     to.add::<lifecycle::CompareView>();
     to.add::<lifecycle::ProspectView>();

@@ -1,7 +1,7 @@
 //! The life of one message: states, gates, budgets and body hash. The answers equal those of the course's machine.
 //!
-//! A message is received until its receive budget is used up. Then it is QUARANTINED, and a person decides: leave it
-//! HELD, or REDRIVE it once through [eight gates](REDRIVE_GATES). A redriven message is consumed through [five final
+//! A message is received until its receive budget is used up. Then it is QUARANTINED, and a person decides: [hold
+//! it](operator), or REDRIVE it once through [eight gates](REDRIVE_GATES). A redriven message is consumed through [five final
 //! gates](FINAL_GATES).
 //!
 //! The crate does *not* model a broker, persistence, authority or exactly-once delivery.
@@ -81,6 +81,7 @@ mod prospect;
 
 // What a screen is shown, and every run at once.
 mod screen;
+pub mod operator;
 mod check;
 mod story;
 

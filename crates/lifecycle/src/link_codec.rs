@@ -43,8 +43,10 @@ pub type Link = machine::Link<Lifecycle>;
 impl Linked for Lifecycle {
     const LAB: &'static str = "lifecycle";
 
-    /// A link of version 2 brings its own message.
-    const VERSION: u32 = 2;
+    /// A link of version 2 brings its own message; one of version 3 has options of the [operator](crate::operator).
+    const VERSION: u32 = 3;
+
+    const WITH_START: u32 = 2;
 
     const PLAIN: u32 = 1;
 

@@ -45,6 +45,9 @@ pub trait Linked: Machine + Clone + PartialEq + Debug {
     /// The version of links that need nothing newer: an older page opens them, too.
     const PLAIN: u32 = Self::VERSION;
 
+    /// The version of links that name their own start.
+    const WITH_START: u32 = Self::VERSION;
+
     /// The version of the rules by which this lab runs.
     fn version(&self) -> u32 {
         Self::PLAIN

@@ -150,7 +150,7 @@ impl<M: Linked> Session<M> {
         let usual = self.own.usual(options);
         let rules = Some(self.lab.rules()).filter(|rules| *rules != usual.rules());
         let start = self.lab.start(&usual);
-        let version = if start.is_empty() { self.lab.version() } else { M::VERSION };
+        let version = if start.is_empty() { self.lab.version() } else { M::WITH_START };
         let position = path.len() - 1;
         Link::<M> { version, actions, position, options: options.to_owned(), rules, start }.write()
     }

@@ -24,7 +24,7 @@ use serde::Serialize;
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own, named in the note")]
 pub struct NoteView {
-    /// HELD or REDRIVEN.
+    /// HELD or REDRIVEN; QUARANTINED when the operator holds the message.
     pub decision: StateName,
     /// The number of the moment at which it was decided.
     pub moment: u32,
@@ -104,16 +104,22 @@ pub(crate) fn of(session: &Session) -> Option<NoteView> {
         let moved = history.action(**id).is_some_and(Action::is_move);
         moved && moment.state.record.life.state.name() == decided_as
     };
-    let decision = *path.iter().rev().find(is_decision)?;
+    path.iter().rev().find(is_decision).map(|decision| at(session, *decision))
+}
+
+/// The note of the decision that was made at a step of the current path.
+pub(crate) fn at(session: &Session, decision: MomentId) -> NoteView {
+    let history = session.history();
+    let path = history.path();
     let world = &history.moment(decision).state;
     let record = &world.record;
     let hold = hold_view(record.life.state);
     let policy = session.lab().rules.policy;
     let receives = receives(session);
-    Some(NoteView {
-        decision: decided_as,
+    NoteView {
+        decision: record.life.state.name(),
         moment: decision.number(),
-        state: state.name(),
+        state: session.state().record.life.state.name(),
         hold,
         decided_at: world.now,
         operation_id: record.operation_id.as_str().to_owned(),
@@ -139,7 +145,7 @@ pub(crate) fn of(session: &Session) -> Option<NoteView> {
             let action = history.action(*id);
             matches!(action, Some(Action::Turn(Fixture::Body(_) | Fixture::Candidate(Some(_)))))
         }),
-    })
+    }
 }
 
 /// The receives on the way here. A history keeps states, so its moves are done once more.
@@ -183,7 +189,9 @@ pub(crate) fn tries(session: &Session) -> Vec<Try> {
 
 /// The deciding code, then those of the other gates there that would not have passed.
 fn evidence_needed(session: &Session, world: &World, hold: Option<HoldView>) -> Vec<HoldReason> {
-    let at = hold.map_or(Checkpoint::Consume, |hold| hold.at);
+    let next =
+        if world.record.life.state == State::Quarantined { Checkpoint::Redrive } else { Checkpoint::Consume };
+    let at = hold.map_or(next, |hold| hold.at);
     let evidence = world.evidence_at(at, &session.lab().rules);
     // Once HELD a record is not QUARANTINED; that says nothing of what is missing.
     let open = at.gates().iter().filter(|gate| **gate != Gate::Quarantined && !gate.passes(&evidence));

@@ -1,0 +1,267 @@
+//! The operator at the lab: one command in, everything that the page shows next out.
+//!
+//! Two things are the operator's and not the machine's, so they are recorded beside the history and are no [`Action`]:
+//!
+//! - **Hold**, the decision not to redrive. The message stays QUARANTINED and no counter moves.
+//! - **The side effect already happened.** The course's gate 4 has one way to refuse, `unknown_effect`, and uses it here too.
+//!
+//! A link carries both for the step that it names, as the options `o` and `e`. Such a link has version 3.
+
+mod guide;
+mod screen;
+
+pub use guide::{Challenge, Task};
+pub use screen::{Forecast, LabScreen, LiveGate, Transition};
+
+use crate::action::{Action, Fixture};
+use crate::lab::{Lifecycle, Session};
+use crate::record::OutsideEffect;
+use crate::state::{Hold, State};
+use machine::{HistoryFull, LinkFault, Linked as _, Machine as _, MomentId, StepOf};
+use serde::Serialize;
+use std::fmt;
+
+/// The link option that says that the operator holds the message.
+pub const HOLD_OPTION: char = 'o';
+
+/// The link option that says that the side effect already happened.
+const HAPPENED_OPTION: char = 'e';
+
+/// One thing that the operator does. A command that does not apply to the current state changes nothing.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Command {
+    /// Changes nothing.
+    Show,
+    /// Runs an action of the machine.
+    Act(Action),
+    /// Decides to leave a QUARANTINED message where it is.
+    Hold,
+    /// Records that an earlier attempt did take effect.
+    EffectHappened,
+    /// Returns to the step before a gate refused, keeping the inputs that were changed since. The refusal stays as a branch.
+    Rewind,
+    /// Takes back a hold, or else the last step.
+    Undo,
+    /// Runs the next step of the current branch again.
+    Redo,
+    /// Goes to the step with this number.
+    Jump(u32),
+    /// Replaces the run with that of a link.
+    Open(String),
+}
+
+/// Why a command failed. The run is unchanged.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum CommandError {
+    /// No more steps fit into the history.
+    HistoryFull,
+    /// The link cannot be opened.
+    Link(LinkFault),
+}
+
+impl fmt::Display for CommandError {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.write_str(match self {
+            CommandError::HistoryFull => "history_full",
+            CommandError::Link(fault) => fault.code(),
+        })
+    }
+}
+
+impl std::error::Error for CommandError {}
+
+impl From<HistoryFull> for CommandError {
+    fn from(_: HistoryFull) -> Self {
+        CommandError::HistoryFull
+    }
+}
+
+/// What the downstream system says about the earlier attempts. Only `None` passes gate 4.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum SideEffect {
+    /// They had no effect.
+    None,
+    /// Nobody knows.
+    Unknown,
+    /// One of them took effect, so a redrive would duplicate it.
+    Happened,
+}
+
+/// The operator's decisions and findings in one [`Session`].
+///
+/// ```
+/// use lifecycle::operator::{Command, Operator};
+/// use lifecycle::{Action, Lifecycle, Session, StateName};
+///
+/// let (mut session, mut operator) = (Session::new(Lifecycle::course()), Operator::default());
+/// operator.run(&mut session, &Command::Act(Action::ReceiveCycle), "")?;
+/// let screen = operator.run(&mut session, &Command::Hold, "")?;
+/// assert_eq!(screen.view.record.state, StateName::Quarantined);
+/// assert_eq!(screen.link.as_deref(), Some("3.lifecycle.c..o"));
+/// # Ok::<(), lifecycle::operator::CommandError>(())
+/// ```
+#[derive(Clone, Default, Debug)]
+pub struct Operator {
+    /// The steps at which the message was held.
+    holds: Vec<u32>,
+    /// The steps at which the side effect was set, and whether it had happened. The last one on the path counts.
+    findings: Vec<(u32, bool)>,
+}
+
+impl Operator {
+    /// Runs a command and returns the screen after it. `options` are the page's own link options.
+    ///
+    /// # Errors
+    /// See [`CommandError`].
+    pub fn run(
+        &mut self,
+        session: &mut Session,
+        command: &Command,
+        options: &str,
+    ) -> Result<LabScreen, CommandError> {
+        let before = session.history().here();
+        let mut step = None;
+        match command {
+            Command::Act(action) => step = Some(self.act(session, action, false)?),
+            Command::EffectHappened => {
+                step = Some(self.act(
+                    session,
+                    &Action::Turn(Fixture::OutsideEffect(OutsideEffect::Unknown)),
+                    true,
+                )?);
+            }
+            Command::Hold => self.hold(session),
+            Command::Rewind => self.rewind(session)?,
+            Command::Undo if self.is_holding(session) => self.holds.retain(|held| *held != before.number()),
+            Command::Undo => _ = session.back(),
+            Command::Redo if session.forward() => {
+                let history = session.history();
+                let action = history.action(history.here());
+                step = action.map(|action| session.lab().apply(&history.moment(before).state, action));
+            }
+            Command::Jump(number) => _ = session.jump(*number),
+            Command::Open(link) => self.open(session, link).map_err(CommandError::Link)?,
+            Command::Show | Command::Redo => {}
+        }
+        Ok(LabScreen::new(self, session, step.as_ref(), options))
+    }
+
+    fn act(
+        &mut self,
+        session: &mut Session,
+        action: &Action,
+        happened: bool,
+    ) -> Result<StepOf<Lifecycle>, HistoryFull> {
+        let step = session.act(action)?;
+        if sets_effect(action) {
+            self.record_finding(session.history().here(), happened);
+        }
+        Ok(step)
+    }
+
+    fn record_finding(&mut self, step: MomentId, happened: bool) {
+        self.findings.retain(|(at, _)| *at != step.number());
+        self.findings.push((step.number(), happened));
+    }
+
+    fn hold(&mut self, session: &Session) {
+        if can_hold(session) && !self.is_holding(session) {
+            self.holds.push(session.history().here().number());
+        }
+    }
+
+    fn is_holding(&self, session: &Session) -> bool {
+        self.holds.contains(&session.history().here().number())
+    }
+
+    /// The side effect as it was known at a step.
+    fn effect(&self, session: &Session, step: MomentId) -> SideEffect {
+        let history = session.history();
+        if history.moment(step).state.record.outside_effect == OutsideEffect::Known {
+            return SideEffect::None;
+        }
+        let finding = |id: &MomentId| {
+            let recorded = self.findings.iter().find(|(at, _)| *at == id.number());
+            // A step that came with a link has no finding of its own.
+            recorded
+                .map(|(_, happened)| *happened)
+                .or(history.action(*id).is_some_and(sets_effect).then_some(false))
+        };
+        match history.path_to(step).iter().rev().find_map(finding) {
+            Some(true) => SideEffect::Happened,
+            _ => SideEffect::Unknown,
+        }
+    }
+
+    fn rewind(&mut self, session: &mut Session) -> Result<(), HistoryFull> {
+        let Some(target) = before_refusal(session) else { return Ok(()) };
+        let history = session.history();
+        let here = history.here();
+        let happened = self.effect(session, here) == SideEffect::Happened;
+        let since = history.path().into_iter().skip_while(|id| *id != target).skip(1);
+        let changes: Vec<Action> =
+            since.filter_map(|id| history.action(id)).filter(|action| !action.is_move()).cloned().collect();
+        session.jump(target.number());
+        for change in &changes {
+            if let Err(full) = session.act(change) {
+                session.jump(here.number());
+                return Err(full);
+            }
+        }
+        self.record_finding(session.history().here(), happened);
+        Ok(())
+    }
+
+    fn open(&mut self, session: &mut Session, link: &str) -> Result<(), LinkFault> {
+        let options = session.open(link)?;
+        *self = Operator::default();
+        if options.contains(HOLD_OPTION) {
+            self.hold(session);
+        }
+        let history = session.history();
+        if let Some(step) =
+            history.path().into_iter().rfind(|id| history.action(*id).is_some_and(sets_effect))
+        {
+            self.record_finding(step, options.contains(HAPPENED_OPTION));
+        }
+        Ok(())
+    }
+
+    fn link(&self, session: &Session, page_options: &str) -> Option<String> {
+        let mut options = page_options.to_owned();
+        if self.is_holding(session) {
+            options.push(HOLD_OPTION);
+        }
+        if self.effect(session, session.history().here()) == SideEffect::Happened {
+            options.push(HAPPENED_OPTION);
+        }
+        let link = session.link(&options).ok()?;
+        if options == page_options {
+            return Some(link);
+        }
+        // An older page would drop these options silently; the version makes it say that the link is newer.
+        Some(format!("{}.{}", Lifecycle::VERSION, link.split_once('.')?.1))
+    }
+}
+
+fn sets_effect(action: &Action) -> bool {
+    matches!(action, Action::Turn(Fixture::OutsideEffect(_)))
+}
+
+fn can_hold(session: &Session) -> bool {
+    session.state().record.life.state == State::Quarantined
+}
+
+/// The last step before a gate refused; `None` unless the message is HELD by a gate.
+fn before_refusal(session: &Session) -> Option<MomentId> {
+    let history = session.history();
+    let is_refused = |id: MomentId| {
+        matches!(history.moment(id).state.record.life.state, State::Held(Hold::Stopped { .. }))
+    };
+    history.path().into_iter().rfind(|id| !is_refused(*id)).filter(|id| *id != history.here())
+}

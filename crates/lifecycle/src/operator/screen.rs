@@ -1,0 +1,241 @@
+//! Everything that the main lab shows after a command.
+
+use super::{Challenge, Operator, SideEffect, Task, before_refusal, can_hold};
+use crate::action::Move;
+use crate::answer::Answer;
+use crate::event::{Event, EventKind};
+use crate::fact::GateFact;
+use crate::gate::{Checkpoint, Gate};
+use crate::gates::Verdict;
+use crate::lab::{Lifecycle, Session};
+use crate::life::Handler;
+use crate::screen::{MomentView, NoteView, SessionViews as _, View, note};
+use crate::state::{State, StateName};
+use machine::{Machine as _, StepOf};
+use serde::Serialize;
+
+/// The main lab after a command.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "each enables one control")]
+pub struct LabScreen {
+    /// The message, with the gates as they were last evaluated.
+    pub view: View,
+    /// The machine's answer, if the command ran an action.
+    pub answer: Option<Answer>,
+    /// The transitions of that action, in order.
+    pub moved: Vec<Transition>,
+    /// Each transition taken since the start, once.
+    pub path: Vec<Transition>,
+    /// The checkpoint that `gates` belongs to.
+    pub checkpoint: Checkpoint,
+    /// Its gates with the current inputs. After a refusal, as they would be evaluated after a rewind.
+    pub gates: Vec<LiveGate>,
+    /// What each available move would do; the usual next move comes first.
+    pub forecasts: Vec<Forecast>,
+    /// What is known about the earlier attempts.
+    pub effect: SideEffect,
+    /// How often the side effect has run; null when unknown.
+    pub charged: Option<u32>,
+    /// Whether the message can be held.
+    pub can_hold: bool,
+    /// Whether the operator holds it at this step.
+    pub is_holding: bool,
+    /// Whether there is a refusal to return from.
+    pub can_rewind: bool,
+    /// Whether there is anything to undo.
+    pub can_undo: bool,
+    /// Every step of every branch.
+    pub moments: Vec<MomentView>,
+    /// The numbers of the steps at which the message was held.
+    pub holds: Vec<u32>,
+    /// The note of the last decision. That of a hold has the decision QUARANTINED.
+    pub note: Option<NoteView>,
+    /// What was known about the earlier attempts at that decision.
+    pub note_effect: SideEffect,
+    /// The next step of the course's example.
+    pub task: Task,
+    /// The challenge that this state solves.
+    pub solved: Option<Challenge>,
+    /// The link to this step; null when it would be too long.
+    pub link: Option<String>,
+}
+
+/// An arrow of the state diagram.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Transition {
+    /// The state before.
+    pub from: StateName,
+    /// The state after.
+    pub to: StateName,
+    /// The checkpoint that the message went through.
+    pub at: Checkpoint,
+    /// The gate that refused it.
+    pub refused_by: Option<Gate>,
+}
+
+/// A gate with its current input.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct LiveGate {
+    /// The gate.
+    pub gate: Gate,
+    /// Its input.
+    pub fact: GateFact,
+    /// Whether that input passes.
+    pub passes: bool,
+    /// Whether the rules skip this gate.
+    pub is_off: bool,
+}
+
+/// What a move would do.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Forecast {
+    /// The move.
+    pub name: Move,
+    /// Its answer.
+    pub answer: Answer,
+    /// Its last transition.
+    pub transition: Transition,
+}
+
+impl LabScreen {
+    pub(super) fn new(
+        operator: &Operator,
+        session: &Session,
+        step: Option<&StepOf<Lifecycle>>,
+        options: &str,
+    ) -> Self {
+        let history = session.history();
+        let view = session.lab().view(session.state());
+        let (checkpoint, gates) = live_gates(session);
+        let (path, successes) = path(session);
+        let effect = operator.effect(session, history.here());
+        let note = last_note(operator, session);
+        let decided = note.as_ref().and_then(|note| history.find(note.moment));
+        let is_holding = operator.is_holding(session);
+        let mut screen = LabScreen {
+            answer: step.map(|step| step.answer),
+            moved: step.map_or_else(Vec::new, |step| transitions(&step.events)),
+            path,
+            checkpoint,
+            gates,
+            forecasts: view
+                .moves
+                .iter()
+                .filter(|it| it.is_offered)
+                .filter_map(|it| forecast(session, it.name))
+                .collect(),
+            effect,
+            charged: (effect != SideEffect::Unknown)
+                .then(|| successes + u32::from(effect == SideEffect::Happened)),
+            can_hold: can_hold(session),
+            is_holding,
+            can_rewind: before_refusal(session).is_some(),
+            can_undo: is_holding || history.action(history.here()).is_some(),
+            moments: session.timeline(),
+            holds: operator.holds.clone(),
+            note,
+            note_effect: decided.map_or(effect, |step| operator.effect(session, step)),
+            task: Task::Receive,
+            solved: None,
+            link: operator.link(session, options),
+            view,
+        };
+        screen.task = Task::of(&screen);
+        screen.solved = Challenge::solved_by(&screen);
+        screen
+    }
+}
+
+/// The note of the latest decision on the path: a hold, a redrive or a refusal.
+fn last_note(operator: &Operator, session: &Session) -> Option<NoteView> {
+    let of_gates = session.note();
+    let held = session.history().path().into_iter().rfind(|id| operator.holds.contains(&id.number()));
+    match held {
+        Some(held) if of_gates.as_ref().is_none_or(|note| note.moment < held.number()) => {
+            Some(note::at(session, held))
+        }
+        _ => of_gates,
+    }
+}
+
+fn forecast(session: &Session, name: Move) -> Option<Forecast> {
+    let step = session.what_if(&name.action());
+    Some(Forecast { name, answer: step.answer, transition: transitions(&step.events).pop()? })
+}
+
+fn live_gates(session: &Session) -> (Checkpoint, Vec<LiveGate>) {
+    let rules = &session.lab().rules;
+    let mut world = session.state().clone();
+    let at = match world.record.life.state {
+        State::Redriven => Checkpoint::Consume,
+        State::Held(_) | State::Succeeded if world.consume_trial.is_some() => Checkpoint::Consume,
+        _ => Checkpoint::Redrive,
+    };
+    if let Some(before) = before_refusal(session) {
+        world.record.life = session.history().moment(before).state.record.life;
+    }
+    let evidence = world.evidence_at(at, rules);
+    let live = |&gate: &Gate| LiveGate {
+        gate,
+        fact: world.fact(gate, &evidence, rules.policy),
+        passes: gate.passes(&evidence),
+        is_off: rules.off(at).has(gate),
+    };
+    (at, at.gates().iter().map(live).collect())
+}
+
+/// The distinct transitions from the start to here, and how often the handler succeeded.
+fn path(session: &Session) -> (Vec<Transition>, u32) {
+    let history = session.history();
+    let (mut taken, mut successes) = (Vec::new(), 0);
+    for id in history.path() {
+        let Some((before, action)) = history.moment(id).from.as_ref().filter(|(_, action)| action.is_move())
+        else {
+            continue;
+        };
+        for transition in transitions(&session.lab().apply(&history.moment(*before).state, action).events) {
+            successes += u32::from(transition.to == StateName::Succeeded);
+            if !taken.contains(&transition) {
+                taken.push(transition);
+            }
+        }
+    }
+    (taken, successes)
+}
+
+fn transitions(events: &[Event]) -> Vec<Transition> {
+    let (mut checkpoint, mut refused_by) = (Checkpoint::Receive, None);
+    let mut transitions = Vec::new();
+    for event in events {
+        match event.what {
+            EventKind::Judged { at, gate, verdict, .. } => {
+                checkpoint = at;
+                if verdict == Verdict::Stopped {
+                    refused_by = Some(gate);
+                }
+            }
+            EventKind::Moved { from, to } => {
+                transitions.push(Transition { from, to, at: checkpoint, refused_by })
+            }
+            // The machine emits no move for a failed retry, but the diagram has an arrow for it.
+            EventKind::Received { handler: Handler::Rejected } if event.after.state == StateName::Retry => {
+                transitions.push(Transition {
+                    from: StateName::Retry,
+                    to: StateName::Retry,
+                    at: checkpoint,
+                    refused_by,
+                });
+            }
+            _ => {}
+        }
+    }
+    transitions
+}

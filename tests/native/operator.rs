@@ -1,0 +1,120 @@
+//! The operator's commands: hold, rewind after a refusal, the three side effects, and what the diagram and the guide show.
+
+use lifecycle::StateName::{Held, Quarantined, Ready, Redriven, Retry, Succeeded};
+use lifecycle::operator::{Challenge, Command, LabScreen, Operator, SideEffect, Task};
+use lifecycle::{Checkpoint, Gate, HoldReason, Lifecycle, Session};
+use machine::Linked as _;
+
+/// The screen after commands separated by spaces: a word, a link, or an action as a link writes it.
+fn after(commands: &str) -> LabScreen {
+    let (mut session, mut operator) = (Session::new(Lifecycle::course()), Operator::default());
+    let mut screen = None;
+    for word in commands.split(' ') {
+        let command = match word {
+            "" => Command::Show,
+            "hold" => Command::Hold,
+            "happened" => Command::EffectHappened,
+            "rewind" => Command::Rewind,
+            "undo" => Command::Undo,
+            "redo" => Command::Redo,
+            link if link.contains('.') => Command::Open(link.to_owned()),
+            action => Command::Act(Lifecycle::read_action(action).unwrap()),
+        };
+        screen = Some(operator.run(&mut session, &command, "").unwrap());
+    }
+    screen.unwrap()
+}
+
+#[test]
+fn a_hold_changes_nothing_and_lists_the_missing_evidence() {
+    let missing = vec![HoldReason::ApprovalRequired, HoldReason::Unfixed, HoldReason::UnknownEffect];
+    for (before, missing) in [("c u", missing), ("c s1-2 a f", vec![])] {
+        let held = after(&format!("{before} hold"));
+        assert!(held.is_holding);
+        assert_eq!(held.view, after(before).view);
+        let note = held.note.unwrap();
+        assert_eq!((note.decision, note.evidence_needed), (Quarantined, missing));
+        assert_eq!(after(&format!("{before} hold undo")), after(&format!("{before} ")));
+    }
+}
+
+#[test]
+fn only_a_quarantined_message_is_held_and_it_can_still_be_redriven() {
+    for commands in ["hold", "o hold", "c d hold", "3.lifecycle.o..o"] {
+        assert!(!after(commands).is_holding, "{commands}");
+    }
+    assert_eq!(after("c hold a").note.unwrap().decision, Quarantined);
+    assert_eq!(after("c hold s1-2 a f d").note.unwrap().decision, Redriven);
+}
+
+#[test]
+fn a_rewind_keeps_the_changes_and_the_refused_branch() {
+    let refused = after("c d a s1-2 d f");
+    assert_eq!(refused.view.record.state, Held);
+    assert!(refused.gates.iter().all(|gate| gate.passes));
+    let rewound = after("c d a s1-2 d f rewind");
+    assert_eq!(rewound.view, after("c a s1-2 f").view);
+    assert!(rewound.moments.iter().any(|step| step.state == Held));
+    assert_eq!(after("c s1-2 a f d n12 k n3 rewind k").view.record.state, Succeeded);
+    assert_eq!(after("c d happened rewind").effect, SideEffect::Happened);
+    assert_eq!(after("c a rewind"), after("c a "));
+}
+
+#[test]
+fn only_no_side_effect_passes_gate_four() {
+    for (finding, effect, charged, state) in [
+        ("happened v", SideEffect::None, Some(0), Redriven),
+        ("happened u", SideEffect::Unknown, None, Held),
+        ("u happened", SideEffect::Happened, Some(1), Held),
+    ] {
+        let screen = after(&format!("c s1-2 a f {finding} d"));
+        assert_eq!((screen.effect, screen.charged, screen.view.record.state), (effect, charged, state));
+    }
+    assert_eq!(after("c u hold a happened").note_effect, SideEffect::Unknown);
+    assert_eq!(after("3.lifecycle.c~u~v~u.2.e redo redo").effect, SideEffect::Unknown);
+}
+
+#[test]
+fn a_link_keeps_the_hold_and_the_finding_and_only_then_has_version_three() {
+    for (commands, link) in [
+        ("c u ", "1.lifecycle.c~u"),
+        ("c hold", "3.lifecycle.c..o"),
+        ("c happened a hold", "3.lifecycle.c~u~a..oe"),
+    ] {
+        assert_eq!(after(commands).link.as_deref(), Some(link));
+        assert_eq!(after(link), after(commands));
+    }
+}
+
+#[test]
+fn the_diagram_gets_the_path_and_the_next_outcome() {
+    let screen = after("c a");
+    let path: Vec<_> = screen.path.iter().map(|it| (it.from, it.to)).collect();
+    assert_eq!(path, [(Ready, Retry), (Retry, Retry), (Retry, Quarantined)]);
+    let next = screen.forecasts[0].transition;
+    assert_eq!((next.to, next.at, next.refused_by), (Held, Checkpoint::Redrive, Some(Gate::Remediation)));
+    assert_eq!(after("c a d").moved, [next]);
+    assert_eq!(after("c a d undo redo").moved, [next]);
+    assert_eq!((screen.gates.len(), after("c s1-2 a f d").gates.len()), (8, 5));
+}
+
+#[test]
+fn the_guide_follows_the_state() {
+    for (commands, task, solved) in [
+        ("o o", Task::Receive, None),
+        ("c", Task::Approve, None),
+        ("c a f", Task::Fix, None),
+        ("c a f s1-2", Task::Redrive, None),
+        ("c a f s1-2 d", Task::Consume, None),
+        ("c a f s1-2 d k", Task::Done, None),
+        ("c a f s1-2 x", Task::Unblock, None),
+        ("c d", Task::Recover, Some(Challenge::Refused)),
+        ("c a f s1-2 d n12 k", Task::Recover, Some(Challenge::ExpiresInFlight)),
+        ("c happened hold", Task::Approve, Some(Challenge::AvoidsDuplicate)),
+        ("o s1-2 o", Task::Done, Some(Challenge::Transient)),
+        ("s1-2 o", Task::Done, None),
+    ] {
+        let screen = after(commands);
+        assert_eq!((screen.task, screen.solved), (task, solved), "{commands}");
+    }
+}
