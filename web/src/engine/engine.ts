@@ -6,6 +6,7 @@ import type {
   ActedView,
   Action,
   CompareView,
+  LabScreen,
   MomentView,
   Move,
   NoteView,
@@ -20,6 +21,9 @@ import type {
 /** A step, with all that the screen shows next. */
 export type Acted = StepView & { screen: ScreenView };
 
+/** One thing that the operator does in the main lab. */
+export type LabCommand = 'show' | 'hold' | 'effect_happened' | 'rewind' | 'undo' | 'redo' | { act: Action } | { jump: number } | { open: string };
+
 /** The lifecycle lab in the core. */
 export class LifecycleEngine {
   readonly #lab: LifecycleLab;
@@ -32,6 +36,11 @@ export class LifecycleEngine {
   static async load(start?: Start): Promise<LifecycleEngine> {
     await compile(initWindow, source);
     return new LifecycleEngine(new LifecycleLab(start));
+  }
+
+  /** Runs a command and returns everything that the main lab shows next; throws {@link Refused}. `options` go into its link. */
+  run(command: LabCommand, options = ''): LabScreen {
+    return this.#lab.run(command, options) as LabScreen;
   }
 
   view(): View {

@@ -41,11 +41,10 @@ export const compareStyles = css`
 export interface Comparison {
   /** Where they part: the step before, and the first on each side; undefined where one has none. */
   part: { common: string; here: string | undefined; other: string | undefined };
-  pictures: [here: unknown, other: unknown];
   rows: [name: string, here: string, other: string][];
 }
 
-export function comparePanel({ part, pictures, rows }: Comparison, close: () => void, { compare: words }: ToolsText): TemplateResult {
+export function comparePanel({ part, rows }: Comparison, close: () => void, { compare: words }: ToolsText): TemplateResult {
   return html`<section class="card compare" aria-label=${words.title}>
     <h2 tabindex="-1">${words.title}</h2>
     <p>${words.part(part.common, part.here ?? words.ends, part.other ?? words.ends)}</p>
@@ -53,7 +52,7 @@ export function comparePanel({ part, pictures, rows }: Comparison, close: () => 
       <thead>
         <tr>
           <th scope="col">${words.fact}</th>
-          ${[words.here, words.other].map((name, index) => html`<th scope="col">${name} ${pictures[index]}</th>`)}
+          ${[words.here, words.other].map((name) => html`<th scope="col">${name}</th>`)}
         </tr>
       </thead>
       <tbody>

@@ -27,15 +27,12 @@ export class Desk<Action, Step, Draft extends string> implements Drafts<Draft> {
   readonly #listener: Listener<Action, Step>;
   readonly #drafts: Map<Draft, string>;
   readonly #refused = new Map<Draft, Refused>();
-  /** Whether the larger texts lie open; they do where something was typed at an earlier desk. */
-  isOpen: boolean;
 
   /** `drafts` is what was typed at an earlier desk. */
   constructor(acting: Acting<Action, Step, Draft>, listener: Listener<Action, Step>, drafts: ReadonlyMap<Draft, string> = new Map()) {
     this.#acting = acting;
     this.#listener = listener;
     this.#drafts = new Map(drafts);
-    this.isOpen = drafts.size > 0;
   }
 
   /** All that was typed and not used. */

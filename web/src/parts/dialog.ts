@@ -48,7 +48,7 @@ export const dialogStyles = css`
 export const close = (event: Event): void => (event.currentTarget as HTMLElement).closest('dialog')?.close();
 
 /** The sheet of the keys: what each does, in words. */
-export function keySheet(named: [key: string, does: string][], { lab, keys: words }: ToolsText): TemplateResult {
+export function keySheet(named: [key: string, does: string][], { lab, actions, keys: words }: ToolsText): TemplateResult {
   return html`<dialog class="keys" aria-label=${lab.keys}>
     <h2>${lab.keys}</h2>
     <p class="note">${words.lead}</p>
@@ -56,6 +56,6 @@ export function keySheet(named: [key: string, does: string][], { lab, keys: word
       ${named.map(([key, does]) => html`<div><dt><kbd>${key.toUpperCase()}</kbd></dt><dd>${does}</dd></div>`)}
       <div><dt><kbd>←</kbd> <kbd>→</kbd> <kbd>Home</kbd> <kbd>End</kbd></dt><dd>${words.line}</dd></div>
     </dl>
-    <button @click=${close}>${words.close}</button>
+    <button @click=${close}>${actions.close}</button>
   </dialog>`;
 }

@@ -82,6 +82,6 @@ function problem(name: string, refusal: Refused | undefined, errors: ToolsText['
   const { code, detail } = refusal;
   const place = detail.line ? errors.place(detail.line, detail.column ?? 0) : '';
   return html`<p class="problem" id=${`${name}-error`} role="alert">
-    <code>${code}</code> ${errors.of[code](detail)} ${place} ${errors.kept}
+    ${errors.of[code](detail)} ${place} ${errors.kept}
   </p>`;
 }

@@ -46,9 +46,9 @@ export function notePanel(written: Written | undefined, remarks: Remarks, taking
   const { name, includeBody, copied } = remarks;
   const { remark } = taking;
   const asMarkdown = () => markdown(written.lines, text);
-  return html`<p class="note">${words.lead}</p>
-    <dl class="facts">${written.lines.map(([title, value]) => html`<div><dt>${title}</dt><dd dir="auto">${value}</dd></div>`)}</dl>
+  return html`<dl class="facts">${written.lines.map(([title, value]) => html`<div><dt>${title}</dt><dd dir="auto">${value}</dd></div>`)}</dl>
     <div class="taking">
+      <p class="note">${words.lead}</p>
       <label class="field">
         <span>${words.name}</span>
         <input

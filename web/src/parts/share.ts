@@ -1,7 +1,6 @@
 // The link to this moment: shown, copied, drawn, or handed to the system's own share sheet.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import type { Refused } from '../engine/refused.ts';
 import type { ToolsText } from '../text/tools.ts';
 import { address } from './address.ts';
 import { type Copied, toldCopied } from './clipboard.ts';
@@ -21,17 +20,15 @@ export const shareStyles = css`
 
 /** What can be done with a link. */
 export interface Sharing {
-  link: string | Refused;
   copied: Copied;
   qrShown: boolean;
   copy(field: HTMLInputElement): void;
   showQr(shown: boolean): void;
 }
 
-export function sharePanel(sharing: Sharing, text: ToolsText): TemplateResult {
-  const { link, qrShown } = sharing;
+export function sharePanel(link: string, sharing: Sharing, text: ToolsText): TemplateResult {
+  const { qrShown } = sharing;
   const words = text.share;
-  if (typeof link !== 'string') return html`<p class="problem"><code>${link.code}</code> ${text.errors.of[link.code](link.detail)}</p>`;
   const url = address(link);
   // In somebody else's page nothing may open this moment; the HTML to paste still does.
   if (!url) return html``;

@@ -11,6 +11,18 @@ export const timelineStyles = css`
   .timeline .buttons .note {
     flex: 1 1 14rem;
   }
+  .timeline.history {
+    grid-template-columns: auto minmax(0, 1fr);
+  }
+  .history > .note {
+    line-height: 44px;
+  }
+  .history .branch {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.5rem;
+    align-items: center;
+  }
   .line {
     display: flex;
     flex-wrap: wrap;
@@ -94,7 +106,19 @@ export interface Travel {
   compare(number: number): void;
 }
 
-export function timeline(moments: Moment[], travel: Travel, { timeline: words }: Text): TemplateResult {
+/** The history with its own Undo and Redo, for a lab without a control bar. */
+export const timeline = (moments: Moment[], travel: Travel, text: Text): TemplateResult =>
+  html`<section class="card timeline" aria-label=${text.timeline.title}>
+    <div class="buttons">
+      <button @click=${() => travel.back()}>${text.timeline.back}</button>
+      <button @click=${() => travel.forward()}>${text.timeline.forward}</button>
+      <p class="note">${text.timeline.lead}</p>
+    </div>
+    ${historyLine(moments, travel, text)}
+  </section>`;
+
+/** The steps of the current branch, and the other branches below them. */
+export function historyLine(moments: Moment[], travel: Travel, { timeline: words }: Text): TemplateResult {
   const line = moments.filter((moment) => moment.place !== 'aside');
   const key = (event: KeyboardEvent) => {
     const moves: Record<string, () => void> = {
@@ -119,13 +143,7 @@ export function timeline(moments: Moment[], travel: Travel, { timeline: words }:
       <span class="dot" aria-hidden="true"></span><span>${moment.step}</span>
     </button>
   </li>`;
-  return html`<section class="card timeline" aria-label=${words.title}>
-    <div class="buttons">
-      <button @click=${() => travel.back()}>${words.back} <code>back</code></button>
-      <button @click=${() => travel.forward()}>${words.forward} <code>forward</code></button>
-      <p class="note">${words.lead}</p>
-    </div>
-    <ol class="line" aria-label=${words.line} @keydown=${key}>
+  return html`<ol class="line" aria-label=${words.line} @keydown=${key}>
       ${line.map((moment) => item(moment, moment.place === 'here' ? 0 : -1))}
     </ol>
     ${branches(moments).map((branch) => {
@@ -140,8 +158,7 @@ export function timeline(moments: Moment[], travel: Travel, { timeline: words }:
           ${words.compare}<span class="unseen">: ${branch.map(({ step }) => step).join(', ')}</span>
         </button>
       </div>`;
-    })}
-  </section>`;
+    })}`;
 }
 
 /** The moments aside, each branch from its first to its last; a branch of a branch is one of its own. */

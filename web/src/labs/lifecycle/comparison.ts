@@ -1,10 +1,8 @@
-// Two branches in the lab's words: their envelopes, and the facts at the end of each.
-import { html, type TemplateResult } from 'lit';
+// Two branches in the lab's words: the facts at the end of each.
 import type { CompareView, GateRow, MomentView, View } from '../../engine/view.ts';
 import type { Comparison } from '../../parts/compare.ts';
 import type { ToolsText } from '../../text/tools.ts';
 import { codeOf } from './code.ts';
-import { letter } from '../../story/picture.ts';
 import { stepName } from './steps.ts';
 
 export function comparisonOf({ common, here, other }: CompareView, moments: MomentView[], text: ToolsText): Comparison {
@@ -14,14 +12,8 @@ export function comparisonOf({ common, here, other }: CompareView, moments: Mome
   };
   return {
     part: { common: step(common) ?? '', here: step(here.moments[0]), other: step(other.moments[0]) },
-    pictures: [picture(here.view), picture(other.view)],
     rows: rows(text).map(([name, value]) => [name, value(here.view), value(other.view)]),
   };
-}
-
-/** The envelope alone; the table says the same in words. */
-function picture(view: View): TemplateResult {
-  return html`<svg class="picture small" viewBox="-84 -72 168 130" aria-hidden="true">${letter({ x: 0, y: 0, scale: 1 }, { view, round: 8, tries: [] })}</svg>`;
 }
 
 function rows(text: ToolsText): [name: string, value: (view: View) => string][] {

@@ -1,42 +1,50 @@
-// The three counters and the depth of the quarantine, always in view.
+// The operation ID and the counters, always in view.
 import { css, html, type TemplateResult } from 'lit';
-import type { Mark, View } from '../../engine/view.ts';
+import type { LabScreen } from '../../engine/view.ts';
 import type { Text } from '../../text/en.ts';
+import type { LabWords } from './texts.ts';
 
 export const counterStyles = css`
   .counters {
     display: flex;
-    flex-wrap: wrap;
-    gap: 0 1.5rem;
+    justify-content: space-between;
+    gap: 0.6rem;
     margin: 0;
+    padding-block-start: 0.3rem;
+    border-block-start: 1px solid var(--line);
     font-size: 0.9rem;
   }
   .counters div {
-    display: flex;
-    gap: 0.5rem;
+    display: grid;
+    align-content: space-between;
   }
   .counters dt {
+    font-size: 0.78rem;
+    line-height: 1.3;
     color: var(--ink-soft);
   }
   .counters dd {
+    max-width: 11rem;
     margin: 0;
+    overflow: hidden;
     font-weight: 700;
     white-space: nowrap;
-    font-variant-numeric: tabular-nums;
+    text-overflow: ellipsis;
+  }
+  .narrow ~ .counters div:first-child {
+    display: none;
   }
 `;
 
-/** The three counters, kept apart, as the picture shows them at this moment. */
-export function counters(mark: Mark, view: View, text: Text): TemplateResult {
-  const words = text.counters;
-  const { policy } = view;
+export function counters({ view: { record, policy }, charged }: LabScreen, { counters: names }: Text, words: LabWords): TemplateResult {
   const all: [string, string][] = [
-    [words.cycle, words.of(mark.receives_this_cycle, policy.receive_budget)],
-    [words.total, String(mark.total_receives)],
-    [words.redrives, words.of(mark.redrives, policy.redrive_budget)],
-    [words.depth, String(mark.quarantine_depth)],
+    [names.operation, record.operation_id],
+    [names.cycle, names.of(record.receives_this_cycle, policy.receive_budget)],
+    [names.total, String(record.total_receives)],
+    [names.redrives, names.of(record.redrives, policy.redrive_budget)],
+    [words.charged, words.times(charged)],
   ];
-  return html`<dl class="counters" aria-label=${words.title}>
+  return html`<dl class="counters" aria-label=${names.title}>
     ${all.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}
   </dl>`;
 }

@@ -1,5 +1,5 @@
 // The decision note in the lab's words: what the core knows of a HOLD or a redrive.
-import type { NoteView, View } from '../../engine/view.ts';
+import type { HoldReason, NoteView, SideEffect, StateName, View } from '../../engine/view.ts';
 import type { Remarks, Written } from '../../parts/note.ts';
 import type { ToolsText } from '../../text/tools.ts';
 import { heldCode } from './code.ts';
@@ -8,6 +8,8 @@ import { where } from './stop.ts';
 /** What a note is written from. */
 interface Known {
   note: NoteView;
+  /** What was known about the earlier attempts at the decision. */
+  effect: SideEffect;
   view: View;
   remarks: Remarks;
   /** The address of this moment; empty when it has none. */
@@ -24,8 +26,11 @@ function lines(known: Known, text: ToolsText): [title: string, value: string][] 
   const rejected = receives
     .filter(({ handler }) => handler === 'rejected')
     .map(({ supported, schema }) => words.failedOn(set(supported), schema ?? text.record.noSchema));
+  const decided: Partial<Record<StateName, string>> = { QUARANTINED: words.onHold };
+  const needed = (code: HoldReason) => `${code}: ${code === 'unknown_effect' && known.effect === 'happened' ? words.reconcile : text.answer.next[code]}`;
   const all: [string, string][] = [
-    [words.decision, hold ? words.held(heldCode(hold.reason), where(hold.at, view, text)) : words.redriven(note.state)],
+    [words.decision, hold ? words.held(heldCode(hold.reason), where(hold.at, view, text)) : (decided[note.decision] ?? words.redriven(note.state))],
+    [words.find, note.evidence_needed.map(needed).join('\n') || words.nothing],
     [words.decidedAt, String(note.decided_at)],
     [words.operation, `${note.operation_id} (${words.same(note.operation_id === note.original_operation_id)})`],
     [words.trace, note.trace_id],
@@ -33,12 +38,11 @@ function lines(known: Known, text: ToolsText): [title: string, value: string][] 
     [words.failed, [...new Set(rejected)].join('; ') || words.noneFailed],
     [words.receives, words.receivesAt(receives.length, receives.map(({ at }) => at).join(', '))],
     [words.poison, note.poison ? words.isPoison(note.policy.receive_budget) : words.notPoison],
-    [words.effect, words.effects(note.effect_known)],
+    [words.effect, words.effects[known.effect]],
     [words.decidedBy, words.approval(note.approved, remarks.name.trim())],
     [words.remediation, words.fixed(note.remediation_fixed, set(note.supported), note.covered)],
     [text.record.age, text.record.ageOf(note.age, note.policy.ttl)],
     [words.left, words.lefts(note.remaining)],
-    [words.find, note.evidence_needed.map((code) => `${code}: ${text.answer.next[code]}`).join(' ') || words.nothing],
   ];
   if (remarks.includeBody) all.push([words.body, view.record.body.canonical]);
   const link = linkOf(known);
@@ -56,7 +60,7 @@ function json(known: Known): string {
   const body = remarks.includeBody ? { body: view.record.body.canonical } : {};
   const name = remarks.name.trim();
   const decided_by = name === '' ? null : { name, proved: false };
-  return `${JSON.stringify({ ...facts, decided_by, ...body, link: linkOf(known) || null }, null, 2)}\n`;
+  return `${JSON.stringify({ version: 2, ...facts, effect: known.effect, decided_by, ...body, link: linkOf(known) || null }, null, 2)}\n`;
 }
 
 const fileName = ({ note }: Known): string => `decision-${note.operation_id.replace(/[^A-Za-z0-9_-]+/g, '-').slice(0, 60)}-${note.decided_at}`;

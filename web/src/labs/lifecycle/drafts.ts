@@ -1,13 +1,12 @@
 // The controls with a text of their own, and how what was typed there becomes an action of the core.
-import type { Acted } from '../../engine/engine.ts';
 import type { Refused } from '../../engine/refused.ts';
-import type { Action } from '../../engine/view.ts';
+import type { Action, LabScreen } from '../../engine/view.ts';
 import { type Acting, Desk, type Listener } from '../../parts/desk.ts';
 
 /** A control whose text is only used when the learner says so. */
 export type Draft = 'clock' | 'operation_id' | 'body' | 'candidate';
 
-export type LifecycleDesk = Desk<Action, Acted, Draft>;
+export type LifecycleDesk = Desk<Action, LabScreen, Draft>;
 
 const encoder = new TextEncoder();
 
@@ -30,11 +29,11 @@ const replaces: Partial<Record<string, Draft>> = {
 };
 
 export function lifecycleDesk(
-  act: (action: Action) => Acted | Refused | undefined,
-  listener: Listener<Action, Acted>,
+  act: (action: Action) => LabScreen | Refused | undefined,
+  listener: Listener<Action, LabScreen>,
   drafts: ReadonlyMap<Draft, string> | undefined,
 ): LifecycleDesk {
-  const acting: Acting<Action, Acted, Draft> = {
+  const acting: Acting<Action, LabScreen, Draft> = {
     act,
     argument,
     replaced: (action, step) => (typeof action === 'string' && step.answer === 'turned' ? replaces[action] : undefined),

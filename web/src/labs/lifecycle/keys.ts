@@ -9,7 +9,6 @@ export const keys = {
   t: 'tick',
   b: 'back',
   f: 'forward',
-  s: 'skip',
   p: 'predict',
   n: 'restart',
   '?': 'help',

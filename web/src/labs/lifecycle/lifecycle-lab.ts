@@ -1,67 +1,85 @@
-// The lifecycle lab: loads its core, leads the message by what is pressed, and shows what the core says.
-import { html, LitElement, type PropertyValues, type TemplateResult } from 'lit';
+// The main lab: the lifecycle diagram beside the gates. Exercises, the model checker and the class poll show the same element.
+import { html, noChange, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { FocusReturn } from '../../controllers/focus-return.ts';
 import { LifecycleEngine } from '../../engine/engine.ts';
-import type { Move, StateName } from '../../engine/view.ts';
-import { tell } from '../../lab.ts';
+import type { LabScreen, Move, StateName } from '../../engine/view.ts';
 import { command } from '../../parts/keys.ts';
+import { segments } from '../../parts/segments.ts';
+import type { Controls, LabAction } from '../../shell/control-bar.ts';
+import { dock } from '../../shell/dock.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { LabShell } from '../../shell/lab-shell.ts';
 import type { Text } from '../../text/en.ts';
-import type { Language } from '../../text/language.ts';
-import { keys } from './keys.ts';
-import { type Kept, LabSession } from './session.ts';
-import { screen } from './screen.ts';
+import type { Allows, LabControl } from './allowed.ts';
+import { counters } from './counters.ts';
+import { diagram } from './diagram/diagram.ts';
+import { narrow, wide } from './diagram/geometry.ts';
+import { animateMessage } from './diagram/motion.ts';
+import { gateList } from './gate-list.ts';
+import { type Command, keyOf, keys } from './keys.ts';
+import type { DialogName, PanelContext, PanelName } from './panels.ts';
+import { Replay } from './replay.ts';
+import { resultOf } from './result.ts';
+import { type Kept, LabRun } from './run.ts';
 import { styles } from './styles.ts';
-import { touchTexts } from './texts.ts';
+import { TaskLine } from './task-line.ts';
+import { type LabWords, labWords } from './texts.ts';
+import { otherViews, viewLink } from './views.ts';
 
-/** Below this width of the element, in pixels, the picture folds. */
-const FOLD = 780;
+/** The widths in pixels from which the wide diagram fits, the gates fit beside the narrow one, and beside the wide one. */
+const WIDTHS = { wide: 590, columns: 730, wideColumns: 1020 };
 
 @customElement('dlq-lab-lifecycle')
-export class LifecycleLabElement extends LitElement {
+export class LifecycleLabElement extends LabShell {
   static override styles = styles;
 
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
-  /** A link to begin at; a new object is opened again. */
-  @property({ attribute: false }) start = { link: '' };
-  /** Where the core comes from, when a page around the lab has another start. */
+  /** Loads the core; an exercise brings its own. */
   @property({ attribute: false }) load = () => LifecycleEngine.load();
+  /** The link that Reset opens. */
+  @property({ attribute: false }) home = '1.lifecycle.';
   /** `agent`: the message is the tool call of an agent. */
   @property({ attribute: false }) subject = '';
   /** What was typed into a lab that crashed. */
   @property({ attribute: false }) kept: Kept | undefined;
   @property({ attribute: false }) predicting = false;
-  @property({ attribute: false }) compact = false;
-  /** The moves that have a button, in a level that says so. */
-  @property({ attribute: false }) allowed: Move[] | undefined;
-  /** The state in which the message must end, in a level that says so. */
+  /** In an exercise, the only controls that are shown. */
+  @property({ attribute: false }) allowed: readonly LabControl[] | undefined;
+  /** The state that an exercise asks for. */
   @property({ attribute: false }) goal: StateName | undefined;
-
-  /** Shows only what can be done; the rest is one press away. */
-  @property({ attribute: false }) isCalm = false;
+  /** `replay` has Play and Step in place of the actions, and the slot `side` in place of the gates. `record` shows only details and history. */
+  @property({ attribute: false }) mode: 'operate' | 'replay' | 'record' = 'operate';
+  /** Opens the tour, where there is one. */
+  @property({ attribute: false }) openTour: (() => void) | undefined;
 
   @state() private tools: typeof import('./tools.ts') | undefined;
-  @state() private isFolded = false;
-  @state() private failed = false;
+  @state() private hasColumns = false;
+  @state() private geometry = wide;
+  @state() private panel: PanelName | undefined;
+  @state() private dialog: DialogName | undefined;
 
-  readonly #session = new LabSession(this);
+  readonly #run = new LabRun(this);
+  readonly #replay = new Replay(this, this.#run);
+  readonly #tasks = new TaskLine(this, (steps) => this.#run.reset(`1.lifecycle.${steps}`));
+  readonly #focus = new FocusReturn(this, '.control-bar .primary');
   readonly #resized = new ResizeObserver(([entry]) => {
-    if (entry) this.isFolded = entry.contentRect.width < FOLD;
+    // A new layout changes the height, which must not happen while sizes are being reported.
+    if (entry) requestAnimationFrame(() => this.#fit(entry.contentRect.width));
   });
-  #loads = false;
+  #shown: LabScreen | undefined;
+  #motion: Animation | undefined;
+  /** True until the result of an action is painted; history and panels follow it. */
+  #isPainting = false;
 
-  /** The focus goes to the first move that starts here. */
-  override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('.actions button')?.focus();
+  /** Plays the current run from its start. */
+  play(): void {
+    this.#replay.play();
   }
 
   override connectedCallback(): void {
     super.connectedCallback();
-    // Known before the first picture, which would else move from one layout to the other.
-    this.isFolded = this.getBoundingClientRect().width < FOLD;
+    this.#fit(this.getBoundingClientRect().width);
     this.#resized.observe(this);
-    // An element that is moved about while it loads loads once.
-    if (!this.#loads) void this.#load();
   }
 
   override disconnectedCallback(): void {
@@ -69,49 +87,201 @@ export class LifecycleLabElement extends LitElement {
     this.#resized.disconnect();
   }
 
-  async #load(): Promise<void> {
-    this.#loads = true;
-    try {
-      this.#session.begin(await this.load(), this.kept);
-      this.#session.open(this.start.link);
-      this.requestUpdate();
-      await this.updateComplete;
-      const tools = await import('./tools.ts');
-      this.shadowRoot?.adoptedStyleSheets.push(...tools.styles.flatMap(({ styleSheet }) => styleSheet ?? []));
-      this.tools = tools;
-      await this.updateComplete;
-      tell.ready(this);
-    } catch (error) {
-      // Without the tools the message can still be led.
-      this.failed = !this.#session.core.engine;
-      tell.failed(this, error);
-    }
+  #fit(width: number): void {
+    this.hasColumns = width >= WIDTHS.columns;
+    this.geometry = width >= (this.hasColumns ? WIDTHS.wideColumns : WIDTHS.wide) ? wide : narrow;
+  }
+
+  protected async boot(): Promise<void> {
+    const engine = await this.load();
+    // The first update applies `subject` and `predicting`.
+    await this.updateComplete;
+    this.#run.begin(engine, this.kept);
+    this.#run.open(this.start.link);
+  }
+
+  protected override async bootRest(): Promise<void> {
+    const tools = await import('./tools.ts');
+    this.shadowRoot?.adoptedStyleSheets.push(...tools.styles.flatMap(({ styleSheet }) => styleSheet ?? []));
+    this.tools = tools;
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('predicting')) this.#session.predict(this.predicting);
-    if (changed.has('subject')) this.#session.speak(this.subject === 'agent');
-    if (changed.has('start')) this.#session.open(this.start.link);
+    const run = this.#run;
+    if (changed.has('predicting')) run.setOptions({ isPredicting: this.predicting });
+    if (changed.has('subject')) run.setOptions({ isAgent: this.subject === 'agent' });
+    if (changed.has('start')) run.open(this.start.link);
+    if (run.screen === this.#shown) return;
+    if (run.screen?.is_holding && this.#isFree) this.panel = 'note';
+    else if (this.panel === 'note') this.panel = undefined;
+    this.#isPainting = Boolean(run.screen?.answer) && !this.shadowRoot?.activeElement?.closest('.below');
+    if (this.#isPainting) requestAnimationFrame(() => setTimeout(this.#painted, 40));
   }
 
-  #press(event: KeyboardEvent): void {
+  readonly #painted = (): void => {
+    this.#isPainting = false;
+    this.requestUpdate();
+  };
+
+  protected override updated(): void {
+    const { screen } = this.#run;
+    if (screen === this.#shown) return;
+    this.#shown = screen;
+    this.#motion?.cancel();
+    const message = this.renderRoot.querySelector('.message');
+    if (message && screen) this.#motion = animateMessage(message, screen.moved, this.geometry);
+    // A narrow bar hides the action that was just used up.
+    const focused = this.shadowRoot?.activeElement;
+    if (focused?.matches('.own [aria-disabled=true]') && !focused.checkVisibility()) this.focus();
+  }
+
+  /** Whether this is the lab itself, and not a part of an exercise or another view. */
+  get #isFree(): boolean {
+    return !this.allowed && this.mode === 'operate';
+  }
+
+  readonly #allows: Allows = (control) => this.mode === 'operate' && (this.allowed?.includes(control) ?? true);
+
+  readonly #focusOn = (selector: string): void => {
+    this.#focus.opener = (this.shadowRoot?.activeElement as HTMLElement | null) ?? undefined;
+    void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>(selector)?.focus());
+  };
+
+  readonly #openPanel = (name: PanelName | undefined): void => {
+    this.panel = name;
+    if (name === 'note') this.#focusOn('.decision h3');
+  };
+
+  readonly #openDialog = (name: DialogName): void => {
+    this.dialog = name;
+    void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLDialogElement>(`dialog.${name}`)?.showModal());
+  };
+
+  /** Runs a move, or first asks for a prediction. */
+  #move(move: Move): void {
+    const run = this.#run;
+    if (!this.#allows(move)) return;
+    if (!run.options.isPredicting) run.desk.act(move);
+    else if (run.predictions.ask(move)) this.#focusOn('.option');
+  }
+
+  readonly #commands: Record<Command, () => void> = {
+    receive_once: () => this.#move('receive_once'),
+    receive_cycle: () => this.#move('receive_cycle'),
+    redrive: () => this.#move('redrive'),
+    consume: () => this.#move('consume'),
+    hold: () => {
+      if (this.#allows('hold')) this.#run.hold();
+      this.#focusOn('.decision h3');
+    },
+    tick: () => this.#allows('clock') && this.#run.desk.act('tick'),
+    back: this.#run.back,
+    forward: this.#run.forward,
+    predict: () => this.#isFree && this.#run.setOptions({ isPredicting: !this.#run.options.isPredicting }),
+    restart: () => this.#run.reset(this.home),
+    help: () => this.#openDialog('keys'),
+  };
+
+  readonly #onKey = (event: KeyboardEvent): void => {
     const pressed = command(event, keys);
-    if (!pressed) return;
+    if (!pressed || this.allowed?.length === 0) return;
     event.preventDefault();
-    this.#session.commands[pressed]();
+    this.#commands[pressed]();
+  };
+
+  #controls(screen: LabScreen, text: Text, words: LabWords): Controls | undefined {
+    const run = this.#run;
+    const control = (name: Command, isEnabled = true) => ({ run: this.#commands[name], key: keyOf(name), isEnabled });
+    const standard = {
+      undo: control('back', screen.can_undo),
+      reset: { ...control('restart'), isPrimary: this.#isFree && screen.task === 'done' && !this.#hasTasks },
+      share: this.allowed ? undefined : { run: this.share },
+    };
+    if (this.mode === 'replay') {
+      const { isPlaying } = this.#replay;
+      const play = { isPlaying, isPrimary: true, isEnabled: screen.moments.length > 1, run: () => (isPlaying ? this.#replay.pause() : this.play()) };
+      return { play, step: control('forward', run.canRedo), ...standard };
+    }
+    if (this.allowed?.length === 0) return undefined;
+    if (screen.can_rewind) return { actions: [{ name: 'rewind', label: words.rewind, isPrimary: true, run: run.rewind }], ...standard };
+    // A whole cycle has a button only in exercises; elsewhere it has its key.
+    const moves = screen.view.moves.filter(({ name }) => this.allowed?.includes(name) ?? name !== 'receive_cycle');
+    const primary = moves.find(({ is_offered }) => is_offered)?.name;
+    const actions = moves.map(
+      ({ name, is_offered, starts_here }): LabAction => ({
+        name,
+        label: text.moves[name],
+        isPrimary: name === primary,
+        ...control(name, this.allowed ? starts_here : is_offered),
+      }),
+    );
+    const hold = { name: 'hold', label: text.actions.hold, ...control('hold', screen.can_hold) };
+    if (this.#allows('hold')) actions.splice(moves.filter(({ name }) => name.startsWith('receive')).length, 0, hold);
+    return { actions, ...standard };
   }
 
-  protected override render(): TemplateResult {
-    const { language, tools, isFolded, compact, allowed, goal } = this;
-    const { tries, charged } = this.#session;
-    const session = this.#session;
-    const { view, desk } = session;
-    const agent = session.isAgent ? tools?.agentTexts[language] : undefined;
-    const text = agent?.text ?? this.text;
-    if (this.failed) return html``;
-    if (!view || !desk || (session.isAgent && !agent)) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
-    return html`<div class="lab" aria-busy=${tools ? 'false' : 'true'} @keydown=${(event: KeyboardEvent) => this.#press(event)}>
-      ${screen({ text, words: agent?.touch ?? touchTexts[language], language, view, desk, session, tools, isFolded, compact, allowed, goal, tries, charged, showAll: this.isCalm ? () => (this.isCalm = false) : undefined })}
+  get #hasTasks(): boolean {
+    const { options, screen } = this.#run;
+    return this.#isFree && this.#tasks.isShown && !this.compact && !options.isPredicting && !screen?.view.altered;
+  }
+
+  /** The scenario and the tour. */
+  #choices({ scenario, tour }: LabWords): TemplateResult {
+    const run = this.#run;
+    const choice = (label: string, isAgent: boolean) => ({ label, isOn: run.options.isAgent === isAgent, select: () => run.setOptions({ isAgent }) });
+    return html`<div class="buttons">
+      ${segments('radio', scenario.title, [choice(scenario.message, false), choice(scenario.agent, true)])}
+      ${this.openTour ? html`<button class="link-button" @click=${this.openTour}>${tour}</button>` : nothing}
     </div>`;
+  }
+
+  protected content(): TemplateResult | undefined {
+    const { tools, language, way, hasColumns, geometry, goal, panel } = this;
+    const run = this.#run;
+    const { screen, options, predictions } = run;
+    const agent = options.isAgent ? tools?.agentTexts[language] : undefined;
+    if (!screen || (options.isAgent && !agent)) return undefined;
+    const text = agent?.text ?? this.text;
+    const words = agent?.lab ?? labWords[language];
+    const shared = { screen, run, words, allows: this.#allows };
+    const opening = { panel, tasks: this.#tasks, openPanel: this.#openPanel, openDialog: this.#openDialog, focusOn: this.#focusOn };
+    const context: PanelContext | undefined = tools && { ...shared, ...opening, text: agent?.text ?? tools.toolsTexts[language] };
+    /** Renders a part that loads after the first screen. */
+    const later = (part: ((context: PanelContext) => unknown) | undefined) => (context && part ? part(context) : nothing);
+    if (this.mode === 'record') return html`<div class="card">${later(tools?.details)}${later(tools?.history)}</div>`;
+
+    const showsNext = !options.isPredicting && !options.hidesForecast && this.mode === 'operate';
+    const next = showsNext ? screen.forecasts[0] : undefined;
+    const result = resultOf(run.last, screen, next, text, words);
+    if (predictions.said && tools && context) result.graded = tools.graded(predictions.said, run.last, screen.view, context.text);
+    const { state } = screen.view.record;
+    const isWhole = this.#isFree && !this.compact;
+    const side = () => {
+      if (this.mode === 'replay') return html`<div class="side"><slot name="side"></slot></div>`;
+      if (panel === 'note' && tools) return later(tools.decisionNote);
+      const checker = isWhole ? viewLink('check', words.turnOff, run.link, way) : nothing;
+      return gateList({ ...shared, text, edit: () => this.#openDialog('editor') }, showsNext, checker);
+    };
+    const below = (context: PanelContext) => [
+      tools?.history(context),
+      this.compact || this.mode === 'replay' ? nothing : tools?.toolbar(context, !this.#isFree, otherViews('lifecycle', run.link, way, text)),
+    ];
+    return html`<div class="run" @keydown=${this.#onKey}>
+      ${isWhole ? labHeading(words.title, words.setup, hasColumns ? this.#choices(words) : nothing) : nothing}
+      ${this.#isFree && this.compact ? html`<h2 class="unseen">${text.lab.title}</h2>` : nothing}
+      ${screen.view.altered && this.#isFree ? html`<p class="problem">${text.lab.altered}</p>` : nothing}
+      <div class="board ${hasColumns ? 'columns' : ''}">
+        <section class="card stage" aria-label=${text.lab.title}>
+          <slot name="task">${this.#hasTasks ? this.#tasks.render(screen, way?.('levels'), words) : nothing}</slot>
+          ${options.hidesDiagram ? later(tools?.textView) : diagram({ screen, geometry, goal, next: next?.transition }, text.lab.picture(state, text.states[state]), words)}
+          ${counters(screen, text, words)} ${later(tools?.prediction)}
+          ${options.isPredicting && this.#isFree ? html`<p class="note tally">${text.predict.tally(predictions.tally.right, predictions.tally.wrong)}</p>` : nothing}
+        </section>
+        ${dock(result, run.count, this.#controls(screen, text, words), text)} ${side()}
+      </div>
+      ${this.#isFree && (isWhole ? !hasColumns : this.openTour) ? this.#choices(words) : nothing}
+      <div class="below">${this.#isPainting ? noChange : later(below)}</div>
+    </div>
+    ${later((context) => this.dialog && tools?.dialog(this.dialog, context))}`;
   }
 }

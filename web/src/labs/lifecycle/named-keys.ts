@@ -4,7 +4,7 @@ import { type Command, keys } from './keys.ts';
 
 export function namedKeys({ moves, actions, timeline, keys: words }: ToolsText): [key: string, does: string][] {
   const named: Record<Command, string> = {
-    hold: words.hold,
+    hold: actions.hold,
     receive_once: moves.receive_once,
     receive_cycle: moves.receive_cycle,
     redrive: moves.redrive,
@@ -12,8 +12,7 @@ export function namedKeys({ moves, actions, timeline, keys: words }: ToolsText):
     tick: actions.tick,
     back: timeline.back,
     forward: timeline.forward,
-    skip: words.skip,
-    restart: words.restart,
+    restart: actions.reset,
     help: words.help,
     predict: words.predict,
   };

@@ -3,7 +3,7 @@ import type { ProspectView, View } from '../../engine/view.ts';
 import type { Announcement } from '../../parts/answer.ts';
 import type { Option } from '../../parts/question.ts';
 import type { ToolsText } from '../../text/tools.ts';
-import type { Last } from './answer.ts';
+import type { Last } from './result.ts';
 import { answerCode } from './code.ts';
 import { stopped } from './stop.ts';
 

@@ -16,7 +16,7 @@ export const recordStyles = css`
   }
 `;
 
-export function recordPanel(view: View, text: ToolsText): TemplateResult {
+export function recordPanel(view: View, effect: string, text: ToolsText): TemplateResult {
   const { record } = view;
   const words = text.record;
   const same = (is: boolean) =>
@@ -30,7 +30,7 @@ export function recordPanel(view: View, text: ToolsText): TemplateResult {
     [words.now, view.now],
     [words.age, words.ageOf(record.age, view.policy.ttl)],
     [words.left, text.note.lefts(record.left)],
-    [words.effect, text.facts.effect(!record.effect_unknown)],
+    [words.effect, effect],
     [words.schema, record.body.schema ?? words.noSchema],
     [words.supported, words.supportedSet(view.supported)],
     [words.body, html`<code class="body" dir="auto">${record.body.canonical}</code>`],

@@ -3,7 +3,7 @@ import rules from 'virtual:rules';
 import type { Gate, GateRow, Move, StateName, View } from '../../engine/view.ts';
 import type { RuleExcerpt } from '../../parts/source.ts';
 import type { ToolsText } from '../../text/tools.ts';
-import type { Last } from './answer.ts';
+import type { Last } from './result.ts';
 import { fact } from './facts.ts';
 import { rowsAt } from './stop.ts';
 

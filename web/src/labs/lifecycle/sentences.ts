@@ -3,7 +3,7 @@ import type { GateRow, View } from '../../engine/view.ts';
 import type { ToolsText } from '../../text/tools.ts';
 import { fact } from './facts.ts';
 
-export function sentences(view: View, text: ToolsText): string[] {
+export function sentences(view: View, effect: string, text: ToolsText): string[] {
   const words = text.twin;
   const { record, policy, request } = view;
   const compatible = view.final_gates.map((row) => row.fact).find((it) => 'schema' in it);
@@ -14,7 +14,7 @@ export function sentences(view: View, text: ToolsText): string[] {
     words.counted(record.receives_this_cycle, policy.receive_budget, record.total_receives, record.redrives, policy.redrive_budget),
     words.age(record.age, policy.ttl, record.alive),
     words.identity(record.operation_id_same, record.body.same_as_original),
-    compatible ? words.schema(fact(compatible, text), text.facts.effect(!record.effect_unknown)) : '',
+    compatible ? words.schema(fact(compatible, text), effect) : '',
     words.request(request.approved, request.remediation_fixed),
   ];
   const judged: string[] = [];

@@ -19,10 +19,10 @@ export function situationsSheet(open: (link: string) => void, text: ToolsText): 
     <p class="note">${words.lead}</p>
     <div class="buttons">
       ${prepared.map(
-        ({ name, link, move }) =>
-          html`<button @click=${(event: Event) => choose(event, link)}>${words.names[name as Name]} <code>${move}</code></button>`,
+        ({ name, link }) =>
+          html`<button @click=${(event: Event) => choose(event, link)}>${words.names[name as Name]}</button>`,
       )}
     </div>
-    <button @click=${close}>${text.keys.close}</button>
+    <button @click=${close}>${text.actions.close}</button>
   </dialog>`;
 }

@@ -1,81 +1,50 @@
-// How the lifecycle lab looks: the styles of its parts, and how they stand together in one view.
+// The layout of the lifecycle lab: the diagram and the dock beside the gates, or all three in one column.
 import { css, type CSSResult } from 'lit';
-import { answerStyles } from '../../parts/answer.ts';
-import { base } from '../../parts/base.ts';
-import { controlStyles } from '../../parts/controls.ts';
+import { segmentStyles } from '../../parts/segments.ts';
+import { shellStyles } from '../../shell/styles.ts';
 import { counterStyles } from './counters.ts';
-import { choiceStyles } from './choices.ts';
-import { handStyles } from './hands.ts';
-import { pictureStyles } from './picture.ts';
+import { diagramStyles } from './diagram/diagram.ts';
+import { gateListStyles } from './gate-list.ts';
+import { taskStyles } from './task-line.ts';
+import { viewLinkStyles } from './views.ts';
 
-export type Styled = CSSResult[];
-
-const view = css`
+const layout = css`
+  .run,
+  .board,
+  .below,
   .stage {
-    display: grid;
-    gap: 0.6rem;
-    grid-template-columns: minmax(0, 1fr);
-    container-type: inline-size;
-  }
-  /* The answer keeps its room, so that nothing below it moves. */
-  .told .banner {
-    min-height: 5.2rem;
-  }
-  @container (max-width: 560px) {
-    .told .banner {
-      min-height: 3.2rem;
-      padding-block: 0.4rem;
-    }
-  }
-  .card.board {
-    width: 100%;
-    /* The picture is as large as leaves room for what is pressed below it. */
-    max-width: calc((100svh - 21rem) * 2.86);
-    min-width: min(100%, 50rem);
-    box-sizing: border-box;
-    padding: 0;
-  }
-  .card.folded {
-    min-width: 0;
-    max-width: 34rem;
+    display: flex;
+    flex-direction: column;
+    gap: 0.5rem;
   }
   .below {
+    contain: layout;
+  }
+  .card.stage {
+    padding: 0.6rem clamp(0.5rem, 2cqi, 0.75rem) 0.3rem;
+  }
+  .card.side {
+    padding: 0;
+  }
+  .dock {
+    order: 1;
+  }
+  .board.columns {
     display: grid;
-    gap: 0.75rem 1rem;
+    grid-template: 1fr auto / minmax(0, 1fr) clamp(24rem, 40cqi, 31rem);
+    gap: 0 0.75rem;
   }
-  @container (min-width: 780px) {
-    .below {
-      grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
-    }
+  .columns .side {
+    grid-area: 1 / 2 / 3;
   }
-  .detail {
-    display: grid;
-    gap: 0.5rem;
-    align-content: start;
-    min-width: 0;
-    padding-inline-start: 1rem;
-    border-inline-start: 4px solid var(--line);
+  .columns .stage {
+    border-block-end: 0;
+    border-radius: 14px 14px 0 0;
   }
-  @media (hover: none) {
-    .keyed {
-      display: none;
-    }
-  }
-  .switches {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.4rem 1.25rem;
-    align-items: center;
-  }
-  .limits ul {
-    margin: 0.5rem 0 0;
-    padding-inline-start: 1.25rem;
-  }
-  @media print {
-    :host([printing]) .lab > :not(:has(.panel-note)) {
-      display: none;
-    }
+  .columns .dock {
+    border-block-start: 0;
+    border-radius: 0 0 14px 14px;
   }
 `;
 
-export const styles: Styled = [base, controlStyles, answerStyles, counterStyles, ...pictureStyles, handStyles, choiceStyles, view];
+export const styles: CSSResult[] = [...shellStyles, segmentStyles, viewLinkStyles, diagramStyles, counterStyles, gateListStyles, taskStyles, layout];

@@ -1,7 +1,8 @@
-// The words of the picture that one can touch, in every language.
+// The main lab's own text in every language.
+import type { Shape } from '../../text/en.ts';
 import { byLanguage } from '../../text/language.ts';
 import type { words } from './words.en.ts';
 
-export type TouchText = typeof words;
+export type LabWords = Shape<typeof words>;
 
-export const touchTexts = byLanguage(import.meta.glob<TouchText>('./words.*.ts', { eager: true, import: 'words' }));
+export const labWords = byLanguage(import.meta.glob<LabWords>('./words.*.ts', { eager: true, import: 'words' }));

@@ -1,7 +1,7 @@
 // The second vocabulary of the lab: the message is the tool call of an agent. What it does not name has the lab's usual words.
 import { byLanguage, type Language, languages } from '../../../text/language.ts';
 import { type ToolsText, toolsTexts } from '../../../text/tools.ts';
-import { type TouchText, touchTexts } from '../texts.ts';
+import { type LabWords, labWords } from '../texts.ts';
 
 /** Some of the words of a text. */
 export type Some<Words> = Words extends string | readonly string[] | ((...values: never) => string) ? Words : { readonly [Name in keyof Words]?: Some<Words[Name]> };
@@ -9,13 +9,13 @@ export type Some<Words> = Words extends string | readonly string[] | ((...values
 /** What an agent's call has words of its own for. */
 export interface AgentWords {
   text: Some<ToolsText>;
-  touch: Some<TouchText>;
+  lab: Some<LabWords>;
 }
 
 /** All words of the lab, as those of a message have them. */
-interface LabWords {
+interface ScenarioWords {
   text: ToolsText;
-  touch: TouchText;
+  lab: LabWords;
 }
 
 type Group = { readonly [name: string]: unknown };
@@ -36,8 +36,8 @@ const over = <Words extends Group>(usual: Words, own: Group): Words => merged(us
 const words = byLanguage<AgentWords>(import.meta.glob<AgentWords>('./words.*.ts', { eager: true, import: 'words' }));
 
 export const agentTexts = Object.fromEntries(
-  languages.map((language): [Language, LabWords] => {
-    const { text, touch } = words[language];
-    return [language, { text: over(toolsTexts[language], text), touch: over(touchTexts[language], touch) }];
+  languages.map((language): [Language, ScenarioWords] => {
+    const { text, lab } = words[language];
+    return [language, { text: over(toolsTexts[language], text), lab: over(labWords[language], lab) }];
   }),
-) as Record<Language, LabWords>;
+) as Record<Language, ScenarioWords>;

@@ -1,0 +1,178 @@
+// The lifecycle diagram: six states, labelled arrows, the path taken, the next outcome and the message.
+import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import type { LabScreen, StateName, Transition, Verdict } from '../../../engine/view.ts';
+import type { LabWords } from '../texts.ts';
+import { type Box, type EdgeName, type Geometry, type Point, restOf, routeOf } from './geometry.ts';
+
+export const diagramStyles = css`
+  .diagram {
+    display: block;
+    width: 100%;
+    max-width: 46rem;
+    margin: auto;
+    overflow: visible;
+    font-size: 13.5px;
+    text-anchor: middle;
+    fill: var(--ink-soft);
+  }
+  .diagram.narrow {
+    max-width: 26rem;
+    font-size: 12px;
+  }
+  .diagram .main {
+    fill: var(--page);
+  }
+  .diagram .dlq {
+    fill: var(--aside-soft);
+  }
+  .edge {
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2.6;
+    stroke-linejoin: round;
+  }
+  .diagram .idle {
+    color: var(--line-strong);
+    stroke-width: 1.2;
+  }
+  .diagram .taken {
+    color: var(--strong);
+  }
+  .diagram .ahead {
+    color: var(--focus);
+    stroke-dasharray: 7 4;
+  }
+  .diagram .refusal {
+    color: var(--held);
+    stroke-dasharray: 7 4;
+  }
+  .diagram :is(.state, .checkpoint) rect {
+    fill: var(--card);
+    stroke: var(--line-strong);
+  }
+  .state text {
+    font-size: 1.06em;
+    font-weight: 700;
+    fill: var(--ink);
+  }
+  .diagram .state.goal rect {
+    stroke: var(--hand);
+    stroke-width: 3;
+    stroke-dasharray: 6 4;
+  }
+  .diagram .state.current rect {
+    fill: var(--tint, var(--card));
+    stroke: var(--tone, var(--strong));
+    stroke-width: 3;
+    stroke-dasharray: none;
+  }
+  [data-state='QUARANTINED'] {
+    --tone: var(--aside);
+  }
+  [data-state='HELD'] {
+    --tone: var(--held);
+    --tint: var(--held-soft);
+  }
+  [data-state='SUCCEEDED'] {
+    --tone: var(--pass);
+    --tint: var(--pass-soft);
+  }
+  .checkpoint text {
+    font-weight: 700;
+    fill: var(--on-strong);
+  }
+  .checkpoint .passed {
+    fill: var(--pass);
+  }
+  .checkpoint .stopped {
+    fill: var(--held);
+  }
+  .checkpoint .off {
+    fill: none;
+    stroke: var(--held);
+    stroke-dasharray: 3 2;
+  }
+  .checkpoint .off + text {
+    fill: var(--held-ink);
+    text-decoration: line-through;
+  }
+  .message {
+    fill: var(--paper);
+    stroke: var(--ink);
+    stroke-width: 1.8;
+    stroke-linejoin: round;
+  }
+  .narrow .message path {
+    scale: 0.75;
+  }
+`;
+
+export interface DiagramInput {
+  screen: LabScreen;
+  geometry: Geometry;
+  /** The next outcome; undefined while the learner predicts. */
+  next: Transition | undefined;
+  /** The state that an exercise asks for. */
+  goal: StateName | undefined;
+}
+
+const TONES = ['idle', 'taken', 'ahead', 'refusal'] as const;
+
+const box = ([x, y, width, height]: Box, radius: number, kind = ''): SVGTemplateResult =>
+  svg`<rect class=${kind} x=${x} y=${y} width=${width} height=${height} rx=${radius} />`;
+
+const label = ([x, y]: Point, words: string | number): SVGTemplateResult => svg`<text x=${x} y=${y}>${words}</text>`;
+
+const arrow = (path: string, tone: (typeof TONES)[number]): SVGTemplateResult =>
+  svg`<path class="edge ${tone}" d=${path} marker-end="url(#head-${tone})" />`;
+
+/** What does not depend on the run. */
+function background({ name, queues, edges }: Geometry, { diagram }: LabWords): SVGTemplateResult {
+  const labels = { ...diagram.wide, ...diagram[name] };
+  const head = (tone: string) =>
+    svg`<marker id="head-${tone}" class=${tone} viewBox="0 0 10 10" refX="8" refY="5" markerUnits="userSpaceOnUse" markerWidth="10" markerHeight="10" orient="auto"><path d="M0 0 10 5 0 10z" fill="currentColor" /></marker>`;
+  return svg`${TONES.map(head)}
+    ${(['main', 'dlq'] as const).map((queue) => [box(queues[queue][0], 12, queue), label(queues[queue][1], labels[queue])])}
+    ${Object.entries(edges).map(([edge, [path, at]]) => [arrow(path, 'idle'), label(at, labels[edge as EdgeName])])}`;
+}
+
+/** The verdicts that the next move would get at a checkpoint, or else those of the last move there. */
+function verdictsAt(at: 'redrive' | 'consume', { screen: { view }, next }: DiagramInput): Verdict[] {
+  const rows = at === 'redrive' ? view.redrive_gates : view.final_gates;
+  const stop = rows.findIndex(({ gate }) => gate === next?.refused_by);
+  return rows.map(({ verdict }, index) => {
+    if (next?.at !== at || verdict === 'off') return verdict;
+    if (index === stop) return 'stopped';
+    return stop < 0 || index < stop ? 'passed' : 'not_reached';
+  });
+}
+
+function checkpoint(at: 'redrive' | 'consume', input: DiagramInput): unknown {
+  const { geometry } = input;
+  const [x, y] = geometry.gates[at];
+  const { pitch } = geometry.gates;
+  const radius = (pitch * 2) / 3;
+  const verdicts = verdictsAt(at, input);
+  const gate = (verdict: Verdict, index: number) =>
+    svg`<circle class=${verdict} cx=${x + index * pitch} cy=${y} r=${pitch * 0.45} />${label([x + index * pitch, y + 4.5], verdict === 'stopped' ? '×' : index + 1)}`;
+  const outline: Box = [x - radius, y - radius, (verdicts.length - 1) * pitch + 2 * radius, 2 * radius];
+  return guard([geometry, ...verdicts], () => svg`<g class="checkpoint ${at}">${box(outline, radius)}${verdicts.map(gate)}</g>`);
+}
+
+export function diagram(input: DiagramInput, description: string, words: LabWords): TemplateResult {
+  const { screen, geometry, next, goal } = input;
+  const current = screen.view.record.state;
+  const state = ([name, area]: [string, Box]) =>
+    svg`<g class="state ${name === current ? 'current' : ''} ${name === goal ? 'goal' : ''}" data-state=${name}>
+      ${box(area, 9)}${label([area[0] + area[2] / 2, area[1] + area[3] / 2 + 5], name)}
+    </g>`;
+  return html`<svg class="diagram ${geometry.name}" viewBox="0 0 ${geometry.size.join(' ')}" role="img" aria-label=${description}>
+    ${guard([geometry, words], () => background(geometry, words))}
+    ${screen.path.map((transition) => arrow(routeOf(transition, geometry), 'taken'))}
+    ${next ? arrow(routeOf(next, geometry), next.refused_by ? 'refusal' : 'ahead') : nothing}
+    ${checkpoint('redrive', input)}${checkpoint('consume', input)}
+    ${guard([geometry, current, goal], () => Object.entries(geometry.states).map(state))}
+    <g class="message" transform="translate(${restOf(current, geometry).join(' ')})"><path d="M-17-12h34v23h-34zM-17-12h34L0 2z" /></g>
+  </svg>`;
+}

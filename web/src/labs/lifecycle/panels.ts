@@ -1,0 +1,188 @@
+// What surrounds the diagram and the gates: history, reference panels, the decision note, the prediction and dialogs.
+import { css, html, nothing, type TemplateResult } from 'lit';
+import type { LabScreen } from '../../engine/view.ts';
+import { address } from '../../parts/address.ts';
+import { comparePanel } from '../../parts/compare.ts';
+import { checkbox } from '../../parts/controls.ts';
+import { keySheet } from '../../parts/dialog.ts';
+import { notePanel } from '../../parts/note.ts';
+import { questionPanel } from '../../parts/question.ts';
+import { sourcePanel } from '../../parts/source.ts';
+import { historyLine } from '../../parts/timeline.ts';
+import { twinPanel } from '../../parts/twin.ts';
+import type { ToolsText } from '../../text/tools.ts';
+import type { Allows } from './allowed.ts';
+import { comparisonOf } from './comparison.ts';
+import { write } from './decision.ts';
+import { editor } from './editor.ts';
+import { namedKeys } from './named-keys.ts';
+import { optionsOf } from './options.ts';
+import { recordPanel } from './record-panel.ts';
+import { describeForecast } from './result.ts';
+import { ruleOf } from './rule.ts';
+import type { LabRun } from './run.ts';
+import { sentences } from './sentences.ts';
+import { situationsSheet } from './situations.ts';
+import { stepsOf } from './steps.ts';
+import type { TaskLine } from './task-line.ts';
+import type { LabWords } from './texts.ts';
+
+export const panelStyles = css`
+  .toolbar {
+    gap: 0.25rem 0.5rem;
+    font-size: 0.9rem;
+    font-weight: 600;
+  }
+  .toolbar :is(button, a) {
+    padding-inline: 0.5rem;
+    background: none;
+    border-color: transparent;
+  }
+  .toolbar a {
+    text-decoration: underline;
+  }
+  .toolbar [aria-expanded='true'] {
+    background: var(--card);
+    border-color: var(--strong);
+  }
+  .card.decision {
+    padding: 0.5rem 0.75rem 0.75rem;
+    font-size: 0.9rem;
+  }
+  .decision > .buttons {
+    justify-content: space-between;
+  }
+  .decision h3:focus {
+    outline: none;
+  }
+  .decision dd {
+    white-space: pre-line;
+  }
+  .decision .facts > :nth-child(2) {
+    padding: 0.4rem 0.6rem;
+    background: var(--aside-soft);
+    border-radius: 8px;
+  }
+  .editor {
+    width: 36rem;
+  }
+  @media screen {
+    .columns .card.decision {
+      min-height: 30rem;
+      overflow: auto;
+      contain: strict;
+    }
+  }
+  @media print {
+    :host([printing]) :is(.lab-heading, .stage, .dock, .below, .decision > .buttons button) {
+      display: none;
+    }
+    :host([printing]) .board {
+      display: block;
+    }
+  }
+`;
+
+export type PanelName = keyof ToolsText['tabs']['names'];
+
+export type DialogName = 'keys' | 'situations' | 'editor';
+
+export interface PanelContext {
+  screen: LabScreen;
+  run: LabRun;
+  text: ToolsText;
+  words: LabWords;
+  allows: Allows;
+  tasks: TaskLine;
+  panel: PanelName | undefined;
+  openPanel(name: PanelName | undefined): void;
+  openDialog(name: DialogName): void;
+  /** Moves the focus to an element after the next update. */
+  focusOn(selector: string): void;
+}
+
+export function history({ screen, run, text, focusOn }: PanelContext): TemplateResult {
+  const steps = stepsOf(screen.moments, text).map((step) => (screen.holds.includes(step.number) ? { ...step, step: `${step.step} › ${text.actions.hold}` } : step));
+  // The line has one tab stop, the current step, so the focus follows it.
+  const going = (go: () => void) => {
+    go();
+    focusOn('.moment.here button');
+  };
+  const travel = {
+    back: () => going(run.back),
+    forward: () => going(run.forward),
+    jump: (step: number) => going(() => run.jump(step)),
+    compare: (step: number) => {
+      run.compare(step);
+      focusOn('.compare h2');
+    },
+  };
+  return html`<section class="timeline history" aria-label=${text.timeline.title}>
+      <span class="note" aria-hidden="true">${text.timeline.title}</span>
+      <div>${historyLine(steps, travel, text)}</div>
+    </section>
+    ${run.compared ? comparePanel(comparisonOf(run.compared, screen.moments, text), () => run.compare(undefined), text) : nothing}`;
+}
+
+export function textView({ screen, run: { options }, text, words }: PanelContext): TemplateResult {
+  const forecasts = options.isPredicting ? [] : screen.forecasts.map((forecast) => describeForecast(forecast, text));
+  return twinPanel(sentences(screen.view, words.effects[screen.effect], text), forecasts, text);
+}
+
+export const details = ({ screen, text, words }: PanelContext): TemplateResult => recordPanel(screen.view, words.effects[screen.effect], text);
+
+function about({ run, text, words, tasks, openDialog }: PanelContext): TemplateResult {
+  const { hidesDiagram, hidesForecast } = run.options;
+  return html`<div class="choices">
+      ${checkbox(words.guide.show, tasks.isShown, tasks.show)}
+      ${checkbox(text.preview.show, !hidesForecast, (isOn) => run.setOptions({ hidesForecast: !isOn }))}
+      ${checkbox(text.lab.showPicture, !hidesDiagram, (isOn) => run.setOptions({ hidesDiagram: !isOn }))}
+      <button aria-keyshortcuts="?" @click=${() => openDialog('keys')}>${text.lab.keys}</button>
+    </div>
+    <h3>${text.limits.title}</h3>
+    <ul>${text.limits.points.map((point) => html`<li>${point}</li>`)}</ul>`;
+}
+
+/** The row of reference panels with the open one. An exercise has only those that do not give its answer away. */
+export function toolbar(context: PanelContext, isExercise: boolean, views: unknown): TemplateResult {
+  const { screen, run, text, panel, openPanel, openDialog } = context;
+  const panels = {
+    record: details,
+    source: () => sourcePanel(ruleOf(run.last, run.lastMove, screen.view, text), text),
+    words: textView,
+    about,
+  };
+  const toggle = (name: PanelName) =>
+    html`<button aria-expanded=${name === panel} @click=${() => openPanel(name === panel ? undefined : name)}>${text.tabs.names[name]}</button>`;
+  const all = () => [
+    checkbox(text.predict.show, run.options.isPredicting, (isPredicting) => run.setOptions({ isPredicting })),
+    (['note', 'record', 'source', 'words'] as const).map(toggle),
+    html`<button @click=${() => openDialog('situations')}>${text.lab.situations}</button>`,
+    toggle('about'),
+    views,
+  ];
+  return html`<div class="buttons toolbar" role="group" aria-label=${text.tabs.title}>${isExercise ? [toggle('record'), toggle('words')] : all()}</div>
+    ${panel && panel !== 'note' ? html`<section class="card" aria-label=${text.tabs.names[panel]}>${panels[panel](context)}</section>` : nothing}`;
+}
+
+/** The decision note, which takes the place of the gate list. */
+export function decisionNote({ screen, run, text, openPanel }: PanelContext): TemplateResult {
+  const { note, remarks } = run.noteDraft;
+  const written = note ? write({ note, effect: screen.note_effect, view: screen.view, remarks, address: run.link && address(run.link) }, text) : undefined;
+  return html`<section class="card side decision" aria-label=${text.note.title}>
+    <div class="buttons"><h3 tabindex="-1">${text.note.title}</h3><button @click=${() => openPanel(undefined)}>${text.note.back}</button></div>
+    ${notePanel(written, remarks, run.noteDraft, text)}
+  </section>`;
+}
+
+export function prediction({ run: { predictions, desk }, text }: PanelContext): TemplateResult | typeof nothing {
+  const { question } = predictions;
+  if (!question) return nothing;
+  const options = optionsOf(question.prospects, (said) => predictions.choose(said, (move) => desk.act(move)), text);
+  return questionPanel(text.predict.ask(text.moves[question.move]), text.prediction.lead, options, () => predictions.cancel(), text);
+}
+
+export function dialog(name: DialogName, { screen, run, text, words, allows }: PanelContext): TemplateResult {
+  if (name === 'editor') return editor(words.inputs.edit, screen.view, run.desk, allows, text);
+  return name === 'keys' ? keySheet(namedKeys(text), text) : situationsSheet(run.open, text);
+}

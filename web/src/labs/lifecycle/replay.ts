@@ -1,0 +1,53 @@
+// Plays the current branch step by step, as the model checker does with a counterexample.
+import type { ReactiveController, ReactiveControllerHost } from 'lit';
+import { motionDuration } from './diagram/motion.ts';
+import type { LabRun } from './run.ts';
+
+/** The time to read a step's result, in milliseconds. */
+const PAUSE = 900;
+
+export class Replay implements ReactiveController {
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #host: ReactiveControllerHost;
+  readonly #run: LabRun;
+
+  constructor(host: ReactiveControllerHost, run: LabRun) {
+    this.#host = host;
+    this.#run = run;
+    host.addController(this);
+  }
+
+  get isPlaying(): boolean {
+    return this.#timer !== undefined;
+  }
+
+  hostDisconnected(): void {
+    this.pause();
+  }
+
+  /** Continues from the current step, or starts again at the end of the branch. */
+  play(): void {
+    if (!this.#run.canRedo) this.#run.jump(0);
+    this.#schedule();
+  }
+
+  pause(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#host.requestUpdate();
+  }
+
+  #schedule(): void {
+    this.pause();
+    const run = this.#run;
+    const { count, screen } = run;
+    if (!run.canRedo) return;
+    const step = () => {
+      // Any command of the user ends the replay.
+      if (run.count !== count) return this.pause();
+      run.forward();
+      this.#schedule();
+    };
+    this.#timer = setTimeout(step, PAUSE + motionDuration(screen?.moved ?? []));
+  }
+}

@@ -1,0 +1,55 @@
+// The result of the last command, and the forecast of the next move, as sentences.
+import type { Refused } from '../../engine/refused.ts';
+import type { Action, Answer, Forecast, HoldView, LabScreen, MomentView } from '../../engine/view.ts';
+import type { Announcement } from '../../parts/answer.ts';
+import type { Text } from '../../text/en.ts';
+import { answerCode, codeOf } from './code.ts';
+import { stepName } from './steps.ts';
+import { stopped } from './stop.ts';
+import type { LabWords } from './texts.ts';
+
+/** What happened last. It is also the `answer` of the step event. */
+export type Last = 'start' | 'restarted' | 'hold' | { arrived: MomentView } | { refusal: Refused } | { turned: Action } | Exclude<Answer, 'turned'>;
+
+export function describeForecast({ name, answer, transition: { refused_by } }: Forecast, text: Text): string {
+  const move = text.moves[name];
+  return refused_by ? text.preview.held(move, answerCode(answer), text.gates.names[refused_by]) : text.preview.moved(move, answerCode(answer));
+}
+
+function describeRefusal({ at, reason }: HoldView, screen: LabScreen, text: Text, words: LabWords): string {
+  const why = reason === 'unknown_effect' && screen.note_effect === 'happened' ? words.effectAdvice.happened : text.answer.why[reason];
+  return `${words.refusedAt(at, stopped(screen.view, text))} ${why}`;
+}
+
+function describeChange(action: Action, screen: LabScreen, next: string, text: Text, words: LabWords): string {
+  const isEffect = typeof action === 'object' && 'effect_unknown' in action;
+  const change = isEffect ? words.effectAdvice[screen.effect] : text.answer.turned(text.timeline.done(action));
+  if (screen.can_rewind) return `${change} ${words.stillHeld}`;
+  return isEffect ? change : `${change} ${next}`;
+}
+
+function describe(last: Last, screen: LabScreen, next: string, text: Text, words: LabWords): string {
+  const { record, policy } = screen.view;
+  if (typeof last === 'object') {
+    if ('refusal' in last) return text.errors.of[last.refusal.code](last.refusal.detail);
+    if ('refused' in last) return text.answer.refused[last.refused];
+    if ('unchanged' in last) return text.answer.unchanged(last.unchanged);
+    if ('turned' in last) return describeChange(last.turned, screen, next, text, words);
+  }
+  if (screen.is_holding) return words.holding;
+  if (record.hold) return describeRefusal(record.hold, screen, text, words);
+  if (typeof last === 'object' && 'arrived' in last && last.arrived.action && !screen.moved.length && record.state === screen.forecasts[0]?.transition.from) {
+    return `${text.timeline.at(stepName(last.arrived, text))} ${next}`;
+  }
+  const sentences = { ...text.answer.moved, RETRY: words.attemptFailed(record.receives_this_cycle, policy.receive_budget) };
+  return screen.view.altered && screen.checkpoint === 'consume' ? words.passedAltered : sentences[record.state];
+}
+
+/** `next` is undefined while the learner predicts. */
+export function resultOf(last: Last, screen: LabScreen, next: Forecast | undefined, text: Text, words: LabWords): Announcement {
+  const { record, altered } = screen.view;
+  const isError = record.hold !== null || (typeof last === 'object' && 'refusal' in last);
+  const isGood = !altered && (screen.task === 'done' || (screen.task === 'consume' && next !== undefined));
+  const sentence = describe(last, screen, next ? describeForecast(next, text) : '', text, words);
+  return { code: codeOf(record), words: sentence, tone: isError ? 'held' : isGood ? 'good' : '' };
+}

@@ -1,0 +1,173 @@
+// One run of the lifecycle lab: sends each command to the core in one call and keeps the screen that it returns.
+//
+// If the core crashes, the next lab gets the typed text and the name in the note, but never the consent to include the body.
+import { CoreClient } from '../../controllers/core-client.ts';
+import { NoteDraft } from '../../controllers/note-draft.ts';
+import { Predictions } from '../../controllers/predictions.ts';
+import type { LabCommand, LifecycleEngine } from '../../engine/engine.ts';
+import { isRefused, type Refused } from '../../engine/refused.ts';
+import type { Action, CompareView, LabScreen, Move, NoteView, ProspectView } from '../../engine/view.ts';
+import { tell } from '../../lab.ts';
+import type { LabShell } from '../../shell/lab-shell.ts';
+import { type Draft, type LifecycleDesk, lifecycleDesk } from './drafts.ts';
+import { type LinkOptions, optionsIn, withOptions, writeOptions } from './link-options.ts';
+import type { Last } from './result.ts';
+
+/** What the user has typed, which survives a crash of the core. */
+export interface Kept {
+  drafts: ReadonlyMap<Draft, string>;
+  /** The name in the decision note. */
+  name: string;
+}
+
+export class LabRun {
+  screen: LabScreen | undefined;
+  desk: LifecycleDesk = this.#newDesk();
+  options: LinkOptions = { isAgent: false, isPredicting: false, hidesDiagram: false, hidesForecast: false };
+  last: Last = 'start';
+  /** The move behind `last`, if it was one. */
+  lastMove: Move | undefined;
+  /** Counts the results, so that equal ones are announced again. */
+  count = 0;
+  /** Another branch beside the current one. */
+  compared: CompareView | undefined;
+  readonly predictions: Predictions<Move, ProspectView>;
+  readonly noteDraft: NoteDraft<NoteView>;
+
+  readonly #host: LabShell;
+  readonly #core = new CoreClient<LifecycleEngine>((error) => {
+    const kept: Kept = { drafts: this.desk.drafts, name: this.noteDraft.remarks.name };
+    tell.crashed(this.#host, { error, link: this.link, kept });
+  });
+
+  constructor(host: LabShell) {
+    this.#host = host;
+    this.predictions = new Predictions(host, this.#core);
+    this.noteDraft = new NoteDraft(host);
+  }
+
+  /** Empty when the state does not fit into a link. */
+  get link(): string {
+    return this.screen?.link ?? '';
+  }
+
+  begin(engine: LifecycleEngine, kept: Kept | undefined): void {
+    this.#core.engine = engine;
+    this.desk = this.#newDesk(kept?.drafts);
+    this.noteDraft.remark({ name: kept?.name ?? '' });
+    this.#refresh({ open: withOptions('1.lifecycle.', this.options) });
+  }
+
+  readonly hold = (): void => {
+    if (this.screen?.can_hold) this.#send('hold', 'hold');
+  };
+
+  readonly effectHappened = (): void => this.#send('effect_happened', { turned: { effect_unknown: true } });
+
+  readonly rewind = (): void => this.#send('rewind');
+
+  readonly back = (): void => {
+    if (this.screen?.can_undo) this.#send('undo');
+  };
+
+  get canRedo(): boolean {
+    return this.screen?.moments.some(({ place }) => place === 'ahead') ?? false;
+  }
+
+  readonly forward = (): void => {
+    if (this.canRedo) this.#send('redo');
+  };
+
+  readonly jump = (step: number): void => this.#send({ jump: step });
+
+  /** Compares the current step with another; undefined closes the comparison. */
+  compare(step: number | undefined): void {
+    const compared = step === undefined ? undefined : this.#core.ask((engine) => engine.compare(step));
+    this.compared = compared && !isRefused(compared) ? compared : undefined;
+    this.#host.requestUpdate();
+  }
+
+  /** Starts again at the link `home`, in the current scenario. */
+  reset(home: string): void {
+    this.desk = this.#newDesk();
+    this.#send({ open: withOptions(home, this.options) }, 'restarted');
+  }
+
+  /** Opens a link. One without options of the page keeps the current ones. */
+  readonly open = (link: string): void => {
+    if (!link) return;
+    const options = optionsIn(link) ?? this.options;
+    const screen = this.#call({ open: withOptions(link, options) }, options);
+    if (isRefused(screen)) {
+      this.#host.rejectLink(link, screen);
+    } else if (screen) {
+      this.options = options;
+      this.#arrive(screen);
+    }
+  };
+
+  setOptions(change: Partial<LinkOptions>): void {
+    const before = this.options;
+    this.options = { ...before, ...change };
+    this.predictions.cancel();
+    if (this.options.isAgent === before.isAgent) {
+      this.#refresh('show');
+      return;
+    }
+    // The other scenario brings its own message and repeats the same steps, if they apply to it.
+    const same = this.link.split('.').slice(0, 6).join('.');
+    const screen = this.#call({ open: withOptions(same, this.options) });
+    if (isRefused(screen)) this.reset('1.lifecycle.');
+    else if (screen) this.#arrive(screen);
+  }
+
+  #newDesk(drafts?: ReadonlyMap<Draft, string>): LifecycleDesk {
+    const listener = {
+      done: (screen: LabScreen, action: Action) => {
+        this.lastMove = screen.view.moves.find(({ name }) => name === action)?.name;
+        this.#arrive(screen, screen.answer && screen.answer !== 'turned' ? screen.answer : { turned: action });
+      },
+      refused: (refusal: Refused) => this.#announce({ refusal }),
+      changed: () => this.#host.requestUpdate(),
+    };
+    return lifecycleDesk((act) => this.#call({ act }), listener, drafts);
+  }
+
+  #call(command: LabCommand, options = this.options): LabScreen | Refused | undefined {
+    return this.#core.ask((engine) => engine.run(command, writeOptions(options)));
+  }
+
+  #send(command: LabCommand, last?: Last): void {
+    const screen = this.#call(command);
+    if (isRefused(screen)) this.#announce({ refusal: screen });
+    else if (screen) this.#arrive(screen, last);
+  }
+
+  /** Updates the screen without reporting a step. */
+  #refresh(command: LabCommand): void {
+    const screen = this.#call(command);
+    if (screen && !isRefused(screen)) this.#show(screen);
+  }
+
+  #show(screen: LabScreen): void {
+    this.screen = screen;
+    this.compared = undefined;
+    this.noteDraft.show(screen.note);
+    this.#host.setLink(screen.link);
+    this.#host.requestUpdate();
+  }
+
+  #arrive(screen: LabScreen, last?: Last): void {
+    this.predictions.arrive();
+    this.#show(screen);
+    const here = screen.moments.find(({ place }) => place === 'here');
+    this.#announce(last ?? (here ? { arrived: here } : 'start'));
+    tell.step(this.#host, { answer: this.last, link: this.link, predicted: this.predictions.said });
+  }
+
+  #announce(last: Last): void {
+    this.last = last;
+    this.count += 1;
+    this.#host.requestUpdate();
+  }
+}

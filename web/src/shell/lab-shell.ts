@@ -1,0 +1,100 @@
+// The base class of a lab: loading, errors, the link to the current state, and the Share dialog.
+import { html, LitElement, nothing, type TemplateResult } from 'lit';
+import { property, state } from 'lit/decorators.js';
+import type { Refused } from '../engine/refused.ts';
+import { tell } from '../lab.ts';
+import type { LabName } from '../labs.ts';
+import type { Text } from '../text/en.ts';
+import type { Language } from '../text/language.ts';
+
+export abstract class LabShell extends LitElement {
+  @property({ attribute: false }) text!: Text;
+  @property({ attribute: false }) language!: Language;
+  /** A link to start at. A new object is opened again. */
+  @property({ attribute: false }) start = { link: '' };
+  /** Shows only the main part of the lab. */
+  @property({ attribute: false }) compact = false;
+  /** Returns the address of another lab; undefined where there are no other pages. */
+  @property({ attribute: false }) way: ((lab: LabName) => string) | undefined;
+
+  @state() private phase: 'loading' | 'shown' | 'ready' | 'failed' = 'loading';
+  @state() private linkError: Refused | undefined;
+  @state() private isSharing = false;
+
+  #link: string | null = '';
+  #hasStarted = false;
+
+  /** Loads the core and computes the first screen. */
+  protected abstract boot(): Promise<void>;
+
+  /** Loads what the first screen does not need. Afterwards the lab is ready and makes no request. */
+  protected async bootRest(): Promise<void> {}
+
+  /** The lab, once `boot` has finished; undefined keeps the loading message. */
+  protected abstract content(): unknown;
+
+  /** Reports the link to the current state; null when the state does not fit into a link. */
+  setLink(link: string | null): void {
+    this.#link = link;
+    this.linkError = undefined;
+    tell.link(this, link ?? '');
+  }
+
+  /** Shows why a link cannot be opened. The lab stays where it is. */
+  rejectLink(link: string, error: Refused): void {
+    this.setLink(this.#link);
+    this.linkError = error;
+    tell.refused(this, error.code, link);
+  }
+
+  /** Opens the Share dialog. */
+  protected readonly share = (): void => {
+    this.isSharing = true;
+  };
+
+  readonly #closeShare = (): void => {
+    this.isSharing = false;
+  };
+
+  override focus(): void {
+    const find = (selector: string) => this.renderRoot.querySelector<HTMLElement>(selector);
+    (find('.control-bar .primary') ?? find('.control-bar [aria-disabled=false]'))?.focus();
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    // An element that is moved while it loads must load only once.
+    if (!this.#hasStarted) void this.#start();
+  }
+
+  async #start(): Promise<void> {
+    this.#hasStarted = true;
+    try {
+      await this.boot();
+      this.phase = 'shown';
+      await this.updateComplete;
+      await Promise.all([this.bootRest(), import('./share-dialog.ts')]);
+      this.phase = 'ready';
+      await this.updateComplete;
+      tell.ready(this);
+    } catch (error) {
+      // A lab that is already on screen stays usable.
+      if (this.phase === 'loading') this.phase = 'failed';
+      tell.failed(this, error);
+    }
+  }
+
+  protected override render(): TemplateResult | typeof nothing {
+    const { phase, text, linkError } = this;
+    if (phase === 'failed') return nothing;
+    const content = phase === 'loading' ? undefined : this.content();
+    if (content === undefined) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
+    const lab = this.localName.replace('dlq-lab-', '');
+    const dialog = () => html`<dlq-share .lab=${lab} .link=${this.#link} .language=${this.language} @close=${this.#closeShare}></dlq-share>`;
+    return html`<div class="lab" aria-busy=${phase !== 'ready'}>
+        ${linkError ? html`<p class="problem" role="alert">${text.errors.of[linkError.code](linkError.detail)}</p>` : nothing}
+        ${content}
+      </div>
+      ${this.isSharing ? dialog() : nothing}`;
+  }
+}
