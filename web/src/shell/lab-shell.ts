@@ -90,7 +90,8 @@ export abstract class LabShell extends LitElement {
     const content = phase === 'loading' ? undefined : this.content();
     if (content === undefined) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
     const lab = this.localName.replace('dlq-lab-', '');
-    const dialog = () => html`<dlq-share .lab=${lab} .link=${this.#link} .language=${this.language} @close=${this.#closeShare}></dlq-share>`;
+    const dialog = () =>
+      html`<dlq-share .lab=${lab} .link=${this.#link} .language=${this.language} @close=${this.#closeShare}></dlq-share>`;
     return html`<div class="lab" aria-busy=${phase !== 'ready'}>
         ${linkError ? html`<p class="problem" role="alert">${text.errors.of[linkError.code](linkError.detail)}</p>` : nothing}
         ${content}

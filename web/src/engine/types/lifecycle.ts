@@ -73,6 +73,9 @@ export type BranchView = {
   view: View;
 };
 
+/** An outcome to reach after the example. */
+export type Challenge = 'refused' | 'expires_in_flight' | 'avoids_duplicate' | 'transient';
+
 /** A place on the track where gates stand. */
 export type Checkpoint = 'receive' | 'redrive' | 'consume';
 
@@ -124,6 +127,16 @@ export type EventKind =
     };
   }
   | 'turned';
+
+/** What a move would do. */
+export type Forecast = {
+  /** The move. */
+  name: Move;
+  /** Its answer. */
+  answer: Answer;
+  /** Its last transition. */
+  transition: Transition;
+};
 
 /** One question that must be answered with yes before a message may go on. */
 export type Gate = 'quarantined' | 'approval' | 'remediation' | 'known_effect' | 'age' | 'identity' | 'body' | 'redrive_budget' | 'schema';
@@ -221,6 +234,50 @@ export type HoldView = {
   reason: HoldReason;
 };
 
+/** The main lab after a command. */
+export type LabScreen = {
+  /** The message, with the gates as they were last evaluated. */
+  view: View;
+  /** The machine's answer, if the command ran an action. */
+  answer: Answer | null;
+  /** The transitions of that action, in order. */
+  moved: Array<Transition>;
+  /** Each transition taken since the start, once. */
+  path: Array<Transition>;
+  /** The checkpoint that `gates` belongs to. */
+  checkpoint: Checkpoint;
+  /** Its gates with the current inputs. After a refusal, as they would be evaluated after a rewind. */
+  gates: Array<LiveGate>;
+  /** What each available move would do; the usual next move comes first. */
+  forecasts: Array<Forecast>;
+  /** What is known about the earlier attempts. */
+  effect: SideEffect;
+  /** How often the side effect has run; null when unknown. */
+  charged: number | null;
+  /** Whether the message can be held. */
+  can_hold: boolean;
+  /** Whether the operator holds it at this step. */
+  is_holding: boolean;
+  /** Whether there is a refusal to return from. */
+  can_rewind: boolean;
+  /** Whether there is anything to undo. */
+  can_undo: boolean;
+  /** Every step of every branch. */
+  moments: Array<MomentView>;
+  /** The numbers of the steps at which the message was held. */
+  holds: Array<number>;
+  /** The note of the last decision. That of a hold has the decision QUARANTINED. */
+  note: NoteView | null;
+  /** What was known about the earlier attempts at that decision. */
+  note_effect: SideEffect;
+  /** The next step of the course's example. */
+  task: Task;
+  /** The challenge that this state solves. */
+  solved: Challenge | null;
+  /** The link to this step; null when it would be too long. */
+  link: string | null;
+};
+
 /** What is left of the bounds. */
 export type LeftView = {
   /** Receives in this cycle; none once it is over. */
@@ -244,6 +301,18 @@ export type LetterView = {
   tries: Array<Try>;
   /** How often the customer was charged; none when nobody knows. */
   charged: number | null;
+};
+
+/** A gate with its current input. */
+export type LiveGate = {
+  /** The gate. */
+  gate: Gate;
+  /** Its input. */
+  fact: GateFact;
+  /** Whether that input passes. */
+  passes: boolean;
+  /** Whether the rules skip this gate. */
+  is_off: boolean;
 };
 
 /** A record's state and counters at one moment. */
@@ -291,7 +360,7 @@ export type MoveView = {
 
 /** A decision note's facts. The body itself is not among them: it may be sensitive. */
 export type NoteView = {
-  /** HELD or REDRIVEN. */
+  /** HELD or REDRIVEN; QUARANTINED when the operator holds the message. */
   decision: StateName;
   /** The number of the moment at which it was decided. */
   moment: number;
@@ -458,6 +527,9 @@ export type ScreenView = {
   link: string | null;
 };
 
+/** What the downstream system says about the earlier attempts. Only `None` passes gate 4. */
+export type SideEffect = 'none' | 'unknown' | 'happened';
+
 /** A state's name as the course writes it. */
 export type StateName = 'READY' | 'RETRY' | 'QUARANTINED' | 'HELD' | 'REDRIVEN' | 'SUCCEEDED';
 
@@ -483,6 +555,21 @@ export type StoryView = {
   has_copy: boolean;
   /** Whether the consumer can be mended, so that the redrive is right. */
   can_mend: boolean;
+};
+
+/** What a newcomer does next. It follows from the state, so it is also right after an undo or a detour. */
+export type Task = 'receive' | 'approve' | 'fix' | 'redrive' | 'consume' | 'unblock' | 'recover' | 'done';
+
+/** An arrow of the state diagram. */
+export type Transition = {
+  /** The state before. */
+  from: StateName;
+  /** The state after. */
+  to: StateName;
+  /** The checkpoint that the message went through. */
+  at: Checkpoint;
+  /** The gate that refused it. */
+  refused_by: Gate | null;
 };
 
 /** How a try of a letter went. */

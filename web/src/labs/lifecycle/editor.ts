@@ -7,7 +7,13 @@ import type { ToolsText } from '../../text/tools.ts';
 import type { Allows } from './allowed.ts';
 import type { LifecycleDesk } from './drafts.ts';
 
-export function editor(title: string, { record, request, now }: View, desk: LifecycleDesk, allows: Allows, text: ToolsText): TemplateResult {
+export function editor(
+  title: string,
+  { record, request, now }: View,
+  desk: LifecycleDesk,
+  allows: Allows,
+  text: ToolsText,
+): TemplateResult {
   const { controls } = text;
   const stored = record.body.canonical;
   const offered = request.candidate?.canonical ?? '';

@@ -86,7 +86,9 @@ export function gateInput(gate: Gate, context: GateContext): unknown {
     }
     case 'body':
       return [
-        allows('body') || allows('candidate') ? html`<button aria-label=${inputs.edit} title=${inputs.edit} @click=${edit}>${icon(PENCIL)}</button>` : nothing,
+        allows('body') || allows('candidate')
+          ? html`<button aria-label=${inputs.edit} title=${inputs.edit} @click=${edit}>${icon(PENCIL)}</button>`
+          : nothing,
         allows('body') ? original(record.body.same_as_original, 'restore_body', 'change_one_byte') : nothing,
       ];
     case 'quarantined':

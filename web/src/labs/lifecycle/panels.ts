@@ -102,7 +102,9 @@ export interface PanelContext {
 }
 
 export function history({ screen, run, text, focusOn }: PanelContext): TemplateResult {
-  const steps = stepsOf(screen.moments, text).map((step) => (screen.holds.includes(step.number) ? { ...step, step: `${step.step} › ${text.actions.hold}` } : step));
+  const steps = stepsOf(screen.moments, text).map((step) =>
+    screen.holds.includes(step.number) ? { ...step, step: `${step.step} › ${text.actions.hold}` } : step,
+  );
   // The line has one tab stop, the current step, so the focus follows it.
   const going = (go: () => void) => {
     go();
@@ -129,7 +131,8 @@ export function textView({ screen, run: { options }, text, words }: PanelContext
   return twinPanel(sentences(screen.view, words.effects[screen.effect], text), forecasts, text);
 }
 
-export const details = ({ screen, text, words }: PanelContext): TemplateResult => recordPanel(screen.view, words.effects[screen.effect], text);
+export const details = ({ screen, text, words }: PanelContext): TemplateResult =>
+  recordPanel(screen.view, words.effects[screen.effect], text);
 
 function about({ run, text, words, tasks, openDialog }: PanelContext): TemplateResult {
   const { hidesDiagram, hidesForecast } = run.options;
@@ -168,7 +171,9 @@ export function toolbar(context: PanelContext, isExercise: boolean, views: unkno
 /** The decision note, which takes the place of the gate list. */
 export function decisionNote({ screen, run, text, openPanel }: PanelContext): TemplateResult {
   const { note, remarks } = run.noteDraft;
-  const written = note ? write({ note, effect: screen.note_effect, view: screen.view, remarks, address: run.link && address(run.link) }, text) : undefined;
+  const written = note
+    ? write({ note, effect: screen.note_effect, view: screen.view, remarks, address: run.link && address(run.link) }, text)
+    : undefined;
   return html`<section class="card side decision" aria-label=${text.note.title}>
     <div class="buttons"><h3 tabindex="-1">${text.note.title}</h3><button @click=${() => openPanel(undefined)}>${text.note.back}</button></div>
     ${notePanel(written, remarks, run.noteDraft, text)}

@@ -9,11 +9,14 @@ import { stopped } from './stop.ts';
 import type { LabWords } from './texts.ts';
 
 /** What happened last. It is also the `answer` of the step event. */
-export type Last = 'start' | 'restarted' | 'hold' | { arrived: MomentView } | { refusal: Refused } | { turned: Action } | Exclude<Answer, 'turned'>;
+export type Last =
+  'start' | 'restarted' | 'hold' | { arrived: MomentView } | { refusal: Refused } | { turned: Action } | Exclude<Answer, 'turned'>;
 
 export function describeForecast({ name, answer, transition: { refused_by } }: Forecast, text: Text): string {
   const move = text.moves[name];
-  return refused_by ? text.preview.held(move, answerCode(answer), text.gates.names[refused_by]) : text.preview.moved(move, answerCode(answer));
+  return refused_by
+    ? text.preview.held(move, answerCode(answer), text.gates.names[refused_by])
+    : text.preview.moved(move, answerCode(answer));
 }
 
 function describeRefusal({ at, reason }: HoldView, screen: LabScreen, text: Text, words: LabWords): string {
@@ -38,7 +41,13 @@ function describe(last: Last, screen: LabScreen, next: string, text: Text, words
   }
   if (screen.is_holding) return words.holding;
   if (record.hold) return describeRefusal(record.hold, screen, text, words);
-  if (typeof last === 'object' && 'arrived' in last && last.arrived.action && !screen.moved.length && record.state === screen.forecasts[0]?.transition.from) {
+  if (
+    typeof last === 'object' &&
+    'arrived' in last &&
+    last.arrived.action &&
+    !screen.moved.length &&
+    record.state === screen.forecasts[0]?.transition.from
+  ) {
     return `${text.timeline.at(stepName(last.arrived, text))} ${next}`;
   }
   const sentences = { ...text.answer.moved, RETRY: words.attemptFailed(record.receives_this_cycle, policy.receive_budget) };

@@ -32,7 +32,16 @@ export const wide: Geometry = {
     REDRIVEN: [442, 172, 110, 42],
     HELD: [442, 250, 110, 42],
   },
-  queues: { main: [[2, 22, 376, 104], [58, 119]], dlq: [[2, 148, 178, 94], [91, 233]] },
+  queues: {
+    main: [
+      [2, 22, 376, 104],
+      [58, 119],
+    ],
+    dlq: [
+      [2, 148, 178, 94],
+      [91, 233],
+    ],
+  },
   edges: {
     fails: ['M110 79H216', [162, 71]],
     retries: ['M258 58C252 22 300 22 294 56', [332, 44]],
@@ -68,7 +77,16 @@ export const narrow: Geometry = {
     REDRIVEN: [190, 162, 86, 32],
     HELD: [190, 212, 86, 32],
   },
-  queues: { main: [[0, 16, 190, 76], [42, 87]], dlq: [[0, 102, 160, 52], [141, 137]] },
+  queues: {
+    main: [
+      [0, 16, 190, 76],
+      [42, 87],
+    ],
+    dlq: [
+      [0, 102, 160, 52],
+      [141, 137],
+    ],
+  },
   edges: {
     fails: ['M70 56H116', [93, 49]],
     retries: ['M152 40C148 16 178 16 174 38', [210, 34]],
@@ -121,4 +139,7 @@ export function routeOf({ from, to, at, refused_by }: Transition, { edges, state
 }
 
 /** Where the message rests: on the top left corner of its state. */
-export const restOf = (state: StateName, { states, name }: Geometry): Point => [states[state][0] + 14, states[state][1] - (name === 'wide' ? 3 : 4)];
+export const restOf = (state: StateName, { states, name }: Geometry): Point => [
+  states[state][0] + 14,
+  states[state][1] - (name === 'wide' ? 3 : 4),
+];
