@@ -70,6 +70,7 @@ fn only_no_side_effect_passes_gate_four() {
         let screen = after(&format!("c s1-2 a f {finding} d"));
         assert_eq!((screen.effect, screen.charged, screen.view.record.state), (effect, charged, state));
     }
+    assert_eq!(after("c happened v u").happened, [2]);
     assert_eq!(after("c u hold a happened").note_effect, SideEffect::Unknown);
     assert_eq!(after("3.lifecycle.c~u~v~u.2.e redo redo").effect, SideEffect::Unknown);
 }

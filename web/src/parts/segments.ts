@@ -39,7 +39,7 @@ export const segmentStyles = css`
     border-radius: inherit;
   }
   .segments [type='radio']:checked {
-    border: 2px solid var(--hand);
+    border-block-end: 3px solid var(--hand);
   }
   .segments .selected {
     color: var(--hand);

@@ -40,7 +40,7 @@ export const timelineStyles = css`
   .moment button {
     border-color: transparent;
     background: none;
-    padding: 0.2rem 0.6rem 0.2rem 0.2rem;
+    padding: 0.2rem 0.5rem;
     display: flex;
     align-items: center;
     gap: 0.4rem;
@@ -52,8 +52,8 @@ export const timelineStyles = css`
     border-color: var(--line-strong);
   }
   .dot {
-    width: 0.8rem;
-    height: 0.8rem;
+    width: 0.3rem;
+    height: 0.3rem;
     border: 2px solid var(--strong);
     border-radius: 50%;
     flex: none;
@@ -69,12 +69,12 @@ export const timelineStyles = css`
   }
   .moment.here button {
     font-weight: 700;
-    background: var(--page);
-    border-color: var(--strong);
+    background: var(--card);
+    border-color: var(--line);
   }
   .moment.here .dot {
     background: var(--strong);
-    box-shadow: 0 0 0 4px var(--line);
+    box-shadow: 0 0 0 3px var(--line);
   }
   .moment.here.held .dot {
     background: var(--held);

@@ -7,7 +7,7 @@ import { type Controls, controlBar } from './control-bar.ts';
 export const dockStyles = css`
   .dock {
     position: sticky;
-    bottom: 0;
+    bottom: var(--bar, 0px);
     z-index: 2;
     display: grid;
     gap: 0.5rem;
@@ -16,6 +16,7 @@ export const dockStyles = css`
     background: var(--card);
     border: 1px solid var(--line);
     border-radius: 14px;
+    box-shadow: 0 0 0 0.4rem var(--page);
   }
   /* Room for two lines, so that the buttons do not move. */
   .dock .banner {
@@ -32,7 +33,7 @@ export const dockStyles = css`
   }
   /* The dock must not cover what has the focus. */
   :is(input, select, button, summary):not(.dock *) {
-    scroll-margin-block-end: 11rem;
+    scroll-margin-block-end: calc(11rem + var(--bar, 0px));
   }
   @media (height < 520px), print {
     .dock {

@@ -163,6 +163,7 @@ export const words = {
     original: 'Original ID',
     traceId: 'Trace ID',
     state: 'State',
+    depth: 'DLQ depth',
     born: 'Created at tick',
     age: 'Age',
     now: 'Clock',

@@ -163,6 +163,7 @@ export const words: ToolsWords = {
     original: 'ID เดิม',
     traceId: 'trace ID',
     state: 'สถานะ',
+    depth: 'จำนวนข้อความใน DLQ',
     born: 'สร้างที่ tick',
     age: 'อายุ',
     now: 'นาฬิกา',

@@ -169,6 +169,16 @@ impl Operator {
         self.findings.push((step.number(), happened));
     }
 
+    fn happened_steps(&self, session: &Session) -> Vec<u32> {
+        let history = session.history();
+        let sets = |step| history.find(step).and_then(|id| history.action(id)).is_some_and(sets_effect);
+        self.findings
+            .iter()
+            .filter(|(step, happened)| *happened && sets(*step))
+            .map(|(step, _)| *step)
+            .collect()
+    }
+
     fn hold(&mut self, session: &Session) {
         if can_hold(session) && !self.is_holding(session) {
             self.holds.push(session.history().here().number());

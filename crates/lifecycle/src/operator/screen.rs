@@ -50,6 +50,8 @@ pub struct LabScreen {
     pub moments: Vec<MomentView>,
     /// The numbers of the steps at which the message was held.
     pub holds: Vec<u32>,
+    /// The numbers of the steps that set the side effect to "already happened".
+    pub happened: Vec<u32>,
     /// The note of the last decision. That of a hold has the decision QUARANTINED.
     pub note: Option<NoteView>,
     /// What was known about the earlier attempts at that decision.
@@ -141,6 +143,7 @@ impl LabScreen {
             can_undo: is_holding || history.action(history.here()).is_some(),
             moments: session.timeline(),
             holds: operator.holds.clone(),
+            happened: operator.happened_steps(session),
             note,
             note_effect: decided.map_or(effect, |step| operator.effect(session, step)),
             task: Task::Receive,

@@ -266,6 +266,8 @@ export type LabScreen = {
   moments: Array<MomentView>;
   /** The numbers of the steps at which the message was held. */
   holds: Array<number>;
+  /** The numbers of the steps that set the side effect to "already happened". */
+  happened: Array<number>;
   /** The note of the last decision. That of a hold has the decision QUARANTINED. */
   note: NoteView | null;
   /** What was known about the earlier attempts at that decision. */

@@ -33,7 +33,7 @@ export const gateListStyles = css`
   }
   .gate p,
   .gates > ol + div .note {
-    flex: 1 1 8.5rem;
+    flex: 1 1 7.25rem;
     margin: 0;
     line-height: 1.35;
   }

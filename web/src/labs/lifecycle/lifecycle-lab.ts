@@ -60,13 +60,14 @@ export class LifecycleLabElement extends LabShell {
 
   readonly #run = new LabRun(this);
   readonly #replay = new Replay(this, this.#run);
-  readonly #tasks = new TaskLine(this, (steps) => this.#run.reset(`1.lifecycle.${steps}`));
+  readonly #tasks: TaskLine = new TaskLine(this, () => this.#commands.restart());
   readonly #focus = new FocusReturn(this, '.control-bar .primary');
   readonly #resized = new ResizeObserver(([entry]) => {
     // A new layout changes the height, which must not happen while sizes are being reported.
     if (entry) requestAnimationFrame(() => this.#fit(entry.contentRect.width));
   });
-  #shown: LabScreen | undefined;
+  /** The count of the last result that was rendered. */
+  #shown = 0;
   #motion: Animation | undefined;
   /** True until the result of an action is painted; history and panels follow it. */
   #isPainting = false;
@@ -111,7 +112,9 @@ export class LifecycleLabElement extends LabShell {
     if (changed.has('predicting')) run.setOptions({ isPredicting: this.predicting });
     if (changed.has('subject')) run.setOptions({ isAgent: this.subject === 'agent' });
     if (changed.has('start')) run.open(this.start.link);
-    if (run.screen === this.#shown) return;
+    if (run.count === this.#shown) return;
+    // The focus returns to what opened a panel only as long as no other step follows.
+    if (!run.predictions.said && !run.screen?.is_holding) this.#focus.opener = undefined;
     if (run.screen?.is_holding && this.#isFree) this.panel = 'note';
     else if (this.panel === 'note') this.panel = undefined;
     this.#isPainting = Boolean(run.screen?.answer) && !this.shadowRoot?.activeElement?.closest('.below');
@@ -124,12 +127,12 @@ export class LifecycleLabElement extends LabShell {
   };
 
   protected override updated(): void {
-    const { screen } = this.#run;
-    if (screen === this.#shown) return;
-    this.#shown = screen;
+    const { screen, count, last } = this.#run;
+    if (count === this.#shown) return;
+    this.#shown = count;
     this.#motion?.cancel();
     const message = this.renderRoot.querySelector('.message');
-    if (message && screen) this.#motion = animateMessage(message, screen.moved, this.geometry);
+    if (message && screen && last !== 'not_in_dlq') this.#motion = animateMessage(message, screen.moved, this.geometry);
     // A narrow bar hides the action that was just used up.
     const focused = this.shadowRoot?.activeElement;
     if (focused?.matches('.own [aria-disabled=true]') && !focused.checkVisibility()) this.focus();
@@ -161,7 +164,10 @@ export class LifecycleLabElement extends LabShell {
   #move(move: Move): void {
     const run = this.#run;
     if (!this.#allows(move)) return;
-    if (!run.options.isPredicting) run.desk.act(move);
+    // Only a key gets here while the button is disabled, and a stray key must not turn a finished message into HELD.
+    const isStray = this.#isFree && run.screen?.view.moves.some((it) => it.name === move && it.starts_here && !it.is_offered);
+    if (isStray && run.last !== 'not_in_dlq') run.announce('not_in_dlq');
+    else if (!run.options.isPredicting) run.desk.act(move);
     else if (run.predictions.ask(move)) this.#focusOn('.option');
   }
 
@@ -178,7 +184,7 @@ export class LifecycleLabElement extends LabShell {
     back: this.#run.back,
     forward: this.#run.forward,
     predict: () => this.#isFree && this.#run.setOptions({ isPredicting: !this.#run.options.isPredicting }),
-    restart: () => this.#run.reset(this.home),
+    restart: () => this.#run.reset((this.#hasTasks && this.#tasks.home) || this.home),
     help: () => this.#openDialog('keys'),
   };
 
@@ -222,7 +228,7 @@ export class LifecycleLabElement extends LabShell {
 
   get #hasTasks(): boolean {
     const { options, screen } = this.#run;
-    return this.#isFree && this.#tasks.isShown && !this.compact && !options.isPredicting && !screen?.view.altered;
+    return this.#isFree && this.#tasks.isShown && !this.compact && !options.isPredicting && !options.hidesForecast && !screen?.view.altered;
   }
 
   /** The scenario and the tour. */

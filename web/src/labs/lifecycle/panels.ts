@@ -18,7 +18,7 @@ import { editor } from './editor.ts';
 import { namedKeys } from './named-keys.ts';
 import { optionsOf } from './options.ts';
 import { recordPanel } from './record-panel.ts';
-import { describeForecast } from './result.ts';
+import { describeForecast, stepLabel } from './result.ts';
 import { ruleOf } from './rule.ts';
 import type { LabRun } from './run.ts';
 import { sentences } from './sentences.ts';
@@ -58,7 +58,12 @@ export const panelStyles = css`
   .decision dd {
     white-space: pre-line;
   }
+  .decision .facts > div {
+    grid-template-columns: 7.5rem minmax(0, 1fr);
+    gap: 0 0.5rem;
+  }
   .decision .facts > :nth-child(2) {
+    display: block;
     padding: 0.4rem 0.6rem;
     background: var(--aside-soft);
     border-radius: 8px;
@@ -101,10 +106,8 @@ export interface PanelContext {
   focusOn(selector: string): void;
 }
 
-export function history({ screen, run, text, focusOn }: PanelContext): TemplateResult {
-  const steps = stepsOf(screen.moments, text).map((step) =>
-    screen.holds.includes(step.number) ? { ...step, step: `${step.step} › ${text.actions.hold}` } : step,
-  );
+export function history({ screen, run, text, words, focusOn }: PanelContext): TemplateResult {
+  const steps = stepsOf(screen.moments, text, (step) => stepLabel(step, screen, text, words));
   // The line has one tab stop, the current step, so the focus follows it.
   const going = (go: () => void) => {
     go();
@@ -127,7 +130,8 @@ export function history({ screen, run, text, focusOn }: PanelContext): TemplateR
 }
 
 export function textView({ screen, run: { options }, text, words }: PanelContext): TemplateResult {
-  const forecasts = options.isPredicting ? [] : screen.forecasts.map((forecast) => describeForecast(forecast, text));
+  const forecasts =
+    options.isPredicting || options.hidesForecast ? [] : screen.forecasts.map((forecast) => describeForecast(forecast, text));
   return twinPanel(sentences(screen.view, words.effects[screen.effect], text), forecasts, text);
 }
 
@@ -172,7 +176,7 @@ export function toolbar(context: PanelContext, isExercise: boolean, views: unkno
 export function decisionNote({ screen, run, text, openPanel }: PanelContext): TemplateResult {
   const { note, remarks } = run.noteDraft;
   const written = note
-    ? write({ note, effect: screen.note_effect, view: screen.view, remarks, address: run.link && address(run.link) }, text)
+    ? write({ note, effect: screen.note_effect, view: screen.view, remarks, address: run.noteLink && address(run.noteLink) }, text)
     : undefined;
   return html`<section class="card side decision" aria-label=${text.note.title}>
     <div class="buttons"><h3 tabindex="-1">${text.note.title}</h3><button @click=${() => openPanel(undefined)}>${text.note.back}</button></div>

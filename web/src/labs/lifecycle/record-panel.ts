@@ -26,6 +26,7 @@ export function recordPanel(view: View, effect: string, text: ToolsText): Templa
     [words.operationId, html`<bdi>${record.operation_id}</bdi> ${same(record.operation_id_same)}`],
     [words.original, html`<bdi>${record.original_operation_id}</bdi>`],
     [words.traceId, html`<bdi>${record.trace_id}</bdi>`],
+    [words.depth, view.quarantine_depth],
     [words.born, record.created_at],
     [words.now, view.now],
     [words.age, words.ageOf(record.age, view.policy.ttl)],

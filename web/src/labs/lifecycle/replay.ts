@@ -6,6 +6,9 @@ import type { LabRun } from './run.ts';
 /** The time to read a step's result, in milliseconds. */
 const PAUSE = 900;
 
+/** Clock ticks come in long rows. */
+const TICK_PAUSE = 150;
+
 export class Replay implements ReactiveController {
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #host: ReactiveControllerHost;
@@ -48,6 +51,7 @@ export class Replay implements ReactiveController {
       run.forward();
       this.#schedule();
     };
-    this.#timer = setTimeout(step, PAUSE + motionDuration(screen?.moved ?? []));
+    const isTick = screen?.moments.some(({ place, action }) => place === 'here' && action === 'tick');
+    this.#timer = setTimeout(step, isTick ? TICK_PAUSE : PAUSE + motionDuration(screen?.moved ?? []));
   }
 }

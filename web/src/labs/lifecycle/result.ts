@@ -10,7 +10,20 @@ import type { LabWords } from './texts.ts';
 
 /** What happened last. It is also the `answer` of the step event. */
 export type Last =
-  'start' | 'restarted' | 'hold' | { arrived: MomentView } | { refusal: Refused } | { turned: Action } | Exclude<Answer, 'turned'>;
+  | 'start'
+  | 'restarted'
+  | 'hold'
+  | 'not_in_dlq'
+  | { arrived: MomentView }
+  | { refusal: Refused }
+  | { turned: Action }
+  | Exclude<Answer, 'turned'>;
+
+/** A step's name, with what the operator recorded there. */
+export function stepLabel(step: MomentView, { happened, holds }: LabScreen, text: Text, words: LabWords): string {
+  const name = happened.includes(step.number) ? words.effects.happened : stepName(step, text);
+  return holds.includes(step.number) ? `${name} › ${text.actions.hold}` : name;
+}
 
 export function describeForecast({ name, answer, transition: { refused_by } }: Forecast, text: Text): string {
   const move = text.moves[name];
@@ -39,6 +52,7 @@ function describe(last: Last, screen: LabScreen, next: string, text: Text, words
     if ('unchanged' in last) return text.answer.unchanged(last.unchanged);
     if ('turned' in last) return describeChange(last.turned, screen, next, text, words);
   }
+  if (last === 'not_in_dlq') return words.notInDlq;
   if (screen.is_holding) return words.holding;
   if (record.hold) return describeRefusal(record.hold, screen, text, words);
   if (
@@ -48,7 +62,7 @@ function describe(last: Last, screen: LabScreen, next: string, text: Text, words
     !screen.moved.length &&
     record.state === screen.forecasts[0]?.transition.from
   ) {
-    return `${text.timeline.at(stepName(last.arrived, text))} ${next}`;
+    return `${text.timeline.at(stepLabel(last.arrived, screen, text, words))} ${next}`;
   }
   const sentences = { ...text.answer.moved, RETRY: words.attemptFailed(record.receives_this_cycle, policy.receive_budget) };
   return screen.view.altered && screen.checkpoint === 'consume' ? words.passedAltered : sentences[record.state];
@@ -58,7 +72,7 @@ function describe(last: Last, screen: LabScreen, next: string, text: Text, words
 export function resultOf(last: Last, screen: LabScreen, next: Forecast | undefined, text: Text, words: LabWords): Announcement {
   const { record, altered } = screen.view;
   const isError = record.hold !== null || (typeof last === 'object' && 'refusal' in last);
-  const isGood = !altered && (screen.task === 'done' || (screen.task === 'consume' && next !== undefined));
+  const isGood = !altered && screen.effect === 'none' && (screen.task === 'done' || (screen.task === 'consume' && next !== undefined));
   const sentence = describe(last, screen, next ? describeForecast(next, text) : '', text, words);
   return { code: codeOf(record), words: sentence, tone: isError ? 'held' : isGood ? 'good' : '' };
 }

@@ -31,6 +31,8 @@ export class LabRun {
   count = 0;
   /** Another branch beside the current one. */
   compared: CompareView | undefined;
+  /** A link that opens with the current note. */
+  noteLink = '';
   readonly predictions: Predictions<Move, ProspectView>;
   readonly noteDraft: NoteDraft<NoteView>;
 
@@ -127,7 +129,7 @@ export class LabRun {
         this.lastMove = screen.view.moves.find(({ name }) => name === action)?.name;
         this.#arrive(screen, screen.answer && screen.answer !== 'turned' ? screen.answer : { turned: action });
       },
-      refused: (refusal: Refused) => this.#announce({ refusal }),
+      refused: (refusal: Refused) => this.announce({ refusal }),
       changed: () => this.#host.requestUpdate(),
     };
     return lifecycleDesk((act) => this.#call({ act }), listener, drafts);
@@ -139,7 +141,7 @@ export class LabRun {
 
   #send(command: LabCommand, last?: Last): void {
     const screen = this.#call(command);
-    if (isRefused(screen)) this.#announce({ refusal: screen });
+    if (isRefused(screen)) this.announce({ refusal: screen });
     else if (screen) this.#arrive(screen, last);
   }
 
@@ -150,6 +152,8 @@ export class LabRun {
   }
 
   #show(screen: LabScreen): void {
+    // A later link no longer carries a hold.
+    if (screen.is_holding || !screen.note || !screen.holds.includes(screen.note.moment)) this.noteLink = screen.link ?? '';
     this.screen = screen;
     this.compared = undefined;
     this.noteDraft.show(screen.note);
@@ -161,11 +165,11 @@ export class LabRun {
     this.predictions.arrive();
     this.#show(screen);
     const here = screen.moments.find(({ place }) => place === 'here');
-    this.#announce(last ?? (here ? { arrived: here } : 'start'));
+    this.announce(last ?? (here ? { arrived: here } : 'start'));
     tell.step(this.#host, { answer: this.last, link: this.link, predicted: this.predictions.said });
   }
 
-  #announce(last: Last): void {
+  announce(last: Last): void {
     this.last = last;
     this.count += 1;
     this.#host.requestUpdate();

@@ -8,12 +8,12 @@ import { codeOf } from './code.ts';
 export const stepName = (moment: MomentView, { timeline }: Text): string =>
   moment.action === null ? timeline.start : timeline.done(moment.action);
 
-export const stepsOf = (moments: MomentView[], text: Text): Moment[] =>
+export const stepsOf = (moments: MomentView[], text: Text, name = stepName): Moment[] =>
   moments.map((moment) => ({
     number: moment.number,
     from: moment.from,
     place: moment.place,
-    step: stepName(moment, text),
+    step: name(moment, text),
     code: codeOf(moment),
     tone: moment.state.toLowerCase(),
   }));

@@ -44,6 +44,7 @@ const layout = css`
   .columns .dock {
     border-block-start: 0;
     border-radius: 0 0 14px 14px;
+    box-shadow: none;
   }
 `;
 

@@ -41,22 +41,28 @@ export class TaskLine {
   /** The index of the current challenge; -1 during the example. */
   #challenge = -1;
   readonly #host: ReactiveControllerHost;
-  readonly #startAt: (steps: string) => void;
+  readonly #reset: () => void;
 
-  /** `startAt` restarts the run after these steps, written as in a link. */
-  constructor(host: ReactiveControllerHost, startAt: (steps: string) => void) {
+  constructor(host: ReactiveControllerHost, reset: () => void) {
     this.#host = host;
-    this.#startAt = startAt;
+    this.#reset = reset;
+  }
+
+  /** The link at which the current challenge starts, unless that is the lab's own start. */
+  get home(): string | undefined {
+    const challenge = CHALLENGES[this.#challenge];
+    return challenge && challenge !== 'transient' ? '1.lifecycle.c~s1-2~a~f' : undefined;
   }
 
   readonly show = (isShown: boolean): void => {
     this.isShown = isShown;
+    this.#challenge = -1;
     this.#host.requestUpdate();
   };
 
   readonly #next = (): void => {
     this.#challenge += 1;
-    this.#startAt(CHALLENGES[this.#challenge] === 'transient' ? '' : 'c~s1-2~a~f');
+    this.#reset();
   };
 
   /** `exercises` is the address of the exercises, which follow the last challenge. */

@@ -84,8 +84,8 @@ export const words: AgentWords = {
     guide: {
       tasks: {
         receive: ['Step 1 of 5: watch it fail.', 'An agent refunds an order with v2 arguments, which the tool does not accept yet. Press Call tool until the call moves to the DLQ.'],
-        approve: ['Step 2 of 5: approve.', 'A redrive runs the stored call again, but only if eight checks (gates) pass. Tick Approved at gate 2.'],
-        fix: ['Step 3 of 5: fix the cause.', 'The same tool would fail again. At gate 3, tick v2 to deploy support for those arguments, and tick Fixed.'],
+        approve: ['Step 2 of 5: approve.', 'A redrive runs the stored call again, but only if eight checks (gates) pass. Select Approved at gate 2.'],
+        fix: ['Step 3 of 5: fix the cause.', 'The same tool would fail again. At gate 3, select v2 to deploy support for those arguments, then select Fixed.'],
         consume: ['Step 5 of 5: consume.', 'Nothing has been refunded yet. Press Consume: five final gates check again, then the tool runs.'],
       },
     },

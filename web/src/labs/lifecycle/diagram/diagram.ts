@@ -3,21 +3,29 @@ import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } 
 import { guard } from 'lit/directives/guard.js';
 import type { LabScreen, StateName, Transition, Verdict } from '../../../engine/view.ts';
 import type { LabWords } from '../texts.ts';
-import { type Box, type EdgeName, type Geometry, type Point, restOf, routeOf } from './geometry.ts';
+import { type Box, type EdgeName, type Geometry, narrow, type Point, restOf, routeOf, wide } from './geometry.ts';
 
 export const diagramStyles = css`
-  .diagram {
-    display: block;
+  /* With its own size, the diagram is not laid out again when a sentence beside it changes. */
+  .figure {
     width: 100%;
     max-width: 46rem;
     margin: auto;
+    aspect-ratio: ${wide.size[0]} / ${wide.size[1]};
+    contain: size layout;
+  }
+  .figure.narrow {
+    max-width: 26rem;
+    aspect-ratio: ${narrow.size[0]} / ${narrow.size[1]};
+  }
+  .diagram {
+    display: block;
     overflow: visible;
     font-size: 13.5px;
     text-anchor: middle;
     fill: var(--ink-soft);
   }
   .diagram.narrow {
-    max-width: 26rem;
     font-size: 12px;
   }
   .diagram .main {
@@ -167,12 +175,12 @@ export function diagram(input: DiagramInput, description: string, words: LabWord
     svg`<g class="state ${name === current ? 'current' : ''} ${name === goal ? 'goal' : ''}" data-state=${name}>
       ${box(area, 9)}${label([area[0] + area[2] / 2, area[1] + area[3] / 2 + 5], name)}
     </g>`;
-  return html`<svg class="diagram ${geometry.name}" viewBox="0 0 ${geometry.size.join(' ')}" role="img" aria-label=${description}>
+  return html`<div class="figure ${geometry.name}"><svg class="diagram ${geometry.name}" viewBox="0 0 ${geometry.size.join(' ')}" role="img" aria-label=${description}>
     ${guard([geometry, words], () => background(geometry, words))}
     ${screen.path.map((transition) => arrow(routeOf(transition, geometry), 'taken'))}
     ${next ? arrow(routeOf(next, geometry), next.refused_by ? 'refusal' : 'ahead') : nothing}
     ${checkpoint('redrive', input)}${checkpoint('consume', input)}
     ${guard([geometry, current, goal], () => Object.entries(geometry.states).map(state))}
     <g class="message" transform="translate(${restOf(current, geometry).join(' ')})"><path d="M-17-12h34v23h-34zM-17-12h34L0 2z" /></g>
-  </svg>`;
+  </svg></div>`;
 }
