@@ -7,6 +7,7 @@ import { besideSite, form, isForm } from './web/build/forms.ts';
 import { labFolders } from './web/build/labs.ts';
 import { lessonSheet } from './web/build/lesson.ts';
 import { offline } from './web/build/offline.ts';
+import { labOutline } from './web/build/outline.ts';
 import { pages } from './web/build/pages.ts';
 import { readRules } from './web/build/rules.ts';
 
@@ -61,7 +62,7 @@ function site(): UserConfig {
   return {
     ...common,
     appType: 'mpa',
-    plugins: [plugin, core(root, false), lessonSheet, labFolders, rules, styles, imports, offline(path('web')), ...besideSite(root)],
+    plugins: [plugin, core(root, false), lessonSheet, labFolders, labOutline(), rules, styles, imports, offline(path('web')), ...besideSite(root)],
     build: {
       outDir: path('dist'),
       rollupOptions: {
@@ -70,11 +71,9 @@ function site(): UserConfig {
         output: {
           codeSplitting: {
             groups: [
-              { name: 'shared', test: /\/src\/(lab\.ts|controllers\/(core-client|predictions)|engine\/(core|refused)|parts\/(answer|base|clipboard|controls|download|facts|rows)|labs\/check\/gates|text\/(en|th|language))/ },
+              { name: 'shared', test: /\/src\/(labs?\.ts|site\/structure|controllers\/(core-client|predictions)|engine\/(core|refused)|parts\/(answer|base|clipboard|controls|download|facts|rows)|labs\/check\/gates|text\/(en|th|language))/ },
               // Otherwise it would come with the words beside it, which the first picture needs.
               { name: 'note', test: /\/src\/parts\/note\.ts/ },
-              // What both the story and free play need.
-              { name: 'lifecycle', test: /\/src\/(engine\/engine|story\/(gates|layout|picture|signs|stripes|texts))/ },
             ],
           },
         },
@@ -92,6 +91,6 @@ function site(): UserConfig {
 }
 
 export default defineConfig(({ mode, command, isPreview }) => {
-  if (command === 'serve' && !isPreview) return development(root, { ...common, plugins: [lessonSheet, labFolders, rules] });
+  if (command === 'serve' && !isPreview) return development(root, { ...common, plugins: [lessonSheet, labFolders, labOutline(), rules] });
   return isForm(mode) ? form(mode, root, { ...common, plugins: [labFolders, rules, styles, imports] }, target) : site();
 });

@@ -39,7 +39,7 @@ test.describe('without scripts', () => {
 
   test('each page of the site says what it needs, and the one file has the lesson in it', async ({ page }) => {
     const missing = (language: string) => page.locator(`noscript p[lang=${language}]`);
-    for (const path of ['./', './levels.html', './check.html', './delivery.html']) {
+    for (const path of ['./', './levels.html', './check.html', './delivery.html', './learn.html']) {
       await page.goto(path);
       await expect(missing('en')).toBeVisible();
       await expect(missing('en')).toContainText(site.noScript);
@@ -85,7 +85,7 @@ test('storage that is forbidden: the levels work, and say that nothing is kept',
   const course = await elsewhere.serve({ '/': written(`<iframe src="${host}/embed.html?lab=levels&lang=en" sandbox="allow-scripts" style="width: 100%; height: 900px"></iframe>`) });
   await page.goto(`${course}/`);
   const frame = page.frameLocator('iframe');
-  await expect(frame.getByRole('button', { name: /receive_once/ })).toBeVisible();
+  await expect(frame.locator('[data-action=receive_once]')).toBeVisible();
   await frame.locator('details > summary').first().press('Enter');
   await expect(frame.getByText('This page may not keep anything')).toBeVisible();
   expect(elsewhere.said).toEqual([]);

@@ -3,9 +3,10 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { type LabName, labs, names } from '../../web/src/labs.ts';
-import { type Language, texts } from '../../web/src/text/language.ts';
+import { headerTexts } from '../../web/src/text/header.ts';
+import type { Language } from '../../web/src/text/language.ts';
 import { faults } from './axe.ts';
-import { answers, expect, hearsReady, isReady, keepsNothing, knowsStory, Lab, listen, replace, speak, test, turnTo, whole } from './lab.ts';
+import { answers, expect, hearsReady, isReady, keepsNothing, Lab, listen, replace, speak, test, turnTo, whole } from './lab.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
 import { benchTexts, crontabTexts, flowTexts, settingsTexts, wallsTexts } from './words.ts';
 
@@ -34,7 +35,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
       },
     },
   ],
-  levels: ['way-back', 'hold-note', 'foretell', 'repair-rules'].map((at) => ({ at, reach: (page) => page.locator('summary').first().click() })),
+  levels: ['way-back', 'hold-note', 'foretell', 'repair-rules'].map((at) => ({ at, reach: unfold })),
   walls: [{ at: '1.lifecycle.c~t3~s1-2~a~f~d~t2~u~k', reach: (page) => press(page, wallsTexts.en.table) }],
   'walls-levels': ['yes-then-no', 'one-gate-out', 'where-to'].map((at) => ({ at })),
   delivery: [{ at: '1.delivery.s4...dlq-row-with-offset' }],
@@ -124,12 +125,13 @@ async function misfits(width: number): Promise<string[]> {
   return found;
 }
 
-/** The header says at which stop of the path this is, in three lines at most on a phone. */
+/** All five sections are in view, in a header of one row. */
 async function expectPlaced(page: Page, language: Language): Promise<void> {
   await page.evaluate(() => scrollTo(0, 0));
-  const path = page.getByRole('navigation', { name: texts[language].chrome.path });
-  await expect(path).toContainText(/[1-8] (of|จาก) 8/);
-  expect((await path.locator('summary').boundingBox())?.height).toBeLessThan(3 * 44);
+  const links = page.getByRole('navigation', { name: headerTexts[language].navigation }).getByRole('link');
+  await expect(links).toHaveText(Object.values(headerTexts[language].sections));
+  await expect(links.last()).toBeInViewport({ ratio: 1 });
+  expect((await page.locator('.site-header').boundingBox())?.height).toBeLessThanOrEqual(56);
 }
 
 /**
@@ -146,7 +148,6 @@ let page: Page;
 
 test.beforeAll(async ({ browser }) => {
   page = await browser.newPage();
-  await page.addInitScript(knowsStory);
   await page.addInitScript(keepsNothing);
   await page.addInitScript(hearsReady);
 });
@@ -160,7 +161,7 @@ for (const name of names) {
     await page.setViewportSize({ width: 1280, height: 800 });
     const heard = listen(page);
     await page.goto(`./${labs[name].page}?lang=en${some[0]?.at ? `#${some[0].at}` : ''}`);
-    await expect(page.getByText(answers[name]).filter({ visible: true }).first()).toBeVisible();
+    await answers(page, name);
     // Until its core is there a page may ask for it.
     await isReady(page);
     await whole(page);

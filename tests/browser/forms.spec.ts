@@ -1,11 +1,13 @@
 // The lab wherever it is opened. In each form the course's way is led, a check runs to its end, and nothing more is asked for.
 import { pathToFileURL } from 'node:url';
 import { namesIn } from '../../web/src/labs/names.ts';
-import { lessonPage, names } from '../../web/src/labs.ts';
+import { lessonPage } from '../../web/src/labs.ts';
 import { en } from '../../web/src/text/en.ts';
+import { headerTexts } from '../../web/src/text/header.ts';
+import { navigationTexts } from '../../web/src/text/navigation.ts';
 import { th } from '../../web/src/text/th.ts';
 import { built, check, dist, expect, leadToSuccess, page as written, test } from './elsewhere.ts';
-import { openPath, whole } from './lab.ts';
+import { speak, whole } from './lab.ts';
 
 /** What was asked for over a network. */
 const overNetwork = (asked: string[]) => asked.filter((url) => !url.startsWith('data:') && !url.startsWith('blob:'));
@@ -27,7 +29,7 @@ test('on a page of another origin: labs and a check of the module, beside sandbo
   await leadToSuccess(page.locator('#first'), 'en');
   // The other one goes its own way.
   const second = page.locator('#second');
-  await second.getByRole('button', { name: `${th.moves.receive_cycle} receive_cycle`, exact: true }).press('Enter');
+  await second.getByRole('button', { name: th.moves.receive_once, exact: true }).press('r');
   await expect(second.getByRole('status', { name: th.answer.title })).toContainText(th.answer.moved.QUARANTINED);
   await expect(page.locator('#first').getByRole('status', { name: en.answer.title })).toContainText(en.answer.moved.SUCCEEDED);
   expect(overNetwork(elsewhere.asked).sort()).toEqual([`${course}/`, `${host}/dlq-lab.js`, `${host}/embed.html?lab=check&lang=en`, `${host}/embed.html?lab=lifecycle&lang=th`].sort());
@@ -37,23 +39,26 @@ test('on a page of another origin: labs and a check of the module, beside sandbo
 test('the one file, opened from a disk at a link: its moment, every lab and the lesson', async ({ page, elsewhere }) => {
   const file = pathToFileURL(`${dist}/dlq-lab.html`).href;
   await page.goto(`${file}?lang=th#1.lifecycle.c~s1-2~a~f~n12`);
-  await expect(page.locator('.hand [data-gate=age]').first()).toContainText('12 ≥ 12');
+  await expect(page.locator('li[data-gate=age]')).toContainText(th.facts.age(12, 12));
   await whole(page);
-  await page.getByRole('button', { name: `${th.actions.restart} restart` }).click();
+  await page.getByRole('button', { name: th.actions.reset, exact: true }).click();
   await leadToSuccess(page, 'th');
   await expect(page).toHaveURL(/#1\.lifecycle/);
   const called = namesIn('th');
-  await (await openPath(page)).getByRole('link', { name: called.check, exact: true }).click();
+  const openFromLearn = async (name: string) => {
+    await page.getByRole('link', { name: headerTexts.th.sections.learn, exact: true }).click();
+    await page.locator('.overview').getByRole('link', { name, exact: true }).click();
+  };
+  await openFromLearn(called.check);
   await check(page);
-  await (await openPath(page)).getByRole('link', { name: called.levels, exact: true }).first().click();
+  await openFromLearn(called.levels);
   await whole(page);
-  await expect(page.getByRole('button', { name: /receive_once/ })).toBeVisible();
-  await (await openPath(page)).getByRole('link', { name: th.chrome.lesson, exact: true }).click();
+  await expect(page.getByRole('button', { name: th.moves.receive_once, exact: true })).toBeVisible();
+  await openFromLearn(navigationTexts.th.steps.lesson);
   await expect(page.getByRole('article')).toHaveCount(1);
   await whole(page);
   await expect(page.locator('dlq-lab')).toHaveCount(1);
-  await page.getByRole('link', { name: 'English' }).click();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+  await speak(page, 'en');
   await whole(page);
   await page.getByRole('article').getByRole('link', { name: /^tick 12/i }).click();
   await expect(page.getByRole('figure', { name: 'Gate 5' })).toContainText('12 ≥ 12');
@@ -63,7 +68,7 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
 
 test('the site: each page says where the others are, from any folder', async ({ page }) => {
   await page.goto(`./${lessonPage('th')}`);
-  const hrefs = await (await openPath(page)).getByRole('link').evaluateAll((links) => links.map((link) => link.getAttribute('href') ?? ''));
-  expect(hrefs.length).toBeGreaterThan(names.length);
+  const hrefs = await page.getByRole('navigation').getByRole('link').evaluateAll((links) => links.map((link) => link.getAttribute('href') ?? ''));
+  expect(hrefs).toEqual(expect.arrayContaining(['./learn.html?lang=th', './refund.html?lang=th']));
   expect(hrefs.every((href) => href.startsWith('./'))).toBe(true);
 });

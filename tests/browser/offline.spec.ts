@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { texts } from '../../web/src/text/language.ts';
-import { type Answer, dist, expect, listen, test } from './elsewhere.ts';
+import { type Answer, check, dist, expect, listen, test } from './elsewhere.ts';
 import { whole } from './lab.ts';
 
 test.use({ keepsOffline: true });
@@ -31,15 +31,17 @@ test('after one visit every page works offline; a newer version waits for the la
   server.closeAllConnections();
   await page.goto(`${origin}/?lang=en#1.lifecycle.c`);
   await whole(page);
-  await page.getByRole('button', { name: /restart/ }).click();
+  await page.locator('[data-action=reset]').click();
   await expect(page.getByRole('status', { name: texts.en.answer.title })).toContainText('READY');
-  await page.goto(`${origin}/check.html?lang=en#1.lifecycle.c`);
-  await expect(page.getByText('3,360').first()).toBeVisible();
+  await page.goto(`${origin}/check.html?lang=en`);
+  await check(page);
   await page.goto(`${origin}/course.html`);
   await whole(page);
   await page.goto(`${origin}/levels.html?lang=th`);
   await whole(page);
-  await expect(page.getByRole('button', { name: /receive_once/ })).toBeVisible();
+  await expect(page.locator('[data-action=receive_once]')).toBeVisible();
+  await page.goto(`${origin}/practice.html`);
+  await expect(page.getByRole('progressbar')).toBeVisible();
   await new Promise<void>((done) => server.listen(Number(new URL(origin).port), '127.0.0.1', done));
   // The next version: other files by other names, and none of the old ones is there any more.
   const assets = readdirSync(`${dist}/assets`);

@@ -1,66 +1,125 @@
-// The pages of one site: a path leads through all of them, and what was chosen goes along.
-import { namesIn } from '../../web/src/labs/names.ts';
-import { type LabName, labs, names } from '../../web/src/labs.ts';
+// Navigation: the five sections, the order of the course, real completion, and stored preferences.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { overviews } from '../../web/src/site/structure.ts';
 import { texts } from '../../web/src/text/language.ts';
-import { expect, openPath, speak, test, whole } from './lab.ts';
+import { words as levelWords } from '../../web/src/text/levels.en.ts';
+import released from '../released/level-codes.json' with { type: 'json' };
+import { faults } from './axe.ts';
+import { expect, listen, speak, test, turnTo, whole } from './lab.ts';
 
-const { chrome } = texts.en;
-const called = namesIn('en');
+test.use({ isNew: true });
 
-test('every page is one press away on the path, by keyboard, and the path says where one is and what was solved', async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem('dlq-lab-crash-levels', 'dlq1.second-time.1.a.b.c\ndlq1.poison-gone.1.a.b.c'));
-  await page.goto('./delivery.html?lang=en');
-  await whole(page);
-  const path = page.getByRole('navigation', { name: chrome.path });
-  await expect(path.getByRole('link')).toHaveCount(0);
-  await path.locator('summary').focus();
-  await page.keyboard.press('Enter');
-  const links = path.getByRole('link');
-  const pages = await links.evaluateAll((all) => all.map((link) => new URL((link as HTMLAnchorElement).href).pathname.slice(1) || 'index.html'));
-  expect(new Set(pages)).toEqual(new Set([...names.map((name) => labs[name].page), 'course.en.html']));
-  for (const link of await links.all()) expect((await link.boundingBox())?.height).toBeGreaterThanOrEqual(44);
-  await expect(path.locator('[aria-current=page]')).toHaveText(called.delivery);
-  await expect(path.getByRole('listitem').nth(4)).toContainText('2/12');
-  await page.keyboard.press('Tab');
-  await expect(links.first()).toBeFocused();
-  await links.filter({ hasText: called.bench }).press('Enter');
-  await expect(page.locator('dlq-lab[lab=bench]')).toBeVisible();
-  await expect(path).toContainText(`${chrome.stops.own} · ${chrome.at(8, 8)}`);
+const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
+
+test('Next leads from the lab through every teaching page and exercise set to the recap, and Previous leads back', async ({ page }) => {
+  test.slow();
+  const pages = 'course.en refund levels check walls walls-levels delivery crash-levels flow flow-levels periodic timers clocks workflow schedule-levels';
+  await page.goto('./?lang=en');
+  let previous = './?lang=en';
+  for (const address of ['./?lang=en#story', ...pages.split(' ').map((name) => `./${name}.html?lang=en`)]) {
+    await page.locator(`.pager [rel=next][href="${address}"]`).click();
+    await expect(page.locator('.pager [rel=prev]')).toHaveAttribute('href', previous);
+    previous = address;
+  }
+  await page.locator('.pager [rel=next]').click();
+  await expect(page.getByRole('heading', { name: 'Course recap' })).toBeInViewport();
 });
 
-test('a lab ends with the way to the next stop, also where the browser keeps nothing', async ({ page }) => {
-  await page.addInitScript(() => Object.defineProperty(window, 'localStorage', { get: () => { throw new DOMException('denied', 'SecurityError'); } }));
-  // Two labs stand on this page: what ends it is said once.
-  await page.goto('./check.html?lang=en&theme=dark');
-  await whole(page);
-  await page.getByRole('link', { name: `${chrome.stops.crash} →` }).click();
-  await expect(page).toHaveURL(/delivery\.html\?lang=en&theme=dark/);
+test('a first visit opens the lab; the tour opens without a request, and Back returns to the same state', async ({ lab, page }) => {
+  await expect(link(page, 'Queue config checker')).toHaveAttribute('href', './settings.html');
+  await lab.press('receive_cycle');
+  await expect(page).toHaveURL(/lifecycle\.c/);
+  await lab.button(lab.words.tour).click();
+  await expect(page).toHaveURL(/#story$/);
+  await page.goBack();
+  await lab.expectState('QUARANTINED');
+  await turnTo(page, 'story4');
+  await expect(page.locator('dlq-lab-story')).toHaveJSProperty('start', { link: 'story4' });
+  await page.locator('dlq-lab-story').dispatchEvent('dlq-lab-free');
+  await lab.expectState('QUARANTINED');
 });
 
-test('a chosen language and theme go along, and the path leads into the story at the letter that is charged twice', async ({ page }) => {
-  const th = namesIn('th');
-  const go = async (to: LabName) => (await openPath(page)).getByRole('link', { name: th[to], exact: true }).click();
-  // An odd choice in the address is passed over.
-  await page.goto('./?lang=%3Cscript%3E&theme=loud');
-  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-  await expect(page.getByRole('combobox', { name: chrome.theme })).toHaveValue('auto');
+test('Practice counts only codes that verify, continues at the first unsolved exercise, and follows other tabs', async ({ page, context }) => {
+  await page.goto('./practice.html');
+  await expect(page.getByRole('listitem')).toHaveCount(45);
+  await expect(page.getByText('0 of 45 solved')).toBeVisible();
+  const other = await context.newPage();
+  await other.goto('./tools.html');
+  const codes = released.levels.map((code) => code.replace('way-back.1.s1-2', 'way-back.1.s1'));
+  await other.evaluate((codes) => localStorage.setItem('dlq-lab-levels', codes), codes.join('\n'));
+  await expect(page.getByText('12 of 45 solved')).toBeVisible();
+  await expect(page.locator('a[href$="#hold-is-right"]')).toContainText('Solved');
+  await page.getByRole('link', { name: /^Continue/ }).click();
+  await expect(page).toHaveURL(/levels\.html#way-back$/);
+});
+
+test('Teach verifies released codes of all five sets in one list, exports them as text, and writes embed code', async ({ page }) => {
+  const heard = listen(page);
+  await page.goto('./teach.html');
+  await whole(page);
+  heard.isLoaded = true;
+  const codes = Object.values(released).flat();
+  const lines = [...codes, `=1+1 ${codes[0]?.replace('.c.', '.o.')}`, '<b>absent</b>'];
+  await page.getByRole('textbox', { name: levelWords.teacherList }).fill(lines.join('\n'));
+  await page.getByRole('button', { name: levelWords.check }).click();
+  await expect(page.getByText(levelWords.counted(45, 47))).toBeVisible();
+  await expect(page.getByRole('row', { name: '=1+1' })).toContainText(levelWords.verdict.altered);
+  await expect(page.getByRole('row', { name: '<b>absent</b>' })).toContainText(levelWords.verdict.no_code);
+  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: levelWords.csv }).click()]);
+  expect(readFileSync(await file.path(), 'utf8')).toContain(`"46","'=1+1","DLQ exercises 1: `);
+  await page.getByRole('combobox', { name: 'Lab', exact: true }).selectOption('delivery');
+  await expect(page.getByRole('textbox', { name: 'HTML' })).toHaveValue(/embed\.html\?lab=delivery/);
+  heard.check();
+});
+
+test('Teach reports a verifier that cannot load, and keeps the input', async ({ page }) => {
+  await page.route('**/*.wasm', (route) => route.abort());
+  await page.goto('./teach.html');
+  const field = page.getByRole('textbox', { name: levelWords.teacherList });
+  await field.fill('a code');
+  await page.getByRole('button', { name: levelWords.check }).click();
+  await expect(page.getByRole('alert')).toContainText('could not be verified');
+  await expect(field).toHaveValue('a code');
+});
+
+test('language and theme chosen in the lesson are remembered, and only a valid address overrides them', async ({ page }) => {
+  const root = page.locator('html');
+  await page.goto('./course.en.html');
+  await page.getByRole('combobox', { name: texts.en.chrome.theme }).selectOption('dark');
   await speak(page, 'th');
-  await page.getByRole('combobox', { name: texts.th.chrome.theme }).selectOption('dark');
-  await go('clocks');
-  await expect(page).toHaveURL(/clocks\.html\?lang=th&theme=dark/);
-  await expect(page.locator('html')).toHaveAttribute('lang', 'th');
-  await expect(page.getByRole('combobox', { name: texts.th.chrome.theme })).toHaveValue('dark');
-  await whole(page);
-  await go('lifecycle');
-  await expect(page.getByRole('heading', { name: texts.th.lab.title })).toBeVisible();
-  await expect(page.locator('html')).toHaveAttribute('style', /dark/);
-  await whole(page);
+  await expect(page).toHaveURL(/course\.html/);
+  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-preferences'))).toBe('v=1&theme=dark&lang=th');
+  await page.goto('./refund.html?lang=%3Cscript%3E&theme=loud');
+  await expect(root).toHaveAttribute('lang', 'th');
+  await expect(page.locator('dlq-lab')).toHaveCSS('color-scheme', 'dark');
+  await page.goto('./tools.html?lang=en');
+  await expect(root).toHaveAttribute('lang', 'en');
+  await speak(page, 'th');
+  await page.reload();
+  await expect(link(page, 'เครื่องมือ')).toBeVisible();
+});
+
+test('without storage, the config checker is two key presses away and the theme goes along', async ({ page }) => {
+  await page.addInitScript("Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('denied', 'SecurityError'); } })");
+  await page.goto('./practice.html');
+  await page.getByRole('combobox', { name: texts.en.chrome.theme }).selectOption('dark');
+  await link(page, 'Tools').press('Enter');
+  await link(page, 'Queue config checker').press('Enter');
+  await expect(page).toHaveURL(/settings\.html\?theme=dark/);
+  await expect(link(page, 'Tools')).toHaveAttribute('aria-current', 'true');
+});
+
+test('the overview pages are accessible and fit 320 px', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 700 });
-  const path = await openPath(page);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth), 'the open path on a narrow phone').toBeLessThanOrEqual(320);
-  // Also for whoever has seen it.
-  await path.getByRole('listitem').nth(2).getByRole('link').click();
-  await expect(page.getByRole('button', { name: 'REDRIVE' })).toBeVisible();
-  await expect(page.getByRole('navigation', { name: texts.th.chrome.path })).toContainText(`${texts.th.chrome.stops.twice} · ${texts.th.chrome.at(3, 8)}`);
-  await expect(page).toHaveURL(/lang=th&theme=dark$/);
+  for (const name of overviews) {
+    await page.goto(`./${name}.html`);
+    await whole(page);
+    for (const language of ['en', 'th'] as const) {
+      await speak(page, language);
+      await page.emulateMedia({ colorScheme: language === 'en' ? 'dark' : 'light' });
+      expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(320);
+      expect(await faults(page), name).toEqual([]);
+    }
+  }
 });

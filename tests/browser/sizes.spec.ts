@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { expect, type Page, type Response, test } from '@playwright/test';
-import type { LabName } from '../../web/src/labs.ts';
-import { words as story } from '../../web/src/story/words.en.ts';
-import { answers, whole } from './lab.ts';
+import { type LabName, names } from '../../web/src/labs.ts';
+import { tools } from '../../web/src/site/structure.ts';
+import { answers } from './lab.ts';
 
 const dist = fileURLToPath(new URL('../../dist', import.meta.url));
 
@@ -24,8 +24,8 @@ function sizeOf(file: string): number {
   return size.brotli;
 }
 
-/** The files of `dist/` that a page loads until it has answered so and is whole, in order, with their compressed sizes. */
-async function loaded(page: Page, path: string, answer: string): Promise<Map<string, number>> {
+/** The files of `dist/` that a page loads until it is ready, in order, with their compressed sizes. */
+async function loaded(page: Page, path: string, name: LabName): Promise<Map<string, number>> {
   const files = new Map<string, number>();
   const hear = (response: Response) => {
     const { pathname } = new URL(response.url());
@@ -34,8 +34,7 @@ async function loaded(page: Page, path: string, answer: string): Promise<Map<str
   };
   page.on('response', hear);
   await page.goto(path);
-  await expect(page.getByText(answer).filter({ visible: true }).first()).toBeVisible();
-  await whole(page);
+  await answers(page, name);
   // A worker asks for its module when it has started.
   await expect.poll(() => [...files.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
   page.off('response', hear);
@@ -47,13 +46,8 @@ const sum = (sizes: Iterable<number>): number => [...sizes].reduce((all, size) =
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
 
-/** The pages that read a user's own files; all others are teaching pages. */
-const tools: LabName[] = ['bench', 'settings', 'crontab'];
-
 test('the first load of the main lab is at most 110 KB, a visit to a teaching page 220 KB, and a visit to a tool 500 KB', async ({ page }) => {
-  const { lifecycle: _, ...others } = answers;
-  // A first visit begins with the story.
-  const all = await loaded(page, './', story.gates.quarantined.asks[0]);
+  const all = await loaded(page, './', 'lifecycle');
   console.table(Object.fromEntries(all));
   const later = [...all].findIndex(isLater);
   expect(later).toBeGreaterThan(0);
@@ -62,13 +56,13 @@ test('the first load of the main lab is at most 110 KB, a visit to a teaching pa
   expect([...first.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
   expect(sum(first.values())).toBeLessThanOrEqual(110_000);
   const ofPages = ([file]: [string, number]) => !file.endsWith('.html');
-  for (const [name, answer] of Object.entries(others)) {
-    const visit = await loaded(page, `./${name}.html?lang=en`, answer);
+  for (const name of names.slice(1)) {
+    const visit = await loaded(page, `./${name}.html?lang=en`, name);
     const own = [...visit].filter((file) => ofPages(file) && !all.has(file[0]));
     console.log(name);
     console.table(Object.fromEntries(own));
     expect(own.some(([file]) => file.endsWith('.wasm')), name).toBe(true);
-    expect(sum(visit.values()), name).toBeLessThanOrEqual(tools.includes(name as LabName) ? 500_000 : 220_000);
+    expect(sum(visit.values()), name).toBeLessThanOrEqual(tools.some((tool) => tool === name) ? 500_000 : 220_000);
   }
 });
 

@@ -14,11 +14,13 @@ import { createHash } from 'node:crypto';
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import type { Plugin, UserConfig } from 'vite';
 import { inFile } from '../src/pages/addresses.ts';
+import { overviews } from '../src/site/structure.ts';
 import { languages } from '../src/text/language.ts';
 import { bindings, core } from './core.ts';
 import { figureStyles } from './lesson.ts';
+import { labOutline } from './outline.ts';
 import { writePackage } from './package.ts';
-import { labMain, lessonMain } from './pages.ts';
+import { labMain, lessonMain, overviewMain } from './pages.ts';
 import { inForms, type LabName, labs, names } from '../src/labs.ts';
 import { writeScorm } from './scorm.ts';
 import { writeSizes } from './sizes.ts';
@@ -108,7 +110,7 @@ const forms = {
   standalone: {
     entry: 'pages/standalone.ts',
     file: 'dlq-lab.html',
-    page: { sheet: 'src/pages/course.css', more: figureStyles, body: allPages },
+    page: { sheet: 'src/pages/standalone.css', more: figureStyles, body: allPages },
   },
   /** A lab in a frame of another's page. */
   frame: {
@@ -132,6 +134,7 @@ export function form(name: keyof typeof forms, root: string, { plugins = [], res
     plugins: [
       core(root, true),
       leftOut(has),
+      labOutline(has),
       // The module cannot know its own digest; nor does the engine need one.
       formsTold('./', page ? `${built(root)}/dlq-lab.js` : undefined, entry === 'module.ts' ? file : ''),
       ...(entry === 'module.ts' ? [asGuest, ownSizes] : []),
@@ -198,7 +201,8 @@ export function besideSite(root: string): Plugin[] {
 /** All that the one file can show: the labs as templates, the lesson as it is read without scripts. */
 function allPages(web: string): string {
   const shown = names.filter((name) => inForms.includes(name));
-  const labs = shown.map((name) => `<template data-lab="${name}">${labMain(web, name, inFile).replace(/<noscript>.*<\/noscript>\s*/s, '')}</template>`);
+  const template = (name: string, main: string) => `<template data-lab="${name}">${main.replace(/<noscript>.*<\/noscript>\s*/s, '')}</template>`;
+  const labs = [...shown.map((name) => template(name, labMain(web, name, inFile))), ...overviews.map((name) => template(name, overviewMain(web, name, inFile)))];
   const missing = languages.map((language) => `<p lang="${language}">${pageWords[language].site.noScript}</p>`);
   const lessons = languages.map((language) => `<div data-lesson="${language}" lang="${language}">\n${lessonMain(web, language, inFile, shown)}\n</div>`);
   return [...labs, `<noscript>${missing.join('')}</noscript>`, ...lessons].join('\n');

@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
-import { type LabName, order } from '../src/path/stops.ts';
+import { type ExerciseSet, isExerciseSet, type LabName, order } from '../src/site/structure.ts';
 
 /** The words of a lab's page. */
 export interface Page {
@@ -37,15 +37,17 @@ export function pageOf(lab: string, language: string): Page {
 const files = (): string[] => readdirSync(labs, { recursive: true, encoding: 'utf8' }).filter((file) => /[\\/]page\.\w+\.json$/.test(file));
 
 /** The files of `levels` are in `web/levels`, those of `crash-levels` in its folder `crash`. */
-function levelsOf(lab: LabName): Pick<Folder, 'levels'> {
-  const [, folder] = /^(?:(.*)-)?levels$/.exec(lab) ?? [lab, null];
-  return folder === null ? {} : { levels: readdirSync(`${levels}/${folder ?? ''}`).filter((file) => file.endsWith('.json')).length };
-}
+export const exerciseNames = (set: ExerciseSet): string[] =>
+  readdirSync(`${levels}/${set.replace(/-?levels$/, '')}`)
+    .sort()
+    .flatMap((file) => /^\d+-(.+)\.json$/.exec(file)?.[1] ?? []);
+
+const levelsOf = (lab: LabName): Pick<Folder, 'levels'> => (isExerciseSet(lab) ? { levels: exerciseNames(lab).length } : {});
 
 function read(): Record<LabName, Folder> {
   const found = files();
   const unknown = found.map((file) => file.split(/[\\/]/)[0] ?? '').find((lab) => !order.some((name) => name === lab));
-  if (unknown) throw new Error(`${unknown} is missing in web/src/path/stops.ts`);
+  if (unknown) throw new Error(`${unknown} is missing in web/src/site/structure.ts`);
   const languages = new Set(['en', ...found.flatMap((file) => /page\.(\w+)\.json$/.exec(file)?.[1] ?? [])]);
   const namesOf = (lab: LabName) => Object.fromEntries([...languages].map((language) => [language, pageOf(lab, language).name]));
   return Object.fromEntries(order.map((lab): [LabName, Folder] => [lab, { names: namesOf(lab), ...levelsOf(lab) }])) as Record<LabName, Folder>;

@@ -1,20 +1,24 @@
-// Writes the pages of the site from one template: one for each lab of the table, and the lesson in each language.
+// Writes the pages of the site from one template: one for each lab of the table and each overview, and the lesson in each language.
 import { existsSync, readFileSync } from 'node:fs';
+import { html } from 'lit';
 import type { Plugin } from 'vite';
-import { namesIn } from '../src/labs/names.ts';
-import { type Addresses, type LabName, labs, lessonPage, names, pathOf } from '../src/labs.ts';
+import { type Addresses, type LabName, labs, lessonPage, names } from '../src/labs.ts';
 import { onSite } from '../src/pages/addresses.ts';
-import { line } from '../src/path/line.ts';
-import { onward, panel } from '../src/path/panel.ts';
+import type { SiteContext } from '../src/site/context.ts';
+import { footer } from '../src/site/footer.ts';
+import { header } from '../src/site/header.ts';
+import { type Overview, overviews, type PageName } from '../src/site/structure.ts';
+import { headerTexts } from '../src/text/header.ts';
 import { type Language, languages, texts } from '../src/text/language.ts';
+import { overviewTexts } from '../src/text/overview.ts';
 import { readLesson } from './lesson.ts';
-import { pageWords, pathWords } from './words.ts';
+import { pageWords } from './words.ts';
 import { escaped, written } from './written.ts';
 
 /** What fills the template. */
 interface Page {
   /** The lab whose module is asked for with the page, not after it. */
-  lab: LabName;
+  lab?: LabName;
   language: Language;
   script: string;
   sheet: string;
@@ -28,6 +32,7 @@ const read = (web: string, file: string) => readFileSync(`${web}/${file}`, 'utf8
 export function pages(web: string): { input: string[]; plugin: Plugin; page(path: string): string | undefined } {
   const byPath = new Map<string, () => Page>([
     ...names.map((name) => [`${web}/${labs[name].page}`, () => labPage(web, name)] as const),
+    ...overviews.map((name) => [`${web}/${name}.html`, () => overviewPage(web, name)] as const),
     ...languages.map((language) => [`${web}/${lessonPage(language)}`, () => pageOfLesson(web, language)] as const),
   ]);
   const load = (path: string): string | undefined => {
@@ -46,7 +51,7 @@ export function pages(web: string): { input: string[]; plugin: Plugin; page(path
         order: 'post',
         handler: (html, { filename, bundle }) => {
           const lab = byPath.get(filename)?.().lab;
-          const modules = lab ? [labs[lab].module.replace('./', '/src/'), ...(html.includes(' story>') ? ['/src/story/story-element.ts'] : [])] : [];
+          const modules = lab ? [labs[lab].module.replace('./', '/src/')] : [];
           const files = Object.values(bundle ?? {}).flatMap((file) =>
             file.type === 'chunk' && modules.some((module) => file.facadeModuleId?.endsWith(module)) ? [file.fileName, ...file.imports] : [],
           );
@@ -60,36 +65,58 @@ export function pages(web: string): { input: string[]; plugin: Plugin; page(path
   };
 }
 
-function labPage(web: string, name: LabName): Page {
-  const words = (language: Language) => pageWords[language].labs[name];
+function headWith(words: (language: Language) => { title: string; description: string }): string {
   // The page is in Thai until its script knows better, and has the others with it.
   const inEach = (word: 'title' | 'description') => languages.map((language) => `data-${language}="{{${language}.${word}}}"`).join(' ');
   const head = `<title ${inEach('title')}>{{th.title}}</title>
     <meta name="description" ${inEach('description')} content="{{th.description}}" />`;
+  return withWords(head, words);
+}
+
+function overviewPage(web: string, name: Overview): Page {
+  const head = headWith((language) => ({ title: `DLQ Lab: ${headerTexts[language].sections[name]}`, description: overviewTexts[language].leads[name] }));
+  return { language: 'th', script: 'overview.ts', sheet: 'overview.css', head, main: overviewMain(web, name, onSite) };
+}
+
+/** What a page says when scripts are turned off. */
+const withoutScripts = (addresses: Addresses): string =>
+  languages
+    .map((language) => {
+      const lesson = escaped(addresses('lesson', language, new URLSearchParams()));
+      return `<p lang="${language}">{{${language}.noScript}} <a href="${lesson}">{{${language}.readLesson}}</a></p>`;
+    })
+    .join('\n    ');
+
+const inEachLanguage = (word: string): string => languages.map((language) => `<p class="${word}" lang="${language}">{{${language}.${word}}}</p>`).join('');
+
+export function overviewMain(web: string, name: Overview, addresses: Addresses): string {
+  const main = read(web, 'overview.html')
+    .replace('{{page}}', name)
+    .replace('{{missing}}', () => withoutScripts(addresses))
+    .replace('{{waiting}}', inEachLanguage('notStarted'));
+  return withWords(main, () => ({}));
+}
+
+function labPage(web: string, name: LabName): Page {
   return {
     lab: name,
     language: 'th',
     script: 'lab.ts',
     sheet: 'page.css',
-    head: withWords(head, words),
-    main: labMain(web, name, onSite, name === 'lifecycle'),
+    head: headWith((language) => pageWords[language].labs[name]),
+    main: labMain(web, name, onSite),
   };
 }
 
-/** The element of a lab, with a text in it for as long as it does not start; `story` lets it begin with that. */
-export function labMain(web: string, name: LabName, addresses: Addresses, story = false): string {
+/** The element of a lab, with a text in it for as long as it does not start. */
+export function labMain(web: string, name: LabName, addresses: Addresses): string {
   // What the page is about, at once; after a while, what it waits for.
-  const waiting = ['description', 'notStarted']
-    .flatMap((word) => languages.map((language) => `<p class="${word}" lang="${language}">{{${language}.${word}}}</p>`))
-    .join('');
+  const waiting = inEachLanguage('description') + inEachLanguage('notStarted');
   const own = `src/labs/${name}/page.html`;
-  const lab = existsSync(`${web}/${own}`) ? read(web, own) : `<dlq-lab lab="${name}" addressed${story ? ' story' : ''}>{{waiting}}</dlq-lab>`;
-  const missing = languages.map((language) => {
-    const lesson = escaped(addresses('lesson', language, new URLSearchParams()));
-    return `<p lang="${language}">{{${language}.noScript}} <a href="${lesson}">{{${language}.readLesson}}</a></p>`;
-  });
+  const lab = existsSync(`${web}/${own}`) ? read(web, own) : `<dlq-lab lab="${name}" addressed>{{waiting}}</dlq-lab>`;
   const main = read(web, 'lab.html')
-    .replace('{{missing}}', () => missing.join('\n    '))
+    .replace('{{page}}', name)
+    .replace('{{missing}}', () => withoutScripts(addresses))
     .replace('{{lab}}', () => lab.replace('{{waiting}}', waiting));
   return withWords(main, (language) => pageWords[language].labs[name]);
 }
@@ -109,28 +136,18 @@ function pageOfLesson(web: string, language: Language): Page {
 
 /** The lesson in a language, with the way to the labs and to its twin. */
 export function lessonMain(web: string, language: Language, addresses: Addresses, shown = names): string {
-  const to = (page: LabName | 'lesson', language: Language) => addresses(page, language, new URLSearchParams({ lang: language }));
-  const text = texts[language];
-  const stops = pathOf(shown);
-  const path = {
-    stops,
-    here: 'lesson' as const,
-    text,
-    words: pathWords[language],
-    names: namesIn(language),
-    address: (page: LabName | 'lesson') => to(page, language),
-  };
+  const to = (page: PageName, language: Language) => addresses(page, language, new URLSearchParams({ lang: language }));
+  const site: SiteContext = { current: 'lesson', language, labs: shown, href: (page) => to(page, language) };
+  // A script replaces these links by the language and theme controls.
   const twins = languages
     .filter((other) => other !== language)
-    .map((other) => `<a href="${escaped(to('lesson', other))}" lang="${other}" hreflang="${other}">${texts[other].language}</a>`);
+    .map((other) => html`<a href=${to('lesson', other)} lang=${other} hreflang=${other}>${texts[other].language}</a>`);
   const main = read(web, 'course.html')
-    .replace('{{line}}', () => written(line(stops, 'lesson', text)))
-    .replace('{{path}}', () => written(panel(path)))
-    .replace('{{onward}}', () => written(onward(path)))
-    .replace('{{twins}}', twins.join('\n  '))
-    .replaceAll('{{here.', `{{${language}.`)
+    .replace('{{lang}}', language)
+    .replace('{{header}}', () => written(header(site, html`<div class="choices">${twins}</div>`)))
+    .replace('{{footer}}', () => written(footer(site)))
     .replace('{{article}}', () => readLesson(web, language, addresses));
-  return withWords(main, () => ({ path: text.chrome.path }));
+  return withWords(main, () => ({}));
 }
 
 function template(web: string, { language, script, sheet, head, main }: Page): string {

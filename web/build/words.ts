@@ -2,8 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { LabName } from '../src/labs.ts';
-import type { PathWords } from '../src/path/panel.ts';
-import { order } from '../src/path/stops.ts';
+import { order } from '../src/site/structure.ts';
 import { byLanguage, type Language, languages } from '../src/text/language.ts';
 import { type Page, pageOf } from './labs.ts';
 
@@ -23,9 +22,6 @@ function read<Words extends object>(name: string): Record<Language, Words> {
 
 const site = read<PageWords['site']>('site');
 const course = read<PageWords['course']>('lesson');
-
-/** The page has them too, for its header. */
-export const pathWords = read<PathWords>('path');
 
 const ofLab = (lab: LabName, language: Language): [LabName, Omit<Page, 'name'>] => {
   const { title, description } = pageOf(lab, language);

@@ -16,7 +16,7 @@ export declare class DlqLab extends HTMLElement {
   compact: boolean;
   /** `agent`: the lifecycle lab speaks of an agent's tool call. */
   subject: 'agent' | (string & {});
-  /** Begins with the accidents that the gates prevent, unless they were seen or `start` names a moment. */
+  /** Starts with the tour "Why each gate exists", unless it was seen or `start` names a state. */
   story: boolean;
   bare: boolean;
   /** The language it speaks: its own, the page's, or the browser's. */

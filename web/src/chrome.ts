@@ -1,11 +1,9 @@
 // The styles of the element around a lab: its header, its choices, and its error messages.
-import { css, unsafeCSS } from 'lit';
+import { css } from 'lit';
 import { selectStyles } from './parts/base.ts';
-import line from './path/line.css?inline';
 
 export const chromeStyles = css`
   ${selectStyles}
-  ${unsafeCSS(line)}
   :host {
     display: block;
     color: var(--ink);
@@ -14,26 +12,19 @@ export const chromeStyles = css`
     line-height: 1.65;
     letter-spacing: normal;
   }
-  /* Name, line and choices stand in one row; the path opens below them. */
-  header:not([hidden]) {
-    display: grid;
+  header {
+    display: flex;
+    justify-content: space-between;
     margin-block-end: 0.5rem;
-  }
-  header > * {
-    grid-area: 1 / 1;
   }
   h1 {
     font-size: 1.25rem;
     line-height: 44px;
     margin: 0;
   }
-  summary {
-    margin-inline-start: 6.5rem;
-  }
   .choices {
     display: flex;
     gap: 0.25rem;
-    place-self: start end;
   }
   .choices select {
     background: none;
@@ -67,28 +58,12 @@ export const chromeStyles = css`
   .theme:focus-within {
     outline: 3px solid var(--focus);
   }
-  @media (width < 760px) {
-    summary {
-      margin: 40px 0 0;
-    }
-  }
-  .again {
-    min-height: 44px;
-    padding: 0;
-    font: inherit;
-    color: var(--ink-soft);
-    text-decoration: underline;
-    text-underline-offset: 0.2em;
-    background: none;
-    border: 0;
-    cursor: pointer;
-  }
-  :is(select, a, button):focus-visible {
+  select:focus-visible {
     outline: 3px solid var(--focus);
     outline-offset: 2px;
   }
   @media print {
-    :is(.choices, nav, .again) {
+    .choices {
       display: none;
     }
   }

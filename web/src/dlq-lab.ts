@@ -1,20 +1,17 @@
 // The element <dlq-lab lab lang theme level solved predict bare compact subject start addressed story>: sets language and theme, loads a lab, and shows errors.
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { live } from 'lit/directives/live.js';
 import { chromeStyles } from './chrome.ts';
 import { type Fault, type LabElement, tell } from './lab.ts';
-import { type Addresses, type LabName, labs, names, pathOf } from './labs.ts';
-import { line } from './path/line.ts';
-import type { Place } from './path/stops.ts';
-import { isOver, keepStanding, standingGates } from './story/progress.ts';
+import { type Addresses, type LabName, labs, names } from './labs.ts';
+import { choices } from './site/choices.ts';
+import { isTourLink, type PageName } from './site/structure.ts';
+import { isOver } from './story/progress.ts';
 import type { Text } from './text/en.ts';
-import { type Language, languageFor, languages, texts } from './text/language.ts';
+import { type Language, languageFor, texts } from './text/language.ts';
 import { tokens } from './tokens.ts';
 
 export type Theme = 'auto' | 'light' | 'dark';
-
-const themes: Theme[] = ['auto', 'light', 'dark'];
 
 /** The modules of the labs, each loaded when its lab is asked for. */
 const modules = import.meta.glob('./labs/*/*-lab.ts');
@@ -34,14 +31,12 @@ function languageAround(element: Element): string | null {
   return null;
 }
 
-/** The element of the story. */
-const STORY = 'dlq-lab-story';
+const TOUR = 'dlq-lab-story';
 
-/** A link to the story: from its first letter, or from another one. */
-const TOLD = /^story(\d?)$/;
+/** The main lab before any action. */
+const INITIAL_LINK = '1.lifecycle.';
 
-/** A letter in the dead-letter queue, of which nothing is known yet. */
-const AFTER_STORY = '1.lifecycle.c';
+const importTour = () => import('./story/story-element.ts');
 
 @customElement('dlq-lab')
 export class DlqLab extends LitElement {
@@ -70,10 +65,10 @@ export class DlqLab extends LitElement {
   /** Whether the address of the page names this lab's moment. */
   @property({ type: Boolean }) addressed = false;
 
-  /** Begins with the story of the first dead letters, unless it was seen here or `start` names a moment. */
+  /** Starts with the tour, unless it was seen in this browser or `start` names a state. */
   @property({ type: Boolean }) story = false;
 
-  /** Where the lesson and the other labs are; only the lab's own pages know. */
+  /** Where the lesson and the other labs are; only the site's pages know, and they have their own header. */
   @property({ attribute: false }) addresses: Addresses | undefined;
 
   /** The learner's ID under a course platform, which then stores the progress. The SCORM page sets it before the lab loads. */
@@ -85,8 +80,18 @@ export class DlqLab extends LitElement {
   /** What went wrong, and the fault's own words for a report. */
   @state() private trouble: { kind: 'failed' | 'crashed'; fault: string; link: string } | undefined;
 
-  /** What the path holds, as soon as it has come. */
-  @state() private path: typeof import('./path/path.ts') | undefined;
+  /** Loads what the page shows around the lab. It runs after the first screen, and the ready event waits for it. */
+  beforeReady: (() => Promise<void>) | undefined;
+
+  @state() private isComplete = false;
+
+  #isTouring = false;
+
+  /** The lab's latest link, where it resumes after the tour. */
+  #resumeLink = '';
+
+  /** Counts loads, so that only the latest one places its element. */
+  #loads = 0;
 
   /** Whether a press within leads to the next lab, and the focus with it. */
   #isLed = false;
@@ -96,6 +101,11 @@ export class DlqLab extends LitElement {
 
   get language(): Language {
     return languageFor([this.lang, languageAround(this), ...navigator.languages]);
+  }
+
+  /** Whether the tour is shown in place of the main lab. */
+  get isTouring(): boolean {
+    return this.#isTouring;
   }
 
   override connectedCallback(): void {
@@ -125,19 +135,18 @@ export class DlqLab extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    const letter = this.story && changed.has('start') && TOLD.exec(this.start);
-    if (letter) {
-      keepStanding(Number(letter[1] || 1) - 1);
-      this.#isLed = this.within !== undefined;
-      // A reload goes on from where the story is then.
-      this.start = '';
-      tell.link(this, '');
+    if (changed.has('lab') || changed.has('start')) {
+      const startsWithTour = this.story && !this.start && (changed.has('lab') ? !isOver() : this.#isTouring);
+      const isTouring = this.lab === 'lifecycle' && (isTourLink(this.start) || startsWithTour);
+      if (changed.has('lab') || isTouring !== this.#isTouring) {
+        this.#isLed = !changed.has('lab');
+        this.#isTouring = isTouring;
+        void this.#load();
+      }
     }
-    // Whoever opens a link during the story goes there.
-    if (letter || changed.has('lab') || (this.within?.localName === STORY && this.start)) void this.#load();
     if (!this.within) return;
     const { language, compact } = this;
-    Object.assign(this.within, { text: texts[language], language, compact, way: this.#way });
+    Object.assign(this.within, { text: texts[language], language, compact, way: this.#way, openTour: this.#tourOpener });
     if (changed.has('subject')) this.within.subject = this.subject;
     // The learner may have chosen otherwise since: only what the page has just said is given again.
     if (changed.has('start')) this.within.start = { link: this.start };
@@ -151,36 +160,43 @@ export class DlqLab extends LitElement {
   }
 
   async #load(): Promise<void> {
+    const load = ++this.#loads;
     this.within = undefined;
+    this.isComplete = false;
     const name = this.#known;
     if (!name) return;
-    const tellsStory = this.story && name === 'lifecycle' && !this.start && !isOver();
     const { tag, module } = labs[name];
     try {
-      await (tellsStory ? import('./story/story-element.ts') : modules[module]?.());
+      await (this.#isTouring ? importTour() : modules[module]?.());
     } catch (error) {
       this.#tell('failed', { error, link: '' });
       return;
     }
     // Another lab may have been asked for meanwhile.
-    if (this.lab !== name) return;
-    this.#place(tellsStory ? STORY : tag, this.start);
+    if (load !== this.#loads) return;
+    this.#place(this.#isTouring ? TOUR : tag, this.start);
   }
 
   /** A fresh lab; `kept` is what one that crashed has left. */
   #place(tag: string, link: string, kept?: unknown): void {
     const { language, level, solved, learner, predict, compact, subject } = this;
-    const given: Partial<LabElement> = { text: texts[language], language, level, solved, learner, compact, subject, way: this.#way, predicting: predict, start: { link }, kept, isCalm: this.#isLed };
+    const given: Partial<LabElement> = { text: texts[language], language, level, solved, learner, compact, subject, way: this.#way, predicting: predict, start: { link }, kept, openTour: this.#tourOpener };
     const lab = Object.assign(document.createElement(tag) as LabElement, given);
     lab.addEventListener('dlq-lab-step', () => {
       this.trouble = undefined;
     });
     let isStanding = false;
-    lab.addEventListener('dlq-lab-ready', () => {
+    lab.addEventListener('dlq-lab-ready', (event) => {
+      if (isStanding) return;
       isStanding = true;
       if (this.#isLed) this.focus();
       this.#isLed = false;
-      void this.#openPath();
+      if (!this.beforeReady) return;
+      event.stopPropagation();
+      void this.#complete().then(() => tell.ready(lab));
+    });
+    lab.addEventListener('dlq-lab-link', (event) => {
+      if (tag === labs.lifecycle.tag) this.#resumeLink = (event as CustomEvent<{ link: string }>).detail.link;
     });
     lab.addEventListener('dlq-lab-failed', (event) => this.#tell('failed', (event as CustomEvent<Fault>).detail));
     lab.addEventListener('dlq-lab-crashed', (event) => {
@@ -190,15 +206,21 @@ export class DlqLab extends LitElement {
       else this.#tell('failed', { error: fault.error, link: fault.link });
     });
     lab.addEventListener('dlq-lab-free', () => {
-      this.#isLed = true;
-      this.start = AFTER_STORY;
+      this.start = this.#resumeLink || INITIAL_LINK;
     });
     this.within = lab;
+  }
+
+  /** Loads the page's footer and the tour. The lab stays usable if either fails. */
+  async #complete(): Promise<void> {
+    await Promise.allSettled([this.beforeReady?.(), this.#tourOpener && importTour()]);
+    this.isComplete = true;
   }
 
   #tell(kind: 'failed' | 'crashed', fault: Fault): void {
     const { error, link } = fault;
     this.trouble = { kind, fault: String(error), link };
+    if (kind === 'failed') void this.#complete();
     if ('kept' in fault && this.within) {
       // The fresh lab must not be led to the same fault.
       this.#place(this.within.localName, '', fault.kept);
@@ -210,23 +232,8 @@ export class DlqLab extends LitElement {
     const { language } = this;
     const text = texts[language];
     const { chrome } = text;
-    return html`<div lang=${language}>
-      <header ?hidden=${this.bare}>
-        <h1>DLQ Lab</h1>
-        ${this.#way ? this.#stops(this.#way, text) : nothing}
-        <div class="choices">
-          <select aria-label=${chrome.languages} @change=${this.#chooseLanguage}>
-            ${languages.map(
-              (it) => html`<option value=${it} lang=${it} .selected=${live(it === language)}>${texts[it].language}</option>`,
-            )}
-          </select>
-          <span class="theme">
-            <select aria-label=${chrome.theme} @change=${this.#chooseTheme}>
-              ${themes.map((it) => html`<option value=${it} .selected=${live(it === this.theme)}>${chrome.themes[it]}</option>`)}
-            </select>
-          </span>
-        </div>
-      </header>
+    return html`<div lang=${language} aria-busy=${Boolean(this.beforeReady) && !this.isComplete}>
+      ${this.bare || this.addresses ? nothing : html`<header><h1>DLQ Lab</h1>${choices(language, this.theme, this.#chooseLanguage, this.#chooseTheme)}</header>`}
       ${this.trouble
         ? html`<div class="trouble" role="alert">
             <p>${this.trouble.kind === 'failed' ? chrome.failed : chrome.crashed}</p>
@@ -235,8 +242,6 @@ export class DlqLab extends LitElement {
           </div>`
         : ''}
       ${this.#body(text)}
-      ${this.story && this.within && this.within.localName !== STORY ? html`<button class="again" @click=${this.#tellAgain}>${chrome.story}</button>` : nothing}
-      ${this.#onward()}
     </div>`;
   }
 
@@ -247,7 +252,7 @@ export class DlqLab extends LitElement {
   }
 
   /** Where the lesson and the other labs are, with what was chosen here. */
-  get #way(): ((page: LabName | 'lesson') => string) | undefined {
+  get #way(): ((page: PageName) => string) | undefined {
     const { addresses, language } = this;
     const chosen = new URLSearchParams();
     if (this.lang) chosen.set('lang', this.lang);
@@ -255,53 +260,22 @@ export class DlqLab extends LitElement {
     return addresses && ((page) => addresses(page, language, chosen));
   }
 
-  /** Where this is on the path. The story has its own stops. */
-  get #here(): Place {
-    if (this.within?.localName === STORY) return standingGates() > 2 ? 'lifecycle#story4' : 'lifecycle#story';
-    return this.lab as LabName;
+  /** The main lab offers the tour on its own page, and wherever the `story` attribute is set. */
+  get #tourOpener(): (() => void) | undefined {
+    return this.lab === 'lifecycle' && (this.story || (this.addresses && !this.bare)) ? this.#openTour : undefined;
   }
 
-  /** The line of stops, which opens the path. */
-  #stops(way: (page: LabName | 'lesson') => string, text: Text): TemplateResult {
-    const { path, language } = this;
-    const here = this.#here;
-    return html`<nav aria-label=${text.chrome.path}>
-      <details aria-busy=${path || this.bare ? 'false' : 'true'} @toggle=${this.#openPath}>
-        <summary class="path">${line(pathOf(), here, text)}</summary>
-        ${path?.panel(path.pathFrom(here, language, way))}
-      </details>
-    </nav>`;
-  }
-
-  /** What ends a page. */
-  #onward(): TemplateResult | typeof nothing {
-    const { path, language } = this;
-    const way = this.#way;
-    if (!path || !way || this.bare || this.within?.localName === STORY) return nothing;
-    return path.onward(path.pathFrom(this.lab as LabName, language, way));
-  }
-
-  /** It follows the lab, unasked, and has its own styles. */
-  readonly #openPath = async (): Promise<void> => {
-    if (this.path || !this.addresses || this.bare) return;
-    const path = await import('./path/path.ts');
-    const { adoptedStyleSheets } = this.renderRoot as ShadowRoot;
-    if (path.styles && !adoptedStyleSheets.includes(path.styles)) adoptedStyleSheets.push(path.styles);
-    this.path = path;
-  };
-
-  readonly #tellAgain = (): void => {
+  readonly #openTour = (): void => {
     this.start = 'story';
-    scrollTo(0, 0);
   };
 
-  #chooseLanguage(event: Event): void {
-    this.lang = (event.target as HTMLSelectElement).value;
+  readonly #chooseLanguage = (language: Language): void => {
+    this.lang = language;
     this.dispatchEvent(new CustomEvent('dlq-lab-language', { detail: this.language, bubbles: true, composed: true }));
-  }
+  };
 
-  #chooseTheme(event: Event): void {
-    this.theme = (event.target as HTMLSelectElement).value as Theme;
+  readonly #chooseTheme = (theme: Theme): void => {
+    this.theme = theme;
     this.dispatchEvent(new CustomEvent('dlq-lab-theme', { detail: this.theme, bubbles: true, composed: true }));
-  }
+  };
 }

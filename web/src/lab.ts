@@ -24,8 +24,8 @@ export interface LabElement extends LitElement {
   kept: unknown;
   /** What a lab speaks of, where it can speak of more than one thing. */
   subject?: string;
-  /** Begins with what can be done, for a newcomer; the rest is one press away. */
-  isCalm?: boolean;
+  /** Opens the tour, where there is one. */
+  openTour?: (() => void) | undefined;
 }
 
 /** What is told of a step: its answer, the link to the moment after it, and what was predicted. */

@@ -1,5 +1,5 @@
-// The labs: what each folder of `labs/` is on the page, in the order of the path.
-import { type LabName, order, type Place, type Stop, stops } from './path/stops.ts';
+// The labs: what each folder of `labs/` is on the page, in the order of the course.
+import { type LabName, order, type PageName } from './site/structure.ts';
 import type { Language } from './text/language.ts';
 
 export type { LabName };
@@ -28,17 +28,8 @@ const own = typeof IN_FORM === 'undefined' ? order : IN_FORM;
 /** The labs of this build. */
 export const names = order.filter((name) => own.includes(name));
 
-/** The stops that have a page where there are these labs; the story is told by the site alone. */
-export const pathOf = (shown: LabName[] = names): [Stop, Place[]][] =>
-  (Object.keys(stops) as Stop[]).flatMap((stop): [Stop, Place[]][] => {
-    const places = stops[stop].filter(
-      (place) => place === 'lesson' || shown.some((name) => name === place.split('#')[0]) && (shown.length === order.length || !place.includes('#story')),
-    );
-    return places.length > 0 ? [[stop, places]] : [];
-  });
-
-/** Gives the address of the lesson's or a lab's page, with what was chosen. */
-export type Addresses = (page: LabName | 'lesson', language: Language, chosen: URLSearchParams) => string;
+/** Gives the address of a page, with what was chosen. */
+export type Addresses = (page: PageName, language: Language, chosen: URLSearchParams) => string;
 
 /** The page of the lesson in a language. */
 export const lessonPage = (language: Language): Lab['page'] => `course${language === 'th' ? '' : `.${language}`}.html`;

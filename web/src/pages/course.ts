@@ -3,8 +3,6 @@ import './lesson.ts';
 import { onSite } from './addresses.ts';
 import { keepOffline } from './offline.ts';
 import { begin } from './page.ts';
-import { markSolved } from './path.ts';
 
 begin(onSite);
-void markSolved(onSite);
 keepOffline();

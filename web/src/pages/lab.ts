@@ -1,9 +1,7 @@
 // A lab's own page of the site.
 import { onSite } from './addresses.ts';
-import { followLanguage } from './language.ts';
 import { keepOffline } from './offline.ts';
 import { begin } from './page.ts';
 
 begin(onSite);
-followLanguage();
 keepOffline();

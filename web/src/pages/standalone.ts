@@ -1,11 +1,11 @@
 // The single file with labs and lesson: its address says which of them is shown.
 import './place.ts';
 import './lesson.ts';
+import { CrashLevelsEngine } from '../engine/crash-levels.ts';
+import { LevelsEngine } from '../engine/levels.ts';
+import { overviewRenderer } from '../site/overview.ts';
 import { inFile } from './addresses.ts';
-import { followLanguage } from './language.ts';
 import { begin } from './page.ts';
-import { markSolved } from './path.ts';
 
-begin(inFile);
-void markSolved(inFile);
-followLanguage();
+// The single file has these two exercise sets.
+begin(inFile, overviewRenderer((set) => (set === 'levels' ? LevelsEngine.load() : CrashLevelsEngine.load())));

@@ -14,6 +14,15 @@ const codesIn = (list: string | null): string[] => (list ?? '').split('\n').filt
 /** A code is `dlq1.LEVEL.…`. */
 const levelOf = (code: string): string => code.split('.')[1] ?? '';
 
+/** The unverified codes stored under a key, one per line; none where storage is blocked. */
+export function storedCodes(key: string): string {
+  try {
+    return localStorage.getItem(key) ?? '';
+  } catch {
+    return '';
+  }
+}
+
 export class Progress {
   /** Whether the browser lets the page keep anything; a sandboxed frame does not. */
   readonly kept: boolean;

@@ -4,7 +4,11 @@ import type { Row } from '../engine/types/levels.ts';
 import type { LevelsText } from '../text/levels.ts';
 import { download } from './download.ts';
 
-export function teacherPanel(
+/** The form, collapsed, for an exercise page. */
+export const teacherPanel: typeof verificationForm = (list, rows, doing, titled, words) =>
+  html`<details class="card teacher"><summary>${words.teacher}</summary>${verificationForm(list, rows, doing, titled, words)}</details>`;
+
+export function verificationForm(
   list: string,
   rows: Row[] | undefined,
   doing: { type(list: string): void; check(): void },
@@ -12,9 +16,7 @@ export function teacherPanel(
   words: LevelsText,
 ): TemplateResult {
   const right = rows?.filter(({ verdict }) => verdict === 'right').length ?? 0;
-  return html`<details class="card teacher">
-    <summary>${words.teacher}</summary>
-    <p class="note">${words.teacherLead}</p>
+  return html`<p class="note">${words.teacherLead}</p>
     <label class="field">
       <span>${words.teacherList}</span>
       <textarea
@@ -47,8 +49,7 @@ export function teacherPanel(
             </tbody>
           </table>
         </div>`
-      : nothing}
-  </details>`;
+      : nothing}`;
 }
 
 function columns({ table }: LevelsText): string[] {

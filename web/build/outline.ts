@@ -1,0 +1,42 @@
+// Each lab's description and exercise titles, read at build time so that the overview pages need not load the labs.
+import { existsSync, readFileSync } from 'node:fs';
+import type { Plugin } from 'vite';
+import { isExerciseSet, type LabName, order } from '../src/site/structure.ts';
+import { type Language, languages } from '../src/text/language.ts';
+import { exerciseNames, pageOf } from './labs.ts';
+
+interface LabOutline {
+  description: string;
+  exercises: { name: string; title: string }[];
+}
+
+type Outline = Record<Language, Partial<Record<LabName, LabOutline>>>;
+
+function stories(lab: LabName, language: Language): Record<string, { title: string }> {
+  const file = new URL(`../src/labs/${lab}/stories.${language}.json`, import.meta.url);
+  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
+}
+
+function outlineOf(lab: LabName, language: Language): LabOutline {
+  const titled = { ...stories(lab, 'en'), ...stories(lab, language) };
+  const exercises = (isExerciseSet(lab) ? exerciseNames(lab) : []).map((name) => {
+    const title = titled[name]?.title;
+    if (!title) throw new Error(`${name} has no title in web/src/labs/${lab}/stories.en.json`);
+    return { name, title };
+  });
+  return { description: pageOf(lab, language).description, exercises };
+}
+
+const read = (labs: LabName[]): Outline =>
+  Object.fromEntries(
+    languages.map((language) => [language, Object.fromEntries(labs.map((lab) => [lab, outlineOf(lab, language)]))]),
+  ) as Outline;
+
+export const outline = read(order);
+
+/** Replaces this module in the browser by its data for these labs. */
+export const labOutline = (labs = order): Plugin => ({
+  name: 'lab-outline',
+  enforce: 'pre',
+  load: (id) => (id.endsWith('/web/build/outline.ts') ? `export const outline = ${JSON.stringify(read(labs))};` : undefined),
+});

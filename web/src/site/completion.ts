@@ -1,0 +1,50 @@
+// Which exercises are solved in this browser. A stored completion code counts only after the core has replayed it.
+import { outline } from '../../build/outline.ts';
+import type { Row } from '../engine/types/levels.ts';
+import { storedCodes } from '../parts/progress.ts';
+import type { SiteContext } from './context.ts';
+import { exerciseSetsOf } from './course.ts';
+import type { ExerciseSet } from './structure.ts';
+
+export interface Verifier {
+  roster(list: string): Row[] | Promise<Row[]>;
+}
+
+/** The names of the solved exercises, by set. */
+export type Completion = ReadonlyMap<string, string[]>;
+
+export interface Exercise {
+  set: ExerciseSet;
+  title: string;
+  href: string;
+  isSolved: boolean;
+}
+
+/** Loads a verifier only for the sets that have stored codes. */
+export async function readCompletion(sets: ExerciseSet[], verifier: (set: ExerciseSet) => Promise<Verifier>): Promise<Completion> {
+  const read = async (set: ExerciseSet): Promise<[string, string[]]> => {
+    const codes = storedCodes(`dlq-lab-${set}`);
+    const rows = codes ? await (await verifier(set)).roster(codes) : [];
+    return [set, rows.filter(({ verdict }) => verdict === 'right').map(({ level }) => level)];
+  };
+  return new Map(await Promise.all(sets.map(read)));
+}
+
+/** Every exercise in course order. */
+export const exercisesOf = (site: SiteContext, completion: Completion | undefined): Exercise[] =>
+  exerciseSetsOf(site).flatMap((set) =>
+    (outline[site.language][set]?.exercises ?? []).map(({ name, title }) => ({
+      set,
+      title,
+      href: `${site.href(set)}#${name}`,
+      isSolved: completion?.get(set)?.includes(name) ?? false,
+    })),
+  );
+
+export const countSolved = (exercises: Exercise[]): number => exercises.filter(({ isSolved }) => isSolved).length;
+
+/** Verifies a mixed list: each line gets the verdict of the set that knows its exercise. */
+export async function verifyCodes(verifiers: Verifier[], list: string): Promise<Row[]> {
+  const results = await Promise.all(verifiers.map((verifier) => verifier.roster(list)));
+  return results.reduce((rows, others) => rows.map((row, index) => (row.verdict === 'unknown_level' ? (others[index] ?? row) : row)));
+}

@@ -1,0 +1,111 @@
+// Runs an overview page (Learn, Practice, Tools or Teach): holds its state, loads its verifiers and renders it.
+import { html, nothing, render, type TemplateResult } from 'lit';
+import { headerTexts } from '../text/header.ts';
+import { overviewTexts } from '../text/overview.ts';
+import { type Completion, readCompletion, type Verifier, verifyCodes } from './completion.ts';
+import type { SiteContext } from './context.ts';
+import { exerciseSetsOf } from './course.ts';
+import { learnPage } from './learn.ts';
+import { practicePage } from './practice.ts';
+import { type ExerciseSet, isOverview, type Overview, order } from './structure.ts';
+import { type TeachActions, type TeachState, teachPage } from './teach.ts';
+import { toolsPage } from './toolbox.ts';
+
+type LoadVerifier = (set: ExerciseSet) => Promise<Verifier>;
+
+class OverviewPage implements TeachActions {
+  readonly #main: HTMLElement;
+  readonly #page: Overview;
+  readonly #load: LoadVerifier;
+  readonly #verifiers = new Map<ExerciseSet, Promise<Verifier>>();
+  readonly #teach: TeachState = { codes: '', lab: 'lifecycle', kind: 'frame' };
+  #site: SiteContext;
+  #completion: Completion | undefined;
+  #error = '';
+
+  constructor(main: HTMLElement, page: Overview, site: SiteContext, load: LoadVerifier) {
+    this.#main = main;
+    this.#page = page;
+    this.#site = site;
+    this.#load = load;
+    main.replaceChildren();
+    this.show(site);
+    document.getElementById(location.hash.slice(1))?.scrollIntoView();
+    if (page === 'teach') void this.#run(() => this.#verifyAll(''));
+    if (page === 'learn' || page === 'practice') {
+      this.#refresh();
+      // Exercises get solved in another tab, or before the Back button restores this page.
+      addEventListener('storage', this.#refresh);
+      addEventListener('pageshow', ({ persisted }) => persisted && this.#refresh());
+    }
+  }
+
+  readonly update = (change: Partial<TeachState>): void => {
+    Object.assign(this.#teach, change);
+    this.show();
+  };
+
+  readonly verify = (): void => {
+    const { codes } = this.#teach;
+    void this.#run(async () => {
+      const rows = await this.#verifyAll(codes);
+      if (codes === this.#teach.codes) this.#teach.rows = rows;
+    });
+  };
+
+  readonly #refresh = (): void => {
+    void this.#run(async () => {
+      this.#completion = await readCompletion(exerciseSetsOf(this.#site), this.#verifier);
+    });
+  };
+
+  readonly #verifier: LoadVerifier = (set) => {
+    const verifier = this.#verifiers.get(set) ?? this.#load(set);
+    this.#verifiers.set(set, verifier);
+    return verifier;
+  };
+
+  async #verifyAll(codes: string): ReturnType<typeof verifyCodes> {
+    return verifyCodes(await Promise.all(exerciseSetsOf(this.#site).map(this.#verifier)), codes);
+  }
+
+  async #run(task: () => Promise<unknown>): Promise<void> {
+    this.#main.setAttribute('aria-busy', 'true');
+    try {
+      await task();
+      this.#error = '';
+    } catch (error) {
+      this.#error = String(error);
+    }
+    this.show();
+    this.#main.removeAttribute('aria-busy');
+  }
+
+  show(site = this.#site): void {
+    this.#site = site;
+    const words = overviewTexts[site.language];
+    const content: Record<Overview, () => TemplateResult> = {
+      learn: () => learnPage(site, this.#completion),
+      practice: () => practicePage(site, this.#completion),
+      tools: () => toolsPage(site),
+      teach: () => teachPage(site, this.#teach, this),
+    };
+    render(
+      html`<h1>${headerTexts[site.language].sections[this.#page]}</h1>
+        <p class="lead">${site.labs.length < order.length ? words.singleFile : words.leads[this.#page]}</p>
+        ${this.#error ? html`<p class="site-card" role="alert">${words.verifierFailed} <code>${this.#error}</code></p>` : nothing}
+        ${content[this.#page]()}`,
+      this.#main,
+    );
+  }
+}
+
+/** Returns the function that renders the current page, if it is an overview. */
+export function overviewRenderer(load: LoadVerifier): (site: SiteContext) => void {
+  let page: OverviewPage | undefined;
+  return (site) => {
+    const main = document.querySelector('main');
+    if (page) page.show(site);
+    else if (main && isOverview(site.current)) page = new OverviewPage(main, site.current, site, load);
+  };
+}

@@ -1,0 +1,36 @@
+// The stored language and theme. Format version 1 is a query string: `v=1&lang=th&theme=dark`.
+const KEY = 'dlq-lab-preferences';
+const VERSION = '1';
+
+/** Empty where storage is blocked or holds another version. */
+function storedPreferences(): URLSearchParams {
+  try {
+    const stored = new URLSearchParams(localStorage.getItem(KEY) ?? '');
+    if (stored.get('v') === VERSION) return stored;
+  } catch {
+    // The address and the browser's settings apply.
+  }
+  return new URLSearchParams({ v: VERSION });
+}
+
+/** The first valid value of a preference: from the address, then from storage. */
+export function preferred<Value extends string>(name: 'lang' | 'theme', valid: readonly Value[]): Value | undefined {
+  const sources = [new URLSearchParams(location.search), storedPreferences()];
+  return sources.flatMap((source) => valid.filter((value) => value === source.get(name)))[0];
+}
+
+export function storePreference(name: 'lang' | 'theme', value: string): void {
+  // The address takes precedence, so an old value there would undo the choice on reload.
+  const address = new URL(location.href);
+  if (address.searchParams.has(name)) {
+    address.searchParams.set(name, value);
+    history.replaceState(history.state, '', address);
+  }
+  const stored = storedPreferences();
+  stored.set(name, value);
+  try {
+    localStorage.setItem(KEY, String(stored));
+  } catch {
+    // Links still carry the choice to the next page.
+  }
+}

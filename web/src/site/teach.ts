@@ -1,0 +1,86 @@
+// The Teach page: the class poll, verification of completion codes, embedding and SCORM packages.
+import { html, type TemplateResult } from 'lit';
+import { outline } from '../../build/outline.ts';
+import type { Row } from '../engine/types/levels.ts';
+import { namesIn } from '../labs/names.ts';
+import { inForms } from '../labs.ts';
+import { type Copied, copy, toldCopied } from '../parts/clipboard.ts';
+import { snippet } from '../parts/embedding.ts';
+import { verificationForm } from '../parts/teacher.ts';
+import { levelsTexts } from '../text/levels.ts';
+import { overviewTexts } from '../text/overview.ts';
+import type { SiteContext } from './context.ts';
+import { exerciseSetsOf, stepName } from './course.ts';
+import { isExerciseSet, order } from './structure.ts';
+
+const EMBED_KINDS = ['frame', 'element'] as const;
+const SCORM_VERSIONS = ['1.2', '2004'];
+
+export interface TeachState {
+  codes: string;
+  rows?: Row[] | undefined;
+  lab: string;
+  kind: (typeof EMBED_KINDS)[number];
+  copied?: Copied;
+}
+
+export interface TeachActions {
+  update(change: Partial<TeachState>): void;
+  verify(): void;
+}
+
+function verification(site: SiteContext, { codes, rows }: TeachState, { update, verify }: TeachActions): TemplateResult {
+  const { language } = site;
+  const titles = new Map(
+    exerciseSetsOf(site).flatMap((set) =>
+      (outline[language][set]?.exercises ?? []).map(
+        ({ name, title }, index) => [name, `${stepName(site, set)} ${index + 1}: ${title}`] as const,
+      ),
+    ),
+  );
+  const actions = { type: (codes: string) => update({ codes, rows: undefined }), check: verify };
+  return html`<section class="site-card" id="codes">
+    <h2>${overviewTexts[language].verify}</h2>
+    ${verificationForm(codes, rows, actions, (name) => titles.get(name) ?? name, levelsTexts[language])}
+  </section>`;
+}
+
+function embedding({ language }: SiteContext, { lab, kind, copied }: TeachState, { update }: TeachActions): TemplateResult {
+  const words = overviewTexts[language].embed;
+  const code = snippet(kind, lab, '', false, language);
+  const select = (field: 'lab' | 'kind', options: TemplateResult[]) => html`<label class="field"><span>${words[field]}</span>
+    <select @change=${(event: Event) => update({ [field]: (event.target as HTMLSelectElement).value, copied: undefined })}>${options}</select>
+  </label>`;
+  const labOptions = inForms.map((it) => html`<option value=${it}>${namesIn(language)[it]}</option>`);
+  const kindOptions = EMBED_KINDS.map((it) => html`<option value=${it}>${words.kinds[it]}</option>`);
+  return html`<section class="site-card" id="embed">
+    <h2>${words.title}</h2>
+    <p>${words.lead}</p>
+    <div class="buttons">${select('lab', labOptions)}${select('kind', kindOptions)}</div>
+    <label class="field"><span>HTML</span><textarea rows="4" readonly .value=${code}></textarea></label>
+    <div class="buttons">
+      <button @click=${async () => update({ copied: await copy(code) })}>${words.copy}</button>
+      <span role="status">${toldCopied(copied, words.copied, words.notCopied)}</span>
+    </div>
+  </section>`;
+}
+
+export function teachPage(site: SiteContext, state: TeachState, actions: TeachActions): TemplateResult {
+  // The single file has no other files beside it to embed or download.
+  if (site.labs.length < order.length) return verification(site, state, actions);
+  const { poll, scorm, offline } = overviewTexts[site.language];
+  return html`<section class="site-card" id="poll">
+      <h2>${namesIn(site.language).class}</h2>
+      <p>${outline[site.language].class?.description}</p>
+      <a class="button primary" href=${site.href('class')}>${poll}</a>
+    </section>
+    ${verification(site, state, actions)} ${embedding(site, state, actions)}
+    <section class="site-card" id="scorm">
+      <h2>${scorm.title}</h2>
+      <p>${scorm.lead(inForms.filter(isExerciseSet).map((set) => stepName(site, set)))}</p>
+      <div class="buttons">
+        ${SCORM_VERSIONS.map((version) => html`<a class="button" download href="./dlq-lab-scorm-${version}.zip">${scorm.download(version)}</a>`)}
+        <a class="button" download href="./dlq-lab.html">${offline}</a>
+      </div>
+    </section>`;
+}

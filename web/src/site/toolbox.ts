@@ -1,0 +1,16 @@
+// The Tools page: which question each tool answers, and what it reads.
+import { html, type TemplateResult } from 'lit';
+import { outline } from '../../build/outline.ts';
+import { namesIn } from '../labs/names.ts';
+import { overviewTexts } from '../text/overview.ts';
+import type { SiteContext } from './context.ts';
+import { type Tool, tools } from './structure.ts';
+
+export function toolsPage({ language, labs, href }: SiteContext): TemplateResult {
+  const card = (tool: Tool) => html`<section class="site-card entry">
+    <h2><a href=${href(tool)}>${namesIn(language)[tool]}</a></h2>
+    <b>${overviewTexts[language].questions[tool]}</b>
+    <p>${outline[language][tool]?.description}</p>
+  </section>`;
+  return html`<div class="site-cards">${tools.filter((tool) => labs.includes(tool)).map(card)}</div>`;
+}

@@ -1,0 +1,6 @@
+// The site header's text, in English. It is part of every page's first load.
+export const words = {
+  navigation: 'Site',
+  sections: { lifecycle: 'Lab', learn: 'Learn', practice: 'Practice', tools: 'Tools', teach: 'Teach' },
+  tagline: 'A hands-on course and tools for reliable queues and schedulers',
+};

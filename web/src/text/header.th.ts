@@ -1,0 +1,8 @@
+// The header text, in Thai.
+import type { words as en } from './header.en.ts';
+
+export const words: typeof en = {
+  navigation: 'เมนูหลัก',
+  sections: { lifecycle: 'แล็บ', learn: 'บทเรียน', practice: 'ฝึกทำ', tools: 'เครื่องมือ', teach: 'ผู้สอน' },
+  tagline: 'คอร์สลงมือทำและเครื่องมือสำหรับ queue และ scheduler ที่เชื่อถือได้',
+};

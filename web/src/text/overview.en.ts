@@ -1,0 +1,57 @@
+// The text of the Learn, Practice, Tools and Teach pages, in English.
+export const words = {
+  leads: {
+    learn:
+      'Three chapters on what goes wrong in queues and schedulers, and how to fix it. Follow Next at the end of each page, or start anywhere.',
+    practice: 'Every exercise in the course, graded as you work. Your progress is stored in this browser.',
+    tools: 'Check your own dead letters, queue configuration and crontab. Nothing you paste leaves your browser.',
+    teach: 'Poll a class, verify completed exercises, or add the labs to your own course. Students need no account.',
+  },
+  singleFile:
+    'This single-file edition has part of the course. The full site adds more labs and exercises, the tools, the class poll and SCORM packages.',
+  startCourse: 'Start chapter 1',
+  chapter: (number: number) => `Chapter ${number}`,
+  steps: {
+    lifecycle: 'Move a failing message to the DLQ, fix the cause, and redrive it through eight gates.',
+    tour: 'A guided tour of short incidents. Read the evidence, then decide whether to hold or redrive.',
+    lesson: 'The reasoning behind quarantine and each gate, with interactive figures.',
+  },
+  takeaways: {
+    dlq: 'Limit retries and move poison messages to a DLQ. Redrive only after the cause is fixed and you know that no side effect happened.',
+    idempotency: 'At-least-once delivery produces duplicates. Record an idempotency key in the same transaction as the work.',
+    streams: 'Watch consumer lag, retry with backoff and jitter, claim jobs with a lease, and do not order writes by wall-clock time.',
+  },
+  apply: 'Check your own system with the tools',
+  start: 'Start practicing',
+  continue: 'Continue',
+  completed: 'Completed',
+  solved: 'Solved',
+  solvedOf: (solved: number, total: number) => `${solved} of ${total} solved`,
+  allSolved: 'You have solved every exercise.',
+  verifierFailed:
+    'Completion codes could not be verified. Check your connection and that WebAssembly is allowed, then reload. Stored progress is unchanged.',
+  questions: {
+    bench: 'Which messages are safe to redrive?',
+    settings: 'Can this queue lose or duplicate messages?',
+    crontab: 'Which jobs run at the same time?',
+  },
+  poll: 'Start a poll',
+  verify: 'Verify completion codes',
+  embed: {
+    title: 'Embed a lab',
+    lead: 'Paste this HTML into your own page. To embed a particular state, use Share in the lab.',
+    lab: 'Lab',
+    kind: 'Format',
+    kinds: { frame: 'iframe', element: 'Web component' },
+    copy: 'Copy HTML',
+    copied: 'Copied.',
+    notCopied: 'Copying is blocked. Select the HTML and copy it manually.',
+  },
+  scorm: {
+    title: 'SCORM and offline use',
+    lead: (sets: string[]) =>
+      `Upload a package to your learning management system (LMS). It reports a score for each of these sets: ${sets.join(', ')}.`,
+    download: (version: string) => `Download SCORM ${version}`,
+  },
+  offline: 'Download the single-file edition',
+};
