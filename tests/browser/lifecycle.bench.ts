@@ -78,7 +78,7 @@ test('from action to paint, on a processor slowed four times', async ({ lab }) =
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
   const rounds = sized(60, 1);
-  const times = await lab.button(`${lab.text.actions.tick} tick`).evaluate(async (button: HTMLElement, rounds) => {
+  const times = await lab.button(lab.text.actions.tick).evaluate(async (button: HTMLElement, rounds) => {
     const frame = () => new Promise((done) => requestAnimationFrame(done));
     const times: number[] = [];
     for (let round = 0; round < rounds; round++) {
@@ -97,7 +97,6 @@ test('from action to paint, on a processor slowed four times', async ({ lab }) =
     }
     return times;
   }, rounds);
-  await lab.touch('age');
-  await expect(page.getByRole('spinbutton', { name: lab.text.controls.clock })).toHaveValue(String(rounds));
+  await expect(page.getByRole('slider')).toHaveValue(String(rounds));
   console.log(`action to paint, CPU slowed 4x: ${spread(times)} ms (budget 16 / 50)`);
 });

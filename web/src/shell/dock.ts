@@ -33,7 +33,7 @@ export const dockStyles = css`
   }
   /* The dock must not cover what has the focus. */
   :is(input, select, button, summary):not(.dock *) {
-    scroll-margin-block-end: calc(11rem + var(--bar, 0px));
+    scroll-margin-block: var(--sticky-top, 0) calc(11rem + var(--bar, 0px));
   }
   @media (height < 520px), print {
     .dock {

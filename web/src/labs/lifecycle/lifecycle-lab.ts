@@ -51,6 +51,8 @@ export class LifecycleLabElement extends LabShell {
   @property({ attribute: false }) mode: 'operate' | 'replay' | 'record' = 'operate';
   /** Opens the tour, where there is one. */
   @property({ attribute: false }) openTour: (() => void) | undefined;
+  /** Replaces Share where this is a part of another lab. */
+  @property({ attribute: false }) onShare: (() => void) | undefined;
 
   @state() private tools: typeof import('./tools.ts') | undefined;
   @state() private hasColumns = false;
@@ -68,6 +70,7 @@ export class LifecycleLabElement extends LabShell {
   });
   /** The count of the last result that was rendered. */
   #shown = 0;
+  #firstStep: number | undefined;
   #motion: Animation | undefined;
   /** True until the result of an action is painted; history and panels follow it. */
   #isPainting = false;
@@ -99,6 +102,7 @@ export class LifecycleLabElement extends LabShell {
     await this.updateComplete;
     this.#run.begin(engine, this.kept);
     this.#run.open(this.start.link);
+    this.#firstStep = this.#run.step;
   }
 
   protected override async bootRest(): Promise<void> {
@@ -143,6 +147,12 @@ export class LifecycleLabElement extends LabShell {
     return !this.allowed && this.mode === 'operate';
   }
 
+  /** An exercise cannot be undone beyond its start. */
+  get #canUndo(): boolean {
+    const { screen, step } = this.#run;
+    return Boolean(screen?.can_undo) && !(this.allowed && step === this.#firstStep && !screen?.is_holding);
+  }
+
   readonly #allows: Allows = (control) => this.mode === 'operate' && (this.allowed?.includes(control) ?? true);
 
   readonly #focusOn = (selector: string): void => {
@@ -181,7 +191,7 @@ export class LifecycleLabElement extends LabShell {
       this.#focusOn('.decision h3');
     },
     tick: () => this.#allows('clock') && this.#run.desk.act('tick'),
-    back: this.#run.back,
+    back: () => this.#canUndo && this.#run.back(),
     forward: this.#run.forward,
     predict: () => this.#isFree && this.#run.setOptions({ isPredicting: !this.#run.options.isPredicting }),
     restart: () => this.#run.reset((this.#hasTasks && this.#tasks.home) || this.home),
@@ -199,9 +209,9 @@ export class LifecycleLabElement extends LabShell {
     const run = this.#run;
     const control = (name: Command, isEnabled = true) => ({ run: this.#commands[name], key: keyOf(name), isEnabled });
     const standard = {
-      undo: control('back', screen.can_undo),
+      undo: control('back', this.#canUndo),
       reset: { ...control('restart'), isPrimary: this.#isFree && screen.task === 'done' && !this.#hasTasks },
-      share: this.allowed ? undefined : { run: this.share },
+      share: this.allowed ? undefined : { run: this.onShare ?? this.share },
     };
     if (this.mode === 'replay') {
       const { isPlaying } = this.#replay;
@@ -217,7 +227,8 @@ export class LifecycleLabElement extends LabShell {
       ({ name, is_offered, starts_here }): LabAction => ({
         name,
         label: text.moves[name],
-        isPrimary: name === primary,
+        // An exercise that offers Hold must not suggest its answer.
+        isPrimary: name === primary && !(screen.can_hold && this.allowed?.includes('hold')),
         ...control(name, this.allowed ? starts_here : is_offered),
       }),
     );

@@ -11,6 +11,8 @@ const TICK_PAUSE = 150;
 
 export class Replay implements ReactiveController {
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The count of the result that is being shown. */
+  #count = 0;
   readonly #host: ReactiveControllerHost;
   readonly #run: LabRun;
 
@@ -22,6 +24,11 @@ export class Replay implements ReactiveController {
 
   get isPlaying(): boolean {
     return this.#timer !== undefined;
+  }
+
+  /** Any command of the user ends the replay. */
+  hostUpdate(): void {
+    if (this.isPlaying && this.#run.count !== this.#count) this.pause();
   }
 
   hostDisconnected(): void {
@@ -43,11 +50,10 @@ export class Replay implements ReactiveController {
   #schedule(): void {
     this.pause();
     const run = this.#run;
-    const { count, screen } = run;
+    const { screen } = run;
+    this.#count = run.count;
     if (!run.canRedo) return;
     const step = () => {
-      // Any command of the user ends the replay.
-      if (run.count !== count) return this.pause();
       run.forward();
       this.#schedule();
     };

@@ -34,7 +34,8 @@ export function describeForecast({ name, answer, transition: { refused_by } }: F
 
 function describeRefusal({ at, reason }: HoldView, screen: LabScreen, text: Text, words: LabWords): string {
   const why = reason === 'unknown_effect' && screen.note_effect === 'happened' ? words.effectAdvice.happened : text.answer.why[reason];
-  return `${words.refusedAt(at, stopped(screen.view, text))} ${why}`;
+  const isByGate = screen.path.at(-1)?.refused_by;
+  return `${isByGate ? words.refusedAt(at, stopped(screen.view, text)) : words.handlerFailed} ${why}`;
 }
 
 function describeChange(action: Action, screen: LabScreen, next: string, text: Text, words: LabWords): string {
@@ -55,13 +56,8 @@ function describe(last: Last, screen: LabScreen, next: string, text: Text, words
   if (last === 'not_in_dlq') return words.notInDlq;
   if (screen.is_holding) return words.holding;
   if (record.hold) return describeRefusal(record.hold, screen, text, words);
-  if (
-    typeof last === 'object' &&
-    'arrived' in last &&
-    last.arrived.action &&
-    !screen.moved.length &&
-    record.state === screen.forecasts[0]?.transition.from
-  ) {
+  // A class predicts from a link, whose last action would give the outcome away; a replay must name each step.
+  if (typeof last === 'object' && 'arrived' in last && last.arrived.action && (screen.answer === 'turned' || (next && !screen.answer))) {
     return `${text.timeline.at(stepLabel(last.arrived, screen, text, words))} ${next}`;
   }
   const sentences = { ...text.answer.moved, RETRY: words.attemptFailed(record.receives_this_cycle, policy.receive_budget) };

@@ -53,6 +53,11 @@ export class LabRun {
     return this.screen?.link ?? '';
   }
 
+  /** The number of the current step. */
+  get step(): number | undefined {
+    return this.screen?.moments.find(({ place }) => place === 'here')?.number;
+  }
+
   begin(engine: LifecycleEngine, kept: Kept | undefined): void {
     this.#core.engine = engine;
     this.desk = this.#newDesk(kept?.drafts);

@@ -50,6 +50,7 @@ export const words = {
   holding: 'On hold: it stays in the DLQ and no counter moves. You can still redrive it later.',
   refusedAt: (at: Checkpoint, gate: string) => ({ receive: 'Refused before the receive.', redrive: `Refused at ${gate}.`, consume: `Refused at final ${gate}.` })[at],
   notInDlq: 'It is not in the DLQ, so gate 1 would refuse a redrive. Press the key again to see that.',
+  handlerFailed: 'The handler failed.',
   rewind: 'Go back and keep my changes',
   stillHeld: 'HELD is final, so go back to use this change.',
   passedAltered: 'Every gate that is turned on passed.',

@@ -50,6 +50,7 @@ export const words: LabWords = {
   holding: 'Hold แล้ว ข้อความยังอยู่ใน DLQ ตัวนับไม่เปลี่ยน และยัง redrive ภายหลังได้',
   refusedAt: (at, gate) => ({ receive: 'ถูกปฏิเสธก่อนรับ:', redrive: `ไม่ผ่าน ${gate}:`, consume: `ไม่ผ่าน final ${gate}:` })[at],
   notInDlq: 'ไม่ได้อยู่ใน DLQ จึงจะไม่ผ่าน gate 1 กดปุ่มเดิมอีกครั้งถ้าอยากลองดู',
+  handlerFailed: 'handler ล้มเหลว:',
   rewind: 'กลับไปลองด้วยค่าใหม่',
   stillHeld: 'แต่ HELD เป็นสถานะสุดท้าย ต้องกลับไปลองด้วยค่าใหม่',
   passedAltered: 'ผ่านทุก gate ที่เปิดอยู่',
