@@ -34,8 +34,6 @@ test('the check in wasm beside the native one, and the page meanwhile', async ({
   const [states = 0, compiled = 0] = nativeNumbers(/check of wide rules: (\d+) states.*?; (\d+) thousand states\/s/);
   const node = await inNode(states);
   await page.goto('./check.html?lang=en');
-  // The page opens with one gate switched off.
-  await page.getByRole('button', { name: words.reset }).click();
   await expect(page.getByRole('status', { name: words.result })).toHaveText(words.holds('3,360'));
   // The element's own worker; the page's main thread is watched for long tasks.
   const tasks = await page.evaluateHandle(() => {

@@ -1,134 +1,151 @@
-// The exhaustive check as a person uses it: what holds, what each gate is for, and every finding played in the lab below.
-import { texts } from '../../web/src/text/language.ts';
+// The model checker as a view of the main lab: what it verifies, how it plays counterexamples, and its links and events.
 import { expect, type Locator, type Page } from '@playwright/test';
+import { texts } from '../../web/src/text/language.ts';
 import { testOf } from './lab.ts';
 import { checkTexts } from './words.ts';
 
 const text = texts.en;
 const words = checkTexts.en;
+const { names } = text.gates;
 
 const verdict = (page: Page) => page.getByRole('status', { name: words.result });
 
-const answer = (page: Page) => page.getByRole('status', { name: text.answer.title });
+const state = (page: Page) => page.getByRole('status', { name: text.answer.title }).locator('code');
 
-const found = (page: Page) => page.getByRole('region', { name: words.invariants });
+const region = (page: Page, name: string) => page.getByRole('region', { name });
 
-const checkbox = (page: Page, legend: string, name: string) => page.getByRole('group', { name: legend }).getByRole('checkbox', { name });
+const history = (page: Page) => page.getByRole('list', { name: text.timeline.line }).getByRole('button');
 
-const press = (page: Page, name: string) => page.getByRole('button', { name }).click();
+const checkbox = (page: Page, legend: string, name = '') => page.getByRole('group', { name: legend }).getByRole('checkbox', { name });
 
-/** It opens with an accident; what is tried begins under the course's rules. */
-const test = testOf('check', async (page) => {
-  await expect(verdict(page)).toContainText(words.wrong.success_is_known);
-  await expect(answer(page)).toContainText('SUCCEEDED');
-  await expect(page.getByRole('heading', { name: words.title })).toBeInViewport();
-  await press(page, words.reset);
-  await press(page, `${text.actions.restart} restart`);
-  await expect(answer(page)).toContainText('READY');
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+const test = testOf('check', (page) => expect(verdict(page)).toBeVisible());
+
+async function expectReset(page: Page): Promise<void> {
   await expect(verdict(page)).toHaveText(words.holds('3,360'));
-});
+  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(13);
+  await expect(state(page)).toHaveText('READY');
+  await expect(history(page)).toHaveCount(1);
+}
 
-test("under the course's rules everything holds, the table says what each gate is for, every answer can be played, and the widest check ends", async ({ page, opened }) => {
+test('it starts with all gates on, says what it verified, and plays what each gate prevents', async ({ page, opened }) => {
   await opened();
-  await test.step('what never happens is said', async () => {
-    await expect(found(page).getByText(words.holding, { exact: true })).toHaveCount(12);
-    await expect(found(page)).toContainText(words.neverDecides(words.redriveGate(8, text.gates.names.redrive_budget)));
-    await expect(found(page)).toContainText(words.neverRejects);
-    await expect(found(page)).toContainText('80,400');
-    await expect(found(page)).toContainText(words.proves.holds);
-  });
-  await test.step('without a gate something breaks, or another one still catches it', async () => {
-    const { names } = text.gates;
-    const table = page.getByRole('region', { name: words.table });
-    const row = (name: string) => table.getByRole('row').filter({ has: page.getByRole('rowheader', { name, exact: true }) });
-    await expect(table.getByText(words.waiting)).toHaveCount(0);
+  await expectReset(page);
+  const invariants = region(page, words.invariants);
+  const coverage = region(page, words.coverage);
+  const budgetNeverDecides = words.neverDecides(words.redriveGate(8, names.redrive_budget));
+  await expect(invariants.getByText(words.holding, { exact: true })).toHaveCount(12);
+  await expect(invariants).toContainText('80,400');
+  await expect(invariants).toContainText(words.proves.holds);
+  await expect(coverage).toContainText(budgetNeverDecides);
+  await expect(coverage).toContainText(words.neverRejects);
+  await test.step('a row of the table sets the switches, the verdict and the diagram', async () => {
+    await page.getByText(words.tableLead).click();
+    const row = (name: string) => page.getByRole('row').filter({ has: page.getByRole('rowheader', { name, exact: true }) });
+    await expect(page.getByText(words.waiting)).toHaveCount(0);
     await expect(row(words.redriveGate(5, names.age))).toContainText(words.caught(words.finalGate(2, names.age)));
     await expect(row(words.redriveGate(8, names.redrive_budget))).toContainText(words.caught(words.redriveGate(1, names.quarantined)));
     await expect(row(words.finalGate(2, names.age))).toContainText(words.wrong.success_is_alive);
-    const twins = words.and(words.redriveGate(6, names.identity), words.finalGate(3, names.identity));
-    await expect(row(twins)).toContainText(words.wrong.success_is_intact);
-    await row(twins).getByRole('button').click();
-    await expect(answer(page)).toContainText('SUCCEEDED');
+    const pair = row(words.and(words.redriveGate(6, names.identity), words.finalGate(3, names.identity)));
+    await pair.getByRole('button', { name: words.play(7) }).press('Enter');
+    await expect(verdict(page)).toContainText(words.wrong.success_is_intact);
+    await expect(verdict(page)).toBeInViewport();
+    await expect(page.locator('.control-bar .primary')).toBeFocused();
+    await expect(checkbox(page, words.finalGates, names.identity)).not.toBeChecked();
+    await expect(history(page)).toHaveCount(1 + 7);
   });
-  await test.step('each answer of the graph is played', async () => {
+  await test.step('a transition can be played', async () => {
     await page.getByText(words.edges).click();
-    const name = words.edge('REDRIVEN', text.moves.redrive, 'HELD:not_quarantined', '384');
-    const answers = page.getByRole('region', { name: words.graph }).getByRole('button');
-    await expect(answers.first()).toBeVisible();
-    await answers.filter({ hasText: name.split(' (')[0] as string }).click();
-    await expect(answer(page)).toContainText('HELD:not_quarantined');
+    await coverage.getByRole('button', { name: 'Redrive in REDRIVEN: HELD:not_quarantined' }).click();
+    await history(page).last().click();
+    await expect(state(page)).toHaveText('HELD:not_quarantined');
   });
-  await press(page, `${text.actions.restart} restart`);
-  await test.step('a wide check is stopped, and the widest ends at its bound', () => checksWidely(page));
-});
-
-test('a gate that is off breaks a sentence, the shortest run to it is played below, and a rule that is turned changes what decides', async ({ page, opened }) => {
-  await opened();
-  const gate = (name: keyof typeof text.gates.names) => checkbox(page, words.redriveGates, text.gates.names[name]);
-  await test.step('the run is played to the violation, and can be stepped through', async () => {
-    await gate('approval').uncheck();
+  await test.step('a consume that returns to the DLQ lets the redrive budget decide', async () => {
+    await button(page, text.actions.reset).click();
+    await checkbox(page, words.variants, words.variant.consume_returns[0]).check();
     await expect(verdict(page)).toContainText(words.breaks(1));
-    await expect(found(page)).toContainText(words.wrong.success_is_approved);
-    await found(page).getByRole('button', { name: words.play(4) }).click();
-    await expect(answer(page)).toContainText('SUCCEEDED');
-    await expect(page.getByText(text.lab.altered)).toBeVisible();
-    await expect(page).toHaveURL(/#1\.lifecycle\.c~.*p3-1-12~r2$/);
-    const open = page.locator('.hand [data-gate=approval]').first();
-    await expect(open).toContainText(text.gates.verdicts.off);
-    await expect(open).toContainText(text.facts.approved(false));
-    await page.getByRole('button', { name: `${text.timeline.back} back`, exact: true }).first().click();
-    await expect(answer(page)).toContainText('REDRIVEN');
-    await press(page, `${text.actions.restart} restart`);
-    await expect(page.getByText(text.lab.altered)).toHaveCount(0);
-    await gate('approval').check();
+    await expect(coverage).not.toContainText(budgetNeverDecides);
+    await expect(coverage).not.toContainText(words.neverRejects);
   });
-  await test.step('where another gate still catches it, the first sentence says which', async () => {
-    await gate('remediation').uncheck();
-    await expect(verdict(page)).toContainText(words.stillCaught(words.redriveGate(3, text.gates.names.remediation), words.finalGate(5, text.gates.names.schema)));
-    await gate('remediation').check();
-  });
-  await test.step('a consume that goes back lets the redrive budget decide', async () => {
-    await checkbox(page, words.variants, words.variant.consume_returns[0] ?? '').check();
-    await expect(verdict(page)).toContainText(words.breaks(1));
-    await expect(found(page)).not.toContainText(words.neverDecides(words.redriveGate(8, text.gates.names.redrive_budget)));
-    await expect(found(page)).not.toContainText(words.neverRejects);
-    await expectApart(page.getByRole('region', { name: words.graph }));
-    await press(page, words.reset);
-    await expect(verdict(page)).toHaveText(words.holds('3,360'));
-  });
-  await test.step('all of it goes by keyboard alone', async () => {
-    await checkbox(page, words.finalGates, text.gates.names.age).focus();
-    await page.keyboard.press('Space');
-    await expect(verdict(page)).toContainText(words.breaks(1));
-    const play = found(page).getByRole('button');
-    for (let presses = 0; presses < 40 && !(await play.evaluate((button) => button.matches(':focus'))); presses++) await page.keyboard.press('Tab');
-    await page.keyboard.press('Enter');
-    await expect(answer(page)).toContainText('SUCCEEDED');
-    await expect(page.locator('.actions button').first()).toBeFocused();
+  await test.step('a large search can be stopped, and one that reaches the limit verifies nothing', async () => {
+    await checkbox(page, words.variants, words.variant.resets_age[0]).check();
+    const bound = (name: string) => page.getByRole('slider', { name });
+    await bound(words.receives).fill('30');
+    await bound(words.redrives).fill('10');
+    await stopOnceShown(bound(words.ttl), 120, words.stop);
+    await expect(verdict(page)).toHaveText(words.stopped);
+    await expect(page.getByRole('progressbar')).toHaveCount(0);
+    await button(page, words.again).click();
+    await button(page, text.actions.share).click();
+    await button(page, text.actions.close).click();
+    await expect(invariants).toContainText(/5,000,\d\d\d/, { timeout: 200_000 });
+    await expect(invariants.getByText(words.holding, { exact: true })).toHaveCount(0);
   });
 });
 
-/** In the picture every number stands apart from the others, and every name within its box. */
-async function expectApart(graph: Locator): Promise<void> {
-  const boxes = (selector: string) =>
-    graph.locator(selector).evaluateAll((all) =>
-      all.map((it) => {
-        const { left, right, top, bottom } = it.getBoundingClientRect();
-        return { name: it.textContent ?? '', left, right, top, bottom };
-      }),
-    );
-  const [counts, states, names] = await Promise.all([boxes('.count'), boxes('.state rect'), boxes('.state .name')]);
-  expect(counts.length).toBeGreaterThan(10);
-  type Box = (typeof counts)[number];
-  const meet = (one: Box, other: Box) =>
-    one !== other && one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
-  const met = counts.flatMap((count) => [...counts, ...states].filter((other) => meet(count, other)).map(({ name }) => `${count.name} on ${name}`));
-  expect(met).toEqual([]);
-  for (const [index, name] of names.entries()) {
-    expect(name.left, name.name).toBeGreaterThan(states[index]?.left ?? 0);
-    expect(name.right, name.name).toBeLessThan(states[index]?.right ?? 0);
-  }
-}
+test('it opens a link, animates a counterexample step by step, and resets to one consistent state', async ({ page, opened }) => {
+  await page.clock.install();
+  await opened('1.lifecycle.c...p3-1-12~f1');
+  await test.step('a link brings its state and rules, and takes them to the other views', async () => {
+    await expect(verdict(page)).toContainText(words.wrong.success_is_known);
+    await expect(state(page)).toHaveText('QUARANTINED');
+    await expect(checkbox(page, words.finalGates, names.known_effect)).not.toBeChecked();
+    for (const name of [text.lab.views.lifecycle, text.lab.views.walls]) {
+      await expect(page.locator('dlq-lab-check').getByRole('link', { name })).toHaveAttribute('href', /#1\.lifecycle\.c\.\.\.p3-1-12~f1$/);
+    }
+    await button(page, text.actions.reset).click();
+    await expectReset(page);
+  });
+  await page.clock.pauseAt(Date.now() + 3_600_000);
+  const events = await page.evaluateHandle(() => {
+    const details: unknown[] = [];
+    for (const type of ['dlq-lab-step', 'dlq-lab-play']) document.addEventListener(type, (event) => details.push((event as CustomEvent).detail));
+    return details;
+  });
+  const approval = checkbox(page, words.redriveGates, names.approval);
+  await test.step('turning a gate off plays from the start and keeps the focus', async () => {
+    await approval.press('Space');
+    await expect(verdict(page)).toHaveText(`${words.breaks(1)} ${words.wrong.success_is_approved}`);
+    for (const [step, code] of ['READY', 'QUARANTINED', 'QUARANTINED', 'QUARANTINED', 'REDRIVEN', 'SUCCEEDED'].entries()) {
+      await expect(page.getByText(words.step(step, 5))).toBeVisible();
+      await expect(state(page)).toHaveText(code);
+      await page.clock.fastForward(5000);
+    }
+    await page.clock.resume();
+    await expect(history(page)).toHaveCount(1 + 5);
+    await expect(approval).toBeFocused();
+    const link = '1.lifecycle.c~s1-2~f~d~k...p3-1-12~r2';
+    await expect(page).toHaveURL(({ hash }) => hash === `#${link}`);
+    expect(await events.jsonValue()).toEqual([
+      { answer: 'done', link: 'p3-1-12~r2' },
+      { link, isUnasked: true },
+    ]);
+    await button(page, text.actions.undo).click();
+    await expect(state(page)).toHaveText('REDRIVEN');
+    await approval.check();
+    await expectReset(page);
+  });
+  await test.step('it names the gate that still catches the message', async () => {
+    await checkbox(page, words.redriveGates, names.remediation).uncheck();
+    await expect(verdict(page)).toContainText(words.caught(words.finalGate(5, names.schema)));
+    await history(page).last().click();
+    await expect(state(page)).toHaveText('HELD:unfixed');
+  });
+  await test.step('Reset during playback restores the switches, the verdict and the diagram', async () => {
+    await button(page, text.actions.play).click();
+    await button(page, text.actions.reset).click();
+    await page.clock.fastForward(5000);
+    await expectReset(page);
+  });
+  await test.step('a damaged link and bounds that are too large are reported', async () => {
+    await page.evaluate(() => location.assign('#1.lifecycle.c...r9'));
+    await expect(page.getByRole('alert')).toContainText('damaged');
+    await expectReset(page);
+    await page.evaluate(() => location.assign('#p200-1-12'));
+    await expect(verdict(page)).toHaveText(words.refused);
+  });
+});
 
 /** Moves a bound, and stops the check of it in the moment in which that can be done, however soon it would be over. */
 async function stopOnceShown(slider: Locator, value: number, stop: string): Promise<void> {
@@ -147,21 +164,4 @@ async function stopOnceShown(slider: Locator, value: number, stop: string): Prom
     },
     { value, stop },
   );
-}
-
-/** A wide check shows how far it is and can be stopped; the widest ends at its bound with what holds so far. */
-async function checksWidely(page: Page): Promise<void> {
-  for (const variant of [words.variant.resets_age, words.variant.consume_returns]) await checkbox(page, words.variants, variant[0] ?? '').check();
-  const bound = (name: string) => page.getByRole('slider', { name });
-  await bound(words.receives).fill('30');
-  await bound(words.redrives).fill('10');
-  await stopOnceShown(bound(words.ttl), 120, words.stop);
-  await expect(verdict(page)).toHaveText(words.stopped);
-  await expect(page.getByRole('progressbar')).toHaveCount(0);
-  // Turned again it starts anew, and the page stays in use meanwhile.
-  await bound(words.ttl).fill('119');
-  await press(page, `${text.actions.tick} tick`);
-  await expect(answer(page)).toContainText(text.timeline.done('tick'));
-  await expect(verdict(page)).not.toBeEmpty({ timeout: 200_000 });
-  await expect(found(page)).toContainText(/5,000,\d\d\d/);
 }

@@ -1,236 +1,158 @@
-// The exhaustive check as a lab: switch a gate or a rule, and every run is tried; each finding can be played.
-import { html, LitElement, nothing, type TemplateResult } from 'lit';
-import { customElement, property, state } from 'lit/decorators.js';
-import type { CheckReply } from '../../engine/check-worker.ts';
-import { Checker } from '../../engine/checker.ts';
-import type { Progress, Report } from '../../engine/report.ts';
-import { tell } from '../../lab.ts';
-import { checkbox } from '../../parts/controls.ts';
-import { type CheckText, checkTexts } from './texts.ts';
-import type { Language } from '../../text/language.ts';
-import type { Text } from '../../text/en.ts';
-import { FINAL, REDRIVE } from './gates.ts';
-import { graphPanel } from './graph.ts';
-import { brokenOf, finding, playButton, type Playing, resultPanel } from './result.ts';
-import { accident, type Bounds, course, experiments, type RuleChoice, variants, widest, written } from './rules.ts';
+// The model checker as a view of the main lab: gate switches beside the diagram, which plays each counterexample.
+//
+// The diagram's link is the only record of the rules, so the switches, the verdict and the diagram cannot disagree.
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, property, query, state } from 'lit/decorators.js';
+import { LifecycleEngine } from '../../engine/engine.ts';
+import type { Report, Run } from '../../engine/report.ts';
+import { type Fault, tell } from '../../lab.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { LabShell } from '../../shell/lab-shell.ts';
+import '../lifecycle/lifecycle-lab.ts';
+import type { LifecycleLabElement } from '../lifecycle/lifecycle-lab.ts';
+import { otherViews } from '../lifecycle/views.ts';
+import { type CheckContext, mainRun } from './findings.ts';
+import { invariantsPanel } from './invariants.ts';
+import { asLink, atStart, emptyRun, rulesIn } from './links.ts';
+import { gatesPanel, modelPanel } from './rule-panels.ts';
+import { type RuleChoice, written } from './rules.ts';
+import { Search } from './search.ts';
 import { styles } from './styles.ts';
-import { gateSwitches } from './switches.ts';
 import { tablePanel } from './table.ts';
+import { checkTexts } from './texts.ts';
+import { transitionsPanel } from './transitions.ts';
+import { verdict } from './verdict.ts';
 
 @customElement('dlq-lab-check')
-export class CheckLabElement extends LitElement {
+export class CheckLabElement extends LabShell {
   static override styles = styles;
 
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
-  @property({ attribute: false }) compact = false;
-  /** There on a page of the site alone. */
-  @property({ attribute: false }) way: unknown;
+  /** `agent`: the message is the tool call of an agent. */
+  @property({ attribute: false }) subject = '';
 
-  @state() private choice: RuleChoice = course;
-  @state() private progress: (Progress & { perSecond: number }) | undefined;
-  @state() private report: { report: Report; milliseconds: number } | undefined;
-  /** What each experiment of the table found, by its rules. */
-  @state() private found = new Map<string, Report>();
-  @state() private trouble: 'stopped' | 'refused' | undefined;
-  @state() private failed = false;
+  /** The link that the diagram was last asked to open. */
+  @state() private opened = { link: '' };
+  /** The link to the step that the diagram shows. */
+  @state() private link = '';
 
-  #checker: Checker | undefined;
-  #began = 0;
-  /** Whether the accident is still to be shown with which the page opens. */
-  #isOpening = false;
-  /** Whether it was told that the lab stands. */
-  #isReady = false;
+  @query('dlq-lab-lifecycle') private diagram!: LifecycleLabElement | null;
 
-  get #words(): CheckText {
-    return checkTexts[this.language];
+  readonly #search = new Search(this, (report) => this.#onReport(report));
+  /** The rules that the user just chose; their result plays as soon as it arrives. */
+  #autoplay: string | undefined;
+  #engine: Promise<LifecycleEngine> | undefined;
+  #setDiagramReady = (): void => {};
+  readonly #diagramReady = new Promise<void>((resolve) => {
+    this.#setDiagramReady = resolve;
+  });
+
+  readonly #load = (): Promise<LifecycleEngine> => {
+    this.#engine ??= LifecycleEngine.load();
+    return this.#engine;
+  };
+
+  protected async boot(): Promise<void> {
+    await this.#load();
+  }
+
+  protected override async bootRest(): Promise<void> {
+    await Promise.all([this.#diagramReady, this.#search.settled]);
   }
 
   override connectedCallback(): void {
     super.connectedCallback();
-    // What the page puts into the element around this, to play what is found.
+    // A host page may nest its own lab in the slot `played` and open the links of `dlq-lab-play` there.
     if (!this.firstChild) this.append(Object.assign(document.createElement('slot'), { name: 'played' }));
-    // Whoever comes by a link finds that moment, and the course's rules.
-    this.#isOpening = Boolean(this.way) && !this.compact && !location.hash;
-    if (this.#isOpening) this.choice = accident;
-    this.#start();
-    this.#ask();
-  }
-
-  #start(): void {
-    try {
-      this.#checker = new Checker((told) => this.#hear(told));
-    } catch (error) {
-      // There are pages that may have no worker.
-      this.#fail(error);
-    }
-  }
-
-  override disconnectedCallback(): void {
-    super.disconnectedCallback();
-    this.#checker?.close();
-    this.#checker = undefined;
   }
 
   override focus(): void {
     this.renderRoot.querySelector('input')?.focus();
   }
 
-  #fail(error: unknown): void {
-    this.failed = true;
-    tell.failed(this, error);
+  protected override async getUpdateComplete(): Promise<boolean> {
+    const isComplete = await super.getUpdateComplete();
+    await this.diagram?.updateComplete;
+    return isComplete;
   }
 
-  /** A worker that hit a fault of its own is replaced; what is chosen stays, and is not asked of the new one unbidden. */
-  #crash(error: unknown, rules: string): void {
-    this.#checker?.close();
-    this.#start();
-    this.progress = undefined;
-    if (!this.report) this.trouble = 'stopped';
-    tell.crashed(this, { error, link: rules });
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (!changed.has('start')) return;
+    this.#autoplay = undefined;
+    this.opened = { link: asLink(this.start.link) };
   }
 
-  /** Checks the chosen rules, then the table under their bounds. */
-  #ask(): void {
-    this.#began = performance.now();
-    this.report = undefined;
-    this.progress = undefined;
-    this.trouble = undefined;
-    this.found = new Map();
-    const bounds: RuleChoice = { ...course, ...this.#bounds };
-    const table = experiments.map((experiment) => written({ ...bounds, ...experiment }));
-    this.#checker?.ask([written(this.choice), ...(this.compact ? [] : table)]);
-  }
-
-  get #bounds(): Bounds {
-    const { receives, redrives, ttl } = this.choice;
-    return { receives, redrives, ttl };
-  }
-
-  #hear(told: CheckReply): void {
-    const chosen = told.rules === written(this.choice) && !this.report;
-    if ('failed' in told) this.#fail(told.failed);
-    else if ('crashed' in told) this.#crash(told.crashed, told.rules);
-    else if ('refused' in told) {
-      if (chosen) this.trouble = 'refused';
-    } else if ('progress' in told) {
-      const seconds = (performance.now() - this.#began) / 1000;
-      if (chosen) this.progress = { ...told.progress, perSecond: Math.round(told.progress.states / seconds) };
-    } else {
-      if (chosen) {
-        if (!this.#isReady) void this.updateComplete.then(() => tell.ready(this));
-        this.#isReady = true;
-        this.report = told;
-        this.progress = undefined;
-        tell.step(this, { answer: told.report.ended, link: told.rules });
-        const [first] = brokenOf(told.report);
-        if (this.#isOpening && first) tell.play(this, first.run.link, true);
-        this.#isOpening = false;
-      }
-      this.found = new Map(this.found).set(told.rules, told.report);
-    }
-  }
-
-  #choose(change: Partial<RuleChoice>): void {
-    this.choice = { ...this.choice, ...change };
-    this.#ask();
-  }
-
-  readonly #playing: Playing = {
-    play: (link) => tell.play(this, link),
-    number: (value) => value.toLocaleString('en'),
+  readonly #choose = (change: Partial<RuleChoice>): void => {
+    const choice = { ...rulesIn(this.link), ...change };
+    this.#autoplay = written(choice);
+    this.opened = { link: emptyRun(choice) };
   };
 
-  protected override render(): TemplateResult {
-    const words = this.#words;
-    const { text, report, compact } = this;
-    if (this.failed) return html``;
-    return html`<div class="lab">
-      <section class="card panel" aria-label=${words.title}>
-        <h2>${words.title}</h2>
-        ${this.#state()}
-        <div class="gates">
-          ${gateSwitches(words.redriveGates, REDRIVE, this.choice.redriveOff, (redriveOff) => this.#choose({ redriveOff }), text, words)}
-          ${gateSwitches(words.finalGates, FINAL, this.choice.consumeOff, (consumeOff) => this.#choose({ consumeOff }), text, words)}
-        </div>
-      </section>
+  #onLink(event: CustomEvent<{ link: string }>): void {
+    event.stopPropagation();
+    const { link } = event.detail;
+    this.setLink(link);
+    if (!link) return;
+    this.link = link;
+    this.#search.check(rulesIn(link));
+  }
+
+  /** The checker's own step events report searches, so the diagram's stay inside. */
+  #onStep(event: CustomEvent<{ answer: unknown }>): void {
+    event.stopPropagation();
+    if (event.detail.answer === 'restarted' && this.#search.problem) this.#search.restart();
+  }
+
+  #onReady(event: Event): void {
+    event.stopPropagation();
+    this.#setDiagramReady();
+  }
+
+  #onReport(report: Report): void {
+    const run = this.#autoplay === written(rulesIn(this.link)) ? mainRun(report) : undefined;
+    this.#autoplay = undefined;
+    if (run) void this.#play(run, true);
+  }
+
+  /** A run that plays unasked leaves the focus on the control that caused it. */
+  async #play({ link }: Run, isUnasked: boolean): Promise<void> {
+    this.#autoplay = undefined;
+    this.opened = { link: atStart(link) };
+    await this.updateComplete;
+    this.diagram?.play();
+    if (!isUnasked) {
+      this.diagram?.focus();
+      this.renderRoot.querySelector('.finding')?.scrollIntoView({ block: 'nearest' });
+    }
+    tell.play(this, link, isUnasked);
+  }
+
+  protected content(): TemplateResult | typeof nothing {
+    const { text, language, compact, link, way } = this;
+    const search = this.#search;
+    if (search.hasFailed) return nothing;
+    const words = checkTexts[language];
+    const context: CheckContext = { search, choice: rulesIn(link), text, words, choose: this.#choose, play: (run) => void this.#play(run, false) };
+    const views = way ? html`<div class="buttons views">${otherViews('check', link, way, text)}</div>` : nothing;
+    return html`${compact ? html`<h2 class="unseen">${words.title}</h2>` : labHeading(words.title, words.setup)}
+      <dlq-lab-lifecycle
+        .mode=${'replay'}
+        .text=${text}
+        .language=${language}
+        .subject=${this.subject}
+        .compact=${compact}
+        .load=${this.#load}
+        .start=${this.opened}
+        @dlq-lab-link=${this.#onLink}
+        @dlq-lab-step=${this.#onStep}
+        @dlq-lab-ready=${this.#onReady}
+        @dlq-lab-failed=${({ detail }: CustomEvent<Fault>) => tell.failed(this, detail.error)}
+        @dlq-lab-crashed=${({ detail }: CustomEvent<Fault>) => tell.crashed(this, detail)}
+      >
+        <div slot="task">${verdict(context, link)}</div>
+        <div slot="side" class="card">${gatesPanel(context)}${views}</div>
+      </dlq-lab-lifecycle>
       <slot></slot>
-      <section class="card panel" aria-label=${words.rules}>
-        <p class="note">${words.lead}</p>
-        <div class="switches">${this.#boundsSet()} ${this.#variants()}</div>
-        <div class="buttons">
-          <button @click=${() => this.#choose(course)}>${words.reset}</button>
-          <button @click=${() => this.#choose({ consumeOff: FINAL.map((_, index) => index + 1) })}>${words.noFinal}</button>
-        </div>
-      </section>
-      ${report
-        ? html`${resultPanel(report.report, report.milliseconds, this.choice.ttl + 1, this.#playing, text, words)}
-          ${compact ? nothing : graphPanel(report.report, this.#playing, text, words)}`
-        : nothing}
-      ${compact ? nothing : tablePanel(this.#bounds, this.found, this.#playing, text, words)}
-    </div>`;
-  }
-
-  /** What is going on; read out politely. */
-  #state(): TemplateResult {
-    const words = this.#words;
-    const { number } = this.#playing;
-    const { progress, report, trouble } = this;
-    const [broken] = report ? brokenOf(report.report) : [];
-    const run = broken?.run ?? report?.report.caught?.run;
-    const said = trouble ? words[trouble] : report ? finding(report.report, number, this.text, words) : '';
-    return html`<div class="told">
-        <p class="banner finding ${broken || trouble ? 'held' : report ? 'good' : ''}" role="status" aria-label=${words.result}>${said}</p>
-      </div>
-      ${run && !trouble ? html`<div class="buttons">${playButton(run, this.#playing, words)}</div>` : nothing}
-      ${progress
-        ? html`<progress aria-label=${words.title} max=${progress.states} value=${progress.states - progress.frontier}></progress>
-            <div class="buttons">
-              <span>${words.running(number(progress.states), number(progress.frontier), progress.depth, number(progress.perSecond))}</span>
-              <button
-                @click=${() => {
-                  this.#checker?.stop();
-                  this.progress = undefined;
-                  this.trouble = 'stopped';
-                }}
-              >
-                ${words.stop}
-              </button>
-            </div>`
-        : nothing}`;
-  }
-
-  #boundsSet(): TemplateResult {
-    const words = this.#words;
-    return html`<fieldset>
-      <legend>${words.bounds}</legend>
-      ${(Object.keys(widest) as (keyof Bounds)[]).map((name) => {
-        const [least, most] = widest[name];
-        return html`<label class="bound">
-          <span>${words[name]}</span><span aria-hidden="true">${this.choice[name]}</span>
-          <input
-            type="range"
-            min=${least}
-            max=${most}
-            .value=${String(this.choice[name])}
-            @change=${(event: Event) => this.#choose({ [name]: Number((event.target as HTMLInputElement).value) })}
-          />
-        </label>`;
-      })}
-    </fieldset>`;
-  }
-
-  #variants(): TemplateResult {
-    const words = this.#words;
-    return html`<fieldset>
-      <legend>${words.variants}</legend>
-      ${variants.map((variant) => {
-        const [name, reason] = words.variant[variant] as readonly [string, string];
-        const others = this.choice.variants.filter((other) => other !== variant);
-        const turn = (on: boolean) => this.#choose({ variants: on ? [...others, variant] : others });
-        return html`${checkbox(name, this.choice.variants.includes(variant), turn)}
-          <p class="note">${reason}</p>`;
-      })}
-    </fieldset>`;
+      <div class="panels">${invariantsPanel(context)}${modelPanel(context)}</div>
+      ${compact ? nothing : [tablePanel(context), transitionsPanel(context)]}`;
   }
 }

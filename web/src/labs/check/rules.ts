@@ -19,10 +19,7 @@ export const widest: Record<keyof Bounds, [least: number, most: number]> = { rec
 
 export const course: RuleChoice = { receives: 3, redrives: 1, ttl: 12, redriveOff: [], consumeOff: [], variants: [] };
 
-/** With what the page opens: nobody asks again what an earlier try has done, and the customer pays twice. */
-export const accident: RuleChoice = { ...course, consumeOff: [1] };
-
-const letters: Record<Variant, string> = { resets_age: 'a', resets_total: 't', edits_body: 'b', consume_returns: 'q' };
+export const letters: Record<Variant, string> = { resets_age: 'a', resets_total: 't', edits_body: 'b', consume_returns: 'q' };
 
 export const variants = Object.keys(letters) as Variant[];
 

@@ -1,6 +1,8 @@
 // Gates that are switched one by one.
 import { css, html, type TemplateResult } from 'lit';
-import { checkbox } from '../../parts/controls.ts';
+import { live } from 'lit/directives/live.js';
+import { icon } from '../../shell/icon.ts';
+import { signs } from '../../story/signs.ts';
 import type { CheckText } from './texts.ts';
 import type { Text } from '../../text/en.ts';
 
@@ -44,7 +46,11 @@ export function gateSwitches(
     ${gates.map((gate, index) => {
       const number = index + 1;
       const others = off.filter((other) => other !== number);
-      return checkbox(words.gate(number, text.gates.names[gate]), !off.includes(number), (on) => turn(on ? others : [...others, number]), gate);
+      const isOn = !off.includes(number);
+      return html`<label class="check">
+        <input type="checkbox" .checked=${live(isOn)} @change=${() => turn(isOn ? [...others, number] : others)} />
+        <span>${words.gate(number, text.gates.names[gate])}</span>${icon(signs[gate === 'schema' ? 'remediation' : gate])}
+      </label>`;
     })}
   </fieldset>`;
 }
