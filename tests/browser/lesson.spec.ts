@@ -1,17 +1,19 @@
 // The lesson: read with its figures, on paper, and without a script; every claim leads to the situation that shows it.
 import type { Page } from '@playwright/test';
 import { faults } from './axe.ts';
-import { expect, listen, openPath, test, whole } from './lab.ts';
+import { expect, listen, test, whole } from './lab.ts';
 import situations from '../../web/src/labs/lifecycle/situations.json' with { type: 'json' };
 import { figureNames } from '../../web/src/lesson/figures.ts';
 import { lessonPage } from '../../web/src/labs.ts';
 import { type Language, languages } from '../../web/src/text/language.ts';
 import { briefTexts } from './words.ts';
 
+test.use({ isNew: true });
+
 /** What the text of a lesson promises in each language: a figure for each link, and a brief that can be taken along. */
 async function expectLinksAndBrief(page: Page, language: Language): Promise<void> {
   const article = page.getByRole('article');
-  await expect(article.getByRole('figure')).toHaveCount(figureNames.length);
+  await expect(article.locator('[data-figure]')).toHaveCount(figureNames.length);
   const hrefs = await page.locator('article a').evaluateAll((links) => links.map((link) => link.getAttribute('href') ?? ''));
   const moments = hrefs.filter((href) => href.startsWith('#')).map((href) => href.slice(1));
   expect(moments.length).toBeGreaterThan(20);
@@ -31,7 +33,7 @@ test('each figure has one control, which the core answers; a link plays in the f
   await whole(page);
   heard.isLoaded = true;
   await expectLinksAndBrief(page, 'en');
-  const figures = page.getByRole('figure');
+  const figures = page.locator('[data-figure]');
   const age = page.getByRole('figure', { name: 'Gate 5' });
   const link = page.getByRole('link', { name: 'Tick 11 still passes' });
   await test.step('a link and the way back', async () => {
@@ -52,22 +54,37 @@ test('each figure has one control, which the core answers; a link plays in the f
     await expect(figures).toHaveCount(figureNames.length);
     await expect(page).toHaveURL(/course\.en\.html$/);
   });
-  const controls = figures.locator('button, input');
+  const controls = figures.locator('button:first-of-type, input');
   const types = await controls.evaluateAll((all) => all.map((control) => control.getAttribute('type')));
   const told = figures.getByRole('status');
   const before = await told.allInnerTexts();
-  expect(await figures.evaluateAll((all) => all.map((figure) => figure.querySelectorAll('button, input').length))).toEqual(figureNames.map(() => 1));
+  expect(await figures.evaluateAll((all) => all.map((figure) => figure.querySelectorAll('button, input').length))).toEqual(figureNames.map((name) => (name === 'known_effect' ? 3 : 1)));
   for (const [at, type] of types.entries()) {
     await controls.nth(at).press(type === 'range' ? 'ArrowLeft' : 'Enter');
     await expect(told.nth(at)).not.toHaveText(before[at] ?? '', { useInnerText: true });
   }
+  await test.step('gate 4 passes only when there was no side effect', async () => {
+    const gate = page.getByRole('figure', { name: 'Gate 4' });
+    for (const [name, result] of Object.entries({ None: /REDRIVEN/, Unknown: /Hold the message.*HELD/, Happened: /Do not redrive.*HELD/ })) {
+      await gate.getByRole('button', { name }).press('Enter');
+      await expect(gate.getByRole('status')).toHaveText(result);
+    }
+  });
+  await test.step('the state diagram is live, and Hold keeps the message in the DLQ', async () => {
+    const diagram = page.locator('.state-diagram');
+    const runs = { QUARANTINED: ['Receive', 'Receive', 'Receive', 'Hold'], SUCCEEDED: ['Fix and approve', 'Redrive', 'Consume'], HELD: ['Reset', 'Receive', 'Receive', 'Receive', 'Redrive'] };
+    for (const [state, names] of Object.entries(runs)) {
+      for (const name of names) await diagram.getByRole('button', { name }).press('Enter');
+      await expect(diagram.locator('.current')).toHaveText(state);
+    }
+  });
   expect(await faults(page)).toEqual([]);
   await test.step('on paper there is the text and no lab', async () => {
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     await expect(page.locator('dlq-lab')).toBeHidden();
     await expect(figures.first()).toBeVisible();
-    await expect(page.getByRole('navigation')).toBeHidden();
+    await expect(page.getByRole('navigation')).toHaveCount(0);
   });
   heard.check();
 });
@@ -83,12 +100,13 @@ test('an address that was kept opens its moment, in a figure or in the whole lab
   await page.evaluate(() => (location.hash = '1.lifecycle.c~s1-3'));
   const lab = page.locator('dlq-lab[addressed]');
   await expect(lab.getByRole('img', { name: /QUARANTINED/ })).toBeVisible();
-  await lab.getByRole('button', { name: /redrive$/ }).first().click();
+  await lab.getByRole('button', { name: 'Redrive', exact: true }).first().click();
   await expect(page).toHaveURL(/#1\.lifecycle\.c~s1-3~d$/);
-  await page.getByRole('link', { name: 'English' }).click();
+  await page.getByRole('combobox').first().selectOption('en');
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-  await (await openPath(page)).getByRole('link', { name: 'Crash points', exact: true }).click();
-  await expect(page).toHaveURL(/delivery\.html/);
+  await expect(page.getByRole('article').getByRole('link', { name: 'Why each gate exists' })).toHaveAttribute('href', /#story$/);
+  await page.getByRole('link', { name: 'in the lab', exact: true }).click();
+  await expect(page.locator('dlq-lab-lifecycle [data-gate]')).toHaveCount(8);
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
 });
 
@@ -99,8 +117,9 @@ test.describe('without a script', () => {
     for (const lesson of languages.map(lessonPage)) {
       await page.goto(`./${lesson}`);
       await expect(page.getByRole('article')).toBeVisible();
-      await expect((await openPath(page)).getByRole('listitem')).toHaveCount(8);
-      await expect(page.getByRole('figure').locator('svg')).toHaveCount(figureNames.length);
+      await expect(page.getByRole('navigation').first().getByRole('link')).toHaveCount(5);
+      await expect(page.locator('.state-diagram .state')).toHaveCount(6);
+      await expect(page.getByRole('figure').locator('svg')).toHaveCount(figureNames.length + 1);
       await expect(page.getByRole('figure').filter({ hasText: 'HELD:expired' })).toBeVisible();
       await expect(page.getByRole('figure').locator('button, input').filter({ visible: true })).toHaveCount(0);
       await expect(page.getByText(/JavaScript/)).toHaveCount(1);

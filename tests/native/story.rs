@@ -1,6 +1,8 @@
-//! The story of the first dead letters: each accident happens without its gate, and not with it.
+//! The cases of the tour and of `lifecycle::story`: each failure happens without its gate, and not with it.
 
-use lifecycle::{LetterPlace, Try, story};
+use lifecycle::operator::{Command, LabScreen, Operator};
+use lifecycle::{Checkpoint, LetterPlace, Lifecycle, Session, StateName, Try, story};
+use serde_json::Value;
 
 /// What the customer was charged before the redrive, and after it without the gate.
 const CHARGED: [(Option<u32>, Option<u32>); 9] = [
@@ -40,4 +42,64 @@ fn a_try_without_an_answer_is_known_to_have_worked_once_the_customer_was_charged
     let letter = story(3, 3, false).unwrap();
     assert_eq!(letter.rest.tries, [Try::Failed, Try::Failed, Try::Unanswered]);
     assert_eq!(letter.end.tries, [Try::Failed, Try::Failed, Try::Worked, Try::Worked]);
+}
+
+fn tour() -> Vec<Value> {
+    serde_json::from_str(include_str!("../../web/src/story/cases.json")).unwrap()
+}
+
+fn open(case: &Value, step: &str) -> LabScreen {
+    let command = Command::Open(case["links"][step].as_str().unwrap().to_owned());
+    Operator::default().run(&mut Session::new(Lifecycle::course()), &command, "").unwrap()
+}
+
+#[test]
+fn each_numbered_tour_case_fails_only_its_own_gate() {
+    let cases = tour();
+    for (index, (_, charged)) in CHARGED.into_iter().enumerate() {
+        let anchor = format!("story{}", index + 1);
+        let case = cases.iter().find(|case| case["anchor"] == anchor).unwrap();
+        assert_eq!(case["correct"], "hold");
+        let gate = Checkpoint::Redrive.gates().get(index).copied();
+        let failing: Vec<_> =
+            open(case, "evidence").gates.iter().filter(|it| !it.passes).map(|it| it.gate).collect();
+        assert_eq!(failing, gate.as_slice(), "{anchor}");
+
+        let without = open(case, "redrive");
+        assert_eq!(without.charged, charged, "{anchor}");
+        assert!(without.path.iter().all(|it| it.refused_by.is_none()), "{anchor}");
+
+        let with = open(case, "gated");
+        let refusal = with.path.iter().find(|it| it.refused_by.is_some()).unwrap();
+        assert!(!with.view.altered, "{anchor}");
+        match gate {
+            Some(_) => assert_eq!((refusal.at, refusal.refused_by), (Checkpoint::Redrive, gate)),
+            None => assert_eq!(refusal.at, Checkpoint::Consume),
+        }
+        // A hold avoids the charge that the redrive adds.
+        assert_eq!(open(case, "hold").charged, charged.map(|count| count.saturating_sub(1)), "{anchor}");
+    }
+}
+
+#[test]
+fn about_a_third_of_the_tour_is_safe_to_redrive_and_expires_on_hold() {
+    let cases = tour();
+    let safe: Vec<_> = cases.iter().filter(|case| case["correct"] == "redrive").collect();
+    assert_eq!((safe.len(), cases.len()), (4, 13));
+    for case in safe {
+        assert!(open(case, "evidence").gates.iter().all(|gate| gate.passes), "{case}");
+        let sent = open(case, "redrive");
+        assert_eq!(
+            (sent.view.record.state, sent.charged, sent.view.altered),
+            (StateName::Succeeded, Some(1), false)
+        );
+        let held = open(case, "hold");
+        assert_eq!((held.is_holding, held.view.record.alive, held.charged), (true, false, Some(0)));
+    }
+}
+
+#[test]
+fn the_original_charges_once_when_its_copy_is_refused() {
+    let case = tour().into_iter().find(|case| case["name"] == "quarantined").unwrap();
+    assert_eq!(open(&case, "gated").charged, Some(1));
 }

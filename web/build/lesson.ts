@@ -12,9 +12,14 @@ import { figure } from '../src/lesson/figure.ts';
 import { figureNames, firstOf, shows } from '../src/lesson/figures.ts';
 import { type Core, momentOf } from '../src/lesson/moment.ts';
 import type { LessonText } from '../src/lesson/texts.ts';
-import { pictureStyles } from '../src/story/picture.ts';
+import { START, stateDiagram } from '../src/lesson/state-diagram.ts';
+import { pictureStyles } from '../src/lesson/styles.ts';
+import { diagramStyles } from '../src/labs/lifecycle/diagram/diagram.ts';
+import type { LabWords } from '../src/labs/lifecycle/texts.ts';
+import { words as labEn } from '../src/labs/lifecycle/words.en.ts';
+import { words as labTh } from '../src/labs/lifecycle/words.th.ts';
 import { type Addresses, type LabName, labs } from '../src/labs.ts';
-import { byLanguage, type Language, languages } from '../src/text/language.ts';
+import { byLanguage, type Language, languages, texts } from '../src/text/language.ts';
 import { tokens } from '../src/tokens.ts';
 import { still } from './still.ts';
 import { wallFigure } from './walls.ts';
@@ -68,22 +73,42 @@ function core(web: string): Core | undefined {
   return asked;
 }
 
+function figureWords(web: string, language: Language): LessonText {
+  const files = languages.map((it) => `${web}/src/lesson/words.${it}.json`).filter((file) => existsSync(file));
+  return byLanguage<LessonText>(Object.fromEntries(files.map((file) => [file, JSON.parse(readFileSync(file, 'utf8')) as LessonText])))[language];
+}
+
+const labWords = byLanguage<LabWords>({ './words.en.ts': labEn, './words.th.ts': labTh });
+
+/** Replaces each `guard(dependencies, render)` in a template with what it renders. */
+function unguarded(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(unguarded);
+  if (typeof value !== 'object' || value === null || !('values' in value) || !Array.isArray(value.values)) return value;
+  return 'strings' in value ? { ...value, values: unguarded(value.values) } : unguarded(value.values[1]());
+}
+
+/** The state diagram with the message in READY. */
+function stillDiagram(web: string, language: Language): string {
+  const screen = core(web)?.run(START, '');
+  const picture = screen && stateDiagram(screen, texts[language], labWords[language], figureWords(web, language));
+  return `<figure class="state-diagram" aria-label="${texts[language].lab.title}">${still(unguarded(picture))}</figure>`;
+}
+
 /** A figure as it is before anybody turns it. */
 function stillFigure(web: string, named: string, language: Language): string {
   const name = figureNames.find((name) => name === named);
   if (!name) throw new Error(`the lesson shows ${named}, which is no figure`);
-  const files = languages.map((it) => `${web}/src/lesson/words.${it}.json`).filter((file) => existsSync(file));
-  const words = byLanguage<LessonText>(Object.fromEntries(files.map((file) => [file, JSON.parse(readFileSync(file, 'utf8')) as LessonText])))[language];
+  const words = figureWords(web, language);
   const answers = core(web);
   const first = firstOf(name);
   const picture = answers ? still(figure(name, first, (link) => momentOf(answers, name, link), words)) : '';
   return `<figure data-figure="${name}" aria-label="${words.names[name]}">${picture}</figure>`;
 }
 
-/** What the figures look like: as the story does. */
+/** What the figures look like. */
 export function figureStyles(): string {
   const colours = tokens.cssText.match(/--[\w-]+: [^;]+;/g) ?? [];
-  return `.lesson {\n${colours.join('\n')}\n}\n${pictureStyles.cssText}`;
+  return `.lesson {\n${colours.join('\n')}\n}\n${pictureStyles.cssText}\n.state-diagram {${diagramStyles.cssText}}`;
 }
 
 /** A lab as the lesson names it, `levels hold-is-right`: its element, with a text for those who have no scripts. */
@@ -99,16 +124,17 @@ function render(web: string, markdown: string, language: Language, addresses: Ad
   const marked = new Marked({
     renderer: {
       link({ href, tokens }) {
-        const lab = (Object.keys(labs) as LabName[]).find((name) => href === `./${labs[name].page}`);
+        const [page, anchor = ''] = href.split(/(?=#)/);
+        const lab = (Object.keys(labs) as LabName[]).find((name) => page === `./${labs[name].page}`);
         const link = links.get(href.slice(1));
         if (!lab && link === undefined) throw new Error(`the lesson leads to ${href}, which is no situation and no page`);
         if (link !== undefined && !figureNames.some((name) => shows(name, link))) throw new Error(`no figure of the lesson shows ${href}`);
-        const address = lab ? addresses(lab, language, new URLSearchParams({ lang: language })) : `#${link}`;
+        const address = lab ? addresses(lab, language, new URLSearchParams({ lang: language })) + anchor : `#${link}`;
         return `<a href="${address.replaceAll('&', '&amp;')}">${this.parser.parseInline(tokens)}</a>`;
       },
       code({ text, lang }) {
         if (lang === 'lab') return lab(text, language);
-        if (lang === 'figure') return stillFigure(web, text, language);
+        if (lang === 'figure') return text === 'states' ? stillDiagram(web, language) : stillFigure(web, text, language);
         if (lang === 'walls') return wallFigure(web, language);
         return `<pre tabindex="0">${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</pre>`;
       },

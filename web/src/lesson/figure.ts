@@ -10,8 +10,9 @@ import type { LessonText } from './texts.ts';
 const NONE = ['', ''];
 
 /** A short sentence, and a longer one. */
-function said({ view, answer, gates }: Moment, name: FigureName, link: string, words: LessonText): readonly string[] {
+function said({ view, answer, gates, effect }: Moment, name: FigureName, link: string, words: LessonText): readonly string[] {
   if (name === 'twice') return words.story[link as keyof LessonText['story']];
+  if (effect === 'happened') return words.happened;
   if (gates.length === 0) return words.states[view.record.state as keyof LessonText['states']] ?? NONE;
   if (answer && typeof answer === 'object' && 'held' in answer) return [words.stopped, words.holds[answer.held.reason]];
   return [words.passes, words.lets[name as keyof LessonText['lets']]];
@@ -59,6 +60,10 @@ function control(name: FigureName, link: string, ask: (link: string) => Moment, 
       return html`<button ?disabled=${isDead} @click=${() => to((at + 1) % moments.length)}>${labels.at(at)}</button>`;
     case 'switch':
       return html`<button role="switch" aria-checked=${at > 0 ? 'true' : 'false'} ?disabled=${isDead} @click=${() => to(at > 0 ? 0 : 1)}><i></i>${labels[0]}</button>`;
+    case 'choice':
+      return html`<div class="options" role="group" aria-label=${words.sideEffect}>
+        ${labels.map((label, index) => html`<button aria-pressed=${index === at} ?disabled=${isDead} @click=${() => to(index)}>${label}</button>`)}
+      </div>`;
     case 'slider':
       return html`<label
         >${words.tick} ${at}

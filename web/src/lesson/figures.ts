@@ -3,7 +3,7 @@ import type { Gate } from '../engine/view.ts';
 
 interface Figure {
   /** Its one control. */
-  control: 'button' | 'switch' | 'slider';
+  control: 'button' | 'switch' | 'slider' | 'choice';
   /** By their links, in the order in which the control comes to them. A switch begins with the first, which is off. */
   moments: readonly string[];
   /** The one that it begins with, if that is not the first. */
@@ -27,7 +27,7 @@ const all: Record<'twice' | 'tries' | 'poison' | 'final' | Exclude<Gate, 'schema
   quarantined: { control: 'switch', moments: ['1.lifecycle.o', READY] },
   approval: { control: 'switch', moments: ['1.lifecycle.c~s1-2~f', READY] },
   remediation: { control: 'switch', moments: ['1.lifecycle.c~a~f', READY] },
-  known_effect: { control: 'switch', moments: [`${READY}~u`, READY] },
+  known_effect: { control: 'choice', moments: [READY, `${READY}~u`, '3.lifecycle.c~s1-2~a~f~u..e'], first: `${READY}~u` },
   age: { control: 'slider', moments: [READY, ...Array.from({ length: 15 }, (_, tick) => `${READY}~n${tick + 1}`)], first: `${READY}~n12` },
   identity: { control: 'switch', moments: [`${READY}~ib3RoZXItb3BlcmF0aW9u`, READY] },
   body: { control: 'switch', moments: [`${READY}~x`, READY] },

@@ -1,11 +1,11 @@
 // What a figure shows of a moment: all of it is the core's answer.
-import type { Answer, GateRow, Move, NoteView, StateName, StepView, StoryView, Try, View } from '../engine/view.ts';
+import type { LabCommand } from '../engine/engine.ts';
+import type { Answer, GateRow, LabScreen, Move, NoteView, SideEffect, StateName, StepView, StoryView, Try, View } from '../engine/view.ts';
 import type { FigureName } from './figures.ts';
 
 /** The core, as the page and the build have it. */
 export interface Core {
-  open(link: string): unknown;
-  view(): View;
+  run(command: LabCommand, options: string): LabScreen;
   act(move: Move): StepView;
   note(): NoteView | null;
   story(letter: number, standing: number, isMended: boolean): StoryView;
@@ -22,6 +22,8 @@ export interface Moment {
   answer: Answer | undefined;
   /** How often the customer was charged, where that is told; null when nobody knows. */
   charged?: number | null;
+  /** What is known about the earlier attempts. */
+  effect?: SideEffect;
 }
 
 /** The letter of the story that is charged twice, and the gate that it lacks. */
@@ -38,17 +40,16 @@ const places: Record<StateName, Moment['place']> = {
 
 export function momentOf(core: Core, name: FigureName, link: string): Moment {
   if (name === 'twice') return storyMoment(core, link);
-  core.open(link);
-  const view = core.view();
+  const { view, effect } = core.run({ open: link }, '');
   const isFinal = name === 'final';
   const { answer, view: after } = core.act(isFinal ? 'consume' : 'redrive');
   // The note of a decision names every receive before it.
   const receives = core.note()?.receives ?? [];
   const tries = receives.slice(0, view.record.total_receives).map(({ handler }): Try => (handler === 'accepted' ? 'worked' : 'failed'));
-  if (view.record.effect_unknown) tries.splice(-1, 1, 'unanswered');
+  if (view.record.effect_unknown) tries.splice(-1, 1, effect === 'happened' ? 'worked' : 'unanswered');
   const toCome = Array.from({ length: view.record.left.receives }, (): Try => 'to_come');
   const gates = isFinal ? after.final_gates : after.redrive_gates.filter(({ gate }) => gate === name);
-  return { view, tries: [...tries, ...(gates.length > 0 ? [] : toCome)], place: places[view.record.state], gates, answer };
+  return { view, tries: [...tries, ...(gates.length > 0 ? [] : toCome)], place: places[view.record.state], gates, answer, effect };
 }
 
 function storyMoment(core: Core, link: string): Moment {

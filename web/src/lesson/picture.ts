@@ -1,9 +1,9 @@
 // The pictures of the lesson's figures, in the signs of the story: a letter, and what is in its way.
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { Gate, GateRow } from '../engine/view.ts';
-import { letter } from '../story/picture.ts';
 import { signs } from '../story/signs.ts';
 import type { FigureName } from './figures.ts';
+import { type Detail, message } from './message.ts';
 import type { Moment } from './moment.ts';
 import type { LessonText } from './texts.ts';
 
@@ -14,13 +14,13 @@ interface Spot {
   scale: number;
 }
 
-/** Which clues each figure needs: those of the story's letter with this number. */
-const clues: Partial<Record<FigureName, number>> = { tries: 2, poison: 2, remediation: 2, age: 4, body: 6, final: 6 };
+/** What the envelope shows in each figure. */
+const details: Partial<Record<FigureName, Detail[]>> = { tries: ['schema'], poison: ['schema'], remediation: ['schema'], age: ['age'], body: ['hash'], final: ['schema', 'age', 'hash'] };
 
 const signOf = (gate: Gate): string => signs[gate === 'schema' ? 'remediation' : gate];
 
 function envelope({ x, y, scale }: Spot, { view, tries }: Moment, name: FigureName): SVGTemplateResult {
-  return svg`<g class="way" transform="translate(${x} ${y}) scale(${scale})">${letter({ x: 0, y: 0, scale: 1 }, { view, tries, round: clues[name] ?? 0 })}</g>`;
+  return svg`<g class="way" transform="translate(${x} ${y}) scale(${scale})">${message(view, tries, details[name] ?? [])}</g>`;
 }
 
 function disc({ gate, verdict }: Pick<GateRow, 'gate' | 'verdict'>, x: number, y: number, radius: number): SVGTemplateResult {
@@ -65,7 +65,7 @@ function reads(supported: number[], label: string, y: number): SVGTemplateResult
   return svg`<text x="266" y=${y + 18} font-size="13" text-anchor="end">${label}</text>
     ${[1, 2].map(
       (schema, index) => svg`<g class="schema ${supported.includes(schema) ? 'read' : ''}"><rect x=${274 + index * 32} y=${y} width="26" height="26" rx="4" />
-        <text x=${287 + index * 32} y=${y + 18} font-size="14" text-anchor="middle">${schema}</text></g>`,
+        <text x=${287 + index * 32} y=${y + 18} font-size="14" text-anchor="middle">v${schema}</text></g>`,
     )}`;
 }
 

@@ -3,11 +3,15 @@
 // A link plays its moment in the figure beside it. Where there is none, it gets one. The page does not move, and the
 // browser's Back returns to the sentence.
 import { render } from 'lit';
-import { LifecycleEngine } from '../engine/engine.ts';
-import { languageFor } from '../text/language.ts';
+import { type LabCommand, LifecycleEngine } from '../engine/engine.ts';
+import { narrow } from '../labs/lifecycle/diagram/geometry.ts';
+import { animateMessage } from '../labs/lifecycle/diagram/motion.ts';
+import { labWords } from '../labs/lifecycle/texts.ts';
+import { languageFor, texts } from '../text/language.ts';
 import { figure } from './figure.ts';
 import { type FigureName, figureNames, firstOf, shows } from './figures.ts';
 import { momentOf } from './moment.ts';
+import { START, stateDiagram } from './state-diagram.ts';
 import { lessonTexts } from './texts.ts';
 import { needsWholeLab } from './whole-lab.ts';
 
@@ -22,7 +26,9 @@ const article = document.querySelector<HTMLElement>('article');
 /** The links to a moment, in the order of the text. */
 const links = [...(article?.querySelectorAll<HTMLAnchorElement>('a[href^="#"]') ?? [])];
 
-const words = lessonTexts[languageFor([article?.closest('[lang]')?.getAttribute('lang')])];
+const language = languageFor([article?.closest('[lang]')?.getAttribute('lang')]);
+
+const words = lessonTexts[language];
 
 const linkOf = ({ hash }: { hash: string }): string => hash.slice(1);
 
@@ -43,10 +49,10 @@ function show(engine: LifecycleEngine, place: HTMLElement, link: string): void {
 function beside(link: HTMLElement): HTMLElement {
   const moment = linkOf(link as HTMLAnchorElement);
   const block = link.closest<HTMLElement>('li, p') ?? link;
-  const isThere = (place: Element | null): place is HTMLElement => place instanceof HTMLElement && place.matches('figure') && shows(nameOf(place), moment);
+  const isThere = (place: Element | null): place is HTMLElement => place instanceof HTMLElement && place.matches('[data-figure]') && shows(nameOf(place), moment);
   const inside = block.querySelector('figure');
   if (isThere(inside)) return inside;
-  for (let next = block.nextElementSibling; next?.matches('figure'); next = next.nextElementSibling) if (isThere(next)) return next;
+  for (let next = block.nextElementSibling; next?.hasAttribute('data-figure'); next = next.nextElementSibling) if (isThere(next)) return next;
   const name = figureNames.find((name) => shows(name, moment)) as FigureName;
   const place = Object.assign(document.createElement('figure'), { ariaLabel: words.names[name] });
   place.dataset['figure'] = name;
@@ -90,11 +96,27 @@ function open(engine: LifecycleEngine): void {
   }
 }
 
+/** The state diagram has a run of its own, which the other figures do not disturb. */
+async function startDiagram(place: HTMLElement): Promise<void> {
+  const engine = await LifecycleEngine.load();
+  let motion: Animation | undefined;
+  const run = (command: LabCommand): void => {
+    const screen = engine.run(command);
+    render(stateDiagram(screen, texts[language], labWords[language], words, run), place);
+    motion?.cancel();
+    const message = place.querySelector('.message');
+    if (message) motion = animateMessage(message, screen.moved, narrow);
+  };
+  place.replaceChildren();
+  run(START);
+}
+
 async function begin(article: HTMLElement): Promise<void> {
   article.ariaBusy = 'true';
   try {
     const engine = await LifecycleEngine.load();
-    for (const place of article.querySelectorAll<HTMLElement>('figure')) show(engine, place, firstOf(nameOf(place)));
+    for (const place of article.querySelectorAll<HTMLElement>('[data-figure]')) show(engine, place, firstOf(nameOf(place)));
+    for (const place of article.querySelectorAll<HTMLElement>('.state-diagram')) await startDiagram(place);
     article.addEventListener('click', (event) => {
       const link = links.find((link) => link.contains(event.target as Node));
       // With a key held the browser opens them elsewhere.

@@ -1,4 +1,4 @@
-// The gates of the story, in the order of its letters.
+// The gates that the tour explains, in the order of the anchors `story1` to `story9`.
 import type { Gate } from '../engine/view.ts';
 
 /** A gate before a redrive, or the consumer's door with the final ones. */

@@ -1,34 +1,60 @@
-// How far the story was seen. A reload goes on with it; whoever comes back another day plays at once.
+// The tour's stored progress: the open case for this tab, and the first choice in each case for this browser.
+import type { Choice } from './cases.ts';
+
+/** In sessionStorage an anchor, `OVER`, or the number of gates explained so far (older releases). In localStorage, `seen`. */
 const PLACE = 'dlq-lab-story';
 
-/** One more than there are gates: the story is over, or was skipped. */
-const OVER = 10;
+/** In localStorage: `version=1`, then `CASE=hold` or `CASE=redrive`, and `complete=true` once every case is answered. */
+const ANSWERS = 'dlq-lab-tour';
 
-/** A browser that keeps nothing begins with the story each time. */
-function read(storage: () => Storage): string | null {
+const OVER = '10';
+
+type Area = 'localStorage' | 'sessionStorage';
+
+function read(area: Area, key: string): string | null {
   try {
-    return storage().getItem(PLACE);
+    return window[area].getItem(key);
   } catch {
     return null;
   }
 }
 
-/** The number of gates that stand. */
-export function standingGates(): number {
-  const kept = Number(read(() => sessionStorage));
-  return Number.isInteger(kept) && kept > 0 && kept < OVER ? kept : 0;
-}
-
-export function isOver(): boolean {
-  const here = read(() => sessionStorage);
-  return here === null ? read(() => localStorage) !== null : here === String(OVER);
-}
-
-export function keepStanding(gates = OVER): void {
+function write(area: Area, key: string, value: string): void {
   try {
-    sessionStorage.setItem(PLACE, String(gates));
-    localStorage.setItem(PLACE, 'seen');
+    window[area].setItem(key, value);
   } catch {
-    // It is told again then.
+    // Without storage, progress lasts until the page closes.
   }
+}
+
+/** Whether the tour was finished or left, so that it does not open by itself again. */
+export function isOver(): boolean {
+  const here = read('sessionStorage', PLACE);
+  return here === null ? read('localStorage', PLACE) !== null : here === OVER;
+}
+
+export function markOver(): void {
+  write('sessionStorage', PLACE, OVER);
+  write('localStorage', PLACE, 'seen');
+}
+
+/** The anchor to resume at, if this tab is in the middle of the tour. */
+export function savedAnchor(): string | undefined {
+  const saved = read('sessionStorage', PLACE) ?? '';
+  if (/^[1-8]$/.test(saved)) return `story${Number(saved) + 1}`;
+  return saved.startsWith('story') ? saved : undefined;
+}
+
+export const saveAnchor = (anchor: string): void => write('sessionStorage', PLACE, anchor);
+
+const stored = (): URLSearchParams => new URLSearchParams(read('localStorage', ANSWERS) ?? '');
+
+/** Whether every case has been answered. */
+export const isComplete = (): boolean => stored().get('complete') === 'true';
+
+export const savedAnswers = (): Map<string, Choice> =>
+  new Map([...stored()].filter((entry): entry is [string, Choice] => entry[1] === 'hold' || entry[1] === 'redrive'));
+
+export function saveAnswers(answers: Map<string, Choice>, complete: boolean): void {
+  write('localStorage', ANSWERS, String(new URLSearchParams([['version', '1'], ...answers, ['complete', String(complete)]])));
 }

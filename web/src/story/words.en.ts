@@ -1,106 +1,157 @@
-// The words of the story, in English.
-import type { StoryGate } from './gates.ts';
-import { counted } from '../text/counted.ts';
+// The text of the tour, in English.
+import type { CaseName } from './cases.ts';
 
-/** A short sentence, and a longer one below it. */
-export type Lines = readonly [string, string];
+/** `times` says how often the customer was charged. */
+type Outcome = (times: string) => string;
 
-export interface GateWords {
-  asks: Lines;
-  accident: Lines;
-  holds: Lines;
+interface CaseWords {
+  title: string;
+  setup: (originalId: string) => string;
+  hold: Outcome;
+  redrive: Outcome;
+  /** The same redrive with the gate on; absent where redriving is correct. */
+  gated?: Outcome;
+  takeaway: string;
 }
 
-const gates: Record<StoryGate, GateWords> = {
-  quarantined: {
-    asks: ['A dead letter.', 'The consumer charges the customer for each letter. It failed with this one, so the queue put it aside.'],
-    accident: ['Charged twice.', 'The queue was still trying the same letter.'],
-    holds: ['Stopped. Nobody is charged.', 'Gate 1 asks: has the queue given it up?'],
-  },
-  approval: {
-    asks: ['This time the queue has given it up.', 'Send it again?'],
-    accident: ['Charged, and nobody had said yes.', 'Who answers for it when the customer asks?'],
-    holds: ['Stopped, until somebody says yes.', 'Gate 2 asks: who approved this?'],
-  },
-  remediation: {
-    asks: ['Approved, and “it is fixed”.', 'Send it again?'],
-    accident: ['It failed a fourth time.', 'The letter is in schema 2, the consumer reads only 1. Its one redrive is spent.'],
-    holds: ['Stopped, and the redrive is saved.', 'Gate 3 asks: can the consumer read it now?'],
+const cases: Record<CaseName, CaseWords> = {
+  dead_letter: {
+    title: 'A dead letter',
+    setup: () => 'The fix is deployed and on-call has approved. Redrive sends the message back for one more attempt. Hold leaves it in the DLQ.',
+    hold: () => 'The customer never got their review.',
+    redrive: (times) => `The fixed consumer processed the order, and the customer was charged ${times}.`,
+    takeaway: 'Normal recovery has two steps: fix the cause, then redrive once. Eight checks, called gates, confirm that the redrive is safe.',
   },
   known_effect: {
-    asks: ['Every gate says yes.', 'Send it again?'],
-    accident: ['Charged twice, with one letter.', 'The third try had worked. Only its answer got lost.'],
-    holds: ['Stopped, until somebody has looked.', 'Gate 4 asks: do we know what the last try did?'],
+    title: 'A payment timed out',
+    setup: () => 'On the last attempt, the call to the payment provider timed out. The log says “failed”. The provider is back up, and the customer is waiting.',
+    hold: () => 'You asked the provider: the payment went through, and only the response was lost. A redrive would be a double charge.',
+    redrive: (times) => `The customer was charged ${times}. The last attempt had succeeded; only its response was lost.`,
+    gated: () => 'Gate 4 refuses, so there is no double charge. Next, ask the provider whether this operation ID was charged.',
+    takeaway: 'Gate 4, Known effect: a timeout does not prove failure. If the side effect is unknown, hold and check. If it already happened, do not redrive.',
+  },
+  remediation: {
+    title: 'The ticket says “fixed”',
+    setup: () => 'The schema fix is merged and the ticket is closed. Compare the schema that the message needs with what the running consumer supports.',
+    hold: () => 'The fix was merged but never deployed. The redrive budget is still unused.',
+    redrive: () => 'The fix was never deployed. The message failed again and used up its redrive budget.',
+    gated: () => 'Gate 3 refuses, and the redrive budget stays unused. Now deploy the fix and go back to the decision.',
+    takeaway: 'Gate 3, Remediation: a poison message fails the same way every time. Redrive only when the running consumer can process it.',
+  },
+  no_effect: {
+    title: 'Another timeout',
+    setup: () => 'This payment call timed out too. A teammate looked up the operation ID at the provider: the request was rejected, and nothing is pending.',
+    hold: () => 'There was nothing left to check.',
+    redrive: (times) => `The earlier attempts had no side effect, so the customer was charged ${times}.`,
+    takeaway: 'Once the downstream system confirms that there was no side effect, gate 4 passes. Holding any longer only delays the customer.',
+  },
+  approval: {
+    title: 'Another team’s queue',
+    setup: () => 'You find this message in the billing team’s DLQ. Their consumer is healthy again. You asked in their channel and have no reply yet.',
+    hold: () => 'Billing replies that the customer is disputing this order. The decision is theirs.',
+    redrive: () => 'You charged for an order that billing knew was in dispute, and nobody had authorized it.',
+    gated: () => 'Gate 2 refuses until someone who owns the queue approves the redrive.',
+    takeaway: 'Gate 2, Approval: a redrive changes production data. Someone who knows the context must authorize it and be accountable.',
+  },
+  quarantined: {
+    title: 'An alert fires',
+    setup: () => 'A message is failing, and the consumer has just been fixed. A teammate suggests redriving a copy from the log. Check where the original is.',
+    hold: (times) => `You sent no copy. The queue retried the original by itself, and the customer was charged ${times}.`,
+    redrive: (times) => `Your copy succeeded, and so did the queue’s retry of the original. The customer was charged ${times}.`,
+    gated: (times) => `Gate 1 refuses the copy. The queue still retries the original, so the customer is charged ${times}.`,
+    takeaway: 'Gate 1, Quarantined: redrive only from the DLQ. While the queue is still retrying a message, a redrive creates a duplicate.',
   },
   age: {
-    asks: ['This one has waited a while.', 'Send it again?'],
-    accident: ['Charged, and too late.', '12 ticks old: nobody needs this review any more.'],
-    holds: ['Stopped: its time is over.', 'Gate 5 asks: is it younger than 12 ticks?'],
+    title: 'After the weekend',
+    setup: () => 'This order waited for a fix all weekend. It is valid while its age is below its time to live (TTL). The lab measures time in ticks.',
+    hold: () => 'The order has expired. Ask the customer whether they still want it.',
+    redrive: () => 'The order had expired. The customer paid for a review that they no longer need.',
+    gated: () => 'Gate 5 refuses because the age has reached the TTL. The customer is not charged.',
+    takeaway: 'Gate 5, Age: a request can go stale. Age counts from creation, and a redrive never resets it.',
   },
   identity: {
-    asks: ['Read its name.', 'Send it again?'],
-    accident: ['The wrong job ran.', 'Somebody had changed the id.'],
-    holds: ['Stopped: this is another job.', 'Gate 6 asks: is it still the same operation?'],
+    title: 'Exported and imported',
+    setup: (id) => `A script exported the DLQ and imported it again. The producer created this order with the operation ID ${id}.`,
+    hold: () => 'The script replaced the operation ID. Restore the original before you redrive.',
+    redrive: () => 'The charge was recorded under another ID. The original order still looks unpaid and could be charged again.',
+    gated: () => 'Gate 6 refuses because the operation ID differs from the original.',
+    takeaway: 'Gate 6, Identity: the operation ID is the idempotency key. If it changes, downstream systems cannot detect a duplicate.',
+  },
+  near_expiry: {
+    title: 'A slow fix',
+    setup: () => 'The fix took a long time, and this is the oldest message in the DLQ. The consumer is idle and would process it immediately.',
+    hold: () => 'There had been enough time to process it.',
+    redrive: (times) => `The order was processed within its TTL, and the customer was charged ${times}.`,
+    takeaway: 'An old message is still valid until it reaches its TTL. The clock keeps running during a hold, so every hold needs an owner and a deadline.',
   },
   body: {
-    asks: ['Look at its stripes.', 'Send it again?'],
-    accident: ['The wrong video.', 'One byte had changed: V-17 became V-18.'],
-    holds: ['Stopped: not the letter that was sent.', 'Gate 7 asks: is every byte as it was?'],
+    title: 'Opened in an editor',
+    setup: () => 'Someone opened the body while debugging. A body hash is a fingerprint of its content. Compare the current hash with the one that was sent.',
+    hold: () => 'The hashes differ: one character of the video ID was changed.',
+    redrive: () => 'One character of the video ID had changed. The customer paid for a review of the wrong video.',
+    gated: () => 'Gate 7 refuses because the body hash differs from the original.',
+    takeaway: 'Gate 7, Body: an edited body is a different request. Fix the consumer, or have the producer send a new message.',
+  },
+  same_hash: {
+    title: 'Restored from a log',
+    setup: () => 'A damaged body was restored from the producer’s log. Its JSON keys are now in a different order. Compare the body hashes.',
+    hold: () => 'The hashes matched all along.',
+    redrive: (times) => `The hashes match, so it is the same request. The customer was charged ${times}.`,
+    takeaway: 'The hash is computed from canonical JSON. Key order and spacing do not change it; a changed value does.',
   },
   redrive_budget: {
-    asks: ['This one has been here before.', 'Send it again?'],
-    accident: ['Charged twice, once more.', 'It had been redriven already.'],
-    holds: ['Stopped: one redrive is all it has.', 'Gate 8 asks: is a redrive left?'],
+    title: 'Back in the DLQ',
+    setup: () => 'The DLQ was restored from a backup, and this message looks familiar. Its side-effect check dates from before the backup.',
+    hold: () => 'This message was already redriven and processed. The backup brought it back.',
+    redrive: (times) => `It had already been redriven and processed. The customer was charged ${times}.`,
+    gated: (times) => `Gate 8 refuses because the budget is used up. The customer is charged only ${times}.`,
+    takeaway: 'Gate 8, Redrive budget: unlimited redrives are just a slower retry loop. The budget limits the damage when other evidence is wrong.',
   },
   final: {
-    asks: ['Eight gates say yes, at tick 11.', 'Send it again?'],
-    accident: ['Too late after all.', 'It waited for the consumer. At tick 12 the yes was old.'],
-    holds: ['Stopped at the consumer’s door.', 'Five questions are asked again before anything is counted.'],
+    title: 'A busy consumer',
+    setup: () => 'The consumer has a backlog, so a redriven message would wait until the next tick. Consider the evidence as it will be by then.',
+    hold: () => 'All eight gates pass now, but the message would expire while it waits for the consumer.',
+    redrive: () => 'All eight gates passed, but the order expired in the backlog. The customer was charged anyway.',
+    gated: () => 'The redrive passes, and then the final Age gate refuses at consume. The customer is not charged.',
+    takeaway: 'Final gates: inputs can change between check and use. The consumer checks side effect, age, identity, body and schema again.',
   },
 };
 
 export const words = {
-  gates,
-  title: 'The first dead letter',
-  choices: 'What to do',
-  hold: ['HOLD', 'leave it, look first'] as Lines,
-  redrive: ['REDRIVE', 'send it once more'] as Lines,
-  back: ['← Back', 'before you pressed'] as Lines,
-  backToMend: ['← Back', 'and mend the consumer'] as Lines,
-  backOfHeld: ['← Back', 'the only way out of HELD'] as Lines,
-  gate: ['Put a gate there', 'so that it stops next time'] as Lines,
-  next: ['Next case →', ''] as Lines,
-  free: ['Now it is yours →', 'play with all of it'] as Lines,
-  left: (gates: number): string => (gates === 0 ? 'one last door' : gates === 1 ? '1 more gate to find' : `${gates} more gates to find`),
-  skip: 'Skip to free play',
-  spared: 'You held it: no harm done.',
-  without: (accident: string): string => `What a redrive would have brought: ${accident}`,
-  mend: ['Mend the consumer.', 'Never the letter. Touch the consumer.'] as Lines,
-  mended: ['Now the consumer reads schema 2.', 'Send it again.'] as Lines,
-  unstopped: ['No gate stops it.', 'What do you know that they do not?'] as Lines,
-  success: ['Charged once.', 'Three gates, and one letter delivered.'] as Lines,
-  reads: (schema: number): string => `reads schema ${schema}`,
-  queue: 'queue',
-  dlq: 'dead-letter queue',
-  consumer: 'consumer',
-  question: 'Can the consumer read it now?',
-  learns: (schema: number): string => `let it read schema ${schema}`,
-  readsTitle: 'reads',
-  customer: 'customer',
-  charged: (times: number): string => `charged ${times}×`,
-  wouldCharge: (times: number): string => `if sent: ${times}×`,
-  unknownCharge: 'charged ?×',
-  places: {
-    tray: 'lies in the dead-letter queue',
-    road: 'is on its way to the consumer',
-    consumer: 'is at the consumer',
-    held: 'is held',
+  title: 'Why each gate exists',
+  setup: 'You are on call. Read the evidence, then hold or redrive. No gate protects you until you turn it on.',
+  intro: 'This message orders a video review and charges the customer. If it keeps failing, the queue moves it to the dead-letter queue (DLQ).',
+  cases,
+  count: (number: number, all: number): string => `Case ${number} of ${all}`,
+  allCases: 'Cases',
+  evidence: {
+    title: 'Evidence',
+    schemas: (own: string, supported: string): string => `Needs ${own}, supports ${supported}`,
+    hashes: (now: string, sent: string): string => `Hash ${now}, sent ${sent}`,
   },
-  picture: (id: string, place: string, tries: number): string => `The letter ${id} ${place}. It was tried ${tries === 1 ? 'once' : `${tries} times`}.`,
-  alsoInQueue: 'The queue has a copy of it and still tries.',
-  noAnswer: 'Its last try gave no answer.',
-  schemas: (own: string, read: string): string => `It is in schema ${own}; the consumer reads ${read}.`,
-  aged: (age: number, ttl: number): string => `It is ${counted(age, 'tick')} old and may live ${ttl}.`,
-  otherStripes: 'Its stripes differ from the original.',
-  gatesStand: (gates: number): string => `Gates that stand: ${gates}.`,
+  prompts: {
+    queued: 'Press Receive to deliver the message to the consumer.',
+    deadLettered: 'The attempts are exhausted, so the message moved to the DLQ. Nothing retries it now. Fix the cause first.',
+    evidence: 'Check the evidence. Hold or redrive? No gate will stop a mistake.',
+    fixed: 'The consumer now reads this schema, and all eight gates pass. Press Redrive.',
+  },
+  correct: 'Correct.',
+  unsafe: 'Unsafe redrive.',
+  needless: (age: number): string => `Needless hold. It was safe to redrive, but it stayed in the DLQ and expired at ${age} ticks.`,
+  lost: 'Order lost',
+  recovered: (times: string): string => `The unchanged message was processed, and the customer was charged ${times}.`,
+  actions: {
+    fix: 'Fix the consumer',
+    gate: 'Replay with the gate on',
+    finalGates: 'Replay with final gates on',
+    whatIf: 'Redrive instead',
+    next: 'Next case',
+    recap: 'See the recap',
+    leave: 'Open the lab',
+  },
+  grades: { open: 'not answered', correct: 'correct', unsafe: 'unsafe redrive', needless: 'needless hold' },
+  recap: 'Recap: redrive when the evidence is complete, and hold when it is not',
+  ending: 'In the lab, all gates are on and you control their inputs.',
+  score: (correct: number, all: number, unsafe: number, needless: number): string =>
+    `Correct first choices: ${correct} of ${all}. Unsafe redrives: ${unsafe}. Orders lost to needless holds: ${needless}.`,
 };

@@ -1,6 +1,6 @@
 // The words around the brief of the lesson's page in English.
 export const words = {
   copy: 'Copy the brief',
-  copied: 'The brief is copied.',
-  notCopied: 'The brief is marked: copy it by hand.',
+  copied: 'Brief copied.',
+  notCopied: 'Could not copy. The brief is selected, so you can copy it manually.',
 };

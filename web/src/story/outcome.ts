@@ -1,0 +1,47 @@
+// What a step of the tour led to: the result in words, the customer's charges, and the arrows taken.
+import { html, type TemplateResult } from 'lit';
+import type { LabScreen, Transition } from '../engine/view.ts';
+import type { LabWords } from '../labs/lifecycle/texts.ts';
+import type { Announcement } from '../parts/answer.ts';
+import type { Text } from '../text/en.ts';
+import type { Case, Step } from './cases.ts';
+import type { StoryText } from './texts.ts';
+
+export function resultOf({ name, correct }: Case, step: Step, { view, charged }: LabScreen, lab: LabWords, words: StoryText): Announcement {
+  const own = words.cases[name];
+  const times = lab.times(charged);
+  const say = (sentence: string, tone: Announcement['tone'] = ''): Announcement => ({ code: '', words: sentence, tone });
+  switch (step) {
+    case 'failed':
+    case 'failedAgain':
+      return say(lab.attemptFailed(view.record.receives_this_cycle, view.policy.receive_budget));
+    case 'hold':
+      return correct === step
+        ? say(`${words.correct} ${own.hold(times)}`, 'good')
+        : say(`${words.needless(view.record.age)} ${own.hold(times)}`, 'held');
+    case 'redrive':
+      return correct === step
+        ? say(`${words.correct} ${own.redrive(times)}`, 'good')
+        : say(`${words.unsafe} ${own.redrive(times)}`, 'held');
+    case 'gated':
+      return say(own.gated?.(times) ?? '', 'good');
+    case 'recovered':
+      return say(words.recovered(times), 'good');
+    default:
+      return say(words.prompts[step]);
+  }
+}
+
+/** One coin is one charge. `isLost`: a safe message expired on hold. */
+export function customer({ charged, view }: LabScreen, isLost: boolean, text: Text, lab: LabWords, words: StoryText): TemplateResult {
+  return html`<p class="customer">
+    <span>${lab.charged}: <b>${lab.times(charged)}</b>${Array.from({ length: charged ?? 0 }, () => html`<i class="coin"></i>`)}</span>
+    ${isLost ? html`<b class="changed">${words.lost}</b>` : html`<span>${text.counters.total}: <b>${view.record.total_receives}</b></span>`}
+  </p>`;
+}
+
+/** The arrows of the steps that `screen` adds to `before`. */
+export function movedSince(before: LabScreen, { moments, path }: LabScreen): Transition[] {
+  const states = moments.slice(before.moments.length - 1).map(({ state }) => state);
+  return states.flatMap((state, index) => path.find(({ from, to }) => from === state && to === states[index + 1]) ?? []);
+}
