@@ -126,10 +126,13 @@ export class CheckLabElement extends LabShell {
     tell.play(this, link, isUnasked);
   }
 
-  protected content(): TemplateResult | typeof nothing {
+  protected override render(): TemplateResult | typeof nothing {
+    return this.#search.hasFailed ? nothing : super.render();
+  }
+
+  protected content(): TemplateResult {
     const { text, language, compact, link, way } = this;
     const search = this.#search;
-    if (search.hasFailed) return nothing;
     const words = checkTexts[language];
     const context: CheckContext = { search, choice: rulesIn(link), text, words, choose: this.#choose, play: (run) => void this.#play(run, false) };
     const views = way ? html`<div class="buttons views">${otherViews('check', link, way, text)}</div>` : nothing;
@@ -141,6 +144,7 @@ export class CheckLabElement extends LabShell {
         .subject=${this.subject}
         .compact=${compact}
         .load=${this.#load}
+        .onShare=${this.share}
         .start=${this.opened}
         @dlq-lab-link=${this.#onLink}
         @dlq-lab-step=${this.#onStep}
