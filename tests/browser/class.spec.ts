@@ -1,18 +1,26 @@
 // A question to a class: pupils predict on their phones, and their codes come back in a chat that somebody copied.
 import type { Page } from '@playwright/test';
-import { expect, testOf, turnTo } from './lab.ts';
+import { expect, Lab, testOf, turnTo } from './lab.ts';
 import { classTexts } from './words.ts';
 
 const words = classTexts.en;
 
 const test = testOf('class', (page) => expect(page.locator('dlq-lab-class .card').first()).toBeVisible());
 
+/** The question shows the inputs, but no verdict and nothing that points at the failing gate. */
+async function expectNoSpoiler(page: Page): Promise<void> {
+  const lab = new Lab(page, 'en');
+  await expect(page.getByRole('img', { name: lab.words.verdicts.hidden })).toHaveCount(8);
+  await expect(lab.answer).not.toContainText(/effect|HELD/i);
+}
+
 /** Opens the link of a question as a pupil, predicts this end, and gives the code. */
 async function predict(phone: Page, link: string, end: string): Promise<string> {
   // The next pupil begins anew.
   await phone.goto('about:blank');
   await phone.goto(link);
-  await phone.getByRole('button', { name: /redrive$/ }).click();
+  await expectNoSpoiler(phone);
+  await new Lab(phone, 'en').press('redrive');
   await phone.getByRole('button', { name: new RegExp(`^${end}`) }).click();
   const code = await phone.getByRole('group', { name: words.code }).getByText(/^dlqa1\./).textContent();
   return code ?? '';
@@ -20,6 +28,12 @@ async function predict(phone: Page, link: string, end: string): Promise<string> 
 
 test('every pupil is in the picture by name, also from a messy chat, and the right answer comes last', async ({ page, opened }) => {
   await opened();
+  await expect(page.locator('.steps h3')).toHaveText(words.steps.map((step, at) => `${at + 1}. ${step}`));
+  await expectNoSpoiler(page);
+  const questions = page.getByRole('combobox', { name: words.question });
+  await expect(questions).not.toContainText('side effect');
+  await page.getByRole('checkbox', { name: words.showTopics }).check();
+  await expect(questions).toContainText('side effect');
   const link = await page.getByRole('textbox', { name: words.link }).inputValue();
   const phone = await page.context().newPage();
   await phone.setViewportSize({ width: 390, height: 844 });

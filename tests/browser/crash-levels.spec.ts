@@ -126,5 +126,5 @@ test('a wrong way is told why and played, going back leads out of it, and a solv
   await run(page, 'en', levels[0]?.level as CrashLevel);
   await expect(state).toContainText(stories.en['second-time']?.done ?? '');
   await opened('second-time');
-  await expect(page.getByText('All levels · Solved 1 of 12.')).toBeVisible();
+  await expect(page.getByText(levelsTexts.en.solvedOf(1, 12))).toBeVisible();
 });

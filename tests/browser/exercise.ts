@@ -19,16 +19,15 @@ export async function expectSolved(place: Place, count: number): Promise<void> {
 }
 
 export async function solveFirstContact(place: Place): Promise<void> {
-  await place.getByRole('button', { name: /receive_cycle$/ }).press('Enter');
+  await place.locator('[data-action=receive_cycle]').press('Enter');
   await expect(place.getByRole('textbox', { name: words.code })).toHaveValue(/^dlq1\.first-contact\./);
 }
 
 export async function solvePassingFault(place: Place): Promise<void> {
-  const receive = place.getByRole('button', { name: /receive_once$/ });
+  const receive = place.locator('[data-action=receive_once]');
   await receive.press('Enter');
   await receive.press('Enter');
-  await place.locator('.hand.consumer').press('Enter');
-  await place.getByRole('checkbox', { name: '2', exact: true }).press(' ');
+  await place.getByRole('checkbox', { name: 'v2', exact: true }).press(' ');
   await receive.press('Enter');
   await expect(place.getByRole('textbox', { name: words.code })).toHaveValue(/^dlq1\.passing-fault\./);
 }

@@ -119,20 +119,14 @@ test.describe('by keyboard in Thai', () => {
 
 test('a wrong way is told why, with what each run has shown, and a solved level is known after a reload', async ({ page, opened }) => {
   await opened('room-to-read');
-  await expect(state(page)).toHaveText('2 of 3 met');
+  await expect(state(page)).toHaveText(levelsTexts.en.goalsMet(2, 3));
   await set(page, 'w16');
   await expect(state(page)).toContainText(stories.en['room-to-read']?.wrong['idle'] ?? '');
   await expect(page.locator('.goals li').nth(1)).toContainText('In the runs: 12, 12, 12.');
-  await page.getByRole('button', { name: levelsTexts.en.again }).click();
-  await expect(state(page)).toHaveText('2 of 3 met');
+  await page.locator('.brief').getByRole('button', { name: levelsTexts.en.again }).click();
+  await expect(state(page)).toHaveText(levelsTexts.en.goalsMet(2, 3));
   await solve(page, 'en', 'room-to-read', levels[1]?.level as FlowLevel);
   await expect(state(page)).toContainText(stories.en['room-to-read']?.done ?? '');
-  const code = await page.getByRole('textbox', { name: levelsTexts.en.code }).inputValue();
   await opened('the-storm');
-  await expect(page.getByText('All levels · Solved 1 of 9.')).toBeVisible();
-  // A teacher sees the same code replayed.
-  await page.getByText(levelsTexts.en.teacher).click();
-  await page.getByRole('textbox', { name: levelsTexts.en.teacherList }).fill(`Malee, ${code}\nnothing`);
-  await page.getByRole('button', { name: levelsTexts.en.check, exact: true }).click();
-  await expect(page.getByText(levelsTexts.en.counted(1, 2))).toBeVisible();
+  await expect(page.getByText(levelsTexts.en.solvedOf(1, 9))).toBeVisible();
 });

@@ -1,9 +1,10 @@
-// The levels as learners and teachers use them: one of each kind is solved by keyboard and without the picture, and codes are checked.
+// The lifecycle exercises: one of each kind is solved by keyboard, feedback stays in view, and progress is saved.
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import type { Level } from '../../web/src/engine/levels.ts';
 import type { Story } from '../../web/src/text/levels.ts';
+import { completionCodes, expectSolved } from './exercise.ts';
 import { expect, firsts, Lab, test as base, whole } from './lab.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
 import { levelsTexts, storiesOf } from './words.ts';
@@ -14,7 +15,7 @@ const json = <T>(relative: string) => JSON.parse(readFileSync(path(relative), 'u
 const files = readdirSync(path('../../web/levels')).filter((file) => file.endsWith('.json')).sort();
 const levels = files.map((file) => ({ name: file.replace(/^\d+-|\.json$/g, ''), level: json<Level>(`../../web/levels/${file}`) }));
 
-const stories = storiesOf('levels');
+const stories = storiesOf<Story & { goals: string[] }>('levels');
 
 /** Opens a level and fails on anything in the console. */
 const test = base.extend<{ level: (name: string) => Promise<Lab> }>({
@@ -39,54 +40,33 @@ async function use(control: Locator, key = 'Enter'): Promise<void> {
   await control.press(key);
 }
 
-async function type(field: Locator, value: string): Promise<void> {
-  await field.focus();
-  await field.press('ControlOrMeta+a');
-  await field.pressSequentially(value);
-}
-
-/** Opens the part of the picture that turns a fact, if it is not. */
-async function touch(lab: Lab, part: string): Promise<void> {
-  const hand = lab.page.locator(`.hand.${part}`);
-  if ((await hand.getAttribute('aria-expanded')) === 'false') await use(hand);
-}
-
-/** Does a step as a link writes it, by keyboard. */
-async function step(lab: Lab, step: string, foretold: string | undefined): Promise<void> {
-  const { page, text } = lab;
-  const moves = { o: 'receive_once', c: 'receive_cycle', d: 'redrive', k: 'consume' } as const;
-  const letter = step.charAt(0);
-  if (letter in moves) {
-    await use(lab.move(moves[letter as keyof typeof moves]));
-    if (foretold) await use(page.getByRole('button', { name: foretold }).first());
-    // The key that cuts a playing picture short does nothing when none plays.
-    await use(page.locator('.hand').first(), 's');
-    await expect(lab.button(text.lab.skip)).toBeHidden();
-  } else if (letter === 's') {
-    await touch(lab, 'consumer');
-    for (const schema of [1, 2, 3]) {
-      const box = page.getByRole('checkbox', { name: String(schema), exact: true });
-      if ((await box.isChecked()) !== step.slice(1).split('-').includes(String(schema))) await use(box, 'Space');
-    }
-  } else if (letter === 'n') {
-    await touch(lab, 'age');
-    const clock = page.getByRole('spinbutton', { name: text.controls.clock });
-    await type(clock, step.slice(1));
-    await clock.press('Enter');
-  } else {
-    const controls: Record<string, [part: string | undefined, Locator, key: string]> = {
-      a: ['approval', page.getByRole('checkbox', { name: text.controls.approved }), 'Space'],
-      f: ['remediation', page.getByRole('checkbox', { name: text.controls.remediationFixed }), 'Space'],
-      u: ['known_effect', page.getByRole('checkbox', { name: text.controls.effectUnknown }), 'Space'],
-      v: ['known_effect', page.getByRole('checkbox', { name: text.controls.effectUnknown }), 'Space'],
-      t: [undefined, page.locator('.hand.tick'), 'Enter'],
-      x: ['body', lab.button(text.controls.changeOneByte), 'Enter'],
-    };
-    const [part, control, key] = controls[letter] ?? [];
-    if (!control) throw new Error(`say here how a learner does ${step}`);
-    if (part) await touch(lab, part);
-    await use(control, key);
+/** Does a step as a submission writes it, by keyboard. */
+async function step(lab: Lab, step: string, foretold?: string): Promise<void> {
+  const { page, text, words: { inputs } } = lab;
+  if (step.startsWith('n')) {
+    const clock = lab.gate('age').getByRole('slider');
+    await use(clock, 'End');
+    for (let tick = Number(await clock.inputValue()); tick > Number(step.slice(1)); tick--) await clock.press('ArrowLeft');
+    return;
   }
+  const controls: Record<string, Locator> = {
+    o: lab.move('receive_once'),
+    c: lab.move('receive_cycle'),
+    d: lab.move('redrive'),
+    k: lab.move('consume'),
+    hold: lab.move('hold'),
+    's1-2': lab.checkbox('v2'),
+    a: lab.checkbox(inputs.approved),
+    f: lab.checkbox(inputs.fixed),
+    u: page.getByRole('radio', { name: inputs.effects.unknown }),
+    v: page.getByRole('radio', { name: inputs.effects.none }),
+    t: lab.gate('age').getByRole('button', { name: text.actions.tick }),
+    x: lab.gate('body').getByRole('radio', { name: inputs.changed }),
+  };
+  const control = controls[step];
+  if (!control) throw new Error(`say here how a learner does ${step}`);
+  await use(control, 'Space');
+  if (foretold) await use(page.getByRole('button', { name: foretold }).first());
 }
 
 /** One field after the other: the Enter key goes on to the next that is not right yet. */
@@ -114,7 +94,7 @@ async function solve(lab: Lab, { kind, predict, start, solution }: Level): Promi
     const groups = page.locator('.switches fieldset');
     for (const [group, letter] of ['r', 'f'].entries()) {
       for (const number of marks(start?.rules ?? '', letter)) {
-        if (!marks(answers, letter).includes(number)) await use(groups.nth(group).getByRole('checkbox').nth(Number(number) - 1), 'Space');
+        if (!marks(answers, letter).includes(number)) await use(groups.nth(group).getByRole('checkbox', { name: `${number}.` }), 'Space');
       }
     }
     await use(lab.button(levelsTexts[language].tryAll));
@@ -129,17 +109,12 @@ async function solve(lab: Lab, { kind, predict, start, solution }: Level): Promi
 const ofMessages = levels.filter(({ level }) => level.start?.subject === undefined);
 const chosen = firsts(ofMessages, ({ level: { kind, predict, solution } }) => [kind, predict, ...(solution.steps ?? '').split('~').map((step) => step.charAt(0))]);
 
-test.describe('in Thai, without the picture', () => {
+test.describe('in Thai', () => {
   test.use({ language: 'th' });
 
   test('each kind of level is solved by keyboard', async ({ page, level: open }) => {
     for (const { name, level } of chosen) {
       const lab = await open(name);
-      if (level.kind !== 'trace' && level.kind !== 'rules') {
-        const picture = page.getByRole('checkbox', { name: lab.text.lab.showPicture });
-        if (await picture.isChecked()) await use(picture, 'Space');
-        await expect(lab.picture).toBeHidden();
-      }
       const code = page.getByRole('textbox', { name: levelsTexts.th.code });
       await expect(code).toBeHidden();
       await solve(lab, level);
@@ -150,57 +125,66 @@ test.describe('in Thai, without the picture', () => {
   });
 });
 
-async function code(page: Page, lab: Lab): Promise<string> {
-  await step(lab, 'c', undefined);
-  return page.getByRole('textbox', { name: levelsTexts.en.code }).inputValue();
-}
-
 test('a wrong way is told why, hints help, and a level can be begun again', async ({ page, level }) => {
   await test.step('a wrong way is told why, and the way back is open', async () => {
     const lab = await level('last-tick');
     const state = page.getByRole('status', { name: levelsTexts.en.state });
     const story = stories.en['last-tick'] as Story;
-    await step(lab, 'n12', undefined);
-    await step(lab, 'd', undefined);
+    await step(lab, 'n12');
+    await step(lab, 'd');
     await expect(state).toContainText(story.wrong['too-late'] ?? '');
-    for (const _ of 'dn') await page.locator('.hand').first().press('b');
+    await use(lab.move('rewind'));
     await expect(state).not.toContainText(story.wrong['too-late'] ?? '');
-    for (const one of ['n11', 'd', 't', 'k']) await step(lab, one, undefined);
+    for (const one of ['n11', 'd', 't', 'k']) await step(lab, one);
     await expect(state).toContainText(story.done);
   });
   await test.step('hints come one at a time, and only what the level allows is there', async () => {
     const lab = await level('first-contact');
     const story = stories.en['first-contact'] as Story;
-    await page.getByRole('button', { name: 'Hint 1 of 2' }).click();
+    await page.getByRole('button', { name: levelsTexts.en.hint(1, 2) }).click();
     await expect(page.getByText(story.hints[0] ?? '')).toBeVisible();
     await expect(page.getByText(story.hints[1] ?? '')).toBeHidden();
-    await step(lab, 'o', undefined);
+    await step(lab, 'o');
     await lab.button(levelsTexts.en.again).click();
     await expect(lab.answer).toContainText('READY');
     // Only what the level allows is there.
     await expect(lab.move('redrive')).toBeHidden();
-    await expect(page.getByRole('checkbox', { name: lab.text.controls.approved })).toBeHidden();
+    await expect(page.getByRole('checkbox', { name: lab.words.inputs.approved })).toBeHidden();
   });
-  await test.step('starting over says where the level begins', async () => {
+  await test.step('a correct step gets guidance, and Reset returns to the start of the exercise', async () => {
     const lab = await level('way-back');
-    await lab.press('redrive');
-    await lab.button(`${lab.text.actions.restart} restart`).click();
-    await expect(lab.answer).toContainText(lab.text.answer.restarted('QUARANTINED', 3));
+    for (const one of ['a', 'f', 's1-2', 'd']) await step(lab, one);
+    await expect(page.getByRole('status', { name: levelsTexts.en.state })).toHaveText('Good. Now consume it.');
+    await lab.move('reset').click();
+    await lab.expectState('QUARANTINED');
+  });
+  await test.step('Reset keeps the message that an exercise brings', async () => {
+    const lab = await level('schema-three');
+    await lab.move('reset').click();
+    await expect(lab.gate('remediation')).toContainText('v3');
+    for (const one of ['a', 'f', 'd']) await step(lab, one);
+    await expect(page.getByRole('status', { name: levelsTexts.en.state })).toContainText(levelsTexts.en.passed);
   });
 });
 
-test('what was done outlives a reload, and a teacher checks its code', async ({ page, level }) => {
+test('what was done outlives a reload', async ({ page, level }) => {
   await test.step('a level whose note is missing says so, and a note that was begun is kept', async () => {
     const lab = await level('hold-note');
     const state = page.getByRole('status', { name: levelsTexts.en.state });
     await expect(state).toContainText(levelsTexts.en.noteMet(0, 1));
-    for (const one of ['a', 'f', 'd']) await step(lab, one, undefined);
+    for (const one of ['a', 'f', 'hold']) await step(lab, one);
     await expect(state).toContainText(levelsTexts.en.goalsMet(2, 2));
     await expect(state).toContainText(levelsTexts.en.noteMet(1, 10));
     await lab.button(levelsTexts.en.writeNote).click();
     const field = page.locator('.note-form').getByRole('textbox');
     await expect(field).toBeFocused();
     await field.fill('video-review-17');
+    // Browsing the history for facts does not take the hold back.
+    await page.locator('.moment button').first().click();
+    await expect(state).toContainText(levelsTexts.en.noteMet(2, 10));
+    await lab.button(levelsTexts.en.toMessage).click();
+    await expect(lab.answer).toContainText(lab.words.holding);
+    await expect(state).toContainText(levelsTexts.en.noteMet(2, 10));
     await page.reload();
     await lab.button(levelsTexts.en.writeNote).click();
     await expect(field).toHaveValue('video-review-17');
@@ -210,67 +194,53 @@ test('what was done outlives a reload, and a teacher checks its code', async ({ 
     const heard = page.evaluate(
       () => new Promise<{ level: string; code: string }>((done) => document.addEventListener('dlq-lab-level-passed', (event) => done((event as CustomEvent).detail), { once: true })),
     );
-    await step(lab, 'c', undefined);
+    await step(lab, 'c');
     expect((await heard).level).toBe('first-contact');
     expect((await heard).code).toMatch(/^dlq1\.first-contact\.1\.c\.\.[\w-]{7}$/);
     await page.reload();
-    const list = page.getByText('All levels · Solved 1 of');
+    const list = page.getByText(levelsTexts.en.solvedOf(1, levels.length));
     await list.click();
-    await expect(page.getByRole('button', { name: '1. First contact ✓ solved' })).toBeVisible();
-    await page.getByRole('button', { name: 'Forget progress' }).click();
-    await expect(page.getByText('All levels · Solved 0 of')).toBeVisible();
-  });
-  await test.step('a pasted class has each code replayed, and is saved as a table that no spreadsheet takes for formulas', async () => {
-    const lab = await level('first-contact');
-    const right = await code(page, lab);
-    await page.getByText('For teachers: check codes').click();
-    const list = [`=HYPERLINK("x") ${right}`, `Anan, ${right.replace('.1.c', '.1.o')}`, '<img src=x onerror=alert(1)>', `old ${right.replace('.1.', '.7.')}`];
-    await page.getByRole('textbox', { name: 'Codes' }).fill(list.join('\n'));
-    await page.getByRole('button', { name: 'Check the codes' }).click();
-    await expect(page.getByText('1 of 4 are right.')).toBeVisible();
-    const rows = page.locator('tbody tr');
-    await expect(rows.nth(0)).toContainText('right');
-    await expect(rows.nth(1)).toContainText('altered or cut');
-    await expect(rows.nth(2)).toContainText('<img src=x onerror=alert(1)>');
-    await expect(rows.nth(2)).toContainText('no code in this line');
-    await expect(rows.nth(3)).toContainText('altered or cut');
-    const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Save as CSV' }).click();
-    const saved = readFileSync(await (await download).path(), 'utf8');
-    expect(saved.split('\r\n')[1]).toContain(`"'=HYPERLINK(""x"")"`);
+    await expect(page.getByRole('button', { name: '1. A poison message ✓ solved' })).toBeVisible();
+    await page.getByRole('button', { name: levelsTexts.en.forget }).click();
+    await expect(page.getByText(levelsTexts.en.solvedOf(0, levels.length))).toBeVisible();
   });
 });
 
-test('on a phone the task, the verdict, the picture and the moves are one view, and nothing covers the moves', async ({ page, level }) => {
-  await test.step('one view holds them all', async () => {
-    await page.setViewportSize({ width: 390, height: 844 });
-    const lab = await level('hold-is-right');
-    const task = page.getByText(stories.en['hold-is-right']?.story ?? '');
-    const state = page.getByRole('status', { name: levelsTexts.en.state });
-    for (const part of [task, state, lab.picture, lab.move('redrive')]) await expect(part).toBeInViewport({ ratio: 0.8 });
-    const goals = page.getByRole('heading', { name: levelsTexts.en.goals });
-    await expect(goals).toBeHidden();
-    await lab.button(levelsTexts.en.whole).click();
-    await expect(goals).toBeVisible();
-  });
-  await test.step('the bar of a level covers no move, wherever the page is scrolled to', async () => {
-    await page.setViewportSize({ width: 360, height: 740 });
-    const lab = await level('first-contact');
-    const move = lab.move('receive_cycle');
-    let seen = 0;
-    for (let top = 0; top < 1500; top += 100) {
-      await page.evaluate((top) => scrollTo(0, top), top);
-      const found = await move.evaluate((button) => {
-        const { left, top, width, height } = button.getBoundingClientRect();
-        const [x, y] = [left + width / 2, top + height / 2];
-        if (y < innerHeight / 2 || y > innerHeight) return 'away';
-        return (button.getRootNode() as ShadowRoot).elementFromPoint(x, y)?.closest('button') === button ? 'free' : 'covered';
-      });
-      expect(found, `scrolled to ${top}`).not.toBe('covered');
-      if (found === 'free') seen += 1;
+test('goals, feedback and Next stay in view with the actions, and the hold exercise is won by holding', async ({ page, level }) => {
+  const words = levelsTexts.en;
+  const lab = await level('hold-is-right');
+  const state = page.getByRole('status', { name: words.state });
+  await lab.effect('unknown');
+  await lab.press('redrive');
+  await expect(state).toContainText(words.wrongWay);
+  await lab.move('rewind').click();
+  for (const number of [1, 2]) await lab.button(words.hint(number, 2)).click();
+  await lab.press('hold');
+  await lab.expectState('QUARANTINED');
+  await expect(state).toContainText(words.passed);
+  await expect(page.getByRole('textbox', { name: words.code })).toHaveValue(/^dlq1\.hold-is-right\.2\.u~hold\./);
+  const parts = [page.getByRole('list', { name: words.goals }), state, lab.button(words.next), lab.move('hold')];
+  for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
+    await page.setViewportSize(viewport);
+    for (const scroll of [() => page.evaluate(() => scrollTo(0, 0)), () => lab.gate('known_effect').scrollIntoViewIfNeeded()]) {
+      await scroll();
+      for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
     }
-    expect(seen).toBeGreaterThan(3);
-  });
+  }
+  await lab.button(words.next).click();
+  await expect(page.getByRole('heading', { name: stories.en['hold-note']?.title ?? '' })).toBeFocused();
+});
+
+test('version 1 codes of the hold exercises count as progress', async ({ page, level }) => {
+  await page.addInitScript((codes) => localStorage.setItem('dlq-lab-levels', codes), completionCodes.join('\n'));
+  await level('hold-is-right');
+  await expectSolved(page, levels.length);
+});
+
+test('every goal has its text in both languages', () => {
+  for (const { name, level } of levels) {
+    for (const texts of Object.values(stories)) expect(texts[name]?.goals, name).toHaveLength(level.goal.length);
+  }
 });
 
 test('where nothing may be kept, the page says so and goes on', async ({ page, level }) => {
@@ -282,8 +252,8 @@ test('where nothing may be kept, the page says so and goes on', async ({ page, l
     });
   });
   const lab = await level('first-contact');
-  await page.getByText('All levels · Solved 0 of').click();
-  await expect(page.getByText('progress ends with it')).toBeVisible();
-  await step(lab, 'c', undefined);
-  await expect(page.getByText('All levels · Solved 1 of')).toBeVisible();
+  await page.getByText(levelsTexts.en.solvedOf(0, levels.length)).click();
+  await expect(page.getByText(levelsTexts.en.notKept)).toBeVisible();
+  await step(lab, 'c');
+  await expect(page.getByText(levelsTexts.en.solvedOf(1, levels.length))).toBeVisible();
 });

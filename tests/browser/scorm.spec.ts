@@ -60,7 +60,7 @@ for (const [version, runtime] of Object.entries(runtimes)) {
     await page.goto(`${course}/`);
     await expect(list(frame)).toContainText(levelsTexts.en.solvedOf(0, levels));
     await expect(frame.getByRole('note')).toHaveCount(0);
-    await frame.getByRole('button', { name: `${texts.en.moves.receive_cycle} receive_cycle` }).press('Enter');
+    await frame.getByRole('button', { name: texts.en.moves.receive_cycle, exact: true }).press('Enter');
     await expect.poll(kept).toMatchObject(runtime.reached);
     // Nothing but the platform remembers.
     await page.goto('about:blank');

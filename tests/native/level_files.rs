@@ -9,6 +9,9 @@ use serde::de::DeserializeOwned;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+/// Starts the key of feedback that the page shows as guidance, not as a mistake.
+pub(crate) const GUIDANCE: &str = "next:";
+
 fn web(place: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../web").join(place)
 }
@@ -75,7 +78,7 @@ impl<'a> Worded<'a> {
         wrong: &'a [Distractor<Goal>],
         more: &[(&'a str, &'a [String])],
     ) -> Self {
-        let mut keys = vec![("wrong", wrong.iter().map(|it| it.key.as_str()).collect())];
+        let mut keys = vec![("wrong", wrong.iter().map(|it| it.key.trim_start_matches(GUIDANCE)).collect())];
         keys.extend(more.iter().map(|(member, names)| (*member, names.iter().map(String::as_str).collect())));
         Worded { name, hints, keys }
     }

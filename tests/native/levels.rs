@@ -194,7 +194,14 @@ fn actions(level: &Level) -> Vec<Action> {
 #[test]
 fn par_is_the_fewest_actions_that_any_way_needs() {
     for (name, level) in all().iter().filter(|(_, level)| matches!(level.kind, Kind::Play | Kind::Note)) {
-        let mut check = Check::new(Play::new(level), Bounds { depth: level.par, ..Bounds::default() });
+        // Hold is no action of the machine. The search uses a refused redrive instead: one step, for the same reason.
+        let mut searched = level.clone();
+        for goal in &mut searched.goal {
+            if let Goal::Ends(outcome) = goal {
+                *outcome = outcome.replace("HOLD", "HELD");
+            }
+        }
+        let mut check = Check::new(Play::new(&searched), Bounds { depth: level.par, ..Bounds::default() });
         let ended = check.run(u64::MAX);
         assert!(matches!(ended, Ended::Done | Ended::Deep), "{name}");
         let witness = check.first(0).unwrap_or_else(|| panic!("{name}: no way within par"));
@@ -204,6 +211,7 @@ fn par_is_the_fewest_actions_that_any_way_needs() {
         let actions: Vec<_> =
             path.iter().map(|action| check.model().actions[usize::from(*action)].clone()).collect();
         let link = Link::to(actions).write().unwrap();
+        let link = if searched == *level { link } else { link.replace("~d", "~hold") };
         let found = Submission {
             steps: link.trim_start_matches("1.lifecycle.").to_owned(),
             said: level.solution.said.clone(),
@@ -271,6 +279,44 @@ fn only_what_a_level_allows_counts() {
     }
 }
 
+#[test]
+fn a_hold_is_read_from_the_link_and_needs_a_message_in_the_dlq() {
+    let exercise = level("hold-is-right");
+    for (link, expected) in [
+        ("..o", "hold"),
+        ("~u..o", "u~hold"),
+        ("~u..oe", "u~hold-happened"),
+        ("~u..e", "u"),
+        ("~u~d.5.o", "u~hold"),
+    ] {
+        assert_eq!(exercise.steps_of(&format!("3.lifecycle.c~s1-2~a~f{link}")).as_deref(), Some(expected));
+    }
+    for broken in ["u~d~hold", "d~u~hold", "hold~u", "u~hold~hold"] {
+        assert_eq!(
+            exercise.grade(&steps(broken), None).outside,
+            Some(levels::Outside::NotReplayed),
+            "{broken}"
+        );
+    }
+    assert!(!exercise.grade(&steps("u"), None).passed);
+    assert!(!level("first-contact").grade(&steps("c~hold"), None).passed);
+}
+
+#[test]
+fn a_code_of_a_hold_exercise_is_graded_by_the_rules_of_its_version() {
+    for (name, inputs, said) in [("hold-is-right", "u", ""), ("hold-note", "f~a", "unknown_effect")] {
+        let exercise = level(name);
+        let verdicts = |last: &str| {
+            [1, 2, 3].map(|version| {
+                let submission = submission(&format!("{inputs}~{last}"), said);
+                Code { level: name.into(), version, submission }.verdict(Some(&exercise))
+            })
+        };
+        assert_eq!(verdicts("d"), [Verdict::Right, Verdict::Wrong, Verdict::OtherVersion], "{name}");
+        assert_eq!(verdicts("hold"), [Verdict::Wrong, Verdict::Right, Verdict::OtherVersion], "{name}");
+    }
+}
+
 fn right_note() -> NoteForm {
     NoteForm {
         operation_id: "video-review-17".into(),
@@ -324,7 +370,7 @@ fn each_level_has_a_short_code_that_anyone_can_replay() {
         assert_eq!(read, code);
         assert_eq!(read.verdict(Some(&level)), Verdict::Right, "{name}");
         assert_eq!(read.verdict(None::<&Level>), Verdict::UnknownLevel);
-        let older = Code { version: level.version - 1, ..code.clone() };
+        let older = Code { version: 0, ..code.clone() };
         assert_eq!(Code::read(&older.write()).unwrap().verdict(Some(&level)), Verdict::OtherVersion);
         let wrong = Code { submission: level.distractors[0].example.clone(), ..code };
         assert_eq!(Code::read(&wrong.write()).unwrap().verdict(Some(&level)), Verdict::Wrong);

@@ -57,3 +57,4 @@ mod crash_levels;
 mod flow_levels;
 mod schedule_levels;
 mod walls_levels;
+mod solution_prefixes;

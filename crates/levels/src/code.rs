@@ -57,6 +57,11 @@ pub trait Graded {
 
     /// How much was used, when the submission solves the level.
     fn solved(&self, submission: &Submission) -> Option<u32>;
+
+    /// The exercise as it was in an earlier version, if codes of that version still count.
+    fn accepted_version(&self, _version: u32) -> Option<Box<dyn Graded>> {
+        None
+    }
 }
 
 /// The bytes of the check; five are seven letters.
@@ -105,10 +110,13 @@ impl Code {
     /// The verdict, and how much was used when it is right.
     pub(crate) fn replayed(&self, level: Option<&impl Graded>) -> (Verdict, Option<u32>) {
         let Some(level) = level else { return (Verdict::UnknownLevel, None) };
-        if level.version() != self.version {
+        let used = if level.version() == self.version {
+            level.solved(&self.submission)
+        } else if let Some(earlier) = level.accepted_version(self.version) {
+            earlier.solved(&self.submission)
+        } else {
             return (Verdict::OtherVersion, None);
-        }
-        let used = level.solved(&self.submission);
+        };
         (if used.is_some() { Verdict::Right } else { Verdict::Wrong }, used)
     }
 }

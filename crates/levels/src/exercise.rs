@@ -48,6 +48,11 @@ pub trait Exercise {
         true
     }
 
+    /// The version before this one, if its completion codes still count.
+    fn previous_version(&self) -> Option<Box<dyn Graded>> {
+        None
+    }
+
     /// Replays a submission and compares it with the goals.
     fn assess(&self, submission: &Submission) -> Assessment<Self::Replay, Self::Outside> {
         assess(self, self.replay(submission))
@@ -121,5 +126,9 @@ impl<E: Exercise> Graded for E {
     fn solved(&self, submission: &Submission) -> Option<u32> {
         let assessment = self.assess(submission);
         assessment.passed.then_some(assessment.used)
+    }
+
+    fn accepted_version(&self, version: u32) -> Option<Box<dyn Graded>> {
+        self.previous_version().filter(|previous| previous.version() == version)
     }
 }

@@ -1,14 +1,16 @@
 //! Grading: replays a submission from the level's start, and compares its history with the goals.
 
+use crate::code::Graded;
 use crate::control::Control;
 use crate::exercise::{Assessment, Criteria, Exercise, assess};
 use crate::goal::{Goal, Taken, answer_code};
+use crate::hold::{HoldDecision, HoldStep};
 use crate::level::{Kind, Level, Submission};
 use crate::rubric::{NoteForm, RubricPoint, judge};
 use crate::steps;
 use lifecycle::{
     Adversary, EndedView, FINAL_GATES, Invariant, Lifecycle, REDRIVE_GATES, ReportView, Rules, Session,
-    Variant,
+    SessionViews as _, Variant,
 };
 use machine::{Bounds, Check};
 use serde::Serialize;
@@ -60,6 +62,7 @@ pub struct BrokenView {
 pub struct Replay {
     taken: Vec<Taken>,
     end: Session,
+    hold: Option<HoldDecision>,
     /// What was predicted, in order.
     said: Vec<String>,
     /// Whether each move was predicted rightly.
@@ -85,6 +88,7 @@ impl Exercise for Level {
 
     fn meets(&self, replay: &Replay, goal: &Goal) -> bool {
         match goal {
+            Goal::Ends(outcome) if replay.hold.as_ref().is_some_and(|hold| hold.matches(outcome)) => true,
             Goal::Predicted => replay.is_predicted,
             Goal::Said(place, code) => replay.said.get(*place) == Some(code),
             Goal::Keeps => replay.broken.as_ref().is_some_and(Vec::is_empty),
@@ -102,6 +106,10 @@ impl Exercise for Level {
 
     fn is_complete(&self, replay: &Replay) -> bool {
         replay.rubric.iter().all(|point| point.met)
+    }
+
+    fn previous_version(&self) -> Option<Box<dyn Graded>> {
+        Some(Box::new(self.version_without_hold()?))
     }
 }
 
@@ -124,6 +132,8 @@ impl Level {
             do_in(&mut session, action)?;
         }
         let steps = if self.kind == Kind::Trace { &self.trace } else { &submission.steps };
+        let (steps, hold) =
+            if self.asks_for_hold() { HoldStep::split(steps) } else { (steps.as_str(), None) };
         let mut taken = Vec::new();
         for action in steps::read::<Lifecycle>(steps).ok_or(Outside::NotReplayed)? {
             let control = Control::of(&action);
@@ -132,14 +142,19 @@ impl Level {
             }
             taken.push(do_in(&mut session, action)?);
         }
+        let hold = hold.map(|step| step.run(&mut session).ok_or(Outside::NotReplayed)).transpose()?;
         let said: Vec<String> =
             submission.said.split('~').filter(|it| !it.is_empty()).map(str::to_owned).collect();
         let answers: Vec<String> = taken.iter().filter_map(|taken| answer_code(taken.answer)).collect();
-        let (mut used, mut broken, mut rubric) = (taken.len(), None, Vec::new());
+        let (mut used, mut broken, mut rubric) =
+            (taken.len() + usize::from(hold.is_some()), None, Vec::new());
         match self.kind {
             Kind::Play => {}
             Kind::Trace => used = said.len(),
-            Kind::Note => rubric = judge(&session, &submission.said, note),
+            Kind::Note => {
+                let decision = hold.as_ref().map(|hold| hold.note.clone()).or_else(|| session.note());
+                rubric = judge(&session, decision, &submission.said, note);
+            }
             Kind::Rules => {
                 let rules = Rules::read(&submission.said).map_err(|_| Outside::NotReplayed)?;
                 used = switched(&session.lab().rules, &rules).ok_or(Outside::NotReplayed)?;
@@ -147,7 +162,7 @@ impl Level {
             }
         }
         let is_predicted = !answers.is_empty() && said == answers;
-        Ok(Replay { taken, end: session, said, is_predicted, broken, rubric, used })
+        Ok(Replay { taken, end: session, hold, said, is_predicted, broken, rubric, used })
     }
 }
 

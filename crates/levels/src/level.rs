@@ -2,6 +2,7 @@
 
 use crate::control::Control;
 use crate::goal::Goal;
+use crate::hold::HoldStep;
 use crate::steps;
 use lifecycle::{Action, Body, Lifecycle, Record, Rules, World};
 use serde::{Deserialize, Serialize};
@@ -160,8 +161,12 @@ impl Level {
     /// What a learner has done at the moment that a link names, as a link writes it; none when the way there does not
     /// lead through the level's start, or the link says nothing.
     pub fn steps_of(&self, link: &str) -> Option<String> {
-        let done = steps::done::<Lifecycle>(link)?.actions;
-        steps::write::<Lifecycle>(done.strip_prefix(self.begun().ok()?.as_slice())?)
+        let done = steps::done::<Lifecycle>(link)?;
+        let mut steps = steps::write::<Lifecycle>(done.actions.strip_prefix(self.begun().ok()?.as_slice())?)?;
+        if let Some(hold) = HoldStep::from_options(&done.options).filter(|_| self.asks_for_hold()) {
+            hold.append_to(&mut steps);
+        }
+        Some(steps)
     }
 
     /// What has happened already when the learner begins.

@@ -35,6 +35,7 @@ mod control;
 mod goal;
 mod rubric;
 mod level;
+mod hold;
 mod grade;
 mod code;
 mod roster;

@@ -1,6 +1,6 @@
 //! The checklist of a decision note: compares each field that the course requires with the record. Free text is not judged.
 
-use lifecycle::{NoteView, Session, SessionViews as _};
+use lifecycle::{NoteView, Session, StateName};
 use serde::{Deserialize, Serialize};
 
 /// What a learner writes into a note, field by field, as typed.
@@ -88,8 +88,13 @@ pub struct RubricPoint {
 const HASH_DIGITS: usize = 8;
 
 /// The points of a note on the decision that a session stands on.
-pub(crate) fn judge(session: &Session, evidence: &str, form: Option<&NoteForm>) -> Vec<RubricPoint> {
-    let Some(note) = session.note() else {
+pub(crate) fn judge(
+    session: &Session,
+    decision: Option<NoteView>,
+    evidence: &str,
+    form: Option<&NoteForm>,
+) -> Vec<RubricPoint> {
+    let Some(note) = decision else {
         return vec![RubricPoint { name: RubricName::Evidence, met: false }];
     };
     let mut points = match form {
@@ -104,7 +109,11 @@ fn fields(note: &NoteView, form: &NoteForm, body: &str) -> Vec<RubricPoint> {
     let hash = note.original_body_hash.to_string();
     let typed_hash = form.body_hash.trim().to_ascii_lowercase();
     let failed = note.receives.first().map(|receive| receive.supported.versions().collect::<Vec<_>>());
-    let reason = note.hold.map(|hold| hold.reason.code());
+    let reason = note
+        .evidence_needed
+        .first()
+        .filter(|_| note.decision != StateName::Redriven)
+        .map(|reason| reason.code());
     let typed = [
         &form.operation_id,
         &form.body_hash,

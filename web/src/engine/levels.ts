@@ -5,7 +5,6 @@ import { compile } from './core.ts';
 import { LifecycleEngine } from './engine.ts';
 import { type Named, sorted, type Submission } from './level-files.ts';
 import type { Grade, GradeView, Level, NoteForm, Row } from './types/levels.ts';
-import type { View } from './view.ts';
 
 export type { Level, NoteForm };
 
@@ -13,22 +12,6 @@ export type NamedLevel = Named<Level>;
 
 /** Every level, in order. */
 export const levels: NamedLevel[] = sorted(import.meta.glob<Level>('../../levels/*.json', { eager: true, import: 'default' }));
-
-/** A lab whose beginning is a level's: starting over leads there. */
-class LevelLabEngine extends LifecycleEngine {
-  readonly #home: string;
-
-  constructor(lab: LifecycleLab, home: string) {
-    super(lab);
-    this.#home = home;
-  }
-
-  override restart(): View {
-    super.restart();
-    this.open(this.#home);
-    return this.view();
-  }
-}
 
 export class LevelsEngine {
   readonly #core = new LevelsLab(levels);
@@ -42,7 +25,7 @@ export class LevelsEngine {
   /** The lab of a level, before anything was done. */
   lab({ start }: Level): LifecycleEngine {
     const body = start?.body === undefined ? {} : { body: new TextEncoder().encode(start.body) };
-    return new LevelLabEngine(new LifecycleLab(body), home(start?.steps ?? '', start?.subject));
+    return new LifecycleEngine(new LifecycleLab(body));
   }
 
   /** What was done since the level's start at a moment of the lab; undefined when the way there leads past it. */

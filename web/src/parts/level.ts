@@ -1,5 +1,6 @@
 // What stands around the lab of a level: the list of all, the task with its goals and hints, how it stands, and its code.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import { icon } from '../shell/icon.ts';
 import type { LevelsText, Story } from '../text/levels.ts';
 import { type Copied, toldCopied } from './clipboard.ts';
 import { button } from './controls.ts';
@@ -29,8 +30,7 @@ export const levelStyles = css`
     font-weight: 700;
     cursor: pointer;
   }
-  summary:focus-visible,
-  .wide:focus-visible {
+  summary:focus-visible {
     outline: 3px solid var(--focus);
     outline-offset: 2px;
   }
@@ -42,67 +42,61 @@ export const levelStyles = css`
     margin: 0;
     max-width: 46rem;
   }
-  .unfold {
-    display: none;
+  .frame,
+  .played {
+    display: flex;
+    flex-direction: column;
+    gap: 0.5rem;
   }
-  /* On a phone the task leaves room for the picture. */
-  @container (max-width: 560px) {
-    .task {
-      gap: 0.4rem;
-      padding: 0.4rem 0.75rem;
-    }
-    .task > h2 {
-      grid-area: 1 / 1;
-      align-self: center;
-      margin-inline-end: 8rem;
-    }
-    .unfold {
-      display: block;
-      grid-area: 1 / 1;
-      justify-self: end;
-      /* Its 44 px reach over the edges of the line. */
-      margin-block: -0.6rem;
-      padding-inline: 0;
-      border: 0;
-      background: none;
-      text-decoration: underline;
-    }
-    .folded > :not(h2, .unfold, .story) {
-      display: none;
-    }
-    .folded > .story {
-      display: -webkit-box;
-      -webkit-box-orient: vertical;
-      -webkit-line-clamp: 4;
-      overflow: hidden;
-      font-size: 0.88rem;
-      line-height: 1.5;
-    }
-    .bar {
-      padding-block: 0;
-    }
+  /* The lab's own layers stay below the feedback panel, and its focused control is scrolled clear of it. */
+  .played {
+    isolation: isolate;
+    --sticky-top: 11rem;
+  }
+  .played :is(input, button) {
+    scroll-margin-block: var(--sticky-top);
+  }
+  .brief {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 0 0.75rem;
+    align-items: center;
+    font-size: clamp(0.85rem, 2cqi, 0.95rem);
+  }
+  .brief h2 {
+    font-size: clamp(1.05rem, 3cqi, 1.35rem);
+  }
+  .brief :is(.story, [role='status']) {
+    grid-column: 1 / -1;
+    margin: 0;
+  }
+  .brief button {
+    padding-inline: 0.6rem;
   }
   h2:focus,
   .ask:focus {
     outline: none;
   }
-  h3 {
-    font-size: 1rem;
-    margin: 0.5rem 0 0;
-  }
   .goals {
-    list-style: none;
+    display: flex;
+    flex: 1 1 100%;
+    flex-wrap: wrap;
+    gap: 0 0.9rem;
     margin: 0;
     padding: 0;
-    display: grid;
-    gap: 0.25rem;
+    list-style: none;
+    font-weight: 600;
   }
   .goals li {
-    padding-inline-start: 0.75rem;
-    border-inline-start: 4px solid var(--line-strong);
+    display: flex;
+    gap: 0.3rem;
   }
-  .goals .met {
-    border-color: var(--pass);
+  .goals svg {
+    flex: none;
+    height: 1lh;
+  }
+  .goals .met svg {
+    color: var(--pass);
   }
   .mark {
     color: var(--ink-soft);
@@ -113,24 +107,70 @@ export const levelStyles = css`
     font-weight: 700;
   }
   .hints {
-    margin: 0;
-    padding-inline-start: 1.25rem;
+    margin: 0.25rem 0 0;
+    padding: 0.25rem 0.75rem 0.25rem 1.9rem;
+    background: var(--aside-soft);
+    border-radius: 10px;
   }
   .bar {
     position: sticky;
-    /* Above a bar of the page around. */
-    inset-block-end: var(--bar, 0);
+    top: 0;
     z-index: 1;
-    display: grid;
-    gap: 0.5rem;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.15rem 1rem;
+    align-items: center;
+    padding: 0.35rem 0.6rem;
+    font-size: clamp(0.85rem, 1.5cqi, 0.92rem);
     background: var(--card);
     border: 1px solid var(--line-strong);
-    border-inline-start: 6px solid var(--line-strong);
+    border-inline-start-width: 6px;
     border-radius: 10px;
-    padding: 0.5rem 1rem;
   }
-  .bar p {
+  /* Room for the feedback, so that the lab does not move when it appears. */
+  .feedback {
+    display: flex;
+    flex: 1 1 0;
+    gap: 0.5rem;
+    align-items: center;
+    min-height: 3lh;
+  }
+  .feedback p {
+    flex: 1;
     margin: 0;
+  }
+  .feedback button {
+    font-weight: 600;
+  }
+  /* A long list of goals scrolls away, so that the panel does not cover a phone's screen. */
+  @container (width < 500px) {
+    .bar:has(li:nth-child(6)) {
+      top: -6lh;
+    }
+  }
+  @container (min-width: 730px) {
+    .brief .buttons {
+      grid-area: 1 / 2 / 3;
+    }
+    .brief .story {
+      grid-column: 1;
+    }
+    .goals {
+      flex: 0 1 auto;
+      max-width: 42%;
+      padding-inline-end: 1rem;
+      border-inline-end: 1px solid var(--line-strong);
+    }
+  }
+  @container (min-width: 1020px) {
+    .feedback {
+      min-height: max(2lh, 44px);
+    }
+  }
+  @media (height < 640px), print {
+    .bar {
+      position: static;
+    }
   }
   button.on {
     color: var(--on-strong);
@@ -150,47 +190,20 @@ export const levelStyles = css`
     gap: 0.5rem;
     padding-inline-start: 1.25rem;
   }
-  .wide {
-    overflow-x: auto;
-    margin-block-start: 0.75rem;
+  .solved .buttons {
+    align-items: end;
   }
-  table {
-    border-collapse: collapse;
-    width: 100%;
-    font-size: 0.92rem;
+  .solved .code {
+    flex: 0 1 34rem;
   }
-  :is(th, td) {
-    border-block-end: 1px solid var(--line);
-    padding: 0.3rem 0.5rem;
-    text-align: start;
-    vertical-align: top;
-    overflow-wrap: anywhere;
-    min-width: 3rem;
+  .solved .note {
+    margin-block-start: 0.4rem;
   }
-  tr.right td:nth-child(4) {
-    color: var(--pass);
+  .card.exercises {
+    padding-block: 0.25rem;
   }
-  .frame,
-  .asked,
-  .played {
-    display: grid;
-    gap: 0.75rem;
-    align-content: start;
-    grid-template-columns: minmax(0, 1fr);
-  }
-  .asked .bar {
-    position: static;
-  }
-  @container (min-width: 1040px) {
-    .frame {
-      grid-template-columns: minmax(0, 19rem) minmax(0, 1fr);
-    }
-  }
-  @media print {
-    .bar,
-    .teacher {
-      display: none;
-    }
+  .exercises details > button {
+    margin-block: 0.5rem;
   }
 `;
 
@@ -208,9 +221,7 @@ export function listPanel(
   words: LevelsText,
 ): TemplateResult {
   const solved = progress?.solved ?? new Map();
-  return html`<section class="card" aria-label=${words.title}>
-    <h2>${words.title}</h2>
-    <p class="note">${words.lead}</p>
+  return html`<section class="card exercises" aria-label=${words.title}>
     <details>
       <summary>${words.list} · ${words.solvedOf(solved.size, names.length)}</summary>
       <ol class="levels">
@@ -228,41 +239,23 @@ export function listPanel(
   </section>`;
 }
 
-/** A level's task: what its story says, and each goal with whether it is met. */
-export interface Task {
-  title: string;
-  story: Story;
-  goals: { words: string; met: boolean }[];
-  /** How much was used. */
-  used: string;
-  /** Whether a phone shows only its beginning. */
-  isFolded: boolean;
-}
-
-interface Trying {
+interface BriefActions {
   hint(): void;
-  again(): void;
-  fold(): void;
+  /** Undefined when the lab's control bar has the Reset button. */
+  reset: (() => void) | undefined;
 }
 
-/** `hints` of them are told. */
-export function taskPanel({ title, story, goals, used, isFolded }: Task, hints: number, doing: Trying, words: LevelsText): TemplateResult {
-  return html`<section class="card task ${isFolded ? 'folded' : ''}" aria-label=${story.title}>
+/** The title and the setup of an exercise, with its first `hints` hints. */
+export function brief(title: string, story: Story, hints: number, on: BriefActions, words: LevelsText): TemplateResult {
+  const count = story.hints.length;
+  return html`<section class="brief" aria-label=${story.title}>
     <h2 tabindex="-1">${title}</h2>
-    <button class="unfold" aria-expanded=${isFolded ? 'false' : 'true'} @click=${doing.fold}>${words.whole}</button>
-    <p class="story">${story.story}</p>
-    <h3>${words.goals}</h3>
-    <ul class="goals">
-      ${goals.map(
-        (goal) => html`<li class=${goal.met ? 'met' : ''}>${goal.words} <span class="mark">${goal.met ? words.met : words.open}</span></li>`,
-      )}
-    </ul>
-    <p class="note">${used}</p>
-    ${hints > 0 ? html`<ol class="hints" role="status">${story.hints.slice(0, hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}
     <div class="buttons">
-      ${button(hints < story.hints.length ? words.hint(hints + 1, story.hints.length) : words.noHint, hints < story.hints.length, doing.hint)}
-      <button @click=${doing.again}>${words.again}</button>
+      ${button(words.hint(Math.min(hints + 1, count), count), hints < count, on.hint)}
+      ${on.reset ? html`<button @click=${on.reset}>${words.again}</button>` : nothing}
     </div>
+    <p class="story">${story.story}</p>
+    <div role="status">${hints > 0 ? html`<ol class="hints">${story.hints.slice(0, hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}</div>
   </section>`;
 }
 
@@ -276,25 +269,40 @@ export interface Rest {
   go: (() => void) | undefined;
 }
 
-interface Bar {
+export interface Feedback {
   kind: 'passed' | 'wrong' | '';
   said: string;
-  /** Leads to the next level, where there is one. */
+}
+
+interface Bar extends Feedback {
+  goals: { words: string; met: boolean }[];
+  /** Opens the next exercise, if there is one. */
   next: (() => void) | undefined;
   rest: Rest | undefined;
 }
 
-/** How a level stands; it stays in sight. */
-export function bar({ kind, said, next, rest }: Bar, words: LevelsText): TemplateResult {
+const goalIcons = { met: 'M4 12.5l5 5L20 7', open: 'M12 5a7 7 0 1 0 0 14 7 7 0 1 0 0-14' };
+
+/** The goals, the feedback and Next. The panel sticks to the top, as the lab's dock does to the bottom. */
+export function bar({ kind, said, goals, next, rest }: Bar, words: LevelsText): TemplateResult {
+  const label = kind && html`<b>${kind === 'passed' ? words.passed : words.wrongWay}</b> `;
+  const items = goals.map((goal) => {
+    const status = goal.met ? 'met' : 'open';
+    return html`<li class=${status}>${icon(goalIcons[status])}${goal.words} <span class="unseen">${words[status]}</span></li>`;
+  });
   return html`<div class="bar ${kind}">
-    <p role="status" aria-label=${words.state}>${said}</p>
-    ${kind === 'passed' && next ? html`<div class="buttons"><button class="on" @click=${next}>${words.next}</button></div>` : nothing}
-    ${kind !== 'passed' && rest?.go ? html`<div class="buttons"><button class=${rest.isNext ? 'on' : ''} @click=${rest.go}>${rest.label}</button></div>` : nothing}
+    <ul class="goals" aria-label=${words.goals}>${items}</ul>
+    <div class="feedback">
+      <p role="status" aria-label=${words.state}>${label}${said}</p>
+      ${kind === 'passed' && next ? html`<button class="on" @click=${next}>${words.next}</button>` : nothing}
+      ${kind !== 'passed' && rest?.go ? html`<button class=${rest.isNext ? 'on' : ''} @click=${rest.go}>${rest.label}</button>` : nothing}
+    </div>
   </div>`;
 }
 
 export function codePanel(
   code: string | undefined,
+  score: string,
   copied: Copied,
   copy: (field: HTMLInputElement) => void,
   words: LevelsText,
@@ -305,12 +313,11 @@ export function codePanel(
     if (field) copy(field);
   };
   return html`<section class="card solved" aria-label=${words.code}>
-    <h2>${words.code}</h2>
-    <p class="note">${words.codeLead}</p>
     <div class="buttons">
       <label class="field code"><span>${words.code}</span><input type="text" readonly .value=${code} /></label>
       <button @click=${press}>${words.copy}</button>
       <span role="status">${toldCopied(copied, words.copied, words.notCopied)}</span>
     </div>
+    <p class="note">${score} ${words.codeLead}</p>
   </section>`;
 }

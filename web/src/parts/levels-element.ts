@@ -1,16 +1,15 @@
-// The element of the levels, whatever lab they are played in: which level it is, how it stands, hints, codes, and a teacher's list.
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
+// The frame of all five exercise sets: the current exercise, its goals and feedback, hints, progress and completion codes.
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
 import type { Named } from '../engine/level-files.ts';
 import type { Grade, GradeView, Row } from '../engine/types/levels.ts';
 import { type Fault, tell } from '../lab.ts';
-import type { Text } from '../text/en.ts';
+import { LabShell } from '../shell/lab-shell.ts';
 import type { Language } from '../text/language.ts';
 import { type LevelsText, levelsTexts, type Story } from '../text/levels.ts';
 import { type Copied, copy } from './clipboard.ts';
-import { bar, codePanel, listPanel, type Rest, taskPanel } from './level.ts';
+import { bar, brief, codePanel, type Feedback, listPanel, type Rest } from './level.ts';
 import { Progress } from './progress.ts';
-import { teacherPanel } from './teacher.ts';
 
 /** The levels of a lab. */
 export interface Levels<Level> {
@@ -39,54 +38,40 @@ export interface Standing {
   isUntried?: boolean;
   /** What is said while it is judged. */
   judging?: string | undefined;
-}
-
-type Part = TemplateResult | typeof nothing;
-
-/** What a level's screen is made of. */
-export interface Parts {
-  list: Part;
-  task: Part;
-  within: Part;
-  bar: Part;
-  code: Part;
+  /** Whether the lab's own Reset returns to the start of the exercise, so that the frame needs none. */
+  hasOwnReset?: boolean;
 }
 
 /** What the lab within says of itself is not said of the levels. */
 const stop = (event: Event): void => event.stopPropagation();
 
-function verdict({ grade, refusal, judging, rest }: Standing, isWrong: boolean, par: number, story: Story, words: LevelsText): string {
-  if (judging) return judging;
-  if (!grade) return words.notTried;
-  if (grade.passed) return [words.passed, words.used(grade.used, par), story.done].join(' ');
-  if (grade.outside) return refusal;
-  if (isWrong) return `${words.wrongWay} ${story.wrong[grade.distractor ?? ''] ?? ''}`;
+/** Starts the key of feedback on a state that a correct solution can pass through. */
+const GUIDANCE = 'next:';
+
+function feedback({ grade, refusal, judging, rest, isUntried }: Standing, story: Story, words: LevelsText): Feedback {
+  if (judging || !grade) return { kind: '', said: judging ?? words.notTried };
+  if (grade.passed) return { kind: 'passed', said: story.done };
+  if (grade.outside) return { kind: 'wrong', said: refusal };
+  if (grade.distractor && !isUntried) {
+    return { kind: grade.distractor.startsWith(GUIDANCE) ? '' : 'wrong', said: story.wrong[grade.distractor.replace(GUIDANCE, '')] ?? '' };
+  }
   const goals = words.goalsMet(grade.goals.filter((met) => met).length, grade.goals.length);
-  return rest ? `${goals} · ${rest.said}` : goals;
+  return { kind: '', said: rest ? `${goals} · ${rest.said}` : goals };
 }
 
-export abstract class LevelsElement<Level extends { par: number }> extends LitElement {
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
+export abstract class LevelsElement<Level extends { par: number }> extends LabShell {
   /** The level's name; the first one that is not solved when it is none. */
   @property({ attribute: false }) level = '';
-  /** The level that the page's address names, which goes before. */
-  @property({ attribute: false }) start = { link: '' };
   /** Codes that the page around has kept, one a line. */
   @property({ attribute: false }) solved = '';
   /** The learner's ID under a course platform. Learners may share a browser, so its stored progress is then not used. */
   @property({ attribute: false }) learner: string | undefined;
-  @property({ attribute: false }) compact = false;
   @property({ attribute: false }) predicting = false;
 
   /** Counts the labs that were begun: each level, and each new try, has its own. */
   @state() protected machine = 0;
   @state() private present: Named<Level> | undefined;
-  @state() private failed = false;
   @state() private hints = 0;
-  @state() private isFolded = true;
-  @state() private list = '';
-  @state() private rows: Row[] | undefined;
   @state() private copied: Copied;
 
   #levels: Levels<Level> | undefined;
@@ -106,18 +91,12 @@ export abstract class LevelsElement<Level extends { par: number }> extends LitEl
   /** What is done in the level. */
   protected abstract within(chosen: Named<Level>): TemplateResult;
 
-  /** Task and verdict stand beside what is done, so that a level is one view. */
-  protected arrange({ list, task, within, bar, code }: Parts): TemplateResult {
-    return html`<div class="frame"><div class="asked">${task} ${bar} ${code}</div><div class="played">${within}</div></div> ${list}`;
-  }
-
   override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('.task h2')?.focus();
+    this.renderRoot.querySelector<HTMLElement>('.brief h2')?.focus();
   }
 
   override connectedCallback(): void {
     super.connectedCallback();
-    if (!this.#levels) void this.#load();
     addEventListener('storage', this.#syncProgress);
   }
 
@@ -132,21 +111,15 @@ export abstract class LevelsElement<Level extends { par: number }> extends LitEl
     this.#report();
   };
 
-  async #load(): Promise<void> {
-    try {
-      const levels = await this.load();
-      this.#levels = levels;
-      const progress = await Progress.read(this.learner === undefined ? levels.place : undefined, (list) => levels.roster(list));
-      await progress.take(this.solved);
-      this.#progress = progress;
-      this.#choose(this.start.link || this.level);
-      await this.updateComplete;
-      tell.ready(this);
-      this.#report();
-    } catch (error) {
-      this.failed = true;
-      tell.failed(this, error);
-    }
+  protected async boot(): Promise<void> {
+    const levels = await this.load();
+    this.#levels = levels;
+    const progress = await Progress.read(this.learner === undefined ? levels.place : undefined, (list) => levels.roster(list));
+    await progress.take(this.solved);
+    this.#progress = progress;
+    this.#choose(this.start.link || this.level);
+    // The host page gets the first progress event after the ready event has reached it.
+    this.addEventListener('dlq-lab-ready', () => queueMicrotask(() => this.#report()), { once: true });
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -180,7 +153,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LitEl
     if (wanted && !named) tell.refused(this, 'unknown_level', wanted);
     this.hints = 0;
     this.again(chosen);
-    tell.link(this, chosen.name);
+    this.setLink(chosen.name);
   }
 
   /** Begins a level anew. */
@@ -217,12 +190,11 @@ export abstract class LevelsElement<Level extends { par: number }> extends LitEl
     });
   }
 
-  protected override render(): TemplateResult {
-    const { present, text, language } = this;
+  protected content(): TemplateResult | undefined {
+    const { present, language } = this;
     const levels = this.#levels;
     const story = levels?.stories[language][present?.name ?? ''];
-    if (this.failed) return html``;
-    if (!levels || !present || !story) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
+    if (!levels || !present || !story) return undefined;
     const words = levelsTexts[language];
     const names = levels.all.map(({ name }) => name);
     const titled = (name: string) => {
@@ -231,35 +203,21 @@ export abstract class LevelsElement<Level extends { par: number }> extends LitEl
     };
     const standing = this.standing(present);
     const { grade } = standing;
-    const { par } = present.level;
-    const isWrong = Boolean(grade?.outside || (grade?.distractor && !standing.isUntried));
-    const task = {
-      title: titled(present.name),
-      story,
-      goals: standing.goals.map((words, at) => ({ words, met: grade?.goals[at] ?? false })),
-      used: words.used(grade?.used ?? 0, par),
-      isFolded: this.isFolded,
-    };
-    const kind = grade?.passed ? 'passed' : isWrong ? 'wrong' : '';
-    const said = verdict(standing, isWrong, par, story, words);
-    const trying = { hint: () => (this.hints += 1), again: () => this.again(present), fold: () => (this.isFolded = !this.isFolded) };
-    const next = names[names.indexOf(present.name) + 1];
-    return html`<div
-      class="lab"
-      @dlq-lab-link=${stop}
-      @dlq-lab-ready=${stop}
-      @dlq-lab-failed=${this.#failed}
-      @dlq-lab-crashed=${this.#crashed}
-    >
-      ${this.arrange({
-        list: this.compact ? nothing : this.#listed(names, present.name, titled, words),
-        task: taskPanel(task, this.hints, trying, words),
-        within: this.within(present),
-        bar: bar({ kind, said, next: next === undefined ? undefined : () => this.#go(next), rest: standing.rest }, words),
-        code: codePanel(grade?.code ?? this.#progress?.solved.get(present.name), this.copied, (field) => this.#copy(field), words),
-      })}
-      ${this.compact ? nothing : this.#checked(levels, titled, words)}
-    </div>`;
+    const goals = standing.goals.map((words, at) => ({ words, met: grade?.goals[at] ?? false }));
+    const actions = { hint: () => (this.hints += 1), reset: standing.hasOwnReset ? undefined : () => this.again(present) };
+    const solved = this.#progress?.solved;
+    // After the last exercise, Next returns to one that was skipped.
+    const next = names[names.indexOf(present.name) + 1] ?? names.find((name) => !solved?.has(name));
+    const result = feedback(standing, story, words);
+    if (result.kind === 'passed' && !next) result.said += ` ${words.allSolved}`;
+    const score = grade?.passed ? words.used(grade.used, present.level.par) : '';
+    return html`<div class="frame" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
+        ${brief(titled(present.name), story, this.hints, actions, words)}
+        ${bar({ ...result, goals, next: next ? () => this.#go(next) : undefined, rest: standing.rest }, words)}
+        <div class="played">${this.within(present)}</div>
+      </div>
+      ${codePanel(grade?.code ?? solved?.get(present.name), score, this.copied, (field) => this.#copy(field), words)}
+      ${this.compact ? nothing : this.#listed(names, present.name, titled, words)}`;
   }
 
   #listed(names: string[], present: string, titled: (name: string) => string, words: LevelsText): TemplateResult {
@@ -272,18 +230,5 @@ export abstract class LevelsElement<Level extends { par: number }> extends LitEl
       },
     };
     return listPanel({ names, present, titled }, this.#progress, doing, words);
-  }
-
-  #checked(levels: Levels<Level>, titled: (name: string) => string, words: LevelsText): TemplateResult {
-    const doing = {
-      type: (list: string) => {
-        this.list = list;
-        this.rows = undefined;
-      },
-      check: async () => {
-        this.rows = await levels.roster(this.list);
-      },
-    };
-    return teacherPanel(this.list, this.rows, doing, titled, words);
   }
 }

@@ -1,14 +1,16 @@
 // A question to a class: the teacher shows a QR code, pupils predict and send a code by any chat, and the pasted chat becomes one picture.
 //
 // The address has the question. `ask1.` begins what a pupil opens, `count1.` what a teacher counts.
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { customElement, property, state } from 'lit/decorators.js';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { keyed } from 'lit/directives/keyed.js';
 import { ClassEngine, type Tally } from '../../engine/class.ts';
-import { tell } from '../../lab.ts';
+import type { Move } from '../../engine/view.ts';
 import { type Copied, copy, toldCopied } from '../../parts/clipboard.ts';
+import { checkbox } from '../../parts/controls.ts';
 import { qrCode } from '../../parts/qr.ts';
-import type { Text } from '../../text/en.ts';
-import type { Language } from '../../text/language.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { LabShell } from '../../shell/lab-shell.ts';
 import { toolsTexts } from '../../text/tools.ts';
 import prepared from '../lifecycle/situations.json';
 import { type ClassText, classTexts } from './texts.ts';
@@ -27,12 +29,8 @@ const questionOf = ({ move, link }: (typeof prepared)[number]): string => `${mov
 const first = prepared.find(({ name }) => name === 'effect_unknown') ?? prepared[0];
 
 @customElement('dlq-lab-class')
-export class ClassLabElement extends LitElement {
+export class ClassLabElement extends LabShell {
   static override styles = styles;
-
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
-  @property({ attribute: false }) start = { link: '' };
 
   @state() private engine: ClassEngine | undefined;
   @state() private question = '';
@@ -41,27 +39,18 @@ export class ClassLabElement extends LitElement {
   @state() private tally: Tally | undefined;
   @state() private isShown = false;
   @state() private copied: Copied;
+  /** Off at first: a topic hints at the answer, and the class may see this screen. */
+  @state() private showsTopics = false;
   @state() private isReady = false;
 
   get #words(): ClassText {
     return classTexts[this.language];
   }
 
-  override connectedCallback(): void {
-    super.connectedCallback();
-    if (!this.isReady) void this.#load();
-  }
-
-  async #load(): Promise<void> {
-    try {
-      await ClassEngine.load();
-      this.isReady = true;
-      this.#open(this.start.link);
-      await this.updateComplete;
-      tell.ready(this);
-    } catch (error) {
-      tell.failed(this, error);
-    }
+  protected async boot(): Promise<void> {
+    await ClassEngine.load();
+    this.isReady = true;
+    this.#open(this.start.link);
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -79,7 +68,7 @@ export class ClassLabElement extends LitElement {
     this.copied = undefined;
     this.isShown = false;
     this.#count(this.chat);
-    if (!this.isAsked) tell.link(this, COUNT + question);
+    if (!this.isAsked) this.setLink(COUNT + question);
   }
 
   #count(chat: string): void {
@@ -94,63 +83,78 @@ export class ClassLabElement extends LitElement {
     return page.href;
   }
 
-  protected override render(): TemplateResult {
-    const { text, engine, question, language } = this;
+  protected content(): unknown {
+    const { text, engine, question, language, isAsked } = this;
     const words = this.#words;
-    if (!this.isReady) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
     if (!engine) return html`<p class="card problem" role="alert">${words.broken}</p>`;
-    if (this.isAsked) return html`<dlq-lab-pupil .text=${text} .language=${language} .question=${question} .engine=${engine}></dlq-lab-pupil>`;
-    return html`<div class="lab">
-      <section class="card">
-        <h2>${words.ask}</h2>
-        <div class="asked">${this.#asking()} ${this.#counting()}</div>
-      </section>
-    </div>`;
+    const pupil = html`<dlq-lab-pupil .text=${text} .language=${language} .question=${question} .engine=${engine} .isPreview=${!isAsked}></dlq-lab-pupil>`;
+    // Each question has its own answer code.
+    if (isAsked) return keyed(question, pupil);
+    const steps = [this.#choosing(), this.#sharing(), this.#collecting()];
+    return html`${labHeading(words.title, words.lead)}
+      <ol class="steps">${steps.map((step, at) => html`<li class="card"><h3>${at + 1}. ${words.steps[at]}</h3>${step}</li>`)}</ol>
+      ${this.#results()}
+      <section class="preview" aria-label=${words.preview}><p class="note">${words.preview}</p>${pupil}</section>`;
   }
 
-  #asking(): TemplateResult {
+  #choosing(): TemplateResult {
     const words = this.#words;
-    const tools = toolsTexts[this.language];
-    const address = this.#address;
+    const { names } = toolsTexts[this.language].situations;
     const choose = (event: Event) => this.#ask((event.target as HTMLSelectElement).value);
+    const options = prepared.map((one, at) => {
+      const topic = this.showsTopics ? names[one.name as Situation] : this.text.moves[one.move as Move];
+      return html`<option value=${questionOf(one)} .selected=${questionOf(one) === this.question}>${words.numbered(at + 1, topic)}</option>`;
+    });
+    const isPrepared = prepared.some((one) => questionOf(one) === this.question);
+    return html`<label class="field">
+        <span class="unseen">${words.question}</span>
+        <select @change=${choose}>${options}${isPrepared ? nothing : html`<option value=${this.question} selected>${words.custom}</option>`}</select>
+      </label>
+      ${checkbox(words.showTopics, this.showsTopics, (isOn) => (this.showsTopics = isOn))}
+      <p class="note">${words.topicsNote}</p>`;
+  }
+
+  #sharing(): TemplateResult {
+    const words = this.#words;
+    const address = this.#address;
     const copying = async () => {
       this.copied = await copy(address);
     };
-    return html`<div class="lab">
-      <label class="field">
-        <span>${words.question}</span>
-        <select @change=${choose}>
-          ${prepared.map((one) => html`<option value=${questionOf(one)} .selected=${questionOf(one) === this.question}>${tools.situations.names[one.name as Situation]}</option>`)}
-          ${prepared.some((one) => questionOf(one) === this.question) ? nothing : html`<option value=${this.question} selected>${this.question}</option>`}
-        </select>
-      </label>
-      ${qrCode(address, tools)}
-      <div class="buttons">
+    return html`<div class="sharing">
+      ${qrCode(address, toolsTexts[this.language])}
+      <div>
+        <label class="field"><span class="unseen">${words.link}</span><input type="text" readonly .value=${address} /></label>
         <button class="on" @click=${copying}>${words.copy}</button>
-        <span role="status">${toldCopied(this.copied, words.copied, words.notCopied)}</span>
+        <p class="note">${words.shareNote} <b role="status">${toldCopied(this.copied, words.copied, words.notCopied)}</b></p>
       </div>
-      <label class="field"><span>${words.link}</span><input type="text" readonly .value=${address} /></label>
-      <p class="note">${words.lead}</p>
     </div>`;
   }
 
-  #counting(): TemplateResult {
+  get #answerCount(): number {
+    return this.tally?.piles.reduce((all, { names }) => all + names.length, 0) ?? 0;
+  }
+
+  #collecting(): TemplateResult {
     const words = this.#words;
-    const { tally, isShown } = this;
+    const { tally } = this;
     const type = (event: Event) => this.#count((event.target as HTMLTextAreaElement).value);
-    const count = tally?.piles.reduce((all, { names }) => all + names.length, 0) ?? 0;
-    return html`<div class="lab">
-      <label class="field">
-        <span>${words.chat}</span>
-        <textarea rows="4" dir="auto" autocomplete="off" spellcheck="false" .value=${this.chat} @input=${type}></textarea>
+    return html`<label class="field">
+        <span class="unseen">${words.chat}</span>
+        <textarea rows="3" dir="auto" autocomplete="off" spellcheck="false" .value=${this.chat} @input=${type}></textarea>
       </label>
       <p class="note">${words.chatNote}</p>
-      <h3>${words.answers}</h3>
-      <p role="status">${count > 0 ? words.counted(count) : words.none}</p>
-      ${tally ? pilesPicture(tally.piles, isShown, toolsTexts[this.language], words) : nothing}
+      <b role="status">${this.#answerCount > 0 ? words.counted(this.#answerCount) : words.none}</b>
       ${tally && tally.strange.length > 0 ? html`<p class="problem">${words.strange(tally.strange.join(', '))}</p>` : nothing}
-      ${tally && tally.left_out > 0 ? html`<p class="problem">${words.leftOut(tally.left_out)}</p>` : nothing}
-      ${count > 0 && !isShown ? html`<div class="buttons"><button @click=${() => (this.isShown = true)}>${words.show}</button></div>` : nothing}
-    </div>`;
+      ${tally && tally.left_out > 0 ? html`<p class="problem">${words.leftOut(tally.left_out)}</p>` : nothing}`;
+  }
+
+  #results(): TemplateResult | typeof nothing {
+    const words = this.#words;
+    const { tally, isShown } = this;
+    if (!tally || this.#answerCount === 0) return nothing;
+    return html`<section class="card lab" aria-label=${words.answers}>
+      <div class="buttons"><h3>${words.answers}</h3><button class="on" @click=${() => (this.isShown = !isShown)}>${isShown ? words.hide : words.show}</button></div>
+      ${pilesPicture(tally.piles, isShown, toolsTexts[this.language], words)}
+    </section>`;
   }
 }

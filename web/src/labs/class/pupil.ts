@@ -1,14 +1,13 @@
 // What a pupil opens: the moment, one move, and after the prediction a code for the teacher.
-import { html, LitElement, type TemplateResult } from 'lit';
+import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { ClassEngine } from '../../engine/class.ts';
-import type { Level } from '../../engine/levels.ts';
 import type { Move, ProspectView } from '../../engine/view.ts';
 import type { Step } from '../../lab.ts';
 import { type Copied, copy, toldCopied } from '../../parts/clipboard.ts';
+import { labHeading } from '../../shell/heading.ts';
 import type { Text } from '../../text/en.ts';
 import type { Language } from '../../text/language.ts';
-import { limits } from '../levels/limits.ts';
 import '../lifecycle/lifecycle-lab.ts';
 import { styles } from './styles.ts';
 import { classTexts } from './texts.ts';
@@ -21,18 +20,12 @@ export class PupilElement extends LitElement {
   @property({ attribute: false }) language!: Language;
   @property({ attribute: false }) question = '';
   @property({ attribute: false }) engine!: ClassEngine;
+  /** The teacher's preview, in which the question cannot be answered. */
+  @property({ attribute: false }) isPreview = false;
 
   /** The code of the first prediction: after it the end is known. */
   @state() private code = '';
   @state() private copied: Copied;
-
-  /** Only the move that is asked about. */
-  protected override async firstUpdated(): Promise<void> {
-    const lab = this.renderRoot.querySelector<LitElement>('dlq-lab-lifecycle');
-    await lab?.updateComplete;
-    const level = { kind: 'play', allowed: [this.#asked[0]] } as unknown as Level;
-    lab?.shadowRoot?.adoptedStyleSheets.push(limits(level));
-  }
 
   get #asked(): [move: Move, link: string] {
     const at = this.question.indexOf('.');
@@ -52,10 +45,10 @@ export class PupilElement extends LitElement {
       this.copied = await copy(this.code);
     };
     return html`<div class="lab">
-      <section class="card">
-        <h2>${words.ask}</h2>
+      <section class="lab">
+        ${labHeading(words.ask(this.text.moves[move]), words.predict(this.text.moves[move]))}
         ${this.code
-          ? html`<div class="answer" tabindex="-1" role="group" aria-label=${words.code}>
+          ? html`<div class="card answer" tabindex="-1" role="group" aria-label=${words.code}>
               <p class="code">${this.code}</p>
               <p>${words.send}</p>
               <div class="buttons">
@@ -63,7 +56,7 @@ export class PupilElement extends LitElement {
                 <span role="status">${toldCopied(this.copied, words.copied, words.notCopied)}</span>
               </div>
             </div>`
-          : html`<p>${words.predict}</p>`}
+          : nothing}
       </section>
       <dlq-lab-lifecycle
         .text=${this.text}
@@ -71,7 +64,8 @@ export class PupilElement extends LitElement {
         .start=${this.#start(link)}
         .predicting=${true}
         .compact=${true}
-        .allowed=${[move]}
+        .allowed=${this.isPreview ? [] : [move]}
+        .home=${link}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#hear(detail.predicted)}
         @dlq-lab-link=${(event: Event) => event.stopPropagation()}
         @dlq-lab-ready=${(event: Event) => event.stopPropagation()}

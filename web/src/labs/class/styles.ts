@@ -3,6 +3,7 @@ import { css } from 'lit';
 import { base } from '../../parts/base.ts';
 import { cardStyles } from '../../parts/cards.ts';
 import { controlStyles } from '../../parts/controls.ts';
+import { headingStyles } from '../../shell/heading.ts';
 
 const own = css`
   button.on {
@@ -10,20 +11,50 @@ const own = css`
     background: var(--strong);
     border-color: var(--strong);
   }
-  .asked {
-    display: grid;
-    gap: 1rem;
-    grid-template-columns: minmax(0, 1fr);
+  .lab {
+    gap: 0.6rem;
   }
-  @container (min-width: 800px) {
-    .asked {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 1.4fr);
+  .steps,
+  .steps > li,
+  .sharing > div,
+  .answer {
+    display: grid;
+    gap: 0.5rem;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+  }
+  .steps {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .steps > li {
+    padding: 0.6rem 0.9rem;
+  }
+  @container (min-width: 900px) {
+    .steps {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1.4fr) minmax(0, 1fr);
     }
+  }
+  .sharing {
+    display: grid;
+    grid-template-columns: min(48%, 13rem) minmax(0, 1fr);
+    gap: 0.75rem;
   }
   .qr {
     display: block;
-    width: min(100%, 15rem);
+    width: 100%;
     border-radius: 8px;
+  }
+  .preview {
+    padding-block-start: 0.5rem;
+    border-block-start: 2px dashed var(--line-strong);
+  }
+  .buttons h3 {
+    flex: 1;
+  }
+  .answer p {
+    margin: 0;
   }
   .piles {
     display: grid;
@@ -65,4 +96,4 @@ const own = css`
   }
 `;
 
-export const styles = [base, controlStyles, cardStyles, own];
+export const styles = [base, controlStyles, cardStyles, headingStyles, own];

@@ -3,7 +3,7 @@ import { home, type Level, type LevelsEngine, type NamedLevel, type NoteForm } f
 import type { Grade, GradeView } from '../../engine/types/levels.ts';
 import type { ProspectView } from '../../engine/view.ts';
 import type { Step } from '../../lab.ts';
-import { course, type RuleChoice } from '../check/rules.ts';
+import { course, type RuleChoice, written } from '../check/rules.ts';
 import { answerCode } from '../lifecycle/code.ts';
 import { draftOf, keepDraft } from './draft.ts';
 import { offIn } from './rules-task.ts';
@@ -21,8 +21,12 @@ export class Attempt {
   evidence: string[];
   rules: RuleChoice;
   readonly trace: Trace | undefined;
+  /** The link to the start of the exercise. */
+  readonly home: string;
+  /** The link to the step that was graded last. */
+  link = '';
   /** Where the lab within begins; a new object is opened again. */
-  begin: { link: string };
+  begin = { link: '' };
 
   readonly #engine: LevelsEngine;
   readonly #learner: string | undefined;
@@ -41,14 +45,16 @@ export class Attempt {
     ({ note: this.note, evidence: this.evidence } = draftOf(name, learner));
     this.rules = { ...course, ...offIn(level.start?.rules ?? '') };
     this.trace = level.kind === 'trace' ? new Trace(level, () => engine.lab(level)) : undefined;
-    const first = level.kind === 'rules' ? '' : (this.trace?.link ?? home(level.start?.steps ?? '', level.start?.subject));
-    this.begin = { link: first && (level.predict || this.trace) ? foretelling(first) : first };
+    const first = this.trace?.link ?? home(level.start?.steps ?? '', level.start?.subject);
+    this.home = level.predict || this.trace ? foretelling(first) : first;
+    this.#showStart();
     if (level.kind !== 'rules') this.#judge();
   }
 
   /** A step of the lab: what was done since the start is judged anew. */
   hear({ link, predicted }: Step): void {
     if (this.level.kind !== 'play' && this.level.kind !== 'note') return;
+    this.link = link;
     this.#steps = this.#engine.steps(this.name, link);
     if (this.#steps !== undefined && predicted) this.#foretold.set(this.#steps, answerCode((predicted as ProspectView).answer));
     this.#judge();
@@ -76,13 +82,18 @@ export class Attempt {
   switch(rules: RuleChoice): void {
     this.rules = rules;
     this.grade = undefined;
-    this.begin = { link: '' };
+    this.#showStart();
   }
 
   /** Tries every run under these rules. */
   tryAll(rules: string): void {
-    this.begin = { link: '' };
+    this.#showStart();
     this.#judge(rules);
+  }
+
+  /** Opens the start in the lab; in an exercise on rules, with the gates as they are switched now. */
+  #showStart(): void {
+    this.begin = { link: this.level.kind === 'rules' ? `${this.home}...${written(this.rules)}` : this.home };
   }
 
   #judge(rules?: string): void {

@@ -1,5 +1,5 @@
 // The levels of the lifecycle as a lab: moves to play or to foretell, a note to write, or rules to mend.
-import { html, type LitElement, nothing, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { type Level, LevelsEngine, levels, type NamedLevel, type NoteForm } from '../../engine/levels.ts';
@@ -12,13 +12,13 @@ import { type LevelsText, levelsTexts } from '../../text/levels.ts';
 import { stories } from './stories.ts';
 import type { RuleChoice } from '../check/rules.ts';
 import '../lifecycle/lifecycle-lab.ts';
+import type { LifecycleLabElement } from '../lifecycle/lifecycle-lab.ts';
 import { Attempt } from './attempt.ts';
-import { limits, movesOf } from './limits.ts';
+import { controlsOf, goalState } from './lab-setup.ts';
 import { noteForm, openPart, type Part } from './note-form.ts';
-import { rulesTask } from './rules-task.ts';
+import { counterexamples, ruleSwitches } from './rules-task.ts';
 import { styles } from './styles.ts';
 import { tracePanel } from './trace.ts';
-import { goalState, goalWords } from './wording.ts';
 
 @customElement('dlq-lab-levels')
 export class LevelsLabElement extends LevelsElement<Level> {
@@ -44,19 +44,16 @@ export class LevelsLabElement extends LevelsElement<Level> {
     this.attempt = new Attempt(chosen, this.#engine, this.learner, (name, code) => this.pass(name, code));
   }
 
-  protected standing({ level }: NamedLevel): Standing {
-    const { text } = this;
+  protected standing({ name, level }: NamedLevel): Standing {
     const { grade } = this.attempt;
     const words = levelsTexts[this.language];
     const outside = grade?.outside ?? 'not_replayed';
     return {
       grade,
-      goals: level.goal.map((goal, at) => {
-        const isTold = grade?.goals[at] || !level.untold || goal === 'predicted';
-        return isTold ? goalWords(goal, text, words) : words.untold;
-      }),
+      goals: stories[this.language][name]?.goals ?? [],
+      hasOwnReset: level.kind !== 'trace',
       rest: level.kind === 'note' ? this.#rest(grade, words) : undefined,
-      refusal: outside === 'not_replayed' ? words.notReplayed : words.notAllowed(words.control[outside.not_allowed]),
+      refusal: outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
     };
   }
 
@@ -79,6 +76,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
 
   /** Goes back to the message; what was written stays. */
   #lead(): void {
+    this.attempt.begin = { link: this.attempt.link };
     this.field = undefined;
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('dlq-lab-lifecycle')?.focus());
   }
@@ -94,27 +92,28 @@ export class LevelsLabElement extends LevelsElement<Level> {
     this.#kept = fault.kept;
   }
 
-  /** The lab of a level shows what the level allows. */
-  protected override async updated(): Promise<void> {
-    const lab = this.renderRoot.querySelector<LitElement>('dlq-lab-lifecycle');
-    if (!lab || lab.dataset['limits'] === String(this.machine)) return;
-    lab.dataset['limits'] = String(this.machine);
-    const { level } = this.attempt;
-    await lab.updateComplete;
-    lab.shadowRoot?.adoptedStyleSheets.push(limits(level));
-  }
-
   #say(code: string): void {
     this.#try((attempt) => attempt.say(code));
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.ask')?.focus());
   }
 
-  #play(link: string): void {
-    this.machine += 1;
+  /** Plays a counterexample on the diagram. */
+  async #play(link: string): Promise<void> {
     this.#try((attempt) => {
       attempt.begin = { link };
     });
-    void this.updateComplete.then(() => this.renderRoot.querySelector('dlq-lab-lifecycle')?.scrollIntoView());
+    await this.updateComplete;
+    const lab = this.renderRoot.querySelector<LifecycleLabElement>('dlq-lab-lifecycle');
+    await lab?.updateComplete;
+    lab?.play();
+    this.renderRoot.querySelector('.switches .on')?.scrollIntoView({ block: 'nearest' });
+  }
+
+  #onStep(step: Step): void {
+    // While the note is written, the history is a reference: browsing it does not take the hold back.
+    if (this.field) return;
+    this.#try((attempt) => attempt.hear(step));
+    if (step.answer === 'restarted' && this.attempt.level.kind === 'rules') this.begin(this.attempt);
   }
 
   protected within({ level }: NamedLevel): TemplateResult {
@@ -124,7 +123,6 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const ruling = {
       switch: (rules: RuleChoice) => this.#try((attempt) => attempt.switch(rules)),
       tryAll: (rules: string) => this.#try((attempt) => attempt.tryAll(rules)),
-      play: (link: string) => this.#play(link),
     };
     const { note, evidence } = attempt;
     const { field } = this;
@@ -133,30 +131,36 @@ export class LevelsLabElement extends LevelsElement<Level> {
       go: (part: Part) => this.#write(part),
       leave: () => this.#lead(),
     };
-    return html`${trace ? tracePanel(trace, level, (code) => this.#say(code), text, words) : nothing}
-      ${level.kind === 'rules' ? rulesTask(attempt.rules, grade, ruling, text, words, checkTexts[language]) : nothing}
-      <div class=${field ? 'beside' : ''}>
-        ${level.kind === 'rules' && !attempt.begin.link ? nothing : this.#lab(attempt)}
-        ${field ? noteForm({ note, evidence, rubric: grade?.rubric ?? [], part: field }, writing, text, words) : nothing}
-      </div>`;
+    const slotted = [
+      trace ? tracePanel(trace, level, (code) => this.#say(code), text, words) : nothing,
+      level.kind === 'rules'
+        ? [ruleSwitches(level.start?.rules ?? '', attempt.rules, ruling, text, words), counterexamples(grade, (link) => void this.#play(link), words, checkTexts[language])]
+        : nothing,
+    ];
+    return html`<div class=${field ? 'beside' : ''}>
+      ${this.#lab(attempt, slotted)}
+      ${field ? noteForm({ note, evidence, rubric: grade?.rubric ?? [], part: field }, writing, text, words) : nothing}
+    </div>`;
   }
 
-  #lab({ level, begin }: Attempt): TemplateResult {
+  #lab({ level, begin, home }: Attempt, slotted: unknown): TemplateResult {
+    const mode = level.kind === 'rules' ? 'replay' : 'operate';
     const load = () => Promise.resolve(this.#engine.lab(level));
     return html`${keyed(
       this.machine,
       html`<dlq-lab-lifecycle
-        class=${this.field ? 'read' : ''}
+        .mode=${this.field ? 'record' : mode}
+        .home=${home}
         .text=${this.text}
         .language=${this.language}
         .load=${load}
         .start=${begin}
         .kept=${this.#kept}
-        .compact=${this.compact && level.kind !== 'note'}
-        .allowed=${movesOf(level)}
+        .compact=${this.compact}
+        .allowed=${controlsOf(level)}
         .goal=${goalState(level)}
-        @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#try((attempt) => attempt.hear(detail))}
-      ></dlq-lab-lifecycle>`,
+        @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#onStep(detail)}
+      >${slotted}</dlq-lab-lifecycle>`,
     )}`;
   }
 }

@@ -1,45 +1,49 @@
-// Mending rules: gates are switched, every run is tried, and each broken invariant shows its shortest run.
+// The exercise on gates that were turned off: a switch for each, and the model checker's counterexamples.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Grade } from '../../engine/types/levels.ts';
-import type { CheckText } from '../check/texts.ts';
+import { checkbox } from '../../parts/controls.ts';
 import type { Text } from '../../text/en.ts';
 import type { LevelsText } from '../../text/levels.ts';
 import { FINAL, REDRIVE } from '../check/gates.ts';
 import { type RuleChoice, written } from '../check/rules.ts';
-import { gateSwitches } from '../check/switches.ts';
+import type { CheckText } from '../check/texts.ts';
 
-/** The gates that a text like `p3-1-12~r24~f14` leaves off, beside bounds that a level does not change. */
-export function offIn(rules: string): Pick<RuleChoice, 'redriveOff' | 'consumeOff'> {
+type GatesOff = Pick<RuleChoice, 'redriveOff' | 'consumeOff'>;
+
+/** The gates that rules such as `p3-1-12~r24~f14` turn off. */
+export function offIn(rules: string): GatesOff {
   const marks = (letter: string) => [...(rules.split('~').find((part) => part.startsWith(letter)) ?? '').slice(1)].map(Number);
   return { redriveOff: marks('r'), consumeOff: marks('f') };
 }
 
-export function rulesTask(
-  choice: RuleChoice,
-  tried: Grade | undefined,
-  doing: { switch(choice: RuleChoice): void; tryAll(rules: string): void; play(link: string): void },
-  text: Text,
-  words: LevelsText,
-  check: CheckText,
-): TemplateResult {
-  const found = tried?.broken ?? [];
-  return html`<section class="card" aria-label=${words.rules}>
-    <h2>${words.rules}</h2>
-    <div class="switches">
-      ${gateSwitches(words.redriveGates, REDRIVE, choice.redriveOff, (redriveOff) => doing.switch({ ...choice, redriveOff }), text, check)}
-      ${gateSwitches(words.finalGates, FINAL, choice.consumeOff, (consumeOff) => doing.switch({ ...choice, consumeOff }), text, check)}
-    </div>
-    <div class="buttons"><button class="move" @click=${() => doing.tryAll(written(choice))}>${words.tryAll}</button></div>
-    <p role="status">${tried ? (found.length === 0 ? words.holds : check.breaks(found.length)) : words.notTried}</p>
-    ${found.length > 0
-      ? html`<ul class="broken">
-          ${found.map(
-            ({ name, length, link }) => html`<li>
-              <strong>${check.wrong[name]}</strong> ${words.broken(length)}
-              <button @click=${() => doing.play(link)}>▷ ${words.play} <code>${name}</code></button>
-            </li>`,
-          )}
-        </ul>`
-      : nothing}
+interface RuleActions {
+  switch(choice: RuleChoice): void;
+  tryAll(rules: string): void;
+}
+
+/** Only the gates that are off in the rules `start` have a switch. */
+export function ruleSwitches(start: string, choice: RuleChoice, on: RuleActions, text: Text, words: LevelsText): TemplateResult {
+  const group = (legend: string, gates: typeof REDRIVE | typeof FINAL, key: keyof GatesOff) => {
+    const switches = gates.map((gate, index) => {
+      const number = index + 1;
+      if (!offIn(start)[key].includes(number)) return nothing;
+      const others = choice[key].filter((other) => other !== number);
+      const set = (isOn: boolean) => on.switch({ ...choice, [key]: isOn ? others : [...others, number] });
+      return checkbox(`${number}. ${text.gates.names[gate]}`, !choice[key].includes(number), set);
+    });
+    return html`<fieldset><legend>${legend}</legend>${switches}</fieldset>`;
+  };
+  return html`<section slot="task" class="prompt switches" aria-label=${words.rules}>
+    ${group(text.gates.title, REDRIVE, 'redriveOff')} ${group(text.gates.finalTitle, FINAL, 'consumeOff')}
+    <button class="on" @click=${() => on.tryAll(written(choice))}>${words.tryAll}</button>
+  </section>`;
+}
+
+export function counterexamples(grade: Grade | undefined, play: (link: string) => void, words: LevelsText, check: CheckText): TemplateResult {
+  const found = grade?.broken ?? [];
+  const items = found.map(({ name, link }) => html`<li><p id=${name}>${check.wrong[name]}</p><button aria-describedby=${name} @click=${() => play(link)}>${words.play}</button></li>`);
+  return html`<section slot="side" class="card counterexamples" aria-label=${words.counterexamples}>
+    <h3>${words.counterexamples}</h3>
+    ${found.length > 0 ? html`<ul class="broken">${items}</ul>` : html`<p class="note">${grade ? words.holds : words.checkerLead}</p>`}
   </section>`;
 }

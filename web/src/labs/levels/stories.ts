@@ -2,4 +2,9 @@
 import { byLanguage } from '../../text/language.ts';
 import type { Story } from '../../text/levels.ts';
 
-export const stories = byLanguage(import.meta.glob<Record<string, Story>>('./stories.*.json', { eager: true, import: 'default' }));
+export interface LifecycleStory extends Story {
+  /** One phrase for each goal in the exercise's file. */
+  goals: string[];
+}
+
+export const stories = byLanguage(import.meta.glob<Record<string, LifecycleStory>>('./stories.*.json', { eager: true, import: 'default' }));

@@ -3,21 +3,48 @@ import { css } from 'lit';
 import { base } from '../../parts/base.ts';
 import { controlStyles } from '../../parts/controls.ts';
 import { levelStyles } from '../../parts/level.ts';
-import { switchStyles } from '../check/switches.ts';
 import { noteFormStyles } from './note-form.ts';
 
 const own = css`
-  @container (max-width: 560px) {
-    .frame {
-      gap: 0.4rem;
-    }
-    /* The code of a solved level stands below the picture, which tells how it ended. */
-    .asked {
-      display: contents;
-    }
-    .solved {
-      order: 1;
-    }
+  .prompt {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.35rem;
+    align-items: center;
+    padding: 0.4rem 0.6rem;
+    font-size: 0.9rem;
+    background: color-mix(in srgb, var(--focus) 10%, var(--card));
+    border-radius: 10px;
+  }
+  .ask {
+    flex-basis: 100%;
+    margin: 0;
+  }
+  .say {
+    padding-inline: 0.5rem;
+  }
+  .say code {
+    color: inherit;
+  }
+  .switches fieldset {
+    display: flex;
+    flex: 1 1 8rem;
+    flex-wrap: wrap;
+    column-gap: 0.75rem;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  .switches legend {
+    padding: 0;
+    font-weight: 700;
+  }
+  .counterexamples {
+    box-sizing: border-box;
+    height: 100%;
+  }
+  .counterexamples p {
+    margin-block: 0.25rem;
   }
   .beside {
     display: grid;
@@ -29,6 +56,13 @@ const own = css`
     .beside {
       grid-template-columns: minmax(0, 1.2fr) minmax(0, 1fr);
     }
+    .note-form {
+      position: sticky;
+      top: 6rem;
+    }
+    .switches fieldset {
+      flex-basis: auto;
+    }
   }
   @container (max-width: 699px) {
     .note-form {
@@ -37,4 +71,4 @@ const own = css`
   }
 `;
 
-export const styles = [base, controlStyles, switchStyles, levelStyles, noteFormStyles, own];
+export const styles = [base, controlStyles, levelStyles, noteFormStyles, own];

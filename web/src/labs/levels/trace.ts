@@ -67,17 +67,13 @@ export class Trace {
 
 export function tracePanel(trace: Trace, level: Level, say: (code: string) => void, text: Text, words: LevelsText): TemplateResult {
   const { question, last } = trace;
-  return html`<section class="card" aria-label=${words.trace}>
-    <h2>${words.trace}</h2>
-    ${question
-      ? html`<p class="ask" tabindex="-1">
-            ${words.traceAsk(trace.said.length + 1, trace.questions.length, `${text.moves[question.move]} (${question.move})`)}
-          </p>
-          <div class="buttons">
-            ${trace.options(level).map((code) => html`<button class="say" @click=${() => say(code)}><code>${code}</code></button>`)}
-          </div>
-          <p class="note">${words.traceLab}</p>`
-      : nothing}
-    <p role="status">${last ? (last.right ? words.traceRight(last.code) : words.traceWrong(last.code)) : ''}</p>
+  const result = last && (last.right ? words.traceRight(last.code) : words.traceWrong(last.code));
+  const options = question ? trace.options(level) : [];
+  return html`<section slot="task" class="prompt" aria-label=${words.trace}>
+    <p class="ask" tabindex="-1">
+      <span role="status">${result}</span>
+      ${question ? html`<b>${words.traceAsk(trace.said.length + 1, trace.questions.length, text.moves[question.move])}</b>` : nothing}
+    </p>
+    ${options.map((code) => html`<button class="say" @click=${() => say(code)}><code>${code}</code></button>`)}
   </section>`;
 }

@@ -1,0 +1,97 @@
+//! Hold in an exercise. It is the operator's decision and no action of the machine, so a submission records it after its last step.
+
+use crate::goal::Goal;
+use crate::level::Level;
+use lifecycle::operator::{Command, HOLD_OPTION, Operator};
+use lifecycle::{NoteView, Session};
+
+/// The outcome that an `ends` goal names for a hold, alone or with a reason: `HOLD:unknown_effect`.
+const OUTCOME: &str = "HOLD";
+
+/// The link option that says that the side effect already happened.
+const HAPPENED_OPTION: char = 'e';
+
+/// The last step of a submission that ends on hold.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum HoldStep {
+    Plain,
+    /// The learner also recorded that the side effect already happened.
+    EffectHappened,
+}
+
+impl HoldStep {
+    fn code(self) -> &'static str {
+        match self {
+            HoldStep::Plain => "hold",
+            HoldStep::EffectHappened => "hold-happened",
+        }
+    }
+
+    /// The hold that a link's options record.
+    pub(crate) fn from_options(options: &str) -> Option<Self> {
+        let step = if options.contains(HAPPENED_OPTION) { HoldStep::EffectHappened } else { HoldStep::Plain };
+        options.contains(HOLD_OPTION).then_some(step)
+    }
+
+    /// Splits a submission's steps into the machine's actions and the hold after them.
+    pub(crate) fn split(steps: &str) -> (&str, Option<Self>) {
+        let (actions, last) = steps.rsplit_once('~').unwrap_or(("", steps));
+        let hold = [HoldStep::Plain, HoldStep::EffectHappened].into_iter().find(|step| step.code() == last);
+        (if hold.is_some() { actions } else { steps }, hold)
+    }
+
+    pub(crate) fn append_to(self, steps: &mut String) {
+        if !steps.is_empty() {
+            steps.push('~');
+        }
+        steps.push_str(self.code());
+    }
+
+    /// Holds the message; `None` unless it is in the DLQ.
+    pub(crate) fn run(self, session: &mut Session) -> Option<HoldDecision> {
+        let screen = Operator::default().run(session, &Command::Hold, "").ok()?;
+        let note = screen.note.filter(|_| screen.is_holding)?;
+        let reason = match self {
+            HoldStep::Plain => note.evidence_needed.first().map(|reason| reason.code()),
+            HoldStep::EffectHappened => Some("effect_happened"),
+        };
+        Some(HoldDecision { note, reason })
+    }
+}
+
+/// A replayed hold.
+pub(crate) struct HoldDecision {
+    pub(crate) note: NoteView,
+    /// `effect_happened`, or the code of the first failing gate; `None` when every gate passes.
+    reason: Option<&'static str>,
+}
+
+impl HoldDecision {
+    /// Whether this hold is the outcome that an `ends` goal names.
+    pub(crate) fn matches(&self, outcome: &str) -> bool {
+        match outcome.split_once(':') {
+            Some((name, reason)) => name == OUTCOME && self.reason == Some(reason),
+            None => outcome == OUTCOME,
+        }
+    }
+}
+
+impl Level {
+    /// Whether a goal asks for a hold. Only then is Hold allowed.
+    pub(crate) fn asks_for_hold(&self) -> bool {
+        self.goal.iter().any(|goal| matches!(goal, Goal::Ends(outcome) if outcome.starts_with(OUTCOME)))
+    }
+
+    /// Version 1 of a hold exercise: it asked for a gate to refuse the redrive, for the same reason.
+    pub(crate) fn version_without_hold(&self) -> Option<Level> {
+        let refused = |goal: &Goal| match goal {
+            Goal::Ends(outcome) => Goal::Ends(outcome.replace(OUTCOME, "HELD")),
+            other => other.clone(),
+        };
+        (self.version == 2 && self.asks_for_hold()).then(|| Level {
+            version: 1,
+            goal: self.goal.iter().map(refused).collect(),
+            ..self.clone()
+        })
+    }
+}
