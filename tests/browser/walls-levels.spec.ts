@@ -1,5 +1,6 @@
 // The levels of the three walls: each is solved as a learner would, and a wrong way is explained.
 import type { Page } from '@playwright/test';
+import { en } from '../../web/src/text/en.ts';
 import { expect, testOf, turnTo } from './lab.ts';
 import { levelsTexts, storiesOf, wallsLevelsTexts, wallsTexts } from './words.ts';
 
@@ -17,9 +18,9 @@ const expectPassed = async (page: Page, level: string) => {
 
 test('one wall says yes and the next one no; from then on a learner is led from level to level', async ({ page, opened }) => {
   await opened('yes-then-no');
-  await press(page, walls.send.redrive);
+  await press(page, en.moves.redrive);
   await press(page, walls.deeds.effect);
-  await press(page, walls.send.consume);
+  await press(page, en.moves.consume);
   await expectPassed(page, 'yes-then-no');
   await test.step('a gate of wall 2 is missed by nobody, one of wall 3 is', async () => {
     await turnTo(page, 'one-gate-out');

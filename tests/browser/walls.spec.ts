@@ -53,14 +53,15 @@ test.describe('with motion', () => {
     const canvas = page.locator('canvas');
     await page.setViewportSize(screens[0]);
     await opened();
-    await test.step('task, picture, button and views are the first view, in 60 words', async () => {
+    await test.step('task, picture, button and views are the first view, with every axis labelled', async () => {
       for (const screen of screens) {
         await page.setViewportSize(screen);
         for (const part of [told(page), canvas, page.getByRole('button', { name: words.next.rest, exact: true }), page.getByRole('group', { name: words.view })]) {
           await expect(part).toBeInViewport({ ratio: 0.99 });
         }
-        const seen = await page.locator('.scene').innerText();
-        expect((seen.match(/\p{L}[\p{L}’]*/gu) ?? []).length, seen).toBeLessThanOrEqual(60);
+        // A label that does not fit is hidden.
+        await expect(page.locator('.words text:not(.column)[visibility=hidden]')).toHaveCount(0);
+        for (const axis of [words.age, words.axes.condition, words.axes.state]) await expect(page.locator('.axis', { hasText: axis })).toBeVisible();
       }
     });
     // The letter flies, once.
@@ -83,6 +84,11 @@ test.describe('with motion', () => {
           return blue - red;
         })
         .toBeGreaterThan(80);
+      // The axes point at the cell that they name.
+      const column = await page.locator('.column', { hasText: words.heads.id_changed }).boundingBox();
+      const row = await page.locator('.age', { hasText: words.ttl(12) }).boundingBox();
+      if (column && row) await page.mouse.click(column.x + column.width / 2, row.y + row.height / 2);
+      await expect(cell(page, 'id_changed', '12')).toHaveAccessibleName(new RegExp(words.said));
       await cell(page, 'effect_unknown', '5').click();
     });
     await next(page, 'moved');
@@ -150,8 +156,8 @@ test('one’s own letter: alone or as one of ten thousand, through walls whose g
     await expect(page.getByText(words.open(24, 224, 12))).toBeVisible();
     await expect.poll(reds).toBeGreaterThan(0);
     await press(page, words.deeds.effect);
-    await press(page, words.send.redrive);
-    await press(page, words.send.consume);
+    await press(page, text.moves.redrive);
+    await press(page, text.moves.consume);
     await expect(told(page)).toContainText(words.free.caught(words.reasons.unknown_effect));
   });
 });
@@ -170,4 +176,19 @@ test('without WebGL there are the tables, a map of the way, and a sentence that 
   for (const act of ['held', 'off', 'slipped'] as const) await next(page, act);
   await press(page, words.lives);
   expect(await faults(page)).toEqual([]);
+  await test.step('a link of the main lab keeps its state, rules, scenario and decisions on the way back', async () => {
+    const back = page.getByRole('link', { name: text.lab.views.lifecycle });
+    const linksTo = (link: string) => expect.poll(async () => (await back.getAttribute('href'))?.split('#')[1]).toBe(link);
+    const held = '3.lifecycle.c~u..aoe.p3-1-12~r4';
+    await turnTo(page, held);
+    await linksTo(held);
+    await expect(page.getByRole('switch', { name: words.gate(text.gates.names.known_effect) })).not.toBeChecked();
+    await press(page, text.actions.tick);
+    await linksTo('3.lifecycle.c~u~t..ae.p3-1-12~r4');
+    await press(page, text.actions.reset);
+    await linksTo('1.lifecycle.c~t3~s1-2~a~f..a');
+    await turnTo(page, '1.lifecycle.nonsense');
+    await expect(page.getByRole('alert')).toHaveText(text.errors.of.link_broken({}));
+    await linksTo('1.lifecycle.c~t3~s1-2~a~f..a');
+  });
 });

@@ -78,6 +78,7 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
     const words = wallsLevelsTexts[language];
     return {
       grade,
+      hasOwnReset: level.kind === 'lead',
       goals: level.goal.map((goal) => goalWords(goal, words, wallsTexts[language])),
       refusal: grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
       isUntried: grade?.used === 0,

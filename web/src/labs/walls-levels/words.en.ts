@@ -2,17 +2,17 @@
 import type { WallsKind } from '../../engine/walls-levels-view.ts';
 
 export const words = {
-  passes: (wall: string) => `The letter gets through wall ${wall}.`,
-  held: (wall: string) => `Wall ${wall} holds it.`,
-  breaks: 'Something bad gets through.',
-  off: (most: number) => (most === 1 ? 'One gate is off, and no other.' : `At most ${most} gates are off.`),
-  exact: 'Every place where it can still meet wall 3 is marked, and no other.',
-  check: { lead: '', switch: 'Try every run', paint: 'Compare my places' } satisfies Record<WallsKind, string>,
+  passes: (wall: string) => `The message passes check ${wall}.`,
+  held: (wall: string) => `Check ${wall} refuses it.`,
+  breaks: 'An unsafe message can be processed.',
+  off: (most: number) => (most === 1 ? 'Only one gate is off.' : `At most ${most} gates are off.`),
+  exact: 'Exactly the reachable cells are selected.',
+  check: { lead: '', switch: 'Run the model checker', paint: 'Check my selection' } satisfies Record<WallsKind, string>,
   doing: {
     lead: '',
-    switch: 'Take a gate out in the table: press its name above the column.',
-    paint: 'Press the places in the table. The name of a row or a column marks all of it.',
+    switch: 'Choose a check in the table, then use the switch above a column.',
+    paint: 'Select cells in the table. A heading selects its whole row or column.',
   } satisfies Record<WallsKind, string>,
-  notReplayed: 'What was done here cannot be replayed. Begin this level again.',
-  notAllowed: 'This level does without that. Begin it again.',
+  notReplayed: 'These steps cannot be replayed. Reset the exercise.',
+  notAllowed: 'This exercise does not allow that action. Reset the exercise.',
 };

@@ -1,5 +1,5 @@
 // How the lab begins: one letter, wall by wall, with one thing to do in each act. After the last one the learner leads it.
-import { BEGINNING, type WallsEngine } from '../../engine/walls.ts';
+import type { WallsEngine } from '../../engine/walls.ts';
 import type { WallsScreen } from '../../engine/types/walls.ts';
 
 export type Act = 'rest' | 'passed' | 'moved' | 'held' | 'off' | 'slipped' | 'free';
@@ -10,11 +10,10 @@ interface Step {
   does?: (engine: WallsEngine) => WallsScreen;
 }
 
-export const acts: Record<Exclude<Act, 'free'>, Step> = {
+export const acts: Record<Exclude<Act, 'slipped' | 'free'>, Step> = {
   rest: { next: 'passed', does: (engine) => engine.live(['send']) },
   passed: { next: 'moved' },
   moved: { next: 'held', does: (engine) => engine.live(['tick', 'tick', 'effect', 'send']) },
   held: { next: 'off', does: (engine) => engine.switch('consume', 'known_effect') },
   off: { next: 'slipped', does: (engine) => engine.live(['send']) },
-  slipped: { next: 'free', does: (engine) => engine.open(BEGINNING) },
 };

@@ -4,6 +4,7 @@ import type { CrossingView } from '../../engine/types/flow.ts';
 import type { HoldReason } from '../../engine/types/lifecycle.ts';
 import { type Lane, lanes, type LivesView, type SpotView, type WallsScreen } from '../../engine/types/walls.ts';
 import { colourNames } from './colours.ts';
+import { placeLabels } from './labels.ts';
 import { cellNumbers, oldRow, wayNumbers } from './numbers.ts';
 
 export const views = ['way', 'behind', 'wall', 'above'] as const;
@@ -29,6 +30,17 @@ export interface Shown {
 
 /** How far a hand can turn the picture, in degrees: around and up. */
 const most = [40, 25] as const;
+
+/** A narrow overview runs diagonally, which leaves room for every label. */
+const NARROW_TURN = [-19, 15] as const;
+
+/** Pixels kept free for the axes: top, right, bottom, left. */
+const MARGINS: Record<View, Record<'narrow' | 'wide', number[]>> = {
+  way: { narrow: [12, 18, 36, 28], wide: [14, 24, 30, 70] },
+  behind: { narrow: [18, 8, 40, 56], wide: [20, 20, 50, 70] },
+  wall: { narrow: [20, 4, 30, 52], wide: [20, 70, 24, 70] },
+  above: { narrow: [8, 18, 30, 56], wide: [20, 20, 34, 30] },
+};
 
 /** A machine that needs longer for a picture sees the stops of a flight, and not the flight. */
 const SLOW = 150;
@@ -165,11 +177,13 @@ export class Scene {
     const canvas = this.#canvas;
     if (!stage || !canvas || !this.#shown || canvas.clientWidth === 0) return;
     const { clientWidth: width, clientHeight: height } = canvas;
-    const free = width < 600 ? 8 : 20;
-    stage.resize(width, height, Math.min(2, devicePixelRatio || 1), Float32Array.of(free, free, free, free));
-    stage.look(views.indexOf(this.#shown.view), ...this.#turn);
+    const { view, screen } = this.#shown;
+    const isNarrow = width < 600;
+    const [around, up] = isNarrow && view === 'way' ? NARROW_TURN : [0, 0];
+    stage.resize(width, height, Math.min(2, devicePixelRatio || 1), Float32Array.from(MARGINS[view][isNarrow ? 'narrow' : 'wide']));
+    stage.look(views.indexOf(view), around + this.#turn[0], up + this.#turn[1]);
     stage.setWay(wayNumbers(this.#way));
-    this.#lay(stage.draw(flown), width);
+    placeLabels(canvas.parentElement as HTMLElement, stage.draw(flown), screen);
   }
 
   /** Three numbers from 0 to 1 for each colour of the theme. */
@@ -182,18 +196,6 @@ export class Scene {
         return (getComputedStyle(probe).color.match(/[\d.]+/g) ?? []).slice(0, 3).map((part) => Number(part) / 255);
       }),
     );
-  }
-
-  /** Lays the words where the core has said: six numbers for each, the last for the sign above the letter. */
-  #lay(places: Float32Array, width: number): void {
-    const placeOf = (at: number) => [...places.subarray(at * 6, at * 6 + 6)].map((part) => part.toFixed(3));
-    const texts = this.#root().querySelectorAll('.words text');
-    const sign = this.#root().querySelector<HTMLElement>('.sign');
-    // Measured before anything is moved: otherwise the page would be laid out twice a frame.
-    const [half, high] = [(sign?.offsetWidth ?? 0) / 2, sign?.offsetHeight ?? 0];
-    texts.forEach((text, at) => text.setAttribute('transform', `matrix(${placeOf(at).join(' ')})`));
-    const [left = 0, top = 0] = placeOf(texts.length).slice(4).map(Number);
-    if (sign) sign.style.transform = `translate(${Math.max(half, Math.min(width - half, left)) - half}px, ${Math.max(0, top - high)}px)`;
   }
 
   /** A press picks a cell; a drag turns the picture. */

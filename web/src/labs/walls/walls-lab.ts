@@ -1,5 +1,5 @@
-// The three walls: a letter flies through them, and between two of them the world moves it. The table of each wall is the control.
-import { html, LitElement, nothing, type PropertyValues, svg, type TemplateResult } from 'lit';
+// The 3D view of the lifecycle lab: each checkpoint is a wall that is open where a message passes its gates.
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { CoreClient } from '../../controllers/core-client.ts';
 import { isRefused, type Refused } from '../../engine/refused.ts';
@@ -8,11 +8,17 @@ import type { Checkpoint, Gate } from '../../engine/types/lifecycle.ts';
 import { type Deed, lanes, type LivesView, type WallsScreen } from '../../engine/types/walls.ts';
 import { BEGINNING, WallsEngine } from '../../engine/walls.ts';
 import { tell } from '../../lab.ts';
-import { timeline } from '../../parts/timeline.ts';
-import type { Text } from '../../text/en.ts';
-import type { Language } from '../../text/language.ts';
+import type { Announcement } from '../../parts/answer.ts';
+import { historyLine } from '../../parts/timeline.ts';
+import type { Controls, LabAction } from '../../shell/control-bar.ts';
+import { dock } from '../../shell/dock.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { LabShell } from '../../shell/lab-shell.ts';
 import { stepsOf } from '../lifecycle/steps.ts';
+import { otherViews } from '../lifecycle/views.ts';
 import { type Act, acts } from './acts.ts';
+import { LabLink } from './lab-link.ts';
+import { labels } from './labels.ts';
 import { wallMap } from './map.ts';
 import { type Cell, laneOf, Scene, type View, views } from './scene.ts';
 import { styles } from './styles.ts';
@@ -22,15 +28,12 @@ import { wallsTexts, type WallsText } from './texts.ts';
 /** What the world can turn, each by the gate that would find it. */
 const turns: Record<Exclude<Deed, 'send' | 'tick'>, Gate> = { body: 'body', id: 'identity', schema: 'schema', effect: 'known_effect' };
 
+const TONES: Record<WallsScreen['ending'], Announcement['tone']> = { open: '', held: 'held', caught: 'held', slipped: 'held', done: 'good' };
+
 @customElement('dlq-lab-walls')
-export class WallsLabElement extends LitElement {
+export class WallsLabElement extends LabShell {
   static override styles = styles;
 
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
-  /** A link to begin at; a new object is opened again. */
-  @property({ attribute: false }) start = { link: '' };
-  @property({ attribute: false }) compact = false;
   /** In a level: what is done there. What would do it for the learner is then left out. */
   @property({ attribute: false }) task: 'lead' | 'switch' | 'paint' | '' = '';
   /** Where the core comes from, when a page around the lab has its own. */
@@ -57,14 +60,19 @@ export class WallsLabElement extends LitElement {
   /** What is being shown. */
   #shows: Promise<unknown> = Promise.resolve();
   @state() private isNowhere = false;
-  @state() private badLink: Refused | undefined;
-  @state() private failed = false;
-  @state() private ready = false;
+  /** Why the core refused the last action. */
+  @state() private refusal: Refused | undefined;
+  /** Counts the results, so that equal ones are announced again. */
+  #count = 0;
+  /** Undo stops here: the steps before it set up the exercise. */
+  #firstStep = 0;
+  #isReady = false;
+  #link = '';
+  readonly #labLink = new LabLink();
 
   readonly #core = new CoreClient<WallsEngine>((error) => {
-    const link = this.screen?.link ?? '';
     this.screen = undefined;
-    tell.crashed(this, { error, link, kept: undefined });
+    tell.crashed(this, { error, link: this.#link, kept: undefined });
   });
   #ask: (() => CrossingView | null) | undefined;
   readonly #scene = new Scene(
@@ -76,46 +84,30 @@ export class WallsLabElement extends LitElement {
     return wallsTexts[this.language];
   }
 
-  override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('.take')?.focus();
-  }
-
-  override connectedCallback(): void {
-    super.connectedCallback();
-    if (!this.#core.engine && !this.failed) void this.#load();
-  }
-
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#scene.close();
   }
 
-  async #load(): Promise<void> {
-    try {
-      this.#core.engine = await this.load();
-      const { link } = this.start;
-      if (link) await this.#open(link);
-      if (!this.screen) await this.#show((engine) => engine.open(BEGINNING), 'rest');
-      this.isTable = this.#isOf('switch', 'paint');
-      // A phone is higher than wide: from behind, the letter's way goes up.
-      if (this.#isOf('paint')) this.view = 'wall';
-      else if (this.clientWidth < 600) this.view = 'behind';
-      await this.updateComplete;
-      this.hasPicture = await this.#scene.load();
-      if (this.hasPicture && !this.compact) this.#ask = await (await import('../../engine/crossing.ts')).crossing();
-      await this.updateComplete;
-      if (!this.isFlying) this.#draw();
-      this.ready = true;
-      await this.updateComplete;
-      tell.ready(this);
-    } catch (error) {
-      this.failed = true;
-      tell.failed(this, error);
-    }
+  protected async boot(): Promise<void> {
+    this.#core.engine = await this.load();
+    const { link } = this.start;
+    const refusal = link ? await this.#open(link) : undefined;
+    if (!this.screen) await this.#open(BEGINNING, 'rest');
+    if (refusal) this.rejectLink(link, refusal);
+    this.isTable = this.#isOf('switch', 'paint');
+    if (this.#isOf('paint')) this.view = 'wall';
+  }
+
+  protected override async bootRest(): Promise<void> {
+    this.hasPicture = await this.#scene.load();
+    if (this.hasPicture && !this.compact) this.#ask = await (await import('../../engine/crossing.ts')).crossing();
+    this.#isReady = true;
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('start') && this.start.link && this.ready) void this.#open(this.start.link);
+    const { link } = this.start;
+    if (changed.has('start') && link && this.screen) void this.#open(link).then((refusal) => refusal && this.rejectLink(link, refusal));
   }
 
   protected override updated(): void {
@@ -152,11 +144,11 @@ export class WallsLabElement extends LitElement {
 
   async #do(by: (engine: WallsEngine) => WallsScreen | null, next: Act): Promise<Refused | undefined> {
     const screen = this.#core.ask(by);
+    this.refusal = isRefused(screen) ? screen : undefined;
     if (isRefused(screen)) return screen;
     this.isNowhere = screen === null;
     this.many = undefined;
     if (!screen) return undefined;
-    this.badLink = undefined;
     this.isFlying = true;
     // Also where the picture was drawn anew meanwhile: what was done is done.
     if (this.hasPicture) await this.#scene.show(this.#drawn(screen));
@@ -168,15 +160,31 @@ export class WallsLabElement extends LitElement {
     this.point = undefined;
     if (next !== 'held') this.guess = undefined;
     if (this.lives !== undefined) this.#findLives();
-    const link = screen.link ?? '';
-    tell.link(this, link);
-    if (this.ready) tell.step(this, { answer: screen.answer ?? 'arrived', link });
+    const link = this.#labLink.follow(screen);
+    this.#link = link ?? '';
+    this.#count += 1;
+    this.setLink(link);
+    if (this.#isReady) tell.step(this, { answer: screen.answer ?? 'arrived', link: this.#link });
     return undefined;
   }
 
-  /** Opens a link; one that says nothing is told, and the lab stays where it is. */
-  async #open(link: string): Promise<void> {
-    this.badLink = await this.#show((engine) => engine.open(link), 'free');
+  /** Opens a link, or returns why it cannot be opened. */
+  async #open(link: string, act: Act = 'free'): Promise<Refused | undefined> {
+    const refusal = await this.#show((engine) => {
+      const screen = engine.open(link);
+      this.#labLink.open(link, screen);
+      this.painted = [];
+      if (this.task) this.#firstStep = screen.moments.length - 1;
+      return screen;
+    }, act);
+    this.refusal = undefined;
+    return refusal;
+  }
+
+  /** Returns to the start of the exercise, or of the guided example. */
+  #reset(act: Act): void {
+    this.lives = undefined;
+    void (this.task ? this.#open(this.start.link) : this.#open(this.#labLink.inScenario(BEGINNING), act));
   }
 
   #findLives(): void {
@@ -214,55 +222,72 @@ export class WallsLabElement extends LitElement {
 
   readonly #next = async (): Promise<void> => {
     await this.#arrival();
-    const { act, screen } = this;
-    if (act === 'free') {
-      void this.#show((engine) => (screen?.next ? engine.live(['send']) : engine.open((this.task && this.start.link) || BEGINNING)), 'free');
-      return;
-    }
+    const { act } = this;
+    if (act === 'free') return this.#apply('send');
+    if (act === 'slipped') return this.#reset('free');
+    this.lives = undefined;
+    this.many = undefined;
     const { next, does } = acts[act];
     if (does) void this.#show(does, next);
     else this.act = next;
   };
 
+  #apply(deed: Deed): void {
+    void this.#show((engine) => engine.live([deed]), 'free');
+  }
+
   readonly #travel = {
-    back: () => void this.#show((engine) => engine.back(), 'free'),
-    forward: () => void this.#show((engine) => engine.forward(), 'free'),
+    back: () => void this.#show((engine) => engine.back() ?? engine.screen(), 'free'),
+    forward: () => void this.#show((engine) => engine.forward() ?? engine.screen(), 'free'),
     jump: (number: number) => void this.#show((engine) => engine.jump(number), 'free'),
     // Two branches of so few steps are compared by going to each.
     compare: (number: number) => void this.#show((engine) => engine.jump(number), 'free'),
   };
 
-  protected override render(): TemplateResult {
-    const { screen, text, badLink } = this;
+  protected content(): TemplateResult | undefined {
+    const { screen, text } = this;
+    if (!screen) return undefined;
     const words = this.#words;
-    if (this.failed) return html``;
-    if (!screen) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
     const isTable = this.isTable || this.hasPicture === false;
-    const [first, second] = this.#told(screen);
-    return html`<div class="lab" aria-busy=${this.ready ? 'false' : 'true'}>
-      ${badLink ? html`<p class="problem" role="alert"><code>${badLink.code}</code> ${text.errors.of[badLink.code](badLink.detail)}</p>` : nothing}
-      <div class=${isTable ? 'beside' : ''}>
-        <section class="card scene ${this.act === 'free' ? 'free' : ''} ${isTable ? 'tabled' : ''}">
-          ${this.#isOf('switch', 'paint')
-            ? nothing
-            : html`<div class="told" role="status" aria-live="polite" aria-label=${text.answer.title}>
-                <p class="first">${first}</p>
-                <p class="second">${second}</p>
-              </div>`}
-          ${this.act === 'free' && !this.#isOf('switch', 'paint') ? this.#world(screen) : nothing}
-          ${this.hasPicture === false ? html`<p class="note">${words.noPicture}</p>` : this.#picture(screen)}
-          <div class=${this.hasPicture === false ? '' : 'printed'}>${wallMap(screen, first ?? '', words)}</div>
-          <div class="ways">${this.#views(isTable)} ${this.#isOf('switch', 'paint') ? nothing : html`<button class="take" @click=${this.#next}>${this.#nextWords(screen)}</button>`}</div>
-        </section>
-        ${isTable ? this.#front(screen) : nothing}
+    const canMove = !this.#isOf('switch', 'paint');
+    const sentences = this.#told(screen);
+    const result: Announcement = { code: '', words: sentences.join(' '), tone: this.many || this.lives ? '' : TONES[screen.ending] };
+    return html`<div class="run ${this.task ? 'exercise' : ''}">
+        ${this.task ? nothing : labHeading(words.title, words.setup, otherViews('walls', this.#link, this.way, text))}
+        <div class="board ${isTable ? 'beside' : ''}">
+          <section class="card scene ${isTable ? 'tabled' : ''}">
+            ${this.#views(isTable)}
+            ${this.hasPicture === false ? html`<p class="note">${words.noPicture}</p>` : this.#picture(screen)}
+            <div class=${this.hasPicture === false ? '' : 'printed'}>${wallMap(screen, sentences[0] ?? '', words)}</div>
+            <div class="toolbar">${canMove ? this.#world(screen) : nothing}<p class="note legend">${words.legend}</p></div>
+          </section>
+          ${isTable ? this.#front(screen) : nothing}
+        </div>
+        ${canMove ? dock(result, this.#count, this.#controls(screen), text) : nothing}
       </div>
-      ${this.compact ? nothing : this.#more(screen)}
-    </div>`;
+      ${screen.altered && !this.task ? html`<p class="note">${text.lab.altered}</p>` : nothing}
+      ${this.task ? nothing : html`<div class="buttons">${this.#modes()}</div>`}
+      ${this.compact ? nothing : this.#more(screen)}`;
+  }
+
+  #controls({ next, moments }: WallsScreen): Controls {
+    const { act, text } = this;
+    const move = next === 'receive' ? 'receive_once' : (next ?? 'consume');
+    const isGuided = act !== 'free';
+    const label = isGuided ? this.#words.next[act] : text.moves[move];
+    const send: LabAction = { name: 'next', label, run: this.#next, isPrimary: true, isEnabled: isGuided || next !== null };
+    return {
+      actions: [send],
+      undo: { run: this.#travel.back, isEnabled: moments[this.#firstStep]?.place !== 'here' },
+      reset: { run: () => this.#reset('rest') },
+      share: this.compact ? undefined : { run: this.share },
+    };
   }
 
   /** What happened, and what it means. */
   #told(screen: WallsScreen): readonly string[] {
     const words = this.#words;
+    if (this.refusal) return [this.text.errors.of[this.refusal.code](this.refusal.detail)];
     if (this.isNowhere) return [words.noWay, ''];
     if (this.many) {
       const held = this.many.held.map(({ reason, count }) => words.heldOf(count, words.reasons[reason]));
@@ -272,16 +297,11 @@ export class WallsLabElement extends LitElement {
     const { ending, hold } = screen;
     const reason = hold ? words.reasons[hold.reason] : '';
     const free = ending === 'held' || ending === 'caught' ? words.free[ending](reason) : words.free[ending];
-    const told = this.act === 'free' ? [free, words.freeMeans[ending]] : words.acts[this.act];
+    const advice = screen.next === 'redrive' ? words.approves : words.freeMeans[ending];
+    const told = this.act === 'free' ? [free, advice] : words.acts[this.act];
     if (!this.guess || this.act !== 'held') return told;
     const isRight = this.#letter(screen)?.cell.every((part, at) => part === this.guess?.[at]);
     return [`${isRight ? words.guessed.right : words.guessed.wrong} ${told[0]}`, told[1] ?? ''];
-  }
-
-  #nextWords(screen: WallsScreen): string {
-    const words = this.#words;
-    if (this.act !== 'free') return words.next[this.act];
-    return screen.next ? words.send[screen.next] : words.restart;
   }
 
   /** The cell that the letter is before, or was held at. */
@@ -294,15 +314,13 @@ export class WallsLabElement extends LitElement {
   /** What the world can do meanwhile. */
   #world({ wrong, next }: WallsScreen): TemplateResult {
     const words = this.#words;
-    const push = (deed: Deed) => void this.#show((engine) => engine.live([deed]), 'free');
     const isOver = next === null;
     return html`<div class="buttons world" role="group" aria-label=${words.world}>
-      <button aria-disabled=${isOver ? 'true' : 'false'} @click=${() => !isOver && push('tick')}>${words.deeds.tick}</button>
+      <button aria-disabled=${isOver ? 'true' : 'false'} @click=${() => !isOver && this.#apply('tick')}>${this.text.actions.tick}</button>
       ${(Object.keys(turns) as (keyof typeof turns)[]).map(
         (deed) =>
-          html`<button aria-pressed=${wrong.includes(turns[deed]) ? 'true' : 'false'} aria-disabled=${isOver ? 'true' : 'false'} @click=${() => !isOver && push(deed)}>${words.deeds[deed]}</button>`,
+          html`<button aria-pressed=${wrong.includes(turns[deed]) ? 'true' : 'false'} aria-disabled=${isOver ? 'true' : 'false'} @click=${() => !isOver && this.#apply(deed)}>${words.deeds[deed]}</button>`,
       )}
-      ${this.task ? nothing : this.#modes()}
     </div>`;
   }
 
@@ -330,27 +348,27 @@ export class WallsLabElement extends LitElement {
   #picture(screen: WallsScreen): TemplateResult {
     const words = this.#words;
     const last = screen.way.at(-1);
-    const isHere = (lane: string) => last?.passed === 2 && last.lane === lane;
     const slipped = screen.ending === 'slipped' && last?.lane === 'effect_unknown';
     const { many } = this;
     const sign = many ? words.manySign(many) : slipped ? words.twice : screen.hold ? `HELD · ${screen.hold.reason}` : words.left(screen.left);
     return html`<div class="picture" aria-hidden="true">
       <canvas></canvas>
-      <svg class="words">
-        ${lanes.map((lane) => svg`<text class="end ${lane}">${words.lanes[lane]}</text>`)}
-        ${lanes.map((lane) => svg`<text class="end ${lane} ${isHere(lane) && lane !== 'well' ? 'wrong' : ''}">${isHere(lane) || lane === 'well' ? words.lanes[lane] : ''}</text>`)}
-        ${['READY', 'QUARANTINED', 'REDRIVEN', 'SUCCEEDED'].map((state) => svg`<text class=${state === screen.state ? 'now' : ''}>${state}</text>`)}
-        ${screen.walls.map(({ at }, wall) => svg`<text class="name">${words.wall(wall + 1, words.walls[at])}</text>`)}
-      </svg>
+      ${labels(screen, words)}
       <span class="sign ${screen.hold || slipped ? 'held' : ''}">${sign}</span>
     </div>`;
+  }
+
+  #look(view: View): void {
+    this.view = view;
+    // On a phone the table takes the place of the picture.
+    if (this.renderRoot.querySelector('canvas')?.clientWidth === 0) this.isTable = false;
   }
 
   #views(isTable: boolean): TemplateResult | typeof nothing {
     const words = this.#words;
     if (this.hasPicture === false) return nothing;
     return html`<div class="buttons views" role="group" aria-label=${words.view}>
-      ${views.map((view) => html`<button aria-pressed=${view === this.view ? 'true' : 'false'} @click=${() => (this.view = view)}>${words.views[view]}</button>`)}
+      ${views.map((view) => html`<button aria-pressed=${view === this.view ? 'true' : 'false'} @click=${() => this.#look(view)}>${words.views[view]}</button>`)}
       <button aria-pressed=${isTable ? 'true' : 'false'} @click=${() => (this.isTable = !this.isTable)}>${words.table}</button>
     </div>`;
   }
@@ -388,7 +406,7 @@ export class WallsLabElement extends LitElement {
     return html`<details class="more">
       <summary>${words.more}</summary>
       <p class="note">${words.isNot}</p>
-      ${timeline(stepsOf(screen.moments, this.text), this.#travel, this.text)}
+      <section class="card timeline" aria-label=${this.text.timeline.title}>${historyLine(stepsOf(screen.moments, this.text), this.#travel, this.text)}</section>
     </details>`;
   }
 }

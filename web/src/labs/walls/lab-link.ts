@@ -1,0 +1,41 @@
+// Carries the main lab's link options through the 3D view, whose core writes links without them.
+import type { WallsScreen } from '../../engine/types/walls.ts';
+import { optionsIn, withOptions } from '../lifecycle/link-options.ts';
+
+/** The position of the options in a link. */
+const OPTIONS = 4;
+
+/** The option that says that the side effect already happened. */
+const HAPPENED = 'e';
+
+export class LabLink {
+  #opened = '';
+  /** The same state as `#opened`, as this view's core writes it. */
+  #plain: string | null = null;
+  #hasHappened = false;
+
+  open(link: string, screen: WallsScreen): void {
+    this.#opened = link;
+    this.#plain = screen.link;
+    this.#hasHappened = link.split('.')[OPTIONS]?.includes(HAPPENED) ?? false;
+  }
+
+  /** A link with the scenario and display options of the one that was opened. */
+  inScenario(link: string): string {
+    const options = optionsIn(this.#opened);
+    return options ? withOptions(link, options) : link;
+  }
+
+  /** The link to a new screen. A hold applies only to the opened state; a side effect that happened lasts until it is ruled out. */
+  follow({ link, wrong }: WallsScreen): string | null {
+    if (link === null) return null;
+    if (link === this.#plain) return this.#opened;
+    this.#hasHappened &&= wrong.includes('known_effect');
+    const [version, , , , , , start = ''] = this.#opened.split('.');
+    if (!this.#hasHappened && !optionsIn(this.#opened)) return link;
+    // Without the scenario's option, the core spells out the scenario's message; the opened link has the short form.
+    const [, lab, steps, position = '', , rules = ''] = link.split('.');
+    const parts = [version, lab, steps, position, this.#hasHappened ? HAPPENED : '', rules, start];
+    return this.inScenario(parts.join('.')).replace(/\.+$/, '');
+  }
+}
