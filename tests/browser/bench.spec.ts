@@ -260,7 +260,6 @@ test.describe('in Thai', () => {
 test('what is no export gets a clear answer each; of what is one the exact bytes are saved, and a note without personal data', async ({ page, expert }) => {
   await expert();
   const refused = async (code: keyof typeof words.codes.refusal) => {
-    await expect(told(page)).toContainText(code);
     await expect(told(page)).toContainText(words.codes.refusal[code]);
   };
   const saved = async (name: string) => {
@@ -506,7 +505,7 @@ test('a prepared case hides its decision until it is predicted, can be mended, a
   await prepared.getByRole('button', { name: text.gates.names.body }).click();
   await expect(prepared.getByRole('status')).toContainText(words.caseRight);
   await expect(prepared).toContainText(words.cases['shown-number'].lesson);
-  await expect(page.locator('.decision .stopped')).toContainText('body');
+  await expect(page.locator('.decision .stopped')).toContainText('Body');
   // A message of one's own is there again, and is judged by one's own word.
   await prepared.getByRole('button', { name: words.caseBack }).click();
   await expect(prepared).toHaveCount(0);
@@ -582,7 +581,7 @@ test('what is stated counts for one letter, for all of its export, and for anoth
   await expect(verdict(page)).toContainText(words.hold('unfixed'));
   // A system can be named by hand.
   await page.getByRole('combobox', { name: words.system }).selectOption('sidekiq');
-  await expect(told(page)).toContainText('not_recognized');
+  await expect(told(page)).toContainText(words.codes.refusal.not_recognized);
 });
 
 test('a decision stays in sight while what it depends on is typed, and what is typed stays as it is', async ({ page, expert }) => {

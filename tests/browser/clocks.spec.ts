@@ -1,5 +1,6 @@
 // The clocks: a hand is turned until the newer write is lost, the same writes under other policies, and the matrix plays what it says.
 import type { Page } from '@playwright/test';
+import { en } from '../../web/src/text/en.ts';
 import { saidInView } from './first-view.ts';
 import { expect, moving, testOf, turnTo } from './lab.ts';
 import { clocksTexts } from './words.ts';
@@ -19,8 +20,8 @@ const unfold = (page: Page, sentence: string) => page.locator('summary').filter(
 const beside = (page: Page, policy: keyof typeof words.policy) => page.getByRole('group', { name: words.policies }).getByRole('button', { name: words.policy[policy] });
 
 /** What became of the writes under a policy. */
-const under = (page: Page, policy: keyof typeof words.policy, { policies } = words) =>
-  page.getByRole('region', { name: policies }).getByRole('listitem').filter({ has: page.getByRole('button', { name: policy }) });
+const under = (page: Page, policy: keyof typeof words.policy, { policies, policy: names } = words) =>
+  page.getByRole('region', { name: policies }).getByRole('listitem').filter({ has: page.getByRole('button', { name: names[policy], exact: true }) });
 
 test('a hand is turned until the newer write is lost: question, clocks, answer and policies in one view', async ({ page, opened }) => {
   await opened();
@@ -68,7 +69,7 @@ test.describe('with motion', () => {
   test('a newcomer is one press away from a write that is lost without a word, and leads both writers by hand', async ({ page, opened }) => {
     await opened();
     await press(page, words.show);
-    await expect(told(page)).toContainText('newest_lost');
+    await expect(told(page)).toContainText(words.why.newest_lost);
     await expect(told(page)).toContainText(words.lost('2', false));
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await unfold(page, words.lead);
@@ -116,20 +117,22 @@ test('a link opens its moment, a cell of the matrix plays a run to what it says,
   await opened('1.clocks.w2~a2~b0~w0...newest-timestamp-wins_3');
   await expect(page.getByRole('checkbox', { name: words.third })).toBeChecked();
   await expect(told(page)).toContainText(words.told.sent('Writer A', 2, words.stamp.wall_clock('−3')));
-  await page.getByRole('button', { name: /back$/ }).click();
+  await page.getByRole('button', { name: en.timeline.back }).click();
   await expect(told(page)).toContainText(words.clockDoes('Writer A', words.clocks.step_back[1] as string));
   await turnTo(page, '1.clocks.a0');
-  await expect(page.getByRole('alert')).toContainText('link_broken');
+  await expect(page.getByRole('alert')).toContainText(en.errors.of.link_broken({}));
   await expect(page.getByRole('checkbox', { name: words.third })).toBeChecked();
   await unfold(page, words.everyClock);
   await test.step('one cell of each end', async () => {
     const cells = page.getByRole('region', { name: words.matrix }).getByRole('button');
     await expect(cells).toHaveCount(60);
     const names = await cells.evaluateAll((all) => all.map((cell) => cell.getAttribute('aria-label') ?? ''));
-    const answers = { newest_lost: 'newest_lost', concurrent_lost: 'concurrent_lost', refused: 'stale', conflict: 'conflict', superseded: 'ok' } as const;
+    const { newest_lost, concurrent_lost } = words.why;
+    const answers = { newest_lost, concurrent_lost, refused: /Write \d is refused/, conflict: /The record keeps/, superseded: /the record holds it\..*“ok”\.\s*$/ };
     for (const [fate, answer] of Object.entries(answers)) {
       await cells.nth(names.findIndex((name) => name.includes(`${words.ends[fate as keyof typeof answers]}:`))).click();
-      await expect(told(page).locator('code'), fate).toHaveText(answer);
+      await expect(told(page), fate).toContainText(answer);
+      await expect(told(page).locator('code')).toHaveCount(0);
     }
   });
   await test.step('by the wall clock less than nothing passed, and by a monotonic one it did not', async () => {

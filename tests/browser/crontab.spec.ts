@@ -85,7 +85,7 @@ test('the course’s four jobs stand in the first view, meet at 02:00 for forty 
     await expect(known(page, 'minutes', 4)).toHaveValue('1');
     const faults = part(page, words.title).getByRole('listitem');
     await expect(faults).toHaveCount(2);
-    await expect(faults.first()).toContainText('out_of_range');
+    await expect(faults.first()).toContainText(words.codes.out_of_range);
     await expect(part(page, words.picture).getByRole('alert')).toHaveText(words.ignored(words.crons.debian));
     await expect(part(page, words.title)).toContainText(words.extents.rest(words.crons.cronie));
     await expect(faults.last()).toContainText(words.codes.step_alone);

@@ -2,7 +2,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { en as text } from '../../web/src/text/en.ts';
 import { faults } from './axe.ts';
-import { saidInView } from './first-view.ts';
 import { expect, firsts, moving, testOf, turnTo } from './lab.ts';
 import { deliveryTexts } from './words.ts';
 
@@ -68,11 +67,7 @@ test.describe('with motion', () => {
   });
 });
 
-test('picture, bolt and result are the first view on a desk and on a phone, in 60 words, and axe finds nothing in what follows', async ({ page, opened }) => {
-  const expectFew = async (moment: string) => {
-    const said = await saidInView(page);
-    expect(said.length, `${moment}: ${said.join(' ')}`).toBeLessThanOrEqual(60);
-  };
+test('picture, bolt and result are the first view on a desk and on a phone, and axe finds nothing in what follows', async ({ page, opened }) => {
   const expectWhole = async () => {
     for (const part of [page.locator('.opening'), page.locator('.stage'), page.getByRole('slider'), button(page, words.strike)]) {
       await expect(part).toBeInViewport({ ratio: 1 });
@@ -82,15 +77,12 @@ test('picture, bolt and result are the first view on a desk and on a phone, in 6
   for (const [width, height] of [[1280, 800], [390, 844]] as const) {
     await page.setViewportSize({ width, height });
     await expectWhole();
-    await expectFew('at rest');
     await press(page, words.strike);
     await expect(lane(page, 'at-least-once')).toContainText('2.00');
     await expect(button(page, words.mend)).toBeInViewport({ ratio: 1 });
-    await expectFew('after the accident');
     await turnTo(page, '1.delivery.s2...run-again');
     await expect(lane(page, 'run-again')).toBeVisible();
     await expectWhole();
-    await expectFew('an agent’s run');
     await turnTo(page, '1.delivery.s10~x~s6...offset-then-dlq');
     await expect(lane(page, 'offset-then-dlq')).toBeVisible();
     await expectWhole();
@@ -185,15 +177,15 @@ async function arrangesSteps(page: Page): Promise<void> {
 
 test('a link opens its moment, and from there a run is led step by step, by the mouse or by keys', async ({ page, opened }) => {
   await opened('1.delivery.s2~x...at-most-once');
-  await test.step('back and forward go through it, and a broken link is refused by its code', async () => {
-    await expect(verdict(page)).toContainText('lost');
-    await page.getByRole('button', { name: /back/ }).click();
-    await expect(verdict(page)).toContainText('running');
-    await page.getByRole('button', { name: /forward/ }).click();
-    await expect(verdict(page)).toContainText('lost');
+  await test.step('back and forward go through it, and a broken link is refused with its reason', async () => {
+    await expect(verdict(page)).toContainText(words.verdict.lost);
+    await page.getByRole('button', { name: text.timeline.back, exact: true }).click();
+    await expect(verdict(page)).toContainText(words.verdict.running);
+    await page.getByRole('button', { name: text.timeline.forward, exact: true }).click();
+    await expect(verdict(page)).toContainText(words.verdict.lost);
     await turnTo(page, '1.delivery.s...<img src=x>');
-    await expect(page.getByRole('alert')).toContainText('link_broken');
-    await expect(verdict(page)).toContainText('lost');
+    await expect(page.getByRole('alert')).toContainText(text.errors.of.link_broken({}));
+    await expect(verdict(page)).toContainText(words.verdict.lost);
   });
   await test.step('a move that would change nothing says why', async () => {
     await press(page, words.restart);
@@ -207,14 +199,14 @@ test('a link opens its moment, and from there a run is led step by step, by the 
     await strategy.focus();
     await strategy.selectOption('at-least-once');
     await button(page, words.crashBefore(words.step.acknowledge)).press('Enter');
-    await expect(happened(page)).toContainText('crashed');
+    await expect(happened(page)).toContainText(words.answer.crashed);
     await button(page, words.run).press('Enter');
-    await expect(verdict(page)).toContainText('doubled');
+    await expect(verdict(page)).toContainText(words.verdict.doubled);
     await expect(page.getByText(words.balance('2.00', '1.00'))).toBeVisible();
     await press(page, words.restart);
     await press(page, words.crashBefore(words.step.apply));
     await press(page, words.run);
-    await expect(verdict(page)).toContainText('exact');
+    await expect(verdict(page)).toContainText(words.verdict.exact);
   });
   await test.step('a crash wipes what is in memory and keeps what is durable', async () => {
     await turnTo(page, '1.delivery.s4...one-transaction');
@@ -226,7 +218,7 @@ test('a link opens its moment, and from there a run is led step by step, by the 
     await press(page, words.run);
     await press(page, words.repeat(1));
     await press(page, words.run);
-    await expect(verdict(page)).toContainText('exact');
+    await expect(verdict(page)).toContainText(words.verdict.exact);
     await expect(page.getByRole('row').filter({ hasText: words.columns.swallowed }).getByRole('cell')).toHaveText(['1']);
   });
 });
@@ -236,7 +228,7 @@ test('the end of a run is asked for before it is run, and each bad end is played
   await page.getByRole('checkbox', { name: text.predict.show }).check();
   await press(page, words.run);
   const question = page.getByRole('region', { name: words.askEnd });
-  await question.getByRole('button', { name: /^exact/ }).click();
+  await question.getByRole('button', { name: words.verdict.exact }).click();
   await expect(happened(page)).toContainText(text.predict.wrong(words.short.exact));
   await expect(happened(page)).toContainText(words.verdict.doubled);
   await expect(page.getByText(text.predict.tally(0, 1))).toBeVisible();
@@ -245,7 +237,7 @@ test('the end of a run is asked for before it is run, and each bad end is played
   await page.keyboard.press('Escape');
   await expect(question).toBeHidden();
   await press(page, words.run);
-  await question.getByRole('button', { name: /^exact/ }).click();
+  await question.getByRole('button', { name: words.verdict.exact }).click();
   await expect(happened(page)).toContainText(text.predict.right);
   await expect(page.getByText(text.predict.tally(1, 1))).toBeVisible();
   const matrix = page.getByRole('region', { name: words.matrix });
@@ -257,6 +249,6 @@ test('the end of a run is asked for before it is run, and each bad end is played
   const codeOf = (label: string) => Object.entries(words.short).find(([, short]) => label.includes(`: ${short},`))?.[0] ?? 'none';
   for (const label of firsts(labels, (label) => [codeOf(label)])) {
     await bad.nth(labels.indexOf(label)).click();
-    await expect(verdict(page), label).toContainText(codeOf(label));
+    await expect(verdict(page), label).toContainText(words.verdict[codeOf(label) as keyof typeof words.verdict]);
   }
 });

@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 import { type Scene, scenes } from '../../web/src/engine/types/flow.ts';
 import { about } from '../../web/src/labs/flow/figures.ts';
 import type { Language } from '../../web/src/text/language.ts';
+import { en } from '../../web/src/text/en.ts';
 import { expect, firsts, testOf, turnTo, whole } from './lab.ts';
 import { flowTexts } from './words.ts';
 
@@ -129,7 +130,7 @@ test('what differs is told in words, the chart in a sentence, a table and a CSV,
     await expect(cells(page, 'died').first()).not.toHaveText(before ?? '');
     await seed.fill('seven');
     await seed.blur();
-    await expect(alert(page)).toContainText('setting_not_a_value');
+    await expect(alert(page)).toContainText(words.problems.setting_not_a_value);
     await expect(seed).toHaveValue('seven');
     await seed.fill('7');
     await seed.blur();
@@ -196,7 +197,7 @@ test('turns are taken at a time, refused with their reason, taken back, and stan
     const late = await cells(page, 'late').allTextContents();
     expect(late.length).toBeGreaterThan(1);
     await turnTo(page, '#1.flow.z9');
-    await expect(alert(page)).toContainText('link_broken');
+    await expect(alert(page)).toContainText(en.errors.of.link_broken({}));
     await expect(scene).toHaveValue('redrive');
     expect(await cells(page, 'late').allTextContents()).toEqual(late);
   });
@@ -205,9 +206,9 @@ test('turns are taken at a time, refused with their reason, taken back, and stan
 test('a number out of bounds stays where it was typed, a scenario is text that is read again, and a large run can be held and cut', async ({ page, opened }) => {
   await opened('1.flow....useful-age');
   await unfold(page, words.settings);
-  await test.step('a refusal has its code, its bounds and what to do', async () => {
+  await test.step('a refusal has its reason, its bounds and what to do', async () => {
     await setting(page, 'workers', '513');
-    await expect(alert(page)).toContainText('setting_too_large');
+    await expect(alert(page)).toContainText(words.problems.setting_too_large);
     await expect(alert(page)).toContainText(words.bounds('0', '512'));
     await expect(page.locator('[aria-invalid=true]')).toHaveValue('513');
     // Money is never dropped; what was refused before stays as it is.
@@ -227,7 +228,8 @@ test('a number out of bounds stays where it was typed, a scenario is text that i
     await expect(text).toHaveValue(/^broker = log\n/);
     await text.fill('broker = log\nkeys = 200\nspred = hot\n<img src=x onerror=alert(1)>');
     await press(page, words.readIt);
-    await expect(alert(page)).toContainText(`${words.ofLine(3)} setting_unknown`);
+    await expect(alert(page)).toContainText(`${words.ofLine(3)}`);
+    await expect(alert(page)).toContainText(words.problems.setting_unknown);
     await expect(text).toHaveValue(/onerror/);
     await expect(cells(page, 'waiting').first()).not.toHaveText('0');
     await text.fill('broker = queue\nrate = 60\nlength = 60000');
@@ -265,7 +267,7 @@ test('partitions are planned for years, and the checklist takes the runs that we
     await expect(plan.getByRole('status')).toContainText(words.plan.hot(2).trim());
     await expect(plan.getByRole('row')).toHaveCount(12);
     await plan.getByRole('textbox', { name: words.plan.fields[1] ?? '' }).fill('1001');
-    await expect(plan.getByRole('alert')).toContainText('setting_too_large');
+    await expect(plan.getByRole('alert')).toContainText(words.problems.setting_too_large);
   });
   await unfold(page, words.stage.checklist);
   await expect(page.getByRole('link', { name: words.tried(words.scenes.retention[0] ?? '') })).toBeVisible();

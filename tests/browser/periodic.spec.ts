@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import { type Scene, scenes } from '../../web/src/engine/types/periodic.ts';
 import { lettersOf } from '../../web/src/labs/periodic/sight.ts';
+import { en } from '../../web/src/text/en.ts';
 import { expect, moving, testOf, turnTo } from './lab.ts';
 import { periodicTexts } from './words.ts';
 
@@ -152,7 +153,7 @@ test('every scene has its days, each with its picture; by keyboard alone one com
     await turnTo(page, link);
     await expect(happened(page)).toHaveText(told ?? '');
     await turnTo(page, '1.periodic.d1-9');
-    await expect(page.getByRole('alert')).toContainText('link_broken');
+    await expect(page.getByRole('alert')).toContainText(en.errors.of.link_broken({}));
     await expect(happened(page)).toHaveText(told ?? '');
   });
   await slider(page).press('ArrowRight');
@@ -183,7 +184,7 @@ test('a replica dies when one says so, settings are one’s own within their bou
     // Dead is dead.
     await when.fill('15:00:20');
     await press(page, words.doIt);
-    await expect(faults.getByRole('alert')).toContainText('dead');
+    await expect(faults.getByRole('alert')).toContainText(words.refusals.dead);
     await press(page, words.back);
     await expect(happened(page)).toContainText(words.quiet);
     await expect(faults.getByText(words.noFaults)).toBeVisible();
@@ -208,7 +209,7 @@ test('a replica dies when one says so, settings are one’s own within their bou
     const settings = page.getByRole('region', { name: words.settings });
     const replicas = settings.getByRole('textbox', { name: words.parameters.replicas });
     await enter(replicas, '9');
-    await expect(settings.getByRole('alert')).toContainText(`too_large ${words.problems.too_large} ${words.bounds('1', '5')}`);
+    await expect(settings.getByRole('alert')).toContainText(`${words.problems.too_large} ${words.bounds('1', '5')}`);
     await expect(replicas).toHaveValue('9');
     await expect(cells(page, 'effects_again').first()).toHaveText('576');
     await enter(replicas, '2');

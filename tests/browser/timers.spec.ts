@@ -66,7 +66,7 @@ test.describe('with motion', () => {
       await turnTo(page, '1.timers.p0~s0~t3~p1~s0~s1~s0~t3~s1...lease-shorter-than-work');
       await expect(told(page)).toContainText(words.verdict.doubled);
       await turnTo(page, '1.timers.p9');
-      await expect(page.getByRole('alert')).toContainText('link_broken');
+      await expect(page.getByRole('alert')).toContainText(texts.en.errors.of.link_broken({}));
       await expect(told(page)).toContainText(words.verdict.doubled);
     });
   });
@@ -79,9 +79,9 @@ test('by keyboard: the chapter’s query leaves a timer silent when its worker d
   const claimAndDie = async () => {
     // The next fair thing is the same button each time: what it does changes, and the focus stays.
     await enter(words.fair(words.by(one, words.move.poll())));
-    await expect(told(page)).toContainText('locked');
+    await expect(told(page)).toContainText(words.answer.locked);
     await page.keyboard.press('Enter');
-    await expect(told(page)).toContainText('claimed');
+    await expect(told(page)).toContainText(words.answer.claimed);
     await enter(words.by(one, words.die));
     for (let minute = 0; minute < 3; minute++) await enter(words.pass);
     await expect(figure(page)).toHaveText('1');
@@ -149,7 +149,7 @@ test('what a claim costs follows the backlog, and timers ring by the million in 
     await expect(panel.getByRole('progressbar')).toBeVisible();
     // The page stays alive meanwhile.
     await press(page, words.by(words.worker(1), words.move.poll()));
-    await expect(told(page)).toContainText('locked');
+    await expect(told(page)).toContainText(words.answer.locked);
     await panel.getByRole('button', { name: bulk.stop }).click();
     await expect(panel.getByRole('status')).toHaveText(bulk.stopped);
     await size.selectOption('100000');

@@ -121,7 +121,7 @@ test('a death between paying and writing pays twice under a status column, and o
   const die = async (variant: VariantName) => {
     const places = page.getByRole('toolbar', { name: words.places(words.variants[variant]), exact: true });
     await places.getByRole('button', { name: `${words.task.pay_out}: ${words.dies.write}` }).click();
-    await expect(happened(page)).toContainText('crashed');
+    await expect(happened(page)).toContainText(words.happened.crashed);
     // Paid outside, and still to be paid by what is stored.
     await expect(step(page, words.task.pay_out)).toContainText(words.deed.pay_out);
     await expect(step(page, words.task.pay_out)).toHaveAttribute('aria-current', 'step');
@@ -139,7 +139,7 @@ test('a death between paying and writing pays twice under a status column, and o
     const places = page.getByRole('toolbar', { name: words.places(words.variants['workflow-that-reads-the-clock']) });
     await places.getByRole('button', { name: words.end.stuck }).first().click();
     await press(page, words.run);
-    await expect(happened(page)).toContainText('non_deterministic');
+    await expect(happened(page)).toContainText(words.told.non_deterministic(words.task.reserve_money));
     await expect(happened(page)).toContainText(words.verdict.stuck);
     await page.getByRole('button', { name: words.goOn }).click();
     await expect(happened(page)).toContainText(words.refused.unfit);
@@ -190,16 +190,16 @@ test('what is replayed is shown as answered from the history, and a crash wipes 
     await press(page, words.button.p);
     await expect(step(page, words.task.check_identity)).toContainText(words.worker(2));
   });
-  await test.step('a link opens its moment, back and forward go through it, and a broken one is refused by its code', async () => {
+  await test.step('a link opens its moment, back and forward go through it, and a broken one is refused with its reason', async () => {
     await turnTo(page, '1.workflow.p~s~x...status-before');
     await expect(happened(page)).toContainText(words.verdict.stuck);
-    await page.getByRole('button', { name: /back/ }).click();
-    await expect(happened(page)).toContainText('marked');
-    await page.getByRole('button', { name: /forward/ }).click();
-    await expect(happened(page)).toContainText('crashed');
+    await page.getByRole('button', { name: texts.en.timeline.back, exact: true }).click();
+    await expect(happened(page)).toContainText(words.told.marked(words.task.check_identity));
+    await page.getByRole('button', { name: texts.en.timeline.forward, exact: true }).click();
+    await expect(happened(page)).toContainText(words.happened.crashed);
     await turnTo(page, '1.workflow.p...<img src=x>');
-    await expect(page.getByRole('alert')).toContainText('link_broken');
-    await expect(happened(page)).toContainText('crashed');
+    await expect(page.getByRole('alert')).toContainText(texts.en.errors.of.link_broken({}));
+    await expect(happened(page)).toContainText(words.happened.crashed);
   });
   await test.step('a cell of the matrix plays the shortest run to the end that it names', async () => {
     await unfold(page, words.whereElse);

@@ -4,7 +4,7 @@
 import { FlowLab, FlowTrack } from 'bindings/flow.js';
 import { type Alarms, type Catalogue, type FiguresView, type FlowView, type Gauge, type PictureView, type Refusal, type Scene, series, type SettingFaultView, type TrackView, type Year } from './types/flow.ts';
 import { pause } from './pause.ts';
-import { isRefused } from './refused.ts';
+import { isRefused, type Refused } from './refused.ts';
 
 /** What is done with a scene. */
 export type SceneAction =
@@ -65,7 +65,7 @@ export interface Stand {
   fault: SettingFaultView | null;
   refusal: InterventionRefusal | null;
   /** The code of a link that says nothing. */
-  badLink: string | null;
+  badLink: Pick<Refused, 'code' | 'detail'> | null;
 }
 
 /** How far a run is, told without being asked: parts of a hundred. */
@@ -97,7 +97,7 @@ function act(lab: FlowLab, action: SceneAction): Stand {
     return stand(lab);
   } catch (error) {
     if (!isRefused(error)) throw error;
-    return stand(lab, 'take' in action ? { refusal: 'not_a_turn' } : { badLink: error.code });
+    return stand(lab, 'take' in action ? { refusal: 'not_a_turn' } : { badLink: { code: error.code, detail: error.detail } });
   }
 }
 

@@ -155,7 +155,7 @@ export abstract class SteppedElement<Engine extends SteppedEngine<Screen>, Scree
       ...(action === null || answer === null ? { step: text.timeline.start, code: '', tone: '' } : this.moment(action, answer as AnswerOf<Screen>)),
     }));
     return html`<div class="lab" aria-busy=${this.ready ? 'false' : 'true'}>
-      ${badLink ? html`<p class="problem" role="alert"><code>${badLink.code}</code> ${text.errors.of[badLink.code](badLink.detail)}</p>` : nothing}
+      ${badLink ? html`<p class="problem" role="alert">${text.errors.of[badLink.code](badLink.detail)}</p>` : nothing}
       ${above} ${answerLine(this.told(this.#last, screen), this.said, text.answer.title)} ${below} ${this.withLine(timeline(moments, this.#travel, text))} ${after}
     </div>`;
   }

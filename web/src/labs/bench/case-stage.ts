@@ -252,7 +252,7 @@ export function caseStage({ name, record, choice, holding, hasOwn }: Told, on: C
       ? html`<details>
           <summary class="button">${guide.why}</summary>
           <div class="card story">
-            <p><strong>${guide.stops(names[holding])}</strong> <code>${holding}</code></p>
+            <p><strong>${guide.stops(names[holding])}</strong></p>
             <p>${story}</p>
             <p>${lesson}</p>
           </div>

@@ -33,7 +33,7 @@ export function decisionPanel({ place }: Record, decision: Decision, { gates: { 
         ({ gate, verdict, basis, why, path, said }, index) => html`<li class="row ${verdict}">
           <span class="number" aria-hidden="true">${index + 1}</span>
           <div>
-            <strong>${names[gate]}</strong> <code>${gate}</code>
+            <strong>${names[gate]}</strong>
             <p>${words.codes.why[why]}</p>
             <p class="note">
               ${words.basis[basis]}${path ? html` · <code dir="auto">${path}</code>` : nothing}${said ? html` · ${words.saidBy(said.who, said.source)}` : nothing}

@@ -131,7 +131,7 @@ function told(summary: Summary | undefined, words: BenchText): TemplateResult | 
   if (!summary) return html`<span class="note">${words.guide.stays}</span>`;
   const { refusal, recognition, records } = summary;
   if (refusal) {
-    return html`<p class="problem"><code>${refusal.code}</code> ${withCode(words.codes.refusal[refusal.code])} ${refusal.offset > 0 ? words.refusedAt(refusal.offset) : ''}</p>`;
+    return html`<p class="problem">${withCode(words.codes.refusal[refusal.code])} ${refusal.offset > 0 ? words.refusedAt(refusal.offset) : ''}</p>`;
   }
   return recognition ? html`<p>${words.recognised(names[recognition.format], recognition.because.path)} · ${words.records(records)}</p>` : nothing;
 }

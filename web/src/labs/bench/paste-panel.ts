@@ -82,7 +82,7 @@ export function pastePanel({ wanted, summary, open: opened, formCopied }: Pasted
             ${summary.broken
               .slice(0, LISTED)
               .map(
-                ({ place, flaw }) => html`<li>${words.brokenAt(place.number, place.line, place.offset)}: <code>${flaw}</code> ${words.codes.flaw[flaw]}</li>`,
+                ({ place, flaw }) => html`<li>${words.brokenAt(place.number, place.line, place.offset)}: ${words.codes.flaw[flaw]}</li>`,
               )}
           </ul>`
       : nothing}

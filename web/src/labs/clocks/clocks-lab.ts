@@ -178,7 +178,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   protected override told(last: Answer | 'start' | 'arrived', { path, view }: ScreenView): Announcement {
     const words = this.#words;
     if (this.#film.isPlaying) return { code: '', words: '', tone: '' };
-    if (typeof last === 'object') return { code: codeOf(last), words: words.refused[last.refused], tone: '' };
+    if (typeof last === 'object') return { code: '', words: words.refused[last.refused], tone: '' };
     const step = path.at(-1);
     const isTurned = this.held !== undefined || step?.action.startsWith('o');
     if (this.screen?.link === beforeAccident && !isTurned) return { code: '', words: words.turn, tone: '' };

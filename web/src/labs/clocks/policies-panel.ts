@@ -87,7 +87,7 @@ export function policiesPanel(
     <ul>
       ${beside.map(
         ({ policy, fates }) => html`<li>
-          <button aria-current=${policy === here ? 'true' : nothing} @click=${() => choose(policy)}>${words.policy[policy]} <code>${policy}</code></button>
+          <button aria-current=${policy === here ? 'true' : nothing} @click=${() => choose(policy)}>${words.policy[policy]}</button>
           ${fates.length > 0
             ? html`<ul class="fates">
                 ${fates.map((fate, write) => html`<li class=${isLost(fate) ? 'lost' : ''}>${write + 1} ${signs[fate]} ${words.fates[fate]}</li>`)}

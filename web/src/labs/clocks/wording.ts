@@ -96,8 +96,8 @@ export function lostWords(changes: Change[], words: ClocksText): string {
 /** What the last step came to, for the line under the picture. */
 export function toldOf(step: PathStepView, words: ClocksText): Announcement {
   const lost = step.changes.find(({ fate }) => isLost(fate));
-  if (lost) return { code: lost.fate, words: stepWords(step, words), tone: 'held' };
-  return { code: codeOf(step.answer), words: stepWords(step, words), tone: step.answer === 'ok' ? 'good' : '' };
+  if (lost) return { code: '', words: stepWords(step, words), tone: 'held' };
+  return { code: '', words: stepWords(step, words), tone: step.answer === 'ok' ? 'good' : '' };
 }
 
 export const codeOf = (answer: Answer): string => (typeof answer === 'string' ? answer : `refused:${answer.refused}`);

@@ -41,7 +41,7 @@ export function mendTask(
           ${found.map(
             ({ verdict, length, link }) => html`<li>
               ${words.run(delivery.short[verdict], length)}
-              <button @click=${() => doing.play(link)}>${words.play} <code>${verdict}</code></button>
+              <button @click=${() => doing.play(link)}>${words.play}: ${delivery.short[verdict]}</button>
             </li>`,
           )}
         </ul>`

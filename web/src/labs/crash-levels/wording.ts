@@ -11,7 +11,7 @@ export function goalWords(goal: Goal, language: Language): string {
   const words = crashLevelsTexts[language].goal;
   const delivery = deliveryTexts[language];
   if (goal === 'keeps') return words.keeps;
-  if ('ends' in goal) return words.ends(`${delivery.short[goal.ends]} (${goal.ends})`);
+  if ('ends' in goal) return words.ends(delivery.short[goal.ends]);
   if ('never' in goal) return words.never(actionWords(goal.never, null, delivery));
   if ('avoids' in goal) return words.avoids(goal.avoids.map((verdict) => delivery.short[verdict]).join(', '));
   if ('steps' in goal) return words.steps([...goal.steps].map((letter) => delivery.step[stepOf(letter)]).join(', '));

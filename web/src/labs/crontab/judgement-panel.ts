@@ -108,7 +108,7 @@ function faultsOf(faults: Fault[], doing: Actions, words: CrontabText, say: Form
       ${faults.slice(0, TOLD).map(
         ({ line, column, field, code }) => html`<li>
           <button @click=${() => doing.toLine(line)}>${words.lineAndColumn(say.count(line), say.count(column))}</button>
-          <span>${words.fault(words.fields[field], words.codes[code])} <code>${code}</code></span>
+          <span>${words.fault(words.fields[field], words.codes[code])}</span>
         </li>`,
       )}
     </ul>

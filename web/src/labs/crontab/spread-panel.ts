@@ -75,7 +75,7 @@ export function spreadControls({ isSpread, isFree, ...terms }: Terms, badTerms: 
       <div class="terms">${number('bound')} ${number('maxShift')}</div>
       ${checkbox(words.isFree, isFree, (isFree) => doing.set({ isFree }))}
     </details>
-    ${badTerms ? html`<p class="problem" id="bad-terms" role="alert"><code>${badTerms}</code> ${words.refusals[badTerms]} ${words.kept}</p>` : nothing}`;
+    ${badTerms ? html`<p class="problem" id="bad-terms" role="alert">${words.refusals[badTerms]} ${words.kept}</p>` : nothing}`;
 }
 
 /** What the spread came to, in words. */

@@ -55,7 +55,7 @@ export function textPanel(
         @input=${(event: Event) => doing.type((event.target as HTMLTextAreaElement).value)}
       ></textarea>
     </label>
-    ${refusal ? html`<p class="problem" role="alert"><code>${refusal}</code> ${words.refusals[refusal]} ${words.kept}</p>` : nothing}
+    ${refusal ? html`<p class="problem" role="alert">${words.refusals[refusal]} ${words.kept}</p>` : nothing}
     ${judgement}
     <p class="note">${words.private}</p>
     <div class="buttons">

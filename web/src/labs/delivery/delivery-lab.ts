@@ -358,7 +358,7 @@ export class DeliveryLabElement extends LitElement {
     if (!view) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
     return html`<div class="lab" aria-busy=${this.ready ? 'false' : 'true'}>
       ${limits ? nothing : html`<h2 class="opening">${words.question}</h2>`}
-      ${this.badLink ? html`<p class="problem" role="alert"><code>${this.badLink.code}</code> ${text.errors.of[this.badLink.code](this.badLink.detail)}</p>` : nothing}
+      ${this.badLink ? html`<p class="problem" role="alert">${text.errors.of[this.badLink.code](this.badLink.detail)}</p>` : nothing}
       ${this.#stage()} ${limits ? nothing : this.#result()} ${this.#own(view)}
       ${limits ? html`<slot></slot>` : nothing} ${this.#isLed ? this.#moves(view) : nothing}
       ${this.#isWhole && this.#rows.length > 0 ? this.#ways() : nothing}
@@ -549,7 +549,7 @@ export class DeliveryLabElement extends LitElement {
     if (!question) return '';
     const words = this.#words;
     const options = question.prospects.map((prospect) => ({
-      code: prospect.verdict,
+      code: words.short[prospect.verdict],
       meaning: words.verdict[prospect.verdict],
       choose: () => {
         this.#predicting.choose(prospect, () => this.#runToEnd());

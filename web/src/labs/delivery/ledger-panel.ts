@@ -80,7 +80,7 @@ export function ledgerPanel({ name, ledger, messages }: DeliveryView, words: Del
     </table>
     <p>${words.balance(money(balance), money(expected_balance))}</p>
     <p class="banner verdict ${tones[verdict]}" role="status" aria-label=${words.ledger}>
-      <code>${signs[verdict]} ${verdict}</code> ${words.verdict[verdict]}
+      <span aria-hidden="true">${signs[verdict]}</span> ${words.verdict[verdict]}
     </p>
   </section>`;
 }

@@ -19,7 +19,7 @@ export function matrixPanel(rows: Row[], play: (link: string) => void, words: De
     <dl>
       ${rows.map(
         ({ strategy, steps, cells }) => html`<div class="row">
-          <dt>${words.strategies[strategy]} <code>${strategy}</code></dt>
+          <dt>${words.strategies[strategy]}</dt>
           <dd>${cellButtons(cells, steps, play, words)}</dd>
         </div>`,
       )}

@@ -45,7 +45,7 @@ function choice({ name }: DeliveryView, { offered, choose }: Moving, words: Deli
   return html`<label>
     <span>${words.strategy}</span>
     <select @change=${(event: Event) => choose((event.target as HTMLSelectElement).value)}>
-      ${offered.map((one) => html`<option value=${one} .selected=${live(one === name)}>${words.strategies[one]} (${one})</option>`)}
+      ${offered.map((one) => html`<option value=${one} .selected=${live(one === name)}>${words.strategies[one]}</option>`)}
     </select>
   </label>`;
 }

@@ -70,7 +70,7 @@ function list(steps: StepCode[], first: number, next: number | null, die: ((befo
           ? html`<button class="die" aria-label=${words.crashBefore(words.step[step])} title=${words.crashBefore(words.step[step])} @click=${() => die(at)}>✕</button>`
           : html`<span></span>`}
         <div class="step ${isHere ? 'here' : ''} ${isBracketed ? 'bracketed' : ''}" aria-current=${isHere ? 'step' : nothing}>
-          <strong>${words.step[step]}</strong> <code>${step}</code>${isHere ? html` · ${words.next}` : nothing}
+          <strong>${words.step[step]}</strong>${isHere ? html` · ${words.next}` : nothing}
           <pre>${code}</pre>
         </div>
       </li>`;

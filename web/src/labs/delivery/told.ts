@@ -12,7 +12,7 @@ export type Last = Answer | 'start' | 'arrived';
 export function told(last: Last, verdict: Verdict, predicted: { right: boolean; verdict: Verdict } | undefined, { predict }: Text, words: DeliveryText): Announcement {
   if (last === 'start') return { code: '', words: words.start, tone: '' };
   if (last === 'arrived') return { code: '', words: `${words.answer.arrived} ${words.verdict[verdict]}`, tone: '' };
-  const announced: Announcement = { code: answerCode(last), words: answerWords(last, words), tone: '' };
+  const announced: Announcement = { code: '', words: answerWords(last, words), tone: '' };
   if (!predicted) return announced;
   const { right, verdict: said } = predicted;
   return { ...announced, graded: { right, words: right ? predict.right : `${predict.wrong(words.short[said])} ${words.verdict[verdict]}` } };

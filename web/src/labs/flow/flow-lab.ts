@@ -7,6 +7,7 @@ import type { InterventionRefusal, Run, Span, Track } from '../../engine/flow-an
 import type { Alarms, FlowView, InterventionName, Parameter, ParameterView, PictureView, Scene, SettingFaultView, Year } from '../../engine/types/flow.ts';
 import type { Growth, SceneAction } from '../../engine/flow-answers.ts';
 import { NotLoaded } from '../../engine/remote.ts';
+import type { Refused } from '../../engine/refused.ts';
 import { tell } from '../../lab.ts';
 import type { LabName } from '../../labs.ts';
 import { namesIn } from '../names.ts';
@@ -100,7 +101,7 @@ export class FlowLabElement extends LitElement {
   @state() private next: NextIntervention = { deed: 'workers', numbers: firstNumbers.workers };
   @state() private refusal: InterventionRefusal | null = null;
   @state() private drafts: ReadonlyMap<Parameter, Draft> = new Map();
-  @state() private badLink: string | null = null;
+  @state() private badLink: Pick<Refused, 'code' | 'detail'> | null = null;
   @state() private copied: Copied;
   /** A scenario as it was typed; empty: the present one. */
   @state() private scenario = '';
@@ -368,7 +369,7 @@ export class FlowLabElement extends LitElement {
     const isDone = this.percent === undefined && runs.length > 0 && this.isWhole;
     const kind = ['lab', this.limits ? 'limited' : ''].filter(Boolean).join(' ');
     return html`<div class=${kind} aria-busy=${isBusy ? 'true' : 'false'}>
-      ${this.badLink ? html`<p class="problem" role="alert">${words.badLink(this.badLink)} ${words.stays}</p>` : nothing}
+      ${this.badLink ? html`<p class="problem" role="alert">${this.text.errors.of[this.badLink.code](this.badLink.detail)}</p>` : nothing}
       ${this.refusal && !this.limits && !this.isOpen ? html`<p class="problem" role="alert">${words.refusals[this.refusal]}</p>` : nothing}
       ${shown ? this.#stage(shown) : nothing} ${this.#messages > SLOW && !isDone ? this.#running(words, units) : nothing}
       ${shown && !this.limits && !this.compact ? this.#taken(words) : nothing}

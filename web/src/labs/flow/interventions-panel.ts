@@ -83,7 +83,7 @@ export function interventionsPanel(
         </label>`,
       )}
     </div>
-    ${refusal ? html`<p class="problem" role="alert"><code>${refusal}</code> ${words.refusals[refusal]} ${words.stays}</p>` : nothing}
+    ${refusal ? html`<p class="problem" role="alert">${words.refusals[refusal]} ${words.stays}</p>` : nothing}
     <div class="buttons">
       <button @click=${on.take}>${words.doIt(units.time(at))}</button>
       ${button(words.back, back, () => on.go('back'))}

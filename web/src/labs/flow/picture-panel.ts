@@ -132,7 +132,7 @@ function momentOf(picture: PictureView, name: string, most: number, words: FlowT
           <ul class="small">
             ${letters.map(
               ({ number, attempts, cause, place, died }) => html`<li>
-                ${words.moment.letter(units.count(number), units.count(attempts), units.time(died / 1000))} ${words.causes[cause]} <code>${cause}</code>
+                ${words.moment.letter(units.count(number), units.count(attempts), units.time(died / 1000))} ${words.causes[cause]}
                 ${place ? html`<code>P${place[0]}@${place[1]}</code>` : nothing}
               </li>`,
             )}

@@ -37,7 +37,7 @@ export function planPanel(
       </div>
       ${Array.isArray(plan)
         ? nothing
-        : html`<p class="problem" role="alert"><code>${plan.code}</code> ${plan.knob ? words.parameters[plan.knob] : words.plan.fields[1]}: ${words.problems[plan.code]}</p>`}
+        : html`<p class="problem" role="alert">${plan.knob ? words.parameters[plan.knob] : words.plan.fields[1]}: ${words.problems[plan.code]}</p>`}
       <p role="status">
         ${years.length > 0 ? html`<strong>${words.plan.needed(units.count(years.at(-1)?.partitions ?? 0), years.length - 1)}</strong>` : nothing}
         ${hot >= 0 ? words.plan.hot(hot) : nothing}

@@ -25,7 +25,7 @@ export function scenarioPanel(scenario: string, fault: SettingFaultView | undefi
     </label>
     ${fault
       ? html`<p class="problem" role="alert">
-          ${fault.line === null ? nothing : words.ofLine(fault.line)} <code>${fault.code}</code> ${fault.knob === null ? nothing : html`<code>${fault.knob}</code>`}
+          ${fault.line === null ? nothing : words.ofLine(fault.line)} ${fault.knob === null ? nothing : html`<code>${fault.knob}</code>`}
           ${words.problems[fault.code]} ${words.stays}
         </p>`
       : nothing}

@@ -58,7 +58,7 @@ export function scenePanel(view: FlowView, seedFault: SettingFaultView | undefin
       </div>
     </div>
     ${seedFault
-      ? html`<p class="problem" role="alert"><code>${seedFault.code}</code> ${words.problems[seedFault.code]} ${words.bounds('0', '4,294,967,295')} ${words.stays}</p>`
+      ? html`<p class="problem" role="alert">${words.problems[seedFault.code]} ${words.bounds('0', '4,294,967,295')} ${words.stays}</p>`
       : nothing}
     <dl class="facts">
       <div><dt>${words.claim}</dt><dd>${claim}</dd></div>

@@ -92,7 +92,7 @@ function setting(
     </span>
     ${draft
       ? html`<span class="problem" id=${`${code}-fault`} role="alert">
-          <code>${draft.fault.code}</code> ${words.problems[draft.fault.code]} ${words.bounds(units.count(min), units.count(max))} ${words.stays}
+          ${words.problems[draft.fault.code]} ${words.bounds(units.count(min), units.count(max))} ${words.stays}
         </span>`
       : nothing}
   </label>`;

@@ -432,7 +432,6 @@ export const words = {
   copyLink: 'Copy the link',
   copied: 'Copied.',
   notCopied: 'The browser did not allow copying.',
-  badLink: (code: string) => `This link says nothing here (${code}).`,
   checklist: 'Checklist before production',
   checklistLead: 'Each row takes the link of the run in which you tried it. Write your answer beside it and copy all as Markdown.',
   rows: {

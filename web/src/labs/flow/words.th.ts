@@ -424,7 +424,6 @@ export const words: FlowText = {
   copyLink: 'คัดลอกลิงก์',
   copied: 'คัดลอกแล้ว',
   notCopied: 'เบราว์เซอร์ไม่อนุญาตให้คัดลอก',
-  badLink: (code) => `ลิงก์นี้ใช้ที่นี่ไม่ได้ (${code})`,
   checklist: 'Checklist ก่อนขึ้น production',
   checklistLead: 'แต่ละข้อเก็บลิงก์ของการจำลองที่คุณลองไว้ เขียนคำตอบของคุณแล้วคัดลอกทั้งหมดเป็น Markdown',
   rows: {

@@ -87,7 +87,7 @@ export function faultsPanel(
       ${input(words.when, next.when ?? clock(marked, true), (when) => ({ ...next, when }))}
       ${lasts(next.fault) ? input(words.howLong, next.seconds, (seconds) => ({ ...next, seconds }), words.seconds) : nothing}
     </div>
-    ${refusal ? html`<p class="problem" role="alert"><code>${refusal}</code> ${words.refusals[refusal]} ${words.stays}</p>` : nothing}
+    ${refusal ? html`<p class="problem" role="alert">${words.refusals[refusal]} ${words.stays}</p>` : nothing}
     <div class="buttons">
       <button class="take" @click=${doing.take}>${words.doIt}</button>
       ${button(words.back, back, () => doing.go('back'))}

@@ -16,7 +16,7 @@ interface Size {
 
 const plain: Size = { bar: 18, all: 84, pad: 4 };
 /** A lane that is pressed is as high as a finger. */
-const large: Size = { bar: 28, all: 120, pad: 8 };
+const large: Size = { bar: 28, all: 120, pad: 4 };
 /** Room for a word above the bars. */
 const WORD = 14;
 /** Room above all lanes, for slots that are not run and for two leaders. */
@@ -44,7 +44,7 @@ function lanesOf(day: Day, turns: InterventionView[], replicas: number, size: Si
   let top = hasTop ? TOP : 0;
   const lanes = rowsOf(day, replicas).ofLane.map((rows, number) => {
     // A lane that is pressed stays as high as it is.
-    const word = size === plain && turns.some(({ replica }) => replica === number) ? WORD : 0;
+    const word = size === large || turns.some(({ replica }) => replica === number) ? WORD : 0;
     const bar = Math.min(most, Math.floor(all / rows));
     const lane = { top, height: rows * bar + 2 * pad + word, bars: top + pad + word, bar };
     top += lane.height + 3;
@@ -122,7 +122,7 @@ export function lanesPicture(
     const until = endOf(turn, turns);
     const lane = turn.replica === null ? { top: 0, height: TOP - 3 } : lanes[turn.replica];
     if (!lane || !isSeen(turn.at, Math.max(until, turn.at + 1))) return nothing;
-    said.push(word(turn.at, stage && turn.replica !== null ? lane.top + lane.height / 2 + 4 : lane.top + 12, words.marks[turn.fault]));
+    said.push(word(turn.at, lane.top + 12, words.marks[turn.fault]));
     return stretch('gone', turn.at, until, lane.top, lane.height);
   };
   const twice = ([since, until]: [number, number]) => {

@@ -277,7 +277,7 @@ export class PeriodicLabElement extends LitElement {
     const says = this.time === 'before' || !own ? words.stage : words.picture(words.here, words.stretch(clock(sight.from), clock(sight.from + sight.span)), figuresWords(own, words, units));
     return html`<div class="first-view ${this.time === 'runs' ? 'playing' : ''}">
       <div class="lab">
-        ${badLink ? html`<p class="problem" role="alert"><code>${badLink.code}</code> ${text.errors.of[badLink.code](badLink.detail)}</p>` : nothing}
+        ${badLink ? html`<p class="problem" role="alert">${text.errors.of[badLink.code](badLink.detail)}</p>` : nothing}
         <h2 class="opening">${this.#lesson ? words.lessons[this.#lesson.scene].question : words.scenes[view.scene][0]}</h2>
         ${stage({ view, replicas, sight, marked: this.#marked, time: this.time, says }, handling, words)}
         ${answerLine(this.#came(view, words, units), this.said, words.came)} ${nextPresses(this.#presses(words))}
@@ -299,8 +299,8 @@ export class PeriodicLabElement extends LitElement {
     const [own] = view.worlds;
     const lesson = this.#lesson;
     const [draft] = this.drafts.values();
-    if (draft) return { code: draft.fault, words: `${words.problems[draft.fault]} ${words.stays}`, tone: 'held' };
-    if (this.refusal) return { code: this.refusal, words: `${words.refusals[this.refusal]} ${words.stays}`, tone: 'held' };
+    if (draft) return { code: '', words: `${words.problems[draft.fault]} ${words.stays}`, tone: 'held' };
+    if (this.refusal) return { code: '', words: `${words.refusals[this.refusal]} ${words.stays}`, tone: 'held' };
     if (!own || this.time === 'runs') return { code: '', words: '', tone: '' };
     const { counts } = own.day;
     const isCalm = counts.doubled + counts.missed + counts.without_effect === 0;

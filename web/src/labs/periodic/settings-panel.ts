@@ -102,7 +102,7 @@ function typed(
       </span>
     </label>
     ${draft
-      ? html`<span class="problem" id=${`${code}-fault`} role="alert"><code>${draft.fault}</code> ${words.problems[draft.fault]} ${bounds} ${words.stays}</span>`
+      ? html`<span class="problem" id=${`${code}-fault`} role="alert">${words.problems[draft.fault]} ${bounds} ${words.stays}</span>`
       : nothing}
   </div>`;
 }

@@ -135,6 +135,7 @@ export class RefundLabElement extends LitElement {
             html`<li><button class=${tone(moment)} aria-pressed=${tone(moment) ? 'true' : 'false'} @click=${() => this.#choose(moment)}>${words.names[moment]}</button></li>`,
         )}
       </ol>
+      <div aria-live="polite">${isRight ? words.explanation : nothing}</div>
       <div class="ways">
         ${isRight && way ? html`<a class="on" href="${way('lifecycle')}#${HOLD}">${words.hold}</a> <a href="${way('delivery')}#${runTo('called')}">${words.crash}</a>` : nothing}
         ${isRight ? html`<button @click=${this.#anew}>${words.anew}</button>` : nothing}

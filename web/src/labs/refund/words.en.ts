@@ -20,7 +20,7 @@ const names: Record<Moment, string> = {
 const judged: Record<Moment, string> = {
   asked: 'Not here: this refund is right. A yes at this point would fit the second call as well.',
   called: 'Not here: this call is right. The bank has paid once, as it should.',
-  anew: 'Here. The same call is about to go again, and nobody knows whether the first one paid. A hash of its arguments cannot tell: both calls have the same one. It says what is called, not how often. Somebody must ask the bank first.',
+  anew: 'Yes: before the call is retried.',
   again: 'Too late: the bank has paid again.',
   told: 'Too late: the money is gone.',
 };
@@ -30,6 +30,7 @@ export const words = {
   told,
   names,
   judged,
+  explanation: 'Nobody knows whether the first call paid. A hash of the arguments cannot show it, because both calls have the same hash. Check with the bank before retrying.',
   next: 'What happens next?',
   question: 'Nobody decided on the second refund. When should somebody have?',
   moments: 'The moments',

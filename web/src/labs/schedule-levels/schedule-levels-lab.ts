@@ -106,7 +106,7 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
               ${broken.map(
                 ({ end, length, link }) => html`<li>
                   ${words.run(words.end[end], length)}
-                  <button @click=${() => (this.begins = { link })}>${words.play} <code>${end}</code></button>
+                  <button @click=${() => (this.begins = { link })}>${words.play}: ${words.end[end]}</button>
                 </li>`,
               )}
             </ul>`
@@ -135,6 +135,6 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
 
 /** A goal as a sentence; those that only wrong ways are told by have none. */
 function goalWords(goal: ScheduleGoal, words: ScheduleLevelsText): string {
-  if ('ends' in goal) return words.ends(`${words.end[goal.ends]} (${goal.ends})`);
+  if ('ends' in goal) return words.ends(words.end[goal.ends]);
   return 'avoids' in goal ? words.avoids(goal.avoids.map((end) => words.end[end]).join('; ')) : '';
 }

@@ -89,7 +89,7 @@ export function pastePanel(
     </label>
     ${refusal
       ? html`<div role="alert">
-          <p class="problem"><code>${refusal.code}</code> ${words.refusals[refusal.code]} ${words.kept}</p>
+          <p class="problem">${words.refusals[refusal.code]} ${words.kept}</p>
           ${refusal.excerpt ? html`<button @click=${() => doing.toLine(refusal.line)}>${words.line(say.count(refusal.line))}: <span class="bad-line">${refusal.excerpt}</span></button>` : nothing}
         </div>`
       : nothing}

@@ -212,7 +212,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const step = last === 'arrived' ? here(screen) : { answer: last, action: this.#action };
     const answer = step?.answer ?? 'start';
     const said = answer === 'start' ? words.start : answerWords(answer, step?.action ?? '', view.now, words);
-    return { code: answer === 'start' ? '' : answerCode(answer), words: `${said} ${words.verdict[view.verdict]}`.trim(), tone: tones[view.verdict] };
+    return { code: '', words: `${said} ${words.verdict[view.verdict]}`.trim(), tone: tones[view.verdict] };
   }
 
   protected override moment(action: string, answer: Answer): Pick<Moment, 'step' | 'code' | 'tone'> {

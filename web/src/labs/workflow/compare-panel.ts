@@ -112,7 +112,7 @@ export interface Playing {
 
 export function comparePanel(rows: Compared[], shown: VariantName, playing: Playing, words: WorkflowText): TemplateResult | typeof nothing {
   if (rows.length === 0) return nothing;
-  const title = (name: VariantName) => html`<h3>${words.variants[name]} <code>${name}</code></h3>`;
+  const title = (name: VariantName) => html`<h3>${words.variants[name]}</h3>`;
   const of = (name: VariantName) => `row ${name === shown ? 'shown' : ''}`;
   return html`<section class="card compare" aria-label=${words.compare}>
       <h2>${words.compare}</h2>

@@ -226,7 +226,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenVie
     const family = (label: string, isDurable: boolean) => html`<optgroup label=${label}>
       ${variants
         .filter((variant) => variant.includes('workflow') === isDurable && (allowed?.includes(variant) ?? true))
-        .map((variant) => html`<option value=${variant} .selected=${live(variant === name)}>${words.variants[variant]} (${variant})</option>`)}
+        .map((variant) => html`<option value=${variant} .selected=${live(variant === name)}>${words.variants[variant]}</option>`)}
     </optgroup>`;
     return html`<section class="card top" aria-label=${words.variant}>
       <label>
@@ -254,7 +254,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenVie
     const answer = last === 'arrived' ? (moments.find(({ place }) => place === 'here')?.answer ?? 'start') : last;
     if (answer === 'start') return { code: '', words: words.start, tone: '' };
     const end = verdict === 'running' ? '' : ` ${words.verdict[verdict]}`;
-    return { code: answerCode(answer), words: `${answerWords(answer, words)}${end}`, tone: tones[verdict] };
+    return { code: '', words: `${answerWords(answer, words)}${end}`, tone: tones[verdict] };
   }
 
   protected override moment(action: string, answer: Answer) {
