@@ -87,6 +87,6 @@ test('storage that is forbidden: the levels work, and say that nothing is kept',
   const frame = page.frameLocator('iframe');
   await expect(frame.locator('[data-action=receive_once]')).toBeVisible();
   await frame.locator('details > summary').first().press('Enter');
-  await expect(frame.getByText('This page may not keep anything')).toBeVisible();
+  await expect(frame.getByText('Browser storage is blocked')).toBeVisible();
   expect(elsewhere.said).toEqual([]);
 });

@@ -109,7 +109,8 @@ const moments: Partial<Record<LabName, Moment[]>> = {
 
 /** Runs in a page, when what follows its size is drawn: what is wider than the screen, and what is too small for a finger. */
 async function misfits(width: number): Promise<string[]> {
-  await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+  // A resize is observed in one frame, and the main lab changes its layout in the next.
+  for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
   const { scrollWidth } = document.documentElement;
   const found = scrollWidth > width ? [`the page: ${scrollWidth} wide`] : [];
   const lookIn = (root: Document | ShadowRoot) => {

@@ -4,10 +4,6 @@ import type { Row } from '../engine/types/levels.ts';
 import type { LevelsText } from '../text/levels.ts';
 import { download } from './download.ts';
 
-/** The form, collapsed, for an exercise page. */
-export const teacherPanel: typeof verificationForm = (list, rows, doing, titled, words) =>
-  html`<details class="card teacher"><summary>${words.teacher}</summary>${verificationForm(list, rows, doing, titled, words)}</details>`;
-
 export function verificationForm(
   list: string,
   rows: Row[] | undefined,
