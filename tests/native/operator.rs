@@ -57,6 +57,7 @@ fn a_rewind_keeps_the_changes_and_the_refused_branch() {
     assert!(rewound.moments.iter().any(|step| step.state == Held));
     assert_eq!(after("c s1-2 a f d n12 k n3 rewind k").view.record.state, Succeeded);
     assert_eq!(after("c d happened rewind").effect, SideEffect::Happened);
+    assert!(!after("c hold d rewind").is_holding);
     assert_eq!(after("c a rewind"), after("c a "));
 }
 

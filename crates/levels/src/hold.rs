@@ -8,9 +8,6 @@ use lifecycle::{NoteView, Session};
 /// The outcome that an `ends` goal names for a hold, alone or with a reason: `HOLD:unknown_effect`.
 const OUTCOME: &str = "HOLD";
 
-/// The link option that says that the side effect already happened.
-const HAPPENED_OPTION: char = 'e';
-
 /// The last step of a submission that ends on hold.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum HoldStep {

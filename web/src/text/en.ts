@@ -1,6 +1,5 @@
 // Every word on screen in English; its shape is the one that every other language must have.
 import type { Action, ActionView, Checkpoint, ErrorCode, ErrorDetail, Gate, HoldReason, Move, Refusal, StateName, Verdict } from '../engine/view.ts';
-import type { Stop } from '../path/stops.ts';
 
 const versions = (schemas: number[]) => schemas.map((schema) => `v${schema}`).join(', ') || 'no schema';
 
@@ -13,7 +12,7 @@ const errors: Record<ErrorCode, (detail: ErrorDetail) => string> = {
   link_too_long: ({ limit = 0 }) => `A link has at most ${limit} characters; a large body does not fit into one.`,
   link_newer: () => 'This link was made by a later version of the lab. Reload the page to update.',
   link_other_lab: () => 'This link belongs to another lab.',
-  link_broken: () => 'This link is incomplete or damaged, so it was not opened. Ask for it again.',
+  link_broken: () => 'This link is incomplete, damaged or made by an earlier version, so it was not opened. Ask for it again.',
   body_too_large: ({ limit = 0 }) => `A body has at most ${limit} bytes.`,
   body_not_utf8: () => 'The body is not UTF-8 text.',
   body_not_json: () => 'The body is not JSON. Check the commas, quotes and brackets.',
@@ -26,28 +25,14 @@ const errors: Record<ErrorCode, (detail: ErrorDetail) => string> = {
 export const en = {
   language: 'English',
   chrome: {
-    path: 'The path',
-    lesson: 'Lesson',
-    stops: {
-      dies: 'A letter dies',
-      retry: 'Retrying does not help',
-      twice: 'A redrive charges twice',
-      gates: 'The gates',
-      crash: 'Crash points',
-      crowd: 'Ten thousand at once',
-      schedules: 'Schedules',
-      own: 'Your own letter',
-    } satisfies Record<Stop, string>,
-    at: (stop: number, all: number) => `stop ${stop} of ${all}`,
     languages: 'Language',
     theme: 'Theme',
     themes: { auto: 'Theme: system', light: 'Theme: light', dark: 'Theme: dark' },
-    story: 'Watch the first dead letters',
     loading: 'The lab is starting …',
     failed: 'The lab could not start.',
     failedNext:
       'It needs WebAssembly and its own files. If a school or company blocks them, ask the administrator to allow this site\'s scripts, "wasm-unsafe-eval" and workers.',
-    crashed: 'The lab hit a fault of its own and was started over. Please report what you did just before.',
+    crashed: 'The lab hit an internal error and was reset. Please report what you did just before.',
     unknownLab: (lab: string) => `There is no lab named "${lab}".`,
   },
   lab: {
@@ -99,7 +84,7 @@ export const en = {
     moved: {
       READY: 'The message is waiting in the main queue.',
       RETRY: 'The attempt failed. The queue will deliver the message again.',
-      QUARANTINED: 'The attempts are exhausted, so the message moved to the DLQ. Nothing retries it until you decide: hold or redrive.',
+      QUARANTINED: 'Attempts exhausted: it waits in the DLQ until someone holds or redrives it.',
       HELD: 'The message is held.',
       REDRIVEN: 'All eight gates passed. One more attempt is allowed; nothing has been processed yet.',
       SUCCEEDED: 'The consumer processed the message. In production, confirm the result in the downstream system too.',

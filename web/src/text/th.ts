@@ -7,23 +7,9 @@ const versions = (schemas: number[]) => schemas.map((schema) => `v${schema}`).jo
 export const th: Text = {
   language: 'ไทย',
   chrome: {
-    path: 'เส้นทางการเรียน',
-    lesson: 'บทเรียน',
-    stops: {
-      dies: 'เกิด dead letter',
-      retry: 'ลองใหม่ก็ไม่ช่วย',
-      twice: 'ส่งกลับแล้วตัดเงินซ้ำ',
-      gates: 'ประตูทั้งแปด',
-      crash: 'จุดที่ล้มได้',
-      crowd: 'หมื่นข้อความพร้อมกัน',
-      schedules: 'งานตั้งเวลา',
-      own: 'dead letter ของคุณ',
-    },
-    at: (stop: number, all: number) => `จุดที่ ${stop} จาก ${all}`,
     languages: 'ภาษา',
     theme: 'ธีมสี',
     themes: { auto: 'สี: ตามระบบ', light: 'สี: สว่าง', dark: 'สี: มืด' },
-    story: 'ดูเรื่อง dead letter แรก',
     loading: 'กำลังเปิดแล็บ …',
     failed: 'เปิดแล็บไม่สำเร็จ',
     failedNext:
@@ -213,7 +199,7 @@ export const th: Text = {
       link_too_long: ({ limit = 0 }: ErrorDetail) => `ลิงก์ยาวได้ไม่เกิน ${limit} ตัวอักษร body ขนาดใหญ่ใส่ลงในลิงก์ไม่ได้`,
       link_newer: () => 'ลิงก์นี้สร้างจากแล็บรุ่นใหม่กว่า ลองโหลดหน้านี้ใหม่ หรือขอลิงก์ของรุ่นนี้',
       link_other_lab: () => 'ลิงก์นี้เป็นของแล็บอื่น',
-      link_broken: () => 'ลิงก์นี้ไม่ครบหรือเสียหาย จึงเปิดไม่ได้ ให้ขอลิงก์ใหม่',
+      link_broken: () => 'ลิงก์นี้ไม่ครบ เสียหาย หรือสร้างจากแล็บรุ่นเก่า จึงเปิดไม่ได้ ให้ขอลิงก์ใหม่',
       body_too_large: ({ limit = 0 }: ErrorDetail) => `body มีขนาดได้ไม่เกิน ${limit} ไบต์`,
       body_not_utf8: () => 'body ไม่ได้เข้ารหัสเป็น UTF-8 ที่ถูกต้อง',
       body_not_json: () => 'body ไม่ใช่ JSON ให้ตรวจตรงบรรทัดและคอลัมน์ที่แจ้งไว้ ว่าเครื่องหมาย , เครื่องหมาย " หรือวงเล็บผิดหรือไม่',

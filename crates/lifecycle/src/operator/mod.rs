@@ -25,7 +25,7 @@ use std::fmt;
 pub const HOLD_OPTION: char = 'o';
 
 /// The link option that says that the side effect already happened.
-const HAPPENED_OPTION: char = 'e';
+pub const HAPPENED_OPTION: char = 'e';
 
 /// One thing that the operator does. A command that does not apply to the current state changes nothing.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -223,6 +223,8 @@ impl Operator {
                 return Err(full);
             }
         }
+        // The redrive has overruled a hold at this step.
+        self.holds.retain(|held| *held != target.number());
         self.record_finding(session.history().here(), happened);
         Ok(())
     }

@@ -112,9 +112,10 @@ export function gateList(context: GateContext, showsVerdicts: boolean, footer: u
       <span class="inputs">${gateInput(gate, context)}</span>
     </li>`;
   };
+  const order = isFinal || screen.can_hold ? words.gatesOrder : words.gatesIdle;
   const title = isFinal ? text.gates.finalTitle : text.gates.title;
   return html`<section class="card side gates" aria-label=${title}>
-    <div><h3>${title}</h3><span class="note">${screen.can_rewind ? words.gatesAfterRefusal : words.gatesOrder}</span></div>
+    <div><h3>${title}</h3><span class="note">${screen.can_rewind ? words.gatesAfterRefusal : order}</span></div>
     <ol>${repeat(screen.gates, ({ gate }) => gate, row)}</ol>
     <div><span class="note">${isFinal ? words.whyFinal : words.checkedAgain}</span>${footer}</div>
   </section>`;

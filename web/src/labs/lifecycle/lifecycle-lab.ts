@@ -139,7 +139,9 @@ export class LifecycleLabElement extends LabShell {
     if (message && screen && last !== 'not_in_dlq') this.#motion = animateMessage(message, screen.moved, this.geometry);
     // A narrow bar hides the action that was just used up.
     const focused = this.shadowRoot?.activeElement;
-    if (focused?.matches('.own [aria-disabled=true]') && !focused.checkVisibility()) this.focus();
+    if (focused?.matches('.own [aria-disabled=true]') && !focused.checkVisibility()) {
+      (this.renderRoot.querySelector<HTMLElement>('.task p + *') ?? this).focus();
+    }
   }
 
   /** Whether this is the lab itself, and not a part of an exercise or another view. */
@@ -157,7 +159,11 @@ export class LifecycleLabElement extends LabShell {
 
   readonly #focusOn = (selector: string): void => {
     this.#focus.opener = (this.shadowRoot?.activeElement as HTMLElement | null) ?? undefined;
-    void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>(selector)?.focus());
+    void this.updateComplete.then(() => {
+      const target = this.renderRoot.querySelector<HTMLElement>(selector);
+      target?.focus({ preventScroll: true });
+      target?.scrollIntoView({ block: 'nearest' });
+    });
   };
 
   readonly #openPanel = (name: PanelName | undefined): void => {
@@ -229,7 +235,8 @@ export class LifecycleLabElement extends LabShell {
         label: text.moves[name],
         // An exercise that offers Hold must not suggest its answer.
         isPrimary: name === primary && !(screen.can_hold && this.allowed?.includes('hold')),
-        ...control(name, this.allowed ? starts_here : is_offered),
+        // In a narrow bar, Redrive would appear under the finger that is tapping Receive.
+        ...control(name, this.allowed ? starts_here : is_offered && (name === primary || this.geometry === wide)),
       }),
     );
     const hold = { name: 'hold', label: text.actions.hold, ...control('hold', screen.can_hold) };
@@ -265,10 +272,10 @@ export class LifecycleLabElement extends LabShell {
     const context: PanelContext | undefined = tools && { ...shared, ...opening, text: agent?.text ?? tools.toolsTexts[language] };
     /** Renders a part that loads after the first screen. */
     const later = (part: ((context: PanelContext) => unknown) | undefined) => (context && part ? part(context) : nothing);
-    if (this.mode === 'record') return html`<div class="card">${later(tools?.details)}${later(tools?.history)}</div>`;
+    if (this.mode === 'record') return html`<div class="card">${later(tools?.details)}${counters(screen, text, words)}${later(tools?.history)}</div>`;
 
     const showsNext = !options.isPredicting && !options.hidesForecast && this.mode === 'operate';
-    const next = showsNext ? screen.forecasts[0] : undefined;
+    const next = showsNext && !screen.is_holding ? screen.forecasts[0] : undefined;
     const result = resultOf(run.last, screen, next, text, words);
     if (predictions.said && tools && context) result.graded = tools.graded(predictions.said, run.last, screen.view, context.text);
     const { state } = screen.view.record;

@@ -54,6 +54,8 @@ export const panelStyles = css`
   }
   .decision h3:focus {
     outline: none;
+    /* The missing evidence comes into view with the heading. */
+    scroll-margin-block-end: 24rem;
   }
   .decision dd {
     white-space: pre-line;
@@ -70,6 +72,11 @@ export const panelStyles = css`
   }
   .editor {
     width: 36rem;
+  }
+  @media (hover: none) {
+    [aria-keyshortcuts='?'] {
+      display: none;
+    }
   }
   @media screen {
     .columns .card.decision {

@@ -60,8 +60,9 @@ function describe(last: Last, screen: LabScreen, next: string, text: Text, words
   if (typeof last === 'object' && 'arrived' in last && last.arrived.action && (screen.answer === 'turned' || (next && !screen.answer))) {
     return `${text.timeline.at(stepLabel(last.arrived, screen, text, words))} ${next}`;
   }
-  const sentences = { ...text.answer.moved, RETRY: words.attemptFailed(record.receives_this_cycle, policy.receive_budget) };
-  return screen.view.altered && screen.checkpoint === 'consume' ? words.passedAltered : sentences[record.state];
+  if (screen.task === 'receive' && record.receives_this_cycle)
+    return words.attemptFailed(record.receives_this_cycle, policy.receive_budget);
+  return screen.view.altered && screen.checkpoint === 'consume' ? words.passedAltered : text.answer.moved[record.state];
 }
 
 /** `next` is undefined while the learner predicts. */

@@ -3,7 +3,7 @@ import type { Checkpoint } from '../../engine/view.ts';
 
 export const words = {
   title: 'A message keeps failing. When is it safe to redrive?',
-  setup: 'Learn how dead-letter queues (DLQs) work, for queue consumers and AI agents.',
+  setup: 'Lessons, exercises and tools on dead-letter queues (DLQs), for consumers and AI agents.',
   scenario: { title: 'Scenario', message: 'Queue message', agent: 'Agent tool call' },
   tour: 'Tour: Why each gate exists',
   diagram: {
@@ -25,6 +25,7 @@ export const words = {
   charged: 'Customer charged',
   times: (count: number | null) => (count === null ? 'unknown' : count === 1 ? 'once' : `${count} times`),
   gatesOrder: 'The first failing gate decides',
+  gatesIdle: 'Checked at redrive, not at receive',
   gatesAfterRefusal: 'Inputs for the next attempt',
   checkedAgain: 'Gates 4 to 7 and the schema are checked again at consume.',
   whyFinal: 'A redriven message waits in the queue, and these inputs can change meanwhile. The consumer checks them again.',

@@ -3,7 +3,7 @@ import type { LabWords } from './texts.ts';
 
 export const words: LabWords = {
   title: 'ข้อความล้มเหลวซ้ำ ๆ เมื่อไรจึง redrive ได้',
-  setup: 'เรียนรู้ dead-letter queue (DLQ) สำหรับ consumer และ AI agent',
+  setup: 'บทเรียน แบบฝึกหัด และเครื่องมือเรื่อง dead-letter queue (DLQ) สำหรับ consumer และ AI agent',
   scenario: { title: 'สถานการณ์', message: 'ข้อความในคิว', agent: 'Tool call ของ agent' },
   tour: 'ทัวร์: ทำไมต้องมีแต่ละ gate',
   diagram: {
@@ -25,6 +25,7 @@ export const words: LabWords = {
   charged: 'ตัดเงินลูกค้า',
   times: (count) => (count === null ? 'ไม่ทราบ' : `${count} ครั้ง`),
   gatesOrder: 'หยุดที่ gate แรกที่ไม่ผ่าน',
+  gatesIdle: 'ตรวจเฉพาะตอน redrive',
   gatesAfterRefusal: 'ค่าสำหรับการลองครั้งถัดไป',
   checkedAgain: 'gate 4 ถึง 7 และ schema จะถูกตรวจอีกครั้งตอน consume',
   whyFinal: 'หลัง redrive ข้อความยังต้องรอในคิว และเงื่อนไขอาจเปลี่ยนระหว่างนั้น consumer จึงตรวจอีกครั้ง',
