@@ -2,7 +2,7 @@
 
 use crate::goal::Goal;
 use crate::level::Level;
-use lifecycle::operator::{Command, HOLD_OPTION, Operator};
+use lifecycle::operator::{Command, HAPPENED_OPTION, HOLD_OPTION, Operator};
 use lifecycle::{NoteView, Session};
 
 /// The outcome that an `ends` goal names for a hold, alone or with a reason: `HOLD:unknown_effect`.
