@@ -9,20 +9,18 @@ const redriven = '1.lifecycle.c~s1-2~a~f~d';
 /** A hold is looked at in `every-lab.spec.ts`; here is what else the lab can show, as much of it at once as it can. */
 const moments: Record<string, (lab: Lab) => Promise<void>> = {
   'at the start': async () => {},
-  'succeeded, with a note and a refused body': async (lab) => {
+  'succeeded, with a note': async (lab) => {
     await turnTo(lab.page, redriven);
     await lab.press('consume');
     await (await lab.panel('note')).getByRole('checkbox', { name: lab.text.note.includeBody }).check();
-    await lab.body('{');
   },
-  'with a question, a comparison and a code': async (lab) => {
+  'with a question and a comparison': async (lab) => {
     const { page, text } = lab;
     await turnTo(page, redriven);
-    await lab.press('redrive');
-    await lab.button(`${text.timeline.back} back`).click();
+    await lab.press('consume');
+    await lab.move('undo').click();
     await lab.clock(3);
     await page.getByRole('button', { name: text.timeline.compare }).click();
-    await (await lab.panel('share')).getByRole('button', { name: text.share.qr }).click();
     await page.getByRole('checkbox', { name: text.predict.show }).check();
     await lab.move('consume').click();
   },
@@ -43,11 +41,17 @@ test('axe finds nothing in any moment, language or theme', async ({ lab }) => {
     }
   }
   expect(grounds.size, 'the page follows its theme').toBe(2);
+  await speak(page, 'en');
+  await lab.editBodies();
+  await lab.body('{');
+  expect(await faults(page), 'the editor with an error').toEqual([]);
+  await lab.close();
+  await (await lab.panel('share')).getByRole('button', { name: lab.text.share.qr }).click();
+  expect(await faults(page), 'the Share dialog').toEqual([]);
 });
 
 test('the whole way goes by keyboard alone', async ({ lab }) => {
   const { page } = lab;
-  await lab.holdTime();
   /** Tabs to the element that is asked for; everything must be in the way of the Tab key, and its focus be seen. */
   const tabTo = async (target: Locator, tab: 'Tab' | 'Shift+Tab' = 'Tab') => {
     for (let presses = 0; presses < 120; presses++) {
@@ -60,30 +64,29 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
     }
     throw new Error(`Tab never reached ${target}`);
   };
-  const key = async (target: Locator, press: string) => {
-    await tabTo(target);
+  const key = async (target: Locator, press: string, tab?: 'Shift+Tab') => {
+    await tabTo(target, tab);
     await page.keyboard.press(press);
   };
-  const part = (name: string) => page.locator(`.hand.${name}`);
-  const checkbox = (name: string) => page.getByRole('checkbox', { name, exact: true });
-  const { controls, lab: words } = lab.text;
-  await key(lab.move('receive_cycle'), 'Enter');
-  // It stands just before the moves.
-  await tabTo(lab.button(words.skip), 'Shift+Tab');
+  const { inputs, guide } = lab.words;
+  await key(lab.move('receive_once'), 'Enter');
   await page.keyboard.press('Enter');
-  // The way to skip is gone, and so is the move; the focus is on what leads on.
-  await expect(lab.move('redrive')).toBeFocused();
-  await key(part('approval'), 'Enter');
-  await key(checkbox(controls.approved), 'Space');
-  await key(part('remediation'), 'Enter');
-  await key(checkbox(controls.remediationFixed), 'Space');
-  await key(checkbox('2'), 'Space');
+  await page.keyboard.press('Enter');
+  await key(lab.move('hold'), 'Enter');
+  await expect(lab.note.getByRole('heading')).toBeFocused();
+  await key(lab.button(lab.text.note.back), 'Enter');
+  await expect(lab.move('hold')).toBeFocused();
   await key(lab.move('redrive'), 'Enter');
-  await lab.let(20_000);
-  await expect(lab.answer).toContainText('REDRIVEN');
+  await expect(lab.move('rewind')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(lab.move('redrive')).toBeFocused();
+  for (const name of [inputs.approved, 'v2', inputs.fixed]) await key(lab.checkbox(name), 'Space');
+  await key(lab.move('redrive'), 'Enter', 'Shift+Tab');
+  await lab.expectState('REDRIVEN');
   await key(lab.move('consume'), 'Space');
-  await lab.let(20_000);
-  await expect(lab.answer).toContainText('SUCCEEDED');
+  await lab.expectState('SUCCEEDED');
+  await key(lab.button(guide.first), 'Enter', 'Shift+Tab');
+  await expect(lab.move('redrive')).toBeFocused();
 });
 
 /** What a screen reader is given of the stage and the note, at the moment an engineer needs them. */
@@ -92,11 +95,12 @@ test('a hold reads as a whole, in each language', async ({ lab }) => {
   await lab.readyToRedrive();
   await lab.clock(12);
   await lab.press('redrive');
+  await expect(page.locator('[aria-current=step]')).toHaveAccessibleName(/HELD/);
   for (const language of ['en', 'th'] as const) {
     await speak(page, language);
     const spoken = new Lab(page, language);
     const { text } = spoken;
-    await expect(page.getByRole('region', { name: text.lab.title })).toMatchAriaSnapshot({ name: `stage-${language}.yml` });
+    await expect(page.locator('.board')).toMatchAriaSnapshot({ name: `stage-${language}.yml` });
     await expect(page.getByRole('region', { name: text.timeline.title })).toMatchAriaSnapshot({ name: `timeline-${language}.yml` });
     await expect(await spoken.panel('words')).toMatchAriaSnapshot({ name: `words-${language}.yml` });
   }
@@ -104,6 +108,8 @@ test('a hold reads as a whole, in each language', async ({ lab }) => {
 
 test('each action is announced once', async ({ lab }) => {
   const { page, text } = lab;
+  // The task line announces each new task by itself.
+  await lab.button(lab.words.guide.dismiss).click();
   // Everything that a screen reader would say by itself: each change of a live region that leaves words in it.
   await page.evaluate(() => {
     const inner = document.querySelector('dlq-lab')?.shadowRoot?.querySelector('dlq-lab-lifecycle')?.shadowRoot;
@@ -136,18 +142,19 @@ test('each action is announced once', async ({ lab }) => {
     expect(said[0]).toContain(words);
   };
   await announced(() => lab.press('receive_once'), 'RETRY');
-  await announced(() => lab.button(`${text.timeline.back} back`).click(), 'READY');
+  await announced(() => lab.move('undo').click(), 'READY');
   await announced(() => lab.press('receive_cycle'), 'QUARANTINED');
-  await announced(() => lab.supports(2), text.answer.turned(text.timeline.done({ supported: [1, 2] }), 0));
+  await announced(() => lab.press('hold'), lab.words.holding);
+  await lab.button(text.note.back).click();
+  await announced(() => lab.supports(2), text.answer.turned(text.timeline.done({ supported: [1, 2] })));
   await announced(() => lab.approve(), 'QUARANTINED');
   await announced(() => lab.fix(), 'QUARANTINED');
-  await announced(() => lab.clock(3), text.answer.turned(text.timeline.done({ clock: 3 }), 3));
+  await announced(() => lab.clock(3), text.answer.turned(text.timeline.done({ clock: 3 })));
   await announced(() => lab.press('redrive'), 'REDRIVEN');
   await announced(() => lab.press('receive_cycle'), text.answer.unchanged('REDRIVEN'));
   await announced(async () => {
     await page.getByRole('checkbox', { name: text.predict.show }).check();
     await lab.move('consume').click();
     await page.getByRole('region', { name: text.predict.ask(text.moves.consume) }).getByRole('button').first().click();
-    await lab.skip();
   }, 'SUCCEEDED');
 });

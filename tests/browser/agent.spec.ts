@@ -41,24 +41,25 @@ testOf('refund')('the double refund is seen in four presses, and the moment to d
 });
 
 test('a tool call has its own words, the steps of the message are done to it, and a link with its letter opens it', async ({ lab }) => {
-  const { page, text } = lab;
+  const { page } = lab;
   const { answer, lab: called, moves } = call.en.text;
-  const subject = page.getByRole('combobox', { name: text.subject.title });
-  const letter = page.locator('.hand.letter');
+  const subject = (name: 'message' | 'agent') => page.getByRole('radio', { name: lab.words.scenario[name] });
+  const operation = lab.counter('operation');
   await lab.press('receive_cycle');
-  await subject.selectOption('agent');
-  await expect(letter).toContainText('refund-1042-1');
+  await subject('agent').check();
+  await expect(operation).toContainText('refund-1042-1');
   await expect(page).toHaveURL(/#1\.lifecycle\.c\.\.a$/);
-  await page.getByRole('group', { name: text.actions.title }).getByRole('button', { name: `${moves?.redrive} redrive` }).click();
+  await expect(lab.move('receive_once')).toHaveText(moves?.receive_once ?? '?');
+  await lab.press('redrive');
   await expect(lab.answer).toContainText(answerCode({ held: { at: 'redrive', reason: 'approval_required' } }));
   await expect(lab.answer).toContainText(answer?.why?.approval_required ?? '?');
   // Starting over stays with the call, and the way back leads to the message.
   await lab.restart();
-  await expect(letter).toContainText('refund-1042-1');
-  await subject.selectOption('message');
-  await expect(letter).toContainText('video-review-17');
+  await expect(operation).toContainText('refund-1042-1');
+  await subject('message').check();
+  await expect(operation).toContainText('video-review-17');
   await turnTo(page, '1.lifecycle.c~s1-2~a~f~u..a');
-  await expect(letter).toContainText('refund-1042-1');
+  await expect(operation).toContainText('refund-1042-1');
   await expect(page.getByRole('region', { name: called?.title ?? '?' })).toBeVisible();
   await speak(page, 'th');
   await expect(page.getByRole('region', { name: call.th.text.lab?.title ?? '?' })).toBeVisible();
@@ -69,19 +70,11 @@ test.describe('in Thai', () => {
 
   testOf('levels')('a tool call is led through its level, which asks the provider first', async ({ page, opened }) => {
     const lab = new Lab(page, 'th');
-    const { controls, moves } = call.th.text;
     await opened('no-answer');
-    const facts: [part: string, name: string | undefined][] = [
-      ['known_effect', controls?.effectUnknown],
-      ['approval', controls?.approved],
-      ['remediation', controls?.remediationFixed],
-    ];
-    for (const [part, name] of facts) {
-      await lab.touch(part);
-      await page.getByRole('checkbox', { name: name ?? '?' }).press(' ');
-    }
-    const actions = page.getByRole('group', { name: lab.text.actions.title });
-    for (const move of ['redrive', 'consume'] as const) await actions.getByRole('button', { name: `${moves?.[move]} ${move}` }).press('Enter');
+    await lab.effect('none');
+    await lab.approve();
+    await lab.fix();
+    for (const move of ['redrive', 'consume'] as const) await lab.move(move).press('Enter');
     await expect(page.getByRole('textbox', { name: levelsTexts.th.code })).toHaveValue(/^dlq1\.no-answer\./);
   });
 });

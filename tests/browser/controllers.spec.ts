@@ -2,12 +2,9 @@
 import { expect, test } from '@playwright/test';
 import type { LitElement, ReactiveController } from 'lit';
 import { CoreClient } from '../../web/src/controllers/core-client.ts';
-import { FocusReturn } from '../../web/src/controllers/focus-return.ts';
 import { NoteDraft } from '../../web/src/controllers/note-draft.ts';
 import { Playback } from '../../web/src/controllers/playback.ts';
 import { Predictions } from '../../web/src/controllers/predictions.ts';
-import { ShareLink } from '../../web/src/controllers/share-link.ts';
-import { MomentHistory } from '../../web/src/controllers/history.ts';
 import { command } from '../../web/src/parts/keys.ts';
 
 /** An element as far as a controller knows it. */
@@ -31,28 +28,9 @@ function host() {
 class Counting {
   at = 0;
 
-  timeline(): number[] {
-    return Array.from({ length: this.at + 1 }, (_, moment) => moment);
-  }
-
-  back(): boolean {
-    if (this.at === 0) return false;
-    this.at -= 1;
-    return true;
-  }
-
   forward(): boolean {
     this.at += 1;
     return true;
-  }
-
-  jump(number: number): boolean {
-    this.at = number;
-    return true;
-  }
-
-  compare(number: number): string | null {
-    return number < 0 ? null : `${this.at} beside ${number}`;
   }
 
   link(options: string): string {
@@ -101,26 +79,6 @@ test('pictures play in order, and end at once when they are skipped or the lab i
   expect(shown()).toBeUndefined();
 });
 
-test('travelling says that one arrived, and nothing when there is nowhere to go', () => {
-  const { element } = host();
-  const core = started();
-  let arrived = 0;
-  const travelling = new MomentHistory<number, string>(element, core, new FocusReturn(element, '.next'), () => {
-    arrived += 1;
-    travelling.show(core.engine?.timeline() ?? []);
-  });
-  travelling.back();
-  expect(arrived).toBe(0);
-  travelling.forward();
-  travelling.forward();
-  travelling.back();
-  expect([arrived, travelling.moments]).toEqual([3, [0, 1]]);
-  travelling.compare(7);
-  expect(travelling.compared).toBe('1 beside 7');
-  travelling.jump(0);
-  expect(travelling.compared).toBeNull();
-});
-
 test('a prediction is counted with its move, and said of the moment that the move leads to alone', () => {
   const { element } = host();
   const core = started();
@@ -137,17 +95,6 @@ test('a prediction is counted with its move, and said of the moment that the mov
   expect(predicting.said).toBeUndefined();
   core.engine = undefined;
   expect(predicting.ask('up')).toBe(false);
-});
-
-test('a link that is too long is a refusal, and none is told', () => {
-  const { element } = host();
-  const core = started();
-  const sharing = new ShareLink(element, core);
-  sharing.show('1.counting.0.p', 'p');
-  expect(sharing.told).toBe('1.counting.0.p');
-  core.engine?.jump(10);
-  sharing.show(null, '');
-  expect([sharing.told, typeof sharing.link]).toEqual(['', 'object']);
 });
 
 test('a name stays while the decision stands, and ends with it', () => {

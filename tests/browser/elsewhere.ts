@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import type { Language } from '../../web/src/text/language.ts';
 import { test as base, expect } from './lab.ts';
-import { toolsTexts } from './words.ts';
+import { labWords, toolsTexts } from './words.ts';
 
 export { expect };
 
@@ -73,24 +73,20 @@ export const test = base.extend<{ elsewhere: Elsewhere }>({
 
 /** Leads the message of a lab the course's way, to SUCCEEDED, by keyboard: a click may still go to a frame that was just scrolled away. */
 export async function leadToSuccess(place: Place, language: Language): Promise<void> {
-  const { answer, controls, moves, lab } = toolsTexts[language];
+  const { answer, moves } = toolsTexts[language];
+  const { inputs } = labWords[language];
   const told = place.getByRole('status', { name: answer.title });
-  const move = async (name: keyof typeof moves) => {
-    await place.getByRole('button', { name: `${moves[name]} ${name}`, exact: true }).press('Enter');
-    await place.getByRole('button', { name: lab.skip }).evaluateAll((buttons: HTMLElement[]) => buttons.forEach((button) => button.click()));
-  };
-  /** Turns a fact on, in the part of the picture that shows it. */
-  const turnOn = async (part: string, name: string) => {
-    await place.locator(`.hand.${part}`).press('Enter');
+  const move = (name: keyof typeof moves) => place.getByRole('button', { name: moves[name], exact: true }).press('Enter');
+  const turnOn = async (name: string) => {
     const box = place.getByRole('checkbox', { name, exact: true });
     await box.press(' ');
     await expect(box).toBeChecked();
   };
-  await move('receive_cycle');
+  for (let attempt = 0; attempt < 3; attempt++) await move('receive_once');
   await expect(told).toContainText(answer.moved.QUARANTINED);
-  await turnOn('consumer', '2');
-  await turnOn('approval', controls.approved);
-  await turnOn('remediation', controls.remediationFixed);
+  await turnOn('v2');
+  await turnOn(inputs.approved);
+  await turnOn(inputs.fixed);
   await move('redrive');
   await expect(told).toContainText(answer.moved.REDRIVEN);
   await move('consume');

@@ -6,7 +6,7 @@ import type { Page } from '@playwright/test';
 import { texts } from '../../web/src/text/language.ts';
 import { built, dist, type Elsewhere, expect, leadToSuccess, listen, page as written, test } from './elsewhere.ts';
 import { Lab, test as labTest, whole } from './lab.ts';
-import { toolsTexts } from './words.ts';
+import { labWords, toolsTexts } from './words.ts';
 
 const read = (file: string) => readFileSync(fileURLToPath(new URL(`../../${file}`, import.meta.url)), 'utf8');
 const contract = read('EMBEDDING.md');
@@ -41,17 +41,17 @@ test("the frame's example has no inner scroll bar through a whole session, at an
       await expect.poll(spare, `at ${width} px`).toBe(0);
     }
   };
-  await expect(frame.getByRole('button', { name: /redrive/ }).first()).toBeVisible();
+  await expect(frame.getByRole('button', { name: texts.en.moves.redrive, exact: true })).toBeVisible();
   await fits();
   // The example begins in quarantine.
-  await frame.getByRole('button', { name: texts.en.actions.restart }).press('Enter');
+  await frame.getByRole('button', { name: texts.en.actions.reset }).press('Enter');
   await leadToSuccess(frame, 'en');
   await fits();
-  await frame.getByRole('tab', { name: toolsTexts.en.tabs.names.note }).press('Enter');
-  await frame.getByRole('tab', { name: toolsTexts.en.tabs.names.source }).press('Enter');
+  await frame.getByRole('button', { name: toolsTexts.en.tabs.names.note }).press('Enter');
   await fits();
-  await frame.locator('.hand.body').press('Enter');
-  await frame.locator('summary').first().press('Enter');
+  await frame.getByRole('button', { name: toolsTexts.en.tabs.names.source }).press('Enter');
+  await fits();
+  await frame.getByRole('button', { name: labWords.en.inputs.edit }).press('Enter');
   await fits();
   expect(elsewhere.said).toEqual([]);
 });
@@ -68,11 +68,10 @@ test('the frame tells what happens and which level is solved, names itself, and 
   const first = page.frameLocator('iframe >> nth=0');
   const second = page.frameLocator('iframe >> nth=1');
   await expect.poll(async () => (await heard(page)).filter(({ type }) => type === 'ready').map(({ id }) => id).sort()).toEqual(['first', 'second']);
-  await first.getByRole('button', { name: /receive_cycle/ }).press('Enter');
+  await first.getByRole('button', { name: texts.en.moves.receive_once, exact: true }).press('r');
   await expect.poll(() => heard(page)).toContainEqual({ source: 'dlq-lab', version: 1, id: 'first', type: 'step', answer: { moved: 'QUARANTINED' }, link: '1.lifecycle.c' });
-  await second.locator('.hand.known_effect').press('Enter');
-  await second.getByRole('checkbox', { name: toolsTexts.en.controls.effectUnknown }).press(' ');
-  await second.getByRole('button', { name: `${texts.en.moves.redrive} redrive` }).press('Enter');
+  await second.getByRole('radio', { name: labWords.en.inputs.effects.unknown }).press(' ');
+  await second.getByRole('button', { name: texts.en.actions.hold, exact: true }).press('Enter');
   const ofSecond = async (type: string) => (await heard(page)).filter((it) => it['type'] === type && it['id'] === 'second');
   await expect.poll(() => ofSecond('level-passed')).toMatchObject([{ level: 'hold-is-right', code: expect.stringMatching(/\S+/) }]);
   expect((await ofSecond('step')).length).toBeGreaterThan(0);
@@ -90,12 +89,12 @@ test("the element's example: its moment, its colours, its events, and the text i
   const course = await elsewhere.serve({ '/': written(body) });
   await page.goto(`${course}/`);
   const lab = new Lab(page, 'en');
-  await expect(lab.answer).toContainText('QUARANTINED');
+  await lab.expectState('QUARANTINED');
   await expect(page).toHaveTitle(/./);
   expect(await page.locator('dlq-lab').evaluate((lab) => getComputedStyle(lab).fontFamily)).toContain('Georgia');
   await lab.press('redrive');
   await expect(page).toHaveTitle(/approval_required/);
-  await expect(page.getByRole('tab')).toHaveCount(0);
+  await expect(page.getByRole('group', { name: lab.text.tabs.title })).toHaveCount(0);
   await test.step('what the package says of the element is what the element has', async () => {
     const attributes = await page.evaluate(async () => ((await customElements.whenDefined('dlq-lab')) as unknown as { observedAttributes: string[] }).observedAttributes);
     const manifest = JSON.parse(readFileSync(`${dist}/package/custom-elements.json`, 'utf8')) as { modules: { declarations: Record<string, { name: string }[]>[] }[] };
@@ -194,7 +193,7 @@ labTest.describe('in Thai', () => {
     await expect(preview.answer).toHaveCount(2);
     // What is done there is not done here.
     const here = await code.inputValue();
-    await panel.getByRole('button', { name: `${text.moves.redrive} redrive`, exact: true }).press('Enter');
+    await panel.getByRole('button', { name: text.moves.redrive, exact: true }).press('Enter');
     await expect(preview.answer.nth(1)).toContainText('HELD');
     await expect(preview.answer.first()).toContainText('QUARANTINED');
     expect(await code.inputValue()).toBe(here);

@@ -3,9 +3,9 @@ import type { Page } from '@playwright/test';
 import { labs } from '../../web/src/labs.ts';
 import { type Language, texts } from '../../web/src/text/language.ts';
 import { expect, Lab, test } from './lab.ts';
-import { checkTexts } from './words.ts';
+import { checkTexts, labWords } from './words.ts';
 
-/** Lets the page's own core trap where this is asked of it, from when the page says `trap`. */
+/** Lets the page's own core trap where this is asked of it, while the page says `trap`; `once` traps one call. */
 const trap = (asked: string) => {
   const instantiate = WebAssembly.instantiateStreaming;
   WebAssembly.instantiateStreaming = async (...source) => {
@@ -14,7 +14,11 @@ const trap = (asked: string) => {
     const exports = {
       ...instance.exports,
       [asked]: (...values: unknown[]) => {
-        if ((window as unknown as { trap?: boolean }).trap) throw new WebAssembly.RuntimeError('unreachable');
+        const page = window as unknown as { trap?: boolean | 'once' };
+        if (page.trap) {
+          page.trap = page.trap !== 'once';
+          throw new WebAssembly.RuntimeError('unreachable');
+        }
         return act(...values);
       },
     };
@@ -23,42 +27,42 @@ const trap = (asked: string) => {
 };
 
 test('a core that traps is told with the link to the moment before it, and a fresh machine goes on', async ({ page }) => {
-  await page.addInitScript(trap, 'lifecyclelab_actAndShow');
+  await page.addInitScript(trap, 'lifecyclelab_run');
   const lab = new Lab(page, 'en');
   await lab.open();
   await lab.press('receive_cycle');
-  await page.evaluate(() => Object.assign(window, { trap: true }));
+  await page.evaluate(() => Object.assign(window, { trap: 'once' }));
   await lab.move('redrive').click();
   const alert = page.getByRole('alert');
   await expect(alert).toContainText(lab.text.chrome.crashed);
   await expect(alert).toContainText('1.lifecycle.c');
-  await page.evaluate(() => Object.assign(window, { trap: false }));
-  await expect(lab.answer).toContainText('READY');
+  await lab.expectState('READY');
   await lab.press('receive_cycle');
-  await expect(lab.answer).toContainText('QUARANTINED');
+  await lab.expectState('QUARANTINED');
   await expect(alert).toHaveCount(0);
   await test.step('what was typed is still there when the core was replaced', async () => {
-    await lab.restart();
     await lab.press('redrive');
     const { controls, note } = lab.text;
     const typed = '{"schema_version":2,"video_id":"V-18","note":"half a thought';
     await lab.editBodies();
     await page.getByRole('textbox', { name: controls.candidate }).fill(typed);
+    await lab.close();
     await lab.panel('note');
     await page.getByRole('textbox', { name: note.name }).fill('Somchai');
-    await lab.touch('identity');
+    await lab.button(note.back).click();
+    await lab.editBodies();
     const id = page.getByRole('textbox', { name: controls.operationId });
-    await page.evaluate(() => Object.assign(window, { trap: true }));
+    await page.evaluate(() => Object.assign(window, { trap: 'once' }));
     await id.fill('video-review-18');
     // Used, and lost on the way.
     await id.press('Enter');
     await expect(alert).toContainText(lab.text.chrome.crashed);
-    await page.evaluate(() => Object.assign(window, { trap: false }));
-    await expect(lab.answer).toContainText('READY');
-    await lab.touch('identity');
-    await expect(id).toHaveValue('video-review-18');
+    await lab.expectState('READY');
     await lab.editBodies();
+    await expect(id).toHaveValue('video-review-18');
     await expect(page.getByRole('textbox', { name: controls.candidate })).toHaveValue(typed);
+    await lab.close();
+    await lab.press('receive_cycle');
     await lab.press('redrive');
     await lab.panel('note');
     await expect(page.getByRole('textbox', { name: note.name })).toHaveValue('Somchai');
@@ -66,7 +70,7 @@ test('a core that traps is told with the link to the moment before it, and a fre
 });
 
 test('a core that traps at once is told once, and is not begun again for ever', async ({ page }) => {
-  await page.addInitScript(trap, 'lifecyclelab_screen');
+  await page.addInitScript(trap, 'lifecyclelab_run');
   await page.addInitScript(() => Object.assign(window, { trap: true }));
   await page.goto('./');
   await expect(page.getByRole('alert')).toContainText(new Lab(page, 'en').text.chrome.failed);
@@ -150,12 +154,12 @@ test('two labs on one page, one moved about, know nothing of each other, and an 
   await page.goto('two.html');
   const [first, second] = ['#a', '#b'].map((id) => page.locator(id));
   if (!first || !second) throw new Error('two labs are on the page');
-  await first.getByRole('button', { name: 'receive_cycle' }).first().click();
+  await first.getByRole('button', { name: texts.en.moves.receive_once, exact: true }).press('r');
   await page.evaluate(() => document.querySelector('#b')?.append(document.querySelector('#a dlq-lab') as Node));
   const [moved, other] = [page.locator('dlq-lab[lang=en]'), page.locator('dlq-lab[lang=th]')];
   await expect(moved.getByRole('status', { name: new Lab(page, 'en').text.answer.title })).toContainText('QUARANTINED');
   await expect(other.getByRole('status', { name: new Lab(page, 'th').text.answer.title })).toContainText('READY');
-  await other.getByRole('button', { name: 'receive_once' }).first().click();
+  await other.getByRole('button', { name: texts.th.moves.receive_once, exact: true }).click();
   await expect(other.getByRole('status', { name: new Lab(page, 'th').text.answer.title })).toContainText('RETRY');
   await expect(page.locator('#c').getByRole('alert')).toContainText(new Lab(page, 'en').text.chrome.unknownLab('nowhere'));
 });
@@ -169,7 +173,7 @@ test('a lab without a language of its own follows the page around it', async ({ 
     document.querySelector('#shadow')?.attachShadow({ mode: 'open' }).append(inner);
   });
   const [follows, own, shadowed] = ['#around dlq-lab', 'dlq-lab[lang=en]', '#shadow dlq-lab'].map((lab) => page.locator(lab).first());
-  const title = (language: Language) => ({ name: texts[language].lab.title, exact: true, level: 2 });
+  const title = (language: Language) => ({ name: labWords[language].title, exact: true, level: 2 });
   await expect(follows!.getByRole('heading', title('th'))).toBeVisible();
   await expect(shadowed!.getByRole('heading', title('en'))).toBeVisible();
   await page.evaluate(() => document.querySelector('#around')?.setAttribute('lang', 'en-GB'));

@@ -8,7 +8,7 @@ import { expect } from './lab.ts';
 import { loseContext } from './lost-context.ts';
 import { hasScreen, screen } from './screen.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
-import { checkTexts, toolsTexts, wallsTexts } from './words.ts';
+import { checkTexts, labWords, toolsTexts, wallsTexts } from './words.ts';
 
 const executablePath = process.env['FIREFOX'];
 
@@ -85,39 +85,27 @@ const sees = async (page: Page, name: string, words: string) => {
 const answers = (page: Page, words: string) => sees(page, en.answer.title, words);
 
 const move = async (page: Page, name: keyof typeof en.moves) => {
-  await press(page, 'button', `${en.moves[name]} ${name}`);
+  await press(page, 'button', en.moves[name]);
 };
-
-/** Turns the facts that a redrive needs, each in the part of the picture that shows it. */
-async function turnFacts(page: Page): Promise<void> {
-  for (const [part, fact] of [
-    ['approval', toolsTexts.en.controls.approved],
-    ['remediation', toolsTexts.en.controls.remediationFixed],
-    ['consumer', '2'],
-  ] as const) {
-    await press(page, `.hand.${part}`);
-    await press(page, 'input', fact);
-  }
-}
 
 test('a link is opened, facts are turned, and the message goes the whole way; and Thai is drawn with a font that has it', async () => {
   const { page, said } = await open('#1.lifecycle.o');
   await answers(page, 'RETRY');
-  await press(page, 'button', `${en.actions.restart} restart`);
-  await move(page, 'receive_cycle');
+  await press(page, 'button', en.actions.reset);
+  for (let attempt = 0; attempt < 3; attempt++) await move(page, 'receive_once');
   await answers(page, 'QUARANTINED');
   await move(page, 'redrive');
   await answers(page, 'HELD:approval_required');
-  await press(page, 'button', `${en.timeline.back} back`);
+  await press(page, 'button', en.actions.undo);
   await answers(page, 'QUARANTINED');
-  await turnFacts(page);
+  for (const name of [labWords.en.inputs.approved, labWords.en.inputs.fixed, 'v2']) await press(page, 'input', name);
   await move(page, 'redrive');
-  await answers(page, 'REDRIVEN');
+  await answers(page, en.answer.moved.REDRIVEN);
   await move(page, 'consume');
-  await answers(page, 'SUCCEEDED');
-  await expect.poll(() => page.url()).toMatch(/#1\.lifecycle\.c~/);
+  await answers(page, en.answer.moved.SUCCEEDED);
+  await expect.poll(() => page.url()).toMatch(/#1\.lifecycle\.o.*~k$/);
   await page.evaluate(() => document.querySelector('dlq-lab')?.setAttribute('lang', 'th'));
-  await seen(page, 'button', `${toolsTexts.th.actions.restart} restart`);
+  await seen(page, 'button', toolsTexts.th.actions.reset);
   expect(await page.evaluate(thaiDrawnAlike)).toEqual([]);
   expect(said).toEqual([]);
   await page.close();
@@ -134,7 +122,7 @@ test('on the site a check finds what breaks with one gate off', async () => {
   const words = checkTexts.en;
   const { page, said } = await open('check.html#1.lifecycle.c');
   await sees(page, words.result, words.holds('3,360'));
-  await press(page, 'input', `${words.gate(2, en.gates.names.approval)} approval`);
+  await press(page, 'input', words.gate(2, en.gates.names.approval));
   await sees(page, words.result, words.breaks(1));
   expect(said).toEqual([]);
   await page.close();

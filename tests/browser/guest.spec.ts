@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { faults } from './axe.ts';
 import { built, dist, expect, page as written, test } from './elsewhere.ts';
 import { folders } from '../../web/build/labs.ts';
+import { namesIn } from '../../web/src/labs/names.ts';
 import { Lab } from './lab.ts';
 import { toolsTexts } from './words.ts';
 import { texts } from '../../web/src/text/language.ts';
@@ -27,7 +28,7 @@ test('in a dark page the lab is dark, with letters of the reader’s size; where
   await page.emulateMedia({ colorScheme: 'light' });
   await page.goto(`${course}/`);
   const lab = new Lab(page, 'en');
-  await expect(lab.answer).toContainText('READY');
+  await lab.expectState('READY');
   const title = page.getByRole('heading', { name: 'DLQ Lab', exact: true });
   expect(await title.evaluate((it) => [getComputedStyle(it).color, getComputedStyle(it).fontSize])).toEqual(['rgb(232, 237, 246)', '20px']);
   expect(await lab.answer.evaluate((it) => parseFloat(getComputedStyle(it).fontSize))).toBeGreaterThan(12);
@@ -47,7 +48,7 @@ test('in a dark page the lab is dark, with letters of the reader’s size; where
   await expect(page).toHaveURL(`${course}/led#1.lifecycle.c`);
   await page.goto('about:blank');
   await page.goto(`${course}/led#1.lifecycle.c`);
-  await expect(lab.answer).toContainText('QUARANTINED');
+  await lab.expectState('QUARANTINED');
 });
 
 test('a page hears of a lab, a level or a moment that is not there', async ({ page, elsewhere }) => {
@@ -73,7 +74,7 @@ test('a lab keeps clear of a bar of the page around, and where its module is ref
     '/dlq-lab.js': built('dlq-lab.js'),
   });
   await page.goto(`${course}/`);
-  await expect(page.locator('.bar').first()).toHaveCSS('bottom', '60px');
+  await expect(page.locator('.dock').first()).toHaveCSS('bottom', '60px');
   await page.goto(`${course}/refused`);
   await expect(page.getByText('This lab needs JavaScript.')).toBeVisible();
   await expect.poll(() => elsewhere.said.join()).toContain('CORS');
@@ -96,15 +97,15 @@ test('the frame has a name in its language, and takes codes that the page around
     page.evaluate((type) => (globalThis as unknown as { heard: Record<string, unknown>[] }).heard.filter((one) => one['type'] === type), type);
   await expect.poll(async () => (await heard('progress')).at(-1)).toMatchObject({ solved: 1, total: levels });
   const frame = page.frames()[1]!;
-  expect(await frame.title()).toBe('DLQ Lab: Levels');
-  await expect(page.frameLocator('iframe').getByRole('heading', { level: 1 })).toHaveText('DLQ Lab: Levels');
+  expect(await frame.title()).toBe(`DLQ Lab: ${namesIn('en').levels}`);
+  await expect(page.frameLocator('iframe').getByRole('heading', { level: 1 })).toHaveText(`DLQ Lab: ${namesIn('en').levels}`);
   // A code that is wrong counts for nothing.
   const codes = ['dlq1.way-back.1.s1-2~a~f~d~k..XiWi25g', 'dlq1.too-early.1.d..prtSC8Q', '=1+1'];
   await page.evaluate((codes) => document.querySelector('iframe')?.contentWindow?.postMessage({ target: 'dlq-lab', type: 'solved', codes }, '*'), codes);
   await expect.poll(async () => (await heard('progress')).at(-1)).toMatchObject({ solved: 2, total: levels });
   // By itself it is a page, which axe can look into.
   await page.goto(`${lab}/embed.html?lab=levels&lang=en`);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('DLQ Lab: Levels');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(`DLQ Lab: ${namesIn('en').levels}`);
   expect(await faults(page)).toEqual([]);
 });
 
@@ -116,7 +117,7 @@ test('in a high frame a sheet opens where the reader is', async ({ page, elsewhe
   await page.goto(`${course}/`);
   for (const [width, height] of [[1280, 720], [375, 667]] as const) {
     await page.setViewportSize({ width, height });
-    await frame.getByRole('button', { name: `${texts.en.lab.situations} …` }).click();
+    await frame.getByRole('button', { name: texts.en.lab.situations, exact: true }).click();
     await expect(sheet).toBeVisible();
     await expect.poll(async () => {
       const box = await sheet.boundingBox();

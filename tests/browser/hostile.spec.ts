@@ -25,16 +25,16 @@ test('hostile links are refused one by one, and hostile bodies are refused or sh
       await inner.updateComplete;
       // The refusal is set while the lab updates; it is shown by the update after that.
       await inner.updateComplete;
-      if (!inner.shadowRoot?.querySelector('.stage > .problem code')?.textContent?.startsWith('link_')) accepted.push(link.slice(0, 60));
+      if (!inner.shadowRoot?.querySelector('.lab > .problem[role=alert]')) accepted.push(link.slice(0, 60));
     }
     return accepted;
   }, links);
   expect(accepted).toEqual([]);
   await expect(lab.counter('total')).toHaveText('3');
   await untouched(lab.page);
-  // A held message: the note stands below, with the body in it, and the record shows what differs.
+  // A held message: the details show each body and what differs, and the note shows the last one.
   await lab.press('redrive');
-  await (await lab.panel('note')).getByRole('checkbox', { name: lab.text.note.includeBody }).check();
+  await lab.panel('record');
   await lab.editBodies();
   const bodies = hostile.map((text, index) => (index % 2 ? text : JSON.stringify({ schema_version: 2, [text]: text })));
   await lab.page.evaluate(async (bodies) => {
@@ -42,7 +42,7 @@ test('hostile links are refused one by one, and hostile bodies are refused or sh
       updateComplete: Promise<unknown>;
     };
     const field = inner.shadowRoot?.querySelector('textarea');
-    const use = field?.closest('.stored')?.querySelector('button');
+    const use = field?.closest('dialog')?.querySelector('button');
     if (!field || !use) throw new Error('there is a field for the body');
     for (const body of bodies) {
       field.value = body;
@@ -52,7 +52,16 @@ test('hostile links are refused one by one, and hostile bodies are refused or sh
     }
   }, bodies);
   await untouched(lab.page);
-  await lab.button(lab.text.controls.restoreBody).click();
+  const markup = JSON.stringify({ text: seeds.slice(0, 3) });
+  await lab.body(markup);
+  await lab.close();
+  await expect(await lab.panel('record')).toContainText(markup);
+  await untouched(lab.page);
+  await (await lab.panel('note')).getByRole('checkbox', { name: lab.text.note.includeBody }).check();
+  await expect(lab.note).toContainText(markup);
+  await untouched(lab.page);
+  await lab.button(lab.text.note.back).click();
+  await lab.change('body', false);
   await expect(lab.gate('body')).toContainText(lab.text.facts.stored(true));
 });
 
@@ -63,7 +72,7 @@ async function untouched(page: import('@playwright/test').Page): Promise<void> {
     return {
       owned: 'owned' in window,
       elements: inner?.querySelectorAll('script, img, iframe, object, embed, [onload], [onerror]').length,
-      pictures: inner?.querySelectorAll('svg').length,
+      pictures: inner?.querySelectorAll('svg:not(.line-icon)').length,
     };
   });
   expect(found).toEqual({ owned: false, elements: 0, pictures: 1 });

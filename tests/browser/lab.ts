@@ -1,12 +1,11 @@
 // The lab as a person uses it, by role and name; every test also fails on a console message or a late request.
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
-import type { Gate, Move, Verdict } from '../../web/src/engine/view.ts';
-import { namesIn } from '../../web/src/labs/names.ts';
+import type { Gate, Move, SideEffect, Verdict } from '../../web/src/engine/view.ts';
 import { type LabName, labs } from '../../web/src/labs.ts';
 import { type Language, texts } from '../../web/src/text/language.ts';
 import { keyOf } from '../../web/src/labs/lifecycle/keys.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
-import { toolsTexts, touchTexts } from './words.ts';
+import { toolsTexts, labWords } from './words.ts';
 
 export { expect };
 
@@ -31,14 +30,6 @@ export const replace = (field: Locator, text: string) =>
     area.value = text;
     area.dispatchEvent(new InputEvent('input', { bubbles: true, composed: true, inputType: 'insertFromPaste' }));
   }, text);
-
-/** Opens the path in the header. */
-export async function openPath(page: Page): Promise<Locator> {
-  const path = page.getByRole('navigation').first();
-  await path.locator('summary').click();
-  await expect(path.getByRole('list')).toBeVisible();
-  return path;
-}
 
 /** Turns an open page to another language by its own list, whichever it speaks now. */
 export async function speak(page: Page, language: Language): Promise<void> {
@@ -105,57 +96,87 @@ export class Lab {
     return toolsTexts[this.language];
   }
 
+  get words() {
+    return labWords[this.language];
+  }
+
   get answer(): Locator {
     return this.page.getByRole('status', { name: this.text.answer.title });
   }
 
   get picture(): Locator {
-    return this.page.getByRole('img', { name: this.text.lab.picture('', '').split(' ')[0] as string });
+    return this.page.locator('svg.diagram');
+  }
+
+  get task(): Locator {
+    return this.page.getByRole('group', { name: this.words.guide.title, exact: true });
+  }
+
+  get note(): Locator {
+    return this.page.getByRole('region', { name: this.text.note.title, exact: true });
   }
 
   button(name: string): Locator {
     return this.page.getByRole('button', { name, exact: true });
   }
 
-  move(move: Move): Locator {
-    return this.page.getByRole('group', { name: this.text.actions.title }).getByRole('button', { name: `${this.text.moves[move]} ${move}` });
+  /** A button of the control bar, in any scenario. */
+  move(name: Move | 'hold' | 'rewind' | 'undo' | 'reset' | 'share' | 'play' | 'pause' | 'step'): Locator {
+    return this.page.getByRole('group', { name: this.text.actions.title }).locator(`[data-action=${name}]`);
   }
 
-  /** What a gate's button in the picture says of it. */
-  gate(gate: Gate, panel: 'redrive' | 'final' = 'redrive'): Locator {
-    return this.page.locator(`.hand${panel === 'final' ? '.final' : ':not(.final)'} [data-gate=${gate}]`);
+  /** A gate's row in the list that is shown. With `panel`, only in that list. */
+  gate(gate: Gate, panel?: 'redrive' | 'final'): Locator {
+    const { title, finalTitle } = this.text.gates;
+    const list = panel ? this.page.getByRole('region', { name: panel === 'final' ? finalTitle : title, exact: true }) : this.page;
+    return list.locator(`li[data-gate=${gate}]`);
   }
 
-  /** Opens the facts of a part of the picture, if they are not. */
-  async touch(part: string): Promise<void> {
-    const hand = this.page.locator(`.hand.${part}`);
-    if ((await hand.getAttribute('aria-expanded')) === 'false') await hand.click();
+  checkbox(name: string): Locator {
+    return this.page.getByRole('checkbox', { name, exact: true });
   }
 
-  counter(name: 'cycle' | 'total' | 'redrives' | 'depth'): Locator {
-    const list = this.page.locator('dl').filter({ hasText: this.text.counters.cycle });
-    return list.locator('div').filter({ hasText: this.text.counters[name] }).getByRole('definition');
+  counter(name: 'operation' | 'cycle' | 'total' | 'redrives' | 'charged'): Locator {
+    const label = name === 'charged' ? this.words.charged : this.text.counters[name];
+    return this.page.locator('dl.counters > div').filter({ hasText: label }).getByRole('definition');
   }
 
-  /** The panel of a tab, opened if it is not. */
-  async panel(name: keyof Lab['text']['tabs']['names']): Promise<Locator> {
-    const label = this.text.tabs.names[name];
-    await this.page.getByRole('tab', { name: label, exact: true }).click();
-    return this.page.getByRole('tabpanel', { name: label, exact: true });
+  /** Opens a panel unless it is open. Share is a modal dialog, which {@link close} closes. */
+  async panel(name: keyof Lab['text']['tabs']['names'] | 'share'): Promise<Locator> {
+    const label = name === 'share' ? this.text.actions.share : this.text.tabs.names[name];
+    const panel = this.page.getByRole(name === 'share' ? 'dialog' : 'region', { name: name === 'note' ? this.text.note.title : label, exact: true });
+    if (!(await panel.isVisible())) await this.button(label).click();
+    return panel;
+  }
+
+  /** Closes the open dialog. */
+  async close(): Promise<void> {
+    await this.page.getByRole('dialog').getByRole('button', { name: this.text.actions.close, exact: true }).click();
+  }
+
+  /** Sets a checkbox in the panel "Options and limits". */
+  async option(name: string, isOn: boolean): Promise<void> {
+    await (await this.panel('about')).getByRole('checkbox', { name }).setChecked(isOn);
   }
 
   /** Opens a prepared situation. */
   async situation(name: keyof Lab['text']['situations']['names']): Promise<void> {
     const { lab, situations } = this.text;
-    await this.button(`${lab.situations} …`).click();
+    await this.button(lab.situations).click();
     await this.page.getByRole('dialog', { name: lab.situations }).getByRole('button', { name: situations.names[name] }).click();
   }
 
-  /** Opens the texts of body and candidate. */
+  /** Opens the modal editor of body, candidate, operation ID and clock. */
   async editBodies(): Promise<void> {
-    await this.touch('body');
-    const editor = this.page.getByRole('group').filter({ hasText: this.text.controls.edit }).locator('summary');
-    if ((await editor.locator('xpath=..').getAttribute('open')) === null) await editor.click();
+    await this.button(this.words.inputs.edit).click();
+  }
+
+  /** Makes a change in the editor, and leaves the editor open only if it was open before. */
+  async #edit(change: () => Promise<void>): Promise<void> {
+    const wasOpen = await this.page.getByRole('dialog').isVisible();
+    if (!wasOpen) await this.editBodies();
+    await change();
+    if (!wasOpen) await this.close();
   }
 
   async open(): Promise<void> {
@@ -176,80 +197,83 @@ export class Lab {
     await this.page.clock.runFor(milliseconds);
   }
 
-  /** Presses a move and waits until its answer is told. */
-  async press(move: Move): Promise<void> {
-    const button = this.move(move);
-    // What is no way on from here has a key alone.
-    if ((await button.count()) > 0) await button.click();
+  /** Presses an action's button, or its shortcut where it has no enabled button. */
+  async press(move: Move | 'hold'): Promise<void> {
+    await this.move('reset').waitFor();
+    const button = this.move(move).and(this.page.locator('[aria-disabled=false]'));
+    if (await button.isVisible()) await button.click();
     else await this.key(keyOf(move));
-    await this.skip();
   }
 
-  /** Presses a key of the lab, again where it warns first. */
+  /** Presses a shortcut with the focus in the lab. */
   async key(key: string): Promise<void> {
-    const hand = this.page.locator('.hand').first();
-    await hand.press(key);
-    const [warning] = touchTexts[this.language].nothingToRedrive('|').split('|');
-    if ((await this.answer.textContent())?.includes(warning as string)) await hand.press(key);
+    await this.move('reset').press(key);
   }
 
-  /** From the start again, on the same page: nothing but the language is left of what was done. */
   async restart(): Promise<void> {
-    await this.button(`${this.text.actions.restart} restart`).click();
-    await expect(this.answer).toContainText('READY');
+    await this.move('reset').click();
+    await this.expectState('READY');
   }
 
-  /** Cuts a playing picture short, if one plays; looked for and pressed at once, since it may end by itself. */
-  async skip(): Promise<void> {
-    const skip = this.button(this.text.lab.skip);
-    await skip.evaluateAll((buttons: HTMLElement[]) => buttons.forEach((button) => button.click()));
-    await expect(skip).toBeHidden();
+  /** Checks the result's code. Its sentence can name another state, as the next outcome. */
+  async expectState(code: string): Promise<void> {
+    await expect(this.answer.locator('code')).toHaveText(code);
   }
 
   async supports(schema: number, yes = true): Promise<void> {
-    await this.touch('remediation');
-    await this.page.getByRole('checkbox', { name: String(schema), exact: true }).setChecked(yes);
+    await this.checkbox(`v${schema}`).setChecked(yes);
   }
 
   async approve(yes = true): Promise<void> {
-    await this.touch('approval');
-    await this.page.getByRole('checkbox', { name: this.text.controls.approved }).setChecked(yes);
+    await this.checkbox(this.words.inputs.approved).setChecked(yes);
   }
 
   async fix(yes = true): Promise<void> {
-    await this.touch('remediation');
-    await this.page.getByRole('checkbox', { name: this.text.controls.remediationFixed }).setChecked(yes);
+    await this.checkbox(this.words.inputs.fixed).setChecked(yes);
+  }
+
+  async effect(effect: SideEffect): Promise<void> {
+    await this.gate('known_effect').getByRole('radio', { name: this.words.inputs.effects[effect], exact: true }).check();
   }
 
   async effectUnknown(yes = true): Promise<void> {
-    await this.touch('known_effect');
-    await this.page.getByRole('checkbox', { name: this.text.controls.effectUnknown }).setChecked(yes);
+    await this.effect(yes ? 'unknown' : 'none');
   }
 
+  /** Selects Changed or Original. */
+  async change(gate: 'identity' | 'body', yes = true): Promise<void> {
+    await this.gate(gate).getByRole('radio', { name: this.words.inputs[yes ? 'changed' : 'original'], exact: true }).check();
+  }
+
+  /** A number moves the slider; a string is typed into the editor. */
   async clock(tick: number | string): Promise<void> {
-    await this.touch('age');
-    const clock = this.page.getByRole('spinbutton', { name: this.text.controls.clock });
-    await clock.fill(String(tick));
-    await clock.press('Enter');
+    if (typeof tick === 'number') await this.gate('age').getByRole('slider').fill(String(tick));
+    else await this.#enter(this.page.getByRole('spinbutton', { name: this.text.controls.clock }), tick);
   }
 
   async operationId(id: string): Promise<void> {
-    await this.touch('identity');
-    const field = this.page.getByRole('textbox', { name: this.text.controls.operationId });
-    await field.fill(id);
-    await field.press('Enter');
+    await this.#enter(this.page.getByRole('dialog').getByRole('textbox', { name: this.text.controls.operationId }), id);
+  }
+
+  async #enter(field: Locator, value: string): Promise<void> {
+    await this.#edit(async () => {
+      await field.fill(value);
+      await field.press('Enter');
+    });
   }
 
   async body(json: string): Promise<void> {
-    await this.editBodies();
-    await this.page.getByRole('textbox', { name: this.text.controls.body }).fill(json);
-    await this.button(this.text.controls.useBody).click();
+    await this.#edit(async () => {
+      await replace(this.page.getByRole('textbox', { name: this.text.controls.body }), json);
+      await this.button(this.text.controls.useBody).click();
+    });
   }
 
   async candidate(json: string): Promise<void> {
-    await this.editBodies();
-    await this.page.getByRole('textbox', { name: this.text.controls.candidate }).fill(json);
-    await this.button(this.text.controls.offerCandidate).click();
+    await this.#edit(async () => {
+      await this.page.getByRole('textbox', { name: this.text.controls.candidate }).fill(json);
+      await this.button(this.text.controls.offerCandidate).click();
+    });
   }
 
   /** Quarantined, the cause fixed for schema 2, approved: every gate would pass. */
@@ -263,14 +287,17 @@ export class Lab {
   async redriven(): Promise<void> {
     await this.readyToRedrive();
     await this.press('redrive');
-    await expect(this.answer).toContainText('REDRIVEN');
+    await this.expectState('REDRIVEN');
   }
 
+  /** Checks the verdicts that the diagram shows at a checkpoint. */
   async expectVerdicts(panel: 'redrive' | 'final', gates: Gate[], verdicts: Verdict[]): Promise<void> {
-    const told = this.page.locator(`.hand${panel === 'final' ? '.final' : ':not(.final)'} [data-gate]`);
-    const all = () => told.evaluateAll((gates: HTMLElement[]) => Object.fromEntries(gates.map((gate) => [gate.dataset['gate'], gate.textContent])));
-    const expected = gates.map((gate, index) => [gate, expect.stringContaining(this.text.gates.verdicts[verdicts[index] as Verdict])]);
-    await expect.poll(all).toMatchObject(Object.fromEntries(expected));
+    const [checkpoint, order] = panel === 'final' ? ['consume', finalGates] : ['redrive', redriveGates];
+    const shown = async () => {
+      const all = await this.picture.locator(`.checkpoint.${checkpoint} circle`).evaluateAll((circles) => circles.map((circle) => circle.getAttribute('class')));
+      return gates.map((gate) => all[order.indexOf(gate)]);
+    };
+    await expect.poll(shown).toEqual(verdicts);
   }
 }
 
@@ -287,29 +314,11 @@ export const redriveGates: Gate[] = [
 
 export const finalGates: Gate[] = ['known_effect', 'age', 'identity', 'body', 'schema'];
 
-/** What stands on the page of each lab, in English, when its core has answered; where nothing is named, its name. */
-export const answers: Record<LabName, string> = {
-  ...namesIn('en'),
-  lifecycle: 'READY',
-  refund: 'A customer wants her money back.',
-  check: 'Without final gate 1',
-  levels: 'READY',
-  class: 'No answer yet.',
-  walls: 'Behind it',
-  'walls-levels': 'Yes, then no',
-  delivery: 'Strike',
-  'crash-levels': 'Account',
-  bench: 'Read it',
-  flow: 'One letter always fails',
-  'flow-levels': 'Six jobs',
-  crontab: 'Drag the bars apart',
-  periodic: 'Idempotent',
-  timers: 'Timer 1',
-  clocks: 'Clocks',
-  workflow: 'Who remembers how far the loan is?',
-  'schedule-levels': 'timer_id',
-  settings: 'Play it',
-};
+/** Waits until a lab has started, in any language: it shows a control, and nothing is loading. */
+export async function answers(page: Page, name: LabName): Promise<void> {
+  await expect(page.locator(`dlq-lab-${name}`).locator('button, input, textarea, a[href]').filter({ visible: true }).first()).toBeVisible();
+  await whole(page);
+}
 
 /** Listens to a page: nothing may be said in its console or by a dialog, and nothing asked for after it was loaded. */
 export function listen(page: Page): { isLoaded: boolean; check(): void } {

@@ -10,8 +10,8 @@ const ready = 'c~s1-2~a~f';
 const redriven = `${ready}~d`;
 
 async function expectHeld(lab: Lab, reason: HoldReason): Promise<void> {
-  const { why, next } = lab.text.answer;
-  for (const words of [`HELD:${reason}`, why[reason], next[reason]]) await expect(lab.answer).toContainText(words);
+  await lab.expectState(`HELD:${reason}`);
+  await expect(lab.answer).toContainText(lab.text.answer.why[reason]);
 }
 
 /** The gates before this one let the message pass, and those after it were not asked. */
@@ -22,7 +22,7 @@ test("the course's way: READY to QUARANTINED to REDRIVEN to SUCCEEDED, with tota
   const { counters, answer } = lab.text;
   await test.step('a passing fault heals between two receives', async () => {
     await lab.press('receive_once');
-    await expect(lab.answer).toContainText(answer.moved.RETRY);
+    await expect(lab.answer).toContainText(lab.words.attemptFailed(1, 3));
     await lab.supports(2);
     await lab.press('receive_once');
     await expect(lab.answer).toContainText(answer.moved.SUCCEEDED);
@@ -33,7 +33,8 @@ test("the course's way: READY to QUARANTINED to REDRIVEN to SUCCEEDED, with tota
   await expect(lab.answer).toContainText(answer.moved.QUARANTINED);
   await expect(lab.counter('cycle')).toHaveText(counters.of(3, 3));
   await expect(lab.counter('total')).toHaveText('3');
-  await expect(lab.counter('depth')).toHaveText('1');
+  const depth = (await lab.panel('record')).locator('dl > div').filter({ hasText: lab.text.record.depth }).getByRole('definition');
+  await expect(depth).toHaveText('1');
   await lab.supports(2);
   await lab.approve();
   await lab.fix();
@@ -43,7 +44,7 @@ test("the course's way: READY to QUARANTINED to REDRIVEN to SUCCEEDED, with tota
   await expect(lab.counter('cycle')).toHaveText(counters.of(0, 3));
   await expect(lab.counter('total')).toHaveText('3');
   await expect(lab.counter('redrives')).toHaveText(counters.of(1, 1));
-  await expect(lab.counter('depth')).toHaveText('0');
+  await expect(depth).toHaveText('0');
   await lab.press('consume');
   await expect(lab.answer).toContainText(answer.moved.SUCCEEDED);
   await lab.expectVerdicts('final', finalGates, Array(5).fill('passed'));
@@ -62,20 +63,17 @@ const stops: [HoldReason, number, (lab: Lab) => Promise<void>][] = [
   ['unknown_effect', 3, (lab) => lab.effectUnknown()],
   ['expired', 4, (lab) => lab.clock(12)],
   ['operation_id_changed', 5, (lab) => lab.operationId('other-operation')],
-  ['body_changed', 6, async (lab) => {
-    await lab.touch('body');
-    await lab.button(lab.text.controls.changeOneByte).click();
-  }],
+  ['body_changed', 6, (lab) => lab.change('body')],
   ['body_changed', 6, (lab) => lab.candidate('{"schema_version":2,"video_id":"OTHER"}')],
 ];
 
 test('a redrive is HELD by each gate that does not pass, with its reason', async ({ lab }) => {
-  const { counters, gates } = lab.text;
-  await test.step('a READY record has no button for it; its key warns, and then gate 1 holds it', async () => {
-    await expect(lab.move('redrive')).toHaveCount(0);
+  const { counters, answer } = lab.text;
+  await test.step('gate 1 refuses a message that is still retrying', async () => {
+    await lab.press('receive_once');
     await lab.press('redrive');
     await expectHeld(lab, 'not_quarantined');
-    await expect(lab.gate('quarantined')).toContainText(gates.verdicts.stopped);
+    await expectStop(lab, 'redrive', redriveGates, 0);
   });
   for (const [reason, gate, turn] of stops) {
     await after(lab, ready);
@@ -83,12 +81,14 @@ test('a redrive is HELD by each gate that does not pass, with its reason', async
     await lab.press('redrive');
     await expectHeld(lab, reason);
     await expectStop(lab, 'redrive', redriveGates, gate);
+    await expect(await lab.panel('note')).toContainText(answer.next[reason]);
     await expect(lab.counter('redrives')).toHaveText(counters.of(0, 1));
     await expect(lab.counter('total')).toHaveText('3');
   }
-  await test.step('a second press holds what the first had allowed', async () => {
+  await test.step('a second redrive is refused', async () => {
     await after(lab, redriven);
-    await lab.press('redrive');
+    await lab.key('d');
+    await lab.key('d');
     await expectHeld(lab, 'not_quarantined');
   });
   await test.step('beyond the budget gate 8 holds it, which no way of the course leads to', async () => {
@@ -101,21 +101,30 @@ test('a redrive is HELD by each gate that does not pass, with its reason', async
   await test.step('tick 11 redrives and tick 12 holds', async () => {
     await after(lab, ready);
     await lab.clock(11);
-    await expect(lab.gate('age')).toContainText('11 < 12');
+    await expect(lab.gate('age')).toContainText(lab.text.facts.age(11, 12));
     await lab.press('redrive');
-    await expect(lab.answer).toContainText('REDRIVEN');
+    await lab.expectState('REDRIVEN');
     await after(lab, `${ready}~n11`);
-    await lab.button(`${lab.text.actions.tick} tick`).click();
-    await expect(lab.gate('age')).toContainText('12 ≥ 12');
+    await lab.button(lab.text.actions.tick).click();
+    await expect(lab.gate('age')).toContainText(lab.text.facts.age(12, 12));
     await lab.press('redrive');
     await expectHeld(lab, 'expired');
   });
 });
 
+test('outside the DLQ the Redrive shortcut warns first, and then gate 1 refuses', async ({ lab }) => {
+  await expect(lab.move('redrive')).toBeDisabled();
+  await lab.key('d');
+  await expect(lab.answer).toContainText(lab.words.notInDlq);
+  await lab.expectState('READY');
+  await lab.key('d');
+  await expectHeld(lab, 'not_quarantined');
+});
+
 const finalStops: [HoldReason, (lab: Lab) => Promise<void>][] = [
   ['unknown_effect', (lab) => lab.effectUnknown()],
   ['expired', (lab) => lab.clock(12)],
-  ['operation_id_changed', (lab) => lab.operationId('other-operation')],
+  ['operation_id_changed', (lab) => lab.change('identity')],
   ['body_changed', (lab) => lab.body('{"schema_version":2,"video_id":"MUTATED"}')],
   ['unfixed', (lab) => lab.supports(2, false)],
 ];
@@ -143,20 +152,14 @@ test('a consume is HELD by each final gate that does not pass, before anything i
 
 test('a changed body is seen, held wherever it goes, and can be restored', async ({ lab }) => {
   const { controls, facts } = lab.text;
-  await test.step('one byte changes the colours of the hash, and restoring brings them back', async () => {
-    const colours = () =>
-      lab.picture.locator('.letter rect[fill^=hsl]').evaluateAll((stripes) => stripes.slice(0, 12).map((it) => it.getAttribute('fill')));
-    const original = await colours();
-    expect(original).toHaveLength(12);
-    await lab.touch('body');
-    await lab.button(controls.changeOneByte).click();
-    const changed = await colours();
-    expect(changed.filter((colour, index) => colour !== original[index]).length).toBeGreaterThan(6);
+  await test.step('one byte changes the hash, and restoring brings it back', async () => {
+    await lab.change('body');
     await expect(lab.gate('body')).toContainText(facts.stored(false));
     await lab.editBodies();
     await expect(lab.page.getByRole('textbox', { name: controls.body })).toHaveValue(/V-18/);
     await lab.button(controls.restoreBody).click();
-    expect(await colours()).toEqual(original);
+    await lab.close();
+    await expect(lab.gate('body')).toContainText(facts.stored(true));
   });
   await test.step('it is held before the first receive', async () => {
     await lab.body('{"schema_version":1,"video_id":"V-17"}');
@@ -181,6 +184,7 @@ test('a changed body is seen, held wherever it goes, and can be restored', async
 test('what cannot be is refused where it was typed, and starting over forgets it', async ({ lab }) => {
   const { page, text } = lab;
   const alert = page.getByRole('alert');
+  await lab.editBodies();
   await test.step('a refused text stays as it was typed, says what and where, and changes nothing', async () => {
     const body = page.getByRole('textbox', { name: text.controls.body });
     for (const [typed, code, place] of [
@@ -190,7 +194,7 @@ test('what cannot be is refused where it was typed, and starting over forgets it
       ['<img src=x onerror=alert(1)>', 'body_not_json', text.errors.place(1, 1)],
     ] as const) {
       await lab.body(typed);
-      for (const words of [code, place, text.errors.kept]) await expect(alert).toContainText(words);
+      for (const words of [text.errors.of[code]({}), place, text.errors.kept]) await expect(alert).toContainText(words);
       await expect(body).toHaveValue(typed);
       await expect(body).toHaveAttribute('aria-invalid', 'true');
       await expect(lab.gate('body')).toContainText(text.facts.stored(true));
@@ -201,28 +205,29 @@ test('what cannot be is refused where it was typed, and starting over forgets it
   await test.step('so are an odd clock and an overlong id', async () => {
     for (const odd of ['-1', '', '1.5', '99999999999']) {
       await lab.clock(odd);
-      await expect(alert).toContainText('bad_argument');
-      await expect(lab.gate('age')).toContainText('0 < 12');
+      await expect(alert).toContainText(text.errors.of.bad_argument({}));
+      await expect(lab.gate('age')).toContainText(lab.text.facts.age(0, 12));
     }
-    await lab.clock(3);
+    await lab.clock('3');
     await expect(alert).toHaveCount(0);
     await expect(page.getByRole('spinbutton', { name: text.controls.clock })).toHaveValue('3');
     await lab.operationId('ก'.repeat(100));
-    await expect(alert).toContainText('operation_id_too_long');
-    await lab.button(text.controls.restoreId).click();
+    await expect(alert).toContainText(text.errors.of.operation_id_too_long({ limit: 256 }));
+    await lab.operationId('video-review-17');
     await expect(alert).toHaveCount(0);
+    await lab.close();
   });
   await test.step('starting over forgets everything but the language', async () => {
     await after(lab, redriven);
     await lab.editBodies();
     const candidate = page.getByRole('textbox', { name: text.controls.candidate });
     await candidate.fill('half typed');
-    await lab.button(`${text.actions.restart} restart`).click();
-    await expect(lab.answer).toContainText(text.answer.restarted('READY', 0));
+    await lab.close();
+    await lab.restart();
+    await expect(lab.answer).toContainText(text.answer.moved.READY);
     await expect(lab.counter('total')).toHaveText('0');
     await lab.editBodies();
     await expect(candidate).toHaveValue('');
-    await lab.touch('approval');
-    await expect(page.getByRole('checkbox', { name: text.controls.approved })).not.toBeChecked();
+    await expect(lab.checkbox(lab.words.inputs.approved)).not.toBeChecked();
   });
 });

@@ -3,20 +3,18 @@ import { readFileSync } from 'node:fs';
 import decodeQR from 'qr/decode.js';
 import { expect, Lab, readyLink, speak, test, turnTo } from './lab.ts';
 
-const card = (lab: Lab) => lab.page.getByRole('tabpanel', { name: lab.text.tabs.names.note });
-
 const unknownEffect = async (lab: Lab) => {
   await turnTo(lab.page, readyLink);
   await lab.effectUnknown();
   await lab.press('redrive');
-  await expect(lab.answer).toContainText('HELD:unknown_effect');
+  await lab.expectState('HELD:unknown_effect');
   await lab.panel('note');
 };
 
 /** What a button downloads: the file's name and its text. */
 const taken = async (lab: Lab, name: string) => {
   const download = lab.page.waitForEvent('download');
-  await card(lab).getByRole('button', { name }).click();
+  await lab.note.getByRole('button', { name }).click();
   const file = await download;
   return { name: file.suggestedFilename(), text: readFileSync(await file.path(), 'utf8') };
 };
@@ -27,9 +25,9 @@ test('a hold has a note with every fact the course asks for, in each language, a
     const lab = new Lab(page, language);
     await lab.restart();
     const { note, answer, record } = lab.text;
-    await expect(await lab.panel('note')).toHaveText(note.none);
+    await expect(await lab.panel('note')).toContainText(note.none);
     await unknownEffect(lab);
-    await card(lab).getByRole('textbox', { name: note.name }).fill('Somchai `<b>`');
+    await lab.note.getByRole('textbox', { name: note.name }).fill('Somchai `<b>`');
     const { name, text } = await taken(lab, note.markdown);
     expect(name).toBe('decision-video-review-17-0.md');
     for (const fact of [
@@ -39,7 +37,7 @@ test('a hold has a note with every fact the course asks for, in each language, a
       note.failedOn(record.supportedSet([1]), '2'),
       note.receivesAt(3, '0, 0, 0'),
       note.isPoison(3),
-      note.effects(false),
+      note.effects.unknown,
       note.approval(true, 'Somchai `<b>`'),
       note.fixed(true, record.supportedSet([1, 2]), true),
       note.lefts({ receives: 0, redrives: 1, ticks: 12 }),
@@ -51,8 +49,8 @@ test('a hold has a note with every fact the course asks for, in each language, a
     // A name cannot leave its code span.
     expect(text).toContain('`` ');
     expect(text).not.toContain('V-17');
-    await card(lab).getByRole('checkbox', { name: note.includeBody }).check();
-    await expect(card(lab)).toContainText(note.warning);
+    await lab.note.getByRole('checkbox', { name: note.includeBody }).check();
+    await expect(lab.note).toContainText(note.warning);
     expect((await taken(lab, note.markdown)).text).toContain('"video_id":"V-17"');
   }
 });
@@ -74,7 +72,7 @@ function readCode(path: string): string {
 test('the note is told as JSON, copied, and printed alone', async ({ lab, context }) => {
   await test.step('as JSON it is the facts of the core, with the name marked as unproved', async () => {
     await unknownEffect(lab);
-    await card(lab).getByRole('textbox', { name: lab.text.note.name }).fill('A. Name');
+    await lab.note.getByRole('textbox', { name: lab.text.note.name }).fill('A. Name');
     const { name, text } = await taken(lab, lab.text.note.json);
     expect(name).toBe('decision-video-review-17-0.json');
     const note = JSON.parse(text);
@@ -94,14 +92,14 @@ test('the note is told as JSON, copied, and printed alone', async ({ lab, contex
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const { page, text } = lab;
     await unknownEffect(lab);
-    await card(lab).getByRole('button', { name: text.note.copy }).click();
-    await expect(card(lab).getByRole('status')).toHaveText(text.note.copied);
+    await lab.note.getByRole('button', { name: text.note.copy }).click();
+    await expect(lab.note.getByRole('status')).toHaveText(text.note.copied);
     expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(`# ${text.note.title}`);
     const printed = await page.evaluate(() => {
       const inner = document.querySelector('dlq-lab')?.shadowRoot?.querySelector('dlq-lab-lifecycle');
       return new Promise<boolean>((resolve) => {
         window.print = () => resolve(inner?.hasAttribute('printing') ?? false);
-        const buttons = [...(inner?.shadowRoot?.querySelectorAll('.panel-note button') ?? [])] as HTMLElement[];
+        const buttons = [...(inner?.shadowRoot?.querySelectorAll('.decision button') ?? [])] as HTMLElement[];
         buttons[buttons.length - 1]?.click();
       });
     });
@@ -110,16 +108,16 @@ test('the note is told as JSON, copied, and printed alone', async ({ lab, contex
     await page.locator('dlq-lab-lifecycle').evaluate((inner) => {
       for (const element of [inner, document.querySelector('dlq-lab')]) element?.toggleAttribute('printing', true);
     });
-    await expect(card(lab)).toBeVisible();
+    await expect(lab.note).toBeVisible();
     await expect(lab.picture).toBeHidden();
-    await expect(page.getByRole('article')).toBeHidden();
-    await expect(card(lab).getByRole('button', { name: text.note.copy })).toBeHidden();
+    await expect(page.getByRole('article').or(page.getByRole('navigation'))).toHaveCount(0);
+    await expect(lab.note.getByRole('button', { name: text.note.copy })).toBeHidden();
   });
 });
 
 test('a typed body is told by nothing but a consent, and the record shows what differs', async ({ lab }) => {
   await test.step('a body that was typed is told neither by the schema nor by the link, and a consent is for one decision', async () => {
-    const { note, actions } = lab.text;
+    const { note } = lab.text;
     const secret = { schema_version: { card: '4111  1111' }, note: '` x'.repeat(50_000) };
     await lab.press('receive_cycle');
     await lab.body(JSON.stringify(secret));
@@ -128,12 +126,14 @@ test('a typed body is told by nothing but a consent, and the record shows what d
     const { text } = await taken(lab, note.markdown);
     for (const part of ['4111', 'NDExMS', '#1.lifecycle']) expect(text).not.toContain(part);
     expect(text).toContain(note.linkLeftOut);
-    await card(lab).getByRole('textbox', { name: note.name }).fill('Somchai');
-    await card(lab).getByRole('checkbox', { name: note.includeBody }).check();
+    await lab.note.getByRole('textbox', { name: note.name }).fill('Somchai');
+    await lab.note.getByRole('checkbox', { name: note.includeBody }).check();
     // As it is: two spaces stay two.
     expect((await taken(lab, note.markdown)).text).toContain('4111  1111');
-    await lab.button(`${actions.restart} restart`).click();
+    await lab.restart();
+    await lab.press('receive_cycle');
     await lab.press('redrive');
+    await lab.panel('note');
     const other = JSON.parse((await taken(lab, note.json)).text);
     expect([other.decided_by, other.body]).toEqual([null, undefined]);
   });
@@ -141,8 +141,8 @@ test('a typed body is told by nothing but a consent, and the record shows what d
   await test.step('a redrive has a note too, and a message that nothing decided has none', async () => {
     await lab.redriven();
     await expect(await lab.panel('note')).toContainText(lab.text.note.redriven('REDRIVEN'));
-    await lab.button(`${lab.text.actions.restart} restart`).click();
-    await expect(card(lab)).toHaveText(lab.text.note.none);
+    await lab.restart();
+    await expect(await lab.panel('note')).toContainText(lab.text.note.none);
   });
   await test.step('the record shows what differs, character by character, and what is left of the budgets', async () => {
     const record = await lab.panel('record');
@@ -163,7 +163,9 @@ test('a typed body is told by nothing but a consent, and the record shows what d
     const link = await share.getByRole('textbox', { name: text.share.link }).inputValue();
     const path = await share.getByRole('img', { name: text.share.qrOf }).locator('path').getAttribute('d');
     expect(readCode(path ?? '')).toBe(link);
+    await lab.close();
     await lab.body(JSON.stringify({ schema_version: 2, note: 'x'.repeat(4000) }));
+    await (await lab.panel('share')).getByRole('button', { name: text.share.qr }).click();
     await expect(share).toContainText(text.share.qrTooLong);
   });
 });

@@ -1,70 +1,61 @@
-// What happened is shown in order, can be cut short, and moves nothing for those who asked for no motion.
-import { expect, moving, test, turnTo } from './lab.ts';
+// The message moves along the diagram's arrows, delays no result, and does not move for those who prefer reduced motion.
+import { expect, type Lab, moving, test } from './lab.ts';
 
-test.describe('as most people see it', () => {
+/** Pauses each new animation, so that the test decides how far it has run. */
+const pauseAnimations = (lab: Lab) =>
+  lab.page.evaluate(() => {
+    const { animate } = Element.prototype;
+    Element.prototype.animate = function (...parameters) {
+      const animation = animate.apply(this, parameters);
+      animation.pause();
+      return animation;
+    };
+  });
+
+const animations = (lab: Lab) => lab.picture.locator('.message').evaluate((message) => message.getAnimations().length);
+
+/** Runs the animation to its end, and returns the states and checkpoints that the message touches, in order. */
+const route = (lab: Lab) =>
+  lab.picture.evaluate((diagram) => {
+    const message = diagram.querySelector('.message') as Element;
+    const [animation] = message.getAnimations();
+    const duration = Number(animation?.effect?.getTiming().duration);
+    const touched = new Set<string>();
+    for (let percent = 0; percent <= 100; percent++) {
+      if (animation) animation.currentTime = (duration * percent) / 100;
+      const at = message.getBoundingClientRect();
+      for (const place of diagram.querySelectorAll('.state, .checkpoint')) {
+        const { left, right, top, bottom } = place.getBoundingClientRect();
+        if (at.left < right && left < at.right && at.top < bottom && top < at.bottom) touched.add(place.getAttribute('data-state') ?? place.classList.value);
+      }
+    }
+    animation?.finish();
+    return [...touched];
+  });
+
+test.describe('with motion', () => {
   test.use(moving);
 
-  test('three receives are seen as three, gates are judged one by one, and the message falls under the one that stops it', async ({ lab }) => {
-    await test.step('three receives, one after the other', async () => {
-      const { page } = lab;
-      const tries = lab.counter('cycle');
-      const seen: string[] = [];
-      await page.exposeFunction('sawTry', (text: string) => seen.push(text));
-      await tries.evaluate((element) => {
-        const tell = () => (window as unknown as { sawTry(text: string): void }).sawTry(element.textContent ?? '');
-        new MutationObserver(tell).observe(element, { characterData: true, childList: true, subtree: true });
-      });
-      await lab.move('receive_cycle').click();
-      await expect(lab.answer).toContainText('QUARANTINED');
-      await expect.poll(() => seen).toEqual([1, 2, 3].map((count) => lab.text.counters.of(count, 3)));
-    });
-    await test.step('the gates, and where the message falls', async () => {
-      await turnTo(lab.page, '1.lifecycle.c~s1-2~f');
-      await lab.move('redrive').click();
-      await expect(lab.picture.locator('.gate.redrive.passed')).toHaveCount(1);
-      await expect(lab.picture.locator('.gate.redrive.stopped')).toHaveCount(1);
-      await lab.skip();
-      const box = async (selector: string) => {
-        const box = await lab.picture.locator(selector).boundingBox();
-        if (!box) throw new Error(`the picture lacks ${selector}`);
-        return box;
-      };
-      const gate = await box('.gate.redrive.stopped .bar');
-      const bay = await box('.bay .box');
-      await lab.picture.locator('.letter').evaluate((envelope) => Promise.all(envelope.getAnimations({ subtree: true }).map(({ finished }) => finished)));
-      const paper = await box('.letter .paper');
-      expect(paper.y).toBeGreaterThan(bay.y);
-      expect(paper.x).toBeLessThan(gate.x);
-      expect(paper.x + paper.width).toBeGreaterThan(gate.x);
-    });
+  test('the message follows the arrows, and neither the result nor the next action waits for it', async ({ lab }) => {
+    await pauseAnimations(lab);
+    await lab.press('receive_cycle');
+    await lab.expectState('QUARANTINED');
+    expect(await route(lab)).toEqual(['READY', 'RETRY', 'QUARANTINED']);
+    await lab.press('redrive');
+    expect(await route(lab)).toEqual(['QUARANTINED', 'checkpoint redrive', 'HELD']);
+    await lab.restart();
+    await lab.redriven();
+    await lab.press('consume');
+    await lab.expectState('SUCCEEDED');
+    expect(await animations(lab)).toBe(1);
+    expect(await route(lab)).toEqual(['REDRIVEN', 'checkpoint consume', 'SUCCEEDED']);
   });
 });
 
-test('without motion the steps are shown too, their answer is told once, and they can be cut short', async ({ lab }) => {
-  const duration = await lab.picture.locator('.letter').evaluate((element) => getComputedStyle(element).transitionDuration);
-  expect(duration).toBe('0s');
-  await lab.holdTime();
-  await test.step('the steps are shown, and then the answer', async () => {
-    await lab.move('receive_cycle').click();
-    await expect(lab.counter('cycle')).toHaveText(lab.text.counters.of(1, 3));
-    await expect(lab.answer).toHaveText('');
-    await lab.let(10_000);
-    await expect(lab.answer).toContainText('QUARANTINED');
-    await lab.restart();
-  });
-  await test.step('a playing picture can be cut short', async () => {
-    await lab.move('receive_cycle').click();
-    await expect(lab.answer).toHaveText('');
-    await expect(lab.button(lab.text.lab.skip)).toBeVisible();
-    await lab.skip();
-    await expect(lab.answer).toContainText('QUARANTINED');
-    await expect(lab.counter('cycle')).toHaveText(lab.text.counters.of(3, 3));
-  });
-  await lab.restart();
-  await test.step('another action while it plays is done at once', async () => {
-    await lab.move('receive_cycle').click();
-    await lab.move('redrive').click();
-    await lab.skip();
-    await expect(lab.answer).toContainText('HELD:approval_required');
-  });
+test('with reduced motion the message is at its new state at once', async ({ lab }) => {
+  await pauseAnimations(lab);
+  await lab.press('receive_cycle');
+  await lab.expectState('QUARANTINED');
+  expect(await animations(lab)).toBe(0);
+  expect(await route(lab)).toEqual(['QUARANTINED']);
 });

@@ -12,7 +12,6 @@ const question = (lab: Lab, move: 'redrive' | 'receive_once' | 'consume') =>
 const say = async (lab: Lab, move: 'redrive' | 'receive_once' | 'consume', code: string) => {
   await lab.move(move).click();
   await question(lab, move).getByRole('button').filter({ has: lab.page.getByText(code, { exact: true }) }).click();
-  await lab.skip();
 };
 
 test('a learner says first where a move leads, and is told why it leads elsewhere', async ({ lab }) => {
@@ -22,7 +21,7 @@ test('a learner says first where a move leads, and is told why it leads elsewher
     await lab.clock(12);
     await predicting(lab).check();
     await say(lab, 'redrive', 'HELD:body_changed');
-    await expect(lab.answer).toContainText('HELD:expired');
+    await lab.expectState('HELD:expired');
     await expect(lab.answer).toContainText(predict.wrong('HELD:body_changed'));
     await expect(lab.answer).toContainText(prediction.decided(`${answer.gate(5)} (${gates.names.age})`));
     await expect(lab.answer).toContainText(prediction.under('HELD:body_changed', [done({ clock: 0 }), done({ body: '2' })].join(', ')));
@@ -43,9 +42,12 @@ test('a learner says first where a move leads, and is told why it leads elsewher
     const { page, text } = lab;
     await turnTo(lab.page, readyLink);
     await predicting(lab).check();
-    await lab.move('redrive').hover();
-    await expect(lab.picture.locator('.lamp')).toHaveCount(0);
-    await expect(lab.move('redrive')).not.toHaveAttribute('aria-describedby');
+    await lab.clock(12);
+    await expect(lab.answer).not.toContainText('HELD');
+    await expect(lab.picture.locator('.edge.ahead, .edge.refusal, .passed, .stopped')).toHaveCount(0);
+    await expect(page.getByRole('img', { name: lab.words.verdicts.hidden })).toHaveCount(8);
+    await expect(page.locator('.gate.decides')).toHaveCount(0);
+    await expect(lab.task).toHaveCount(0);
     await lab.panel('words');
     await expect(page.getByText(text.twin.possible)).toHaveCount(0);
     await lab.move('redrive').click();
@@ -73,8 +75,7 @@ test('it goes by keys alone, and a link carries what the learner switched on', a
     await expect(question(lab, 'receive_once').getByRole('button').first()).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(lab.move('receive_once')).toBeFocused();
-    await page.keyboard.press('s');
-    await expect(lab.answer).toContainText('RETRY');
+    await lab.expectState('RETRY');
     await expect(lab.answer).toContainText(text.predict.right);
     // Something else done while the question is open takes the question away, and not the keys.
     await page.keyboard.press('o');
@@ -82,21 +83,20 @@ test('it goes by keys alone, and a link carries what the learner switched on', a
     await expect(question(lab, 'receive_once')).toHaveCount(0);
     await expect(lab.move('receive_once')).toBeFocused();
     await page.keyboard.press('b');
-    await expect(lab.answer).toContainText('RETRY');
+    await lab.expectState('RETRY');
   });
   await lab.restart();
   await test.step('another page opens with the same switched on, and a link without options switches nothing', async () => {
     const { page, text } = lab;
     await predicting(lab).check();
-    await page.getByRole('checkbox', { name: text.lab.showPicture }).uncheck();
-    await lab.move('receive_cycle').focus();
+    await lab.option(text.lab.showPicture, false);
     const link = await (await lab.panel('share')).getByRole('textbox', { name: text.share.link }).inputValue();
     expect(link).toMatch(/#1\.lifecycle\.\.\.ph$/);
     await expect(page).toHaveURL(link);
     const other = await browser.newPage({ locale: 'en-US' });
     await other.goto(link);
     await expect(other.getByRole('checkbox', { name: text.predict.show })).toBeChecked();
-    await expect(other.getByRole('img')).toHaveCount(0);
+    await expect(other.locator('svg.diagram')).toHaveCount(0);
     await other.evaluate(() => void (location.hash = '1.lifecycle.c'));
     await expect(other.getByRole('status', { name: text.answer.title })).toContainText('QUARANTINED');
     await expect(other.getByRole('checkbox', { name: text.predict.show })).toBeChecked();

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type LabName, labs } from '../../web/src/labs.ts';
-import { words as storyWords } from '../../web/src/story/words.en.ts';
+import { gates } from '../../web/src/story/gates.ts';
 import { expectSolved, noteField, openNote } from './exercise.ts';
 import { expect, test, testOf, turnTo, whole } from './lab.ts';
 import { classTexts, flowTexts, levelsTexts, periodicTexts } from './words.ts';
@@ -70,17 +70,23 @@ test.describe('the story', () => {
 
   for (const area of ['localStorage', 'sessionStorage'] as const) {
     test(`is skipped when ${area} records it as seen`, async ({ page }) => {
-      await page.addInitScript(([area, entries]) => void Object.assign(window[area], entries), [area, storage[area]] as const);
       await page.goto('./');
+      await whole(page);
+      const embedWithStory = () => page.evaluate(() => document.body.replaceChildren(Object.assign(document.createElement('dlq-lab'), { story: true })));
+      await embedWithStory();
+      await expect(page.locator('[data-case]')).toBeVisible();
+      await page.evaluate(() => sessionStorage.clear());
+      await page.evaluate(([area, entries]) => void Object.assign(window[area], entries), [area, storage[area]] as const);
+      await embedWithStory();
       await expect(page.locator('dlq-lab-lifecycle')).toBeVisible();
     });
   }
 
   test('opens at the gate that its link names', async ({ page }) => {
-    for (const [address, gates] of pageLinks('index.html')) {
+    for (const [address, gate] of pageLinks('index.html')) {
       await page.goto('about:blank');
       await page.goto(address);
-      await expect(page.getByRole('img', { name: storyWords.gatesStand(Number(gates)) })).toBeVisible();
+      await expect(page.locator('[data-case]')).toHaveAttribute('data-case', address.endsWith('#story') ? 'dead_letter' : String(gates[Number(gate)]));
     }
   });
 });

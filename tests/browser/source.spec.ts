@@ -6,7 +6,7 @@ import { expect, type Lab, test } from './lab.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-const shown = (lab: Lab) => lab.page.getByRole('tabpanel', { name: lab.text.tabs.names.source });
+const shown = (lab: Lab) => lab.page.getByRole('region', { name: lab.text.tabs.names.source });
 
 test('every rule that is shown stands so in its file', () => {
   for (const { file, line, lines } of Object.values(readRules(root))) {
@@ -42,7 +42,7 @@ test('the line that decided is marked in the file it stands in, with the fact be
   await lab.situation('redriven_expired');
   await lab.press('consume');
   await expectDecided('gates.rs', 'Gate::Age => evidence.age.is_below(evidence.ttl)');
-  await expect(shown(lab).locator('.deciding')).toContainText('12 ≥ 12 ticks');
+  await expect(shown(lab).locator('.deciding')).toContainText(lab.text.facts.age(12, 12));
 });
 
 test('every line that can be marked stands in its rule', async () => {

@@ -16,16 +16,16 @@ test('whoever goes back and does something else keeps the branch that was left, 
     await turnTo(lab.page, readyLink);
     await lab.approve(false);
     await lab.press('redrive');
-    await expect(lab.answer).toContainText('HELD:approval_required');
-    await lab.button(`${timeline.back} back`).click();
+    await lab.expectState('HELD:approval_required');
+    await lab.move('undo').click();
     await expect(lab.answer).toContainText(timeline.at(done({ approved: false })));
     await lab.approve();
     await lab.press('redrive');
-    await expect(lab.answer).toContainText('REDRIVEN');
+    await lab.expectState('REDRIVEN');
     const branch = lab.page.getByRole('list', { name: timeline.branch(done({ approved: false })) });
     await expect(branch.getByRole('button')).toHaveCount(1);
     await branch.getByRole('button', { name: timeline.moment(done('redrive'), 'HELD:approval_required') }).click();
-    await expect(lab.answer).toContainText('HELD:approval_required');
+    await lab.expectState('HELD:approval_required');
     await expect(lab.counter('redrives')).toHaveText(lab.text.counters.of(0, 1));
   });
   await test.step('both lie side by side, with the step at which they part and what differs at their ends', async () => {
@@ -33,8 +33,8 @@ test('whoever goes back and does something else keeps the branch that was left, 
     await turnTo(lab.page, readyLink);
     await lab.clock(12);
     await lab.press('redrive');
-    await lab.button(`${timeline.back} back`).click();
-    await lab.button(`${timeline.back} back`).click();
+    await lab.move('undo').click();
+    await lab.move('undo').click();
     await lab.press('redrive');
     const compareWith = lab.page.getByRole('button', { name: timeline.compare });
     await compareWith.click();
@@ -46,7 +46,6 @@ test('whoever goes back and does something else keeps the branch that was left, 
     await expect(row(counters.redrives).getByRole('cell')).toHaveText([counters.of(1, 1), counters.of(0, 1)]);
     await expect(row(lab.text.gates.title).getByRole('cell')).toHaveText([compare.verdicts(8, ''), compare.verdicts(4, `5 ${lab.text.gates.names.age}`)]);
     await expect(row(record.operationId)).not.toContainText(compare.differs);
-    await expect(panel.locator('.picture')).toHaveCount(2);
     await expect(panel.getByRole('heading')).toBeFocused();
     await panel.getByRole('button', { name: compare.close }).click();
     await expect(panel).toHaveCount(0);
@@ -80,29 +79,27 @@ test('the line of time is gone along by keys, and what a move would do is told b
   });
   await test.step('a pasted address is gone to, also when it is pasted again', async () => {
     await turnTo(lab.page, '1.lifecycle.c');
-    await expect(lab.answer).toContainText('QUARANTINED');
+    await lab.expectState('QUARANTINED');
     await lab.press('redrive');
     await expect(lab.answer).toContainText('HELD:');
     await expect(lab.page).toHaveURL(/~d$/);
     await turnTo(lab.page, '1.lifecycle.c');
-    await expect(lab.answer).toContainText('QUARANTINED');
+    await lab.expectState('QUARANTINED');
   });
   await test.step('what a move would do is told, and can be switched off', async () => {
-    const { preview, moves, answer, gates } = lab.text;
+    const { preview, moves, gates } = lab.text;
     await turnTo(lab.page, readyLink);
     await lab.clock(12);
-    const where = `${answer.gate(5)} (${gates.names.age})`;
-    const told = lab.page.locator('.would');
-    await expect(told).toHaveText(preview.held(moves.redrive, 'HELD:expired', where, 4));
-    await expect(lab.picture.locator('.lamp.passes')).toHaveCount(7);
-    await expect(lab.picture.locator('.lamp.stops')).toHaveCount(1);
-    await expect(lab.move('redrive')).toHaveAccessibleDescription(/HELD:expired/);
-    await expect(lab.counter('depth')).toHaveText('1');
+    await expect(lab.answer).toContainText(preview.held(moves.redrive, 'HELD:expired', gates.names.age));
+    await expect(lab.page.getByRole('img', { name: lab.words.verdicts.passes })).toHaveCount(7);
+    await expect(lab.gate('age').getByRole('img')).toHaveAccessibleName(lab.words.verdicts.fails);
+    await lab.expectState('QUARANTINED');
     await lab.clock(11);
-    await expect(told).toHaveText(preview.moved(moves.redrive, 'REDRIVEN', 8));
-    await lab.page.getByRole('checkbox', { name: preview.show }).uncheck();
-    await expect(told).toHaveText('');
-    await expect(lab.picture.locator('.lamp')).toHaveCount(0);
+    await expect(lab.answer).toContainText(preview.moved(moves.redrive, 'REDRIVEN'));
+    await lab.option(preview.show, false);
+    await expect(lab.answer).not.toContainText('REDRIVEN');
+    await expect(lab.picture.locator('.edge.ahead, .passed')).toHaveCount(0);
+    await expect(await lab.panel('words')).not.toContainText('REDRIVEN');
   });
 });
 
@@ -110,7 +107,7 @@ test('the address names the moment, and opens it in another page', async ({ lab,
   await turnTo(lab.page, readyLink);
   await lab.clock(11);
   await lab.press('redrive');
-  await lab.button(`${lab.text.timeline.back} back`).click();
+  await lab.move('undo').click();
   const shared = (await lab.panel('share')).getByRole('textbox', { name: lab.text.share.link });
   await expect(shared).toHaveValue(/#1\.lifecycle\.[A-Za-z0-9._~-]+$/);
   const url = await shared.inputValue();
@@ -119,7 +116,7 @@ test('the address names the moment, and opens it in another page', async ({ lab,
   await other.goto(url);
   const current = other.locator('[aria-current=step]');
   await expect(current).toContainText(done({ clock: 11 }));
-  await other.getByRole('button', { name: `${lab.text.timeline.forward} forward` }).click();
+  await current.press('ArrowRight');
   await expect(current).toContainText(done('redrive'));
   await expect(other).toHaveURL(url.replace(/\.\d+$/, ''));
   await other.close();
@@ -135,8 +132,8 @@ test('a link that says nothing tells why and leaves the start', async ({ lab }) 
     [`1.lifecycle.${'c~'.repeat(5000)}`, 'link_too_long'],
   ] as const) {
     await lab.page.evaluate((hash) => void (location.hash = hash), hash);
-    await expect(lab.page.getByRole('alert')).toContainText(code);
-    await expect(lab.answer).toContainText('READY');
+    await expect(lab.page.getByRole('alert')).toContainText(en.errors.of[code]({ limit: 8000 }));
+    await lab.expectState('READY');
     await expect(lab.counter('total')).toHaveText('0');
     await lab.press('receive_cycle');
     await expect(lab.page.getByRole('alert')).toHaveCount(0);
@@ -145,7 +142,7 @@ test('a link that says nothing tells why and leaves the start', async ({ lab }) 
   await test.step('one in the middle of a session leaves it where it was, and the address names that moment', async () => {
     await lab.press('receive_cycle');
     await lab.page.evaluate(() => void (location.hash = '1.lifecycle.zzz'));
-    await expect(lab.page.getByRole('alert')).toContainText('link_broken');
+    await expect(lab.page.getByRole('alert')).toContainText(en.errors.of.link_broken({}));
     await expect(lab.counter('total')).toHaveText('3');
     await expect(lab.page).toHaveURL(/#1\.lifecycle\.c$/);
   });
@@ -156,7 +153,7 @@ test('a link that says nothing tells why and leaves the start', async ({ lab }) 
       location.hash = '1.lifecycle.zzz';
       history.replaceState(null, '', '#1.lifecycle.c');
     });
-    await expect(lab.page.getByRole('alert')).toContainText('link_broken');
+    await expect(lab.page.getByRole('alert')).toContainText(en.errors.of.link_broken({}));
   });
 });
 
@@ -164,30 +161,31 @@ test('each letter does its action, and each prepared situation is one move befor
   await test.step('a letter does nothing while something is typed', async () => {
     await lab.move('receive_once').focus();
     await lab.page.keyboard.press('r');
-    await lab.page.keyboard.press('s');
-    await expect(lab.answer).toContainText('QUARANTINED');
+    await lab.expectState('QUARANTINED');
     await lab.page.keyboard.press('b');
     await expect(lab.counter('total')).toHaveText('0');
     await lab.page.keyboard.press('f');
     await expect(lab.counter('total')).toHaveText('3');
-    await lab.touch('identity');
+    await lab.editBodies();
     const id = lab.page.getByRole('textbox', { name: lab.text.controls.operationId });
     await id.focus();
     await lab.page.keyboard.press('t');
-    await expect(lab.gate('age')).toContainText('0 < 12');
+    await expect(lab.gate('age')).toContainText(lab.text.facts.age(0, 12));
+    await lab.close();
     await lab.move('redrive').focus();
     await lab.page.keyboard.press('?');
     const sheet = lab.page.getByRole('dialog', { name: lab.text.lab.keys });
     await expect(sheet).toBeVisible();
-    await sheet.getByRole('button', { name: lab.text.keys.close }).click();
+    await sheet.getByRole('button', { name: lab.text.actions.close }).click();
     await expect(sheet).toBeHidden();
   });
   await lab.restart();
   await test.step('the same condition turned again is told again', async () => {
-    const tick = lab.button(`${lab.text.actions.tick} tick`);
+    const tick = lab.button(lab.text.actions.tick);
     for (const now of [1, 2, 3]) {
       await tick.click();
-      await expect(lab.answer).toContainText(lab.text.answer.turned(done('tick'), now));
+      await expect(lab.answer).toContainText(lab.text.answer.turned(done('tick')));
+      await expect(lab.gate('age')).toContainText(lab.text.facts.age(now, 12));
     }
     await lab.press('consume');
     const first = await lab.answer.locator('span').elementHandle();
@@ -197,24 +195,25 @@ test('each letter does its action, and each prepared situation is one move befor
   await test.step('every prepared situation has its name and opens', async () => {
     const { names } = lab.text.situations;
     const title = lab.text.lab.situations;
-    await lab.button(`${title} …`).click();
+    await lab.button(title).click();
     const sheet = lab.page.getByRole('dialog', { name: title });
     for (const name of Object.values(names)) await expect(sheet.getByRole('button', { name })).toHaveCount(1);
-    await lab.button(lab.text.keys.close).click();
+    await lab.button(lab.text.actions.close).click();
     await lab.situation('tick_12');
     await lab.press('redrive');
-    await expect(lab.answer).toContainText('HELD:expired');
+    await lab.expectState('HELD:expired');
     await lab.situation('redriven_rolled_back');
     await lab.press('consume');
-    await expect(lab.answer).toContainText('HELD:unfixed');
+    await lab.expectState('HELD:unfixed');
   });
   await lab.restart();
   await test.step('a body too large for a link says so, and the lab goes on', async () => {
     await lab.body(JSON.stringify({ schema_version: 2, note: 'x'.repeat(9000) }));
-    await expect(await lab.panel('share')).toContainText('link_too_long');
+    await expect(await lab.panel('share')).toContainText(lab.text.share.tooLong);
+    await lab.close();
     await expect(lab.page).toHaveURL(/^[^#]*$/);
     await lab.press('receive_cycle');
-    await expect(lab.answer).toContainText('HELD:body_changed');
+    await lab.expectState('HELD:body_changed');
   });
 });
 
@@ -223,31 +222,19 @@ test.describe('without the picture, in Thai', () => {
 
   test('the whole way is told in words and done by keyboard', async ({ lab }) => {
     const { page, text } = lab;
-    await page.getByRole('checkbox', { name: text.lab.showPicture }).uncheck();
-    await expect(page.getByRole('img')).toHaveCount(0);
-    const words = page.getByRole('tabpanel', { name: text.tabs.names.words });
-    await lab.move('receive_cycle').focus();
+    await lab.option(text.lab.showPicture, false);
+    await expect(lab.picture).toHaveCount(0);
+    const words = page.getByRole('region', { name: text.lab.title });
+    await lab.move('receive_once').focus();
     await page.keyboard.press('r');
-    await page.keyboard.press('s');
     await expect(words).toContainText(text.twin.where('video-review-17', 'QUARANTINED', text.states.QUARANTINED));
     await expect(words).toContainText(text.twin.counted(3, 3, 3, 0, 1));
-    await expect(words).toContainText(text.preview.unchanged(text.moves.consume));
-    for (const [part, name] of [
-      ['approval', text.controls.approved],
-      ['remediation', text.controls.remediationFixed],
-      ['consumer', '2'],
-    ] as const) {
-      await page.locator(`.hand.${part}`).press('Enter');
-      await page.getByRole('checkbox', { name, exact: true }).focus();
-      await page.keyboard.press('Space');
-    }
+    for (const name of [lab.words.inputs.approved, lab.words.inputs.fixed, 'v2']) await lab.checkbox(name).press('Space');
     await expect(words).toContainText(text.twin.request(true, true));
     await page.keyboard.press('d');
-    await page.keyboard.press('s');
     await expect(words).toContainText(text.twin.gate(8, text.gates.names.redrive_budget, text.gates.verdicts.passed));
     await page.keyboard.press('c');
-    await page.keyboard.press('s');
     await expect(words).toContainText(text.twin.where('video-review-17', 'SUCCEEDED', text.states.SUCCEEDED));
-    await expect(lab.answer).toContainText('SUCCEEDED');
+    await lab.expectState('SUCCEEDED');
   });
 });

@@ -9,7 +9,7 @@ import { en } from '../../web/src/text/en.ts';
 import { dist } from './elsewhere.ts';
 import { expect } from './lab.ts';
 import { screen } from './screen.ts';
-import { checkTexts, toolsTexts, wallsTexts } from './words.ts';
+import { checkTexts, labWords, wallsTexts } from './words.ts';
 
 /** WebKit's MiniBrowser. xtask sets this when the driver and Xvfb are installed too. */
 const browser = process.env['WEBKIT'];
@@ -82,23 +82,16 @@ const press = (kind: string, name?: string) => expect.poll(() => run(FIND, kind,
 
 const sees = (name: string, words: string) => expect.poll(() => run(FIND, '[role=status]', false, name)).toContain(words);
 
-const move = (name: keyof typeof en.moves) => press('button', `${en.moves[name]} ${name}`);
+const move = (name: keyof typeof en.moves) => press('button', en.moves[name]);
 
 test('a link is opened, and the message goes the whole way', async () => {
   await ask('POST', '/url', { url: `${test.info().project.use.baseURL}?lang=en#1.lifecycle.c` });
   await sees(en.answer.title, 'QUARANTINED');
-  for (const [part, fact] of [
-    ['approval', toolsTexts.en.controls.approved],
-    ['remediation', toolsTexts.en.controls.remediationFixed],
-    ['consumer', '2'],
-  ] as const) {
-    await press(`.hand.${part}`);
-    await press('input', fact);
-  }
+  for (const name of [labWords.en.inputs.approved, labWords.en.inputs.fixed, 'v2']) await press('input', name);
   await move('redrive');
-  await sees(en.answer.title, 'REDRIVEN');
+  await sees(en.answer.title, en.answer.moved.REDRIVEN);
   await move('consume');
-  await sees(en.answer.title, 'SUCCEEDED');
+  await sees(en.answer.title, en.answer.moved.SUCCEEDED);
 });
 
 test('a check runs to its end, on the site and in the one file from a disk', async () => {

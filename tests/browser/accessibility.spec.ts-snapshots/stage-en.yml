@@ -1,99 +1,85 @@
-- region "The life of one message":
-  - heading "The life of one message" [level=2]
-  - status "What happened":
-    - code: HELD:expired
-    - text: "At the redrive, gate 5: its age has reached its time to live. Age counts from creation and never starts again. Find out whether the effect should still happen at all."
-  - img "The track of the message. It is at HELD. Receives this cycle 3 of 3, in its whole life 3, redrives 0.": /queue READY RETRY dead-letter queue QUARANTINED consumer reads 1 2 SUCCEEDED HELD customer charged 0× tick \d+ 1 Quarantined 2 Approval 3 Remediation 4 Known effect 5 Age 6 Identity 7 Body 8 Redrive budget final 2 video-review-\d+ ✕ ✕ ✕ \d+/
-  - button /The letter video-review-\d+, tried 3 times/
-  - 'button "1. Quarantined quarantined: QUARANTINED, passed."':
-    - text: ""
-    - code: quarantined
-    - text: ""
-  - 'button "2. Approval approval: approved, passed."':
-    - text: ""
-    - code: approval
-    - text: ""
-  - 'button "3. Remediation remediation: fixed · schema 2 in {1, 2}, passed."':
-    - text: ""
-    - code: remediation
-    - text: ""
-  - 'button "4. Known effect known_effect: known, passed."':
-    - text: ""
-    - code: known_effect
-    - text: ""
-  - 'button /5\. Age age: \d+ ≥ \d+ ticks, stopped here\./ [expanded]':
-    - text: ""
-    - code: age
-    - text: ""
-  - 'button "6. Identity identity: = original, not reached, would pass now."':
-    - text: ""
-    - code: identity
-    - text: ""
-  - 'button "7. Body body: stored = original, not reached, would pass now."':
-    - text: ""
-    - code: body
-    - text: ""
-  - 'button "8. Redrive budget redrive_budget: 0 used of 1, not reached, would pass now."':
-    - text: ""
-    - code: redrive_budget
-    - text: ""
-  - 'button /Final gates before consume: Known effect known_effect: known, not reached, would pass now\. Age age: \d+ ≥ \d+ ticks, not reached, would stop it now\. Identity identity: = original, not reached, would pass now\. Body body: stored = original, not reached, would pass now\. Schema schema: schema 2 in \{1, 2\}, not reached, would pass now\./':
-    - text: "Final gates before consume: Known effect"
-    - code: known_effect
-    - text: ": known, not reached, would pass now. Age"
-    - code: age
-    - text: "/: \\d+ ≥ \\d+ ticks, not reached, would stop it now\\. Identity/"
-    - code: identity
-    - text: ": = original, not reached, would pass now. Body"
-    - code: body
-    - text: ": stored = original, not reached, would pass now. Schema"
-    - code: schema
-    - text: ": schema 2 in {1, 2}, not reached, would pass now."
-  - button "The consumer reads schema 1, 2"
-  - button "Clock +1 tick":
-    - text: ""
-    - code: tick
-  - group "Actions":
-    - button "← Back back":
-      - text: ""
-      - code: back
-    - button "Begin anew restart":
-      - text: ""
-      - code: restart
-    - paragraph
-  - region "Gates before redrive":
-    - list:
-      - listitem:
-        - heading "5 · Is it young enough? expired" [level=3]:
-          - text: ""
-          - code: expired
-        - paragraph: /\d+ ≥ \d+ ticks · stopped here/
-        - text: Clock, in ticks
-        - spinbutton "Clock, in ticks": /\d+/
-    - paragraph:
-      - text: "HELD is final here: what you turn now counts only after a step back."
-      - button "← Back"
+- region "Message lifecycle":
+  - group "Task":
+    - paragraph: A gate refused, so the state is HELD. Nothing was sent. Change the inputs of the failing gates, then go back and try again.
+    - button "Dismiss the task line"
+  - 'img "State diagram. The message is HELD: refused by a gate."': "Main queue Dead-letter queue receive fails fails again attempts exhausted receive succeeds retry succeeds redrive: 8 gates a gate refuses consume: 5 final gates a gate refuses 1 2 3 4 × 6 7 8 1 2 3 4 5 READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD"
+  - term: Operation ID
+  - definition: /video-review-\d+/
   - term: Receives this cycle
   - definition: 3 of 3
-  - term: Receives in its whole life
+  - term: Total receives
   - definition: "3"
   - term: Redrives
   - definition: 0 of 1
-  - term: In quarantine
-  - definition: "0"
-  - button "Situations …"
-  - button "Keys ?":
-    - text: ""
-    - code: "?"
-  - button "Start over restart":
-    - text: ""
-    - code: restart
-  - checkbox "Predict first"
-  - text: Predict first
-  - checkbox "Show what a move would do" [checked]
-  - text: Show what a move would do
-  - checkbox "Show the picture" [checked]
-  - text: Show the picture The lab speaks of
-  - combobox "The lab speaks of":
-    - option "a message of a queue" [selected]
-    - option "an agent’s tool call"
+  - term: Customer charged
+  - definition: 0 times
+- status "Result":
+  - code: HELD:expired
+  - text: Refused at gate 5 (Age). The message reached its time to live (TTL). A redrive does not reset its age.
+- group "Actions":
+  - button "Go back and keep my changes"
+  - button "Undo"
+  - button "Reset"
+  - button "Share"
+- region "Redrive gates":
+  - heading "Redrive gates" [level=3]
+  - text: Inputs for the next attempt
+  - list:
+    - listitem:
+      - img "Passes"
+      - paragraph: 1. Quarantined It was moved to the DLQ
+    - listitem:
+      - img "Passes"
+      - paragraph: 2. Approval An operator approved it
+      - group "Approval":
+        - checkbox "Approved" [checked]
+        - text: Approved
+    - listitem:
+      - img "Passes"
+      - paragraph: 3. Remediation Consumer reads v2 · marked as fixed
+      - group "Schemas that the consumer supports":
+        - checkbox "v1" [checked]
+        - text: v1
+        - checkbox "v2" [checked]
+        - text: v2
+      - group "Remediation":
+        - checkbox "Fixed" [checked]
+        - text: Fixed
+    - listitem:
+      - img "Passes"
+      - paragraph: 4. Known effect No earlier side effect
+      - radiogroup "Known effect":
+        - radio "None" [checked]
+        - text: None
+        - radio "Unknown"
+        - text: Unknown
+        - radio "Happened"
+        - text: Happened
+    - listitem:
+      - img "Fails"
+      - paragraph: /5\. Age \d+ ticks old, TTL \d+/
+      - slider "Clock": /\d+/
+      - button "Clock +1"
+    - listitem:
+      - img "Passes"
+      - paragraph: 6. Identity Same operation ID
+      - radiogroup "Identity":
+        - radio "Original" [checked]
+        - text: Original
+        - radio "Changed"
+        - text: Changed
+    - listitem:
+      - img "Passes"
+      - paragraph: 7. Body Same body hash
+      - button "Edit the message"
+      - radiogroup "Body":
+        - radio "Original" [checked]
+        - text: Original
+        - radio "Changed"
+        - text: Changed
+    - listitem:
+      - img "Passes"
+      - paragraph: 8. Redrive budget 0 of 1 used
+  - text: Gates 4 to 7 and the schema are checked again at consume.
+  - link "Turn gates off":
+    - /url: ./check.html?lang=en#1.lifecycle.c~s1-2~a~f~n12~d

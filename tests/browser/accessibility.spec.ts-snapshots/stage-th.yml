@@ -1,99 +1,85 @@
-- region "วงจรชีวิตของหนึ่งข้อความ · lifecycle":
-  - heading "วงจรชีวิตของหนึ่งข้อความ · lifecycle" [level=2]
-  - status "สิ่งที่เกิดขึ้น":
-    - code: HELD:expired
-    - text: "ตอนส่งกลับ ประตูที่ 5: อายุถึง TTL แล้ว อายุนับจากเวลาสร้างเดิมเสมอ ไม่เริ่มนับใหม่ ต้องตรวจต่อ: ผลของงานนี้ยังควรเกิดขึ้นอยู่หรือไม่"
-  - img "เส้นทางของข้อความ ตอนนี้อยู่ที่ HELD รับในรอบนี้ 3 จาก 3 ครั้ง รับรวม 3 ครั้ง ส่งกลับแล้ว 0 ครั้ง": /คิว READY RETRY dead-letter queue QUARANTINED consumer รองรับ 1 2 SUCCEEDED HELD ลูกค้า ตัดเงิน 0 ครั้ง tick \d+ 1 การกักกัน 2 การอนุมัติ 3 การแก้ต้นเหตุ 4 รู้ผลข้างเคียง 5 อายุ 6 อัตลักษณ์ 7 เนื้อหา 8 งบส่งกลับ ด่านสุดท้าย 2 video-review-\d+ ✕ ✕ ✕ \d+/
-  - button /ข้อความ video-review-\d+ ลองมาแล้ว 3 ครั้ง/
-  - 'button "1. การกักกัน quarantined: QUARANTINED, ผ่าน."':
-    - text: ""
-    - code: quarantined
-    - text: ""
-  - 'button "2. การอนุมัติ approval: อนุมัติแล้ว, ผ่าน."':
-    - text: ""
-    - code: approval
-    - text: ""
-  - 'button "3. การแก้ต้นเหตุ remediation: แก้แล้ว · schema 2 อยู่ใน {1, 2}, ผ่าน."':
-    - text: ""
-    - code: remediation
-    - text: ""
-  - 'button "4. รู้ผลข้างเคียง known_effect: รู้แล้ว (known), ผ่าน."':
-    - text: ""
-    - code: known_effect
-    - text: ""
-  - 'button /5\. อายุ age: \d+ ≥ \d+ ticks, หยุดที่นี่\./ [expanded]':
-    - text: ""
-    - code: age
-    - text: ""
-  - 'button "6. อัตลักษณ์ identity: = ID เดิม, ยังไม่ถึง, ตอนนี้จะผ่าน."':
-    - text: ""
-    - code: identity
-    - text: ""
-  - 'button "7. เนื้อหา body: body ที่เก็บไว้ = body เดิม, ยังไม่ถึง, ตอนนี้จะผ่าน."':
-    - text: ""
-    - code: body
-    - text: ""
-  - 'button "8. งบส่งกลับ redrive_budget: ใช้ไป 0 จาก 1, ยังไม่ถึง, ตอนนี้จะผ่าน."':
-    - text: ""
-    - code: redrive_budget
-    - text: ""
-  - 'button /ด่านสุดท้ายก่อนประมวลผล · final gates: รู้ผลข้างเคียง known_effect: รู้แล้ว \(known\), ยังไม่ถึง, ตอนนี้จะผ่าน\. อายุ age: \d+ ≥ \d+ ticks, ยังไม่ถึง, ตอนนี้จะหยุดไว้\. อัตลักษณ์ identity: = ID เดิม, ยังไม่ถึง, ตอนนี้จะผ่าน\. เนื้อหา body: body ที่เก็บไว้ = body เดิม, ยังไม่ถึง, ตอนนี้จะผ่าน\. schema ที่รองรับ schema: schema 2 อยู่ใน \{1, 2\}, ยังไม่ถึง, ตอนนี้จะผ่าน\./':
-    - text: "ด่านสุดท้ายก่อนประมวลผล · final gates: รู้ผลข้างเคียง"
-    - code: known_effect
-    - text: ": รู้แล้ว (known), ยังไม่ถึง, ตอนนี้จะผ่าน. อายุ"
-    - code: age
-    - text: "/: \\d+ ≥ \\d+ ticks, ยังไม่ถึง, ตอนนี้จะหยุดไว้\\. อัตลักษณ์/"
-    - code: identity
-    - text: ": = ID เดิม, ยังไม่ถึง, ตอนนี้จะผ่าน. เนื้อหา"
-    - code: body
-    - text: ": body ที่เก็บไว้ = body เดิม, ยังไม่ถึง, ตอนนี้จะผ่าน. schema ที่รองรับ"
-    - code: schema
-    - text: ": schema 2 อยู่ใน {1, 2}, ยังไม่ถึง, ตอนนี้จะผ่าน."
-  - button "consumer รองรับ schema 1, 2"
-  - button "เวลา +1 tick":
-    - text: ""
-    - code: tick
-  - group "สิ่งที่ทำได้":
-    - button "← ย้อนกลับ back":
-      - text: ""
-      - code: back
-    - button "เริ่มข้อความใหม่ restart":
-      - text: ""
-      - code: restart
-    - paragraph
-  - region "ประตูก่อนส่งกลับ · gates":
-    - list:
-      - listitem:
-        - heading "5 · ยังไม่หมดอายุใช่ไหม expired" [level=3]:
-          - text: ""
-          - code: expired
-        - paragraph: /\d+ ≥ \d+ ticks · หยุดที่นี่/
-        - text: นาฬิกา (ticks)
-        - spinbutton "นาฬิกา (ticks)": /\d+/
-    - paragraph:
-      - text: HELD แล้วไปต่อไม่ได้ สิ่งที่ปรับตอนนี้จะมีผลเมื่อย้อนกลับไปก่อน
-      - button "← ย้อนกลับ"
-  - term: รับในรอบนี้ · receives_this_cycle
+- region "วงจรชีวิตของข้อความ":
+  - group "ภารกิจ":
+    - paragraph: gate ปฏิเสธ สถานะจึงเป็น HELD ยังไม่มีอะไรถูกส่งออกไป แก้ค่าของ gate ที่ไม่ผ่าน แล้วกลับไปลองใหม่
+    - button "ซ่อนคำแนะนำ"
+  - 'img "แผนภาพสถานะ ข้อความอยู่ที่ HELD: ถูก gate ปฏิเสธ"': "คิวหลัก Dead-letter queue รับแล้วล้มเหลว ล้มเหลวซ้ำ retry ครบจำนวน สำเร็จในครั้งแรก retry สำเร็จ redrive: 8 gate gate ปฏิเสธ consume: 5 final gate gate ปฏิเสธ 1 2 3 4 × 6 7 8 1 2 3 4 5 READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD"
+  - term: Operation ID
+  - definition: /video-review-\d+/
+  - term: รับในรอบนี้
   - definition: 3 จาก 3
-  - term: รับรวม · total_receives
+  - term: รับทั้งหมด
   - definition: "3"
-  - term: ส่งกลับแล้ว · redrives
+  - term: Redrive แล้ว
   - definition: 0 จาก 1
-  - term: ในรายการกัก · quarantine
-  - definition: "0"
-  - button "สถานการณ์ · situations …"
-  - button "ปุ่มลัด · keys ?":
-    - text: ""
-    - code: "?"
-  - button "เริ่มแล็บใหม่ restart":
-    - text: ""
-    - code: restart
-  - checkbox "ทายก่อนกด · predict"
-  - text: ทายก่อนกด · predict
-  - checkbox "แสดงผลก่อนกดจริง" [checked]
-  - text: แสดงผลก่อนกดจริง
-  - checkbox "แสดงภาพ" [checked]
-  - text: แสดงภาพ แล็บเล่าเรื่อง
-  - combobox "แล็บเล่าเรื่อง":
-    - option "ข้อความในคิว" [selected]
-    - option "การเรียก tool ของ agent"
+  - term: ตัดเงินลูกค้า
+  - definition: 0 ครั้ง
+- status "ผลลัพธ์":
+  - code: HELD:expired
+  - text: "ไม่ผ่าน gate 5 (อายุ): อายุของข้อความถึง TTL แล้ว การ redrive ไม่ได้เริ่มนับอายุใหม่"
+- group "คำสั่ง":
+  - button "กลับไปลองด้วยค่าใหม่"
+  - button "ย้อนกลับ"
+  - button "เริ่มใหม่"
+  - button "แชร์"
+- region "Gate ก่อน redrive":
+  - heading "Gate ก่อน redrive" [level=3]
+  - text: ค่าสำหรับการลองครั้งถัดไป
+  - list:
+    - listitem:
+      - img "ผ่าน"
+      - paragraph: 1. การกักกัน ย้ายมา DLQ แล้ว
+    - listitem:
+      - img "ผ่าน"
+      - paragraph: 2. การอนุมัติ ผู้ดูแลอนุมัติแล้ว
+      - group "การอนุมัติ":
+        - checkbox "อนุมัติ" [checked]
+        - text: ""
+    - listitem:
+      - img "ผ่าน"
+      - paragraph: 3. การแก้ต้นเหตุ consumer อ่าน v2 ได้ · แก้แล้ว
+      - group "schema ที่ consumer รองรับ":
+        - checkbox "v1" [checked]
+        - text: v1
+        - checkbox "v2" [checked]
+        - text: v2
+      - group "การแก้ต้นเหตุ":
+        - checkbox "แก้แล้ว" [checked]
+        - text: แก้แล้ว
+    - listitem:
+      - img "ผ่าน"
+      - paragraph: 4. ผลข้างเคียง ครั้งก่อนไม่เกิด side effect
+      - radiogroup "ผลข้างเคียง":
+        - radio "ไม่เกิด" [checked]
+        - text: ไม่เกิด
+        - radio "ไม่ทราบ"
+        - text: ไม่ทราบ
+        - radio "เกิดแล้ว"
+        - text: เกิดแล้ว
+    - listitem:
+      - img "ไม่ผ่าน"
+      - paragraph: /5\. อายุ \d+ tick จาก TTL \d+/
+      - slider "เวลา": /\d+/
+      - button "เวลา +1"
+    - listitem:
+      - img "ผ่าน"
+      - paragraph: 6. ID ของงาน operation ID เดิม
+      - radiogroup "ID ของงาน":
+        - radio "เดิม" [checked]
+        - text: เดิม
+        - radio "เปลี่ยน"
+        - text: เปลี่ยน
+    - listitem:
+      - img "ผ่าน"
+      - paragraph: 7. เนื้อหา body hash เดิม
+      - button "แก้ไขข้อความ"
+      - radiogroup "เนื้อหา":
+        - radio "เดิม" [checked]
+        - text: เดิม
+        - radio "เปลี่ยน"
+        - text: เปลี่ยน
+    - listitem:
+      - img "ผ่าน"
+      - paragraph: 8. โควตา redrive ใช้ไป 0 จาก 1
+  - text: gate 4 ถึง 7 และ schema จะถูกตรวจอีกครั้งตอน consume
+  - link "ลองปิด gate":
+    - /url: ./check.html?lang=th#1.lifecycle.c~s1-2~a~f~n12~d

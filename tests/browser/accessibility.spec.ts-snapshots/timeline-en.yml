@@ -1,23 +1,16 @@
-- region "Timeline":
-  - button "Back back":
-    - text: ""
-    - code: back
-  - button "Forward forward":
-    - text: ""
-    - code: forward
-  - paragraph: "Go back and do something else: the branch you leave stays. In the line, the arrow keys move."
-  - list "The way here, and ahead":
+- region "History":
+  - list "Current branch":
     - listitem:
-      - button "start, then READY"
+      - button "Start, then READY"
     - listitem:
-      - button "receive cycle, then QUARANTINED"
+      - button "Receive cycle, then QUARANTINED"
     - listitem:
-      - 'button "consumer now supports {1, 2}, then QUARANTINED"'
+      - button "Consumer supports v1, v2, then QUARANTINED"
     - listitem:
-      - button "approved, then QUARANTINED"
+      - button "Approved, then QUARANTINED"
     - listitem:
-      - button "said to be fixed, then QUARANTINED"
+      - button "Marked as fixed, then QUARANTINED"
     - listitem:
-      - button /clock \d+, then QUARANTINED/
+      - button /Clock set to \d+, then QUARANTINED/
     - listitem:
-      - button "redrive, then HELD:expired"
+      - button "Redrive, then HELD:expired"

@@ -1,23 +1,16 @@
-- region "เส้นเวลา · timeline":
-  - button "ถอย back":
-    - text: ""
-    - code: back
-  - button "ไปต่อ forward":
-    - text: ""
-    - code: forward
-  - paragraph: ถอยกลับแล้วลองทำอย่างอื่นได้ กิ่งเดิมจะยังอยู่ ใช้ปุ่มลูกศรเลื่อนไปตามเส้นเวลาได้
-  - list "ทางที่ผ่านมาและทางข้างหน้า":
+- region "ประวัติ":
+  - list "เส้นทางปัจจุบัน":
     - listitem:
-      - button "จุดเริ่ม แล้วอยู่ที่ READY"
+      - button "เริ่มต้น แล้วอยู่ที่ READY"
     - listitem:
-      - button "รับหนึ่งรอบ แล้วอยู่ที่ QUARANTINED"
+      - button "รับจนครบรอบ แล้วอยู่ที่ QUARANTINED"
     - listitem:
-      - 'button "consumer รองรับ {1, 2} แล้วอยู่ที่ QUARANTINED"'
+      - button "consumer รองรับ v1, v2 แล้วอยู่ที่ QUARANTINED"
     - listitem:
-      - button "อนุมัติ แล้วอยู่ที่ QUARANTINED"
+      - button "อนุมัติแล้ว แล้วอยู่ที่ QUARANTINED"
     - listitem:
-      - button "แจ้งว่าแก้แล้ว แล้วอยู่ที่ QUARANTINED"
+      - button "ยืนยันว่าแก้แล้ว แล้วอยู่ที่ QUARANTINED"
     - listitem:
-      - button /ตั้งนาฬิกาเป็น \d+ แล้วอยู่ที่ QUARANTINED/
+      - button /ตั้งเวลาเป็น \d+ แล้วอยู่ที่ QUARANTINED/
     - listitem:
-      - button "ส่งกลับ แล้วอยู่ที่ HELD:expired"
+      - button "Redrive แล้วอยู่ที่ HELD:expired"

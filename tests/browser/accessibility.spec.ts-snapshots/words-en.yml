@@ -1,9 +1,3 @@
-- tabpanel "In words":
-  - paragraph: "/The message video-review-\\d+ is HELD \\(stopped, with a reason\\)\\. Received 3 of 3 times in this cycle, 3 in its whole life; redriven 0 of 1 times\\. Its age is \\d+ ticks of \\d+: it has expired\\. Its operation id is the original one, its body is the original one\\. Schema and consumer: schema 2 in \\{1, 2\\}\\. Outside effect: known\\. The redrive is approved; the cause is said to be fixed\\./"
-  - paragraph: "Gates before redrive: 1 Quarantined passed, 2 Approval passed, 3 Remediation passed, 4 Known effect passed, 5 Age stopped here, 6 Identity not reached, 7 Body not reached, 8 Redrive budget not reached."
-  - paragraph: "What is possible now:"
-  - list:
-    - listitem: "Receive once: would change nothing."
-    - listitem: "Receive cycle: would change nothing."
-    - listitem: "Redrive: no gate would pass, then gate 1 (Quarantined) would stop it: HELD:not_quarantined."
-    - listitem: "Consume: would change nothing."
+- region "Text view":
+  - paragraph: "/The message video-review-\\d+ is HELD \\(refused by a gate\\)\\. Received 3 of 3 times in this cycle, 3 in total; redriven 0 of 1 times\\. Its age is \\d+ ticks of \\d+: it has expired\\. Its operation ID is the original one, its body is the original one\\. Consumer reads v2\\. No earlier side effect\\. The redrive is approved; the cause is marked as fixed\\./"
+  - paragraph: "Redrive gates: 1 Quarantined passed, 2 Approval passed, 3 Remediation passed, 4 Known effect passed, 5 Age refused, 6 Identity not reached, 7 Body not reached, 8 Redrive budget not reached."

@@ -1,0 +1,184 @@
+// Operating the main lab: the task line, Hold, going back after a refusal, gate 4, and one core call per action.
+import { expect, Lab, readyLink, test, turnTo } from './lab.ts';
+
+test('the task line leads through five steps and four challenges, and can be dismissed', async ({ lab }) => {
+  const { guide } = lab.words;
+  const steps = [
+    ['receive', () => lab.move('receive_once').click({ clickCount: 3 })],
+    ['approve', () => lab.approve()],
+    ['fix', () => lab.supports(2).then(() => lab.fix())],
+    ['redrive', () => lab.press('redrive')],
+    ['consume', () => lab.press('consume')],
+  ] as const;
+  for (const [task, perform] of steps) {
+    await expect(lab.task).toContainText(guide.tasks[task].join(' '));
+    await perform();
+  }
+  await lab.expectState('SUCCEEDED');
+  await expect(lab.counter('charged')).toHaveText(lab.words.times(1));
+  const challenges = [
+    ['refused', () => lab.change('identity'), 'redrive'],
+    ['expires_in_flight', () => lab.press('redrive').then(() => lab.clock(12)), 'consume'],
+    ['avoids_duplicate', () => lab.effect('happened'), 'hold'],
+    ['transient', () => lab.press('receive_once').then(() => lab.supports(2)), 'receive_once'],
+  ] as const;
+  for (const [index, [challenge, prepare, move]] of challenges.entries()) {
+    const [goal, lesson] = guide.challenges[challenge];
+    await lab.button(index === 0 ? guide.first : guide.next).click();
+    // Reset returns to the start of the challenge.
+    await lab.clock(12);
+    await lab.press('receive_cycle');
+    await lab.move('reset').click();
+    await prepare();
+    await expect(lab.task).toContainText(`${guide.challenge(index + 1, challenges.length)} ${goal}`);
+    await lab.press(move);
+    await expect(lab.task).toContainText(`${guide.solved} ${lesson}`);
+  }
+  await expect(lab.task.getByRole('link', { name: guide.exercises })).toBeVisible();
+  await lab.button(guide.dismiss).click();
+  await lab.restart();
+  await expect(lab.task).toHaveCount(0);
+  await lab.option(guide.show, true);
+  await expect(lab.task).toBeVisible();
+});
+
+test('on a phone, three taps on the same spot of Receive lead to the DLQ', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const lab = new Lab(page, 'en');
+  await lab.open();
+  const { x, y, width, height } = await lab.move('receive_once').evaluate((button) => button.getBoundingClientRect());
+  for (const state of ['RETRY', 'RETRY', 'QUARANTINED']) {
+    await page.mouse.click(x + width * 0.75, y + height / 2);
+    await lab.expectState(state);
+  }
+});
+
+test('Hold leaves the message in the DLQ, moves no counter and opens the note with the missing evidence', async ({ lab }) => {
+  const { page, text } = lab;
+  await expect(lab.move('hold')).toBeDisabled();
+  await lab.press('receive_cycle');
+  const counters = page.locator('.counters dd');
+  const before = await counters.allTextContents();
+  const expectHold = async () => {
+    await expect(lab.answer).toContainText(lab.words.holding);
+    await lab.expectState('QUARANTINED');
+    await expect(counters).toHaveText(before);
+    for (const line of [text.note.onHold, text.answer.next.approval_required, text.answer.next.unfixed])
+      await expect(lab.note).toContainText(line);
+    await expect(lab.note).not.toContainText(text.answer.next.expired);
+  };
+  await lab.move('hold').click();
+  await expectHold();
+  await expect(page).toHaveURL(/#3\.lifecycle\.c\.\.o$/);
+  await test.step('Undo takes back only the hold, and its link restores it', async () => {
+    await lab.move('undo').click();
+    await expect(lab.note).toHaveCount(0);
+    await expect(page).toHaveURL(/#1\.lifecycle\.c$/);
+    await turnTo(page, '3.lifecycle.c..o');
+    await expectHold();
+  });
+  await test.step('it can still be redriven', async () => {
+    await lab.button(text.note.back).click();
+    await lab.approve();
+    await expect(await lab.panel('note')).toContainText('#3.lifecycle.c..o');
+    await lab.button(text.note.back).click();
+    await lab.supports(2);
+    await lab.fix();
+    await lab.press('redrive');
+    await lab.expectState('REDRIVEN');
+  });
+});
+
+test('after a refusal one action goes back and keeps the changes made before and since', async ({ lab }) => {
+  await lab.press('receive_cycle');
+  await lab.supports(2);
+  await lab.press('redrive');
+  await lab.approve();
+  await lab.fix();
+  await lab.expectState('HELD:approval_required');
+  await expect(lab.answer).toContainText(lab.words.stillHeld);
+  await lab.button(lab.words.rewind).click();
+  await lab.expectState('QUARANTINED');
+  await expect(lab.page.locator('.branch').getByRole('button', { name: 'HELD:approval_required' }).first()).toBeVisible();
+  await lab.press('redrive');
+  await lab.expectState('REDRIVEN');
+  await test.step('also at a final gate', async () => {
+    await lab.change('body');
+    await lab.press('consume');
+    await lab.change('body', false);
+    await lab.button(lab.words.rewind).click();
+    await lab.press('consume');
+    await lab.expectState('SUCCEEDED');
+    await expect(lab.counter('total')).toHaveText('4');
+  });
+});
+
+test('gate 4 explains its three outcomes, and passes only without a side effect', async ({ lab }) => {
+  const { words, text } = lab;
+  for (const [effect, charged, evidence, outcome] of [
+    ['unknown', null, text.answer.next.unknown_effect, 'HELD:unknown_effect'],
+    ['happened', 1, text.note.reconcile, 'HELD:unknown_effect'],
+    ['none', 0, text.note.nothing, 'REDRIVEN'],
+  ] as const) {
+    await turnTo(lab.page, effect === 'unknown' ? readyLink : `${readyLink}~u`);
+    await lab.effect(effect);
+    await expect(lab.answer).toContainText(words.effectAdvice[effect]);
+    await expect(lab.gate('known_effect')).toContainText(words.effects[effect]);
+    await expect(lab.counter('charged')).toHaveText(words.times(charged));
+    if (effect === 'happened') await expect(lab.page.locator('[aria-current=step]')).toHaveText(words.effects.happened);
+    await lab.press('hold');
+    await expect(lab.note).toContainText(evidence);
+    await lab.press('redrive');
+    await lab.expectState(outcome);
+  }
+  await turnTo(lab.page, '3.lifecycle.c~s1-2~a~f~u~d..e');
+  await expect(lab.answer).toContainText(words.effectAdvice.happened);
+});
+
+/** Runs in the page before it starts: records each call of a method of the core. */
+function recordCoreCalls(): void {
+  const calls: string[] = [];
+  Object.assign(window, { calls });
+  const { instantiateStreaming } = WebAssembly;
+  WebAssembly.instantiateStreaming = async (...source) => {
+    const { instance, module } = await instantiateStreaming(...source);
+    const exports = { ...instance.exports };
+    for (const [name, method] of Object.entries(exports)) {
+      if (name.startsWith('__') || typeof method !== 'function') continue;
+      exports[name] = (...values: unknown[]) => {
+        calls.push(name);
+        return method(...values);
+      };
+    }
+    return { instance: { exports }, module };
+  };
+}
+
+test('each action is one call of the core', async ({ page }) => {
+  await page.addInitScript(recordCoreCalls);
+  const lab = new Lab(page, 'en');
+  await lab.open();
+  const takeCalls = () => page.evaluate(() => (window as unknown as { calls: string[] }).calls.splice(0));
+  const actions = {
+    receive: () => lab.press('receive_once'),
+    restart: () => lab.restart(),
+    cycle: () => lab.press('receive_cycle'),
+    hold: () => lab.press('hold'),
+    redrive: () => lab.press('redrive'),
+    approve: () => lab.approve(),
+    rewind: () => lab.move('rewind').click(),
+    effect: () => lab.effect('happened'),
+    clock: () => lab.clock(5),
+    undo: () => lab.move('undo').click(),
+    redo: () => lab.key('f'),
+    scenario: () => page.getByRole('radio', { name: lab.words.scenario.agent }).check(),
+  };
+  await takeCalls();
+  for (const [name, perform] of Object.entries(actions)) {
+    const address = page.url();
+    await perform();
+    // The address is updated last.
+    await expect(page).not.toHaveURL(address);
+    expect(await takeCalls(), name).toEqual(['lifecyclelab_run']);
+  }
+});
