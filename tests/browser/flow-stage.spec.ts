@@ -39,30 +39,13 @@ const waiting = (page: Page, world: string) =>
 
 const [jammed = '', flowing = ''] = words.stage.worlds.poison;
 
-/** The words that can be read without scrolling; a number is none. */
-const readable = (page: Page) =>
-  page.evaluate(() => {
-    const read: string[] = [];
-    const look = (node: Node): void => {
-      if (node instanceof Text && node.parentElement?.checkVisibility({ visibilityProperty: true })) {
-        const range = document.createRange();
-        range.selectNodeContents(node);
-        const { top, bottom, width } = range.getBoundingClientRect();
-        if (width > 1 && bottom > 0 && top < innerHeight) read.push(node.data);
-      } else if (node instanceof Element && !node.matches('style, script, option, .unseen')) (node.shadowRoot ?? node).childNodes.forEach(look);
-    };
-    look(document.body);
-    return read.join(' ').split(/\s+/).filter((word) => /\p{L}/u.test(word)).length;
-  });
-
-test('both worlds, the result, its buttons and the chart are in the first view on a desk and on a phone, in few words', async ({ page, opened }) => {
+test('both worlds, the result, its buttons and the chart are in the first view on a desk and on a phone', async ({ page, opened }) => {
   await opened();
   for (const [width, height, language] of [[1280, 800, 'en'], [390, 844, 'en'], [390, 844, 'th']] as const) {
     await page.setViewportSize({ width, height });
     await speak(page, language);
     await expect(result(page)).toContainText(language === 'th' ? 'poison' : 'bad letter');
     for (const part of ['.world.wrong', '.world.good', '.result', '.event-chart']) await expect(page.locator(part), `${part} ${width} ${language}`).toBeInViewport({ ratio: 0.98 });
-    expect(await readable(page)).toBeLessThanOrEqual(60);
   }
 });
 

@@ -1,6 +1,6 @@
 - region "Message lifecycle":
   - group "Task":
-    - paragraph: A gate refused, so the state is HELD. Nothing was sent. Change the inputs of the failing gates, then go back and try again.
+    - paragraph: A gate refused, so the state is HELD. In production it would stay stored until someone supplies the missing evidence. Here, go back once every gate passes.
     - button "Dismiss the task line"
   - 'img "State diagram. The message is HELD: refused by a gate."': "Main queue Dead-letter queue receive fails fails again attempts exhausted receive succeeds retry succeeds redrive: 8 gates a gate refuses consume: 5 final gates a gate refuses 1 2 3 4 × 6 7 8 1 2 3 4 5 READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD"
   - term: Operation ID

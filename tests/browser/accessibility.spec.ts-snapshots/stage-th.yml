@@ -1,13 +1,13 @@
 - region "วงจรชีวิตของข้อความ":
   - group "ภารกิจ":
-    - paragraph: gate ปฏิเสธ สถานะจึงเป็น HELD ยังไม่มีอะไรถูกส่งออกไป แก้ค่าของ gate ที่ไม่ผ่าน แล้วกลับไปลองใหม่
+    - paragraph: gate ปฏิเสธ สถานะจึงเป็น HELD ในระบบจริง ข้อความจะถูกเก็บไว้จนกว่าหลักฐานจะครบ ในแล็บนี้ เมื่อผ่านทุก gate แล้วให้กลับไปลองใหม่
     - button "ซ่อนคำแนะนำ"
   - 'img "แผนภาพสถานะ ข้อความอยู่ที่ HELD: ถูก gate ปฏิเสธ"': "คิวหลัก Dead-letter queue รับแล้วล้มเหลว ล้มเหลวซ้ำ retry ครบจำนวน สำเร็จในครั้งแรก retry สำเร็จ redrive: 8 gate gate ปฏิเสธ consume: 5 final gate gate ปฏิเสธ 1 2 3 4 × 6 7 8 1 2 3 4 5 READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD"
   - term: Operation ID
   - definition: /video-review-\d+/
   - term: รับในรอบนี้
   - definition: 3 จาก 3
-  - term: รับทั้งหมด
+  - term: ยอดรับรวม
   - definition: "3"
   - term: Redrive แล้ว
   - definition: 0 จาก 1
@@ -27,7 +27,7 @@
   - list:
     - listitem:
       - img "ผ่าน"
-      - paragraph: 1. การกักกัน ย้ายมา DLQ แล้ว
+      - paragraph: 1. อยู่ใน DLQ ย้ายมา DLQ แล้ว
     - listitem:
       - img "ผ่าน"
       - paragraph: 2. การอนุมัติ ผู้ดูแลอนุมัติแล้ว
@@ -36,19 +36,19 @@
         - text: ""
     - listitem:
       - img "ผ่าน"
-      - paragraph: 3. การแก้ต้นเหตุ consumer อ่าน v2 ได้ · แก้แล้ว
+      - paragraph: 3. แก้ต้นเหตุ consumer อ่าน v2 ได้ · แก้แล้ว
       - group "schema ที่ consumer รองรับ":
         - checkbox "v1" [checked]
         - text: v1
         - checkbox "v2" [checked]
         - text: v2
-      - group "การแก้ต้นเหตุ":
+      - group "แก้ต้นเหตุ":
         - checkbox "แก้แล้ว" [checked]
         - text: แก้แล้ว
     - listitem:
       - img "ผ่าน"
-      - paragraph: 4. ผลข้างเคียง ครั้งก่อนไม่เกิด side effect
-      - radiogroup "ผลข้างเคียง":
+      - paragraph: 4. Side effect ครั้งก่อนไม่เกิด side effect
+      - radiogroup "Side effect":
         - radio "ไม่เกิด" [checked]
         - text: ไม่เกิด
         - radio "ไม่ทราบ"
@@ -81,5 +81,5 @@
       - img "ผ่าน"
       - paragraph: 8. โควตา redrive ใช้ไป 0 จาก 1
   - text: gate 4 ถึง 7 และ schema จะถูกตรวจอีกครั้งตอน consume
-  - link "ลองปิด gate":
+  - link "ลองข้าม gate":
     - /url: ./check.html?lang=th#1.lifecycle.c~s1-2~a~f~n12~d

@@ -66,6 +66,10 @@ export const gateListStyles = css`
   .fails .lamp {
     background: var(--held);
   }
+  /* Before the message is in the DLQ, a failing gate is no alarm. */
+  .idle .gate .lamp {
+    background: var(--line-strong);
+  }
   .inputs {
     display: flex;
     gap: 0.3rem;
@@ -114,7 +118,7 @@ export function gateList(context: GateContext, showsVerdicts: boolean, footer: u
   };
   const order = isFinal || screen.can_hold ? words.gatesOrder : words.gatesIdle;
   const title = isFinal ? text.gates.finalTitle : text.gates.title;
-  return html`<section class="card side gates" aria-label=${title}>
+  return html`<section class="card side gates ${screen.task === 'receive' ? 'idle' : ''}" aria-label=${title}>
     <div><h3>${title}</h3><span class="note">${screen.can_rewind ? words.gatesAfterRefusal : order}</span></div>
     <ol>${repeat(screen.gates, ({ gate }) => gate, row)}</ol>
     <div><span class="note">${isFinal ? words.whyFinal : words.checkedAgain}</span>${footer}</div>

@@ -63,7 +63,7 @@ export class LifecycleLabElement extends LabShell {
   readonly #run = new LabRun(this);
   readonly #replay = new Replay(this, this.#run);
   readonly #tasks: TaskLine = new TaskLine(this, () => this.#commands.restart());
-  readonly #focus = new FocusReturn(this, '.control-bar .primary');
+  readonly #focus = new FocusReturn(this, '.control-bar .primary, .control-bar:not(:has(.primary)) [aria-disabled=false]');
   readonly #resized = new ResizeObserver(([entry]) => {
     // A new layout changes the height, which must not happen while sizes are being reported.
     if (entry) requestAnimationFrame(() => this.#fit(entry.contentRect.width));
@@ -229,12 +229,13 @@ export class LifecycleLabElement extends LabShell {
     // A whole cycle has a button only in exercises; elsewhere it has its key.
     const moves = screen.view.moves.filter(({ name }) => this.allowed?.includes(name) ?? name !== 'receive_cycle');
     const primary = moves.find(({ is_offered }) => is_offered)?.name;
+    // Redrive is not highlighted where it is the learner's choice, or while the task line asks for something else first.
+    const isOpen = screen.can_hold && (this.allowed?.includes('hold') || (this.#hasTasks && screen.task !== 'redrive'));
     const actions = moves.map(
       ({ name, is_offered, starts_here }): LabAction => ({
         name,
         label: text.moves[name],
-        // An exercise that offers Hold must not suggest its answer.
-        isPrimary: name === primary && !(screen.can_hold && this.allowed?.includes('hold')),
+        isPrimary: name === primary && !isOpen,
         // In a narrow bar, Redrive would appear under the finger that is tapping Receive.
         ...control(name, this.allowed ? starts_here : is_offered && (name === primary || this.geometry === wide)),
       }),

@@ -34,8 +34,10 @@ export function describeForecast({ name, answer, transition: { refused_by } }: F
 
 function describeRefusal({ at, reason }: HoldView, screen: LabScreen, text: Text, words: LabWords): string {
   const why = reason === 'unknown_effect' && screen.note_effect === 'happened' ? words.effectAdvice.happened : text.answer.why[reason];
-  const isByGate = screen.path.at(-1)?.refused_by;
-  return `${isByGate ? words.refusedAt(at, stopped(screen.view, text)) : words.handlerFailed} ${why}`;
+  const refusing = screen.path.at(-1)?.refused_by;
+  if (!refusing) return `${words.handlerFailed} ${why}`;
+  const passesNow = screen.gates.some(({ gate, passes }) => gate === refusing && passes) && reason !== 'not_quarantined';
+  return `${words.refusedAt(at, stopped(screen.view, text))} ${passesNow ? words.changedSince : why}`;
 }
 
 function describeChange(action: Action, screen: LabScreen, next: string, text: Text, words: LabWords): string {

@@ -25,6 +25,10 @@ export const taskStyles = css`
     flex: 1 1 16rem;
     margin: 0;
   }
+  /* Thai has no full stop to end the title. */
+  .task b:lang(th) {
+    display: block;
+  }
   .task > button {
     display: grid;
     place-items: center;

@@ -3,7 +3,7 @@ import type { Checkpoint } from '../../engine/view.ts';
 
 export const words = {
   title: 'A message keeps failing. When is it safe to redrive?',
-  setup: 'Lessons, exercises and tools on dead-letter queues (DLQs), for consumers and AI agents.',
+  setup: 'Failed messages wait in a dead-letter queue (DLQ). A redrive sends one back for another attempt.',
   scenario: { title: 'Scenario', message: 'Queue message', agent: 'Agent tool call' },
   tour: 'Tour: Why each gate exists',
   diagram: {
@@ -54,6 +54,7 @@ export const words = {
   handlerFailed: 'The handler failed.',
   rewind: 'Go back and keep my changes',
   stillHeld: 'HELD is final, so go back to use this change.',
+  changedSince: 'Its input has changed since; go back to try again.',
   passedAltered: 'Every gate that is turned on passed.',
   guide: {
     title: 'Task',
@@ -61,12 +62,12 @@ export const words = {
     dismiss: 'Dismiss the task line',
     tasks: {
       receive: ['Step 1 of 5: watch it fail.', 'This message charges a customer. It uses schema v2, which the consumer cannot read yet. Press Receive until it moves to the DLQ.'],
-      approve: ['Step 2 of 5: approve.', 'A redrive sends the message back to the consumer, but only if eight checks (gates) pass. Select Approved at gate 2.'],
-      fix: ['Step 3 of 5: fix the cause.', 'The same consumer would fail again. At gate 3, select v2 to deploy support for that schema, then select Fixed.'],
+      approve: ['Step 2 of 5: approve.', 'Hold leaves it in the DLQ. Redrive runs eight checks (gates), and one failure makes it HELD. Select Approved at gate 2.'],
+      fix: ['Step 3 of 5: fix the cause.', 'At gate 3, select v2 to deploy a consumer that reads it. Then select Fixed to confirm that you verified the fix.'],
       redrive: ['Step 4 of 5: redrive.', 'All eight gates pass. Press Redrive to allow one more attempt.'],
-      consume: ['Step 5 of 5: consume.', 'Nothing has been processed yet. Press Consume: five final gates check again, then the handler runs.'],
+      consume: ['Step 5 of 5: consume.', 'Nothing has been processed yet. Press Consume: the consumer takes the redriven message and repeats five of the checks first.'],
       unblock: ['A gate is failing.', 'Change the input of the highlighted gate, or continue and watch it refuse.'],
-      recover: ['A gate refused, so the state is HELD.', 'Nothing was sent. Change the inputs of the failing gates, then go back and try again.'],
+      recover: ['A gate refused, so the state is HELD.', 'In production it would stay stored until someone supplies the missing evidence. Here, go back once every gate passes.'],
       holding: ['You chose not to redrive.', 'The decision note lists the missing evidence. Hold is your decision; the state HELD means that a gate refused.'],
       done: ['Processed.', 'Now see what the gates do when something goes wrong.'],
     },

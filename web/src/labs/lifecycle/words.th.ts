@@ -3,7 +3,7 @@ import type { LabWords } from './texts.ts';
 
 export const words: LabWords = {
   title: 'ข้อความล้มเหลวซ้ำ ๆ เมื่อไรจึง redrive ได้',
-  setup: 'บทเรียน แบบฝึกหัด และเครื่องมือเรื่อง dead-letter queue (DLQ) สำหรับ consumer และ AI agent',
+  setup: 'ข้อความที่ล้มเหลวจะรออยู่ใน dead-letter queue (DLQ) ส่วน redrive คือการส่งกลับไปลองอีกครั้ง',
   scenario: { title: 'สถานการณ์', message: 'ข้อความในคิว', agent: 'Tool call ของ agent' },
   tour: 'ทัวร์: ทำไมต้องมีแต่ละ gate',
   diagram: {
@@ -29,8 +29,8 @@ export const words: LabWords = {
   gatesAfterRefusal: 'ค่าสำหรับการลองครั้งถัดไป',
   checkedAgain: 'gate 4 ถึง 7 และ schema จะถูกตรวจอีกครั้งตอน consume',
   whyFinal: 'หลัง redrive ข้อความยังต้องรอในคิว และเงื่อนไขอาจเปลี่ยนระหว่างนั้น consumer จึงตรวจอีกครั้ง',
-  turnOff: 'ลองปิด gate',
-  verdicts: { passes: 'ผ่าน', fails: 'ไม่ผ่าน', off: 'ปิดอยู่', hidden: 'ซ่อนผลไว้' },
+  turnOff: 'ลองข้าม gate',
+  verdicts: { passes: 'ผ่าน', fails: 'ไม่ผ่าน', off: 'ข้ามการตรวจ', hidden: 'ซ่อนผลไว้' },
   inputs: {
     approved: 'อนุมัติ',
     fixed: 'แก้แล้ว',
@@ -54,20 +54,21 @@ export const words: LabWords = {
   handlerFailed: 'handler ล้มเหลว:',
   rewind: 'กลับไปลองด้วยค่าใหม่',
   stillHeld: 'แต่ HELD เป็นสถานะสุดท้าย ต้องกลับไปลองด้วยค่าใหม่',
-  passedAltered: 'ผ่านทุก gate ที่เปิดอยู่',
+  changedSince: 'ตอนนี้แก้ค่าแล้ว กลับไปลองใหม่ได้',
+  passedAltered: 'ผ่านทุก gate ที่ยังใช้ตรวจ',
   guide: {
     title: 'ภารกิจ',
     show: 'แสดงคำแนะนำทีละขั้น',
     dismiss: 'ซ่อนคำแนะนำ',
     tasks: {
       receive: ['ขั้น 1 จาก 5: ดูข้อความล้มเหลว', 'ข้อความนี้สั่งตัดเงินลูกค้า แต่ใช้ schema v2 ที่ consumer ยังอ่านไม่ได้ กด "รับข้อความ" จนย้ายไป DLQ'],
-      approve: ['ขั้น 2 จาก 5: อนุมัติ', 'redrive คือส่งข้อความกลับไปให้ consumer ซึ่งต้องผ่านด่านตรวจ (gate) 8 ด่าน ติ๊ก "อนุมัติ" ที่ gate 2'],
-      fix: ['ขั้น 3 จาก 5: แก้ต้นเหตุ', 'consumer ตัวเดิมจะล้มเหลวอีก ที่ gate 3 ให้ติ๊ก v2 เพื่อรองรับ schema นี้ แล้วติ๊ก "แก้แล้ว"'],
+      approve: ['ขั้น 2 จาก 5: อนุมัติ', 'การ redrive ต้องผ่านด่านตรวจ (gate) 8 ด่าน ถ้าไม่ผ่านจะเป็น HELD ให้ติ๊ก "อนุมัติ" ที่ gate 2'],
+      fix: ['ขั้น 3 จาก 5: แก้ต้นเหตุ', 'ที่ gate 3 ติ๊ก v2 เพื่อ deploy consumer รุ่นใหม่ แล้วติ๊ก "แก้แล้ว" เพื่อยืนยันว่าทดสอบผ่าน'],
       redrive: ['ขั้น 4 จาก 5: redrive', 'ผ่านครบ 8 gate แล้ว กด Redrive เพื่อให้ลองได้อีกหนึ่งครั้ง'],
       consume: ['ขั้น 5 จาก 5: consume', 'ตอนนี้ยังไม่ได้ประมวลผล กด Consume เพื่อตรวจ final gate อีก 5 ด่าน แล้วให้ handler ทำงาน'],
       unblock: ['มี gate ที่ไม่ผ่าน', 'เปลี่ยนค่าของ gate ที่ไฮไลต์ไว้ หรือทำต่อเพื่อดูการปฏิเสธ'],
-      recover: ['gate ปฏิเสธ สถานะจึงเป็น HELD', 'ยังไม่มีอะไรถูกส่งออกไป แก้ค่าของ gate ที่ไม่ผ่าน แล้วกลับไปลองใหม่'],
-      holding: ['คุณเลือกยังไม่ redrive', 'ดูหลักฐานที่ยังขาดได้ในบันทึก Hold เป็นการตัดสินใจของคุณ ส่วนสถานะ HELD หมายถึง gate ปฏิเสธ'],
+      recover: ['gate ปฏิเสธ สถานะจึงเป็น HELD', 'ในระบบจริง ข้อความจะถูกเก็บไว้จนกว่าหลักฐานจะครบ ในแล็บนี้ เมื่อผ่านทุก gate แล้วให้กลับไปลองใหม่'],
+      holding: ['คุณเลือกยังไม่ redrive', 'การกด Hold คือคุณเลือกเก็บไว้ใน DLQ เอง ต่างจากสถานะ HELD ที่เกิดเมื่อ gate ปฏิเสธ'],
       done: ['ประมวลผลแล้ว', 'ต่อไปลองดูว่า gate ทำอะไรเมื่อมีสิ่งผิดปกติ'],
     },
     challenge: (number, count) => `โจทย์ ${number} จาก ${count}:`,
