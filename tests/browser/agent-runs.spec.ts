@@ -85,7 +85,7 @@ test('the crash points lead to a run and back, and its questions are taken along
   for (const { says, address } of runs.filter(({ address }) => address.includes('#1.delivery.'))) {
     await page.goto(address);
     const [code = ''] = Object.entries(words.short).find(([, short]) => short === says) ?? [];
-    await expect(page.getByRole('status', { name: words.ledger }), address).toContainText(code, { ignoreCase: true });
+    await expect(page.getByRole('status', { name: words.ledger }), address).toContainText(words.verdict[code as keyof typeof words.verdict]);
   }
   const lifecycle = await context.newPage();
   const [unknown, parked] = runs.filter(({ address }) => address.includes('#1.lifecycle.'));

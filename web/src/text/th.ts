@@ -38,7 +38,7 @@ export const th: Text = {
     title: 'ตัวนับ',
     operation: 'Operation ID',
     cycle: 'รับในรอบนี้',
-    total: 'ยอดรับรวม',
+    total: 'รับรวม (ครั้ง)',
     redrives: 'Redrive แล้ว',
     of: (count: number, budget: number) => `${count} จาก ${budget}`,
   },
@@ -142,8 +142,8 @@ export const th: Text = {
   },
   preview: {
     show: 'แสดงผลของขั้นถัดไป',
-    moved: (move, state) => `ถ้ากด ${move} ตอนนี้จะไปที่ ${state}`,
-    held: (move, code, gate) => `ถ้ากด ${move} ตอนนี้จะไม่ผ่าน gate ${gate} (${code})`,
+    moved: (move, state) => `→ ถ้ากด ${move} จะไปที่ ${state}`,
+    held: (move, code, gate) => `→ ถ้ากด ${move} จะไม่ผ่าน gate ${gate} (${code})`,
   },
   predict: {
     show: 'ทายก่อนกด',

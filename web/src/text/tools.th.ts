@@ -43,7 +43,7 @@ export const words: ToolsWords = {
     redriven: (state: string) => `REDRIVE ตอนนี้ข้อความอยู่ที่ ${state}`,
     operation: 'งาน',
     trace: 'trace ID',
-    decidedAt: 'ตัดสินที่ tick',
+    decidedAt: 'เวลาที่ตัดสินใจ (tick)',
     bodyHash: 'SHA-256 ของ body',
     same: (same: boolean) => (same ? 'ตรงกับของเดิม' : 'ไม่ตรงกับของเดิม'),
     failed: 'consumer ที่ล้มเหลว',

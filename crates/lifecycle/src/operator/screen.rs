@@ -226,7 +226,7 @@ fn transitions(events: &[Event]) -> Vec<Transition> {
                 }
             }
             EventKind::Moved { from, to } => {
-                transitions.push(Transition { from, to, at: checkpoint, refused_by })
+                transitions.push(Transition { from, to, at: checkpoint, refused_by });
             }
             // The machine emits no move for a failed retry, but the diagram has an arrow for it.
             EventKind::Received { handler: Handler::Rejected } if event.after.state == StateName::Retry => {

@@ -63,7 +63,7 @@ export class LifecycleLabElement extends LabShell {
   readonly #run = new LabRun(this);
   readonly #replay = new Replay(this, this.#run);
   readonly #tasks: TaskLine = new TaskLine(this, () => this.#commands.restart());
-  readonly #focus = new FocusReturn(this, '.control-bar .primary, .control-bar:not(:has(.primary)) [aria-disabled=false]');
+  readonly #focus = new FocusReturn(this, '.control-bar .primary, [data-action=redrive][aria-disabled=false]');
   readonly #resized = new ResizeObserver(([entry]) => {
     // A new layout changes the height, which must not happen while sizes are being reported.
     if (entry) requestAnimationFrame(() => this.#fit(entry.contentRect.width));
@@ -137,6 +137,10 @@ export class LifecycleLabElement extends LabShell {
     this.#motion?.cancel();
     const message = this.renderRoot.querySelector('.message');
     if (message && screen && last !== 'not_in_dlq') this.#motion = animateMessage(message, screen.moved, this.geometry);
+    // In one column, the gate that the task line asks for can be below the dock.
+    if (this.#hasTasks && !this.hasColumns && screen?.answer && ['approve', 'fix'].includes(screen.task) && this.matches(':focus-within, :hover')) {
+      this.renderRoot.querySelector('.gate.decides input')?.scrollIntoView({ block: 'nearest' });
+    }
     // A narrow bar hides the action that was just used up.
     const focused = this.shadowRoot?.activeElement;
     if (focused?.matches('.own [aria-disabled=true]') && !focused.checkVisibility()) {
@@ -281,6 +285,7 @@ export class LifecycleLabElement extends LabShell {
     if (predictions.said && tools && context) result.graded = tools.graded(predictions.said, run.last, screen.view, context.text);
     const { state } = screen.view.record;
     const isWhole = this.#isFree && !this.compact;
+    const task = this.#hasTasks ? this.#tasks.render(screen, way?.('levels'), words) : nothing;
     const side = () => {
       if (this.mode === 'replay') return html`<div class="side"><slot name="side"></slot></div>`;
       if (panel === 'note' && tools) return later(tools.decisionNote);
@@ -296,8 +301,9 @@ export class LifecycleLabElement extends LabShell {
       ${this.#isFree && this.compact ? html`<h2 class="unseen">${text.lab.title}</h2>` : nothing}
       ${screen.view.altered && this.#isFree ? html`<p class="problem">${text.lab.altered}</p>` : nothing}
       <div class="board ${hasColumns ? 'columns' : ''}">
+        ${hasColumns ? nothing : task}
         <section class="card stage" aria-label=${text.lab.title}>
-          <slot name="task">${this.#hasTasks ? this.#tasks.render(screen, way?.('levels'), words) : nothing}</slot>
+          <slot name="task">${hasColumns ? task : nothing}</slot>
           ${options.hidesDiagram ? later(tools?.textView) : diagram({ screen, geometry, goal, next: next?.transition }, text.lab.picture(state, text.states[state]), words)}
           ${counters(screen, text, words)} ${later(tools?.prediction)}
           ${options.isPredicting && this.#isFree ? html`<p class="note tally">${text.predict.tally(predictions.tally.right, predictions.tally.wrong)}</p>` : nothing}

@@ -29,6 +29,21 @@ const layout = css`
   .dock {
     order: 1;
   }
+  @media (height >= 700px) {
+    .board > .task {
+      position: sticky;
+      top: 0;
+      z-index: 2;
+      box-shadow: 0 0 0 0.4rem var(--page);
+    }
+    .task ~ .side {
+      --sticky-top: 8rem;
+    }
+  }
+  /* The five final gates take as much room as the eight, so that the dock stays under the finger. */
+  .task ~ .gates {
+    min-height: 36rem;
+  }
   .board.columns {
     display: grid;
     grid-template: 1fr auto / minmax(0, 1fr) clamp(24rem, 40cqi, 31rem);

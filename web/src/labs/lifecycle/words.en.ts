@@ -27,7 +27,7 @@ export const words = {
   gatesOrder: 'The first failing gate decides',
   gatesIdle: 'Checked at redrive, not at receive',
   gatesAfterRefusal: 'Inputs for the next attempt',
-  checkedAgain: 'Gates 4 to 7 and the schema are checked again at consume.',
+  checkedAgain: 'Effect, age, identity, body and schema are checked again at consume.',
   whyFinal: 'A redriven message waits in the queue, and these inputs can change meanwhile. The consumer checks them again.',
   turnOff: 'Turn gates off',
   verdicts: { passes: 'Passes', fails: 'Fails', off: 'Turned off', hidden: 'Verdict hidden' },
@@ -53,7 +53,7 @@ export const words = {
   notInDlq: 'It is not in the DLQ, so gate 1 would refuse a redrive. Press the key again to see that.',
   handlerFailed: 'The handler failed.',
   rewind: 'Go back and keep my changes',
-  stillHeld: 'HELD is final, so go back to use this change.',
+  stillHeld: 'Go back to try again with this change.',
   changedSince: 'Its input has changed since; go back to try again.',
   passedAltered: 'Every gate that is turned on passed.',
   guide: {
@@ -61,7 +61,7 @@ export const words = {
     show: 'Show the task line',
     dismiss: 'Dismiss the task line',
     tasks: {
-      receive: ['Step 1 of 5: watch it fail.', 'This message charges a customer. It uses schema v2, which the consumer cannot read yet. Press Receive until it moves to the DLQ.'],
+      receive: ['Step 1 of 5: watch it fail.', 'This message charges for a video review, but the consumer cannot read its schema (v2). Press Receive until it moves to the DLQ.'],
       approve: ['Step 2 of 5: approve.', 'Hold leaves it in the DLQ. Redrive runs eight checks (gates), and one failure makes it HELD. Select Approved at gate 2.'],
       fix: ['Step 3 of 5: fix the cause.', 'At gate 3, select v2 to deploy a consumer that reads it. Then select Fixed to confirm that you verified the fix.'],
       redrive: ['Step 4 of 5: redrive.', 'All eight gates pass. Press Redrive to allow one more attempt.'],

@@ -83,7 +83,7 @@ export const words: AgentWords = {
     attemptFailed: (attempt, budget) => `ครั้งที่ ${attempt} จาก ${budget} ล้มเหลว เพราะ tool ไม่รองรับ argument นี้ agent จะ retry`,
     guide: {
       tasks: {
-        receive: ['ขั้น 1 จาก 5: ดูการเรียกล้มเหลว', 'agent สั่งคืนเงินด้วย argument v2 ที่ tool ยังไม่รองรับ กด "เรียก tool" จนย้ายไป DLQ'],
+        receive: ['ขั้น 1 จาก 5: ดูว่าการเรียกล้มเหลวอย่างไร', 'agent สั่งคืนเงินด้วย argument v2 ที่ tool ยังไม่รองรับ กด "เรียก tool" จนย้ายไป DLQ'],
         approve: ['ขั้น 2 จาก 5: อนุมัติ', 'redrive คือเรียก tool call เดิมอีกครั้ง ซึ่งต้องผ่านด่านตรวจ (gate) 8 ด่าน ติ๊ก "อนุมัติ" ที่ gate 2'],
         fix: ['ขั้น 3 จาก 5: แก้ต้นเหตุ', 'tool ตัวเดิมจะล้มเหลวอีก ที่ gate 3 ให้ติ๊ก v2 เพื่อรองรับ argument นี้ แล้วติ๊ก "แก้แล้ว"'],
         consume: ['ขั้น 5 จาก 5: consume', 'ตอนนี้ยังไม่ได้คืนเงิน กด Consume เพื่อตรวจ final gate อีก 5 ด่าน แล้วเรียก tool'],
