@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
-import type { CrashLevel } from '../../web/src/engine/crash-levels-view.ts';
+import type { CrashLevel } from '../../web/src/labs/crash-levels/crash-levels-view.ts';
 import type { CrashStory } from '../../web/src/labs/crash-levels/texts.ts';
 import type { Language } from '../../web/src/text/language.ts';
 import { expect, firsts, testOf, turnTo } from './lab.ts';

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
-import type { FlowLevel } from '../../web/src/engine/flow-levels-view.ts';
+import type { FlowLevel } from '../../web/src/labs/flow-levels/flow-levels-view.ts';
 import type { InterventionName } from '../../web/src/engine/types/flow.ts';
 import type { FlowStory } from '../../web/src/labs/flow-levels/texts.ts';
 import type { Language } from '../../web/src/text/language.ts';

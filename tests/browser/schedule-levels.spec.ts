@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
-import type { ScheduleLevel } from '../../web/src/engine/schedule-levels-view.ts';
+import type { ScheduleLevel } from '../../web/src/labs/schedule-levels/schedule-levels-view.ts';
 import { expect, firsts, test, turnTo } from './lab.ts';
 import { clocksTexts, levelsTexts, storiesOf, timersTexts } from './words.ts';
 

@@ -6,10 +6,10 @@ import { build, type Plugin } from 'vite';
 /** The folder of the core's modules, each a `NAME.js` with its `NAME_bg.wasm`. */
 export const bindings = (root: string): string => `${root}/target/bindings`;
 
-/** The sources `core:NAME` of the core's modules, and `core:NAME-worker` of its workers; `root` is the checkout. */
+/** The sources `core:NAME` of the core's modules, and `core:LAB/NAME-worker` of its workers; `root` is the checkout. */
 export function core(root: string, isCarried: boolean): Plugin {
   const source = (name: string): string | Promise<string> => {
-    if (name.endsWith('-worker')) return isCarried ? carriedWorker(root, name) : address(`/src/engine/${name}.ts?worker&url`);
+    if (name.endsWith('-worker')) return isCarried ? carriedWorker(root, name) : address(`/src/labs/${name}.ts?worker&url`);
     return isCarried ? carried(`${bindings(root)}/${name}_bg.wasm`) : address(`bindings/${name}_bg.wasm?url`);
   };
   return {
@@ -37,7 +37,7 @@ async function carriedWorker(root: string, name: string): Promise<string> {
     plugins: [core(root, true)],
     resolve: { alias: { bindings: bindings(root) } },
     // A classic script: a page opened from a disk may start no other.
-    build: { write: false, rollupOptions: { input: `${root}/web/src/engine/${name}.ts`, output: { format: 'iife' } } },
+    build: { write: false, rollupOptions: { input: `${root}/web/src/labs/${name}.ts`, output: { format: 'iife' } } },
   });
   const code = [built].flat().flatMap((made) => ('output' in made ? made.output : [])).flatMap((file) => (file.type === 'chunk' ? [file.code] : []));
   if (code.length !== 1) throw new Error(`the worker is ${code.length} scripts, not one`);

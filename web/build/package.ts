@@ -45,10 +45,12 @@ function writeTypes(root: string, folder: string): void {
     emitDeclarationOnly: true,
     stripInternal: true,
     outDir: folder,
-    rootDir: `${root}/web/src/engine`,
+    rootDir: `${root}/web/src`,
   });
   program.emit(undefined, (path, text) => {
-    written.set(path, text.replaceAll(/(from '\.\.?\/[\w/-]+)\.ts'/g, "$1.js'"));
+    // In the package, `labs/` is inside the engine's folder.
+    const moved = text.replaceAll("'../labs/", "'./labs/").replaceAll("'../../engine/", "'../../");
+    written.set(path.replace(`${folder}/engine/`, `${folder}/`), moved.replaceAll(/(from '\.\.?\/[\w./-]+)\.ts'/g, "$1.js'"));
   });
   const wanted = [`${folder}/headless.d.ts`];
   for (const path of wanted) {

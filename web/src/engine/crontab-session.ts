@@ -2,7 +2,7 @@
 import source from 'core:crontab';
 import initCrontab from 'bindings/crontab.js';
 import { compile } from './core.ts';
-import { look, type Looked, type Looking } from './crontab-look.ts';
+import { look, type Looked, type Looking } from '../labs/crontab/crontab-look.ts';
 import type { Refusal } from './types/crontab.ts';
 import { mondayAt } from './zones.ts';
 

@@ -4,7 +4,7 @@ import initCheck, { CheckLab } from 'bindings/check.js';
 import { compile } from './core.ts';
 import type { Report } from './report.ts';
 
-export { LifecycleEngine as Lifecycle } from './engine.ts';
+export { LifecycleEngine as Lifecycle } from '../labs/lifecycle/lifecycle-client.ts';
 export * from './machines.ts';
 export { isRefused, type Refused } from './refused.ts';
 export type * from './report.ts';

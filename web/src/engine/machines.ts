@@ -1,8 +1,8 @@
 // The machines for a program without a page. Each is loaded when it is first asked for.
-import type { Looked, Looking } from './crontab-look.ts';
+import type { Looked, Looking } from '../labs/crontab/crontab-look.ts';
 import type { DeadLetters } from './dead-letters.ts';
 import type { FlowEngine } from './flow-session.ts';
-import type { PeriodicEngine } from './periodic.ts';
+import type { PeriodicEngine } from '../labs/periodic/periodic-client.ts';
 import type { Row as ClocksRow, ScreenView as ClocksScreen } from './types/clocks.ts';
 import type { Refusal as CrontabRefusal } from './types/crontab.ts';
 import type { Cell as CrashCell, ScreenView as CrashScreen } from './types/delivery.ts';
@@ -58,15 +58,15 @@ export type { DecidedLetter, PartialTerms } from './dead-letters.ts';
 export const readDeadLetters = async (from: Uint8Array | string, system?: Format): Promise<DeadLetters> =>
   (await import('./dead-letters.ts')).DeadLetters.read(from, system);
 
-export const crashPoints = async (): Promise<CrashPoints> => (await import('./delivery.ts')).DeliveryEngine.load();
+export const crashPoints = async (): Promise<CrashPoints> => (await import('../labs/delivery/delivery-client.ts')).DeliveryEngine.load();
 
-export const timers = async (): Promise<Timers> => (await import('./timers.ts')).TimersEngine.load();
+export const timers = async (): Promise<Timers> => (await import('../labs/timers/timers-client.ts')).TimersEngine.load();
 
-export const clocks = async (): Promise<Clocks> => (await import('./clocks.ts')).ClocksEngine.load();
+export const clocks = async (): Promise<Clocks> => (await import('../labs/clocks/clocks-client.ts')).ClocksEngine.load();
 
-export const workflow = async (): Promise<Workflow> => (await import('./workflow.ts')).WorkflowEngine.load();
+export const workflow = async (): Promise<Workflow> => (await import('../labs/workflow/workflow-client.ts')).WorkflowEngine.load();
 
-export const periodic = async (): Promise<PeriodicEngine> => (await import('./periodic.ts')).PeriodicEngine.load();
+export const periodic = async (): Promise<PeriodicEngine> => (await import('../labs/periodic/periodic-client.ts')).PeriodicEngine.load();
 
 export const flow = async (): Promise<FlowEngine> => (await import('./flow-session.ts')).FlowEngine.load();
 

@@ -1,8 +1,8 @@
 // Completion codes of any exercise, each replayed by the lab that it is of.
-import { CrashLevelsEngine } from './crash-levels.ts';
-import { flowLevels } from './flow-levels.ts';
-import { LevelsEngine } from './levels.ts';
-import { ScheduleLevelsEngine } from './schedule-levels.ts';
+import { CrashLevelsEngine } from '../labs/crash-levels/crash-levels-client.ts';
+import { flowLevels } from '../labs/flow-levels/flow-levels.ts';
+import { LevelsEngine } from '../labs/levels/levels-client.ts';
+import { ScheduleLevelsEngine } from '../labs/schedule-levels/schedule-levels-client.ts';
 import source from 'core:flow';
 import initFlow, { FlowLevelsLab } from 'bindings/flow.js';
 import { compile } from './core.ts';

@@ -1,5 +1,5 @@
 // What a figure shows of a moment: all of it is the core's answer.
-import type { LabCommand } from '../engine/engine.ts';
+import type { LabCommand } from '../labs/lifecycle/lifecycle-client.ts';
 import type { Answer, GateRow, LabScreen, Move, NoteView, SideEffect, StateName, StepView, StoryView, Try, View } from '../engine/view.ts';
 import type { FigureName } from './figures.ts';
 

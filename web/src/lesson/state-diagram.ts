@@ -1,9 +1,9 @@
 // The lesson's live state diagram: the lab's diagram, with the few actions that reach all six states.
 import { html, type TemplateResult } from 'lit';
-import type { LabCommand } from '../engine/engine.ts';
 import type { LabScreen, Move } from '../engine/view.ts';
 import { diagram } from '../labs/lifecycle/diagram/diagram.ts';
 import { narrow } from '../labs/lifecycle/diagram/geometry.ts';
+import type { LabCommand } from '../labs/lifecycle/lifecycle-client.ts';
 import { resultOf } from '../labs/lifecycle/result.ts';
 import type { LabWords } from '../labs/lifecycle/texts.ts';
 import type { Text } from '../text/en.ts';

@@ -7,11 +7,11 @@ import { keepOffline } from './offline.ts';
 import { begin } from './page.ts';
 
 const verifiers: Record<ExerciseSet, () => Promise<Verifier>> = {
-  levels: async () => (await import('../engine/levels.ts')).LevelsEngine.load(),
-  'walls-levels': async () => (await import('../engine/walls-levels.ts')).WallsLevelsEngine.load(),
-  'crash-levels': async () => (await import('../engine/crash-levels.ts')).CrashLevelsEngine.load(),
-  'flow-levels': async () => new (await import('../engine/flow-judge.ts')).FlowJudge(),
-  'schedule-levels': async () => (await import('../engine/schedule-levels.ts')).ScheduleLevelsEngine.load(),
+  levels: async () => (await import('../labs/levels/levels-client.ts')).LevelsEngine.load(),
+  'walls-levels': async () => (await import('../labs/walls-levels/walls-levels-client.ts')).WallsLevelsEngine.load(),
+  'crash-levels': async () => (await import('../labs/crash-levels/crash-levels-client.ts')).CrashLevelsEngine.load(),
+  'flow-levels': async () => new (await import('../labs/flow-levels/flow-levels-client.ts')).FlowJudge(),
+  'schedule-levels': async () => (await import('../labs/schedule-levels/schedule-levels-client.ts')).ScheduleLevelsEngine.load(),
 };
 
 const renderOverview = overviewRenderer((set) => verifiers[set]());

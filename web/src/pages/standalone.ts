@@ -1,8 +1,8 @@
 // The single file with labs and lesson: its address says which of them is shown.
 import './place.ts';
 import './lesson.ts';
-import { CrashLevelsEngine } from '../engine/crash-levels.ts';
-import { LevelsEngine } from '../engine/levels.ts';
+import { CrashLevelsEngine } from '../labs/crash-levels/crash-levels-client.ts';
+import { LevelsEngine } from '../labs/levels/levels-client.ts';
 import { overviewRenderer } from '../site/overview.ts';
 import { inFile } from './addresses.ts';
 import { begin } from './page.ts';

@@ -1,7 +1,7 @@
 // The tour "Why each gate exists": the learner reads the evidence, holds or redrives, and sees what follows without and with the gate.
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { LifecycleEngine } from '../engine/engine.ts';
+import { LifecycleEngine } from '../labs/lifecycle/lifecycle-client.ts';
 import type { LabScreen, Transition } from '../engine/view.ts';
 import { diagram } from '../labs/lifecycle/diagram/diagram.ts';
 import { narrow, wide } from '../labs/lifecycle/diagram/geometry.ts';

@@ -1,8 +1,8 @@
 // Leads what was pasted: asks the core about each thing that a person does, and keeps the answer for the screen.
 //
 // What is stated has effect on one export only. For another one it is laid aside until a person says that it holds there, too.
-import { Bench } from '../../engine/bench.ts';
-import type { Row } from '../../engine/bench-worker.ts';
+import { Bench } from './bench-client.ts';
+import type { Row } from './bench-worker.ts';
 import type { Decision, Format, Letter, Record, Said, Sending, Sorted, Statement, Summary } from '../../engine/types/intake.ts';
 import type { Gate } from '../../engine/view.ts';
 import { NotLoaded } from '../../engine/remote.ts';

@@ -3,7 +3,7 @@
 // Of a body they contain only the operation's name. Personal data and secrets are hidden unless a person wants them.
 import { html, type TemplateResult } from 'lit';
 import { names } from './systems.ts';
-import type { Row } from '../../engine/bench-worker.ts';
+import type { Row } from './bench-worker.ts';
 import type { Decision, Record } from '../../engine/types/intake.ts';
 import { type Copied, toldCopied } from '../../parts/clipboard.ts';
 import { checkbox } from '../../parts/controls.ts';

@@ -3,7 +3,7 @@
 // The diagram's link is the only record of the rules, so the switches, the verdict and the diagram cannot disagree.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { LifecycleEngine } from '../../engine/engine.ts';
+import { LifecycleEngine } from '../lifecycle/lifecycle-client.ts';
 import type { Report, Run } from '../../engine/report.ts';
 import { type Fault, tell } from '../../lab.ts';
 import { labHeading } from '../../shell/heading.ts';

@@ -1,10 +1,10 @@
 // Runs the model checker's worker: first the chosen rules, then the rows of the gate table that are still missing.
 import type { ReactiveController } from 'lit';
-import type { CheckReply } from '../../engine/check-worker.ts';
-import { Checker } from '../../engine/checker.ts';
 import type { Progress, Report } from '../../engine/report.ts';
 import { tell } from '../../lab.ts';
 import type { LabShell } from '../../shell/lab-shell.ts';
+import { Checker } from './check-client.ts';
+import type { CheckReply } from './check-worker.ts';
 import { experiments, type RuleChoice, written } from './rules.ts';
 
 export class Search implements ReactiveController {

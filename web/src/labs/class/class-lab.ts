@@ -4,7 +4,7 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import { ClassEngine, type Tally } from '../../engine/class.ts';
+import { ClassEngine, type Tally } from './class-client.ts';
 import type { Move } from '../../engine/view.ts';
 import { type Copied, copy, toldCopied } from '../../parts/clipboard.ts';
 import { checkbox } from '../../parts/controls.ts';

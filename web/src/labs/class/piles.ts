@@ -1,6 +1,6 @@
 // The answers of a class as one picture: a pile for each place where somebody sees the message end.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Tally } from '../../engine/class.ts';
+import type { Tally } from './class-client.ts';
 import type { ToolsText } from '../../text/tools.ts';
 import { optionsOf } from '../lifecycle/options.ts';
 import type { ClassText } from './texts.ts';

@@ -1,7 +1,7 @@
 // What a pupil opens: the moment, one move, and after the prediction a code for the teacher.
 import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import type { ClassEngine } from '../../engine/class.ts';
+import type { ClassEngine } from './class-client.ts';
 import type { Move, ProspectView } from '../../engine/view.ts';
 import type { Step } from '../../lab.ts';
 import { type Copied, copy, toldCopied } from '../../parts/clipboard.ts';

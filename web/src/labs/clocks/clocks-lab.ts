@@ -2,14 +2,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { Playback } from '../../controllers/playback.ts';
-import { beforeAccident, ClocksEngine, fresh } from '../../engine/clocks.ts';
+import { beforeAccident, ClocksEngine, fresh } from './clocks-client.ts';
 import type { Refused } from '../../engine/refused.ts';
 import type { Answer, ClocksView, Duration, Fate, PathStepView, Policy, Row, ScreenView } from '../../engine/types/clocks.ts';
 import type { Announcement } from '../../parts/answer.ts';
 import { checkbox } from '../../parts/controls.ts';
 import { nextPresses } from '../../parts/first-view.ts';
 import { fold } from '../../parts/fold.ts';
-import { SteppedElement } from '../../parts/stepped-element.ts';
+import { SteppedElement } from '../../shell/stepped-element.ts';
 import { type ClocksText, clocksTexts } from './texts.ts';
 import { besidePanel } from './beside-panel.ts';
 import type { Turning } from './dial.ts';

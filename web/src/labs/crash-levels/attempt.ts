@@ -1,6 +1,6 @@
 // One try of a level of the crash points: what was done, which consumer was chosen and why, and the core's judgement of that.
-import type { CrashLevelsEngine } from '../../engine/crash-levels.ts';
-import type { CrashGrade, CrashLevel } from '../../engine/crash-levels-view.ts';
+import type { CrashLevelsEngine } from './crash-levels-client.ts';
+import type { CrashGrade, CrashLevel } from './crash-levels-view.ts';
 import type { Named } from '../../engine/level-files.ts';
 import type { Step } from '../../lab.ts';
 

@@ -2,8 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import { CrashLevelsEngine, crashLevels } from '../../engine/crash-levels.ts';
-import type { CrashLevel } from '../../engine/crash-levels-view.ts';
+import { CrashLevelsEngine, crashLevels } from './crash-levels-client.ts';
+import type { CrashLevel } from './crash-levels-view.ts';
 import type { Named } from '../../engine/level-files.ts';
 import type { Step } from '../../lab.ts';
 import { type Levels, LevelsElement, type Standing } from '../../parts/levels-element.ts';

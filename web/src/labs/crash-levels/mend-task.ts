@@ -1,7 +1,7 @@
 // Putting a consumer right: what the world may do, why it holds, every run tried, and the shortest run to each bad end.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { CrashLevel } from '../../engine/crash-levels-view.ts';
+import type { CrashLevel } from './crash-levels-view.ts';
 import { agents } from '../../engine/types/delivery.ts';
 import { crashLevelsTexts } from './texts.ts';
 import { type DeliveryText, deliveryTexts } from '../delivery/texts.ts';

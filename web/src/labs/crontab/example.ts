@@ -1,6 +1,6 @@
 // The crontab that stands there first: four jobs at two in the night, each of them for forty minutes.
-import { nameOf } from '../../engine/demand.ts';
-import type { Known } from '../../engine/crontab-look.ts';
+import { nameOf } from './demand.ts';
+import type { Known } from './crontab-look.ts';
 
 const commands = ['/opt/shop/settlement', '/opt/shop/backup', '/opt/shop/reindex-search', '/opt/shop/clean-logs'];
 

@@ -1,5 +1,5 @@
 // A hand on a bar of the picture: it takes a job, moves it by pointer or by keys, and lets it go.
-import type { HeldWeek } from '../../engine/crontab-hand.ts';
+import type { HeldWeek } from './crontab-hand.ts';
 import type { Taken } from './picture-panel.ts';
 
 /** A pointer moves a job by so many minutes at a time, where the picture is wide enough for no less. */

@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { EntryView } from '../../engine/types/crontab.ts';
-import type { Known, Looked } from '../../engine/crontab-look.ts';
+import type { Known, Looked } from './crontab-look.ts';
 import type { CrontabText } from './texts.ts';
 import { commandOf, isCut, type Format } from './format.ts';
 

@@ -1,7 +1,7 @@
 // Who meets in the worst minute of a day: the load around it, and under it each job's run, which a hand moves.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
-import type { HeldWeek } from '../../engine/crontab-hand.ts';
-import type { Looked } from '../../engine/crontab-look.ts';
+import type { HeldWeek } from './crontab-hand.ts';
+import type { Looked } from './crontab-look.ts';
 import type { EntryView, Lane, Run } from '../../engine/types/crontab.ts';
 import type { CrontabText } from './texts.ts';
 import { commandOf, type Format } from './format.ts';

@@ -1,8 +1,8 @@
 // Spreading: how high the load may be and how far a job may move, what that came to, and the crontab again to take away.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Refusal as CrontabRefusal } from '../../engine/types/crontab.ts';
-import type { HeldWeek } from '../../engine/crontab-hand.ts';
-import type { Looked, Looking, Spread } from '../../engine/crontab-look.ts';
+import type { HeldWeek } from './crontab-hand.ts';
+import type { Looked, Looking, Spread } from './crontab-look.ts';
 import { type Copied, toldCopied } from '../../parts/clipboard.ts';
 import { checkbox } from '../../parts/controls.ts';
 import type { CrontabText } from './texts.ts';

@@ -1,7 +1,7 @@
 // The load of every day of a week, one under the other; the clock by which it is counted, and whom its changes touch.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { Looked } from '../../engine/crontab-look.ts';
+import type { Looked } from './crontab-look.ts';
 import type { CrontabText } from './texts.ts';
 import { commandOf, type Format } from './format.ts';
 import { type Loads, strip } from './strip.ts';

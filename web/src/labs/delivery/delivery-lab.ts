@@ -3,7 +3,7 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import { CoreClient } from '../../controllers/core-client.ts';
 import { Predictions } from '../../controllers/predictions.ts';
-import { DeliveryEngine, fresh } from '../../engine/delivery.ts';
+import { DeliveryEngine, fresh } from './delivery-client.ts';
 import type { Cell, DeliveryView, MomentView, ProspectView, RunView, ScreenView, Step, StrategyName } from '../../engine/types/delivery.ts';
 import { isRefused, type Refused } from '../../engine/refused.ts';
 import { type LabElement, tell } from '../../lab.ts';

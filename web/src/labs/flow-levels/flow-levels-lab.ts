@@ -2,9 +2,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import { FlowJudge } from '../../engine/flow-judge.ts';
-import { flowLevels } from '../../engine/flow-levels.ts';
-import type { FlowGrade, FlowLevel } from '../../engine/flow-levels-view.ts';
+import { FlowJudge } from './flow-levels-client.ts';
+import { flowLevels } from './flow-levels.ts';
+import type { FlowGrade, FlowLevel } from './flow-levels-view.ts';
 import type { Named } from '../../engine/level-files.ts';
 import type { Fault, Step } from '../../lab.ts';
 import { type Levels, LevelsElement, type Standing } from '../../parts/levels-element.ts';

@@ -1,7 +1,7 @@
 // One series of every world over time as a chart, as a sentence and as a table; the time that was chosen stands across it.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { Run } from '../../engine/flow-answers.ts';
+import type { Run } from './flow-answers.ts';
 import { type FlowView, type Series, series } from '../../engine/types/flow.ts';
 import '../../parts/chart.ts';
 import type { Line } from '../../parts/chart.ts';

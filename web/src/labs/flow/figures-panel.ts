@@ -1,6 +1,6 @@
 // The figures of the worlds beside each other, and in words what differs.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Run } from '../../engine/flow-answers.ts';
+import type { Run } from './flow-answers.ts';
 import type { FlowView } from '../../engine/types/flow.ts';
 import type { FlowText } from './texts.ts';
 import { shownRows, type Value } from './figures.ts';

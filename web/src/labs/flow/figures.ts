@@ -1,5 +1,5 @@
 // The figures of a run as rows of a table, and those that a scene is about.
-import type { Run } from '../../engine/flow-answers.ts';
+import type { Run } from './flow-answers.ts';
 import type { FiguresView, Scene, Series } from '../../engine/types/flow.ts';
 import type { FlowText } from './texts.ts';
 

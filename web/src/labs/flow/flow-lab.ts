@@ -2,10 +2,10 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
-import { Flows, interventionText } from '../../engine/flow.ts';
-import type { InterventionRefusal, Run, Span, Track } from '../../engine/flow-answers.ts';
+import { Flows, interventionText } from './flow-client.ts';
+import type { InterventionRefusal, Run, Span, Track } from './flow-answers.ts';
 import type { Alarms, FlowView, InterventionName, Parameter, ParameterView, PictureView, Scene, SettingFaultView, Year } from '../../engine/types/flow.ts';
-import type { Growth, SceneAction } from '../../engine/flow-answers.ts';
+import type { Growth, SceneAction } from './flow-answers.ts';
 import { NotLoaded } from '../../engine/remote.ts';
 import type { Refused } from '../../engine/refused.ts';
 import { tell } from '../../lab.ts';

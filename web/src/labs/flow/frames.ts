@@ -1,5 +1,5 @@
 // A track read at any moment: what stands there, and what is on its way just before and after.
-import type { Track } from '../../engine/flow-answers.ts';
+import type { Track } from './flow-answers.ts';
 import type { Gauge, Stand } from '../../engine/types/flow.ts';
 
 /** The columns of the whole world, then three of each lane. */

@@ -2,7 +2,7 @@
 import { css, html, LitElement, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
-import type { Small, Track } from '../../engine/flow-answers.ts';
+import type { Small, Track } from './flow-answers.ts';
 import { type Scene, scenes } from '../../engine/types/flow.ts';
 import { base } from '../../parts/base.ts';
 import { controlStyles } from '../../parts/controls.ts';

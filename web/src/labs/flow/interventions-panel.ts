@@ -1,7 +1,7 @@
 // What a person does in the run: the interventions so far, and the next one at the time that is chosen.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { InterventionRefusal } from '../../engine/flow-answers.ts';
+import type { InterventionRefusal } from './flow-answers.ts';
 import type { FlowView, InterventionName, InterventionView } from '../../engine/types/flow.ts';
 import { button } from '../../parts/controls.ts';
 import type { FlowText } from './texts.ts';

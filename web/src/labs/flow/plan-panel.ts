@@ -1,7 +1,7 @@
 // Planning the number of partitions for years ahead: what is expected, and what the core says of it.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { FlowView, SettingFaultView, Year } from '../../engine/types/flow.ts';
-import type { Growth } from '../../engine/flow-answers.ts';
+import type { Growth } from './flow-answers.ts';
 import type { FlowText } from './texts.ts';
 import type { Units } from './units.ts';
 

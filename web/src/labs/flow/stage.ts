@@ -1,7 +1,7 @@
 // What a scene shows at first sight: the same letters in worlds that differ in one thing, played, and one sentence of what came of it.
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import type { Span, Track } from '../../engine/flow-answers.ts';
+import type { Span, Track } from './flow-answers.ts';
 import type { FlowView, InterventionView } from '../../engine/types/flow.ts';
 import { download } from '../../parts/download.ts';
 import type { Language } from '../../text/language.ts';

@@ -1,5 +1,5 @@
 // The words of the flows in English.
-import type { InterventionRefusal } from '../../engine/flow-answers.ts';
+import type { InterventionRefusal } from './flow-answers.ts';
 import type { Cause, Choice, Gauge, InterventionName, Parameter, Scene, Series, SettingProblem, Stand, TwinName, Unit } from '../../engine/types/flow.ts';
 import type { Units } from './units.ts';
 

@@ -1,5 +1,5 @@
 // One try of a level: what was done, predicted, written and switched in it, and the core's judgement of that.
-import { home, type Level, type LevelsEngine, type NamedLevel, type NoteForm } from '../../engine/levels.ts';
+import { home, type Level, type LevelsEngine, type NamedLevel, type NoteForm } from './levels-client.ts';
 import type { Grade, GradeView } from '../../engine/types/levels.ts';
 import type { ProspectView } from '../../engine/view.ts';
 import type { Step } from '../../lab.ts';

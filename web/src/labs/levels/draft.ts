@@ -1,5 +1,5 @@
 // The HOLD note that a learner has begun in a level, kept field by field with the evidence that was ticked.
-import type { NoteForm } from '../../engine/levels.ts';
+import type { NoteForm } from './levels-client.ts';
 import { type Changes, keepInMemory, keepTexts, keptTexts } from '../../parts/kept-texts.ts';
 import { emptyNote } from './note-form.ts';
 

@@ -1,7 +1,8 @@
 // What an exercise shows in the lab: its controls and the state that it asks for.
-import type { Level } from '../../engine/levels.ts';
+
 import type { StateName } from '../../engine/view.ts';
 import type { LabControl } from '../lifecycle/allowed.ts';
+import type { Level } from './levels-client.ts';
 
 /** The state that the exercise must end in, or `HOLD`; without the reason. */
 const outcome = ({ goal }: Level): string | undefined => goal.find((one) => typeof one === 'object' && 'ends' in one)?.ends.split(':')[0];

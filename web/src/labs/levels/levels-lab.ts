@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import { type Level, LevelsEngine, levels, type NamedLevel, type NoteForm } from '../../engine/levels.ts';
+import { type Level, LevelsEngine, levels, type NamedLevel, type NoteForm } from './levels-client.ts';
 import type { Grade } from '../../engine/types/levels.ts';
 import type { Fault, Step } from '../../lab.ts';
 import type { Rest } from '../../parts/level.ts';

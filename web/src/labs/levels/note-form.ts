@@ -1,7 +1,7 @@
 // The note of a HOLD, one field at a time beside the record; the checklist says which are right, and leads to each.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { NoteForm } from '../../engine/levels.ts';
+import type { NoteForm } from './levels-client.ts';
 import type { Grade, RubricName } from '../../engine/types/levels.ts';
 import type { HoldReason } from '../../engine/view.ts';
 import type { Text } from '../../text/en.ts';

@@ -1,7 +1,7 @@
 // Foretelling a trace: each move is asked before it is shown, and a wrong answer is explained before the next one.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { LifecycleEngine } from '../../engine/engine.ts';
-import { home, type Level } from '../../engine/levels.ts';
+import type { LifecycleEngine } from '../lifecycle/lifecycle-client.ts';
+import { home, type Level } from './levels-client.ts';
 import type { Action, Answer, Move, ProspectView } from '../../engine/view.ts';
 import type { Text } from '../../text/en.ts';
 import type { LevelsText } from '../../text/levels.ts';

@@ -2,7 +2,7 @@
 import { html, noChange, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { FocusReturn } from '../../controllers/focus-return.ts';
-import { LifecycleEngine } from '../../engine/engine.ts';
+import { LifecycleEngine } from './lifecycle-client.ts';
 import type { LabScreen, Move, StateName } from '../../engine/view.ts';
 import { command } from '../../parts/keys.ts';
 import { segments } from '../../parts/segments.ts';

@@ -4,12 +4,12 @@
 import { CoreClient } from '../../controllers/core-client.ts';
 import { NoteDraft } from '../../controllers/note-draft.ts';
 import { Predictions } from '../../controllers/predictions.ts';
-import type { LabCommand, LifecycleEngine } from '../../engine/engine.ts';
 import { isRefused, type Refused } from '../../engine/refused.ts';
 import type { Action, CompareView, LabScreen, Move, NoteView, ProspectView } from '../../engine/view.ts';
 import { tell } from '../../lab.ts';
 import type { LabShell } from '../../shell/lab-shell.ts';
 import { type Draft, type LifecycleDesk, lifecycleDesk } from './drafts.ts';
+import type { LabCommand, LifecycleEngine } from './lifecycle-client.ts';
 import { type LinkOptions, optionsIn, withOptions, writeOptions } from './link-options.ts';
 import type { Last } from './result.ts';
 

@@ -3,7 +3,7 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { CoreClient } from '../../controllers/core-client.ts';
-import { PeriodicEngine } from '../../engine/periodic.ts';
+import { PeriodicEngine } from './periodic-client.ts';
 import { type Parameter, type ParameterView, type PeriodicView, type Scene, scenes } from '../../engine/types/periodic.ts';
 import { isRefused, type Refused } from '../../engine/refused.ts';
 import { tell } from '../../lab.ts';

@@ -1,7 +1,7 @@
 // The agent refunded twice: a story of five moments, and the question of when somebody should have decided.
 import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { DeliveryEngine } from '../../engine/delivery.ts';
+import { DeliveryEngine } from '../delivery/delivery-client.ts';
 import type { Ledger } from '../../engine/types/delivery.ts';
 import { tell } from '../../lab.ts';
 import type { Text } from '../../text/en.ts';

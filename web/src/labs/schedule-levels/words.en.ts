@@ -1,5 +1,5 @@
 // The words of the levels of timers, clocks and workflows in English.
-import type { End } from '../../engine/schedule-levels-view.ts';
+import type { End } from './schedule-levels-view.ts';
 import { counted } from '../../text/counted.ts';
 
 export const words = {

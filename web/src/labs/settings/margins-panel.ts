@@ -1,7 +1,7 @@
 // How much it takes until harm is done, also where nothing was found; and the bounds, which can be moved.
 import { css, html, type TemplateResult } from 'lit';
 import type { Margins } from '../../engine/types/settings.ts';
-import type { Limits } from '../../engine/settings-worker.ts';
+import type { Limits } from './settings-worker.ts';
 import type { Format } from './format.ts';
 import type { SettingsText } from './texts.ts';
 

@@ -3,8 +3,8 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import { LatestAnswer } from '../../controllers/latest-answer.ts';
 import { Playback } from '../../controllers/playback.ts';
-import { Settings } from '../../engine/settings.ts';
-import type { Limits } from '../../engine/settings-worker.ts';
+import { Settings } from './settings-client.ts';
+import type { Limits } from './settings-worker.ts';
 import type { Finding, Hearing, Mend, Refusal, Report, Turn } from '../../engine/types/settings.ts';
 import { tell } from '../../lab.ts';
 import type { LabName } from '../../labs.ts';

@@ -2,8 +2,8 @@
 import { css, html, LitElement, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
-import { BulkRuns } from '../../engine/bulk.ts';
-import type { Progress } from '../../engine/bulk-worker.ts';
+import { BulkRuns } from './bulk-client.ts';
+import type { Progress } from './bulk-worker.ts';
 import type { Kind as StoreKind, Tally } from '../../engine/types/bulk.ts';
 import type { Language } from '../../text/language.ts';
 import { timersTexts } from './texts.ts';

@@ -1,5 +1,5 @@
 // The words of the levels of the three walls in English.
-import type { WallsKind } from '../../engine/walls-levels-view.ts';
+import type { WallsKind } from './walls-levels-view.ts';
 
 export const words = {
   passes: (wall: string) => `The message passes check ${wall}.`,

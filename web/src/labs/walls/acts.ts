@@ -1,5 +1,5 @@
 // How the lab begins: one letter, wall by wall, with one thing to do in each act. After the last one the learner leads it.
-import type { WallsEngine } from '../../engine/walls.ts';
+import type { WallsEngine } from './walls-client.ts';
 import type { WallsScreen } from '../../engine/types/walls.ts';
 
 export type Act = 'rest' | 'passed' | 'moved' | 'held' | 'off' | 'slipped' | 'free';

@@ -1,5 +1,5 @@
 // The picture of the walls on its canvas: it takes what the core says, flies the letter, turns by hand, and places the words.
-import { type Stage, stageOn } from '../../engine/stage.ts';
+import { type Stage, stageOn } from './stage-client.ts';
 import type { CrossingView } from '../../engine/types/flow.ts';
 import type { HoldReason } from '../../engine/types/lifecycle.ts';
 import { type Lane, lanes, type LivesView, type SpotView, type WallsScreen } from '../../engine/types/walls.ts';

@@ -6,7 +6,7 @@ import { isRefused, type Refused } from '../../engine/refused.ts';
 import type { CrossingView } from '../../engine/types/flow.ts';
 import type { Checkpoint, Gate } from '../../engine/types/lifecycle.ts';
 import { type Deed, lanes, type LivesView, type WallsScreen } from '../../engine/types/walls.ts';
-import { BEGINNING, WallsEngine } from '../../engine/walls.ts';
+import { BEGINNING, WallsEngine } from './walls-client.ts';
 import { tell } from '../../lab.ts';
 import type { Announcement } from '../../parts/answer.ts';
 import { historyLine } from '../../parts/timeline.ts';
@@ -101,7 +101,7 @@ export class WallsLabElement extends LabShell {
 
   protected override async bootRest(): Promise<void> {
     this.hasPicture = await this.#scene.load();
-    if (this.hasPicture && !this.compact) this.#ask = await (await import('../../engine/crossing.ts')).crossing();
+    if (this.hasPicture && !this.compact) this.#ask = await (await import('./crossing-client.ts')).crossing();
     this.#isReady = true;
   }
 

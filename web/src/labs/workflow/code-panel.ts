@@ -1,6 +1,6 @@
 // The variant's code with the lines at which its workers stand, and what the variant takes.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Compared } from '../../engine/workflow.ts';
+import type { Compared } from './workflow-client.ts';
 import type { Need, WorkflowView } from '../../engine/types/workflow.ts';
 import type { WorkflowText } from './texts.ts';
 

@@ -1,6 +1,6 @@
 // The figure that compares the variants: every place at which a worker can die, and the worst that each fault comes to.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Compared } from '../../engine/workflow.ts';
+import type { Compared } from './workflow-client.ts';
 import type { Cell, Point, VariantName, Verdict } from '../../engine/types/workflow.ts';
 import type { WorkflowText } from './texts.ts';
 import { signs, stepNumber, tones } from './wording.ts';

@@ -1,0 +1,192 @@
+// What the flow worker answers. A run works in slices, so that a stop, a hold or a newer question is heard between two of them.
+//
+// All worlds run in one worker, a slice of each in turn, so that they end together. A newer run ends the present one.
+import { FlowLab, FlowTrack } from 'bindings/flow.js';
+import { type Alarms, type Catalogue, type FiguresView, type FlowView, type Gauge, type PictureView, type Refusal, type Scene, series, type SettingFaultView, type TrackView, type Year } from '../../engine/types/flow.ts';
+import { pause } from '../../engine/pause.ts';
+import { isRefused, type Refused } from '../../engine/refused.ts';
+
+/** What is done with a scene. */
+export type SceneAction =
+  | { begin: string }
+  | { set: [code: string, number: string] }
+  | { seed: string }
+  | { read: string }
+  | { take: string }
+  | { go: 'back' | 'forward' }
+  | { open: string };
+
+/** What a page asks. */
+export type Question = { id: number } & (
+  | { ask: 'catalogue' }
+  | { ask: 'do'; action: SceneAction }
+  | { ask: 'run'; isAlone: boolean }
+  | { ask: 'stop' }
+  | { ask: 'hold'; isHeld: boolean }
+  | { ask: 'picture'; world: number; at: number }
+  | { ask: 'span' }
+  | { ask: 'calm'; world: number; after: number }
+  | { ask: 'tracks'; worlds: number[]; span: Span }
+  | { ask: 'small'; scene: Scene }
+  | { ask: 'alarms'; isAge: boolean; threshold: string }
+  | { ask: 'plan'; growth: Growth }
+);
+
+/** What is expected of the traffic, as it was typed. */
+export type Growth = [rate: string, growth: string, service: string, hotShare: string];
+
+/** Why an intervention is refused; the last is said of what no link could write. */
+export type InterventionRefusal = Refusal | 'not_a_turn';
+
+/** A stretch of time, in milliseconds. */
+export type Span = [from: number, until: number];
+
+/** What moved in a world between two moments. */
+export interface Track {
+  view: TrackView;
+  /** The columns one after the other, each as long as there are frames. */
+  columns: Uint32Array;
+}
+
+/** A scene as it is shipped, small: each of its compared worlds, and what the whole run came to. */
+export type Small = (Track & { result: [Gauge, number] })[];
+
+/** What a world's run has shown. */
+export interface Run {
+  figures: FiguresView;
+  series: Uint32Array[];
+  partitions: Uint32Array[];
+}
+
+/** The scene after something was done, or why it was not. */
+export interface Stand {
+  view: FlowView;
+  link: string;
+  fault: SettingFaultView | null;
+  refusal: InterventionRefusal | null;
+  /** The code of a link that says nothing. */
+  badLink: Pick<Refused, 'code' | 'detail'> | null;
+}
+
+/** How far a run is, told without being asked: parts of a hundred. */
+export interface Progress {
+  percent: number;
+}
+
+/** Events between two looks at the messages that came. */
+const SHARE = 150_000;
+
+let latestRun = 0;
+let latestTracks = 0;
+let isHeld = false;
+
+function stand(lab: FlowLab, failed: Partial<Stand> = {}): Stand {
+  return { view: lab.view() as FlowView, link: lab.link(''), fault: null, refusal: null, badLink: null, ...failed };
+}
+
+function act(lab: FlowLab, action: SceneAction): Stand {
+  try {
+    if ('begin' in action) lab.begin(action.begin);
+    else if ('set' in action) return stand(lab, { fault: lab.set(...action.set) as SettingFaultView | null });
+    else if ('seed' in action) return stand(lab, { fault: lab.set_seed(action.seed) as SettingFaultView | null });
+    else if ('read' in action) return stand(lab, { fault: lab.read(action.read) as SettingFaultView | null });
+    else if ('take' in action) return stand(lab, { refusal: lab.take(action.take) as InterventionRefusal | null });
+    else if ('open' in action) lab.open(action.open);
+    else if (action.go === 'back') lab.back();
+    else lab.forward();
+    return stand(lab);
+  } catch (error) {
+    if (!isRefused(error)) throw error;
+    return stand(lab, 'take' in action ? { refusal: 'not_a_turn' } : { badLink: { code: error.code, detail: error.detail } });
+  }
+}
+
+function shown(lab: FlowLab, world: number): Run {
+  const partitions: Uint32Array[] = [];
+  for (let at = 0; ; at++) {
+    const unread = lab.partition(world, at);
+    if (unread.length === 0) break;
+    partitions.push(unread);
+  }
+  return { figures: lab.figures(world) as FiguresView, series: series.map((_, at) => lab.series(world, at)), partitions };
+}
+
+/** Runs every world, a share of each in turn, so that all are as far; null when a newer question came. */
+async function run(lab: FlowLab, id: number, isAlone: boolean): Promise<Run[] | null> {
+  latestRun = id;
+  isHeld = false;
+  const worlds = [...Array(lab.prepare(isAlone)).keys()];
+  const { length } = lab.figures(0) as FiguresView;
+  const open = new Set(worlds);
+  while (open.size > 0) {
+    for (const world of open) if (lab.run(world, SHARE)) open.delete(world);
+    const done = worlds.map((world) => lab.now(world)).reduce((all, now) => all + now, 0);
+    postMessage({ percent: Math.floor((done * 100_000) / (length * worlds.length)) } satisfies Progress);
+    do await pause();
+    while (isHeld && latestRun === id);
+    // What was stopped is shown as far as it went.
+    if (latestRun === -id) break;
+    if (latestRun !== id) return null;
+  }
+  return worlds.map((world) => shown(lab, world));
+}
+
+const tracked = (track: FlowTrack): Track => ({ view: track.view() as TrackView, columns: track.columns() });
+
+/** Lets something go on slice by slice until it is over; false when it is not wanted any more. */
+async function whole(goOn: () => boolean, isWanted: () => boolean): Promise<boolean> {
+  while (!goOn()) {
+    await pause();
+    if (!isWanted()) return false;
+  }
+  return true;
+}
+
+/** Follows some worlds over the same stretch of time; null when newer tracks were asked for, or the scene is another. */
+async function follow(lab: FlowLab, id: number, worlds: number[], [from, until]: Span): Promise<Track[] | null> {
+  latestTracks = id;
+  const tracks: Track[] = [];
+  for (const world of worlds) {
+    const track = lab.track(world, from, until);
+    const isWhole = await whole(() => track.go_on(SHARE), () => latestTracks === id);
+    if (isWhole) tracks.push(tracked(track));
+    track.free();
+    if (!isWhole) return null;
+  }
+  return tracks;
+}
+
+async function small(scene: Scene): Promise<Small> {
+  const all: Small = [];
+  for (;;) {
+    const track = FlowTrack.shipped(scene, all.length);
+    if (!track) return all;
+    const isWanted = () => true;
+    await whole(() => track.go_on(SHARE), isWanted);
+    const shown = tracked(track);
+    await whole(() => track.end(SHARE), isWanted);
+    all.push({ ...shown, result: track.result() as [Gauge, number] });
+    track.free();
+  }
+}
+
+/** Answers a question of a lab. */
+export function answerOfFlow(question: Question, lab: FlowLab): unknown {
+  if (question.ask === 'catalogue') return FlowLab.catalogue() as Catalogue;
+  if (question.ask === 'run') return run(lab, question.id, question.isAlone);
+  if (question.ask === 'picture') return lab.picture(question.world, question.at) as PictureView;
+  if (question.ask === 'span') return [...lab.span()] as Span;
+  if (question.ask === 'calm') return lab.calm_after(question.world, question.after);
+  if (question.ask === 'tracks') return follow(lab, question.id, question.worlds, question.span);
+  if (question.ask === 'small') return small(question.scene);
+  if (question.ask === 'alarms') return lab.alarms(question.isAge, question.threshold) as Alarms[] | null;
+  if (question.ask === 'plan') return FlowLab.plan(...question.growth) as Year[] | SettingFaultView;
+  if (question.ask === 'do') {
+    latestRun = 0;
+    latestTracks = 0;
+    return act(lab, question.action);
+  }
+  if (question.ask === 'hold') isHeld = question.isHeld;
+  else latestRun = -latestRun;
+  return null;
+}

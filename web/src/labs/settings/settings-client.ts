@@ -1,0 +1,15 @@
+// The page's client of the settings worker.
+import workerUrl from 'core:settings/settings-worker';
+import type { Judged, Judging, Question } from './settings-worker.ts';
+import { Remote } from '../../engine/remote.ts';
+
+export class Settings extends Remote<Question> {
+  constructor() {
+    super(workerUrl);
+  }
+
+  /** Reads settings, and searches for every harm within the limits. */
+  judge(judging: Judging): Promise<Judged> {
+    return this.ask(judging) as Promise<Judged>;
+  }
+}

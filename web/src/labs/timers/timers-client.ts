@@ -1,0 +1,64 @@
+// The page's client of the timers lab: a session, the matrix, the cost of a claim, and the memory of a store.
+import source from 'core:timers';
+import initTimers, { BulkLab, TimersLab } from 'bindings/timers.js';
+import { compile } from '../../engine/core.ts';
+import { SteppedEngine } from '../../engine/stepped.ts';
+import type { Kind as StoreKind } from '../../engine/types/bulk.ts';
+import type { IndexVisits, Line, ScreenView, VariantRow } from '../../engine/types/timers.ts';
+
+/** The link to a variant before anything was done. */
+export const startOf = (variant: string): string => `1.timers....${variant}`;
+
+/** The class of a session; where levels are played, it tries no other runs and counts no visits. */
+type Core = (new () => TimersLab) & Partial<typeof TimersLab>;
+
+export class TimersEngine extends SteppedEngine<ScreenView, TimersLab> {
+  readonly #core: Core;
+  readonly #lines = new Map<string, Line[]>();
+
+  /** A session in a module that has these classes. */
+  constructor(core: Core) {
+    super(new core());
+    this.#core = core;
+  }
+
+  static async load(): Promise<TimersEngine> {
+    await compile(initTimers, source);
+    return new TimersEngine(TimersLab);
+  }
+
+  /** What is fair, to the end; null when nothing was left. */
+  finish(): ScreenView | null {
+    return this.lab.finish() as ScreenView | null;
+  }
+
+  /** Does one action, as a link writes it, and lets everything go on for a while. */
+  aftermath(action: string): ScreenView {
+    return this.lab.aftermath(action) as ScreenView;
+  }
+
+  matrix(): VariantRow[] {
+    return (this.#core.matrix?.() ?? []) as VariantRow[];
+  }
+
+  /** The queries of a variant, whichever is led here; throws {@link Refused} when there is none of this name. */
+  lines(variant: string): Line[] {
+    const known = this.#lines.get(variant);
+    if (known) return known;
+    const lab = new this.#core();
+    const { lines } = (lab.open(startOf(variant)) as ScreenView).view;
+    lab.free();
+    this.#lines.set(variant, lines);
+    return lines;
+  }
+
+  /** What successive claims visit, of each index; throws {@link Refused} when one of the counts is no number. */
+  visits(due: string, batch: string, workers: string): IndexVisits[] {
+    return (this.#core.visits?.(due, batch, workers) ?? []) as IndexVisits[];
+  }
+
+  /** The memory that each store takes for so many timers, in bytes. */
+  bytesFor(timers: string): [StoreKind, number][] {
+    return BulkLab.bytes_for(timers) as [StoreKind, number][];
+  }
+}
