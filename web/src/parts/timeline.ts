@@ -8,9 +8,6 @@ export const timelineStyles = css`
     display: grid;
     gap: 0.4rem;
   }
-  .timeline .buttons .note {
-    flex: 1 1 14rem;
-  }
   .timeline.history {
     grid-template-columns: auto minmax(0, 1fr);
   }
@@ -106,15 +103,11 @@ export interface Travel {
   compare(number: number): void;
 }
 
-/** The history with its own Undo and Redo, for a lab without a control bar. */
+/** The history of a lab. Undo is in the control bar. */
 export const timeline = (moments: Moment[], travel: Travel, text: Text): TemplateResult =>
-  html`<section class="card timeline" aria-label=${text.timeline.title}>
-    <div class="buttons">
-      <button @click=${() => travel.back()}>${text.timeline.back}</button>
-      <button @click=${() => travel.forward()}>${text.timeline.forward}</button>
-      <p class="note">${text.timeline.lead}</p>
-    </div>
-    ${historyLine(moments, travel, text)}
+  html`<section class="timeline history" aria-label=${text.timeline.title}>
+    <span class="note" aria-hidden="true">${text.timeline.title}</span>
+    <div>${historyLine(moments, travel, text)}</div>
   </section>`;
 
 /** The steps of the current branch, and the other branches below them. */
@@ -136,7 +129,7 @@ export function historyLine(moments: Moment[], travel: Travel, { timeline: words
     <button
       tabindex=${tabIndex}
       aria-current=${moment.place === 'here' ? 'step' : nothing}
-      aria-label=${words.moment(moment.step, moment.code)}
+      aria-label=${moment.code ? words.moment(moment.step, moment.code) : nothing}
       title=${moment.code}
       @click=${() => travel.jump(moment.number)}
     >

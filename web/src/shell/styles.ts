@@ -6,5 +6,6 @@ import { controlStyles } from '../parts/controls.ts';
 import { controlBarStyles } from './control-bar.ts';
 import { dockStyles } from './dock.ts';
 import { headingStyles } from './heading.ts';
+import { takeawayStyles } from './takeaway.ts';
 
-export const shellStyles: CSSResult[] = [base, controlStyles, answerStyles, headingStyles, controlBarStyles, dockStyles];
+export const shellStyles: CSSResult[] = [base, controlStyles, answerStyles, headingStyles, controlBarStyles, dockStyles, takeawayStyles];

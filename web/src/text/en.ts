@@ -70,6 +70,7 @@ export const en = {
     title: 'Actions',
     tick: 'Clock +1',
     hold: 'Hold',
+    crash: 'Crash',
     play: 'Play',
     pause: 'Pause',
     step: 'Step',
@@ -78,6 +79,7 @@ export const en = {
     share: 'Share',
     close: 'Close',
   },
+  takeaway: { title: 'Takeaway', systems: 'In real systems' },
   answer: {
     title: 'Result',
     turned: (step: string) => `${step}.`,
@@ -124,7 +126,6 @@ export const en = {
   },
   timeline: {
     title: 'History',
-    lead: 'Branches are kept. Use the arrow keys to step through history.',
     back: 'Undo',
     forward: 'Redo',
     start: 'Start',

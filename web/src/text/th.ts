@@ -52,6 +52,7 @@ export const th: Text = {
     title: 'คำสั่ง',
     tick: 'เวลา +1',
     hold: 'Hold',
+    crash: 'จำลอง crash',
     play: 'เล่น',
     pause: 'หยุดชั่วคราว',
     step: 'ทีละขั้น',
@@ -60,6 +61,7 @@ export const th: Text = {
     share: 'แชร์',
     close: 'ปิด',
   },
+  takeaway: { title: 'สรุป', systems: 'ในระบบจริง' },
   answer: {
     title: 'ผลลัพธ์',
     turned: (step) => step,
@@ -106,7 +108,6 @@ export const th: Text = {
   },
   timeline: {
     title: 'ประวัติ',
-    lead: 'ทุกเส้นทางที่ลองจะถูกเก็บไว้ ใช้ปุ่มลูกศรเพื่อเลื่อนดูประวัติ',
     back: 'ย้อนกลับ',
     forward: 'ทำซ้ำ',
     start: 'เริ่มต้น',

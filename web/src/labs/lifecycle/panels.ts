@@ -8,7 +8,7 @@ import { keySheet } from '../../parts/dialog.ts';
 import { notePanel } from '../../parts/note.ts';
 import { questionPanel } from '../../parts/question.ts';
 import { sourcePanel } from '../../parts/source.ts';
-import { historyLine } from '../../parts/timeline.ts';
+import { timeline } from '../../parts/timeline.ts';
 import { twinPanel } from '../../parts/twin.ts';
 import type { ToolsText } from '../../text/tools.ts';
 import type { Allows } from './allowed.ts';
@@ -129,10 +129,7 @@ export function history({ screen, run, text, words, focusOn }: PanelContext): Te
       focusOn('.compare h2');
     },
   };
-  return html`<section class="timeline history" aria-label=${text.timeline.title}>
-      <span class="note" aria-hidden="true">${text.timeline.title}</span>
-      <div>${historyLine(steps, travel, text)}</div>
-    </section>
+  return html`${timeline(steps, travel, text)}
     ${run.compared ? comparePanel(comparisonOf(run.compared, screen.moments, text), () => run.compare(undefined), text) : nothing}`;
 }
 
