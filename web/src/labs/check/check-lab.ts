@@ -8,6 +8,7 @@ import type { Report, Run } from '../../engine/report.ts';
 import { type Fault, tell } from '../../lab.ts';
 import { labHeading } from '../../shell/heading.ts';
 import { LabShell } from '../../shell/lab-shell.ts';
+import { takeaway } from '../../shell/takeaway.ts';
 import '../lifecycle/lifecycle-lab.ts';
 import type { LifecycleLabElement } from '../lifecycle/lifecycle-lab.ts';
 import { otherViews } from '../lifecycle/views.ts';
@@ -156,6 +157,7 @@ export class CheckLabElement extends LabShell {
         <div slot="side" class="card">${gatesPanel(context)}${views}</div>
       </dlq-lab-lifecycle>
       <slot></slot>
+      ${compact ? nothing : takeaway(words.takeaway, text)}
       <div class="panels">${invariantsPanel(context)}${modelPanel(context)}</div>
       ${compact ? nothing : [tablePanel(context), transitionsPanel(context)]}`;
   }

@@ -6,6 +6,10 @@ export const words = {
   title: 'Model checker: is every gate needed?',
   setup: 'It tests safety rules (invariants) against every order of events. Turn a gate off to see what breaks.',
   hint: 'A counterexample is a run that violates an invariant. Turn off Approval to see one, then compare the two Age gates.',
+  takeaway: {
+    summary: 'A test covers the runs that you thought of. A model checker explores every run within its bounds and returns the shortest counterexample. It verifies the design, not your code.',
+    systems: { 'TLA+': 'TLC checks invariants and prints an error trace', Rust: 'Stateright checks models written as code', PostgreSQL: 'CHECK and UNIQUE constraints enforce invariants at run time' },
+  },
   redriveGates: 'Redrive gates',
   finalGates: 'Final gates',
   gate: (number: number, name: string) => `${number}. ${name}`,

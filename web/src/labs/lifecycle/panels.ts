@@ -10,6 +10,7 @@ import { questionPanel } from '../../parts/question.ts';
 import { sourcePanel } from '../../parts/source.ts';
 import { timeline } from '../../parts/timeline.ts';
 import { twinPanel } from '../../parts/twin.ts';
+import { takeaway } from '../../shell/takeaway.ts';
 import type { ToolsText } from '../../text/tools.ts';
 import type { Allows } from './allowed.ts';
 import { comparisonOf } from './comparison.ts';
@@ -173,7 +174,8 @@ export function toolbar(context: PanelContext, isExercise: boolean, views: unkno
     views,
   ];
   return html`<div class="buttons toolbar" role="group" aria-label=${text.tabs.title}>${isExercise ? [toggle('record'), toggle('words')] : all()}</div>
-    ${panel && panel !== 'note' ? html`<section class="card" aria-label=${text.tabs.names[panel]}>${panels[panel](context)}</section>` : nothing}`;
+    ${panel && panel !== 'note' ? html`<section class="card" aria-label=${text.tabs.names[panel]}>${panels[panel](context)}</section>` : nothing}
+    ${isExercise ? nothing : takeaway(text.lifecycleTakeaway, text)}`;
 }
 
 /** The decision note, which takes the place of the gate list. */
