@@ -16,28 +16,32 @@ const call = { en: callEn, th: callTh };
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
-testOf('refund')('the double refund is seen in four presses, and the moment to decide leads to the lab that stops it', async ({ page, opened }) => {
+testOf('refund')('a retry refunds twice, and once with an idempotency key', async ({ page, opened }) => {
   const words = refund.en;
   await opened();
-  const bank = page.getByRole('region', { name: words.bank });
-  const told = page.getByRole('status').first();
-  await expect(bank).toContainText(words.paid(0, 100));
-  for (const moment of moments.slice(1)) {
-    await press(page, words.next);
-    await expect(told).toHaveText(words.told[moment]);
-  }
-  await expect(bank).toContainText(words.paid(200, 100));
-  await press(page, words.next);
-  await expect(told).toHaveText(words.question);
+  const run = (variant: 'plain' | 'keyed') => page.getByRole('region', { name: words.variants[variant] });
+  await expect(run('plain')).toContainText(words.ledger(0, 100));
+  for (const label of [words.call, 'Crash', words.retry, words.addKey, words.call, 'Crash', words.retry]) await press(page, label);
+  await expect(run('plain')).toContainText(words.ledger(200, 100));
+  await expect(run('keyed')).toContainText(words.ledger(100, 100));
+  await expect(page.getByText(words.deduplicated)).toBeVisible();
+  await expect(page).toHaveURL(/s2~x~s3\.\.\.keyed/);
+  const link = new URL(page.url()).hash.slice(1);
+  await press(page, 'Reset');
+  await expect(run('plain')).toContainText(words.ledger(0, 100));
+  await expect(page).not.toHaveURL(/keyed/);
+  await turnTo(page, link);
+  await expect(page.getByText(words.deduplicated)).toBeVisible();
+  await page.getByText(words.fallback).click();
   for (const moment of moments) {
-    await press(page, words.names[moment]);
-    await expect(told).toHaveText(words.judged[moment]);
+    await press(page, words.options[moment]);
+    await expect(page.getByText(words.feedback[moment])).toBeVisible();
     await expect(page.getByRole('link', { name: words.hold })).toHaveCount(moment === DECISION ? 1 : 0);
   }
-  await press(page, words.names[DECISION]);
+  await press(page, words.options[DECISION]);
   expect(await page.getByRole('link', { name: words.hold }).getAttribute('href')).toContain('#1.lifecycle.');
   await speak(page, 'th');
-  await expect(told).toHaveText(refund.th.judged[DECISION]);
+  await expect(page.getByText(refund.th.feedback[DECISION])).toBeVisible();
 });
 
 test('a tool call has its own words, the steps of the message are done to it, and a link with its letter opens it', async ({ lab }) => {

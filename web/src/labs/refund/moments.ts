@@ -1,19 +1,28 @@
-// The moments of the story: what is seen in each, and where it lies in a run of the crash lab, from which its numbers come.
+// The steps of the refund, without and with an idempotency key. Each is a run of the delivery core, which computes the payments.
 
-/** A consumer that pays, and then marks the work as done: it dies between the two. */
-const RULES = 'call-then-commit_fpk_';
+/** Both consumers fetch, pay and then acknowledge. They crash between the last two. */
+const strategies = { plain: 'call-then-commit_fpk_', keyed: 'keyed-call-then-commit_fpk_' };
 
-export const moments = ['asked', 'called', 'anew', 'again', 'told'] as const;
+export type Variant = keyof typeof strategies;
+
+export const moments = ['asked', 'called', 'crashed', 'retried'] as const;
 
 export type Moment = (typeof moments)[number];
 
-/** The steps of the run up to each moment. */
-const steps: Record<Moment, string> = { asked: '', called: 's2', anew: 's2~x', again: 's2~x~s2', told: 's2~x~s3' };
+const actions: Record<Moment, string> = { asked: '', called: 's2', crashed: 's2~x', retried: 's2~x~s3' };
 
-export const runTo = (moment: Moment): string => `1.delivery.${steps[moment]}...${RULES}`;
+export interface Step {
+  variant: Variant;
+  moment: Moment;
+}
 
-/** The moment at which somebody should have decided: the call may go again, and nobody knows what it did. */
-export const DECISION: Moment = 'anew';
+export const runTo = ({ variant, moment }: Step): string => `1.delivery.${actions[moment]}...${strategies[variant]}`;
+
+/** The failure, then the fix. */
+export const steps: Step[] = (['plain', 'keyed'] as const).flatMap((variant) => moments.map((moment) => ({ variant, moment })));
+
+/** Where to hold a call that has no idempotency key: it is about to be retried, and its side effect is unknown. */
+export const DECISION: Moment = 'crashed';
 
 /** The same moment in the lifecycle lab: all gates but one pass. */
 export const HOLD = '1.lifecycle.c~s1-2~a~f~u..a';

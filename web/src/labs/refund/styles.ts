@@ -1,170 +1,190 @@
-// How the double refund looks: chat, agent and bank side by side, one below the other on a phone.
+// The refund's two sequence diagrams: side by side, or only the current one in a narrow column.
 import { css } from 'lit';
-import { base } from '../../parts/base.ts';
-import { controlStyles } from '../../parts/controls.ts';
+import { foldStyles } from '../../parts/fold.ts';
+import { shellStyles } from '../../shell/styles.ts';
 
-export const styles = [
-  base,
-  controlStyles,
-  css`
-    .told {
-      min-height: 4.2rem;
+const own = css`
+  .runs {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 1rem;
+  }
+  .card.run {
+    --edge: 2.4rem;
+    --agent: 40%;
+    padding-block: 0.6rem;
+  }
+  .run:not(.current) {
+    background: none;
+    border-style: dashed;
+  }
+  .actors {
+    position: relative;
+    height: 1.8rem;
+    margin: 0.4rem var(--edge) 0;
+  }
+  .actors b {
+    position: absolute;
+    width: calc(2 * var(--edge));
+    translate: -50% 0;
+    font-size: 0.85rem;
+    line-height: 1.8rem;
+    text-align: center;
+    background: var(--page);
+    outline: 1px solid var(--line-strong);
+    border-radius: 8px;
+  }
+  .actors b:nth-child(2) {
+    left: var(--agent);
+  }
+  .actors b:nth-child(3) {
+    left: 100%;
+  }
+  .sequence {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: minmax(2.3rem, auto);
+    margin: 0 var(--edge);
+    padding: 0 0 0.7rem;
+    list-style: none;
+    font-size: 0.9rem;
+    line-height: 1.35;
+    text-align: center;
+    border-inline: 1px solid var(--line-strong);
+    background: linear-gradient(var(--line-strong) 0 0) var(--agent) / 1px 100% no-repeat;
+  }
+  .later {
+    visibility: hidden;
+  }
+  .arrow {
+    position: relative;
+    align-self: end;
+    margin-left: var(--agent);
+    padding: 0 0.2rem 3px;
+    border-bottom: 2px solid;
+  }
+  :is(.customer-agent, .agent-customer) {
+    margin: 0 calc(100% - var(--agent)) 0 0;
+  }
+  .arrow::after {
+    content: '';
+    position: absolute;
+    inset: auto -1px -6px auto;
+    width: 10px;
+    height: 10px;
+    background: currentColor;
+    clip-path: polygon(0 0, 100% 50%, 0 100%);
+  }
+  :is(.bank-agent, .agent-customer) {
+    border-bottom-style: dashed;
+  }
+  :is(.bank-agent, .agent-customer)::after {
+    inset-inline: -1px auto;
+    rotate: 180deg;
+  }
+  .key {
+    display: inline-block;
+    padding-inline: 0.2rem;
+    font-weight: 700;
+    color: var(--pass);
+    background: var(--pass-soft);
+    border-radius: 4px;
+  }
+  .crash {
+    align-self: end;
+    margin-inline: 0.4rem calc(100% - 2 * var(--agent) + 0.4rem);
+    margin-top: 0.4rem;
+    padding-block: 0.15rem;
+    color: var(--held-ink);
+    background: var(--held-soft);
+    border: 1px solid var(--held);
+    border-radius: 8px;
+  }
+  .ledger {
+    display: flex;
+    gap: 0.3rem;
+    align-items: center;
+    min-height: 2.8rem;
+    margin: 0;
+    padding-inline: 0.6rem;
+    font-weight: 700;
+    border: 1px solid var(--line-strong);
+    border-radius: 10px;
+  }
+  .ledger :first-child {
+    flex: 1;
+  }
+  .run .bad {
+    font-weight: 700;
+    color: var(--held-ink);
+  }
+  .run .good {
+    font-weight: 700;
+    color: var(--pass);
+  }
+  .ledger.bad {
+    background: var(--held-soft);
+  }
+  .ledger.good {
+    background: var(--pass-soft);
+  }
+  .coin {
+    width: 1.8rem;
+    font-size: 0.75rem;
+    line-height: 1.8rem;
+    text-align: center;
+    color: var(--ink);
+    background: var(--card);
+    border: 4px solid var(--coin);
+    border-radius: 50%;
+  }
+  .question p {
+    margin: 0;
+  }
+  .question [aria-pressed='true'] {
+    color: var(--on-strong);
+    background: var(--strong);
+  }
+  .question a {
+    align-content: center;
+    min-height: 44px;
+    margin-inline-end: 1rem;
+    color: var(--hand);
+  }
+  @container (width < 700px) {
+    .runs {
+      grid-template-columns: minmax(0, 1fr);
     }
-    .told p {
-      margin: 0;
-      max-width: 60ch;
-      font-size: clamp(1.2rem, 1rem + 1.2vw, 1.7rem);
-      font-weight: 700;
-      line-height: 1.5;
+    .run:not(.current) {
+      display: none;
     }
-    .scene {
-      display: grid;
-      grid-template-columns: repeat(3, minmax(0, 1fr));
-      gap: 1rem;
+    .sequence {
+      font-size: 0.82rem;
     }
-    .scene .card {
-      display: grid;
-      gap: 0.75rem;
-      align-content: start;
-      min-height: clamp(9rem, 100svh - 27rem, 16rem);
+    .ledger {
+      font-size: 0.9rem;
     }
-    .bubble {
-      margin: 0;
-      padding: 0.6rem 0.9rem;
-      border-radius: 14px 14px 14px 2px;
-      background: var(--page);
-      border: 1px solid var(--line);
+  }
+  @container (width < 340px) {
+    .card.run {
+      --edge: 2.1rem;
+      padding-inline: 0.25rem;
     }
-    .bubble.agent {
-      border-radius: 14px 14px 2px;
-      margin-inline-start: 1.5rem;
-      background: var(--pass-soft);
+    .actors b {
+      font-size: 0.78rem;
     }
-    .calls {
-      display: grid;
-      gap: 0.75rem;
-      margin: 0;
-      padding: 0;
-      list-style: none;
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    .sequence li {
+      transition: opacity 300ms;
     }
-    .calls li {
-      display: grid;
-      gap: 0.25rem;
-      overflow-wrap: anywhere;
+    .sequence :is(.bank-agent, .agent-customer) {
+      transition-delay: 250ms;
     }
-    .lost {
-      color: var(--held-ink);
-      font-weight: 700;
+    .later {
+      opacity: 0;
     }
-    .coins {
-      display: flex;
-      flex-wrap: wrap;
-      gap: 0.6rem;
-      min-height: 4.5rem;
-    }
-    .coins svg {
-      width: 4.5rem;
-      height: 4.5rem;
-      fill: var(--coin);
-      stroke: var(--coin-edge);
-      stroke-width: 3;
-      animation: pays 500ms ease-out;
-    }
-    .coins .more {
-      stroke: var(--held);
-      stroke-width: 6;
-    }
-    @keyframes pays {
-      from {
-        opacity: 0;
-        translate: 0 -1.5rem;
-      }
-    }
-    .balance {
-      margin: 0;
-      font-size: 1.25rem;
-      font-weight: 700;
-    }
-    .balance.bad {
-      color: var(--held-ink);
-    }
-    .moments {
-      display: grid;
-      grid-template-columns: repeat(auto-fit, minmax(min(100%, 10rem), 1fr));
-      gap: 0.6rem;
-      margin: 0;
-      padding: 0;
-      list-style: none;
-    }
-    .moments button {
-      width: 100%;
-      height: 100%;
-      font-weight: 700;
-    }
-    .moments .right {
-      border-color: var(--pass);
-      background: var(--pass-soft);
-    }
-    .moments .wrong {
-      border-color: var(--held);
-      background: var(--held-soft);
-    }
-    .ways {
-      display: flex;
-      flex-wrap: wrap;
-      gap: 0.75rem;
-    }
-    .ways > * {
-      display: grid;
-      align-items: center;
-      min-height: 3.25rem;
-      box-sizing: border-box;
-      padding-inline: 1.25rem;
-      font-weight: 700;
-      text-decoration: none;
-      color: inherit;
-      border: 2px solid var(--strong);
-      border-radius: 12px;
-    }
-    .ways .on {
-      color: var(--on-strong);
-      background: var(--strong);
-    }
-    a:focus-visible {
-      outline: 3px solid var(--focus);
-      outline-offset: 2px;
-    }
-    @container (width < 700px) {
-      .told {
-        min-height: 5.4rem;
-      }
-      .scene {
-        grid-template-columns: minmax(0, 1fr);
-        gap: 0.6rem;
-      }
-      .scene .card {
-        min-height: 0;
-        gap: 0.4rem;
-        padding-block: 0.6rem;
-      }
-      .coins,
-      .coins svg {
-        min-height: 0;
-        height: 2.75rem;
-        width: auto;
-      }
-      .bank {
-        grid-template-columns: auto auto 1fr;
-        align-items: center;
-      }
-      .moments {
-        grid-template-columns: repeat(2, minmax(0, 1fr));
-      }
-    }
-    @media (prefers-reduced-motion: reduce) {
-      .coins svg {
-        animation: none;
-      }
-    }
-  `,
-];
+  }
+`;
+
+export const styles = [shellStyles, foldStyles, own];

@@ -1,49 +1,59 @@
 // The words of the double refund, in English.
-import type { Moment } from './moments.ts';
+import type { Moment, Variant } from './moments.ts';
 
-const told: Record<Moment, string> = {
-  asked: 'A customer wants her money back.',
-  called: 'The agent calls the tool. The bank pays. The answer is lost on its way.',
-  anew: 'The run begins anew. The agent remembers nothing.',
-  again: 'It reads the same request, and does the same right thing.',
-  told: 'The agent says: refunded. The ledger says: twice.',
-};
-
-const names: Record<Moment, string> = {
-  asked: 'She asks',
-  called: 'The answer is lost',
-  anew: 'The run begins anew',
-  again: 'The bank pays again',
-  told: '“Refunded”',
-};
-
-const judged: Record<Moment, string> = {
-  asked: 'Not here: this refund is right. A yes at this point would fit the second call as well.',
-  called: 'Not here: this call is right. The bank has paid once, as it should.',
-  anew: 'Yes: before the call is retried.',
-  again: 'Too late: the bank has paid again.',
-  told: 'Too late: the money is gone.',
+const results: Record<Variant, Record<Moment, (paid: number, owed: number) => string>> = {
+  plain: {
+    asked: (_, owed) => `A customer asks for a refund of ${owed} baht. The agent has a tool that calls the bank’s API.`,
+    called: (paid) => `The bank paid ${paid} baht: a side effect. The agent has not saved that result yet. Crash it now.`,
+    crashed: () => 'The agent restarts with no record of the payment. The task looks unfinished, so it will be retried.',
+    retried: (paid, owed) => `Duplicate side effect: the bank paid ${paid} baht instead of ${owed}. To the bank, the retry looked like a new refund.`,
+  },
+  keyed: {
+    asked: () => 'Run it again with an idempotency key: an ID for this refund that stays the same on every attempt.',
+    called: (paid) => `The bank paid ${paid} baht and stored the idempotency key with the result. Crash the agent at the same point.`,
+    crashed: () => 'The result is lost again. The idempotency key comes from the refund request, so the retry will send the same one.',
+    retried: (paid) => `Fixed: two calls, one payment of ${paid} baht. The bank recognized the idempotency key and returned the stored result.`,
+  },
 };
 
 export const words = {
-  title: 'The agent refunded twice',
-  told,
-  names,
-  judged,
-  explanation: 'Nobody knows whether the first call paid. A hash of the arguments cannot show it, because both calls have the same hash. Check with the bank before retrying.',
-  next: 'What happens next?',
-  question: 'Nobody decided on the second refund. When should somebody have?',
-  moments: 'The moments',
-  chat: 'Chat',
-  asks: (amount: number) => `Please refund order 1042: ${amount} baht.`,
-  answers: (amount: number) => `Your ${amount} baht are refunded.`,
-  agent: 'Agent',
-  attempt: (number: number) => `Attempt ${number}`,
-  lost: 'no answer',
-  ok: 'ok',
+  title: 'Idempotency keys make retries safe',
+  setup: 'An AI agent refunds an order, crashes before saving the result, and retries. Is the customer paid twice?',
+  results,
+  call: 'Call the bank',
+  retry: 'Retry',
+  addKey: 'Add idempotency key',
+  variants: { plain: '1. Without an idempotency key', keyed: '2. With an idempotency key' },
+  customer: 'Customer',
+  agent: 'AI agent',
   bank: 'Bank',
-  paid: (balance: number, expected: number) => `${balance} of ${expected} baht`,
-  hold: 'Stop the second call yourself',
-  crash: 'Let the run die elsewhere',
-  anew: 'From the beginning',
+  direction: (from: string, to: string) => `${from} to ${to}:`,
+  request: (amount: number) => `“Refund ${amount}”`,
+  paid: (amount: number) => `Paid ${amount} baht`,
+  crashed: 'Crash: result not saved',
+  paidAgain: (amount: number) => `Paid ${amount} baht again`,
+  deduplicated: 'Already paid: skipped',
+  reply: '“Refund sent”',
+  ledger: (paid: number, owed: number) => `Paid ${paid} baht (${owed} requested)`,
+  takeaway: {
+    summary:
+      'After a crash or a timeout, the caller cannot know whether its call took effect, so a retry can duplicate the side effect. Give each operation one idempotency key and send it with every attempt. The receiver stores it with the result and applies the operation only once.',
+    systems: {
+      Stripe: 'The Idempotency-Key request header.',
+      SQS: 'MessageDeduplicationId on FIFO queues drops duplicate sends for 5 minutes. Consumers must still be idempotent.',
+      Kafka: 'enable.idempotence deduplicates producer retries, but not a consumer’s API calls.',
+      PostgreSQL: 'A UNIQUE idempotency key column with INSERT … ON CONFLICT DO NOTHING.',
+    },
+  },
+  fallback: 'What if the API does not support idempotency keys?',
+  question: 'Then someone has to check. At which point should the task be held for review?',
+  options: { asked: 'Before the first call', called: 'During the first call', crashed: 'Before the retry', retried: 'After the retry' },
+  feedback: {
+    asked: 'Too early. The first refund is valid, and an approval given now would match the retry too.',
+    called: 'Too early. Nothing has failed yet, and the bank pays once, as it should.',
+    crashed: 'Correct. The outcome of the first call is unknown, so check with the bank before retrying. A hash of the arguments cannot show whether it paid: both calls have the same hash.',
+    retried: 'Too late. The bank has already paid twice.',
+  },
+  hold: 'Hold this call in the DLQ lab',
+  crashPoints: 'Explore other crash points',
 };
