@@ -5,7 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 import { type Scene, scenes } from '../../web/src/engine/types/periodic.ts';
 import { lettersOf } from '../../web/src/labs/periodic/sight.ts';
 import { en } from '../../web/src/text/en.ts';
-import { expect, moving, testOf, turnTo } from './lab.ts';
+import { expect, testOf, turnTo } from './lab.ts';
 import { periodicTexts } from './words.ts';
 
 const test = testOf('periodic');
@@ -15,7 +15,7 @@ const words = periodicTexts.en;
 const happened = (page: Page) => page.getByRole('status', { name: words.happened });
 
 /** What the first view says. */
-const came = (page: Page) => page.getByRole('status', { name: words.came });
+const came = (page: Page) => page.getByRole('status', { name: en.answer.title, exact: true });
 
 /** The whole day is folded below the first view. */
 const unfoldDay = (page: Page) => page.getByText(words.rest, { exact: true }).click();
@@ -41,70 +41,50 @@ async function enter(field: Locator, value: string): Promise<void> {
 
 const screens = { phone: { width: 390, height: 844 }, desk: { width: 1280, height: 800 } };
 
-test.describe('with motion', () => {
-  test.use(moving);
-
-  test('four accidents, each mended by its switch: question, picture, answer and the next press in one view', async ({ page, opened }) => {
-    const { lessons, run, skip } = words;
-    const { presses, question } = lessons['every-replica'];
-    const picture = page.getByRole('region', { name: words.stage, exact: true });
-    const inView = async (question: string, button: string) => {
-      for (const part of [page.getByRole('heading', { name: question }), picture, came(page), page.getByRole('button', { name: button, exact: true })]) {
-        await expect(part).toBeInViewport({ ratio: 1 });
-      }
-    };
-    const said = async (text: string) => expect(came(page)).toContainText(text);
-    const led = lessons['every-replica'].seen[1]?.({ again: '', missed: '', latest: '', most: '' }) ?? '';
-    await opened();
-    for (const button of [run, presses[0] ?? '']) {
-      for (const screen of [screens.phone, screens.desk]) {
-        await page.setViewportSize(screen);
-        await inView(question, button);
-      }
-      if (button !== run) continue;
-      await press(page, run);
-      await press(page, skip);
-      await said('576');
-    }
-    const leader = picture.getByRole('switch', { name: words.switches.coordination });
-    await leader.press('Space');
-    await expect(leader).toBeChecked();
-    await said(led);
-    await test.step('a replica is stopped where it is drawn, at the time that is pressed, and by keyboard; and it comes back', async () => {
-      const lanes = picture.getByRole('img');
-      const { width = 0, height = 0 } = (await lanes.boundingBox()) ?? {};
-      // Half an hour from midnight on; the first lane is the leader's.
-      await lanes.click({ position: { x: width / 2, y: height / 6 } });
-      await said(`00:15 ${words.turn.die(1)}`);
-      await expect(page).toHaveURL(/#1\.periodic\.d900-0/);
-      await lanes.click({ position: { x: width * 0.75, y: height / 6 } });
-      await said(words.turn.return(1));
-      await press(page, words.back);
-      await press(page, words.back);
-      await expect(came(page)).toHaveText(led);
-      const second = page.getByRole('slider', { name: words.stop(2) });
-      await second.press('Home');
-      await second.press('PageUp');
-      await expect(second).toHaveAttribute('aria-valuetext', '00:01:00');
-      await second.press('Enter');
-      await said(`00:01 ${words.turn.die(2)}`);
-      await press(page, words.back);
-    });
-    await page.setViewportSize(screens.phone);
-    // Who wants no motion sees the end at once.
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    for (const [from, to, figures] of [['every-replica', 'lead-lost', []], ['lead-lost', 'overrun', ['144']], ['overrun', 'on-the-hour', ['10', '6']]] as const) {
-      await press(page, lessons[from].presses.at(-1) ?? '');
-      await press(page, run);
-      const { presses } = lessons[to];
-      for (const [at, label] of presses.slice(0, -1).entries()) {
-        await said(figures[at] ?? '');
-        await inView(lessons[to].question, label);
-        await press(page, label);
-      }
-    }
-    await said('6');
+test('the primary action shows four failures and their fixes, with the picture and the result in view', async ({ page, opened }) => {
+  const picture = page.getByRole('region', { name: words.stage, exact: true });
+  const rows = picture.getByRole('img');
+  const next = page.locator('[data-action=next]');
+  const said = (text: string) => expect(came(page)).toContainText(text);
+  const inView = async () => {
+    for (const part of [page.getByRole('heading', { name: words.title }), rows, came(page), page.getByRole('group', { name: en.actions.title })]) await expect(part).toBeInViewport({ ratio: 1 });
+  };
+  await page.setViewportSize(screens.desk);
+  await opened();
+  await inView();
+  await expect(rows.locator('.run.doubled')).toHaveCount(12);
+  await said('576');
+  await picture.getByRole('switch', { name: words.switches.coordination }).press('Space');
+  await expect(rows.locator('.run.doubled')).toHaveCount(0);
+  await test.step('a replica crashes and restarts by pointer and by keyboard, and Undo reverts it', async () => {
+    const { width = 0, height = 0 } = (await rows.boundingBox()) ?? {};
+    // Half an hour from midnight on; the first row is the leader's.
+    await rows.click({ position: { x: width / 2, y: height / 6 } });
+    await said(`00:15 ${words.turn.die(1)}`);
+    await expect(page).toHaveURL(/#1\.periodic\.d900-0/);
+    await rows.click({ position: { x: width * 0.75, y: height / 6 } });
+    await said(words.turn.return(1));
+    await press(page, en.actions.undo);
+    await press(page, en.actions.undo);
+    await said('Fixed by leader election');
+    const second = page.getByRole('slider', { name: words.stop(2) });
+    await second.press('Home');
+    await second.press('PageUp');
+    await expect(second).toHaveAttribute('aria-valuetext', '00:01:00');
+    await second.press('Enter');
+    await said(`00:01 ${words.turn.die(2)}`);
+    await press(page, en.actions.reset);
+    await said('576');
   });
+  await page.setViewportSize(screens.phone);
+  for (const result of ['leader election', 'lease expired', 'idempotent job', '144', 'Queue', 'Overlap', 'all 10 jobs', '6 concurrent']) {
+    await next.click();
+    await said(result);
+    await inView();
+  }
+  // The paused-leader scenario without its pause has no duplicate to explain.
+  await turnTo(page, '1.periodic....lead-lost~1~d60');
+  await said(words.quiet);
 });
 
 test('every scene has its days, each with its picture; by keyboard alone one comes to two leaders, and gives the job idempotence', async ({ page, opened }) => {
@@ -125,7 +105,7 @@ test('every scene has its days, each with its picture; by keyboard alone one com
       expect(expected.length, scene).toBeGreaterThan(1);
       await expect.poll(() => page.evaluate(() => (window as unknown as { days: unknown }).days), scene).toEqual(expected);
       await expect(pictures(page)).toHaveCount(expected.length);
-      await expect(page.getByText(words.scenes[scene][1] ?? '', { exact: true })).toBeVisible();
+      await expect(page.getByText(words.scenes[scene].setup, { exact: true })).toBeVisible();
       // Each scene begins at the width at which the one before ended.
       for (const width of widths.reverse()) {
         await page.setViewportSize({ width, height: 800 });

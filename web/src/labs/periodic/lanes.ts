@@ -16,7 +16,7 @@ interface Size {
 
 const plain: Size = { bar: 18, all: 84, pad: 4 };
 /** A lane that is pressed is as high as a finger. */
-const large: Size = { bar: 28, all: 120, pad: 4 };
+const large: Size = { bar: 28, all: 60, pad: 4 };
 /** Room for a word above the bars. */
 const WORD = 14;
 /** Room above all lanes, for slots that are not run and for two leaders. */
@@ -42,22 +42,29 @@ function lanesOf(day: Day, turns: InterventionView[], replicas: number, size: Si
   const hasTop = day.missed.length > 0 || day.counts.two_leaders > 0 || turns.some(({ replica }) => replica === null);
   const { bar: most, all, pad } = size;
   let top = hasTop ? TOP : 0;
-  const lanes = rowsOf(day, replicas).ofLane.map((rows, number) => {
+  const { ofLane } = rowsOf(day, replicas);
+  const barOf = (rows: number) => Math.min(most, Math.floor(all / rows));
+  // The large picture shares out unused height, so that the controls stay in place between scenarios.
+  const used = ofLane.reduce((sum, rows) => sum + rows * barOf(rows) - most, top);
+  const spare = size === large ? Math.max(0, all - most - used) / replicas : 0;
+  const lanes = ofLane.map((rows, number) => {
     // A lane that is pressed stays as high as it is.
     const word = size === large || turns.some(({ replica }) => replica === number) ? WORD : 0;
-    const bar = Math.min(most, Math.floor(all / rows));
-    const lane = { top, height: rows * bar + 2 * pad + word, bars: top + pad + word, bar };
+    const bar = barOf(rows);
+    const lane = { top, height: rows * bar + 2 * pad + word + spare, bars: top + pad + word, bar };
     top += lane.height + 3;
     return lane;
   });
   return { lanes, height: top };
 }
 
-/** What became of an effect, at the end of its run; the first one needs no sign. */
+const ENVELOPE = 'M-8-6H8V6H-8zM8-6 0 1-8-6';
+
+/** What became of an effect, at the end of its run. */
 export const effectSign: Record<Effect, SVGTemplateResult | typeof nothing> = {
-  first: nothing,
-  again: svg`<path class="again" d="M0-6 6 0 0 6-6 0z" />`,
-  known: svg`<circle class="known" r="4" />`,
+  first: svg`<path class="sent" d=${ENVELOPE} />`,
+  again: svg`<path class="again" d=${ENVELOPE} />`,
+  known: svg`<circle class="known" r="7" /><path class="known" d="M-5 5 5-5" />`,
   fenced: svg`<path class="fenced" d="M-2-7v14M2-7v14" />`,
   none: svg`<path class="broken" d="M-4-4 4 4M-4 4 4-4" />`,
 };
@@ -81,9 +88,6 @@ interface Showing {
 export interface Stage {
   /** What stands at the left of each lane. */
   hand(replica: number, lane: Lane): TemplateResult;
-  /** Before the day begins its lanes are empty; then they fill from the left. */
-  time: 'before' | 'runs' | 'over';
-  ended(): void;
 }
 
 /** Its patterns are those of {@link patterns}, which stand once beside all such pictures. */
@@ -113,8 +117,8 @@ export function lanesPicture(
     const y = lane.bars + rows.of(run) * lane.bar;
     // A plain run is slimmer: shapes differ as well as colours.
     const inset = run.kind === 'ran' ? lane.bar * 0.2 : lane.bar * 0.08;
-    return svg`${stretch(`run ${run.kind}`, run.from, run.until, y + inset, lane.bar - 2 * inset)}
-      ${lane.bar >= 9 && run.effect !== 'first' ? put(x(run.until), y + lane.bar / 2, effectSign[run.effect]) : nothing}`;
+    if (lane.bar >= 9) said.push(put(x(run.until), y + lane.bar / 2, svg`<g transform="translate(10)">${effectSign[run.effect]}</g>`));
+    return stretch(`run ${run.kind}`, run.from, run.until, y + inset, lane.bar - 2 * inset);
   };
   // The words lie above all else.
   const said: SVGTemplateResult[] = [];
@@ -123,12 +127,13 @@ export function lanesPicture(
     const lane = turn.replica === null ? { top: 0, height: TOP - 3 } : lanes[turn.replica];
     if (!lane || !isSeen(turn.at, Math.max(until, turn.at + 1))) return nothing;
     said.push(word(turn.at, lane.top + 12, words.marks[turn.fault]));
-    return stretch('gone', turn.at, until, lane.top, lane.height);
+    const label = turn.replica === null ? 0 : WORD + 2;
+    return stretch('gone', turn.at, until, lane.top + label, lane.height - label);
   };
   const twice = ([since, until]: [number, number]) => {
     if (!isSeen(since, until)) return nothing;
-    said.push(word(since, 13, words.legend.twice));
-    return stretch('twice', since, until, 1, height - 4);
+    said.push(word(since, 12, words.legend.twice));
+    return stretch('twice', since, until, TOP - 1, height - TOP - 2);
   };
   const chosen = (event: PointerEvent) => {
     const { left, top, width } = (event.currentTarget as Element).getBoundingClientRect();
@@ -138,6 +143,8 @@ export function lanesPicture(
   const events = () => svg`
     ${day.leads.filter((lead) => isSeen(lead.from, lead.until)).map((lead) => {
       const lane = lanes[lead.replica] ?? { top: 0, height: 0 };
+      const hasFault = turns.some((turn) => turn.replica === lead.replica && isSeen(turn.at, endOf(turn, turns) + 1));
+      if (stage && !hasFault && lead.until >= from + span && lead.from <= from + span * 0.7) said.push(word(lead.from, lane.top + 13, words.leader));
       return svg`${stretch('lead', lead.from, lead.until, lane.top, lane.height)}${stretch('crown', lead.from, lead.until, lane.top + lane.height - 3, 3)}`;
     })}
     ${turns.map(fault)}
@@ -153,12 +160,7 @@ export function lanesPicture(
   if (stage) {
     return html`<div class="lanes large">
       <div class="hands" .style=${`height: ${height}px`}>${lanes.map((lane, replica) => stage.hand(replica, lane))}</div>
-      <div class="layers">
-        ${ground(nothing)}
-        ${stage.time === 'before'
-          ? nothing
-          : html`<svg class="picture events ${stage.time}" aria-hidden="true" height=${height} @animationend=${stage.ended}>${events()} ${now} ${said}</svg>`}
-      </div>
+      ${ground(svg`${events()} ${now} ${said}`)}
     </div>`;
   }
   return html`<div class="lanes">
@@ -177,10 +179,10 @@ function ticks({ from, span }: Sight): number[] {
 }
 
 /** The times under the lanes. */
-export function axis(sight: Sight, isLarge = false): TemplateResult {
+export function axis(sight: Sight, label = ''): TemplateResult {
   const { from, span } = sight;
-  return html`<div class="lanes ${isLarge ? 'large' : ''}" aria-hidden="true">
-    <span></span>
+  return html`<div class="lanes ${label ? 'large' : ''}" aria-hidden="true">
+    <span class="axis-label">${label}</span>
     <svg class="axis" height="18">
       ${ticks(sight).map((tick) => {
         const share = (tick - from) / span;

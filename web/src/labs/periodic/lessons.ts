@@ -1,5 +1,5 @@
 // The four accidents that the lab leads through: each is mended by one of the four switches.
-import type { Parameter, PeriodicView, Scene } from '../../engine/types/periodic.ts';
+import { type Parameter, type PeriodicView, type Scene, scenes } from '../../engine/types/periodic.ts';
 
 interface Lesson {
   /** The switch that the accident is about. */
@@ -19,20 +19,25 @@ export type Taught = keyof typeof lessons;
 
 export const isTaught = (scene: Scene): scene is Taught => scene in lessons;
 
+/** The guided scenarios, then the others. */
+export const sceneOrder: Scene[] = [...scenes.filter(isTaught), ...scenes.filter((scene) => !isTaught(scene))];
+
 /** The accident after this one. */
-export function after(scene: Taught): Taught | undefined {
-  const all = Object.keys(lessons) as Taught[];
+export function after(scene: Scene): Scene | undefined {
+  const all = Object.keys(lessons) as Scene[];
   return all[all.indexOf(scene) + 1];
 }
 
 export const valueOf = ({ settings }: PeriodicView, code: Parameter): number => settings.find((setting) => setting.code === code)?.value ?? 0;
 
-/** Which of its tries a scene shows; none where something else was turned too. `begun` are the settings with which it began. */
-export function tryOf(view: PeriodicView, begun: PeriodicView['settings']): { scene: Taught; at: number } | undefined {
+const faultsOf = ({ worlds }: PeriodicView): string | undefined => worlds[0]?.turns.map(({ letters }) => letters).join();
+
+/** Which of its tries a scene shows; none where something else was turned too. `preset` is the scene as it began. */
+export function tryOf(view: PeriodicView, preset: PeriodicView): { scene: Taught; at: number } | undefined {
   const { scene } = view;
   if (!isTaught(scene)) return undefined;
   const { need, tries }: Lesson = lessons[scene];
-  const isElsewhere = begun.some(({ code, value }) => code !== need && valueOf(view, code) !== value);
+  const isElsewhere = faultsOf(view) !== faultsOf(preset) || preset.settings.some(({ code, value }) => code !== need && valueOf(view, code) !== value);
   const at = tries.indexOf(valueOf(view, need));
   return isElsewhere || at < 0 ? undefined : { scene, at };
 }

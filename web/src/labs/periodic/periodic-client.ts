@@ -20,6 +20,15 @@ export class PeriodicEngine {
     return this.#lab.view() as PeriodicView;
   }
 
+  /** A scenario before any change. The current session is not affected. */
+  preset(scene: string): PeriodicView {
+    const lab = new PeriodicLab();
+    lab.begin(scene);
+    const view = lab.view() as PeriodicView;
+    lab.free();
+    return view;
+  }
+
   begin(scene: string): boolean {
     return this.#lab.begin(scene);
   }

@@ -1,22 +1,23 @@
 // The lab of periodic jobs: four accidents, each with the switch that mends it; below, the whole day beside those in which one thing is otherwise.
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { customElement, property, state } from 'lit/decorators.js';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { CoreClient } from '../../controllers/core-client.ts';
 import { PeriodicEngine } from './periodic-client.ts';
 import { type Parameter, type ParameterView, type PeriodicView, type Scene, scenes } from '../../engine/types/periodic.ts';
-import { isRefused, type Refused } from '../../engine/refused.ts';
+import { isRefused } from '../../engine/refused.ts';
 import { tell } from '../../lab.ts';
-import { type Announcement, answerLine } from '../../parts/answer.ts';
-import { nextPresses, type Press } from '../../parts/first-view.ts';
-import type { Text } from '../../text/en.ts';
-import type { Language } from '../../text/language.ts';
+import type { Announcement } from '../../parts/answer.ts';
+import type { LabAction } from '../../shell/control-bar.ts';
+import { dock } from '../../shell/dock.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { LabShell } from '../../shell/lab-shell.ts';
+import { takeaway } from '../../shell/takeaway.ts';
 import { type PeriodicText, periodicTexts } from './texts.ts';
 import { type FaultRefusal, faultsPanel, faultText, firstFault, type NextFault } from './faults-panel.ts';
 import { figuresPanel, figuresWords } from './figures.ts';
 import { type DayEvent, eventsOf, isOneJob, sentence, troubles } from './day-events.ts';
-import type { Stage } from './lanes.ts';
-import { after, lessons, tryOf, valueOf } from './lessons.ts';
+import { after, lessons, sceneOrder, tryOf, valueOf } from './lessons.ts';
 import { type Looking, picturePanel } from './picture-panel.ts';
 import { type Draft, needsPanel, settingsPanel } from './settings-panel.ts';
 import { isWithin, lettersOf, type Sight, sightAt, sightFrom, sightOf } from './sight.ts';
@@ -32,14 +33,8 @@ const telling: Record<Scene, number> = { 'every-replica': 1800, 'lead-lost': 600
 const MOST_SENTENCES = 3;
 
 @customElement('dlq-lab-periodic')
-export class PeriodicLabElement extends LitElement {
+export class PeriodicLabElement extends LabShell {
   static override styles = styles;
-
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
-  /** A link to begin at; a new object is opened again. */
-  @property({ attribute: false }) start = { link: '' };
-  @property({ attribute: false }) compact = false;
 
   @state() private view: PeriodicView | undefined;
   @state() private parameters: ParameterView[] = [];
@@ -51,17 +46,13 @@ export class PeriodicLabElement extends LitElement {
   @state() private next: NextFault = firstFault;
   @state() private refusal: FaultRefusal | undefined;
   @state() private drafts: ReadonlyMap<Parameter | 'seed', Draft> = new Map();
-  @state() private badLink: Refused | undefined;
-  @state() private failed = false;
-  /** How far the day of the first view is. */
-  @state() private time: Stage['time'] = 'before';
   /** The whole day is looked at, below the first view. */
   @state() private isWhole = false;
-  /** Replicas stopped, or let go on, in the picture of the first view. */
-  @state() private stops = 0;
 
-  /** The settings with which the scene began. */
-  #begun: PeriodicView['settings'] = [];
+  /** Each scenario that was visited, before any change. */
+  readonly #presets = new Map<Scene, PeriodicView>();
+  /** The links that Undo returns to, oldest first. */
+  #history: string[] = [];
 
   readonly #core = new CoreClient<PeriodicEngine>((error) => {
     this.view = undefined;
@@ -89,29 +80,13 @@ export class PeriodicLabElement extends LitElement {
     return this.chosen ?? sightAt((this.#troubles[0] ?? first.from) - first.span / 5, first.span);
   }
 
-  override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('.next .take, .scene-choice')?.focus();
-  }
-
-  override connectedCallback(): void {
-    super.connectedCallback();
-    if (!this.#core.engine && !this.failed) void this.#load();
-  }
-
-  async #load(): Promise<void> {
-    try {
-      this.#core.engine = await PeriodicEngine.load();
-      this.#core.ask((engine) => (this.parameters = engine.catalogue()[1]));
-      this.#arrive();
-      this.#fresh = this.#link;
-      this.#isBegun = true;
-      if (this.start.link) this.#open(this.start.link);
-      await this.updateComplete;
-      tell.ready(this);
-    } catch (error) {
-      this.failed = true;
-      tell.failed(this, error);
-    }
+  protected async boot(): Promise<void> {
+    this.#core.engine = await PeriodicEngine.load();
+    this.#core.ask((engine) => (this.parameters = engine.catalogue()[1]));
+    this.#showPreset();
+    this.#fresh = this.#link;
+    this.#isBegun = true;
+    if (this.start.link) this.#open(this.start.link);
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -126,7 +101,6 @@ export class PeriodicLabElement extends LitElement {
     this.#events = eventsOf(own);
     this.#troubles = troubles(this.#events);
     this.#mark(at);
-    this.badLink = undefined;
     if (this.#isBegun) tell.step(this, { answer: this.view?.worlds.map(({ digest }) => digest), link: this.#link });
   }
 
@@ -136,9 +110,7 @@ export class PeriodicLabElement extends LitElement {
     this.drafts = new Map();
     this.next = firstFault;
     this.refusal = undefined;
-    this.stops = 0;
     this.#look(undefined);
-    this.#begun = this.view?.settings ?? [];
     this.#mark(looked ? looked.at : this.#troubles[0]);
   }
 
@@ -152,50 +124,56 @@ export class PeriodicLabElement extends LitElement {
   #relink(): void {
     const link = this.#core.ask((engine) => engine.link(this.chosen ? lettersOf(this.chosen, this.at) : ''));
     this.#link = typeof link === 'string' ? link : '';
-    tell.link(this, this.#link);
+    this.setLink(this.#link || null);
   }
 
   /** Opens a link; one that says nothing is told, and the day stays as it is. */
   #open(link: string): void {
     const opened = this.#core.ask((engine) => engine.open(link));
-    if (isRefused(opened)) this.badLink = opened;
+    if (isRefused(opened)) this.rejectLink(link, opened);
     else if (opened !== undefined) {
+      this.#history = [];
       this.#arrive(sightFrom(opened));
-      // Who opens a moment of their own sees it as it was left; a page that is loaded again begins again.
-      if (link === this.#fresh) this.time = 'before';
-      else [this.time, this.isWhole] = ['over', true];
+      this.#loadPreset();
+      if (link !== this.#fresh) this.isWhole = true;
     }
   }
 
+  /** A link can differ from its scenario, whose explanations then no longer apply. */
+  #loadPreset(): void {
+    const scene = this.view?.scene;
+    if (scene && !this.#presets.has(scene)) this.#core.ask((engine) => this.#presets.set(scene, engine.preset(scene)));
+  }
+
+  #showPreset(): void {
+    this.#arrive();
+    if (this.view) this.#presets.set(this.view.scene, this.view);
+  }
+
   #begin(scene: string): void {
-    if (this.#core.ask((engine) => engine.begin(scene)) === true) this.#arrive();
+    if (this.#core.ask((engine) => engine.begin(scene)) !== true) return;
+    this.#remember();
+    this.#showPreset();
   }
 
-  /** Whoever chooses a scene looks at its whole day. */
-  #choose(scene: string): void {
-    this.time = 'over';
-    this.#begin(scene);
+  /** Saves the state on screen for Undo. Call it before showing a change. */
+  #remember(): void {
+    if (this.#link) this.#history.push(this.#link);
   }
 
-  /** An accident in the second before it happens. */
-  #teach(scene: string): void {
-    this.time = 'before';
-    this.#begin(scene);
-  }
-
-  readonly #run = (): void => {
-    this.time = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'over' : 'runs';
+  readonly #undo = (): void => {
+    const link = this.#history.pop();
+    const opened = link && this.#core.ask((engine) => engine.open(link));
+    if (typeof opened === 'string') this.#arrive(sightFrom(opened));
   };
 
   /** Stops a replica at a time; one that is dead then comes back. */
   #stop(replica: number, at: number): void {
     const sight = this.#sight;
-    this.time = 'over';
     const turns = this.view?.worlds[0]?.turns ?? [];
     const last = turns.findLast((turn) => turn.replica === replica && turn.at <= at && (turn.fault === 'die' || turn.fault === 'return'));
     this.next = { ...firstFault, fault: last?.fault === 'die' ? 'return' : 'die', replica, when: clock(at, true) };
     this.#take();
-    if (!this.refusal) this.stops += 1;
     // What was pressed stays where it is.
     this.chosen = sight;
     this.#mark(at);
@@ -230,6 +208,8 @@ export class PeriodicLabElement extends LitElement {
     else drafts.delete(code);
     this.drafts = drafts;
     if (told) return;
+    this.#remember();
+    this.refusal = undefined;
     this.chosen = this.#sight;
     this.#look(undefined);
   }
@@ -245,6 +225,7 @@ export class PeriodicLabElement extends LitElement {
     const told = this.#core.ask((engine) => engine.take(text));
     this.refusal = isRefused(told) ? (told.code === 'history_full' ? 'history_full' : 'not_a_turn') : (told ?? undefined);
     if (this.refusal) return;
+    this.#remember();
     this.#look(undefined);
     // What was taken stands last.
     const at = this.view?.worlds[0]?.turns.at(-1)?.at;
@@ -254,44 +235,46 @@ export class PeriodicLabElement extends LitElement {
   #go(where: 'back' | 'forward'): void {
     this.refusal = undefined;
     this.chosen = this.#sight;
-    if (this.#core.ask((engine) => engine[where]()) === true) this.#look(undefined);
+    if (this.#core.ask((engine) => engine[where]()) !== true) return;
+    this.#remember();
+    this.#look(undefined);
   }
 
-  protected override render(): TemplateResult {
-    const { view, text, badLink } = this;
+  protected content(): TemplateResult | undefined {
+    const { view, text } = this;
     const [words, units] = [this.#words, this.#units];
-    if (this.failed) return html``;
-    if (!view) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
+    if (!view) return undefined;
     const replicas = valueOf(view, 'replicas');
     const sight = this.#sight;
     const handling = {
       mark: (at: number) => this.#looking.choose(at),
       stop: (replica: number, at: number) => this.#stop(replica, at),
-      set: (code: Parameter, value: number) => {
-        if (this.time === 'runs') this.time = 'over';
-        this.#set(code, String(value));
-      },
-      ended: () => (this.time = 'over'),
+      set: (code: Parameter, value: number) => this.#set(code, String(value)),
     };
     const [own] = view.worlds;
-    const says = this.time === 'before' || !own ? words.stage : words.picture(words.here, words.stretch(clock(sight.from), clock(sight.from + sight.span)), figuresWords(own, words, units));
-    return html`<div class="first-view ${this.time === 'runs' ? 'playing' : ''}">
-      <div class="lab">
-        ${badLink ? html`<p class="problem" role="alert">${text.errors.of[badLink.code](badLink.detail)}</p>` : nothing}
-        <h2 class="opening">${this.#lesson ? words.lessons[this.#lesson.scene].question : words.scenes[view.scene][0]}</h2>
-        ${stage({ view, replicas, sight, marked: this.#marked, time: this.time, says }, handling, words)}
-        ${answerLine(this.#came(view, words, units), this.said, words.came)} ${nextPresses(this.#presses(words))}
-        <details class="rest" ?open=${this.isWhole} @toggle=${(event: Event) => (this.isWhole = (event.target as HTMLDetailsElement).open)}>
-          <summary>${words.rest}</summary>
-          ${this.isWhole ? this.#rest(view, replicas, sight, words, units) : nothing}
-        </details>
-      </div>
+    const says = own ? words.picture(words.here, words.stretch(clock(sight.from), clock(sight.from + sight.span)), figuresWords(own, words, units)) : words.stage;
+    const controls = {
+      actions: [this.#nextAction(view, words)],
+      undo: { run: this.#undo, isEnabled: this.#history.length > 0 },
+      reset: { run: () => this.#begin(view.scene) },
+      share: { run: this.share },
+    };
+    const main = html`<div class="lab">
+      ${stage({ view, replicas, sight, marked: this.#marked, says }, handling, words, units)}
+      ${dock(this.#came(view, words, units), this.said, controls, text)}
     </div>`;
+    if (this.compact) return main;
+    return html`${labHeading(words.title, words.scenes[view.scene].setup, this.#scene(view, words))} ${main} ${takeaway(words.takeaway, text)}
+      <details class="more rest" ?open=${this.isWhole} @toggle=${(event: Event) => (this.isWhole = (event.target as HTMLDetailsElement).open)}>
+        <summary>${words.rest}</summary>
+        ${this.isWhole ? this.#rest(view, replicas, sight, words, units) : nothing}
+      </details>`;
   }
 
   /** The accident that the first view shows, and which of its tries; none where somebody made a day of their own. */
   get #lesson(): ReturnType<typeof tryOf> {
-    return this.view && this.stops === 0 ? tryOf(this.view, this.#begun) : undefined;
+    const preset = this.view && this.#presets.get(this.view.scene);
+    return this.view && preset && tryOf(this.view, preset);
   }
 
   /** What came of the day that the first view shows. */
@@ -301,43 +284,30 @@ export class PeriodicLabElement extends LitElement {
     const [draft] = this.drafts.values();
     if (draft) return { code: '', words: `${words.problems[draft.fault]} ${words.stays}`, tone: 'held' };
     if (this.refusal) return { code: '', words: `${words.refusals[this.refusal]} ${words.stays}`, tone: 'held' };
-    if (!own || this.time === 'runs') return { code: '', words: '', tone: '' };
+    if (!own) return { code: '', words: '', tone: '' };
     const { counts } = own.day;
-    const isCalm = counts.doubled + counts.missed + counts.without_effect === 0;
+    const isCalm = counts.effects_again + counts.missed + counts.without_effect === 0;
     if (!lesson) {
       const last = own.turns.at(-1);
-      const stopped = this.stops > 0 && last ? `${clock(last.at)} ${words.turn[last.fault]((last.replica ?? 0) + 1, units.time(last.seconds ?? 0))} ` : '';
-      return { code: '', words: `${stopped}${isCalm ? words.quiet : words.cameTo(figuresWords(own, words, units))}`, tone: isCalm ? 'good' : 'held' };
+      const stopped = last ? `${clock(last.at)} ${words.turn[last.fault]((last.replica ?? 0) + 1, units.time(last.seconds ?? 0))} ` : '';
+      return { code: '', words: `${stopped}${isCalm && counts.doubled === 0 ? words.quiet : words.cameTo(figuresWords(own, words, units))}`, tone: isCalm ? 'good' : 'held' };
     }
     const { scene, at } = lesson;
-    if (this.time === 'before') return { code: '', words: words.lessons[scene].ready, tone: '' };
     const figures = { again: units.count(counts.effects_again), missed: units.count(counts.missed), latest: units.time(counts.latest), most: units.count(counts.most_at_once) };
     // Ten at once are no trouble of any one run, and yet the accident.
     return { code: '', words: words.lessons[scene].seen[at]?.(figures) ?? '', tone: at === 0 ? 'held' : lessons[scene].tries.length > 2 ? '' : 'good' };
   }
 
-  /** What leads on from here. */
-  #presses(words: PeriodicText): Press[] {
+  /** The scenario's fix, then the next scenario. */
+  #nextAction({ scene }: PeriodicView, words: PeriodicText): LabAction {
     const lesson = this.#lesson;
-    if (this.time === 'runs') return [{ label: words.skip, act: () => (this.time = 'over') }];
-    if (!lesson) {
-      const undo = {
-        label: words.back,
-        act: () => {
-          this.#go('back');
-          this.stops -= 1;
-        },
-      };
-      return [...(this.stops > 0 ? [undo] : []), { label: words.firstAccident, act: () => this.#teach(scenes[0]) }];
+    const action = { name: 'next', isPrimary: true };
+    const value = lesson && lessons[lesson.scene].tries[lesson.at + 1];
+    if (lesson && value !== undefined) {
+      return { ...action, label: words.lessons[lesson.scene].presses[lesson.at] ?? '', run: () => this.#set(lessons[lesson.scene].need, String(value)) };
     }
-    const { scene, at } = lesson;
-    if (this.time === 'before') return [{ label: words.run, isNext: true, act: this.#run }];
-    const { need, tries } = lessons[scene];
-    const [value, following] = [tries[at + 1], after(scene)];
-    const label = words.lessons[scene].presses[at] ?? '';
-    if (value !== undefined) return [{ label, isNext: true, act: () => this.#set(need, String(value)) }];
-    if (following) return [{ label, isNext: true, act: () => this.#teach(following) }];
-    return [{ label, isNext: true, act: () => (this.isWhole = true) }];
+    const following = after(scene);
+    return { ...action, label: words.nextScene, isEnabled: following !== undefined, run: () => following && this.#begin(following) };
   }
 
   /** The whole day beside its twins, all that can go wrong, and every setting. */
@@ -346,10 +316,9 @@ export class PeriodicLabElement extends LitElement {
     const badges = names.map((_, place) => String.fromCharCode('A'.charCodeAt(0) + place));
     const setting = { view, parameters: this.parameters, drafts: this.drafts, set: (code: Parameter | 'seed', typed: string) => this.#set(code, typed) };
     return html`<div class="lab">
-      ${this.#scene(view, words)}
       ${picturePanel(
         view,
-        { parameters: this.parameters, replicas, sight, at: this.at, badges, names, told: this.#told(view, words, units), said: this.said, troubles: this.#troubles },
+        { replicas, sight, at: this.at, badges, names, told: this.#told(view, words, units), said: this.said, troubles: this.#troubles },
         this.#looking,
         words,
         units,
@@ -366,22 +335,14 @@ export class PeriodicLabElement extends LitElement {
         ${figuresPanel(view, badges, names, words, units)}
       </div>
       ${wordsPanel(view, { badges, names, sight }, words, units)}
-      ${this.compact ? nothing : settingsPanel(setting, words, units)}
+      ${settingsPanel(setting, words, units)}
     </div>`;
   }
 
   #scene(view: PeriodicView, words: PeriodicText): TemplateResult {
-    return html`<section class="card scene" aria-label=${words.scene}>
-      <h2>${words.title}</h2>
-      ${this.compact ? nothing : html`<p class="note">${words.lead}</p>`}
-      <label class="field">
-        <span>${words.scene}</span>
-        <select class="scene-choice" @change=${(event: Event) => this.#choose((event.target as HTMLSelectElement).value)}>
-          ${scenes.map((scene) => html`<option value=${scene} .selected=${live(scene === view.scene)}>${words.scenes[scene][0]}</option>`)}
-        </select>
-      </label>
-      <p>${words.scenes[view.scene][1]}</p>
-    </section>`;
+    return html`<select aria-label=${words.scene} @change=${(event: Event) => this.#begin((event.target as HTMLSelectElement).value)}>
+      ${sceneOrder.map((scene) => html`<option value=${scene} .selected=${live(scene === view.scene)}>${words.scenes[scene].name}</option>`)}
+    </select>`;
   }
 
   /** What happens at the moment that is marked; else what the day came to. */

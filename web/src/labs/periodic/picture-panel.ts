@@ -1,7 +1,7 @@
 // The picture: the whole day, what happened at the moment that is marked, and a part of each world's day on one axis.
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { ParameterView, PeriodicView, SetView, WorldView } from '../../engine/types/periodic.ts';
+import type { PeriodicView, WorldView } from '../../engine/types/periodic.ts';
 import { answerLine, type Announcement } from '../../parts/answer.ts';
 import { button } from '../../parts/controls.ts';
 import type { PeriodicText } from './texts.ts';
@@ -12,7 +12,6 @@ import { clock, type Units } from './units.ts';
 import { wholeDay } from './whole-day.ts';
 
 interface Showing {
-  parameters: ParameterView[];
   replicas: number;
   sight: Sight;
   /** The moment that is marked. */
@@ -35,7 +34,7 @@ export interface Looking {
 }
 
 export function picturePanel(view: PeriodicView, showing: Showing, looking: Looking, words: PeriodicText, units: Units): TemplateResult {
-  const { parameters, replicas, sight, at, badges, names, told, said } = showing;
+  const { replicas, sight, at, badges, names, told, said } = showing;
   const part = words.stretch(clock(sight.from), clock(sight.from + sight.span));
   return html`<section class="card day" aria-label=${words.day}>
     ${wholeDay(view, { replicas, sight, badges }, looking.move, words)}
@@ -43,19 +42,13 @@ export function picturePanel(view: PeriodicView, showing: Showing, looking: Look
     ${view.worlds.map((world, place) => {
       const name = names[place] ?? '';
       return html`<div class="world">
-        <h3><b class="badge">${badges[place]}</b> ${name} ${world.changed.map((set) => html`<code>${setCode(set, parameters)}</code>`)}</h3>
+        <h3><b class="badge">${badges[place]}</b> ${name}</h3>
         ${figuresLine(view, world, words, units)}
         ${lanesPicture(world, { replicas, sight, at, says: words.picture(name, part, figuresWords(world, words, units)), choose: looking.choose }, words)}
       </div>`;
     })}
     ${axis(sight)} ${legend(view.worlds, words)}
   </section>`;
-}
-
-/** What is set otherwise, as the core names it. */
-function setCode({ code, value }: SetView, parameters: ParameterView[]): string {
-  const unit = parameters.find((parameter) => parameter.code === code)?.unit;
-  return `${code} = ${typeof unit === 'object' ? (unit.choice[value] ?? value) : value}`;
 }
 
 /** To the first trouble, from one to another, and how much is shown. */
@@ -89,7 +82,7 @@ export function legend(worlds: WorldView[], words: PeriodicText): TemplateResult
     isThere: isSomewhere(({ day }) => day.runs.some((run) => run.kind === kind)),
     drawn: bar(`run ${kind}`),
   }));
-  const effects = (['again', 'known', 'fenced', 'none'] as const).map((effect) => ({
+  const effects = (['first', 'again', 'known', 'fenced', 'none'] as const).map((effect) => ({
     name: effect,
     isThere: isSomewhere(({ day }) => day.runs.some((run) => run.effect === effect)),
     drawn: sign(effectSign[effect]),

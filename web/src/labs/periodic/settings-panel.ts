@@ -61,7 +61,7 @@ function control(code: Parameter, { view, parameters, drafts, set }: Setting, wo
   if (!parameter) return nothing;
   const { unit, min, max, usual } = parameter;
   const value = view.settings.find((it) => it.code === code)?.value ?? usual;
-  const label = html`${words.parameters[code]} <code>${code}</code>`;
+  const label = html`${words.parameters[code]}`;
   if (typeof unit === 'string') {
     const draft = drafts.get(code);
     const bounds = draft?.fault === 'too_small' || draft?.fault === 'too_large' ? words.bounds(units.count(min), units.count(max)) : nothing;

@@ -1,16 +1,16 @@
 // The first view: a part of the day with its replicas, which are stopped where they are drawn, and the four switches on it.
-import { css, html, nothing, type TemplateResult } from 'lit';
+import { css, html, type TemplateResult } from 'lit';
 import type { Parameter, PeriodicView } from '../../engine/types/periodic.ts';
-import { axis, type Lane, lanesPicture, patterns, type Stage } from './lanes.ts';
+import { axis, type Lane, lanesPicture, patterns } from './lanes.ts';
 import { valueOf } from './lessons.ts';
 import { legend } from './picture-panel.ts';
 import { isWithin, type Sight } from './sight.ts';
 import type { PeriodicText } from './texts.ts';
-import { clock, DAY } from './units.ts';
+import { clock, DAY, type Units } from './units.ts';
 
 export const stageStyles = css`
   .lanes.large {
-    grid-template-columns: 3.2rem minmax(0, 1fr);
+    grid-template-columns: 4.4rem minmax(0, 1fr);
   }
   .hands {
     position: relative;
@@ -20,11 +20,12 @@ export const stageStyles = css`
     translate: 0 -50%;
     display: grid;
     place-items: center;
-    width: 44px;
+    width: 4.1rem;
     height: 44px;
-    border-radius: 50%;
-    color: var(--on-strong);
-    background: var(--hand);
+    box-sizing: border-box;
+    border: 1.5px solid var(--line-strong);
+    border-radius: 10px;
+    font-size: 0.78rem;
     font-weight: 700;
     cursor: pointer;
   }
@@ -33,28 +34,34 @@ export const stageStyles = css`
     outline-offset: 2px;
     z-index: 1;
   }
-  .layers {
+  .axis-label {
+    font-size: 12px;
+    line-height: 18px;
+    color: var(--ink-soft);
+  }
+  .card.stage {
+    gap: 0.4rem;
+    padding-block: 0.75rem;
+  }
+  .totals {
     display: grid;
-    min-width: 0;
+    grid-template-columns: repeat(3, auto);
+    justify-content: start;
+    gap: 0 clamp(0.5rem, 3cqi, 2.5rem);
+    margin: 0;
+    padding: 0.4rem 0 0;
+    list-style: none;
+    font-size: clamp(0.75rem, 2cqi, 0.95rem);
+    line-height: 1.3;
+    border-block-start: 1px solid var(--line);
   }
-  .layers > svg {
-    grid-area: 1 / 1;
-    display: block;
-    width: 100%;
+  .totals li {
+    display: flex;
+    gap: 0.4rem;
+    align-items: center;
   }
-  .events {
-    pointer-events: none;
-  }
-  .events.runs {
-    animation: day 4s linear;
-  }
-  @keyframes day {
-    from {
-      clip-path: inset(0 100% 0 0);
-    }
-    to {
-      clip-path: inset(0 0 0 0);
-    }
+  .totals b {
+    font-size: 1.6em;
   }
   .large .now {
     stroke: var(--hand);
@@ -108,12 +115,27 @@ export const stageStyles = css`
       font-size: 0.92rem;
     }
   }
+  @container (width < 560px) {
+    .totals li {
+      flex-direction: column;
+      gap: 0;
+      align-items: start;
+      justify-content: space-between;
+    }
+  }
   @container (width < 700px) {
+    .switches button,
+    .stage :is(.legend, .note) {
+      font-size: 0.8rem;
+    }
     .switches {
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }
   }
   @container (width < 330px) {
+    .axis text:nth-of-type(even) {
+      display: none;
+    }
     .switches {
       --pill: 32px;
       gap: 0.35rem;
@@ -140,7 +162,6 @@ export interface Staged {
   sight: Sight;
   /** The second at which a replica is stopped by keyboard. */
   marked: number;
-  time: Stage['time'];
   says: string;
 }
 
@@ -150,13 +171,15 @@ export interface Handling {
   /** Stops a replica, or lets one go on that was stopped. */
   stop(replica: number, at: number): void;
   set(code: Parameter, value: number): void;
-  ended(): void;
 }
 
-export function stage(staged: Staged, handling: Handling, words: PeriodicText): TemplateResult {
-  const { view, replicas, sight, marked, time, says } = staged;
+export function stage(staged: Staged, handling: Handling, words: PeriodicText, units: Units): TemplateResult {
+  const { view, replicas, sight, marked, says } = staged;
   const [own] = view.worlds;
   if (!own) return html``;
+  const { counts } = own.day;
+  const total = (figure: keyof PeriodicText['totals'], isProblem: boolean) =>
+    html`<li>${words.totals[figure]} <b class=${isProblem ? 'changed' : ''}>${units.count(counts[figure])}</b></li>`;
   const hand = (replica: number, { top, height }: Lane) => html`<div
     class="replica"
     .style=${`inset-block-start: ${top + height / 2}px`}
@@ -170,12 +193,14 @@ export function stage(staged: Staged, handling: Handling, words: PeriodicText): 
     @click=${() => handling.stop(replica, marked)}
     @keydown=${(event: KeyboardEvent) => keyed(event, replica, staged, handling)}
   >
-    R${replica + 1}
+    ${words.replica(replica + 1)}
   </div>`;
   return html`<section class="card stage" aria-label=${words.stage}>
     ${patterns} ${switches(view, handling.set, words)}
-    ${lanesPicture(own, { replicas, sight, at: isWithin(marked, sight) ? marked : undefined, says, choose: (at, replica) => handling.stop(replica, Math.round(at / STEP) * STEP), stage: { hand, time, ended: handling.ended } }, words)}
-    ${axis(sight, true)} ${time === 'before' ? nothing : html`${legend([own], words)} <p class="note">${words.hint(clock(marked))}</p>`}
+    ${lanesPicture(own, { replicas, sight, at: isWithin(marked, sight) ? marked : undefined, says, choose: (at, replica) => handling.stop(replica, Math.round(at / STEP) * STEP), stage: { hand } }, words)}
+    ${axis(sight, words.time)} ${legend([own], words)}
+    <ul class="totals">${total('effects_again', counts.effects_again > 0)} ${total('missed', counts.missed > 0)} ${total('most_at_once', false)}</ul>
+    <p class="note">${words.hint(clock(marked))}</p>
   </section>`;
 }
 
@@ -207,10 +232,10 @@ function switches(view: PeriodicView, set: Handling['set'], words: PeriodicText)
   };
   const rule = value('overrun');
   return html`<div class="switches" role="group" aria-label=${words.needs}>
-    ${turn('coordination', 1)} ${turn('jitter', jitterOf(view))}
+    ${turn('coordination', 1)} ${turn('idempotent', 1)}
     <button @click=${() => set('overrun', (rule + 1) % rules.length)}>
       <span>${words.switches.overrun}</span> <span class="choice">${words.rules[rules[rule] ?? 'skip']}</span>
     </button>
-    ${turn('idempotent', 1)}
+    ${turn('jitter', jitterOf(view))}
   </div>`;
 }

@@ -1,10 +1,8 @@
 // How the periodic jobs look: the styles of their parts, and what is their own.
 import { css } from 'lit';
-import { answerStyles } from '../../parts/answer.ts';
-import { base } from '../../parts/base.ts';
 import { cardStyles } from '../../parts/cards.ts';
-import { controlStyles } from '../../parts/controls.ts';
-import { firstViewStyles } from '../../parts/first-view.ts';
+import { foldStyles } from '../../parts/fold.ts';
+import { shellStyles } from '../../shell/styles.ts';
 import { stageStyles } from './stage.ts';
 import { wholeDayStyles } from './whole-day.ts';
 
@@ -84,6 +82,11 @@ const lanes = css`
   .stripe {
     fill: var(--card);
   }
+  .sent {
+    fill: var(--card);
+    stroke: var(--ink);
+    stroke-linejoin: round;
+  }
   .again {
     fill: var(--held);
     stroke: var(--card);
@@ -117,9 +120,6 @@ const own = css`
     gap: 1rem;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr));
     align-items: start;
-  }
-  .scene .field {
-    max-width: 30rem;
   }
   .take {
     border-color: var(--strong);
@@ -155,10 +155,6 @@ const own = css`
     display: grid;
     gap: 0.25rem;
     grid-template-columns: minmax(0, 1fr);
-  }
-  h3 code {
-    font-weight: 400;
-    color: var(--ink-soft);
   }
   .badge {
     display: inline-block;
@@ -212,4 +208,4 @@ const own = css`
   }
 `;
 
-export const styles = [base, controlStyles, cardStyles, answerStyles, wholeDayStyles, lanes, own, firstViewStyles, stageStyles];
+export const styles = [shellStyles, cardStyles, foldStyles, wholeDayStyles, lanes, own, stageStyles];
