@@ -1,5 +1,5 @@
 // The base class of a lab: loading, errors, the link to the current state, and the Share dialog.
-import { html, LitElement, nothing, type TemplateResult } from 'lit';
+import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
 import type { Refused } from '../engine/refused.ts';
 import { tell } from '../lab.ts';
@@ -79,9 +79,16 @@ export abstract class LabShell extends LitElement {
       tell.ready(this);
     } catch (error) {
       // A lab that is already on screen stays usable.
-      if (this.phase === 'loading') this.phase = 'failed';
+      this.phase = this.phase === 'loading' ? 'failed' : 'ready';
       tell.failed(this, error);
     }
+  }
+
+  /** Keeps the focus in the control bar when the action that had it is used up, and so removed or hidden. */
+  protected override update(changed: PropertyValues): void {
+    const focused = this.shadowRoot?.activeElement?.closest('.control-bar button');
+    super.update(changed);
+    if (focused && (!focused.isConnected || (focused.ariaDisabled === 'true' && !focused.checkVisibility()))) this.focus();
   }
 
   protected override render(): TemplateResult | typeof nothing {

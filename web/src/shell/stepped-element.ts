@@ -91,7 +91,7 @@ export abstract class SteppedElement<Engine extends SteppedEngine<Screen>, Scree
   }
 
   /** Opens a run of the matrix, and goes to it. */
-  protected readonly play = (link: string): void => {
+  readonly play = (link: string): void => {
     this.open(link);
     this.face();
   };

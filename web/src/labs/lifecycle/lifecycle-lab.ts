@@ -30,6 +30,9 @@ import { otherViews, viewLink } from './views.ts';
 /** The widths in pixels from which the wide diagram fits, the gates fit beside the narrow one, and beside the wide one. */
 const WIDTHS = { wide: 590, columns: 730, wideColumns: 1020 };
 
+/** What leads on: the next challenge, or the next action. */
+const NEXT = '.task p + *, .control-bar .primary, [data-action=redrive][aria-disabled=false]';
+
 @customElement('dlq-lab-lifecycle')
 export class LifecycleLabElement extends LabShell {
   static override styles = styles;
@@ -63,7 +66,7 @@ export class LifecycleLabElement extends LabShell {
   readonly #run = new LabRun(this);
   readonly #replay = new Replay(this, this.#run);
   readonly #tasks: TaskLine = new TaskLine(this, () => this.#commands.restart());
-  readonly #focus = new FocusReturn(this, '.control-bar .primary, [data-action=redrive][aria-disabled=false]');
+  readonly #focus = new FocusReturn(this, NEXT);
   readonly #resized = new ResizeObserver(([entry]) => {
     // A new layout changes the height, which must not happen while sizes are being reported.
     if (entry) requestAnimationFrame(() => this.#fit(entry.contentRect.width));
@@ -78,6 +81,12 @@ export class LifecycleLabElement extends LabShell {
   /** Plays the current run from its start. */
   play(): void {
     this.#replay.play();
+  }
+
+  override focus(): void {
+    const next = this.renderRoot.querySelector<HTMLElement>(NEXT);
+    if (next) next.focus();
+    else super.focus();
   }
 
   override connectedCallback(): void {
@@ -140,11 +149,6 @@ export class LifecycleLabElement extends LabShell {
     // In one column, the gate that the task line asks for can be below the dock.
     if (this.#hasTasks && !this.hasColumns && screen?.answer && ['approve', 'fix'].includes(screen.task) && this.matches(':focus-within, :hover')) {
       this.renderRoot.querySelector('.gate.decides input')?.scrollIntoView({ block: 'nearest' });
-    }
-    // A narrow bar hides the action that was just used up.
-    const focused = this.shadowRoot?.activeElement;
-    if (focused?.matches('.own [aria-disabled=true]') && !focused.checkVisibility()) {
-      (this.renderRoot.querySelector<HTMLElement>('.task p + *') ?? this).focus();
     }
   }
 
