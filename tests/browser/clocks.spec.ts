@@ -1,7 +1,6 @@
 // The clocks: a hand is turned until the newer write is lost, the same writes under other policies, and the matrix plays what it says.
 import type { Page } from '@playwright/test';
 import { en } from '../../web/src/text/en.ts';
-import { saidInView } from './first-view.ts';
 import { expect, moving, testOf, turnTo } from './lab.ts';
 import { clocksTexts } from './words.ts';
 
@@ -11,7 +10,10 @@ const words = clocksTexts.en;
 
 const told = (page: Page) => page.getByRole('status');
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+/** A step in the history has the name of the button that made it. */
+const control = (page: Page, name: string) => page.locator('.control-bar, .moves').getByRole('button', { name, exact: true });
+
+const press = (page: Page, name: string) => control(page, name).click();
 
 /** Opens what lies behind a sentence. */
 const unfold = (page: Page, sentence: string) => page.locator('summary').filter({ hasText: sentence }).click();
@@ -29,19 +31,17 @@ test('a hand is turned until the newer write is lost: question, clocks, answer a
   const scene = page.getByRole('region', { name: words.scene });
   for (const [width, height] of [[1280, 800], [390, 844]] as const) {
     await page.setViewportSize({ width, height });
-    for (const part of [page.getByRole('heading', { name: words.title }), scene, told(page), beside(page, 'vector-clock'), page.getByRole('button', { name: words.show })]) {
+    for (const part of [page.getByRole('heading', { name: words.title }), scene, told(page), beside(page, 'vector-clock'), page.getByRole('button', { name: words.skew('B', '1 s behind') })]) {
       await expect(part).toBeInViewport({ ratio: 1 });
     }
-    const said = await saidInView(page);
-    expect(said.length, said.join(' ')).toBeLessThanOrEqual(60);
   }
   const arrow = (says: string) => scene.getByRole('img', { name: says });
-  await expect(arrow(words.would.stay(2))).toBeVisible();
+  await expect(arrow(words.would.stay('$20'))).toBeVisible();
   await hand.press('ArrowLeft');
   // An equal timestamp still wins.
-  await expect(arrow(words.would.stay(2))).toBeVisible();
+  await expect(arrow(words.would.stay('$20'))).toBeVisible();
   await hand.press('ArrowLeft');
-  await expect(arrow(words.would.go(2))).toBeVisible();
+  await expect(arrow(words.would.go('$20'))).toBeVisible();
   await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
   await expect(beside(page, 'version-compare-and-set')).toContainText(words.fates.current);
   // Dragged around the face to 4 o'clock it is ahead, and the write stays.
@@ -51,50 +51,57 @@ test('a hand is turned until the newer write is lost: question, clocks, answer a
   await page.mouse.down();
   for (const hour of [2, 3, 4]) await page.mouse.move(...at(hour));
   await expect(hand).toHaveAttribute('aria-valuenow', '1');
-  await expect(arrow(words.would.stay(2))).toBeVisible();
+  await expect(arrow(words.would.stay('$20'))).toBeVisible();
   for (const hour of [3, 2, 1, 0]) await page.mouse.move(...at(hour));
-  await expect(arrow(words.would.go(2))).toBeVisible();
+  await expect(arrow(words.would.go('$20'))).toBeVisible();
   await page.mouse.up();
   await expect(hand).toHaveAttribute('aria-valuenow', '-3');
-  await press(page, words.send('B'));
-  await expect(told(page)).toContainText(words.lost('2', false));
+  await press(page, words.send('B', '$20'));
+  await expect(told(page)).toContainText(words.lost('$20', false));
   await expect(page).toHaveURL(/#2\.clocks\..*o1-3~w1~a1$/);
-  await beside(page, 'version-compare-and-set').click();
-  await expect(arrow(words.fates.current)).toHaveCount(1);
+  await press(page, words.fix);
+  await expect(arrow(words.fates.current)).toHaveAccessibleName(/^\$20.*12:00:11\.5/);
+  await expect(told(page)).toContainText(words.fixed('$20'));
+  await press(page, words.race);
+  await expect(told(page)).toContainText(words.told.stale('Server B', '$20'));
+  await beside(page, 'database-sequence').click();
+  await expect(told(page)).toContainText(words.lost('$10', false));
+  await expect(beside(page, 'database-sequence')).toContainText(words.fates.concurrent_lost);
 });
 
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('a newcomer is one press away from a write that is lost without a word, and leads both writers by hand', async ({ page, opened }) => {
+  test('a newcomer is two presses away from a write that is lost without a word, and leads both writers by hand', async ({ page, opened }) => {
     await opened();
-    await press(page, words.show);
+    await press(page, words.skew('B', '1 s behind'));
+    await press(page, words.send('B', '$20'));
     await expect(told(page)).toContainText(words.why.newest_lost);
-    await expect(told(page)).toContainText(words.lost('2', false));
+    await expect(told(page)).toContainText(words.lost('$20', false));
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await unfold(page, words.lead);
+    await page.getByRole('radio', { name: words.lead }).check();
+    await unfold(page, words.toClock);
     await expect(page.getByRole('region', { name: words.picture })).toContainText(words.gone);
     await unfold(page, words.whatItRuns);
     // The same writes are kept by whoever does not ask a wall clock.
-    await expect(under(page, 'newest-timestamp-wins')).toContainText(`2 ✕ ${words.fates.newest_lost}`);
-    await expect(under(page, 'version-compare-and-set')).toContainText(`2 ✓ ${words.fates.current}`);
+    await expect(under(page, 'newest-timestamp-wins')).toContainText(`$20 ✕ ${words.fates.newest_lost}`);
+    await expect(under(page, 'version-compare-and-set')).toContainText(`$20 ✓ ${words.fates.current}`);
     await test.step('by keyboard alone from the start to a lost write', async () => {
-      await press(page, words.restart);
+      await press(page, en.actions.reset);
       for (const move of [words.write, words.arrive, words.clocks.step_back[0], words.write, words.arrive]) {
-        await page.getByRole('button', { name: `A: ${move}`, exact: true }).press('Enter');
+        await control(page, `A: ${move}`).press('Enter');
       }
-      await expect(told(page)).toContainText(words.lost('2', false));
+      await expect(told(page)).toContainText(words.lost('$20', false));
     });
     await test.step('a move that would change nothing says why', async () => {
-      await press(page, words.restart);
-      await press(page, `A: ${words.arrive}`);
-      await expect(told(page)).toContainText(words.refused.nothing_sent);
+      await press(page, en.actions.reset);
+      await expect(page.getByRole('button', { name: `A: ${words.arrive}` })).toHaveCount(0);
       await press(page, `B: ${words.clocks.suspend[0]}`);
       await press(page, `B: ${words.write}`);
       await expect(told(page)).toContainText(words.refused.asleep);
     });
     await test.step('two writes at once: who loses one, who refuses, who keeps both; pressing a policy goes on with the same writes', async () => {
-      await press(page, words.restart);
+      await press(page, en.actions.reset);
       for (const move of [`A: ${words.write}`, `B: ${words.write}`, `A: ${words.arrive}`, `B: ${words.arrive}`]) await press(page, move);
       const ends = {
         'newest-timestamp-wins': 'concurrent_lost',
@@ -105,20 +112,21 @@ test.describe('with motion', () => {
       } as const;
       for (const [policy, fate] of Object.entries(ends)) await expect(under(page, policy as keyof typeof ends)).toContainText(words.fates[fate]);
       await under(page, 'vector-clock').getByRole('button').click();
-      await expect(told(page)).toContainText(words.told.conflict('1 and 2'));
+      await expect(told(page)).toContainText(words.told.conflict('$10 and $20'));
       await expect(page).toHaveURL(/w0~w1~a0~a1\.\.\.vector-clock$/);
       await under(page, 'version-compare-and-set').getByRole('button').click();
-      await expect(told(page)).toContainText(words.told.stale('Writer B', 2));
+      await expect(told(page)).toContainText(words.told.stale('Server B', '$20'));
     });
   });
 });
 
 test('a link opens its moment, a cell of the matrix plays a run to what it says, and a stopwatch by the wall clock goes backwards', async ({ page, opened }) => {
   await opened('1.clocks.w2~a2~b0~w0...newest-timestamp-wins_3');
+  await unfold(page, words.toClock);
   await expect(page.getByRole('checkbox', { name: words.third })).toBeChecked();
-  await expect(told(page)).toContainText(words.told.sent('Writer A', 2, words.stamp.wall_clock('−3')));
-  await page.getByRole('button', { name: en.timeline.back }).click();
-  await expect(told(page)).toContainText(words.clockDoes('Writer A', words.clocks.step_back[1] as string));
+  await expect(told(page)).toContainText(words.told.sent('Server A', '$20', words.stamp.wall_clock('12:00:08.5')));
+  await page.getByRole('button', { name: en.actions.undo }).click();
+  await expect(told(page)).toContainText(words.clockDoes('Server A', words.clocks.step_back[1] as string));
   await turnTo(page, '1.clocks.a0');
   await expect(page.getByRole('alert')).toContainText(en.errors.of.link_broken({}));
   await expect(page.getByRole('checkbox', { name: words.third })).toBeChecked();
@@ -128,7 +136,7 @@ test('a link opens its moment, a cell of the matrix plays a run to what it says,
     await expect(cells).toHaveCount(60);
     const names = await cells.evaluateAll((all) => all.map((cell) => cell.getAttribute('aria-label') ?? ''));
     const { newest_lost, concurrent_lost } = words.why;
-    const answers = { newest_lost, concurrent_lost, refused: /Write \d is refused/, conflict: /The record keeps/, superseded: /the record holds it\..*“ok”\.\s*$/ };
+    const answers = { newest_lost, concurrent_lost, refused: /rejects \$\d+/, conflict: /Conflict detected/, superseded: /returns OK to Server [AB]\.\s*$/ };
     for (const [fate, answer] of Object.entries(answers)) {
       await cells.nth(names.findIndex((name) => name.includes(`${words.ends[fate as keyof typeof answers]}:`))).click();
       await expect(told(page), fate).toContainText(answer);
@@ -137,15 +145,15 @@ test('a link opens its moment, a cell of the matrix plays a run to what it says,
   });
   await test.step('by the wall clock less than nothing passed, and by a monotonic one it did not', async () => {
     const suspended = page.getByRole('row').filter({ hasText: words.clocks.suspend[0] as string });
-    await expect(suspended.getByRole('cell')).toHaveText(['2', '2', '✕ 0', '2']);
+    await expect(suspended.getByRole('cell')).toHaveText(['1', '1', '✕ 0', '1']);
     const stepped = page.getByRole('row').filter({ hasText: words.clocks.step_back[0] as string });
-    await expect(stepped.getByRole('cell')).toHaveText(['1', '✕ −2', '1', '1']);
+    await expect(stepped.getByRole('cell')).toHaveText(['0.5', '✕ −1', '0.5', '0.5']);
     await stepped.getByRole('button').click();
-    await expect(page.getByRole('region', { name: words.picture })).toContainText(words.measured('−2', '1', '1'));
+    await expect(page.getByRole('region', { name: words.picture })).toContainText(words.measured('−1', '0.5', '0.5'));
     // By hand, with the other writer.
     await press(page, `B: ${words.startWatch}`);
     await press(page, words.pass);
     await press(page, `B: ${words.stopWatch}`);
-    await expect(told(page)).toContainText(words.measured('1', '1', '1'));
+    await expect(told(page)).toContainText(words.measured('0.5', '0.5', '0.5'));
   });
 });

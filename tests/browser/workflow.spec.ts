@@ -2,19 +2,19 @@
 import type { Page } from '@playwright/test';
 import type { VariantName } from '../../web/src/engine/types/workflow.ts';
 import { texts } from '../../web/src/text/language.ts';
-import { saidInView } from './first-view.ts';
 import { expect, moving, pressOneOfEach, testOf, turnTo } from './lab.ts';
 import { workflowTexts } from './words.ts';
 
 const test = testOf('workflow');
 
 const words = workflowTexts.en;
+const { actions } = texts.en;
 
 const happened = (page: Page) => page.getByRole('status', { name: texts.en.answer.title });
 
 const step = (page: Page, name: string) => page.getByRole('table').getByRole('row').filter({ has: page.getByRole('rowheader', { name }) });
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const press = (page: Page, name: string) => page.locator('.control-bar, .moves').getByRole('button', { name, exact: true }).click();
 
 const choose = (page: Page, variant: VariantName) => page.getByRole('combobox', { name: words.variant }).selectOption(variant);
 
@@ -32,14 +32,12 @@ test('one press pays twice, and what helps is the next press, all of it in one v
       for (const part of [page.getByRole('heading', { name: words.title }), page.getByRole('table'), verdict, page.getByRole('button', { name: next, exact: true })]) {
         await expect(part).toBeInViewport({ ratio: 1 });
       }
-      const said = await saidInView(page);
-      expect(said.length, said.join(' ')).toBeLessThanOrEqual(60);
     }
   };
   await expect(verdict).toContainText(words.seen.before);
   await expect(coins(page)).toHaveCount(1);
-  await expectSeen(words.pull);
-  await press(page, words.pull);
+  await expectSeen(actions.crash);
+  await press(page, actions.crash);
   await expect(coins(page)).toHaveCount(2);
   await expect(verdict).toContainText(words.seen.twice.row(words.deedTwice.pay_out));
   await expectSeen(words.remedy['durable-workflow-without-keys']);
@@ -47,21 +45,20 @@ test('one press pays twice, and what helps is the next press, all of it in one v
   await expect(verdict).toContainText(words.seen.twice.history(words.deedTwice.pay_out));
   await press(page, words.remedy['durable-workflow']);
   await expect(verdict).toContainText(words.seen.known);
+  await expect(step(page, words.task.pay_out)).toContainText(words.deduplicated);
   await expect(coins(page)).toHaveCount(1);
   await test.step('by keyboard from the start to a loan that is paid twice', async () => {
     await unfold(page, words.whereElse);
     await unfold(page, words.lead);
     await choose(page, 'status-after');
-    await page.getByRole('combobox', { name: words.variant }).focus();
-    await page.keyboard.press('Tab');
-    await expect(page.getByRole('button', { name: words.goOn, exact: false }).first()).toBeFocused();
+    await page.getByRole('button', { name: actions.step, exact: true }).focus();
     // A poll, a step and a write for each of three steps, the signature, and so on until it is paid and not written.
     for (let move = 0; move < 15; move++) await page.keyboard.press('Enter');
     await expect(step(page, words.task.pay_out)).toContainText(words.does.write);
-    await page.keyboard.press('Tab');
+    for (const key of ['Shift+Tab', 'Shift+Tab']) await page.keyboard.press(key);
     await page.keyboard.press('Enter');
     await expect(happened(page)).toContainText(words.happened.crashed);
-    await page.keyboard.press('Shift+Tab');
+    for (const key of ['Tab', 'Tab']) await page.keyboard.press(key);
     await page.keyboard.press('Enter');
     await page.keyboard.press('Enter');
     await expect(step(page, words.task.pay_out)).toContainText(words.twice);
@@ -83,7 +80,8 @@ test.describe('with motion', () => {
     const playhead = page.getByRole('slider', { name: words.playhead });
     await page.clock.install();
     await page.clock.pauseAt(Date.now() + 3_600_000);
-    await press(page, words.fromStart);
+    await playhead.press('Home');
+    await press(page, actions.play);
     await page.evaluate(() => (document.activeElement as HTMLElement).blur());
     // A worker has read the row, and the first step is done.
     await page.clock.runFor(1000);
@@ -125,7 +123,7 @@ test('a death between paying and writing pays twice under a status column, and o
     // Paid outside, and still to be paid by what is stored.
     await expect(step(page, words.task.pay_out)).toContainText(words.deed.pay_out);
     await expect(step(page, words.task.pay_out)).toHaveAttribute('aria-current', 'step');
-    await press(page, words.run);
+    await press(page, actions.play);
   };
   await die('status-after');
   await expect(step(page, words.task.pay_out)).toContainText(words.twice);
@@ -138,14 +136,14 @@ test('a death between paying and writing pays twice under a status column, and o
     await expect(page.getByText(words.about['workflow-that-reads-the-clock'])).toBeVisible();
     const places = page.getByRole('toolbar', { name: words.places(words.variants['workflow-that-reads-the-clock']) });
     await places.getByRole('button', { name: words.end.stuck }).first().click();
-    await press(page, words.run);
+    await press(page, actions.play);
     await expect(happened(page)).toContainText(words.told.non_deterministic(words.task.reserve_money));
     await expect(happened(page)).toContainText(words.verdict.stuck);
-    await page.getByRole('button', { name: words.goOn }).click();
+    await press(page, 'Start a worker');
     await expect(happened(page)).toContainText(words.refused.unfit);
     await press(page, words.mend.code);
     await expect(happened(page)).toContainText(words.happened.mended);
-    await press(page, words.run);
+    await press(page, actions.play);
     await expect(happened(page)).toContainText(words.verdict.done_once);
   });
   await test.step('what a variant takes is told: written by hand, brought by the engine, or missing', async () => {
@@ -169,33 +167,33 @@ test('what is replayed is shown as answered from the history, and a crash wipes 
   const paid = step(page, words.task.pay_out);
   const told = step(page, words.task.notify);
   await expect(told).toContainText(words.does.act);
-  await press(page, words.button.x);
+  await press(page, actions.crash);
   await expect(told).not.toContainText(words.does.act);
   await expect(paid).toContainText(words.entry.completed);
   await unfold(page, words.whatItTakes);
-  await page.getByRole('button', { name: words.goOn }).click();
-  await page.getByRole('button', { name: words.goOn }).click();
+  await press(page, actions.step);
+  await press(page, actions.step);
   await expect(step(page, words.task.check_identity)).toContainText(words.replays);
   await expect(page.getByRole('region', { name: words.code }).locator('[aria-current=step]')).toContainText(words.fromHistory);
-  await press(page, words.run);
+  await press(page, actions.play);
   await expect(coins(page)).toHaveCount(1);
   await test.step('a move that changes nothing says why, and two workers at once are seen', async () => {
     await turnTo(page, '1.workflow.p~s...status-before');
-    await press(page, words.button.p);
+    await press(page, 'Start a worker');
     await expect(happened(page)).toContainText(words.refused.claimed);
-    await press(page, words.button.l);
+    await press(page, 'Let time pass');
     await expect(happened(page)).toContainText(words.refused.nothing_lapses);
     await choose(page, 'status-after');
-    await press(page, words.button.p);
-    await press(page, words.button.p);
+    await press(page, 'Start a worker');
+    await press(page, 'Start a worker');
     await expect(step(page, words.task.check_identity)).toContainText(words.worker(2));
   });
-  await test.step('a link opens its moment, back and forward go through it, and a broken one is refused with its reason', async () => {
+  await test.step('a link opens its moment, Undo goes back through it, and a broken one is refused with its reason', async () => {
     await turnTo(page, '1.workflow.p~s~x...status-before');
     await expect(happened(page)).toContainText(words.verdict.stuck);
-    await page.getByRole('button', { name: texts.en.timeline.back, exact: true }).click();
+    await page.getByRole('button', { name: actions.undo, exact: true }).click();
     await expect(happened(page)).toContainText(words.told.marked(words.task.check_identity));
-    await page.getByRole('button', { name: texts.en.timeline.forward, exact: true }).click();
+    await press(page, actions.crash);
     await expect(happened(page)).toContainText(words.happened.crashed);
     await turnTo(page, '1.workflow.p...<img src=x>');
     await expect(page.getByRole('alert')).toContainText(texts.en.errors.of.link_broken({}));

@@ -20,8 +20,9 @@ export const besideStyles = css`
   }
   .beside b {
     flex: none;
-    width: 1.4em;
-    text-align: center;
+    margin-inline-start: auto;
+    font-size: 0.85rem;
+    text-align: end;
     color: var(--pass);
   }
   .beside .lost {
@@ -40,9 +41,23 @@ export const besideStyles = css`
     outline-offset: -1px;
     font-weight: 700;
   }
-  @container (max-width: 620px) {
+  .beside h3 {
+    grid-column: 1 / -1;
+    align-self: center;
+    font-size: 0.85rem;
+  }
+  .beside small {
+    display: block;
+    font-size: 0.82rem;
+    font-weight: 400;
+  }
+  @container (width < 860px) {
+    .beside small {
+      display: none;
+    }
     .beside {
-      grid-template-columns: repeat(5, minmax(0, 1fr));
+      grid-template-columns: repeat(5, auto);
+      gap: 0.2rem;
       padding: 0.3rem;
     }
     .beside button {
@@ -54,7 +69,8 @@ export const besideStyles = css`
       text-align: center;
     }
     .beside b {
-      font-size: 1rem;
+      margin: 0;
+      min-height: 1.3em;
     }
   }
 `;
@@ -62,11 +78,14 @@ export const besideStyles = css`
 /** `fates`: of the write that the picture shows, under each policy. */
 export function besidePanel(beside: BesideView[], fates: (Fate | undefined)[], here: Policy, choose: (policy: Policy) => void, words: ClocksText): TemplateResult {
   return html`<div class="card beside" role="group" aria-label=${words.policies}>
+    <h3>${words.policies}</h3>
     ${beside.map(({ policy }, at) => {
       const fate = fates[at];
       const kind = isLost(fate) ? 'lost' : fate === 'refused' || fate === 'conflict' ? 'other' : '';
-      return html`<button class=${kind} aria-current=${policy === here ? 'true' : nothing} title=${words.policy[policy]} @click=${() => choose(policy)}>
-        <b aria-hidden="true">${fate ? signs[fate] : '…'}</b><span>${words.policyShort[policy]}<span class="unseen">: ${fate ? words.fates[fate] : nothing}. ${words.policy[policy]}</span></span>
+      return html`<button class=${kind} aria-current=${policy === here ? 'true' : nothing} title=${words.policyRule[policy]} @click=${() => choose(policy)}>
+        <span>${words.policyShort[policy]}<small>${words.policyRule[policy]}</small></span>
+        <b aria-hidden="true">${fate ? html`${signs[fate]}<small>${words.ends[fate]}</small>` : nothing}</b>
+        <span class="unseen">${words.policy[policy]}: ${fate ? words.fates[fate] : nothing}</span>
       </button>`;
     })}
   </div>`;

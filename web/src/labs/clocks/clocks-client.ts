@@ -8,6 +8,9 @@ import { SteppedEngine } from '../../engine/stepped.ts';
 /** Writer B has read what A wrote, and is about to write. */
 export const beforeAccident = '2.clocks.t2~w0~a0~r1~t';
 
+/** Both servers write before either has read the other's price. */
+export const concurrentWrites = (rules: string): string => `2.clocks.w0~w1~a0~a1...${rules}`;
+
 /** A link to rules, as a link writes them, before anything was done. */
 export const fresh = (rules: string): string => `2.clocks....${rules}`;
 

@@ -2,13 +2,16 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { Playback } from '../../controllers/playback.ts';
-import { beforeAccident, ClocksEngine, fresh } from './clocks-client.ts';
+import { beforeAccident, ClocksEngine, concurrentWrites, fresh } from './clocks-client.ts';
 import type { Refused } from '../../engine/refused.ts';
 import type { Answer, ClocksView, Duration, Fate, PathStepView, Policy, Row, ScreenView } from '../../engine/types/clocks.ts';
 import type { Announcement } from '../../parts/answer.ts';
 import { checkbox } from '../../parts/controls.ts';
-import { nextPresses } from '../../parts/first-view.ts';
 import { fold } from '../../parts/fold.ts';
+import { segments } from '../../parts/segments.ts';
+import type { LabAction } from '../../shell/control-bar.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { takeaway } from '../../shell/takeaway.ts';
 import { SteppedElement } from '../../shell/stepped-element.ts';
 import { type ClocksText, clocksTexts } from './texts.ts';
 import { besidePanel } from './beside-panel.ts';
@@ -20,11 +23,13 @@ import { picturePanel } from './picture-panel.ts';
 import { policiesPanel } from './policies-panel.ts';
 import { scenePanel, trialOf } from './scene-panel.ts';
 import { styles } from './styles.ts';
-import { actionWords, codeOf, isLost, letterOf, lostWords, toldOf, wouldWords } from './wording.ts';
+import { actionWords, isLost, letterOf, lostWords, priceOf, pricesOf, skewWords, stepWords, toldOf, wouldWords } from './wording.ts';
 
 /** How long a moment stands while writes are played, in milliseconds, by its action's letter. */
 const pauses: Record<string, number> = { o: 900, w: 900, a: 900, r: 500 };
 const STEP = 450;
+
+const FIX: Policy = 'version-compare-and-set';
 
 @customElement('dlq-lab-clocks')
 export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
@@ -57,8 +62,6 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
       this.rows = engine.matrix();
       this.durations = engine.durations();
     });
-    // The clocks run up to the moment at which it begins.
-    if (this.screen?.link === beforeAccident) this.#play(0);
   }
 
   protected override show(by: (engine: ClocksEngine) => ScreenView | null): Refused | undefined {
@@ -68,7 +71,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   }
 
   protected override open(link: string): void {
-    this.isLed = link !== beforeAccident;
+    this.isLed = !link.startsWith(beforeAccident);
     super.open(link);
   }
 
@@ -120,79 +123,107 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     });
   }
 
-  protected override within({ view, path, beside }: ScreenView): { above: TemplateResult; below: TemplateResult; after?: unknown } {
+  get #isStepwise(): boolean {
+    return this.isLed || this.allowed !== undefined;
+  }
+
+  protected override within(screen: ScreenView): TemplateResult {
+    const { view, beside } = screen;
     const { allowed } = this;
     const words = this.#words;
-    const isOpen = allowed === undefined;
-    const policies = policiesPanel(beside, view, isOpen, (policy) => this.#under(policy), words);
-    if (!isOpen) {
-      return {
-        above: picturePanel(path, view, words),
-        below: html`${movesPanel(view, (action) => this.act(action), words)} ${allowed.length === 1 ? nothing : policies}`,
-      };
-    }
+    const actions = this.#isStepwise ? this.#serverActions(view) : [{ name: 'next', isPrimary: true, ...this.#next(view) }];
+    const third = allowed ? nothing : checkbox(words.third, view.writers.length > 2, (on) => this.#begin(on ? 3 : 2));
+    const stage = html`<div class="stage ${allowed ? 'exercise' : ''}">
+      ${this.#figure(screen)} ${this.dock(screen, { actions, reset: { run: () => this.#reset(view) } })}
+      ${this.#isStepwise ? folded(words.toClock, [movesPanel(view, (action) => this.act(action), words), third, this.history(screen)]) : nothing}
+    </div>`;
+    if (allowed || this.compact) return stage;
+    const views = [false, true].map((isLed) => ({ label: isLed ? words.lead : words.overview, isOn: isLed === this.isLed, select: () => (this.isLed = isLed) }));
+    return html`${labHeading(words.title, words.setup, segments('radio', words.view, views))} ${stage} ${takeaway(words.takeaway, this.text)}
+      <div>
+        ${folded(words.whatItRuns, policiesPanel(beside, view, (policy) => this.#under(policy), words))}
+        ${this.rows.length > 0 ? folded(words.everyClock, [matrixPanel(this.rows, this.play, words), durationsPanel(this.durations, this.play, words)]) : nothing}
+      </div>`;
+  }
+
+  #figure({ view, path, beside, link }: ScreenView): TemplateResult {
+    const words = this.#words;
     const shown = this.#shown?.view ?? view;
     const turnings = this.#turnings(shown);
-    const subject = this.#coming;
+    const subject = this.#isStepwise ? undefined : this.#coming;
     const trial = subject === undefined ? undefined : trialOf(turnings[subject] as Turning);
-    const fates = this.#film.isPlaying ? [] : (trial?.beside ?? beside.map(({ fates }): Fate | undefined => fates.at(-1)));
-    return {
-      above: html`<h2 class="opening">${words.title}</h2>
-        ${scenePanel({ view: shown, subject, turnings }, words)} ${besidePanel(beside, fates, view.policy, (policy) => this.#under(policy), words)}`,
-      below: this.#presses(trial?.fate, turnings),
-      after: html`${folded(words.whatItRuns, policies)}
-      ${this.rows.length > 0 ? folded(words.everyClock, html`${matrixPanel(this.rows, this.play, words)} ${durationsPanel(this.durations, this.play, words)}`) : nothing}`,
+    const outcomes = trial?.beside ?? beside.map(({ fates }): Fate | undefined => fates.findLast(isLost) ?? fates.at(-1));
+    const fates = this.#film.isPlaying || link === beforeAccident ? [] : outcomes;
+    return html`<div class="figure">
+      ${this.#isStepwise ? picturePanel(path, view, words) : scenePanel({ view: shown, subject, turnings }, words)}
+      ${this.allowed?.length === 1 ? nothing : besidePanel(beside, fates, view.policy, (policy) => this.#under(policy), words)}
+    </div>`;
+  }
+
+  /** The overview's main button: skew a clock, write, apply the fix, then test it with concurrent writes. */
+  #next(view: ClocksView): Omit<LabAction, 'name'> {
+    const words = this.#words;
+    const server = letterOf(this.turned);
+    if (this.#film.isPlaying) return { label: words.send(server, priceOf(view.writes.length - 1, words)), run: () => this.#film.skip() };
+    const turning = this.#coming === undefined ? undefined : this.#turnings(view)[this.turned];
+    if (turning) {
+      const { trials, offset, set } = turning;
+      const isUntouched = offset === 0 && !isLost(trialOf(turning)?.fate);
+      const losing = isUntouched && trials.findLast((trial) => trial.offset < offset && isLost(trial.fate));
+      if (losing) return { label: words.skew(server, skewWords(losing.offset, words)), run: () => set(losing.offset) };
+      return { label: words.send(server, priceOf(view.writes.length, words)), run: () => this.#send(offset) };
+    }
+    if (isLost(view.worst ?? undefined)) return { label: words.fix, run: () => this.#under(FIX) };
+    const race = concurrentWrites(view.policy);
+    const run = () => {
+      this.turned = 1;
+      this.show((engine) => engine.open(race));
     };
+    return { label: words.race, isEnabled: this.screen?.link !== race, run };
   }
 
-  /** The next press: it leads to the lost write, or back to the moment before it. */
-  #presses(fate: Fate | undefined, turnings: Turning[]): TemplateResult {
+  /** A server's Write button becomes Deliver while its write is in flight. */
+  #serverActions({ writers, actions }: ClocksView): LabAction[] {
     const words = this.#words;
-    const { trials = [], offset = 0 } = turnings[this.turned] ?? {};
-    const write = { label: words.send(letterOf(this.turned)), act: () => this.#send(offset) };
-    const losing = trials.findLast((trial) => trial.offset < offset && isLost(trial.fate));
-    const lose = losing && { label: words.show, act: () => this.#send(losing.offset) };
-    const again = { label: words.again, act: () => this.open(beforeAccident) };
-    const [next, other] = fate === undefined && !this.#film.isPlaying ? [again] : isLost(fate) ? [write] : [lose ?? write, lose && write];
-    return nextPresses([next, other].flatMap((press) => (press ? [{ ...press, isNext: press === next }] : [])));
+    const button = (name: string, action: string, label: string): LabAction => ({ name, label, run: () => this.act(action) });
+    const all = writers.flatMap(({ waits_for }, writer) => {
+      const action = `${waits_for === null ? 'w' : 'a'}${writer}`;
+      const read = `r${writer}`;
+      return [
+        { ...button(`write-${writer}`, action, actionWords(action, words)), isPrimary: waits_for !== null },
+        { ...button(`read-${writer}`, read, actionWords(read, words)), isEnabled: actions.includes(read) },
+      ];
+    });
+    return this.allowed?.length === 1 ? [...all, button('set-back', 'b0', `${letterOf(0)}: ${words.setBack}`)] : all;
   }
 
-  /** The line of moments stands with the moves that make it. */
-  protected override withLine(line: TemplateResult): TemplateResult {
-    const { screen, allowed } = this;
-    if (!screen || allowed) return line;
-    const { view, path } = screen;
-    const words = this.#words;
-    return html`<details class="more" ?open=${this.isLed} @toggle=${(event: Event) => (this.isLed = (event.target as HTMLDetailsElement).open)}>
-      <summary>${words.lead}</summary>
-      <div class="lead">
-        <div class="buttons">
-          <button @click=${() => this.#begin(view.writers.length)}>${words.restart}</button>
-          ${checkbox(words.third, view.writers.length > 2, (on) => this.#begin(on ? 3 : 2))}
-        </div>
-        ${picturePanel(path, view, words)} ${movesPanel(view, (action) => this.act(action), words)} ${line}
-      </div>
-    </details>`;
+  #reset({ writers }: ClocksView): void {
+    this.turned = 1;
+    if (this.allowed) this.open(this.start.link);
+    else if (this.isLed) this.#begin(writers.length);
+    else this.open(beforeAccident);
   }
 
   protected override told(last: Answer | 'start' | 'arrived', { path, view }: ScreenView): Announcement {
     const words = this.#words;
-    if (this.#film.isPlaying) return { code: '', words: '', tone: '' };
+    if (this.#film.isPlaying && this.#shown) return { code: '', words: stepWords(this.#shown, words), tone: '' };
     if (typeof last === 'object') return { code: '', words: words.refused[last.refused], tone: '' };
     const step = path.at(-1);
+    if (this.#isStepwise) return step?.action ? toldOf(step, words) : { code: '', words: words.start, tone: '' };
     const isTurned = this.held !== undefined || step?.action.startsWith('o');
-    if (this.screen?.link === beforeAccident && !isTurned) return { code: '', words: words.turn, tone: '' };
+    if (this.screen?.link === beforeAccident && !isTurned) return { code: '', words: words.turn(priceOf(0, words), priceOf(1, words)), tone: '' };
     const turning = isTurned && this.#coming !== undefined ? this.#turnings(view)[this.#coming] : undefined;
     const trial = turning && trialOf(turning);
-    if (trial) return { code: '', words: wouldWords(view.writes.length, trial.fate, words), tone: isLost(trial.fate) ? 'held' : 'good' };
+    if (trial) return { code: '', words: wouldWords(view.writes.length, trial.fate, words), tone: '' };
     // The picture shows who wrote; what is said is what nobody heard.
-    const lost = this.allowed ? '' : lostWords(step?.changes ?? [], words);
+    const lost = lostWords(step?.changes ?? [], words);
     if (step && lost) return { ...toldOf(step, words), words: lost };
-    return step?.action ? toldOf(step, words) : { code: '', words: words.start, tone: '' };
+    if (view.policy === FIX && step?.answer === 'ok') return { code: '', words: words.fixed(pricesOf(view.record, words)), tone: 'good' };
+    return step ? toldOf(step, words) : { code: '', words: words.start, tone: '' };
   }
 
-  protected override moment(action: string, answer: Answer) {
-    return { step: actionWords(action, this.#words), code: codeOf(answer), tone: '' };
+  protected override moment(action: string) {
+    return { step: actionWords(action, this.#words), code: '', tone: '' };
   }
 
   /** Before anything was done, under the same policy. */

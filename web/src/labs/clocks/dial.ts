@@ -3,7 +3,7 @@ import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import type { TrialView, WriterView } from '../../engine/types/clocks.ts';
 import type { ClocksText } from './texts.ts';
 import { TURN, wedge } from './clock-face.ts';
-import { letterOf, signed } from './wording.ts';
+import { letterOf, skewWords, timeOf } from './wording.ts';
 
 export const dialStyles = css`
   .dial {
@@ -95,8 +95,7 @@ export function dial({ wall, offset: was }: WriterView, writer: number, turning:
     event.preventDefault();
     go(to);
   };
-  const { right, ahead, behind } = words.off;
-  const says = offset === 0 ? right : offset > 0 ? ahead(offset) : behind(-offset);
+  const says = skewWords(offset, words);
   return html`<div
     class="dial ${isHeld ? 'held' : ''}"
     role="slider"
@@ -106,7 +105,7 @@ export function dial({ wall, offset: was }: WriterView, writer: number, turning:
     aria-valuemin=${least}
     aria-valuemax=${most}
     aria-valuenow=${offset}
-    aria-valuetext="${words.clock(signed(now + offset))}, ${says}"
+    aria-valuetext="${words.clock(timeOf(now + offset))}, ${says}"
     @keydown=${keyed}
     @pointerdown=${(event: PointerEvent) => drag(event, now, turning)}
   >

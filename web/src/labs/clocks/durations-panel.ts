@@ -2,7 +2,7 @@
 import { css, html, type TemplateResult } from 'lit';
 import type { Duration } from '../../engine/types/clocks.ts';
 import type { ClocksText } from './texts.ts';
-import { signed } from './wording.ts';
+import { secondsOf } from './wording.ts';
 
 export const durationStyles = css`
   .durations table {
@@ -50,10 +50,10 @@ export function durationsPanel(durations: Duration[], play: (link: string) => vo
       </thead>
       <tbody>
         ${durations.map(({ clock, stopwatch, link }) => {
-          const reading = (read: number) => (read === stopwatch.took ? html`<td>${read}</td>` : html`<td class="wrong">✕ ${signed(read)}</td>`);
+          const reading = (read: number) => (read === stopwatch.took ? html`<td>${secondsOf(read)}</td>` : html`<td class="wrong">✕ ${secondsOf(read)}</td>`);
           return html`<tr>
             <th scope="row"><button @click=${() => play(link)}>${clock === null ? words.undisturbed : words.clocks[clock][0]}</button></th>
-            <td>${stopwatch.took}</td>
+            <td>${secondsOf(stopwatch.took)}</td>
             ${reading(stopwatch.wall)} ${reading(stopwatch.monotonic)} ${reading(stopwatch.boottime)}
           </tr>`;
         })}

@@ -1,4 +1,4 @@
-// What can happen next: each writer's moves under its lane, and what happens to whose clock.
+// The faults that can be applied to each server's clock, and its stopwatch.
 import { css, html, type TemplateResult } from 'lit';
 import type { ClocksView } from '../../engine/types/clocks.ts';
 import type { ClocksText } from './texts.ts';
@@ -8,26 +8,7 @@ export const moveStyles = css`
   .moves {
     display: grid;
     gap: 0.75rem;
-  }
-  .moves .across {
-    --axis: 0rem;
-    gap: 0.4rem;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-  }
-  .moves .three .across {
-    grid-template-columns: repeat(4, minmax(0, 1fr));
-  }
-  .moves .across > div {
-    display: grid;
-    gap: 0.4rem;
-    align-content: start;
-  }
-  .moves .across strong {
-    font-size: 0.9rem;
-  }
-  .moves .across button {
-    padding-inline: 0.2rem;
-    overflow-wrap: anywhere;
+    max-width: 30rem;
   }
   /* It would change nothing here, and says why. */
   .moves .idle {
@@ -65,24 +46,8 @@ export function movesPanel({ writers, actions }: ClocksView, act: (action: strin
   const each = (action: (number: number) => string, name: string | ((number: number) => string)) =>
     letters.map((letter, number) => button(action(number), letter, `${letter}: ${typeof name === 'string' ? name : name(number)}`));
   const isRunning = (number: number) => writers[number]?.stopwatch.is_running === true;
-  return html`<section class="card moves" aria-label=${words.moves}>
-    <div class=${writers.length > 2 ? 'three' : ''}>
-      <div class="across">
-        ${letters.map(
-          (letter, number) => html`<div role="group" aria-label=${words.writer(letter)}>
-            <strong>${words.writer(letter)}</strong>
-            ${button(`w${number}`, words.write, `${letter}: ${words.write}`)} ${button(`a${number}`, words.arrive, `${letter}: ${words.arrive}`)}
-            ${button(`r${number}`, words.read, `${letter}: ${words.read}`)}
-          </div>`,
-        )}
-        <div>
-          <strong>${words.trueTime}</strong>
-          ${button('t', words.pass, words.pass)}
-        </div>
-      </div>
-    </div>
+  return html`<section class="card moves" aria-label=${words.toClock}>
     <div>
-      <h3>${words.toClock}</h3>
       <ul class="events">
         ${Object.entries(eventOf).map(([letter, event]) => html`<li><span>${words.clocks[event][0]}</span> ${each((number) => `${letter}${number}`, words.clocks[event][0] ?? '')}</li>`)}
         <li>
@@ -91,5 +56,6 @@ export function movesPanel({ writers, actions }: ClocksView, act: (action: strin
         </li>
       </ul>
     </div>
+    ${button('t', words.pass, words.pass)}
   </section>`;
 }

@@ -4,7 +4,7 @@ import type { ClocksView, Fate, PathStepView, WriterView } from '../../engine/ty
 import type { ClocksText } from './texts.ts';
 import { clockFace } from './clock-face.ts';
 import { linesOf, ROWS, rowsOf, STORE } from './lanes.ts';
-import { eventWords, isLost, letterOf, measuredWords, signed, signs, stampWords, stepWords, writeOf, writerOf } from './wording.ts';
+import { eventWords, isLost, letterOf, measuredWords, priceOf, shortTime, signs, skewWords, stampWords, stepWords, writeOf, writerOf } from './wording.ts';
 
 export const pictureStyles = css`
   .picture {
@@ -12,8 +12,8 @@ export const pictureStyles = css`
     gap: 0.5rem;
   }
   .lanes {
-    --axis: 2.1rem;
-    --row: 2.1rem;
+    --axis: 2.5rem;
+    --row: 1.7rem;
     /* Where the marks and the lines stand, from the left edge of a lane. */
     --mark: 0.75rem;
   }
@@ -33,7 +33,7 @@ export const pictureStyles = css`
   }
   @container (max-width: 380px) {
     .three {
-      --axis: 1.7rem;
+      --axis: 2.1rem;
     }
     .three :is(.heads, .now) {
       font-size: 0.78rem;
@@ -43,6 +43,7 @@ export const pictureStyles = css`
     font-weight: 400;
     font-size: 0.75rem;
     align-self: end;
+    padding-inline-end: 0.3rem;
   }
   .past {
     position: relative;
@@ -154,7 +155,8 @@ export const pictureStyles = css`
     display: inline-grid;
     place-items: center;
     border: 2px solid var(--line-strong);
-    border-radius: 50%;
+    padding-inline: 0.15rem;
+    border-radius: 0.75rem;
     background: var(--card);
     color: var(--ink);
     font-size: 0.85rem;
@@ -208,7 +210,7 @@ export const pictureStyles = css`
   }
 `;
 
-const mark = (write: number, fate: Fate): TemplateResult => html`<b class="mark ${isLost(fate) ? 'lost' : fate}">${write + 1}</b>`;
+const mark = (write: number, fate: Fate, words: ClocksText): TemplateResult => html`<b class="mark ${isLost(fate) ? 'lost' : fate}">${priceOf(write, words)}</b>`;
 
 export function picturePanel(path: PathStepView[], view: ClocksView, words: ClocksText): TemplateResult {
   const { rows, earlier } = rowsOf(path);
@@ -230,13 +232,13 @@ export function picturePanel(path: PathStepView[], view: ClocksView, words: Cloc
         </ol>
       </div>
       <div class="across now">
-        <div><span class="unseen">${words.trueTime}</span> <strong>${view.now}</strong></div>
+        <div><span class="unseen">${words.trueTime}</span> <strong>${shortTime(view.now)}</strong></div>
         ${writers.map((writer, number) => html`<div>${clockFace(writer.wall, writer.offset)} ${clockWords(writer, letterOf(number), words)}</div>`)}
         <div>
           <span>${words.holds}</span>
-          <span class="record">${record.length === 0 ? words.empty : record.map((write) => mark(write, writes[write]?.fate ?? 'current'))}</span>
+          <span class="record">${record.length === 0 ? words.empty : record.map((write) => mark(write, writes[write]?.fate ?? 'current', words))}</span>
           ${lost.length > 0
-            ? html`<span class="word">${words.gone}</span> <span class="record">${lost.map((write) => mark(write, 'newest_lost'))}</span>`
+            ? html`<span class="word">${words.gone}</span> <span class="record">${lost.map((write) => mark(write, 'newest_lost', words))}</span>`
             : nothing}
         </div>
       </div>
@@ -250,10 +252,9 @@ export function picturePanel(path: PathStepView[], view: ClocksView, words: Cloc
 }
 
 function clockWords({ wall, offset, course }: WriterView, letter: string, words: ClocksText): TemplateResult {
-  const { right, ahead, behind } = words.off;
   const runs = words.course[typeof course === 'string' ? course : 'smeared' in course ? 'smeared' : 'asleep'];
-  return html`<span><span class="unseen">${words.writer(letter)}:</span> <strong>${words.clock(signed(wall))}</strong></span>
-    <span class=${offset === 0 ? '' : 'off'}>${offset === 0 ? right : offset > 0 ? ahead(offset) : behind(-offset)}</span>
+  return html`<span><span class="unseen">${words.writer(letter)}:</span> <strong>${words.clock(shortTime(wall))}</strong></span>
+    <span class=${offset === 0 ? '' : 'off'}>${skewWords(offset, words)}</span>
     ${runs ? html`<span>${runs}</span>` : nothing}`;
 }
 
@@ -270,7 +271,7 @@ function rowOf(row: PathStepView, now: ClocksView, words: ClocksText): TemplateR
   const { action, view } = row;
   const isTick = action === '' || action === 't';
   const event = eventWords(action, words);
-  const reading = ({ wall, offset }: WriterView) => html`<i class=${offset === 0 ? '' : 'off'}>${signed(wall)}</i>`;
+  const reading = ({ wall, offset }: WriterView) => html`<i class=${offset === 0 ? '' : 'off'}>${shortTime(wall)}</i>`;
   const cells = isTick
     ? view.writers.map((writer) => html`<span aria-hidden="true">${reading(writer)}</span>`)
     : view.writers.map((writer, number) => {
@@ -281,7 +282,7 @@ function rowOf(row: PathStepView, now: ClocksView, words: ClocksText): TemplateR
       });
   return html`<li class="across ${isTick ? 'tick' : ''}">
     <span class="unseen">${stepWords(row, words)}</span>
-    <span aria-hidden="true">${isTick ? html`<strong>${view.now}</strong>` : nothing}</span>
+    <span aria-hidden="true">${isTick ? html`<strong>${shortTime(view.now)}</strong>` : nothing}</span>
     ${cells} ${action.startsWith('a') ? html`<span aria-hidden="true">${arrival(row, words)}</span>` : nothing}
   </li>`;
 }
@@ -289,12 +290,12 @@ function rowOf(row: PathStepView, now: ClocksView, words: ClocksText): TemplateR
 /** What a writer did. */
 function deed(row: PathStepView, now: ClocksView, words: ClocksText): TemplateResult | typeof nothing {
   const letter = row.action.charAt(0);
-  if (letter === 'r') return html`<i>← ${row.view.record.map((write) => write + 1).join('+')}</i>`;
+  if (letter === 'r') return html`<i>← ${row.view.record.map((write) => priceOf(write, words)).join('+')}</i>`;
   if (letter === 'g' || letter === 'h') return html`<i>${letter === 'g' ? words.watchShort.start : words.watchShort.stop}</i>`;
   const write = writeOf(row);
   const made = now.writes[write];
   if (letter !== 'w' || !made) return nothing;
-  return html`${mark(write, made.fate)}<i>${stampWords(made.stamp, words).short}</i>`;
+  return html`${mark(write, made.fate, words)}<i>${stampWords(made.stamp, words).short}</i>`;
 }
 
 /** What the store makes of a write that arrives, and of those that were there. */
@@ -303,6 +304,6 @@ function arrival(row: PathStepView, words: ClocksText): TemplateResult {
   const fate = row.view.writes[own]?.fate ?? 'sent';
   const others = row.changes.filter(({ write, fate }) => write !== own && isLost(fate));
   const word = isLost(fate) ? words.lostShort : fate === 'refused' ? words.refusedShort : fate === 'conflict' ? words.conflictShort : '';
-  return html`${mark(own, fate)} ${word ? html`<i class="word ${isLost(fate) ? '' : 'calm'}">${isLost(fate) ? '' : signs[fate]}${word}</i>` : nothing}
-  ${others.map(({ write, fate }) => html`${mark(write, fate)}<i class="word">${words.lostShort}</i>`)}`;
+  return html`${mark(own, fate, words)} ${word ? html`<i class="word ${isLost(fate) ? '' : 'calm'}">${isLost(fate) ? '' : signs[fate]}${word}</i>` : nothing}
+  ${others.map(({ write, fate }) => html`${mark(write, fate, words)}<i class="word">${words.lostShort}</i>`)}`;
 }

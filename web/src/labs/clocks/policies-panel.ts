@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { BesideView, ClocksView, Policy } from '../../engine/types/clocks.ts';
 import type { ClocksText } from './texts.ts';
-import { isLost, signs } from './wording.ts';
+import { isLost, priceOf, signs } from './wording.ts';
 
 export const policyStyles = css`
   .policies {
@@ -71,11 +71,9 @@ export const policyStyles = css`
   }
 `;
 
-/** `isExplained`: what each of them is good for is told, too. */
 export function policiesPanel(
   beside: BesideView[],
   { policy: here, code }: ClocksView,
-  isExplained: boolean,
   choose: (policy: Policy) => void,
   words: ClocksText,
 ): TemplateResult {
@@ -90,7 +88,7 @@ export function policiesPanel(
           <button aria-current=${policy === here ? 'true' : nothing} @click=${() => choose(policy)}>${words.policy[policy]}</button>
           ${fates.length > 0
             ? html`<ul class="fates">
-                ${fates.map((fate, write) => html`<li class=${isLost(fate) ? 'lost' : ''}>${write + 1} ${signs[fate]} ${words.fates[fate]}</li>`)}
+                ${fates.map((fate, write) => html`<li class=${isLost(fate) ? 'lost' : ''}>${priceOf(write, words)} ${signs[fate]} ${words.fates[fate]}</li>`)}
               </ul>`
             : nothing}
         </li>`,
@@ -100,6 +98,6 @@ export function policiesPanel(
       <p class="note">${words.runs}</p>
       <pre>${code}</pre>
     </div>
-    ${isExplained ? html`<p class="note">${words.honest}</p>` : nothing}
+    <p class="note">${words.honest}</p>
   </section>`;
 }

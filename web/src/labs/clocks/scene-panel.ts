@@ -1,13 +1,13 @@
 // The scene: writers with their clocks, the arrow of each write, and the store that decides by what the clocks say.
-import { css, html, nothing, type TemplateResult } from 'lit';
+import { css, html, type TemplateResult } from 'lit';
 import type { ClocksView, Fate, Stamp } from '../../engine/types/clocks.ts';
 import type { ClocksText } from './texts.ts';
 import { dial, type Turning } from './dial.ts';
-import { isLost, letterOf, signed, stampWords, wouldWords } from './wording.ts';
+import { isLost, letterOf, priceOf, skewWords, stampWords, timeOf, wouldWords } from './wording.ts';
 
 export const sceneStyles = css`
   .scene {
-    --dial: 190px;
+    --dial: 140px;
     display: grid;
     grid-template-columns: repeat(var(--writers, 2), minmax(0, 1fr));
     gap: 0 0.5rem;
@@ -16,7 +16,7 @@ export const sceneStyles = css`
   }
   .scene.three {
     --writers: 3;
-    --dial: 150px;
+    --dial: 120px;
   }
   .who {
     display: grid;
@@ -29,6 +29,7 @@ export const sceneStyles = css`
   }
   .who .reading {
     min-height: 1.7em;
+    text-align: center;
     font-size: 0.92rem;
   }
   .arrow {
@@ -37,7 +38,9 @@ export const sceneStyles = css`
     display: grid;
     place-items: center;
     width: 100%;
-    height: 84px;
+    box-sizing: border-box;
+    min-height: 124px;
+    padding-block-end: 20px;
     color: var(--colour);
     font-weight: 700;
   }
@@ -46,6 +49,9 @@ export const sceneStyles = css`
   }
   .arrow.none {
     visibility: hidden;
+  }
+  .arrow.coming {
+    --colour: var(--line-strong);
   }
   .arrow.other {
     --colour: var(--aside);
@@ -85,8 +91,9 @@ export const sceneStyles = css`
     z-index: 1;
     display: grid;
     place-items: center;
-    width: 2.4rem;
-    height: 1.8rem;
+    padding: 0.15rem 0.4rem;
+    line-height: 1.4;
+    text-align: center;
     border: 2.5px solid var(--colour);
     border-radius: 6px;
     background: var(--paper);
@@ -100,11 +107,9 @@ export const sceneStyles = css`
       translate: 0 -4.5rem;
     }
   }
-  .arrow .stamp {
-    position: absolute;
-    inset-inline-start: calc(50% + 1.7rem);
-    color: var(--ink);
-    font-size: 0.9rem;
+  .arrow small {
+    font-size: 0.94em;
+    font-weight: 400;
   }
   .box {
     grid-column: 1 / -1;
@@ -123,8 +128,8 @@ export const sceneStyles = css`
   .box .write {
     display: inline-grid;
     place-items: center;
-    min-width: 2.2rem;
-    height: 1.7rem;
+    padding-inline: 0.5rem;
+    font-size: 1.15rem;
     border: 2.5px solid var(--pass);
     border-radius: 6px;
     background: var(--paper);
@@ -132,14 +137,18 @@ export const sceneStyles = css`
   }
   @container (max-width: 620px) {
     .scene {
-      --dial: 124px;
+      --dial: 84px;
       padding: 0.4rem 0.5rem;
     }
     .scene.three {
-      --dial: 96px;
+      --dial: 72px;
+    }
+    .who .reading,
+    .arrow .write {
+      font-size: 0.8rem;
     }
     .arrow {
-      height: 62px;
+      min-height: 100px;
     }
     .box {
       min-height: 46px;
@@ -159,6 +168,8 @@ interface Arrow {
   fate: Fate;
   isComing: boolean;
   stamp: string;
+  /** The real time of the write. */
+  at: number;
 }
 
 export interface Scene {
@@ -168,7 +179,7 @@ export interface Scene {
   turnings: Turning[];
 }
 
-const stampOf = (stamp: Stamp, words: ClocksText) => ('wall_clock' in stamp ? words.at(stampWords(stamp, words).short) : stampWords(stamp, words).short);
+const stampOf = (stamp: Stamp, words: ClocksText) => stampWords(stamp, words).long;
 
 /** What becomes of the next write of a writer, by how its clock is set. */
 export const trialOf = ({ trials, offset }: Turning) => trials.find((trial) => trial.offset === offset);
@@ -179,41 +190,44 @@ function arrowOf(writer: number, { view, subject, turnings }: Scene, words: Cloc
   if (writer === subject && trial) {
     const wall = view.now + turning.offset;
     const isByClock = view.policy === 'newest-timestamp-wins';
-    return { number: view.writes.length + 1, fate: trial.fate, isComing: true, stamp: isByClock ? stampOf({ wall_clock: wall }, words) : '' };
+    return { number: view.writes.length, at: view.now, fate: trial.fate, isComing: true, stamp: isByClock ? stampOf({ wall_clock: wall }, words) : '' };
   }
   const write = view.writes.findLastIndex((write) => write.writer === writer);
   const made = view.writes[write];
-  return made && { number: write + 1, fate: made.fate, isComing: false, stamp: stampOf(made.stamp, words) };
+  return made && { number: write, at: made.at, fate: made.fate, isComing: false, stamp: stampOf(made.stamp, words) };
 }
 
 export function scenePanel(scene: Scene, words: ClocksText): TemplateResult {
   const { view, turnings } = scene;
-  const { writers, writes, record } = view;
+  const { writers, record } = view;
   return html`<section class="card scene ${writers.length > 2 ? 'three' : ''}" aria-label=${words.scene}>
     ${writers.map((writer, number) => {
       const turning = turnings[number] as Turning;
-      const { right, ahead, behind } = words.off;
       const { offset } = turning;
       return html`<div class="who">
         <strong>${words.writer(letterOf(number))}</strong>
         ${dial(writer, number, turning, words)}
-        <span class="reading ${offset === 0 ? '' : 'off'}"><strong>${signed(view.now + offset)}</strong> · ${offset === 0 ? right : offset > 0 ? ahead(offset) : behind(-offset)}</span>
+        <span class="reading ${offset === 0 ? '' : 'off'}"><strong>${timeOf(view.now + offset)}</strong> · ${skewWords(offset, words)}</span>
         ${arrow(arrowOf(number, scene, words), words)}
       </div>`;
     })}
     <div class="box">
-      <strong>${words.store}</strong>
-      ${record.length === 0 ? html`<span>${words.empty}</span>` : record.map((write) => html`<span class="write">${write + 1}</span> <span>${writes[write] ? stampOf(writes[write].stamp, words) : nothing}</span>`)}
+      <strong>${words.store}</strong> <span>${words.holds}:</span>
+      ${record.length === 0 ? html`<span>${words.empty}</span>` : record.map((write) => html`<span class="write">${priceOf(write, words)}</span>`)}
     </div>
   </section>`;
 }
 
 function arrow(of: Arrow | undefined, words: ClocksText): TemplateResult {
   if (!of) return html`<div class="arrow none"></div>`;
-  const { number, fate, isComing, stamp } = of;
-  const kind = isLost(fate) ? 'lost' : fate === 'refused' || fate === 'conflict' ? 'other' : fate === 'sent' ? 'sent' : '';
-  const says = isComing ? wouldWords(number - 1, fate, words) : `${number}: ${words.fates[fate]}`;
-  return html`<div class="arrow ${kind} ${isComing ? 'coming' : ''}" role="img" aria-label=${says}>
-    <span class="write">${number}</span> <span class="stamp">${stamp}</span>
+  const { number, fate, isComing, stamp, at } = of;
+  const kind = isComing ? '' : isLost(fate) ? 'lost' : fate === 'refused' || fate === 'conflict' ? 'other' : fate === 'sent' ? 'sent' : '';
+  const details = [words.sentAt(timeOf(at)), stamp].filter(Boolean);
+  const says = isComing ? wouldWords(number, fate, words) : `${priceOf(number, words)}: ${words.fates[fate]}`;
+  return html`<div class="arrow ${kind} ${isComing ? 'coming' : ''}" role="img" aria-label="${says} (${details.join(', ')})">
+    <span class="write">
+      <span><b>${priceOf(number, words)}</b> ${isComing ? words.notSent : words.fates[fate]}</span>
+      ${details.map((detail) => html`<small>${detail}</small>`)}
+    </span>
   </div>`;
 }

@@ -1,12 +1,10 @@
 // How the clocks look: the styles of their parts, and what is their own.
 import { css } from 'lit';
-import { answerStyles } from '../../parts/answer.ts';
-import { base } from '../../parts/base.ts';
-import { controlStyles } from '../../parts/controls.ts';
-import { nextStyles } from '../../parts/first-view.ts';
 import { foldStyles } from '../../parts/fold.ts';
 import { matrixStyles } from '../../parts/matrix.ts';
+import { segmentStyles } from '../../parts/segments.ts';
 import { timelineStyles } from '../../parts/timeline.ts';
+import { shellStyles } from '../../shell/styles.ts';
 import { besideStyles } from './beside-panel.ts';
 import { faceStyles } from './clock-face.ts';
 import { dialStyles } from './dial.ts';
@@ -18,87 +16,47 @@ import { policyStyles } from './policies-panel.ts';
 import { sceneStyles } from './scene-panel.ts';
 
 const own = css`
-  .opening {
-    font-size: 1.6rem;
-    line-height: 1.35;
-  }
-  .opening ~ .banner {
-    min-height: 7rem;
-    padding: 0.8rem 1.1rem;
-    font-size: 1.15rem;
-    font-weight: 650;
-    line-height: 1.5;
-  }
-  .next {
-    align-items: stretch;
-    align-content: start;
-    gap: 0.6rem;
-  }
-  .next button {
-    flex: 1 1 auto;
-  }
-  .next .take {
-    flex: 2 1 55%;
-  }
+  .stage,
+  .figure,
   .lead {
     display: grid;
-    gap: 1rem;
+    gap: 0.6rem;
     grid-template-columns: minmax(0, 1fr);
-    margin-block-start: 0.5rem;
   }
   .watch {
     margin: 0;
   }
-  @container (max-width: 620px) {
-    .opening {
-      font-size: 1.2rem;
+  .durations table {
+    max-width: 46rem;
+  }
+  .figure .picture {
+    gap: 0.2rem;
+    padding-block: 0.5rem;
+  }
+  .exercise :is(.face, .beside span small) {
+    display: none;
+  }
+  @container (width < 620px) {
+    .face {
+      display: none;
     }
-    .opening ~ .banner {
-      min-height: 5.2rem;
-      padding: 0.5rem 0.8rem;
-      font-size: 1rem;
+    .lanes {
+      --row: 1.5rem;
+    }
+    .picture > .note {
+      font-size: 0.75rem;
     }
   }
-  @container (min-width: 900px) {
-    .lab:has(> .opening) {
+  @container (width < 860px) {
+    .exercise .beside {
+      order: -1;
+    }
+  }
+  @container (width >= 860px) {
+    .figure:has(.beside) {
       grid-template-columns: minmax(0, 5fr) minmax(0, 3fr);
-      grid-template-rows: auto auto auto 1fr;
-    }
-    .lab:has(> .problem) {
-      grid-template-rows: auto auto auto auto 1fr;
-    }
-    .lab:has(> .opening) > * {
-      grid-column: 1 / -1;
-    }
-    /* The policies, the verdict and the next press stand beside the picture. */
-    .opening ~ .scene {
-      grid-column: 1;
-      grid-row: span 3;
-    }
-    .opening ~ :is(.beside, .banner, .next) {
-      grid-column: 2;
-    }
-    /* Led step by step the moves stand beside the lanes. */
-    .lead:has(> .moves),
-    .lab:has(> .moves) {
-      grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-    }
-    :is(.lead, .lab):has(> .moves) > * {
-      grid-column: 1 / -1;
-    }
-    :is(.lead, .lab):has(> .moves) > :is(.picture, .banner) {
-      grid-column: 1;
-    }
-    :is(.lead, .lab):has(> .moves) > .moves {
-      grid-column: 2;
-    }
-    .lab > .moves {
-      grid-row: 1 / span 2;
-    }
-    .durations table {
-      max-width: 46rem;
     }
   }
 `;
 
-export const styles = [base, answerStyles, controlStyles, foldStyles, nextStyles, timelineStyles, dialStyles, sceneStyles, besideStyles, pictureStyles, faceStyles, moveStyles, policyStyles, matrixStyles, ownMatrixStyles, durationStyles, own];
+export const styles = [shellStyles, foldStyles, segmentStyles, timelineStyles, dialStyles, sceneStyles, besideStyles, pictureStyles, faceStyles, moveStyles, policyStyles, matrixStyles, ownMatrixStyles, durationStyles, own];

@@ -1,5 +1,5 @@
 // What the clocks' values are in words: steps, stamps, and what became of writes.
-import type { Answer, Change, ClockEvent, Fate, PathStepView, Stamp, WriterView } from '../../engine/types/clocks.ts';
+import type { Change, ClockEvent, Fate, PathStepView, Stamp, WriterView } from '../../engine/types/clocks.ts';
 import type { Announcement } from '../../parts/answer.ts';
 import type { ClocksText } from './texts.ts';
 
@@ -8,11 +8,26 @@ export const letterOf = (writer: number): string => 'ABC'.charAt(writer);
 /** Whose step it is. */
 export const writerOf = (action: string): number => Number(action.charAt(1));
 
-/** A number that may be negative. */
-export const signed = (number: number): string => String(number).replace('-', '−');
+const TICKS_PER_SECOND = 2;
 
-/** Writes are counted from 0, and read from 1. */
-export const numbersOf = (writes: number[], words: ClocksText): string => writes.map((write) => write + 1).join(words.and);
+/** The run starts at 12:00:10, so that every clock stays within that minute. */
+const START_SECOND = 10;
+
+/** A duration in seconds; it may be negative. */
+export const secondsOf = (ticks: number): string => String(ticks / TICKS_PER_SECOND).replace('-', '−');
+
+/** The seconds of a clock reading. */
+export const shortTime = (tick: number): string => (START_SECOND + tick / TICKS_PER_SECOND).toFixed(1).padStart(4, '0');
+
+export const timeOf = (tick: number): string => `12:00:${shortTime(tick)}`;
+
+export const skewWords = (offset: number, { off, seconds }: ClocksText): string =>
+  offset === 0 ? off.right : (offset > 0 ? off.ahead : off.behind)(seconds(secondsOf(Math.abs(offset))));
+
+/** The value of a write. A later write has a higher price. */
+export const priceOf = (write: number, words: ClocksText): string => words.price((write + 1) * 10);
+
+export const pricesOf = (writes: number[], words: ClocksText): string => writes.map((write) => priceOf(write, words)).join(words.and);
 
 export const isLost = (fate: Fate | undefined): boolean => fate === 'newest_lost' || fate === 'concurrent_lost';
 
@@ -29,15 +44,14 @@ export function eventWords(action: string, words: ClocksText): readonly [name: s
   if (event) return words.clocks[event] as [string, string];
   if (!action.startsWith('o')) return undefined;
   const offset = Number(action.slice(2));
-  const { right, ahead, behind } = words.off;
-  const says = offset === 0 ? right : offset > 0 ? ahead(offset) : behind(-offset);
+  const says = skewWords(offset, words);
   return [words.set.name(says), words.set.does(says)];
 }
 
 /** By what a write is put in order: as it stands beside its mark, and in words. */
 export function stampWords(stamp: Stamp, words: ClocksText): { short: string; long: string } {
   const { stamp: say } = words;
-  if ('wall_clock' in stamp) return { short: signed(stamp.wall_clock), long: say.wall_clock(signed(stamp.wall_clock)) };
+  if ('wall_clock' in stamp) return { short: shortTime(stamp.wall_clock), long: say.wall_clock(timeOf(stamp.wall_clock)) };
   if ('version' in stamp) return { short: `v${stamp.version}`, long: say.version(stamp.version) };
   if ('counter' in stamp) return { short: String(stamp.counter), long: say.counter(stamp.counter) };
   if ('vector' in stamp) {
@@ -47,15 +61,16 @@ export function stampWords(stamp: Stamp, words: ClocksText): { short: string; lo
 }
 
 export const measuredWords = ({ stopwatch: { wall, monotonic, boottime } }: WriterView, words: ClocksText): string =>
-  words.measured(signed(wall), String(monotonic), String(boottime));
+  words.measured(secondsOf(wall), secondsOf(monotonic), secondsOf(boottime));
 
 /** The write that a step sends or that arrives by it: while one is on its way, its writer makes no other. */
 export const writeOf = ({ action, view }: PathStepView): number => view.writes.findLastIndex(({ writer }) => writer === writerOf(action));
 
 /** What would become of a writer's next write. */
-export function wouldWords(write: number, fate: Fate, { would, fates }: ClocksText): string {
-  if (fate === 'current') return would.stay(write + 1);
-  return fate === 'newest_lost' ? would.go(write + 1) : would.be(write + 1, fates[fate]);
+export function wouldWords(write: number, fate: Fate, words: ClocksText): string {
+  const { would, fates } = words;
+  if (fate === 'current') return would.stay(priceOf(write, words));
+  return fate === 'newest_lost' ? would.go(priceOf(write, words)) : would.be(priceOf(write, words), fates[fate]);
 }
 
 /** A step in words: what was done, what whoever did it heard, and what nobody heard. */
@@ -63,15 +78,15 @@ export function stepWords(step: PathStepView, words: ClocksText): string {
   const { action, view } = step;
   const letter = action.charAt(0);
   const { told } = words;
-  if (letter === '' || letter === 't') return told.passed(view.now, view.writers.map(({ wall }, writer) => `${letterOf(writer)} ${signed(wall)}`).join(', '));
+  if (letter === '' || letter === 't') return told.passed(timeOf(view.now), view.writers.map(({ wall }, writer) => `${letterOf(writer)} ${timeOf(wall)}`).join(', '));
   const writer = words.writer(letterOf(writerOf(action)));
   const event = eventWords(action, words);
   if (event) return words.clockDoes(writer, event[1]);
-  if (letter === 'r') return told.read(writer, numbersOf(view.record, words));
+  if (letter === 'r') return told.read(writer, pricesOf(view.record, words));
   if (letter === 'g') return told.started(writer);
   if (letter === 'h') return told.stopped(writer, measuredWords(view.writers[writerOf(action)] as WriterView, words));
   const write = view.writes[writeOf(step)];
-  if (letter === 'w' && write) return told.sent(writer, writeOf(step) + 1, stampWords(write.stamp, words).long);
+  if (letter === 'w' && write) return told.sent(writer, priceOf(writeOf(step), words), stampWords(write.stamp, words).long);
   return arrivalWords(step, writer, words);
 }
 
@@ -79,9 +94,9 @@ function arrivalWords(step: PathStepView, writer: string, words: ClocksText): st
   const { answer, changes, view } = step;
   const { told } = words;
   const write = writeOf(step);
-  if (answer === 'stale') return told.stale(writer, write + 1);
-  if (answer === 'conflict') return told.conflict(numbersOf(view.record, words));
-  const arrives = isLost(view.writes[write]?.fate) ? told.dropped(writer, write + 1) : told.kept(writer, write + 1);
+  if (answer === 'stale') return told.stale(writer, priceOf(write, words));
+  if (answer === 'conflict') return told.conflict(pricesOf(view.record, words));
+  const arrives = isLost(view.writes[write]?.fate) ? told.dropped(writer) : told.kept(writer, priceOf(write, words));
   return `${arrives} ${lostWords(changes, words)}`.trim();
 }
 
@@ -90,7 +105,7 @@ export function lostWords(changes: Change[], words: ClocksText): string {
   const lost = changes.filter(({ fate }) => isLost(fate));
   if (lost.length === 0) return '';
   const why = lost.some(({ fate }) => fate === 'newest_lost') ? words.why.newest_lost : words.why.concurrent_lost;
-  return `${words.lost(numbersOf(lost.map(({ write }) => write), words), lost.length > 1)} ${why}`;
+  return `${words.lost(pricesOf(lost.map(({ write }) => write), words), lost.length > 1)} ${why}`;
 }
 
 /** What the last step came to, for the line under the picture. */
@@ -99,8 +114,6 @@ export function toldOf(step: PathStepView, words: ClocksText): Announcement {
   if (lost) return { code: '', words: stepWords(step, words), tone: 'held' };
   return { code: '', words: stepWords(step, words), tone: step.answer === 'ok' ? 'good' : '' };
 }
-
-export const codeOf = (answer: Answer): string => (typeof answer === 'string' ? answer : `refused:${answer.refused}`);
 
 /** What was done, in short, for the timeline. */
 export function actionWords(action: string, words: ClocksText): string {

@@ -94,12 +94,6 @@ export const compareStyles = css`
       display: none;
     }
   }
-  .compare blockquote {
-    margin: 1rem 0 0.25rem;
-    padding-inline-start: 1rem;
-    border-inline-start: 5px solid var(--pass);
-    font-weight: 700;
-  }
 `;
 
 /** What a press plays. */
@@ -126,7 +120,6 @@ export function comparePanel(rows: Compared[], shown: VariantName, playing: Play
           ${strip(points, words.places(words.variants[name]), playing, words)}
         </div>`,
       )}
-      <blockquote>${words.sentence}</blockquote>
       <p class="note">${words.scope}</p>
     </section>
     <section class="card compare turns" aria-label=${words.turns}>

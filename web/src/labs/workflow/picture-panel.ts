@@ -21,7 +21,7 @@ export const pictureStyles = css`
   }
   .picture :is(th, td) {
     box-sizing: border-box;
-    height: 3rem;
+    height: var(--row, 2.75rem);
     padding: 0.15rem 0.5rem;
     text-align: start;
     font-weight: 400;
@@ -34,12 +34,18 @@ export const pictureStyles = css`
     height: 2rem;
     font-weight: 700;
   }
+  .picture small {
+    display: block;
+    font-size: max(0.75rem, 0.88em);
+    font-weight: 400;
+    color: var(--ink-soft);
+  }
   .picture th:first-child {
-    width: 32%;
+    width: 28%;
     padding-inline-start: calc(var(--rail) + 0.4rem);
   }
   .picture .outside {
-    width: 20%;
+    width: 27%;
   }
   .station {
     display: flex;
@@ -133,27 +139,16 @@ export const pictureStyles = css`
     border-color: var(--held);
     color: var(--held-ink);
     font-weight: 700;
-    animation: dust 1000ms ease-in forwards;
-  }
-  @keyframes dust {
-    40% {
-      opacity: 1;
-      filter: none;
-    }
-    to {
-      opacity: 0;
-      filter: blur(5px);
-      translate: 0 0.8rem;
-    }
   }
   .chip b {
     margin-inline-end: 0.25rem;
   }
   .coins {
     display: inline-flex;
+    vertical-align: middle;
     flex-wrap: wrap;
     align-items: center;
-    gap: 0.3rem;
+    gap: 0.5rem;
     font-weight: 700;
   }
   .coin {
@@ -179,33 +174,28 @@ export const pictureStyles = css`
       opacity: 0.3;
     }
   }
-  @container (max-width: 620px) {
+  @container (max-width: 700px) {
     .picture {
       --rail: 46px;
       padding: 0.3rem 0.3rem 0.3rem 0;
     }
     .picture :is(th, td) {
-      height: 2.75rem;
-      padding-inline: 0.2rem;
+      height: var(--row, 2.4rem);
+      padding: 0 0.2rem;
       font-size: 0.8rem;
     }
     .picture thead th {
       height: 2.2rem;
     }
     .picture th:first-child {
-      width: 38%;
+      width: 32%;
       padding-inline-start: calc(var(--rail) + 0.1rem);
     }
     .picture .outside {
-      width: 20%;
+      width: 23%;
     }
     .picture .number {
-      width: 1.2rem;
-      height: 1.2rem;
-      font-size: 0.72rem;
-    }
-    .station {
-      gap: 0.2rem;
+      display: none;
     }
     .picture .chip {
       padding-inline: 0.2rem;
@@ -217,8 +207,8 @@ export const pictureStyles = css`
       font-size: 0.72rem;
     }
     .coin {
-      width: 1.5rem;
-      height: 1.5rem;
+      width: 1rem;
+      height: 1rem;
     }
   }
   @media (prefers-reduced-motion: reduce) {
@@ -238,10 +228,12 @@ function taskOf(event: HistoryEvent): Task {
 
 const workerNumber = (which: Which) => (which === 'first' ? 1 : 2);
 
-/** What a row says: of the moment that is shown, and of those who died just now. */
+/** What a row says: of the moment that is shown, and of the crashes before it. */
 interface Shown {
   scene: SceneView;
   dead: WorkerView[];
+  /** The steps whose retry was stopped by an idempotency key. */
+  deduplicated: Task[];
   /** What claims a row: a mark in its status, or a lease beside it. */
   isMarked: boolean;
 }
@@ -249,17 +241,19 @@ interface Shown {
 export function picturePanel({ process, needs }: WorkflowView, playing: Playing, words: WorkflowText): TemplateResult {
   const { scenes, at } = playing;
   const scene = scenes[at] as SceneView;
-  const dead = scene.answer === 'crashed' ? (scenes[at - 1]?.workers ?? []).flatMap((worker) => worker ?? []) : [];
-  const shown = { scene, dead, isMarked: needs.includes('mark') };
+  const past = scenes.slice(0, at + 1);
+  const dead = past.flatMap(({ answer }, step) => (answer === 'crashed' ? (past[step - 1]?.workers ?? []) : [])).flatMap((worker) => worker ?? []);
+  const deduplicated = past.flatMap(({ answer }) => (answer && typeof answer === 'object' && 'known' in answer ? [answer.known] : []));
+  const shown = { scene, dead, deduplicated, isMarked: needs.includes('mark') };
   const isRow = 'row' in scene.stored;
   // What undoes the loan is shown once it is needed.
   const isUndone = typeof scene.place === 'string' ? scene.place === 'undone' : process.undo.some(({ task }) => isHere(scene.place, task));
-  const heading = (lane: string, name: string) => html`<th class=${lane} scope="col" role="columnheader">${name}</th>`;
+  const heading = (lane: keyof WorkflowText['columns'], name: string) => html`<th class=${lane} scope="col" role="columnheader">${name} <small>${words.columns[lane]}</small></th>`;
   return html`<section class="card picture" aria-label=${words.picture}>
     <table role="table" aria-label=${words.picture}>
       <thead role="rowgroup">
         <tr role="row">
-          <th scope="col" role="columnheader"><span class="unseen">${words.step}</span></th>
+          <th scope="col" role="columnheader">${words.step}</th>
           ${heading('hand', words.hand)} ${heading('stored', isRow ? words.stored.row : words.stored.history)} ${heading('outside', words.outside)}
         </tr>
       </thead>
@@ -285,9 +279,10 @@ function stepRow(task: Task, kind: string, shown: Shown, words: WorkflowText): T
   const account = scene.outside.find((it) => it.task === task);
   return html`<tr class="${kind} ${here ? 'here' : ''}" role="row" data-spot=${task} aria-current=${here ? 'step' : nothing}>
     <th scope="row" role="rowheader"><span class="station"><span class="number">${stepNumber(task)}</span>${words.task[task]}</span></th>
-    <td class="hand" role="cell">${hand} ${dead.some((worker) => worker.task === task) ? html`<span class="chip dead">✕ ${words.dead}</span>` : nothing}</td>
+    <td class="hand" role="cell">${dead.some((worker) => worker.task === task) ? html`<span class="chip dead">✕ ${words.dead}</span>` : nothing} ${hand}</td>
     <td class="stored" role="cell">${stored(task, shown, words)}</td>
-    <td class="outside" role="cell">${account && (account.times > 0 || account.is_refused) ? happened(account, words) : nothing}</td>
+    <td class="outside" role="cell">${account && (account.times > 0 || account.is_refused) ? happened(account, words) : nothing}
+      ${shown.deduplicated.includes(task) ? html`<span class="chip once">${words.deduplicated}</span>` : nothing}</td>
   </tr>`;
 }
 
@@ -312,18 +307,18 @@ function stored(task: Task, shown: Shown, words: WorkflowText): TemplateResult[]
   const { place, stored } = shown.scene;
   if ('row' in stored) return isHere(place, task) ? status(shown, words) : [];
   const { events, claimed_by } = stored.history;
-  const entries = events.flatMap((event, at) => (taskOf(event) === task ? [entry(event, at + 1, words)] : []));
+  const entries = events.flatMap((event) => (taskOf(event) === task ? [entry(event, words)] : []));
   const lease = claimed_by && isHere(place, task) ? [html`<span class="chip">${words.lease(workerNumber(claimed_by))}</span>`] : [];
   return [...entries, ...lease];
 }
 
-function entry(event: HistoryEvent, number: number, words: WorkflowText): TemplateResult {
+function entry(event: HistoryEvent, words: WorkflowText): TemplateResult {
   const isBad = event === 'non_deterministic';
   let says: string;
   if (typeof event === 'string') says = words.mark[event];
   else if ('took' in event) says = `${words.entry.took}: ${words.branch[event.took]}`;
   else says = 'completed' in event ? words.entry.completed : words.entry.failed;
-  return html`<span class="chip ${isBad ? 'bad' : ''}"><b>${number}</b>${says}</span>`;
+  return html`<span class="chip ${isBad ? 'bad' : ''}">${says}</span>`;
 }
 
 /** The columns of the row, as they stand in the table. */
@@ -334,7 +329,7 @@ function status({ scene: { stored }, isMarked }: Shown, words: WorkflowText): Te
   const parts = `${claimed_by && isMarked ? 'DOING_' : ''}${name}`.split('_');
   return [
     // A long status breaks between its words.
-    html`<span class="chip status"><code>${parts.map((part, at) => (at === 0 ? part : html`_<wbr />${part}`))}</code></span>`,
+    html`<span class="chip status">${typeof status === 'string' || (claimed_by && isMarked) ? nothing : words.nextStep} <code>${parts.map((part, at) => (at === 0 ? part : html`_<wbr />${part}`))}</code></span>`,
     ...(claimed_by && !isMarked ? [html`<span class="chip">${words.lease(workerNumber(claimed_by))}</span>`] : []),
     ...(tries > 0 ? [html`<span class="chip">${words.tries(tries)}</span>`] : []),
     ...(reply === 'none' ? [] : [html`<span class="chip">${words.reply[reply]}</span>`]),

@@ -1,7 +1,7 @@
 // The playhead beside the steps: it stands at a moment of the run, is dragged or moved by keys to another, and pulls the plug there.
 import { css, html, type TemplateResult } from 'lit';
 import type { Move, SceneView } from '../../engine/types/workflow.ts';
-import { plug } from '../../parts/signs.ts';
+import { bolt } from '../../parts/signs.ts';
 import type { WorkflowText } from './texts.ts';
 
 export const playheadStyles = css`
@@ -126,7 +126,7 @@ export function playhead(playing: Playing, words: WorkflowText): TemplateResult 
       aria-valuetext=${scene ? momentTold(scene, words) : ''}
       @keydown=${keyed}
     >
-      ${plug(24)}
+      ${bolt(24)}
     </div>
   </div>`;
 }

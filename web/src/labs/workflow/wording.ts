@@ -17,16 +17,14 @@ export function answerWords(answer: Answer, words: WorkflowText): string {
   return code === 'refused' ? words.refused[of] : words.told[code](words.task[of]);
 }
 
-export const answerCode = (answer: Answer): string => (typeof answer === 'string' ? answer : parts(answer).join(':'));
-
 /** What a run has shown, as one sentence. */
 export function seenWords(scenes: SceneView[], words: WorkflowText): string {
   const { seen, verdict: ends, deedTwice } = words;
   const last = scenes.at(-1);
-  if (!last || last.verdict === 'running') return seen.before;
+  if (!last || last.verdict === 'running') return last?.answer ? answerWords(last.answer, words) : words.start;
   const twice = last.outside.find(({ times }) => times > 1);
-  if (twice) return seen.twice['row' in last.stored ? 'row' : 'history'](deedTwice[twice.task as keyof typeof deedTwice]);
   const hasDied = scenes.some(({ answer }) => answer === 'crashed');
+  if (twice && hasDied) return seen.twice['row' in last.stored ? 'row' : 'history'](deedTwice[twice.task as keyof typeof deedTwice]);
   if (last.verdict !== 'done_once' || !hasDied) return ends[last.verdict];
   return scenes.some(({ answer }) => typeof answer === 'object' && answer !== null && 'known' in answer) ? seen.known : seen.harmless;
 }

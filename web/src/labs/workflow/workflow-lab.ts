@@ -1,16 +1,16 @@
 // The lab of workflows: a playhead runs through a loan, the plug is pulled anywhere, and what that leaves is seen.
 import { html, nothing, type TemplateResult } from 'lit';
-import { customElement, property, state } from 'lit/decorators.js';
+import { customElement, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { Playback } from '../../controllers/playback.ts';
 import type { Refused } from '../../engine/refused.ts';
 import { beforeAccident, type Compared, fresh, WorkflowEngine } from './workflow-client.ts';
-import { type Answer, type ProspectView, type SceneView, type ScreenView, type VariantName, variants, type WorkflowView } from '../../engine/types/workflow.ts';
-import type { LabElement } from '../../lab.ts';
+import { type Answer, type SceneView, type ScreenView, type VariantName, variants, type WorkflowView } from '../../engine/types/workflow.ts';
 import type { Announcement } from '../../parts/answer.ts';
-import { nextPresses, type Press } from '../../parts/first-view.ts';
 import { fold } from '../../parts/fold.ts';
-import { plug } from '../../parts/signs.ts';
+import type { Controls, LabAction } from '../../shell/control-bar.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { takeaway } from '../../shell/takeaway.ts';
 import { SteppedElement } from '../../shell/stepped-element.ts';
 import { type WorkflowText, workflowTexts } from './texts.ts';
 import { codePanel, needsPanel } from './code-panel.ts';
@@ -19,7 +19,7 @@ import { movesPanel } from './moves-panel.ts';
 import { picturePanel } from './picture-panel.ts';
 import { place } from './playhead.ts';
 import { styles } from './styles.ts';
-import { answerCode, answerWords, momentWords, seenWords, tones } from './wording.ts';
+import { answerWords, momentWords, seenWords, tones } from './wording.ts';
 
 /** How long a moment stands while the run plays, in milliseconds. */
 const pauseOf = ({ answer }: SceneView): number => {
@@ -28,12 +28,12 @@ const pauseOf = ({ answer }: SceneView): number => {
   return 'did' in answer || 'known' in answer ? 900 : 'replayed' in answer ? 220 : 450;
 };
 
+/** An exercise needs two workers, so it has these in its control bar: start one, and step the second. */
+const EXERCISE_ACTIONS = ['p', 't'];
+
 @customElement('dlq-lab-workflow')
 export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenView> {
   static override styles = styles;
-
-  /** Where the other labs are; none on a page that has no others. */
-  @property({ attribute: false }) way: LabElement['way'];
 
   @state() private rows: Compared[] = [];
   /** The moment under a finger, by its place among the scenes. */
@@ -91,7 +91,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenVie
   }
 
   protected override open(link: string): void {
-    this.isLed = link !== beforeAccident;
+    this.isLed = !this.allowed && !this.compact && link !== beforeAccident;
     super.open(link);
   }
 
@@ -110,7 +110,8 @@ export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenVie
   /** Shows what the core made of a press from this moment on. */
   #play(by: (engine: WorkflowEngine) => ScreenView, from: (scenes: SceneView[]) => number): void {
     this.show(by);
-    this.isSeen = true;
+    if (this.allowed) return;
+    this.isSeen = !this.isLed;
     if (!this.screen || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
     const { scenes } = this.screen;
     const first = from(scenes);
@@ -120,6 +121,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenVie
 
   readonly #pull = (): void => {
     const at = this.#at;
+    if (this.allowed || this.isLed) return this.#actHere('x');
     const number = this.screen?.scenes[at]?.number;
     if (number !== undefined) this.#play((engine) => engine.pullPlug(number), () => at + 1);
   };
@@ -130,9 +132,15 @@ export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenVie
     if (number !== undefined) this.#play((engine) => engine.finishFrom(number), () => at);
   }
 
+  /** Acts on the step that is shown; during playback the session is already further on. */
+  #actHere(action: string): void {
+    if (this.#film.isPlaying) this.#go(this.#at);
+    this.act(action);
+  }
+
   #dieUnder(name: VariantName): void {
     // From the moment before the worker dies.
-    this.#play((engine) => engine.dieUnder(name), (scenes) => scenes.findLastIndex(({ answer }) => answer === 'crashed') - 1);
+    this.#play((engine) => engine.dieUnder(name), (scenes) => Math.max(scenes.findLastIndex(({ answer }) => answer === 'crashed') - 1, 0));
   }
 
   readonly #go = (at: number): void => {
@@ -154,7 +162,8 @@ export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenVie
     return scene?.verdict === 'running' && scene.workers.some((worker) => worker !== null);
   }
 
-  protected override within({ view, scenes, prospects }: ScreenView) {
+  protected override within(screen: ScreenView): TemplateResult {
+    const { view, scenes } = screen;
     const { allowed } = this;
     const words = this.#words;
     const playing = {
@@ -165,58 +174,65 @@ export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenVie
       go: this.#go,
       pull: this.#pull,
     };
-    const picture = picturePanel(view, playing, words);
-    if (allowed) return { above: html`${this.#choice(view)} ${picture}`, below: html`${this.#moves(view, prospects)} ${this.#side(view)}` };
-    const folds = html`${this.rows.length > 0 ? fold(words.whereElse, comparePanel(this.rows, view.name, { run: this.play, death: this.#playDeath }, words)) : nothing}
-    ${fold(words.whatItTakes, this.#side(view))}`;
-    return { above: html`<h2 class="opening">${words.title}</h2>
-        ${picture}`, below: this.#presses(view), after: folds };
+    const stage = html`<div class="stage ${allowed ? 'exercise' : ''}">
+      ${allowed ? this.#choice(view) : nothing} ${picturePanel(view, playing, words)} ${this.dock(screen, this.#controls(screen))}
+      ${this.compact && !allowed ? nothing : this.#manual(screen)}
+    </div>`;
+    const code = fold(words.whatItTakes, html`<div class="side">${codePanel(view, words)} ${needsPanel(view, this.rows, words)}</div>`);
+    if (allowed) return html`<div>${stage} ${code}</div>`;
+    if (this.compact) return stage;
+    return html`${labHeading(words.title, words.setup, this.#choice(view))} ${stage} ${takeaway(words.takeaway, this.text)}
+      <div>
+        ${this.rows.length > 0 ? fold(words.whereElse, comparePanel(this.rows, view.name, { run: this.play, death: this.#playDeath }, words)) : nothing} ${code}
+      </div>`;
   }
 
-  #side(view: WorkflowView): TemplateResult {
+  #manual(screen: ScreenView): TemplateResult {
     const words = this.#words;
-    return html`<div class="side">${codePanel(view, words)} ${needsPanel(view, this.rows, words)}</div>`;
-  }
-
-  #moves(view: WorkflowView, prospects: ProspectView[]): TemplateResult {
-    const moves = {
-      act: (action: string) => this.act(action),
-      run: () => this.show((engine) => engine.finish()),
-      restart: () => this.open(fresh(view.name)),
-    };
-    return movesPanel(view, prospects, moves, this.#words);
-  }
-
-  /** The line of moments stands with the moves that make it. */
-  protected override withLine(line: TemplateResult): TemplateResult {
-    const { screen, allowed } = this;
-    if (!screen || allowed) return line;
-    const words = this.#words;
+    const offered = [...'pstfgcrl'].filter((action) => !(this.allowed && EXERCISE_ACTIONS.includes(action)));
     return html`<details class="more" ?open=${this.isLed} @toggle=${(event: Event) => (this.isLed = (event.target as HTMLDetailsElement).open)}>
       <summary>${words.lead}</summary>
-      <div class="lead">${this.#choice(screen.view)} ${this.#moves(screen.view, screen.prospects)} ${line}</div>
+      <div class="lead">
+        ${movesPanel(screen.view, screen.prospects, offered, (action) => this.#actHere(action), words)}
+        ${this.allowed ? nothing : html`<p class="note">${words.manualNote}</p>`} ${this.history(screen)}
+      </div>
     </details>`;
   }
 
-  /** The next press, and the way back to a run from its start. */
-  #presses({ name }: WorkflowView): TemplateResult {
-    const words = this.#words;
-    const anew = { label: words.fromStart, act: () => this.#run(0) };
-    const next = this.#next(name) ?? anew;
-    return nextPresses([{ ...next, isNext: true }, ...(next === anew || this.#film.isPlaying ? [] : [anew])]);
+  #controls(screen: ScreenView): Controls {
+    const { allowed } = this;
+    const { fair, actions } = screen.view;
+    const { isPlaying } = this.#film;
+    const next = { name: 'next', isEnabled: true, isPrimary: !allowed, ...this.#next(screen) };
+    const workers = (allowed ? EXERCISE_ACTIONS : []).map((name) => ({
+      name,
+      label: this.#words.action[name] ?? '',
+      isEnabled: actions.includes(name),
+      run: () => this.act(name),
+    }));
+    return {
+      actions: [...workers, next],
+      play: {
+        isPlaying,
+        isEnabled: !allowed || fair !== null,
+        isPrimary: !allowed && !next.isEnabled && fair !== null,
+        run: () => (isPlaying ? this.#go(this.#at) : this.#run(fair ? this.#at : 0)),
+      },
+      step: { isEnabled: isPlaying || fair !== null, isPrimary: allowed !== undefined, run: () => (isPlaying ? this.#go(this.#at + 1) : this.act(fair ?? 'p')) },
+      reset: { run: () => this.open(allowed ? this.start.link : beforeAccident) },
+    };
   }
 
-  /** What leads on from here; none at a good end. */
-  #next(name: VariantName): Press | undefined {
+  /** The main button: crash, try a workflow engine, then add idempotency keys. */
+  #next({ view: { name, verdict, stored }, scenes }: ScreenView): Omit<LabAction, 'name'> {
     const words = this.#words;
-    const scene = this.screen?.scenes[this.#at];
-    if (this.#film.isPlaying || this.#canPull) return { label: words.pull, sign: plug(22), act: this.#pull };
-    if (scene?.verdict === 'running') return { label: words.runOn, act: () => this.#run(this.#at) };
-    if (scene?.verdict === 'stuck') return { label: 'row' in scene.stored ? words.mend.row : words.mend.code, act: () => this.act('m') };
-    if (scene?.verdict !== 'doubled') return undefined;
-    // First somebody remembers more, and that is not enough; then the outside is told what it did.
+    const crash = { label: this.text.actions.crash, run: this.#pull };
+    const hasCrashed = scenes.slice(0, this.#here + 1).some(({ answer }) => answer === 'crashed');
+    if (this.#film.isPlaying) return hasCrashed ? { label: words.skip, run: () => this.#film.skip() } : crash;
+    if (verdict === 'stuck') return { label: 'row' in stored ? words.mend.row : words.mend.code, run: () => this.act('m') };
+    if (verdict !== 'doubled' || this.allowed) return { ...crash, isEnabled: this.#canPull };
     const remedy = name === 'durable-workflow-without-keys' ? 'durable-workflow' : 'durable-workflow-without-keys';
-    return { label: words.remedy[remedy], act: () => this.#dieUnder(remedy) };
+    return { label: words.remedy[remedy], run: () => this.#dieUnder(remedy) };
   }
 
   #choice({ name }: WorkflowView): TemplateResult | typeof nothing {
@@ -228,15 +244,12 @@ export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenVie
         .filter((variant) => variant.includes('workflow') === isDurable && (allowed?.includes(variant) ?? true))
         .map((variant) => html`<option value=${variant} .selected=${live(variant === name)}>${words.variants[variant]}</option>`)}
     </optgroup>`;
-    return html`<section class="card top" aria-label=${words.variant}>
-      <label>
+    return html`<label class="design">
         <span>${words.variant}</span>
-        <select @change=${(event: Event) => this.open(fresh((event.target as HTMLSelectElement).value as VariantName))}>
+        <select @change=${(event: Event) => this.show((engine) => engine.open(fresh((event.target as HTMLSelectElement).value as VariantName)))}>
           ${family(words.families.cron, false)} ${family(words.families.durable, true)}
         </select>
-      </label>
-      ${allowed ? nothing : html`<p class="note">${words.about[name]}</p>`}
-    </section>`;
+    </label>`;
   }
 
   /** To the death in a run. */
@@ -245,20 +258,22 @@ export class WorkflowLabElement extends SteppedElement<WorkflowEngine, ScreenVie
     this.face();
   };
 
-  protected override told(last: Answer | 'start' | 'arrived', { view: { verdict }, moments, scenes }: ScreenView): Announcement {
+  protected override told(last: Answer | 'start' | 'arrived', { view: { verdict, name, stored }, moments, scenes }: ScreenView): Announcement {
     const words = this.#words;
-    if (this.#film.isPlaying) return { code: '', words: words.plays, tone: '' };
+    const hasCrashed = scenes.slice(0, this.#at + 1).some(({ answer }) => answer === 'crashed');
+    if (this.#film.isPlaying) return { code: '', words: hasCrashed ? words.recovering['row' in stored ? 'row' : 'history'] : words.plays, tone: '' };
     const isRefused = typeof last === 'object' && 'refused' in last;
-    if (this.isSeen || (this.screen?.link === beforeAccident && !isRefused)) return { code: '', words: seenWords(scenes.slice(0, this.#here + 1), words), tone: tones[verdict] };
+    if (this.screen?.link === beforeAccident && !isRefused && !this.allowed) return { code: '', words: words.seen.before, tone: '' };
+    if (this.isSeen) return { code: '', words: seenWords(scenes.slice(0, this.#here + 1), words), tone: tones[verdict] };
     // A moment that was gone to is told by what once led there.
     const answer = last === 'arrived' ? (moments.find(({ place }) => place === 'here')?.answer ?? 'start') : last;
-    if (answer === 'start') return { code: '', words: words.start, tone: '' };
+    if (answer === 'start') return { code: '', words: this.allowed ? words.start : words.about[name], tone: '' };
     const end = verdict === 'running' ? '' : ` ${words.verdict[verdict]}`;
     return { code: '', words: `${answerWords(answer, words)}${end}`, tone: tones[verdict] };
   }
 
   protected override moment(action: string, answer: Answer) {
     const isBad = answer === 'crashed' || (typeof answer === 'object' && 'non_deterministic' in answer);
-    return { step: momentWords(action, answer, this.#words), code: answerCode(answer), tone: isBad ? 'held' : '' };
+    return { step: momentWords(action, answer, this.#words), code: '', tone: isBad ? 'held' : '' };
   }
 }
