@@ -3,6 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import type { ScheduleLevel } from '../../web/src/labs/schedule-levels/schedule-levels-view.ts';
+import { words } from '../../web/src/labs/schedule-levels/words.en.ts';
+import { texts } from '../../web/src/text/language.ts';
 import { expect, firsts, test, turnTo } from './lab.ts';
 import { clocksTexts, levelsTexts, storiesOf, timersTexts } from './words.ts';
 
@@ -21,13 +23,24 @@ const lead = (page: Page, { lab, solution }: ScheduleLevel) =>
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
+const { actions } = texts.en;
 const [clocks, timers] = [clocksTexts.en, timersTexts.en];
 
 /** A level keeps back what its lab would answer on its own page, and offers only the variants that it is about. */
 const keptBack: Record<string, (page: Page) => Promise<void>> = {
+  'never-rings': async (page) => {
+    await expect(page.getByText(timers.worker(2))).toHaveCount(0);
+    for (const name of [timers.move.poll(), timers.move.claim(), actions.crash]) {
+      await expect(page.locator('.queries [aria-current=step]')).toBeInViewport();
+      await page.locator('.dock').getByRole('button', { name }).click();
+    }
+    await expect(state(page)).toContainText(levelsTexts.en.passed);
+    await button(page, actions.reset).click();
+    await expect(state(page)).not.toContainText(levelsTexts.en.passed);
+  },
   'older-and-winning': async (page) => {
     await expect(button(page, `A: ${clocks.write}`)).toBeVisible();
-    await expect(button(page, clocks.show)).toHaveCount(0);
+    await expect(button(page, clocks.fix)).toHaveCount(0);
     await expect(button(page, clocks.policy['vector-clock'])).toHaveCount(0);
   },
   'somebody-is-told': async (page) => {
@@ -37,7 +50,7 @@ const keptBack: Record<string, (page: Page) => Promise<void>> = {
   'a-claim-that-holds': async (page) => {
     const offered = levels.find(({ name }) => name === 'a-claim-that-holds')?.level.variants ?? [];
     await expect(page.getByRole('combobox', { name: timers.variant }).locator('option')).toHaveCount(offered.length);
-    await expect(button(page, new RegExp(`^${timers.mend('')}`))).toHaveCount(0);
+    await expect(button(page, timers.applyFix)).toHaveCount(0);
   },
 };
 
@@ -50,18 +63,23 @@ test('each kind of level is solved, a wrong choice is shown a run that speaks ag
     await turnTo(page, name);
     await expect(page.getByRole('heading', { level: 2, name: stories[name]?.title ?? '' }).first()).toBeVisible();
     await keptBack[name]?.(page);
-    const tryAll = page.locator('.task .move');
+    const tryAll = page.getByRole('button', { name: words.check, exact: true });
     if (level.kind === 'choose') {
       await tryAll.click();
       await expect(state(page)).toContainText(levelsTexts.en.wrongWay);
-      await expect(page.locator('.broken button').first()).toBeVisible();
+      await page.locator('.counterexamples button').first().click();
+      await expect(page.locator('.dock .banner')).toHaveClass(/held/);
+      await button(page, actions.reset).click();
+      await expect(button(page, actions.undo)).toBeDisabled();
     }
     await lead(page, level);
     if (level.kind === 'choose') {
-      await expect(page.locator('.task code').filter({ hasText: new RegExp(`^${level.solution.said}$`) })).toBeVisible();
+      await expect(state(page)).toHaveText(words.choose);
       await tryAll.click();
     }
     await expect(state(page), name).toContainText(stories[name]?.done ?? '');
+    await expect(page.locator('.feedback')).toBeInViewport({ ratio: 0.99 });
+    await expect(button(page, actions.reset)).toHaveCount(1);
     await expect(page.getByRole('textbox', { name: levelsTexts.en.code })).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
   }
 });

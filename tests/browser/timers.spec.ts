@@ -1,6 +1,7 @@
-// The timers: a worker is killed and its timer stays silent, workers are led by hand, the matrix plays what it found, a claim is counted in rows, and millions ring in the page.
+// The lease lab: the walkthrough, manual mode, the strategy matrix, index costs and the benchmark.
 import type { Page } from '@playwright/test';
 import type { VariantName } from '../../web/src/engine/types/timers.ts';
+import { stages } from '../../web/src/labs/timers/walkthrough.ts';
 import { texts } from '../../web/src/text/language.ts';
 import { expect, moving, pressOneOfEach, testOf, turnTo } from './lab.ts';
 import { timersTexts } from './words.ts';
@@ -8,10 +9,11 @@ import { timersTexts } from './words.ts';
 const test = testOf('timers', (page, language) => expect(page.getByRole('region', { name: timersTexts[language].bulk.title })).toBeVisible());
 
 const words = timersTexts.en;
+const { actions } = texts.en;
 
 const told = (page: Page) => page.getByRole('status', { name: texts.en.answer.title });
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const press = (page: Page, name: string) => page.locator('.main').getByRole('button', { name, exact: true }).click();
 
 const choose = (page: Page, variant: VariantName) => page.getByRole('combobox', { name: words.variant }).selectOption(variant);
 
@@ -19,7 +21,7 @@ const choose = (page: Page, variant: VariantName) => page.getByRole('combobox', 
 const unfold = (page: Page, region: string) => page.getByRole('region', { name: region }).locator('summary').first().click();
 
 /** Opens the moves of both workers. */
-const lead = (page: Page) => page.getByText(words.story.more, { exact: true }).click();
+const lead = (page: Page) => press(page, words.manual);
 
 /** The figure of the dashboard. */
 const figure = (page: Page) => page.locator('.figure strong');
@@ -27,32 +29,44 @@ const figure = (page: Page) => page.locator('.figure strong');
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('a worker is killed and nothing rings, then with a lease it does: question, picture, answer and the next press in one view', async ({ page, opened }) => {
-    const { story } = words;
-    const picture = page.getByRole('region', { name: story.picture, exact: true });
-    const inView = async (press: string) => {
-      for (const [width, height] of [[1280, 800], [390, 844]] as const) {
+  test('the primary button shows each failure and its fix in one view', async ({ page, opened }) => {
+    const picture = page.getByRole('region', { name: words.picture, exact: true });
+    const shows = async (stage: keyof typeof words.stages, verdict: keyof typeof words.short, event: string) => {
+      await expect(told(page)).toHaveText(words.stages[stage].result);
+      await expect(picture.getByRole('cell').last()).toContainText(words.short[verdict]);
+      await expect(picture.getByRole('img', { name: event })).toBeVisible();
+      for (const [width, height] of [[390, 844], [1280, 800]] as const) {
         await page.setViewportSize({ width, height });
-        for (const part of [page.getByRole('heading', { name: story.question }), picture, told(page), page.getByRole('button', { name: press, exact: true })]) {
-          await expect(part).toBeInViewport({ ratio: 1 });
-        }
+        for (const part of [page.getByRole('heading', { name: words.title }), picture, page.locator('.dock')]) await expect(part).toBeInViewport({ ratio: 0.99 });
       }
     };
     await opened();
-    await inView(story.kill);
-    await page.getByRole('button', { name: words.by(words.worker(1), story.kill) }).press('Enter');
-    await press(page, story.skip);
-    await expect(told(page)).toHaveText(story.seen['claimed-without-lease']());
-    await inView(story.next['claimed-without-lease']);
-    // Who wants no motion sees the end at once.
+    await shows('claimed', 'open', `12:00 ${words.legend.claimed}`);
+    await press(page, actions.crash);
+    await expect(told(page)).toHaveText(words.stages.stuck.result, { timeout: 30_000 });
+    await shows('stuck', 'silent', `12:01 ${words.legend.died}`);
+    await test.step('Play runs to the end in manual mode', async () => {
+      await turnTo(page, '1.timers.t~p0~s0~s0~s0...lease');
+      await press(page, actions.play);
+      await expect(told(page)).toContainText(words.verdict.once);
+      await press(page, words.walkthrough);
+    });
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await press(page, story.next['claimed-without-lease']);
-    await expect(told(page)).toHaveText(story.seen.lease(3));
-    await expect(picture.getByRole('img', { name: `12:03 ${words.legend.rang}` })).toBeVisible();
-    await expect(page.getByRole('region', { name: words.sql })).toContainText(words.present);
-    await press(page, story.next.lease);
-    await expect(told(page)).toHaveText(story.seen['as-the-course-writes-it']());
-    await expect(page).toHaveURL(/as-the-course-writes-it$/);
+    await press(page, actions.crash);
+    await press(page, words.advance.reclaimed);
+    await shows('reclaimed', 'once', `12:03 ${words.legend.rang}`);
+    await expect(picture.locator('mark')).toContainText('lease_expires_at < now()');
+    await press(page, words.advance.duplicated);
+    await shows('duplicated', 'doubled', `12:06 ${words.legend.again}`);
+    await press(page, words.advance.idempotent);
+    await shows('idempotent', 'absorbed', `12:06 ${words.legend.absorbed}`);
+    await test.step('Undo goes back one stage, and each stage has the link that reopens it', async () => {
+      for (const { name, link } of [...stages].reverse()) {
+        await expect(told(page)).toHaveText(words.stages[name].result);
+        await expect(page).toHaveURL(({ hash }) => hash === `#${link}`);
+        await page.getByRole('button', { name: actions.undo }).press('Enter');
+      }
+    });
     await test.step('the query that comes next is marked, and the mended condition stands beside the one that lacks it', async () => {
       await turnTo(page, '1.timers.p0...as-the-course-writes-it');
       const queries = page.getByRole('region', { name: words.sql });
@@ -75,28 +89,28 @@ test.describe('with motion', () => {
 test('by keyboard: the chapter’s query leaves a timer silent when its worker dies, and the mended one rings it; the matrix plays each end', async ({ page, opened }) => {
   await opened();
   const one = words.worker(1);
-  const enter = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
+  const enter = (name: string) => page.locator('.main').getByRole('button', { name, exact: true }).press('Enter');
   const claimAndDie = async () => {
     // The next fair thing is the same button each time: what it does changes, and the focus stays.
-    await enter(words.fair(words.by(one, words.move.poll())));
+    await enter(actions.step);
     await expect(told(page)).toContainText(words.answer.locked);
     await page.keyboard.press('Enter');
     await expect(told(page)).toContainText(words.answer.claimed);
-    await enter(words.by(one, words.die));
+    await enter(words.by(one, actions.crash));
     for (let minute = 0; minute < 3; minute++) await enter(words.pass);
     await expect(figure(page)).toHaveText('1');
   };
   await lead(page);
   await choose(page, 'as-the-course-writes-it');
   await claimAndDie();
-  await enter(words.toEnd);
+  await enter(actions.play);
   await expect(told(page)).toContainText(words.verdict.silent);
   await expect(figure(page)).toHaveText('1');
   await enter(words.by(words.worker(2), words.move.poll()));
   await expect(told(page)).toContainText(words.refused.nothing_due);
-  await enter(words.mend(words.variants.lease[0] as string));
+  await enter(words.applyFix);
   await claimAndDie();
-  await enter(words.toEnd);
+  await enter(actions.play);
   await expect(told(page)).toContainText(words.verdict.once);
   await expect(figure(page)).toHaveText('0');
   await test.step('a cell of the matrix plays the shortest run to what it says', async () => {

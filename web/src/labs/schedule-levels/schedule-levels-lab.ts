@@ -1,25 +1,18 @@
 // The levels of timers, clocks and workflows as a lab: a run to lead, or a choice for which every run is tried, and codes.
-import { html, nothing, type TemplateResult } from 'lit';
+import { css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { html as staticHtml, unsafeStatic } from 'lit/static-html.js';
-import type { Policy } from '../../engine/types/clocks.ts';
 import type { Named } from '../../engine/level-files.ts';
 import { ScheduleLevelsEngine, scheduleLevels } from './schedule-levels-client.ts';
 import type { LevelLab, ScheduleGoal, ScheduleGrade, ScheduleLevel } from './schedule-levels-view.ts';
-import type { VariantName } from '../../engine/types/workflow.ts';
 import { base } from '../../parts/base.ts';
 import { controlStyles } from '../../parts/controls.ts';
 import { levelStyles } from '../../parts/level.ts';
 import { type Levels, LevelsElement, type Standing } from '../../parts/levels-element.ts';
-import { clocksTexts } from '../clocks/texts.ts';
-import type { Language } from '../../text/language.ts';
 import { type ScheduleLevelsText, scheduleLevelsTexts, scheduleStories } from './texts.ts';
-import { timersTexts } from '../timers/texts.ts';
-import { workflowTexts } from '../workflow/texts.ts';
 import '../clocks/clocks-lab.ts';
 import '../timers/timers-lab.ts';
-import { titleOf } from '../timers/wording.ts';
 import '../workflow/workflow-lab.ts';
 
 /** The elements of the labs, by the names that the levels know them by. */
@@ -29,16 +22,21 @@ const tags: Record<LevelLab, ReturnType<typeof unsafeStatic>> = {
   workflow: unsafeStatic('dlq-lab-workflow'),
 };
 
-/** What each lab calls its variants. */
-const titled: Record<LevelLab, (variant: string, language: Language) => string | undefined> = {
-  clocks: (variant, language) => clocksTexts[language].policy[variant as Policy],
-  timers: (variant, language) => titleOf(variant, timersTexts[language]),
-  workflow: (variant, language) => workflowTexts[language].variants[variant as VariantName],
-};
+const layout = css`
+  .played > * {
+    scroll-margin-block-start: var(--sticky-top);
+  }
+  .counterexamples {
+    font-size: 0.85rem;
+  }
+`;
+
+/** The first exercise needs only one worker. */
+const SINGLE_WORKER = 'never-rings';
 
 @customElement('dlq-lab-schedule-levels')
 export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
-  static override styles = [base, controlStyles, levelStyles];
+  static override styles = [base, controlStyles, levelStyles, layout];
 
   @state() private grade: ScheduleGrade | undefined;
   @state() private variant = '';
@@ -77,11 +75,16 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
     this.variant = done.said;
   }
 
-  protected standing({ level }: Named<ScheduleLevel>): Standing {
+  protected standing({ name, level }: Named<ScheduleLevel>): Standing {
     const { grade } = this;
     const words = scheduleLevelsTexts[this.language];
+    const isChoice = level.kind === 'choose';
+    const check = () => this.#judge(name, { steps: '', said: this.variant });
     return {
       grade,
+      hasOwnReset: true,
+      judging: isChoice && !grade ? words.choose : undefined,
+      rest: isChoice ? { said: words.choose, label: words.check, isNext: true, go: check } : undefined,
       goals: level.goal.map((goal) => goalWords(goal, words)),
       refusal: grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
       isUntried: grade?.used === 0 && level.kind === 'run',
@@ -89,29 +92,18 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
   }
 
   protected within(chosen: Named<ScheduleLevel>): TemplateResult {
-    return html`${chosen.level.kind === 'choose' ? this.#choice(chosen) : nothing} ${this.#lab(chosen)}`;
+    return html`${chosen.level.kind === 'choose' ? this.#counterexamples(chosen.level.lab) : nothing} ${this.#lab(chosen)}`;
   }
 
-  /** The choice that was made in the lab, and the runs that speak against it. */
-  #choice({ name, level }: Named<ScheduleLevel>): TemplateResult {
+  /** The failing runs that the model checker found. Showing one leaves the lab's start, and so its Reset, unchanged. */
+  #counterexamples(lab: LevelLab): TemplateResult | typeof nothing {
     const words = scheduleLevelsTexts[this.language];
     const broken = this.grade?.broken ?? [];
-    return html`<section class="card task" aria-label=${words.chosen}>
-      <p>${words.choose}</p>
-      <p>${words.chosen} <strong>${titled[level.lab](this.variant, this.language)}</strong> <code>${this.variant}</code></p>
-      <div class="buttons"><button class="move" @click=${() => this.#judge(name, { steps: '', said: this.variant })}>${words.tryAll}</button></div>
-      ${broken.length > 0
-        ? html`<p>${words.found}</p>
-            <ul class="broken">
-              ${broken.map(
-                ({ end, length, link }) => html`<li>
-                  ${words.run(words.end[end], length)}
-                  <button @click=${() => (this.begins = { link })}>${words.play}: ${words.end[end]}</button>
-                </li>`,
-              )}
-            </ul>`
-        : nothing}
-    </section>`;
+    if (broken.length === 0) return nothing;
+    const show = (link: string) => this.renderRoot.querySelector<HTMLElement & { play(link: string): void }>(`dlq-lab-${lab}`)?.play(link);
+    return html`<div class="buttons counterexamples">
+      ${broken.map(({ end, length, link }) => html`<button @click=${() => show(link)}>${words.counterexample(words.end[end], length)}</button>`)}
+    </div>`;
   }
 
   #lab(chosen: Named<ScheduleLevel>): TemplateResult {
@@ -125,6 +117,7 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
         .language=${this.language}
         .load=${load}
         .start=${this.begins}
+        .singleWorker=${chosen.name === SINGLE_WORKER}
         .compact=${true}
         .allowed=${chosen.level.variants}
         @dlq-lab-link=${({ detail }: CustomEvent<{ link: string }>) => this.#hear(chosen, detail.link)}
@@ -136,5 +129,5 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
 /** A goal as a sentence; those that only wrong ways are told by have none. */
 function goalWords(goal: ScheduleGoal, words: ScheduleLevelsText): string {
   if ('ends' in goal) return words.ends(words.end[goal.ends]);
-  return 'avoids' in goal ? words.avoids(goal.avoids.map((end) => words.end[end]).join('; ')) : '';
+  return 'avoids' in goal ? words.avoids(goal.avoids.map((end) => words.end[end]).join(', ')) : '';
 }

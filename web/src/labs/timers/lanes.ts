@@ -1,13 +1,12 @@
 // The picture: a line of time for each timer and each worker, with what happened on it, who has a timer in hand, and how long it is leased.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import type { Scene } from '../../engine/types/timers.ts';
-import { bolt } from '../../parts/signs.ts';
 import type { TimersText } from './texts.ts';
 import { clock, timerOf } from './wording.ts';
 
 export const laneStyles = css`
   .lanes {
-    --height: 30px;
+    --height: 26px;
     display: grid;
     grid-template-columns: max-content minmax(0, 1fr);
     gap: 0 0.6rem;
@@ -42,12 +41,12 @@ export const laneStyles = css`
     fill: var(--line);
   }
   .lanes .time {
-    stroke: var(--line-strong);
+    stroke: var(--line);
     stroke-width: 1;
   }
   .lanes .alive {
-    stroke: var(--strong);
-    stroke-width: 3;
+    stroke: var(--ink-soft);
+    stroke-width: 1.5;
   }
   .lease {
     stroke: var(--aside);
@@ -119,44 +118,50 @@ export const laneStyles = css`
     width: 20px;
     height: 20px;
   }
-  .large .axis .odd {
+  .guided .lanes {
+    --height: 100%;
+    grid-template-rows: auto;
+    grid-auto-rows: minmax(0, 1fr);
+    height: 7.5rem;
+    font-weight: 600;
+  }
+  .guided .lane {
+    height: 100%;
+  }
+  .guided .lane .mark {
+    scale: 1.3;
+  }
+  .lanes .event {
     display: none;
+    font-family: inherit;
+    font-size: 0.85rem;
+    fill: var(--ink);
+  }
+  @container (min-width: 700px) {
+    .guided .lanes {
+      height: 12rem;
+    }
+    .guided .event {
+      display: block;
+    }
   }
   @container (width < 700px) {
+    .lanes {
+      --height: 22px;
+    }
+    .lanes,
+    .legend {
+      font-size: 0.78rem;
+    }
+    .legend {
+      align-content: start;
+      min-height: 2lh;
+    }
+  }
+  @container (width < 700px) or (900px <= width < 1150px) {
     .axis :is(.odd, .near) {
       display: none;
     }
-  }
-  /* Of the first view: the worker is pressed where it stands. */
-  .lanes.large {
-    --height: 64px;
-    padding-inline-end: 1.4rem;
-    font-size: 1rem;
-    font-weight: 700;
-  }
-  .lanes.large.many {
-    --height: 52px;
-  }
-  .large .mark {
-    scale: 1.35;
-  }
-  .large .axis text {
-    font-size: 0.85rem;
-  }
-  .hand {
-    position: absolute;
-    inset-block-start: 50%;
-    translate: -50% -50%;
-    display: grid;
-    place-items: center;
-    width: 48px;
-    height: 48px;
-    min-width: 0;
-    padding: 0;
-    border: 0;
-    border-radius: 50%;
-    color: var(--on-strong);
-    background: var(--hand);
   }
 `;
 
@@ -178,7 +183,7 @@ type Shape = keyof typeof shapes;
 type Band = 'lease' | 'kept' | 'orphan';
 
 /** The fewest minutes that are shown, and the most. */
-const [FEWEST, MOST] = [6, 12];
+const [FEWEST, MOST] = [8, 12];
 
 /** What happened, and when: minutes, and parts of one that keep what fell into it apart. */
 interface Mark {
@@ -206,8 +211,8 @@ export interface Pictured {
   due: number[];
   timers: number[];
   workers: number[];
-  /** In the first view a worker is killed where it stands; none elsewhere. */
-  kill?: ((worker: number) => void) | undefined;
+  /** The minimum length of the time axis. */
+  minutes?: number | undefined;
 }
 
 /** When each scene begins: those of a worker that is shown share their minute. */
@@ -269,55 +274,50 @@ function workerLane(worker: number, { scenes, at }: Pictured, begins: number[], 
     if (findsNothing[worker] && isWholeMinute) marks.push({ shape: 'nothing', at: now + 0.5 });
     if (next[worker] === 'return') continue;
     const before = stretches.at(-1);
-    if (before?.until === from) before.until = ends;
-    else stretches.push({ band: 'alive', from, until: ends });
+    const band = next[worker] === 'work' || next[worker] === 'mark' ? 'kept' : 'alive';
+    if (before?.band === band && before.until === from) before.until = ends;
+    else stretches.push({ band, from, until: ends });
   }
   return { name: words.worker(worker + 1), marks, stretches };
 }
 
 export function lanesPicture(pictured: Pictured, words: TimersText): TemplateResult {
-  const { scenes, at, timers, workers, kill } = pictured;
+  const { scenes, at, timers, workers } = pictured;
   const scene = scenes[at] as Scene;
   const { now } = scene;
   const begins = beginnings(scenes, workers);
   const ofTimers = timers.map((timer) => timerLane(timer, pictured, begins, words));
   const ofWorkers = workers.map((worker) => workerLane(worker, pictured, begins, words));
   const ends = ofTimers.flatMap(({ stretches }) => stretches.map(({ until }) => Math.ceil(until) - 1));
-  const last = Math.max(kill ? MOST - 1 : FEWEST - 1, now, ...ends);
+  const last = Math.max((pictured.minutes ?? FEWEST) - 1, now, ...ends);
   const first = Math.max(0, last + 1 - MOST);
   const share = (time: number) => ((Math.min(Math.max(time, first), last + 1) - first) / (last + 1 - first)) * 100;
   const across = (time: number) => `${share(time)}%`;
   const column = svg`<rect class="now" x=${across(now)} y="0" width=${`${100 / (last + 1 - first)}%`} height="100%" />`;
   const line = (kind: string, from: number, until: number) =>
     until > first ? svg`<line class=${kind} x1=${across(from)} x2=${across(until)} y1="50%" y2="50%" />` : nothing;
-  const lane = (drawn: Lane, hand: unknown = nothing) => html`<span>${drawn.name}</span>
+  const label = (shape: Shape) => (shape === 'nothing' || shape === 'due' ? nothing : svg`<text class="event" y="-14">${words.legend[shape]}</text>`);
+  const lane = (drawn: Lane) => html`<span>${drawn.name}</span>
     <div class="lane">
       <svg role="img" aria-label=${laneWords(drawn, words)}>
         ${column}${line('time', first, last + 1)} ${drawn.stretches.map(({ band, from, until }) => line(band, from, until))}
-        ${drawn.marks.map(({ shape, at }) => (at < first ? nothing : svg`<svg x=${across(at)} y="50%">${signOf(shape)}</svg>`))}
+        ${drawn.marks.map(({ shape, at }) => (at < first ? nothing : svg`<svg x=${across(at)} y="50%">${signOf(shape)}${label(shape)}</svg>`))}
       </svg>
-      ${hand}
     </div>`;
-  const hand = (worker: number) =>
-    kill && scene.next[worker] !== 'return'
-      ? html`<button class="hand" .style=${`inset-inline-start: ${share(now + 1)}%`} aria-label=${words.by(words.worker(worker + 1), words.story.kill)} @click=${() => kill(worker)}>
-          ${bolt(26)}
-        </button>`
-      : nothing;
   const minutes = Array.from({ length: last + 1 - first }, (_, minute) => first + minute);
   const kinds = new Set<string>([...ofTimers, ...ofWorkers].flatMap(({ marks, stretches }) => [...marks.map(({ shape }) => shape), ...stretches.map(({ band }) => band)]));
-  return html`<div class="lanes ${kill ? 'large' : ''} ${timers.length > 1 ? 'many' : ''}">
-      <span></span>
+  return html`<div class="chart"><div class="lanes">
+      <span>${words.clock}<span class="unseen"> ${clock(now)}</span></span>
       <svg class="axis" aria-hidden="true">
-        ${column}${minutes.map((at) => svg`<text class=${at === now ? 'is-now' : at % 2 === 1 ? 'odd' : Math.abs(at - now) === 1 ? 'near' : ''} x=${across(at + 0.5)} y="15">${clock(at).slice(2)}</text>`)}
+        ${column}${minutes.map((at) => svg`<text class=${at === now ? 'is-now' : at % 2 === 1 ? 'odd' : Math.abs(at - now) === 1 ? 'near' : ''} x=${across(at + 0.5)} y="15">${clock(at)}</text>`)}
       </svg>
-      ${ofTimers.map((drawn) => lane(drawn))} ${ofWorkers.map((drawn, index) => lane(drawn, hand(workers[index] ?? 0)))}
+      ${ofTimers.map((drawn) => lane(drawn))} ${ofWorkers.map((drawn) => lane(drawn))}
     </div>
     <ul class="legend" aria-hidden="true">
       ${(Object.keys(words.legend) as (keyof typeof words.legend)[]).filter((kind) => kinds.has(kind)).map(
         (kind) => html`<li><svg>${sample(kind)}</svg>${words.legend[kind]}</li>`,
       )}
-    </ul>`;
+    </ul></div>`;
 }
 
 /** A lane for who does not see it: what happened, in its order; what happened again and again is told once. */

@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Line, TimersView } from '../../engine/types/timers.ts';
 import type { TimersText } from './texts.ts';
-import { titleOf } from './wording.ts';
+import type { Stage } from './walkthrough.ts';
 
 export const sqlStyles = css`
   .queries {
@@ -30,10 +30,10 @@ export const sqlStyles = css`
     margin: 0;
     white-space: pre-wrap;
     overflow-wrap: anywhere;
-    font: 0.85rem/1.6 var(--mono);
+    font: clamp(0.75rem, 2cqi, 0.8rem) / 1.5 var(--mono);
   }
   mark {
-    background: none;
+    background: var(--pass-soft);
     color: inherit;
     font-weight: 700;
     text-decoration: underline 2px var(--pass);
@@ -42,6 +42,25 @@ export const sqlStyles = css`
   .who {
     font-size: 0.85rem;
     font-weight: 700;
+  }
+  .picture .sql {
+    display: grid;
+    gap: 0.25rem;
+    align-content: start;
+    font-size: 0.9rem;
+  }
+  .picture .sql button {
+    justify-self: start;
+  }
+  .guided .sql {
+    min-height: 6.4rem;
+  }
+  /* A narrow screen shows only the statements that run next, unless there are strategies to compare. */
+  @container (width < 900px) {
+    .picture:not(:has(select)) .queries:has(.here) li:not(.here),
+    .picture:not(:has(select, .here)) .queries li + li {
+      display: none;
+    }
   }
   .figure {
     display: flex;
@@ -55,66 +74,57 @@ export const sqlStyles = css`
 
 /** The variant that has what this one lacks, if there is one, and its queries. */
 export interface Mending {
-  by: string | null;
   lines: Line[];
   choose(variant: string): void;
 }
 
-/** After an accident: the query that does not find the timer, where there is one, and the one that finds it again. */
-export function causePanel(own: Line[], mended: { name: string; lines: Line[] }, isMended: boolean, words: TimersText): TemplateResult | typeof nothing {
-  const found = differing(own, mended.lines);
-  if (!found) return nothing;
-  const lease = mended.lines.find(({ code }) => code.includes(PRESENT));
-  return html`<section class="card sql" aria-label=${words.sql}>
-    <ol class="queries">
-      ${isMended ? nothing : html`<li><span class="who">${words.story.blind}</span> <pre>${own[found.at]?.code}</pre></li>`}
-      <li class="instead">
-        <span class="who">${isMended ? words.story.finds : words.mended(titleOf(mended.name, words))}</span>
-        <pre>${found.same}<mark>${found.other}</mark>${found.rest}</pre>
-      </li>
-      ${isMended && lease ? html`<li><pre>${lease.code}</pre></li>` : nothing}
-    </ol>
-    ${isMended ? html`<p class="note">${words.present}</p>` : nothing}
+/** The SQL that explains a stage of the walkthrough. What differs from `unfixed` is highlighted. */
+export function stageQuery(step: Stage['query'], { lines, schema }: TimersView, unfixed: Line[], words: TimersText): TemplateResult {
+  const change = differing(unfixed, lines);
+  const query = change ? highlighted(change) : lines.filter(({ of }) => of === step).at(-1)?.code;
+  const table = schema.find((code) => code.includes('effects'))?.split(/(UNIQUE)/) ?? [];
+  return html`<section class="sql" aria-label=${words.sql}>
+    <span class="who">${words.query[step]}</span>
+    ${step === 'work' ? html`<pre>${table.map((part, at) => (at === 1 ? html`<mark>${part}</mark>` : part))}</pre>` : nothing}
+    <pre>${query}</pre>
   </section>`;
 }
+
+const highlighted = ({ same, other, rest }: Record<'same' | 'other' | 'rest', string>) => html`${same}<mark>${other}</mark>${rest}`;
 
 /** What a lease is counted from. */
 const PRESENT = 'clock_timestamp()';
 
 /** Without `mending` nothing says what the variant lacks. */
-export function sqlPanel(view: TimersView, mending: Mending | undefined, words: TimersText): TemplateResult {
-  const { name, lines, schema } = view;
-  const [title, says] = words.variants[name];
-  const by = mending?.by;
+export function sqlPanel({ name, lines, mended_by: by }: TimersView, workers: number[], mending: Mending | undefined, words: TimersText): TemplateResult {
   const instead = differing(lines, mending?.lines ?? []);
-  return html`<section class="card sql" aria-label=${words.sql}>
-    <h2>${title}</h2>
-    ${mending ? html`<p>${says}</p>` : nothing}
-    ${by ? html`<div class="buttons"><button @click=${() => mending.choose(by)}>${words.mend(titleOf(by, words))}</button></div>` : nothing}
-    <h3>${words.sql}</h3>
+  const steps = [...new Set(lines.map(({ of }) => of))];
+  return html`<section class="sql" aria-label=${words.sql}>
     <ol class="queries">
-      ${lines.map(({ code, of, is_next }, at) => {
-        const who = is_next.flatMap((is, worker) => (is ? [words.worker(worker + 1)] : [])).join(' + ');
+      ${steps.map((step) => {
+        const own = lines.filter(({ of }) => of === step);
+        const who = workers.flatMap((worker) => (own[0]?.is_next[worker] ? [words.worker(worker + 1)] : [])).join(', ');
         return html`<li class=${who ? 'here' : ''} aria-current=${who ? 'step' : nothing}>
-            ${who && of !== lines[at - 1]?.of ? html`<span class="who">${words.isNext(who)}</span>` : nothing}
-            <pre>${code}</pre>
+            ${who ? html`<span class="who">${words.isNext(who)}</span>` : nothing}
+            <pre>${own.map(({ code }) => code).join('\n').replace('BEGIN;\n', 'BEGIN; ')}</pre>
           </li>
-          ${instead?.at === at && by
-            ? html`<li class="instead">
-                <span class="who">${words.mended(titleOf(by, words))}</span>
-                <pre>${instead.same}<mark>${instead.other}</mark>${instead.rest}</pre>
-              </li>`
-            : nothing}`;
+          ${instead && lines[instead.at]?.of === step ? html`<li class="instead"><span class="who">${words.fixed}</span><pre>${highlighted(instead)}</pre></li>` : nothing}`;
       })}
     </ol>
-    ${lines.some(({ code }) => code.includes(PRESENT)) ? html`<p class="note">${words.present}</p>` : nothing}
-    <details>
-      <summary>${words.schema}</summary>
-      ${schema.map((code) => html`<pre>${code}</pre>`)}
-    </details>
-    ${dashboard(view, words)}
+    ${mending ? html`<p>${words.variants[name][1]}</p>` : nothing}
+    ${mending && by ? html`<button @click=${() => mending.choose(by)}>${words.applyFix}</button>` : nothing}
   </section>`;
 }
+
+export const schemaPanel = (view: TimersView, words: TimersText): TemplateResult =>
+  html`<section class="card sql" aria-label=${words.schema}>
+    <details>
+      <summary><h2>${words.schema}</h2></summary>
+      <pre>${[...view.schema, '', ...view.lines.map(({ code }) => code)].join('\n')}</pre>
+      ${view.lines.some(({ code }) => code.includes(PRESENT)) ? html`<p class="note">${words.present}</p>` : nothing}
+      ${dashboard(view, words)}
+    </details>
+  </section>`;
 
 function dashboard({ name, dashboard, overdue }: TimersView, words: TimersText): TemplateResult {
   const missing = words.noFigure[name as keyof typeof words.noFigure];
@@ -131,7 +141,7 @@ function differing(lines: Line[], mended: Line[]): { at: number; same: string; o
   const at = lines.findIndex((line) => line.of === other?.of && !isIn(mended, line));
   if (!other || at < 0) return undefined;
   const [mine, theirs] = [lines[at]?.code.split(' ') ?? [], other.code.split(' ')];
-  const from = theirs.findIndex((word, index) => word !== mine[index]);
+  const from = theirs.findIndex((word, index) => word.replace(';', '') !== mine[index]?.replace(';', ''));
   let until = 0;
   while (until < theirs.length - from && theirs.at(-1 - until) === mine.at(-1 - until)) until += 1;
   const part = (start: number, end: number) => theirs.slice(start, end).join(' ');

@@ -1,15 +1,14 @@
 // How the timers look: what their parts have in common, and where each of them stands.
 import { css } from 'lit';
-import { answerStyles } from '../../parts/answer.ts';
 import { base } from '../../parts/base.ts';
 import { cardStyles } from '../../parts/cards.ts';
 import { controlStyles } from '../../parts/controls.ts';
 import { matrixStyles } from '../../parts/matrix.ts';
 import { timelineStyles } from '../../parts/timeline.ts';
+import { shellStyles } from '../../shell/styles.ts';
 import { laneStyles } from './lanes.ts';
 import { gridStyles } from './matrix-panel.ts';
 import { sceneStyles } from './scene-panel.ts';
-import { stageStyles } from './stage.ts';
 import { sqlStyles } from './sql-panel.ts';
 
 const panel = css`
@@ -17,9 +16,11 @@ const panel = css`
   .card:has(> details:only-child:not([open])) {
     padding-block: 0.2rem;
   }
-  .scroll:focus-visible {
-    outline: 3px solid var(--focus);
-    outline-offset: 2px;
+  summary h2 {
+    font-size: 1rem;
+  }
+  details > :is(h3, p, div) {
+    padding-block-start: 0.5rem;
   }
   th,
   td {
@@ -99,61 +100,78 @@ const panel = css`
 `;
 
 const places = css`
-  .more {
-    margin-block-start: 1rem;
+  .main,
+  .state {
+    display: flex;
+    flex-direction: column;
+    gap: 0.5rem;
   }
-  .leading {
-    display: grid;
-    gap: 1rem;
-    grid-template-columns: minmax(0, 1fr);
+  .card.picture {
+    gap: 0.4rem 1.5rem;
+    align-items: start;
+    padding: 0.5rem 0.75rem;
   }
-  /* What led to the present moment is for who leads by hand. */
-  .first-view:not(.by-hand) .timeline {
-    display: none;
+  .top,
+  .top label {
+    display: flex;
+    gap: 0.5rem;
+    align-items: center;
+    justify-content: space-between;
+    min-width: 0;
+    font-size: 0.9rem;
   }
-  @container (min-width: 1000px) {
-    .card.top {
-      grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-      gap: 0 2rem;
+  .top h3 {
+    margin: 0;
+    font-size: clamp(0.9rem, 2cqi, 1.1rem);
+  }
+  .top select {
+    min-width: 0;
+  }
+  .top :is(button, span) {
+    flex: none;
+  }
+  @container (min-width: 560px) {
+    .control-bar [data-action='move'] {
+      min-width: 9rem;
     }
-    .top h2 ~ .field {
-      grid-column: 2;
-      grid-row: 1 / span 2;
+  }
+  @container (width < 500px) {
+    .top label span {
+      position: absolute;
+      clip-path: inset(50%);
     }
-    .leading,
-    .of-level .lab {
-      grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-      align-items: start;
+    .top button {
+      padding-inline: 0.5rem;
     }
-    :is(.leading, .of-level .lab) > :is(.top, .problem) {
+    .guided + .dock .banner {
+      min-height: calc(4lh + 0.6rem);
+    }
+  }
+  @container (width < 900px) {
+    .state {
+      display: contents;
+    }
+    .manual .sql {
+      min-height: 5.2rem;
+    }
+    /* An exercise that compares strategies shows their SQL first. */
+    .top:not(:has(button)) ~ .state > *,
+    .manual .rows {
+      order: 1;
+    }
+  }
+  @container (min-width: 900px) {
+    .card.picture {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+    .guided :is(.top, .chart) {
       grid-column: 1 / -1;
     }
-    .of-level .lab {
-      grid-template-areas: 'top top' 'scene sql' 'told sql' 'line sql';
-      grid-template-rows: auto auto auto 1fr;
+    .manual:has(.top) {
+      grid-template-rows: auto 1fr;
     }
-    .of-level .lab:has(> .problem) {
-      grid-template-areas: 'problem problem' 'top top' 'scene sql' 'told sql' 'line sql';
-      grid-template-rows: auto auto auto auto 1fr;
-    }
-    .of-level .lab > .problem {
-      grid-area: problem;
-    }
-    .of-level .top {
-      grid-area: top;
-    }
-    .of-level .scene {
-      grid-area: scene;
-    }
-    .of-level .lab > .banner {
-      grid-area: told;
-    }
-    .of-level .sql {
-      grid-area: sql;
-    }
-    .of-level .timeline {
-      grid-area: line;
-      align-self: start;
+    .manual .sql {
+      grid-area: 1 / 2 / 3;
     }
   }
 `;
@@ -161,4 +179,4 @@ const places = css`
 /** Of the parts that are elements of their own. */
 export const panelStyles = [base, controlStyles, cardStyles, panel];
 
-export const styles = [base, answerStyles, controlStyles, cardStyles, timelineStyles, matrixStyles, laneStyles, sqlStyles, panel, sceneStyles, stageStyles, gridStyles, places];
+export const styles = [shellStyles, cardStyles, timelineStyles, matrixStyles, laneStyles, sqlStyles, panel, sceneStyles, gridStyles, places];

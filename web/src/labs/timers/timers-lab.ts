@@ -1,49 +1,46 @@
-// The lab of timers: a worker that dies with a timer in hand, and then silence; below, two workers that are led, every run, and what it costs.
+// The lease lab: a walkthrough of two failures and their fixes, a manual mode with two workers, and reference panels.
 import { html, nothing, type TemplateResult } from 'lit';
-import { customElement, state } from 'lit/decorators.js';
+import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { Playback } from '../../controllers/playback.ts';
 import { isRefused, type Refused } from '../../engine/refused.ts';
-import { startOf, TimersEngine } from './timers-client.ts';
 import type { Kind as StoreKind } from '../../engine/types/bulk.ts';
-import type { Answer, Scene, ScreenView, TimersView, VariantRow } from '../../engine/types/timers.ts';
+import type { Answer, Line, ScreenView, TimersView, VariantRow } from '../../engine/types/timers.ts';
 import type { Announcement } from '../../parts/answer.ts';
-import { nextPresses, type Press } from '../../parts/first-view.ts';
 import type { Moment } from '../../parts/timeline.ts';
+import type { Controls, LabAction } from '../../shell/control-bar.ts';
+import { labHeading } from '../../shell/heading.ts';
 import { SteppedElement } from '../../shell/stepped-element.ts';
-import { again, bolt } from '../../parts/signs.ts';
-import { type TimersText, timersTexts } from './texts.ts';
-import { lanesPicture, type Pictured } from './lanes.ts';
+import { takeaway } from '../../shell/takeaway.ts';
+import { lanesPicture } from './lanes.ts';
 import { matrixPanel } from './matrix-panel.ts';
-import { scenePanel } from './scene-panel.ts';
-import { causePanel, type Mending, sqlPanel } from './sql-panel.ts';
-import { type Bell, stage } from './stage.ts';
-import { first, following, isTold, shown, storyOf } from './story.ts';
+import { rowsTable, workerActions, workerList } from './scene-panel.ts';
+import { schemaPanel, sqlPanel, stageQuery } from './sql-panel.ts';
 import { styles } from './styles.ts';
-import { answerCode, answerWords, doneWords, titleOf, tones } from './wording.ts';
+import { type TimersText, timersTexts } from './texts.ts';
+import { startOf, TimersEngine } from './timers-client.ts';
+import { type Stage, stages } from './walkthrough.ts';
+import { answerWords, doneWords, titleOf, tones } from './wording.ts';
 
-/** The present moment. */
-const here = ({ moments }: ScreenView) => moments.find(({ place }) => place === 'here');
+const STEP_MS = 500;
 
-/** When the first timer rang, in minutes. */
-const rangAt = (scenes: Scene[]): number | undefined =>
-  scenes.find(({ answer }) => answer !== null && typeof answer === 'object' && 'rang' in answer && answer.rang === 0)?.now;
-
-/** How long a scene stands before the next one, in milliseconds. */
-const pauseOf = ({ answer }: Scene): number => (answer === 'died' ? 1000 : answer === 'passed' ? 400 : 550);
+const prefersReducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 @customElement('dlq-lab-timers')
 export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   static override styles = styles;
 
-  @state() private rows: VariantRow[] = [];
-  /** The workers are led by hand, below the picture. */
-  @state() private isLed = false;
+  /** In an exercise: shows only worker 1, with its actions in the control bar. */
+  @property({ attribute: false }) singleWorker = false;
 
-  /** What was done last, for the worker's name in the answer. */
+  @state() private rows: VariantRow[] = [];
+  /** Undefined in manual mode. */
+  @state() private stage: Stage | undefined;
+  /** Set while Play is running. */
+  @state() private playTimer: ReturnType<typeof setTimeout> | undefined;
+
+  /** The last action. A refused action is not in the history, but its result names the worker. */
   #action = '';
-  /** The moment at which an accident was looked at to its end. */
-  #aftermath: ScreenView | undefined;
   readonly #playback = new Playback<{ at: number; pause: number }>(this);
 
   get #words(): TimersText {
@@ -52,10 +49,15 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
 
   override load = (): Promise<TimersEngine> => TimersEngine.load();
 
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#pause();
+  }
+
   protected override async fill(): Promise<void> {
-    this.core.ask((engine) => (this.rows = engine.matrix()));
-    // They bring the charts, which a level does without.
+    // These bring the charts, which an exercise does not need.
     await Promise.all([import('./bulk-panel.ts'), import('./cost-panel.ts')]);
+    this.core.ask((engine) => (this.rows = engine.matrix()));
   }
 
   protected override act(action: string): void {
@@ -64,45 +66,51 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   }
 
   protected override show(by: (engine: TimersEngine) => ScreenView | null): Refused | undefined {
-    // The lab stands in the second before the accident, unless a level or a link begins elsewhere.
-    const isFirst = !this.screen && !this.allowed;
-    const refused = super.show(isFirst ? (engine) => engine.open(storyOf(first)) : by);
+    this.#pause();
     this.#playback.skip();
-    return refused;
+    if (this.screen || this.allowed) return super.show(by);
+    this.stage = stages[0];
+    return super.show((engine) => engine.open(stages[0].link));
   }
 
-  /** Who opens a moment of their own goes on from there by hand. */
   protected override open(link: string): void {
+    const before = this.screen;
     super.open(link);
-    if (this.screen && !shown(this.screen).isStory) this.isLed = true;
+    if (this.screen !== before && !this.allowed) this.stage = stages.find((stage) => stage.link === this.screen?.link);
   }
 
-  /** Kills a worker, and looks on: here, or in the story under a way to claim. */
-  #kill(worker: number, variant?: string): void {
-    const before = variant === undefined ? this.screen?.scenes.length : undefined;
-    this.#action = `x${worker}`;
-    this.show((engine) => {
-      if (variant !== undefined) engine.open(storyOf(variant));
-      return engine.aftermath(`x${worker}`);
-    });
-    const { screen } = this;
-    if (!screen) return;
-    this.#aftermath = screen;
-    if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;
-    const from = before ?? screen.scenes.findIndex(({ answer }) => answer === 'died') - 1;
-    this.#playback.play(screen.scenes.map((scene, at) => ({ at, pause: pauseOf(scene) })).slice(from));
+  #animate({ link, from }: Stage): void {
+    this.open(link);
+    if (!this.screen || prefersReducedMotion()) return;
+    this.#playback.play(this.screen.scenes.map((_, at) => ({ at, pause: STEP_MS })).slice(from, -1));
   }
 
-  readonly #moves = {
-    act: (action: string) => this.act(action),
-    toEnd: () =>
-      this.show((engine) => {
-        const end = engine.finish();
-        if (end) this.#action = here(end)?.action ?? '';
-        return end;
-      }),
-    restart: () => this.open(startOf(this.screen?.view.name ?? '')),
+  readonly #step = (): void => {
+    if (this.screen?.view.fair) this.act(this.screen.view.fair);
   };
+
+  readonly #run = (): void => {
+    const before = this.screen;
+    if (prefersReducedMotion()) this.show((engine) => engine.finish());
+    else this.#step();
+    if (this.screen !== before && this.screen?.view.fair) this.playTimer = setTimeout(this.#run, STEP_MS);
+  };
+
+  readonly #pause = (): void => {
+    clearTimeout(this.playTimer);
+    this.playTimer = undefined;
+  };
+
+  /** Opens a link from a button that then disappears. */
+  #switchTo(link: string): void {
+    this.open(link);
+    void this.updateComplete.then(() => this.focus());
+  }
+
+  #lines(variant: string | null | undefined): Line[] {
+    const lines = variant && this.core.ask((engine) => engine.lines(variant));
+    return Array.isArray(lines) ? lines : [];
+  }
 
   readonly #visits = (due: string, batch: string, workers: string) => this.core.ask((engine) => engine.visits(due, batch, workers));
 
@@ -111,125 +119,124 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     return bytes && !isRefused(bytes) ? bytes : [];
   };
 
-  protected override within(screen: ScreenView): { above: TemplateResult; below: TemplateResult; after?: TemplateResult } {
-    const words = this.#words;
+  protected override within(screen: ScreenView): TemplateResult {
+    const { stage, rows, language } = this;
     const { view } = screen;
-    const sql = () => sqlPanel(view, this.allowed ? undefined : this.#mending(view), words);
-    if (this.allowed) return { above: html`${this.#choice(view)} ${scenePanel(view, lanesPicture(this.#pictured(screen), words), this.#moves, words)}`, below: sql() };
-    const isTold = screen === this.#aftermath && !this.#playback.isPlaying;
+    const words = this.#words;
+    const main = html`<div class="main">
+      <section class="card picture ${stage ? 'guided' : 'manual'}" aria-label=${words.picture}>
+        ${stage ? this.#walkthrough(stage, screen) : this.#manual(screen)}
+      </section>
+      ${this.dock(screen, stage ? this.#stageControls(stage) : this.#manualControls(view))}
+    </div>`;
+    if (this.compact || this.allowed) return main;
+    const panels = () => html`${matrixPanel(rows, view.name, this.play, words)}
+      <dlq-lab-timers-cost .language=${language} .visits=${this.#visits}></dlq-lab-timers-cost>
+      <dlq-lab-timers-bulk .language=${language} .bytesFor=${this.#bytesFor}></dlq-lab-timers-bulk>`;
+    return html`${labHeading(words.title, words.setup)} ${main} ${stage ? nothing : this.history(screen)}
+      ${takeaway(words.takeaway, this.text)} ${schemaPanel(view, words)} ${rows.length > 0 ? panels() : nothing}`;
+  }
+
+  #walkthrough(stage: Stage, { scenes, view }: ScreenView): TemplateResult {
+    const words = this.#words;
+    const at = this.#playback.scene?.at ?? scenes.length - 1;
+    const pictured = { scenes, at, due: view.rows.map((row) => row.due_at), timers: [0], workers: stage.workers };
+    return html`<div class="top">
+        <h3>${words.stages[stage.name].title} <span class="note">${stages.indexOf(stage) + 1}/${stages.length}</span></h3>
+        <button @click=${() => this.#switchTo(startOf(view.name))}>${words.manual}</button>
+      </div>
+      ${lanesPicture(pictured, words)} ${rowsTable(view, pictured, false, words)}
+      ${stageQuery(stage.query, view, this.#lines(stage.fixes), words)}`;
+  }
+
+  #stageControls(stage: Stage): Controls {
+    const words = this.#words;
+    const index = stages.indexOf(stage);
+    const [previous, next] = [stages[index - 1], stages[index + 1]];
+    const advance = () => {
+      if (this.#playback.isPlaying) return { label: words.skip, run: () => this.#playback.skip() };
+      if (!next) return { label: words.replay, isPrimary: false, run: () => this.#animate(stage) };
+      const labels: Partial<Record<Stage['name'], string>> = words.advance;
+      return { label: labels[next.name] ?? this.text.actions.crash, run: () => this.#animate(next) };
+    };
     return {
-      above: html`<h2 class="opening">${words.story.question}</h2>
-        ${stage({ ...this.#pictured(screen), kill: (worker) => this.#kill(worker) }, this.#bell(screen), words)}`,
-      below: html`${nextPresses(this.#presses(screen))} ${isTold && !this.isLed ? this.#cause(view) : nothing}
-        <details class="led" ?open=${this.isLed} @toggle=${(event: Event) => (this.isLed = (event.target as HTMLDetailsElement).open)}>
-          <summary>${words.story.more}</summary>
-          ${this.isLed ? html`<div class="leading">${this.#choice(view)} ${scenePanel(view, nothing, this.#moves, words)} ${sql()}</div>` : nothing}
-        </details>`,
+      actions: [{ name: 'advance', isPrimary: true, ...advance() }],
+      undo: { isEnabled: previous !== undefined, run: () => previous && this.open(previous.link) },
+      reset: { run: () => this.open(stages[0].link) },
     };
   }
 
-  #pictured(screen: ScreenView): Pictured {
-    const { scenes, view } = screen;
-    const { timers, workers } = this.allowed ? { timers: [0, 1], workers: [0, 1] } : shown(screen);
-    return { scenes, at: this.#playback.scene?.at ?? scenes.length - 1, due: view.rows.map((row) => row.due_at), timers, workers };
+  #workerActions(view: TimersView, worker: number): [LabAction, LabAction] {
+    return workerActions(view, worker, (action) => this.act(action), this.#words, this.text);
   }
 
-  #bell({ scenes, view }: ScreenView): Bell {
-    const until = this.#playback.scene?.at ?? scenes.length - 1;
-    if (rangAt(scenes.slice(0, until + 1)) !== undefined) return 'rang';
-    return view.rows[0]?.verdict === 'silent' && !this.#playback.isPlaying ? 'silent' : 'waits';
-  }
-
-  /** Why nobody found the timer again, or who did. */
-  #cause({ name, mended_by: by }: TimersView): TemplateResult | typeof nothing {
-    const lines = (variant: string) => this.core.ask((engine) => engine.lines(variant));
-    const [own, mended] = [lines(by ? name : first), lines(by ?? name)];
-    return Array.isArray(own) && Array.isArray(mended) ? causePanel(own, { name: by ?? name, lines: mended }, by === null, this.#words) : nothing;
-  }
-
-  /** What leads on from here. */
-  #presses(screen: ScreenView): Press[] {
-    const { story } = this.#words;
-    const { name } = screen.view;
-    const { isStory, isBeginning } = shown(screen);
-    if (this.#playback.isPlaying) return [{ label: story.skip, act: () => this.#playback.skip() }];
-    if (isBeginning) return [{ label: story.kill, sign: bolt(22), isNext: true, act: () => this.#kill(0) }];
-    if (!isStory || !isTold(name)) return [{ label: story.back, sign: again(22), act: () => this.#begin() }];
-    return [
-      { label: story.again, sign: again(22), act: () => this.#kill(0, name) },
-      { label: story.next[name], isNext: true, act: () => this.#kill(0, following[name]) },
-    ];
-  }
-
-  #begin(): void {
-    this.isLed = false;
-    this.open(storyOf(first));
-  }
-
-  #mending({ mended_by: by }: TimersView): Mending {
-    const lines = this.core.ask((engine) => (by ? engine.lines(by) : []));
-    return { by, lines: Array.isArray(lines) ? lines : [], choose: (variant) => this.#mend(variant) };
-  }
-
-  /** To the variant that lacks nothing of this one; the button that led there may be gone. */
-  #mend(variant: string): void {
-    this.open(startOf(variant));
-    void this.updateComplete.then(() => this.renderRoot.querySelector('select')?.focus());
-  }
-
-  #choice({ name }: TimersView): TemplateResult | typeof nothing {
-    const { allowed } = this;
+  #manual({ scenes, view }: ScreenView): TemplateResult {
+    const { allowed, singleWorker } = this;
     const words = this.#words;
-    if (allowed?.length === 1) return nothing;
-    return html`<section class="card top" aria-label=${words.title}>
-      ${allowed
-        ? nothing
-        : html`<h2>${words.title}</h2>
-            <p class="note">${words.lead}</p>`}
-      <label class="field">
+    const workers = singleWorker ? [0] : [0, 1];
+    const minutes = singleWorker ? 3 : undefined;
+    const pictured = { scenes, minutes, at: scenes.length - 1, due: view.rows.map((row) => row.due_at), timers: [0, 1], workers };
+    const mending = allowed ? undefined : { lines: this.#lines(view.mended_by), choose: (name: string) => this.#switchTo(startOf(name)) };
+    return html`${allowed?.length === 1 ? nothing : this.#choice(view)}
+      <div class="state">
+        ${lanesPicture(pictured, words)}
+        ${singleWorker ? nothing : workerList(view, (worker) => this.#workerActions(view, worker), words)}
+        ${rowsTable(view, pictured, true, words)}
+      </div>
+      ${sqlPanel(view, workers, mending, words)}`;
+  }
+
+  #manualControls(view: TimersView): Controls {
+    const { allowed } = this;
+    const wait = { name: 'wait', label: this.#words.pass, run: () => this.act('t') };
+    const reset = { run: () => this.open(allowed ? this.start.link : startOf(view.name)) };
+    if (this.singleWorker) {
+      const [move, crash] = this.#workerActions(view, 0);
+      // One button advances the run: it waits when the worker has nothing to do.
+      const next = view.fair === 't' && view.workers[0].next === 'poll' ? wait : move;
+      return { actions: [{ ...next, name: move.name, isPrimary: view.verdict === 'open' }, crash], reset };
+    }
+    // Finding the order of the steps is the exercise.
+    if (allowed?.length === 1) return { actions: [wait], reset };
+    const isEnabled = view.fair !== null;
+    const isPlaying = this.playTimer !== undefined;
+    return {
+      actions: [wait],
+      play: { isEnabled, isPlaying, run: isPlaying ? this.#pause : this.#run },
+      step: { isEnabled, isPrimary: !allowed, run: this.#step },
+      reset,
+    };
+  }
+
+  #choice({ name }: TimersView): TemplateResult {
+    const words = this.#words;
+    const option = (one: string) => html`<option value=${one} .selected=${live(one === name)}>${titleOf(one, words)}</option>`;
+    return html`<div class="top">
+      <label>
         <span>${words.variant}</span>
         <select @change=${(event: Event) => this.open(startOf((event.target as HTMLSelectElement).value))}>
-          ${(allowed ?? Object.keys(words.variants)).map((one) => html`<option value=${one} .selected=${live(one === name)}>${titleOf(one, words)}</option>`)}
+          ${(this.allowed ?? Object.keys(words.variants)).map(option)}
         </select>
       </label>
-    </section>`;
+      ${this.allowed ? nothing : html`<button @click=${() => this.#switchTo(stages[0].link)}>${words.walkthrough}</button>`}
+    </div>`;
   }
 
-  protected override told(last: Answer | 'start' | 'arrived', screen: ScreenView): Announcement {
+  protected override told(last: Answer | 'start' | 'arrived', { view, moments }: ScreenView): Announcement {
     const words = this.#words;
-    const { view } = screen;
-    const { isStory, isBeginning } = shown(screen);
-    if (!this.allowed) {
-      // The picture tells it first.
-      if (this.#playback.isPlaying) return { code: '', words: words.story.plays, tone: '' };
-      if (isBeginning) return { code: '', words: words.story.ready, tone: '' };
-      if (screen === this.#aftermath) {
-        const tone = tones[view.verdict];
-        return { code: '', words: isStory && isTold(view.name) ? words.story.seen[view.name]((rangAt(screen.scenes) ?? 0) - (view.rows[0]?.due_at ?? 0)) : words.verdict[view.verdict], tone };
-      }
+    if (this.stage) {
+      const { playing, result } = words.stages[this.stage.name];
+      if (this.#playback.isPlaying) return { code: '', words: playing, tone: '' };
+      return { code: '', words: result, tone: tones[view.rows[0].verdict] };
     }
-    // A moment that was gone to is told by what once led there.
-    const step = last === 'arrived' ? here(screen) : { answer: last, action: this.#action };
-    const answer = step?.answer ?? 'start';
-    const said = answer === 'start' ? words.start : answerWords(answer, step?.action ?? '', view.now, words);
+    const wasRefused = typeof last === 'object' && 'refused' in last;
+    const step = wasRefused ? { answer: last, action: this.#action } : moments.find(({ place }) => place === 'here');
+    const said = step?.answer ? answerWords(step.answer, step.action ?? '', view.now, words) : words.start;
     return { code: '', words: `${said} ${words.verdict[view.verdict]}`.trim(), tone: tones[view.verdict] };
   }
 
   protected override moment(action: string, answer: Answer): Pick<Moment, 'step' | 'code' | 'tone'> {
     const isBad = answer === 'died' || (typeof answer === 'object' && 'failed' in answer);
-    return { step: doneWords(action, answer, this.#words), code: answerCode(answer), tone: isBad ? 'held' : '' };
-  }
-
-  protected override render(): TemplateResult {
-    const { screen, rows, language } = this;
-    const isWhole = screen && !this.compact && rows.length > 0;
-    return html`<div class=${this.allowed ? 'of-level' : `first-view ${this.isLed ? 'by-hand' : ''} ${this.#playback.isPlaying ? 'playing' : ''}`}>${super.render()}</div>
-      ${isWhole
-        ? html`<div class="lab more">
-            ${matrixPanel(rows, screen.view.name, this.play, this.#words)}
-            <dlq-lab-timers-cost .language=${language} .visits=${this.#visits}></dlq-lab-timers-cost>
-            <dlq-lab-timers-bulk .language=${language} .bytesFor=${this.#bytesFor}></dlq-lab-timers-bulk>
-          </div>`
-        : nothing}`;
+    return { step: doneWords(action, answer, this.#words, this.text.actions.crash), code: '', tone: isBad ? 'held' : '' };
   }
 }

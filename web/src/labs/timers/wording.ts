@@ -11,7 +11,7 @@ export const clock = (tick: number): string => `${NOON + Math.trunc(tick / 60)}:
 
 export const tones: Record<Verdict, Announcement['tone']> = { open: '', once: 'good', absorbed: 'good', dead_letter: '', silent: 'held', doubled: 'held' };
 
-export const signs: Record<Verdict, string> = { open: '…', once: '✓', absorbed: '✓', dead_letter: '!', silent: '✕', doubled: '×2' };
+export const signs: Record<Verdict, string> = { open: '…', once: '✓', absorbed: '✓', dead_letter: '!', silent: '✕', doubled: '✕' };
 
 export const titleOf = (variant: string, words: TimersText): string => words.variants[variant as VariantName][0] ?? '';
 
@@ -24,19 +24,13 @@ export function nextMove({ workers }: TimersView, number: number, words: TimersT
   return worker ? words.move[worker.next]((worker.hand[0] ?? 0) + 1) : '';
 }
 
-/** What an action would do here. */
-export function actionWords(action: string, view: TimersView, words: TimersText): string {
-  const number = workerOf(action);
-  return number === undefined ? words.pass : words.by(words.worker(number + 1), nextMove(view, number, words));
-}
-
 /** What was done, for the timeline. */
-export function doneWords(action: string, answer: Answer, words: TimersText): string {
+export function doneWords(action: string, answer: Answer, words: TimersText, crash: string): string {
   const number = workerOf(action);
   if (number === undefined) return words.pass;
   const { move } = words;
   const done = () => {
-    if (action.startsWith('x')) return words.die;
+    if (action.startsWith('x')) return crash;
     if (action.startsWith('p')) return move.poll();
     if (action.startsWith('r')) return move.return();
     if (typeof answer === 'string' || 'claimed' in answer) return move.claim();
@@ -52,11 +46,6 @@ export function timerOf(answer: Answer): number {
   const [timer] = Object.values(answer) as (number | object)[];
   return typeof timer === 'number' ? timer : 0;
 }
-
-export const answerCode = (answer: Answer): string => {
-  if (typeof answer === 'string') return answer;
-  return 'refused' in answer ? `refused:${answer.refused}` : (Object.keys(answer)[0] ?? '');
-};
 
 /** What an action came to, and who did it. */
 export function answerWords(answer: Answer, action: string, now: number, words: TimersText): string {
