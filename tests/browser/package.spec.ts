@@ -1,6 +1,6 @@
 // The package as its user takes it: packed, put into an empty project, and used in a program, through a bundler and from a script tag.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { fileURLToPath } from 'node:url';
@@ -10,7 +10,7 @@ import { dist, expect, leadToSuccess, page as written, test } from './elsewhere.
 import { Lab } from './lab.ts';
 import { toolsTexts } from './words.ts';
 
-const contract = readFileSync(new URL('../../EMBEDDING.md', import.meta.url), 'utf8');
+const contract = readFileSync(new URL('../../docs/library.md', import.meta.url), 'utf8');
 
 let project: string;
 let packed: { filename: string; files: { path: string }[] };
@@ -28,13 +28,14 @@ test.afterAll(() => rmSync(project, { recursive: true, force: true }));
 
 test('what is packed is what belongs', () => {
   const paths = packed.files.map(({ path }) => path);
+  const docs = readdirSync(new URL('../../docs', import.meta.url)).map((name) => `docs/${name}`);
   expect(paths.filter((path) => !path.startsWith('engine/')).sort()).toEqual(
-    ['EMBEDDING.md', 'LICENSE-APACHE', 'LICENSE-MIT', 'README.md', 'custom-elements.json', 'dlq-lab.d.ts', 'dlq-lab.js', 'engine.js', 'package.json', 'react.d.ts', 'terminal.js', 'vue.d.ts'].sort(),
+    [...docs, 'EMBEDDING.md', 'LICENSE-APACHE', 'LICENSE-MIT', 'README.md', 'custom-elements.json', 'dlq-lab.d.ts', 'dlq-lab.js', 'engine.js', 'package.json', 'react.d.ts', 'terminal.js', 'vue.d.ts'].sort(),
   );
   // Each machine is a file of its own, and each has types that a program can come to.
   const parts = paths.filter((path) => path.startsWith('engine/'));
   expect(parts.filter((path) => !/\.(js|d\.ts)$/.test(path))).toEqual([]);
-  for (const name of ['engine', 'headless', 'refused', 'report', 'types/check', 'types/lifecycle', 'types/machine', 'view', 'machines', 'types/intake']) {
+  for (const name of ['labs/lifecycle/lifecycle-client', 'headless', 'refused', 'report', 'types/check', 'types/lifecycle', 'types/machine', 'view', 'machines', 'types/intake']) {
     expect(parts).toContain(`engine/${name}.d.ts`);
   }
 });
@@ -50,7 +51,7 @@ function printed(program: string, ...words: string[]): string[] {
 
 const sample = (name: string) => readFileSync(new URL(`../intake/samples/${name}`, import.meta.url));
 
-test('in Node the example of EMBEDDING.md leads a message, and checks every run', () => {
+test('in Node the example of docs/library.md leads a message, and checks every run', () => {
   const [, example] = /```js engine\n(.*?)```/s.exec(contract) ?? [];
   writeFileSync(`${project}/example.js`, `${example}
     lab.act({ supported: [1, 2] });
@@ -61,14 +62,14 @@ test('in Node the example of EMBEDDING.md leads a message, and checks every run'
   const { stdout, stderr, status } = spawnSync('node', ['example.js'], { cwd: project, encoding: 'utf8' });
   expect(stderr).toBe('');
   expect(status).toBe(0);
-  expect(stdout.trim().split('\n')).toEqual(['QUARANTINED 1.lifecycle.c', '3360 states: done', 'REDRIVEN SUCCEEDED', 'DlqLabError string']);
+  expect(stdout.trim().split('\n')).toEqual(['QUARANTINED 1.lifecycle.c', '3.lifecycle.c..o', '3360 states: done', 'REDRIVEN SUCCEEDED', 'DlqLabError string']);
 });
 
-test('in Node the example of EMBEDDING.md decides on dead letters, and a code is replayed', () => {
-  const [, example] = /```js letters\n(.*?)```/s.exec(contract) ?? [];
+test('in Node the example of docs/library.md decides on dead letters, and a code is replayed', () => {
+  const [, example] = /```js triage\n(.*?)```/s.exec(contract) ?? [];
   writeFileSync(`${project}/letters.js`, example as string);
   writeFileSync(`${project}/export.json`, sample('sqs-1-standard.json'));
-  expect(printed('letters.js')).toEqual(['1 pay-7f31 approval_required', 'Malee altered']);
+  expect(printed('letters.js')).toEqual(['1 pay-7f31 approval_required', 'student altered']);
 });
 
 test("a link of a lab with other rules or a message of its own leads to the same moment", () => {

@@ -62,7 +62,7 @@ fn each_variant_of_a_choice_is_right_or_hears_why_it_is_not() {
 
 #[test]
 fn every_claim_of_the_course_names_tests_that_are_there() {
-    let (_, table) = include_str!("../CLAIMS.md").split_once("# What it says of schedules").unwrap();
+    let (_, table) = include_str!("../CLAIMS.md").split_once("## Schedulers").unwrap();
     let tests = [
         include_str!("periodic.rs"),
         include_str!("timers.rs"),

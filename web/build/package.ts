@@ -14,7 +14,7 @@ import { languages } from '../src/text/language.ts';
 export function writePackage(root: string, forms: string, folder: string): void {
   writeFileSync(`${folder}/package.json`, manifest(root));
   cpSync(`${forms}/dlq-lab.js`, `${folder}/dlq-lab.js`);
-  for (const file of ['README.md', 'EMBEDDING.md', 'LICENSE-MIT', 'LICENSE-APACHE']) cpSync(`${root}/${file}`, `${folder}/${file}`);
+  for (const file of ['README.md', 'EMBEDDING.md', 'docs', 'LICENSE-MIT', 'LICENSE-APACHE']) cpSync(`${root}/${file}`, `${folder}/${file}`, { recursive: true });
   writeDeclarations(root, folder);
 }
 

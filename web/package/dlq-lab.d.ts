@@ -1,4 +1,4 @@
-// The element as a page uses it; its attributes, events and properties are told in README.md.
+// The element as a page uses it; its attributes, events and properties are documented in EMBEDDING.md.
 
 /** The element <dlq-lab>. */
 export declare class DlqLab extends HTMLElement {

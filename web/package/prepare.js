@@ -8,7 +8,7 @@ import { relative } from 'node:path';
 const built = 'dist/package';
 
 /** What is not in the checkout until it is a package. */
-const added = () => (existsSync(built) ? readdirSync(built) : []).filter((name) => !/^(package\.json|.*\.md|LICENSE-.*)$/.test(name));
+const added = () => (existsSync(built) ? readdirSync(built) : []).filter((name) => !/^(package\.json|docs|.*\.md|LICENSE-.*)$/.test(name));
 
 /** Whether npm was started in this folder to install what it needs, and not by somebody who installs it elsewhere. */
 function isOwnInstall() {
