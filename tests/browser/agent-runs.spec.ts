@@ -1,5 +1,6 @@
 // An agent's run among the crash points: one press to the double refund, what stops it, and the questions to take away.
 import type { Page } from '@playwright/test';
+import { th } from '../../web/src/text/th.ts';
 import { faults } from './axe.ts';
 import { expect, testOf, turnTo } from './lab.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
@@ -17,11 +18,11 @@ test.describe('in Thai', () => {
   test('one press refunds twice, each next press shows what a remedy is worth, and axe finds nothing in it', async ({ page, opened }) => {
     await opened(start);
     const { seen, next, said, checks } = agentTexts.th;
-    const { shown, strike, ways, ending } = deliveryTexts.th;
-    const told = page.getByRole('status', { name: shown });
+    const { otherWays, strategies: ways, ending } = deliveryTexts.th;
+    const told = page.getByRole('status', { name: th.answer.title, exact: true });
     const lane = (way: keyof typeof ways) => page.getByRole('region', { name: ways[way], exact: true });
     await expect(lane('run-again')).toContainText('100.00');
-    await press(page, strike);
+    await press(page, th.actions.crash);
     await expect(lane('run-again')).toContainText(said.ending.paid_twice);
     await expect(lane('run-again')).toContainText('200.00');
     await expect(told).toContainText(seen.again);
@@ -29,7 +30,7 @@ test.describe('in Thai', () => {
     await expect(lane('approved-by-arguments')).toContainText('200.00');
     await expect(told).toContainText(seen.hash);
     // In both themes, with all that can be looked up.
-    await page.locator('.map summary').click();
+    await page.getByText(otherWays(15)).click();
     await page.locator('.checks').getByText(checks).click();
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });
@@ -52,25 +53,24 @@ test('the crash points lead to a run and back, and its questions are taken along
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await opened();
   const [agent, words] = [agentTexts.en, deliveryTexts.en];
-  await page.getByRole('button', { name: new RegExp(`^${agent.enter}`) }).click();
-  await expect(page.getByRole('heading', { name: agent.said.question })).toBeVisible();
+  await page.getByRole('radio', { name: words.modes.agent }).click();
+  await expect(page.getByRole('heading', { name: agent.said.title })).toBeVisible();
   await expect(page).toHaveURL(/#1\.delivery\.s2\.\.\.run-again$/);
-  await test.step('it has its own map, and an order of it the steps of a run', async () => {
-    await page.locator('.map summary').click();
-    await expect(page.locator('.way')).toHaveCount(15);
+  await test.step('it has its own matrix, and an order of it the steps of a run', async () => {
+    await page.getByText(words.otherWays(15)).click();
+    await expect(page.locator('.matrix .row')).toHaveCount(15);
     // This one goes wrong although nothing dies.
-    await page.getByRole('button', { name: new RegExp(`^${words.ways['node-from-first-line']}\\.`) }).click();
-    await expect(page.getByRole('region', { name: words.ways['node-from-first-line'], exact: true })).toContainText('200.00');
+    await page.locator('.matrix .row').filter({ hasText: words.strategies['node-from-first-line'] }).getByRole('button', { name: words.turn.none }).click();
+    await expect(page.getByRole('region', { name: words.strategies['node-from-first-line'], exact: true })).toContainText('200.00');
     await press(page, words.buildOwn);
     const own = page.getByRole('region', { name: words.ownSteps });
-    await own.getByText(words.add, { exact: true }).click();
     await expect(own.getByRole('button', { name: `+ ${words.column.save}`, exact: true })).toBeVisible();
     await expect(own.getByRole('button', { name: `+ ${words.column.look_up}`, exact: true })).toBeHidden();
     await press(page, `+ ${words.column.ask_person}`);
     await expect(own.getByRole('alert')).toHaveText(agent.said.ownRefused);
-    await press(page, agent.leave);
-    await expect(page.getByRole('heading', { name: words.question })).toBeVisible();
-    await expect(page.locator('.way')).toHaveCount(22);
+    await page.getByRole('radio', { name: words.modes.consumer }).click();
+    await expect(page.getByRole('heading', { name: words.title })).toBeVisible();
+    await expect(page.locator('.matrix .row')).toHaveCount(22);
   });
   await turnTo(page, start);
   const questions = page.locator('.checks');
@@ -81,11 +81,10 @@ test('the crash points lead to a run and back, and its questions are taken along
   expect(text.match(/^- \[ \] \*\*/gm)).toHaveLength(5);
   const runs = [...text.matchAll(/\[([^\]]+)\]\((\S+)\)/g)].map(([, says = '', address = '']) => ({ says, address }));
   expect(runs).toHaveLength(11);
-  await page.getByText(words.more, { exact: true }).click();
   for (const { says, address } of runs.filter(({ address }) => address.includes('#1.delivery.'))) {
     await page.goto(address);
     const [code = ''] = Object.entries(words.short).find(([, short]) => short === says) ?? [];
-    await expect(page.getByRole('status', { name: words.ledger }), address).toContainText(words.verdict[code as keyof typeof words.verdict]);
+    await expect(page.locator('.dock'), address).toContainText(words.verdict[code as keyof typeof words.verdict]);
   }
   const lifecycle = await context.newPage();
   const [unknown, parked] = runs.filter(({ address }) => address.includes('#1.lifecycle.'));

@@ -5,6 +5,8 @@ import type { Locator, Page } from '@playwright/test';
 import type { CrashLevel } from '../../web/src/labs/crash-levels/crash-levels-view.ts';
 import type { CrashStory } from '../../web/src/labs/crash-levels/texts.ts';
 import type { Language } from '../../web/src/text/language.ts';
+import { en } from '../../web/src/text/en.ts';
+import { th } from '../../web/src/text/th.ts';
 import { expect, firsts, testOf, turnTo } from './lab.ts';
 import { deliveryTexts, levelsTexts, storiesOf } from './words.ts';
 
@@ -38,7 +40,8 @@ async function run(page: Page, language: Language, { solution, strategies }: Cra
   const { steps = '', said = '' } = solution;
   const place = Object.keys(words.strategies).filter((name) => strategies.includes(name)).indexOf(said);
   if (strategies.length > 1) await down(page, page.getByRole('combobox', { name: words.strategy }), place);
-  const names: Record<string, string> = { s: words.takeStep, x: words.crash, f: words.forget, o: words.swap, r: words.repeat(1), d: words.redrive(1) };
+  const { actions } = { en, th }[language];
+  const names: Record<string, string> = { s: actions.step, x: actions.crash, f: words.forget, o: words.swap, r: words.repeat(1), d: words.redrive(1) };
   for (const step of steps.split('~')) {
     const [, letter = '', count = ''] = /^(\w)(\d*)$/.exec(step) ?? [];
     const times = letter === 's' ? Number(count || 1) : 1;
@@ -67,12 +70,12 @@ async function arrange(page: Page, language: Language, order: string): Promise<v
   expect(await lies()).toEqual(wanted);
 }
 
-async function mend(page: Page, language: Language, name: string, { solution, strategies, reasons, order }: CrashLevel): Promise<void> {
+async function mend(page: Page, language: Language, { solution, strategies, reasons, order }: CrashLevel): Promise<void> {
   const [said = '', reason = ''] = (solution.said ?? '').split('~');
   if (order) await arrange(page, language, said.split('_')[1] ?? '');
-  else await key(page, page.getByRole('radio').nth(strategies.indexOf(said)), 'Space');
-  if (reasons) await key(page, page.getByRole('radio', { name: stories[language][name]?.reasons[reason] ?? '', exact: true }), 'Space');
-  await key(page, page.locator('.mend .move'), 'Enter');
+  else await down(page, page.locator('.choosing select').first(), strategies.indexOf(said));
+  if (reasons) await down(page, page.locator('.choosing select').last(), reasons.indexOf(reason) + 1);
+  await key(page, page.locator('[data-action=check]'), 'Enter');
 }
 
 /** One level a kind, and each control once: natively every solution of every level is graded. */
@@ -93,8 +96,9 @@ test.describe('by keyboard in Thai', () => {
       await expect(page.getByRole('heading', { level: 2, name: stories.th[name]?.title ?? '' }).first()).toBeVisible();
       const code = page.getByRole('textbox', { name: levelsTexts.th.code });
       await expect(code).toBeHidden();
-      await (level.kind === 'run' ? run(page, 'th', level) : mend(page, 'th', name, level));
+      await (level.kind === 'run' ? run(page, 'th', level) : mend(page, 'th', level));
       await expect(page.getByRole('status', { name: levelsTexts.th.state }), name).toContainText(stories.th[name]?.done ?? '');
+      for (const part of ['.bar', '.stage', '.dock']) await expect(page.locator(part), name).toBeInViewport({ ratio: 0.99 });
       await expect(code).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
     }
   });
@@ -105,23 +109,28 @@ test('a wrong way is told why and played, going back leads out of it, and a solv
   const words = deliveryTexts.en;
   const state = page.getByRole('status', { name: levelsTexts.en.state });
   await test.step('a consumer that is not right shows the shortest run to each bad end', async () => {
-    await page.locator('.mend .move').click();
+    await page.locator('[data-action=check]').click();
     await expect(state).toContainText(stories.en['outside-call']?.wrong['doubled'] ?? '');
-    await page.locator('.broken button').click();
-    await expect(page.getByRole('region', { name: words.ways['call-then-commit'] })).toContainText(words.ending.paid_twice);
+    await expect(page.getByRole('region', { name: words.strategies['call-then-commit'] })).toContainText(words.ending.paid_twice);
     // Another choice waits to be tried.
-    await page.getByRole('radio', { name: words.strategies['commit-then-call'] }).check();
+    await page.getByRole('combobox', { name: words.strategy }).selectOption('commit-then-call');
     await expect(state).toHaveText(levelsTexts.en.notTried);
-    await expect(page.locator('.broken')).toBeHidden();
-    await page.locator('.mend .move').click();
+    await expect(page.locator('.dock .held')).toBeHidden();
+    await page.locator('[data-action=check]').click();
     await expect(state).toContainText(stories.en['outside-call']?.wrong['lost'] ?? '');
   });
+  await button(page, en.actions.reset).click();
+  await expect(page.getByRole('combobox', { name: words.strategy })).toHaveValue('call-then-commit');
+  await expect(state).toHaveText(levelsTexts.en.notTried);
   await turnTo(page, 'second-time');
-  await button(page, words.takeStep).click();
-  await button(page, words.crash).click();
-  await button(page, words.run).click();
+  await expect(button(page, en.actions.play)).toBeVisible();
+  // No crash point is drawn that Play would pass through.
+  await expect(page.getByRole('slider')).toBeHidden();
+  await button(page, en.actions.step).click();
+  await button(page, en.actions.crash).click();
+  await button(page, en.actions.play).click();
   await expect(state).toContainText(stories.en['second-time']?.wrong['too-soon'] ?? '');
-  await button(page, words.restart).click();
+  await button(page, en.actions.reset).click();
   await expect(state).not.toContainText(stories.en['second-time']?.wrong['too-soon'] ?? '');
   await run(page, 'en', levels[0]?.level as CrashLevel);
   await expect(state).toContainText(stories.en['second-time']?.done ?? '');

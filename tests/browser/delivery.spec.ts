@@ -1,4 +1,4 @@
-// The crash points: the accident of the first view and its mend, the map, and below them a run that is led step by step.
+// The crash points: the accident of the first view and its mend, the matrix, and below them a run that is led step by step.
 import type { Locator, Page } from '@playwright/test';
 import { en as text } from '../../web/src/text/en.ts';
 import { faults } from './axe.ts';
@@ -11,13 +11,11 @@ const words = deliveryTexts.en;
 
 const verdict = (page: Page) => page.getByRole('status', { name: words.ledger });
 
-const result = (page: Page) => page.getByRole('status', { name: words.shown });
+const result = (page: Page) => page.getByRole('status', { name: text.answer.title, exact: true });
 
-const happened = (page: Page) => page.getByRole('status', { name: words.happened });
+const lane = (page: Page, way: keyof typeof words.strategies) => page.getByRole('region', { name: words.strategies[way], exact: true });
 
-const lane = (page: Page, way: keyof typeof words.ways) => page.getByRole('region', { name: words.ways[way], exact: true });
-
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).and(page.locator(':not(.timeline *)'));
 
 const press = (page: Page, name: string) => button(page, name).click();
 
@@ -34,7 +32,7 @@ test.describe('with motion', () => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await opened();
     const [twice, never] = [lane(page, 'at-least-once'), lane(page, 'at-most-once')];
-    await press(page, words.strike);
+    await press(page, text.actions.crash);
     await expect(button(page, words.skip)).toBeVisible();
     await expect(twice).toContainText(words.ending.paid_twice);
     await expect(twice).toContainText('2.00');
@@ -42,7 +40,7 @@ test.describe('with motion', () => {
     await expect(never).toContainText('0.00');
     await expect(result(page)).toContainText(words.beside['paid_twice never_paid'] as string);
     await press(page, words.take);
-    await expect(result(page)).toContainText(words.copied);
+    await expect(page.getByText(words.copied)).toBeVisible();
     const lines = (await page.evaluate(() => navigator.clipboard.readText())).split('\n');
     expect(lines[0]).toBe(words.beside['paid_twice never_paid']);
     expect(lines[1]).toMatch(/2\.00.*#1\.delivery\.s2~x~s3\.\.\.at-least-once$/);
@@ -58,7 +56,7 @@ test.describe('with motion', () => {
       await expect(result(page)).toContainText(words.beside['paid_twice once'] as string);
       expect(await page.locator('.held-letter').count()).toBe(0);
     });
-    await press(page, words.pair);
+    await press(page, text.actions.reset);
     await expect(never).toContainText('0.00');
     await expect(result(page)).toContainText(words.drag);
     // What was copied leads back to what was seen.
@@ -69,7 +67,7 @@ test.describe('with motion', () => {
 
 test('picture, bolt and result are the first view on a desk and on a phone, and axe finds nothing in what follows', async ({ page, opened }) => {
   const expectWhole = async () => {
-    for (const part of [page.locator('.opening'), page.locator('.stage'), page.getByRole('slider'), button(page, words.strike)]) {
+    for (const part of [page.locator('.lab-heading'), page.locator('.stage'), result(page), button(page, text.actions.crash)]) {
       await expect(part).toBeInViewport({ ratio: 1 });
     }
   };
@@ -77,7 +75,7 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
   for (const [width, height] of [[1280, 800], [390, 844]] as const) {
     await page.setViewportSize({ width, height });
     await expectWhole();
-    await press(page, words.strike);
+    await press(page, text.actions.crash);
     await expect(lane(page, 'at-least-once')).toContainText('2.00');
     await expect(button(page, words.mend)).toBeInViewport({ ratio: 1 });
     await turnTo(page, '1.delivery.s2...run-again');
@@ -86,11 +84,11 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
     await turnTo(page, '1.delivery.s10~x~s6...offset-then-dlq');
     await expect(lane(page, 'offset-then-dlq')).toBeVisible();
     await expectWhole();
-    await press(page, words.pair);
+    await page.getByRole('radio', { name: words.modes.consumer }).click();
   }
-  await press(page, words.strike);
+  await press(page, text.actions.crash);
   await press(page, words.mend);
-  await page.locator('.map summary').click();
+  await page.getByText(words.otherWays(22)).click();
   for (const moment of [words.mend, words.buildOwn]) {
     if (moment === words.buildOwn) await press(page, moment);
     for (const colorScheme of ['light', 'dark'] as const) {
@@ -100,7 +98,7 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
   }
 });
 
-test('the bolt is dragged, called or moved by keys, and the map and an order of one’s own are played in the same picture', async ({ page, opened }) => {
+test('the bolt is dragged, called or moved by keys, and the matrix and an order of one’s own are played in the same picture', async ({ page, opened }) => {
   await opened();
   const bolt = page.getByRole('slider', { name: words.bolt });
   await test.step('the bolt strikes where it hangs when it is pressed', async () => {
@@ -125,24 +123,23 @@ test('the bolt is dragged, called or moved by keys, and the map and an order of 
     await bolt.press('ArrowRight');
     await bolt.press('Enter');
     await expect(lane(page, 'at-most-once')).toContainText(words.ending.never_paid);
-    await expect(button(page, words.strike)).toBeHidden();
   });
-  const way = (name: keyof typeof words.ways) => page.getByRole('button', { name: new RegExp(`^${words.ways[name]}\\.`) });
-  await test.step('the map plays what is pressed, and what cannot happen is no tick', async () => {
-    await page.locator('.map summary').click();
-    await expect(page.locator('.way')).toHaveCount(22);
-    await way('offset-then-dlq').click();
+  const way = (name: keyof typeof words.strategies) => page.locator('.matrix .row').filter({ hasText: words.strategies[name] });
+  await test.step('the matrix plays what is pressed, and what cannot happen is no tick', async () => {
+    await page.getByText(words.otherWays(22)).click();
+    await expect(page.locator('.matrix .row')).toHaveCount(22);
+    await way('offset-then-dlq').locator('.held').first().click();
     await expect(lane(page, 'offset-then-dlq')).toContainText(words.ending.dead_letter_lost);
     await expect(page).toHaveURL(/#1\.delivery\..*offset-then-dlq$/);
     // The broker keeps a message no longer than the ids: nothing can come again when they are forgotten.
     await expect(way('one-transaction').locator('.never')).toHaveCount(1);
-    await expect(way('one-transaction').locator('.never')).toHaveAttribute('title', `${words.turn.forget}: ${words.never}`);
+    await expect(way('one-transaction').locator('.never')).toHaveText(`${words.turn.forget}: ${words.never}`);
     // Every crash of a strategy is reached by the bolt as well.
     await bolt.press('Home');
     await bolt.press('Enter');
     await expect(lane(page, 'offset-then-dlq')).toContainText(words.ending.once);
   });
-  await way('one-transaction').click();
+  await way('one-transaction').getByRole('button').first().click();
   await press(page, words.buildOwn);
   await test.step('every crash of an order of one’s own is tried at once', () => arrangesSteps(page));
 });
@@ -163,7 +160,6 @@ async function arrangesSteps(page: Page): Promise<void> {
   await expect(page).toHaveURL(/one-transaction_fbrcak_$/);
   await own.locator('.cell.held').click();
   await expect(page.getByRole('region', { name: words.own, exact: true })).toContainText(words.ending.never_paid);
-  await own.getByText(words.add, { exact: true }).click();
   await press(page, `+ ${words.column.call}`);
   await expect(steps.getByRole('listitem')).toHaveCount(7);
   // An eighth step is refused, and changes nothing.
@@ -179,45 +175,45 @@ test('a link opens its moment, and from there a run is led step by step, by the 
   await opened('1.delivery.s2~x...at-most-once');
   await test.step('back and forward go through it, and a broken link is refused with its reason', async () => {
     await expect(verdict(page)).toContainText(words.verdict.lost);
-    await page.getByRole('button', { name: text.timeline.back, exact: true }).click();
+    await page.getByRole('button', { name: text.actions.undo, exact: true }).click();
     await expect(verdict(page)).toContainText(words.verdict.running);
-    await page.getByRole('button', { name: text.timeline.forward, exact: true }).click();
+    await page.locator('.timeline').getByRole('button', { name: text.actions.crash }).click();
     await expect(verdict(page)).toContainText(words.verdict.lost);
     await turnTo(page, '1.delivery.s...<img src=x>');
     await expect(page.getByRole('alert')).toContainText(text.errors.of.link_broken({}));
     await expect(verdict(page)).toContainText(words.verdict.lost);
   });
   await test.step('a move that would change nothing says why', async () => {
-    await press(page, words.restart);
-    await press(page, words.crash);
-    await expect(happened(page)).toContainText(words.refused.idle);
+    await press(page, text.actions.reset);
+    await press(page, text.actions.crash);
+    await expect(result(page)).toContainText(words.refused.idle);
     await press(page, words.repeat(1));
-    await expect(happened(page)).toContainText(words.refused.not_done);
+    await expect(result(page)).toContainText(words.refused.not_done);
   });
   await test.step('a crash between effect and acknowledgement doubles, and one before the effect does not', async () => {
     const strategy = page.getByRole('combobox', { name: words.strategy });
     await strategy.focus();
     await strategy.selectOption('at-least-once');
     await button(page, words.crashBefore(words.step.acknowledge)).press('Enter');
-    await expect(happened(page)).toContainText(words.answer.crashed);
-    await button(page, words.run).press('Enter');
+    await expect(result(page)).toContainText(words.answer.crashed);
+    await button(page, text.actions.play).press('Enter');
     await expect(verdict(page)).toContainText(words.verdict.doubled);
     await expect(page.getByText(words.balance('2.00', '1.00'))).toBeVisible();
-    await press(page, words.restart);
+    await press(page, text.actions.reset);
     await press(page, words.crashBefore(words.step.apply));
-    await press(page, words.run);
+    await press(page, text.actions.play);
     await expect(verdict(page)).toContainText(words.verdict.exact);
   });
   await test.step('a crash wipes what is in memory and keeps what is durable', async () => {
     await turnTo(page, '1.delivery.s4...one-transaction');
     const memory = page.getByRole('region', { name: words.volatile });
     await expect(memory).toContainText(words.open([words.held.key, words.held.effect].join(', ')));
-    await press(page, words.crash);
+    await press(page, text.actions.crash);
     await expect(memory).toContainText(words.hand(0));
     await expect(memory).toContainText(words.closed);
-    await press(page, words.run);
+    await press(page, text.actions.play);
     await press(page, words.repeat(1));
-    await press(page, words.run);
+    await press(page, text.actions.play);
     await expect(verdict(page)).toContainText(words.verdict.exact);
     await expect(page.getByRole('row').filter({ hasText: words.columns.swallowed }).getByRole('cell')).toHaveText(['1']);
   });
@@ -226,21 +222,22 @@ test('a link opens its moment, and from there a run is led step by step, by the 
 test('the end of a run is asked for before it is run, and each bad end is played from the matrix by its shortest run', async ({ page, opened }) => {
   await opened('1.delivery.s2~x...at-least-once');
   await page.getByRole('checkbox', { name: text.predict.show }).check();
-  await press(page, words.run);
+  await press(page, text.actions.play);
   const question = page.getByRole('region', { name: words.askEnd });
   await question.getByRole('button', { name: words.verdict.exact }).click();
-  await expect(happened(page)).toContainText(text.predict.wrong(words.short.exact));
-  await expect(happened(page)).toContainText(words.verdict.doubled);
+  await expect(result(page)).toContainText(text.predict.wrong(words.short.exact));
+  await expect(result(page)).toContainText(words.verdict.doubled);
   await expect(page.getByText(text.predict.tally(0, 1))).toBeVisible();
-  await press(page, words.restart);
-  await press(page, words.run);
+  await press(page, text.actions.reset);
+  await press(page, text.actions.play);
   await page.keyboard.press('Escape');
   await expect(question).toBeHidden();
-  await press(page, words.run);
+  await press(page, text.actions.play);
   await question.getByRole('button', { name: words.verdict.exact }).click();
-  await expect(happened(page)).toContainText(text.predict.right);
+  await expect(result(page)).toContainText(text.predict.right);
   await expect(page.getByText(text.predict.tally(1, 1))).toBeVisible();
-  const matrix = page.getByRole('region', { name: words.matrix });
+  await page.getByText(words.otherWays(22)).click();
+  const matrix = page.locator('.matrix');
   await expect(matrix.locator('.row')).toHaveCount(22);
   const bad = matrix.locator('.cell.held');
   const labels = await bad.evaluateAll((cells) => cells.map((cell) => cell.getAttribute('aria-label') ?? ''));
@@ -249,6 +246,6 @@ test('the end of a run is asked for before it is run, and each bad end is played
   const codeOf = (label: string) => Object.entries(words.short).find(([, short]) => label.includes(`: ${short},`))?.[0] ?? 'none';
   for (const label of firsts(labels, (label) => [codeOf(label)])) {
     await bad.nth(labels.indexOf(label)).click();
-    await expect(verdict(page), label).toContainText(words.verdict[codeOf(label) as keyof typeof words.verdict]);
+    await expect(page.locator(`.lane.${codeOf(label)}`), label).toBeVisible();
   }
 });

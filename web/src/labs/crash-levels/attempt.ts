@@ -47,9 +47,16 @@ export class Attempt {
     this.grade = undefined;
   }
 
-  /** Tries every run of the consumer. */
+  /** Tries every run of the consumer, and shows the first counterexample. */
   tryAll(): void {
     this.#judge('');
+    const link = this.grade?.broken[0]?.link;
+    if (link) this.begin = { link };
+  }
+
+  reset(): void {
+    this.give('');
+    this.choose(this.level.strategies[0] ?? '');
   }
 
   #judge(steps: string): void {

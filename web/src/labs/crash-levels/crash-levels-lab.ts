@@ -9,9 +9,9 @@ import type { Step } from '../../lab.ts';
 import { type Levels, LevelsElement, type Standing } from '../../parts/levels-element.ts';
 import { crashLevelsTexts, crashStories } from './texts.ts';
 import '../delivery/delivery-lab.ts';
-import type { Limits } from '../delivery/delivery-lab.ts';
+import type { Docked, Limits } from '../delivery/delivery-lab.ts';
 import { Attempt } from './attempt.ts';
-import { mendTask } from './mend-task.ts';
+import { checkerDock, mendTask } from './mend-task.ts';
 import { styles } from './styles.ts';
 import { goalWords } from './wording.ts';
 
@@ -41,7 +41,7 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
     const { language } = this;
     const { grade } = this.attempt;
     const refusal = crashLevelsTexts[language][grade?.outside === 'not_replayed' ? 'notReplayed' : 'notAllowed'];
-    return { grade, goals: level.goal.map((goal) => goalWords(goal, language)), refusal };
+    return { grade, goals: level.goal.map((goal) => goalWords(goal, this.text, language)), refusal, hasOwnReset: true };
   }
 
   /** Does something in the present attempt, and shows what came of it. */
@@ -54,7 +54,6 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
     this.#try((attempt) => {
       attempt.begin = { link };
     });
-    void this.updateComplete.then(() => this.renderRoot.querySelector('dlq-lab-delivery')?.scrollIntoView());
   }
 
   protected within({ name, level }: Named<CrashLevel>): TemplateResult {
@@ -63,14 +62,16 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
       choose: (strategy: string) => this.#try((attempt) => attempt.choose(strategy)),
       give: (reason: string) => this.#try((attempt) => attempt.give(reason)),
       tryAll: () => this.#try((attempt) => attempt.tryAll()),
+      reset: () => this.#try((attempt) => attempt.reset()),
       play: (link: string) => this.#play(link),
     };
     const reasons = crashStories[language][name]?.reasons ?? {};
-    return this.#lab(attempt, level.kind === 'mend' ? mendTask(attempt, reasons, mending, language) : nothing);
+    if (level.kind !== 'mend') return this.#lab(attempt, nothing);
+    return this.#lab(attempt, mendTask(attempt, reasons, mending, language), checkerDock(attempt, mending, language));
   }
 
   /** What is decided stands below the picture. */
-  #lab(attempt: Attempt, decided: TemplateResult | typeof nothing): TemplateResult {
+  #lab(attempt: Attempt, decided: TemplateResult | typeof nothing, task?: Docked): TemplateResult {
     const load = () => Promise.resolve(this.#engine.lab());
     return html`${keyed(
       this.machine,
@@ -79,6 +80,7 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
         .language=${this.language}
         .load=${load}
         .limits=${this.#limits}
+        .task=${task}
         .start=${attempt.begin}
         .compact=${this.compact}
         .predicting=${this.predicting}

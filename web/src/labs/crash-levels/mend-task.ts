@@ -2,57 +2,54 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { CrashLevel } from './crash-levels-view.ts';
-import { agents } from '../../engine/types/delivery.ts';
 import { crashLevelsTexts } from './texts.ts';
 import { type DeliveryText, deliveryTexts } from '../delivery/texts.ts';
 import type { Language } from '../../text/language.ts';
+import { levelsTexts } from '../../text/levels.ts';
+import type { Docked } from '../delivery/delivery-lab.ts';
 import type { Attempt } from './attempt.ts';
 
-export function mendTask(
-  { level, strategy, reason, grade }: Attempt,
-  reasons: Record<string, string>,
-  doing: { choose(strategy: string): void; give(reason: string): void; tryAll(): void; play(link: string): void },
-  language: Language,
-): TemplateResult {
-  const words = crashLevelsTexts[language];
-  const delivery = deliveryTexts[language];
-  const found = grade?.broken ?? [];
-  const subject = agents.some((agent) => agent === level.strategies[0]) ? words.agent : words.consumer;
-  return html`<section class="card mend" aria-label=${subject}>
-    <p class="note">${words.world} ${worldWords(level, language).join(' · ')}</p>
-    <div class="choosing">
-      ${level.strategies.length > 1
-        ? html`<fieldset>
-            <legend>${subject}</legend>
-            ${level.strategies.map((one) => radio('strategy', one, strategy, named(one, delivery), doing.choose))}
-          </fieldset>`
-        : nothing}
-      ${level.reasons
-        ? html`<fieldset>
-            <legend>${words.why}</legend>
-            ${level.reasons.map((one) => radio('reason', one, reason, reasons[one] ?? one, doing.give))}
-          </fieldset>`
-        : nothing}
-    </div>
-    <div class="buttons"><button class="move" @click=${doing.tryAll}>${words.tryAll}</button></div>
-    <p role="status">${grade ? (found.length === 0 ? (level.goal.some((goal) => typeof goal === 'object' && 'avoids' in goal) ? words.allAvoided : words.allGood) : words.found) : words.notTried}</p>
-    ${found.length > 0
-      ? html`<ul class="broken">
-          ${found.map(
-            ({ verdict, length, link }) => html`<li>
-              ${words.run(delivery.short[verdict], length)}
-              <button @click=${() => doing.play(link)}>${words.play}: ${delivery.short[verdict]}</button>
-            </li>`,
-          )}
-        </ul>`
-      : nothing}
-  </section>`;
+interface DesignActions {
+  choose(strategy: string): void;
+  give(reason: string): void;
+  tryAll(): void;
+  play(link: string): void;
+  reset(): void;
 }
 
-const radio = (name: string, value: string, chosen: string, label: string, choose: (value: string) => void): TemplateResult =>
-  html`<label class="check">
-    <input type="radio" name=${name} value=${value} .checked=${live(value === chosen)} @change=${() => choose(value)} />
-    <span>${label}</span>
+export function mendTask({ level, strategy, reason }: Attempt, reasons: Record<string, string>, doing: DesignActions, language: Language): TemplateResult | typeof nothing {
+  const words = crashLevelsTexts[language];
+  const delivery = deliveryTexts[language];
+  // The usual name of this strategy would give the answer away.
+  const label = (one: string) => (one === 'one-transaction' ? words.byEventId : named(one, delivery));
+  const fields = [
+    level.strategies.length > 1 && select(delivery.strategy, level.strategies, strategy, label, doing.choose),
+    level.reasons && select(words.why, ['', ...level.reasons], reason, (one) => reasons[one] ?? words.noReason, doing.give),
+  ].filter(Boolean);
+  return fields.length > 0 ? html`<div class="choosing">${fields}</div>` : nothing;
+}
+
+/** The checker's result, with a button for each counterexample. */
+export function checkerDock({ level, grade }: Attempt, doing: DesignActions, language: Language): Docked {
+  const words = crashLevelsTexts[language];
+  const { short } = deliveryTexts[language];
+  const found = grade?.broken ?? [];
+  const check = { name: 'check', label: levelsTexts[language].tryAll, isPrimary: !grade?.passed, run: doing.tryAll };
+  const replays = found.map(({ verdict, link }) => ({ name: `show-${verdict}`, label: words.play(short[verdict]), run: () => doing.play(link) }));
+  // The checker itself shows the first one.
+  const controls = { actions: [check, ...replays.slice(1)], reset: { run: doing.reset } };
+  const docked = (says: string, tone: Docked['result']['tone']): Docked => ({ result: { code: '', words: says, tone }, controls });
+  if (!grade) return docked(words.world(worldWords(level, language).join(', ')), '');
+  if (found.length > 0) return docked(words.found(found.map(({ verdict, length }) => words.run(short[verdict], length)).join(', ')), 'held');
+  return docked(level.goal.some((goal) => typeof goal === 'object' && 'avoids' in goal) ? words.allAvoided : words.allGood, 'good');
+}
+
+const select = (name: string, values: string[], chosen: string, label: (value: string) => string, choose: (value: string) => void): TemplateResult =>
+  html`<label>
+    <span>${name}</span>
+    <select @change=${(event: Event) => choose((event.target as HTMLSelectElement).value)}>
+      ${values.map((value) => html`<option value=${value} .selected=${live(value === chosen)}>${label(value)}</option>`)}
+    </select>
   </label>`;
 
 const named = (strategy: string, { strategies }: DeliveryText): string => strategies[strategy as keyof DeliveryText['strategies']] ?? strategy;

@@ -5,31 +5,20 @@ import { controlStyles } from '../../parts/controls.ts';
 import { levelStyles } from '../../parts/level.ts';
 
 const own = css`
-  .mend {
-    display: grid;
-    gap: 0.5rem;
-  }
-  .mend p,
-  .mend ul {
-    margin: 0;
-  }
-  .mend .move {
-    font-weight: 700;
-    color: var(--on-strong);
-    background: var(--strong);
-  }
   .choosing {
     display: grid;
-    gap: 0.5rem;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 17rem), 1fr));
+    gap: 0.3rem 1.5rem;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr));
+    font-size: clamp(0.85rem, 2cqi, 1rem);
   }
-  fieldset {
-    border: 1px solid var(--line-strong);
-    border-radius: 10px;
-    margin: 0;
-    padding: 0.25rem 0.75rem;
-    min-width: 0;
+  .choosing label {
     display: grid;
+    grid-template-columns: 4.5em minmax(0, 1fr);
+    align-items: center;
+  }
+  .choosing select {
+    text-overflow: ellipsis;
+    scroll-margin-block: 11rem;
   }
 `;
 

@@ -2,17 +2,18 @@
 import type { Goal } from '../../engine/types/crash-levels.ts';
 import { crashLevelsTexts } from './texts.ts';
 import { deliveryTexts } from '../delivery/texts.ts';
+import type { Text } from '../../text/en.ts';
 import type { Language } from '../../text/language.ts';
 import { stepOf } from '../delivery/own-panel.ts';
 import { actionWords } from '../delivery/wording.ts';
 
 /** A goal as a sentence; those that only wrong ways are told by have none. */
-export function goalWords(goal: Goal, language: Language): string {
+export function goalWords(goal: Goal, text: Text, language: Language): string {
   const words = crashLevelsTexts[language].goal;
   const delivery = deliveryTexts[language];
   if (goal === 'keeps') return words.keeps;
-  if ('ends' in goal) return words.ends(delivery.short[goal.ends]);
-  if ('never' in goal) return words.never(actionWords(goal.never, null, delivery));
+  if ('ends' in goal) return words.ends[goal.ends] ?? delivery.verdict[goal.ends];
+  if ('never' in goal) return words.never(actionWords(goal.never, null, text, delivery));
   if ('avoids' in goal) return words.avoids(goal.avoids.map((verdict) => delivery.short[verdict]).join(', '));
   if ('steps' in goal) return words.steps([...goal.steps].map((letter) => delivery.step[stepOf(letter)]).join(', '));
   return 'because' in goal ? words.because : '';

@@ -7,19 +7,6 @@ import type { AgentText, DeliveryText } from './texts.ts';
 import { signs, tones } from './wording.ts';
 
 export const checksStyles = css`
-  .checks {
-    padding-block: 0.3rem;
-  }
-  .checks[open] {
-    padding-block-end: 1rem;
-  }
-  .checks summary {
-    display: flex;
-    align-items: center;
-    min-height: 44px;
-    font-weight: 700;
-    cursor: pointer;
-  }
   .checks ol {
     display: grid;
     gap: 0.9rem;
@@ -58,7 +45,7 @@ export function checksPanel(checking: Checking, agent: AgentText, words: Deliver
     const end = words.short[found.verdict];
     return cell({ name: label, end, sign: signs[found.verdict], tone: tones[found.verdict], says: `${label}: ${end}` }, () => play(trial));
   };
-  return html`<details class="card checks">
+  return html`<details class="more checks">
     <summary>${agent.checks}</summary>
     <p class="note">${agent.checksLead}</p>
     <ol>

@@ -1,36 +1,38 @@
 // The lab of crash points: one crash in two orders of the same steps, then every other order, and an agent's run; each is led step by step below.
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { CoreClient } from '../../controllers/core-client.ts';
 import { Predictions } from '../../controllers/predictions.ts';
 import { DeliveryEngine, fresh } from './delivery-client.ts';
 import type { Cell, DeliveryView, MomentView, ProspectView, RunView, ScreenView, Step, StrategyName } from '../../engine/types/delivery.ts';
 import { isRefused, type Refused } from '../../engine/refused.ts';
-import { type LabElement, tell } from '../../lab.ts';
+import { tell } from '../../lab.ts';
 import { checkbox } from '../../parts/controls.ts';
 import { questionPanel } from '../../parts/question.ts';
 import { timeline } from '../../parts/timeline.ts';
 import { type AgentText, agentTexts, type DeliveryText, deliveryTexts, wordsOfRun } from './texts.ts';
-import type { Text } from '../../text/en.ts';
-import type { Language } from '../../text/language.ts';
 import { address } from '../../parts/address.ts';
 import { type Copied, copy, toldCopied } from '../../parts/clipboard.ts';
+import type { Announcement } from '../../parts/answer.ts';
+import { segments } from '../../parts/segments.ts';
+import type { Controls, LabAction } from '../../shell/control-bar.ts';
+import { dock } from '../../shell/dock.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { LabShell } from '../../shell/lab-shell.ts';
+import { takeaway } from '../../shell/takeaway.ts';
 import { Film } from './film.ts';
 import { checksPanel } from './checks-panel.ts';
 import { ledgerPanel, memoryPanel } from './ledger-panel.ts';
-import { mapPanel, type Played } from './map-panel.ts';
 import { matrixPanel, type Row } from './matrix-panel.ts';
 import type { Arranging } from './moved-steps.ts';
 import { type Moving, movesPanel } from './moves-panel.ts';
 import { lettersOf, ownPanel, withSteps } from './own-panel.ts';
 import { beforeAccident, cellOf, type Remedy, remedies, type Trial } from './remedies.ts';
-import { type Press, resultRow } from './result.ts';
-import { again, bolt, key, sheets } from '../../parts/signs.ts';
 import { endings, stage } from './stage.ts';
 import { stepsPanel } from './steps-panel.ts';
 import { styles } from './styles.ts';
 import { type Last, momentsTold, told } from './told.ts';
-import { allSteps, faultTold, isRun } from './wording.ts';
+import { allSteps, faultTold, isRun, tones } from './wording.ts';
 
 /** What a level leaves of the lab. */
 export interface Limits {
@@ -42,23 +44,32 @@ export interface Limits {
   order: string;
 }
 
+/** The result and the controls of the dock. */
+export interface Docked {
+  result: Announcement;
+  controls: Controls;
+}
+
+/** What a guided run showed, and the fix to try next. */
+interface Guidance {
+  says: string;
+  fix?: Omit<LabAction, 'name'>;
+}
+
+const FIRST_STRATEGY: StrategyName = 'at-least-once';
+
 /** The place between the second step and the third: one order has paid there, the other has not. */
 const SECOND_BEFORE = 2;
 
 @customElement('dlq-lab-delivery')
-export class DeliveryLabElement extends LitElement {
+export class DeliveryLabElement extends LabShell {
   static override styles = styles;
 
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
-  /** A link to begin at; a new object is opened again. */
-  @property({ attribute: false }) start = { link: '' };
-  @property({ attribute: false }) compact = false;
   @property({ attribute: false }) predicting = false;
   /** Where the core comes from, when a page around the lab has its own. */
   @property({ attribute: false }) load = () => DeliveryEngine.load();
-  /** Where the other labs are; none on a page that has no others. */
-  @property({ attribute: false }) way: LabElement['way'];
+  /** In a design exercise, what the dock shows instead of the step controls. */
+  @property({ attribute: false }) task: Docked | undefined;
   /** All of the lab, where there are none. */
   @property({ attribute: false }) limits: Limits | undefined;
 
@@ -66,12 +77,12 @@ export class DeliveryLabElement extends LitElement {
   @state() private moments: MomentView[] = [];
   @state() private last: Last = 'start';
   @state() private said = 0;
-  @state() private badLink: Refused | undefined;
   /** The matrix of consumers, and that of an agent's runs. */
   @state() private matrices: Record<'consumer' | 'agent', Row[]> = { consumer: [], agent: [] };
-  @state() private failed = false;
   @state() private ready = false;
   @state() private isPredicting = false;
+  /** The learner steps through the run and crashes it where it is. The bolt is hidden, so no step can pass through it. */
+  @state() private isStepping = false;
   @state() private isMoreOpen = false;
   @state() private copied: Copied;
   @state() private copiedChecks: Copied;
@@ -84,8 +95,8 @@ export class DeliveryLabElement extends LitElement {
   @state() private pair: { isMended: boolean; isStruck: boolean } | undefined;
   /** The column before which the bolt hangs. */
   @state() private bolt = SECOND_BEFORE;
-  /** What of the map is played. */
-  @state() private played: Played | undefined;
+  /** What of the matrix is played. */
+  @state() private played: { strategy: string; at: number } | undefined;
 
   readonly #core = new CoreClient<DeliveryEngine>((error) => {
     this.view = undefined;
@@ -114,38 +125,19 @@ export class DeliveryLabElement extends LitElement {
     return this.matrices[this.#isAgent ? 'agent' : 'consumer'];
   }
 
-  override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('.bolt-hand, .take')?.focus();
+  protected async boot(): Promise<void> {
+    this.#core.engine = await this.load();
+    const screen = this.#core.ask((engine) => engine.screen());
+    if (screen && !isRefused(screen)) this.#take(screen);
+    const link = this.start.link || (this.predicting ? fresh(FIRST_STRATEGY) : '');
+    this.isMoreOpen = Boolean(link) && link !== beforeAccident && !this.limits;
+    if (link) this.#open(link);
+    else this.#begin();
   }
 
-  override connectedCallback(): void {
-    super.connectedCallback();
-    if (!this.#core.engine && !this.failed) void this.#load();
-  }
-
-  async #load(): Promise<void> {
-    try {
-      this.#core.engine = await this.load();
-      const screen = this.#core.ask((engine) => engine.screen());
-      if (screen && !isRefused(screen)) this.#take(screen);
-      const { link } = this.start;
-      this.isMoreOpen = (Boolean(link) && link !== beforeAccident && !this.limits) || this.predicting;
-      if (link) this.#open(link);
-      if (!link || this.badLink) this.#begin();
-      await this.updateComplete;
-      this.ready = true;
-      this.#fill();
-      await this.updateComplete;
-      tell.ready(this);
-    } catch (error) {
-      this.failed = true;
-      tell.failed(this, error);
-    }
-  }
-
-  /** A level in which a run is led step by step. */
-  get #isLed(): boolean {
-    return (this.limits?.strategies.length ?? 0) > 0;
+  protected override async bootRest(): Promise<void> {
+    this.ready = true;
+    this.#fill();
   }
 
   /** With the matrix, and every strategy. */
@@ -155,7 +147,7 @@ export class DeliveryLabElement extends LitElement {
 
   /** The matrix of what is shown, by trying every run of every strategy, once. */
   #fill(): void {
-    if (!this.ready || !this.#isWhole || this.#rows.length > 0) return;
+    if (!this.ready || this.limits || (this.compact && !this.#isAgent) || this.#rows.length > 0) return;
     const isAgent = this.#isAgent;
     this.#core.ask((engine) => {
       const rows = engine.compared(isAgent).map(({ strategy, view, cells }) => ({ strategy, steps: allSteps(view), cells }));
@@ -164,6 +156,7 @@ export class DeliveryLabElement extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('compact')) this.#fill();
     if (changed.has('predicting')) this.isPredicting = this.predicting;
     if (changed.has('start') && this.start.link) this.#open(this.start.link);
   }
@@ -173,11 +166,12 @@ export class DeliveryLabElement extends LitElement {
     const runs = this.#core.ask((engine) => engine.accident(before, isMended));
     this.bolt = before;
     this.pair = { isMended, isStruck };
+    this.isStepping = false;
     this.played = undefined;
     this.picked = undefined;
     this.copied = undefined;
     // Two runs have no one link.
-    tell.link(this, '');
+    this.setLink('');
     this.#fill();
     return Array.isArray(runs) ? runs : [];
   }
@@ -204,7 +198,6 @@ export class DeliveryLabElement extends LitElement {
     this.#link = link ?? '';
     this.last = answer ?? (moments.length > 1 ? 'arrived' : 'start');
     this.said += 1;
-    this.badLink = undefined;
     this.#predicting.arrive();
   }
 
@@ -216,10 +209,10 @@ export class DeliveryLabElement extends LitElement {
     this.#take(screen);
     this.pair = undefined;
     this.played = undefined;
-    this.bolt = screen.run.scenes.at(-1)?.died_before ?? this.bolt;
+    this.bolt = screen.run.scenes.at(-1)?.died_before ?? Math.min(SECOND_BEFORE, screen.run.columns.length - 1);
     this.#fill();
     play(screen.run);
-    tell.link(this, this.#link);
+    this.setLink(screen.link);
     tell.step(this, { answer: this.last, link: this.#link, predicted: this.#predicting.said });
     return undefined;
   }
@@ -241,8 +234,14 @@ export class DeliveryLabElement extends LitElement {
   }
 
   #open(link: string): void {
-    this.badLink = this.#show((engine) => engine.open(link));
-    if (this.badLink) tell.refused(this, this.badLink.code, link);
+    // A counterexample is animated from just before its fault.
+    const refused = this.#show((engine) => engine.open(link), this.task && ((run) => this.#film.play([run])));
+    if (!refused) {
+      this.isStepping = link !== beforeAccident || this.limits !== undefined;
+      return;
+    }
+    if (this.#film.runs.length === 0) this.#begin();
+    this.rejectLink(link, refused);
   }
 
   readonly #play = (link: string): void => {
@@ -252,7 +251,7 @@ export class DeliveryLabElement extends LitElement {
   };
 
   #look(): void {
-    void this.updateComplete.then(() => this.renderRoot.querySelector('.opening, .stage')?.scrollIntoView({ block: 'nearest' }));
+    void this.updateComplete.then(() => this.renderRoot.querySelector('.simulation')?.scrollIntoView({ block: 'nearest' }));
   }
 
   /** Plays the worst run of a cell in the picture, from the moment before the fault. */
@@ -261,6 +260,7 @@ export class DeliveryLabElement extends LitElement {
     if (!worst) return;
     this.#show((engine) => engine.play(worst.link), (run) => (from === 0 ? this.#film.rest([run]) : this.#film.play([run], from)));
     this.played = { strategy, at };
+    this.isStepping = false;
   }
 
   #moveBolt(before: number): void {
@@ -268,12 +268,11 @@ export class DeliveryLabElement extends LitElement {
     this.bolt = before;
   }
 
-  /** Where a run is led what was done stays done; else the whole run is played with a crash at this place. */
+  /** The whole run is played with a crash at this place. */
   #strike(): void {
-    const { view, bolt: before } = this;
+    const { view } = this;
     if (this.pair) return this.#strikePair(this.pair.isMended);
     if (!view) return;
-    if (this.#isLed) return this.#goOn((engine) => engine.crashBefore(before));
     const cells = this.#cells(view.strategy);
     this.#playCell(view.strategy, cells, this.#crashAt(cells), 1);
   }
@@ -300,6 +299,7 @@ export class DeliveryLabElement extends LitElement {
 
   /** To the end, which may be asked for first. */
   #runOn(): void {
+    if (this.#film.isPlaying) return this.#film.finish();
     if (!this.isPredicting || this.view?.next === null || !this.#predicting.ask('run')) return this.#runToEnd();
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.option')?.focus());
   }
@@ -351,45 +351,53 @@ export class DeliveryLabElement extends LitElement {
     this.#look();
   };
 
-  protected override render(): TemplateResult {
-    const { view, text, limits } = this;
+  protected content(): TemplateResult | undefined {
+    const { view, text } = this;
+    if (!view) return undefined;
     const words = this.#words;
-    if (this.failed) return html``;
-    if (!view) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
-    return html`<div class="lab" aria-busy=${this.ready ? 'false' : 'true'}>
-      ${limits ? nothing : html`<h2 class="opening">${words.question}</h2>`}
-      ${this.badLink ? html`<p class="problem" role="alert">${text.errors.of[this.badLink.code](this.badLink.detail)}</p>` : nothing}
-      ${this.#stage()} ${limits ? nothing : this.#result()} ${this.#own(view)}
-      ${limits ? html`<slot></slot>` : nothing} ${this.#isLed ? this.#moves(view) : nothing}
-      ${this.#isWhole && this.#rows.length > 0 ? this.#ways() : nothing}
-      <details class="more" ?open=${this.isMoreOpen} @toggle=${(event: Event) => (this.isMoreOpen = (event.target as HTMLDetailsElement).open)}>
-        <summary>${words.more}</summary>
-        ${this.isMoreOpen ? this.#more(view) : nothing}
-      </details>
-    </div>`;
+    const isStepping = this.isStepping && !this.task;
+    const { result, controls } = this.task ?? (isStepping ? this.#stepDock(view) : this.#guidedDock());
+    const share = this.limits ? undefined : { run: this.share };
+    return html`${this.#isWhole ? labHeading(words.title, words.setup, this.#modes()) : nothing}
+      <div class="simulation">
+        ${this.#stage()} ${this.#own(view)} <slot></slot> ${isStepping ? [this.#moves(view), this.#question()] : nothing}
+        ${dock(result, this.said, { ...controls, share }, text)}
+      </div>
+      ${this.#isWhole ? this.#reference() : nothing}
+      ${this.isStepping && !this.compact
+        ? html`<details class="more" ?open=${this.isMoreOpen} @toggle=${(event: Event) => (this.isMoreOpen = (event.target as HTMLDetailsElement).open)}>
+            <summary>${words.more}</summary>
+            ${this.isMoreOpen ? this.#more(view) : nothing}
+          </details>`
+        : nothing}`;
   }
 
-  /** The other strategies, and the way to an order of one's own. */
-  #ways(): TemplateResult {
-    const words = this.#words;
-    return html`<div class="ways">
-      ${mapPanel({ rows: this.#rows, played: this.played, play: (row, at) => this.#choose(row, at) }, words)}
-      <button aria-pressed=${this.picked === undefined ? 'false' : 'true'} @click=${this.#build}>${words.buildOwn}</button>
-      ${this.#isAgent ? html`<button @click=${this.#begin}>${this.#agentWords.leave}</button>` : nothing}
-    </div>
-    ${this.#isAgent ? this.#checks() : this.#entry()}`;
+  #modes(): TemplateResult {
+    const { modes } = this.#words;
+    const { isStepping } = this;
+    return segments('radio', modes.title, [
+      { label: modes.consumer, isOn: !isStepping && !this.#isAgent, select: this.#begin },
+      { label: modes.agent, isOn: !isStepping && this.#isAgent, select: this.#enter },
+      { label: modes.steps, isOn: isStepping, select: () => (this.pair ? this.#open(fresh(FIRST_STRATEGY)) : (this.isStepping = true)) },
+    ]);
   }
 
-  /** The way to an agent's run. */
-  #entry(): TemplateResult {
-    const { enter, invite } = this.#agentWords;
-    return html`<button class="card entry" @click=${this.#enter}><strong>${enter}</strong> <span class="note">${invite}</span></button>`;
+  /** The takeaway, the other strategies, and the way to a custom one. */
+  #reference(): TemplateResult {
+    const words = this.#words;
+    return html`${takeaway(words.takeaway, this.text)}
+      <div class="buttons">
+        <button aria-pressed=${this.picked === undefined ? 'false' : 'true'} @click=${this.#build}>${words.buildOwn}</button>
+        <button @click=${this.#takeAway}>${words.take}</button>
+        <span role="status">${toldCopied(this.copied, words.copied, words.notCopied)}</span>
+      </div>
+      ${this.#rows.length > 0 ? [matrixPanel(this.#rows, (row, at) => this.#choose(row, at), words), this.#isAgent ? this.#checks() : nothing] : nothing}`;
   }
 
   /** An agent's run, in the second before it refunds twice. */
   readonly #enter = (): void => {
     this.picked = undefined;
-    this.#play(beforeAccident);
+    this.#open(beforeAccident);
   };
 
   /** The run of a strategy with the fault that shows what it is worth. */
@@ -426,46 +434,72 @@ export class DeliveryLabElement extends LitElement {
   }
 
   #stage(): TemplateResult {
-    const { bolt: before, limits, pair } = this;
+    const { bolt: before, pair } = this;
     const { runs, scenes, isPlaying } = this.#film;
     const isStruck = pair ? pair.isStruck : scenes[0]?.died_before === before;
     const striking = { before, isStruck, move: (to: number) => this.#moveBolt(to), strike: () => this.#strike() };
-    const mayDie = limits?.moves.includes('x') ?? true;
-    return stage({ runs, scenes, isOver: !isPlaying, bolt: mayDie ? striking : undefined, arranging: this.#arranging }, this.#words);
+    return stage({ runs, scenes, isOver: !isPlaying, bolt: this.isStepping ? undefined : striking, arranging: this.#arranging }, this.#words);
   }
 
-  #result(): TemplateResult {
+  #stepDock(view: DeliveryView): Docked {
+    const { text } = this;
     const words = this.#words;
-    const { pair } = this;
-    const { runs, scenes, isPlaying } = this.#film;
-    const strike = { label: words.strike, sign: bolt(22), isNext: true, act: () => this.#strike() };
-    if (pair && !pair.isStruck) return resultRow(words.drag, '', [strike], words.shown);
-    const back = { label: words.pair, act: this.#begin };
-    if (isPlaying) return resultRow('', '', [{ label: words.skip, act: () => this.#film.finish() }], words.shown);
-    const ended = endings(runs, scenes, this.#fault, words);
-    const copied = toldCopied(this.copied, words.copied, words.notCopied);
-    const says = pair ? (words.beside[scenes.map(({ ending }) => ending).join(' ')] ?? '') : this.#single(ended);
-    const taking = { label: words.take, sign: sheets(22), isSmall: true, act: () => this.#takeAway([pair ? says : '', ...ended.map((one, index) => `${one} ${address(runs[index]?.link ?? '')}`)]) };
-    if (this.#isAgent) return this.#remedied(copied || says, ended.join(' '), strike, taking);
-    if (!pair) return resultRow(copied || says, '', [strike, back, taking], words.shown);
-    const once = { label: words.strikeAgain, sign: again(22), act: () => this.#strike() };
-    const mend = { label: words.mend, sign: key(22), isNext: true, act: () => this.#strikePair(true) };
-    return resultRow(copied || says, ended.join(' '), [once, pair.isMended ? back : mend, taking], words.shown);
+    const crash = { name: 'crash', label: text.actions.crash, run: () => this.#act('x') };
+    const result = told(this.last, view.ledger.verdict, this.#predicting.said, text, words);
+    // In an exercise the failure is the goal, so only its feedback panel is coloured.
+    if (this.limits) result.tone = '';
+    if (this.limits && this.last === 'failed') result.words = words.rolledBack;
+    return {
+      result: this.#film.isPlaying ? { code: '', words: words.playing, tone: '' } : result,
+      controls: {
+        actions: this.limits?.moves.includes('x') === false ? [] : [crash],
+        play: { run: () => this.#runOn(), isPlaying: false },
+        step: { run: () => this.#act('s'), isPrimary: view.next !== null },
+        undo: { run: this.#travel.back, isEnabled: this.moments.some(({ place }) => place === 'behind') },
+        reset: { run: this.#restart },
+      },
+    };
+  }
+
+  /** Crash plays a whole run with a crash at the bolt; the button beside it tries the next fix. */
+  #guidedDock(): Docked {
+    const words = this.#words;
+    const { scenes, isPlaying } = this.#film;
+    const hasCrashed = this.pair?.isStruck ?? this.played !== undefined;
+    const { says, fix } = this.pair ? this.#comparison(this.pair) : this.#remedy();
+    const isRunning = hasCrashed && isPlaying;
+    const next = isRunning ? { label: words.skip, run: () => this.#film.finish() } : fix;
+    const crash = { name: 'crash', label: this.text.actions.crash, isPrimary: !hasCrashed, run: () => this.#strike() };
+    const tone = hasCrashed && !isPlaying ? tones[scenes.at(-1)?.verdict ?? 'running'] : '';
+    return {
+      result: { code: '', words: isRunning ? words.replaying : says, tone },
+      controls: { actions: next ? [crash, { name: 'fix', ...next }] : [crash], reset: { run: this.#isAgent ? this.#enter : this.#begin } },
+    };
+  }
+
+  #comparison({ isMended, isStruck }: { isMended: boolean; isStruck: boolean }): Guidance {
+    const words = this.#words;
+    if (!isStruck) return { says: words.drag };
+    return {
+      says: words.beside[this.#film.scenes.map(({ ending }) => ending).join(' ')] ?? '',
+      fix: { label: isMended ? words.replayFix : words.mend, isPrimary: !isMended, run: () => this.#strikePair(true) },
+    };
   }
 
   /** What an agent's run has shown; the next press tries what may stop it. */
-  #remedied(says: string, ended: string, strike: Press, taking: Press): TemplateResult {
-    const words = this.#words;
+  #remedy(): Guidance {
     const { seen, next } = this.#agentWords;
     const { played } = this;
     const names = Object.keys(remedies) as Remedy[];
     const at = names.findIndex((name) => remedies[name].strategy === played?.strategy && this.#cellOf(remedies[name]) === played.at);
     const shown = names[at];
-    if (!shown) return resultRow(says, '', [strike, taking], words.shown);
-    const following = names[at + 1];
-    const once = { label: words.strikeAgain, sign: again(22), act: () => this.#tryOut(remedies[shown]) };
-    const presses = following ? [once, { label: next[following], isNext: true, act: () => this.#tryOut(remedies[following]) }] : [once];
-    return resultRow(this.copied ? says : seen[shown], ended, [...presses, taking], words.shown);
+    if (!shown) return { says: this.#single(this.#endings) };
+    const following = (names[at + 1] ?? shown) as keyof typeof next;
+    return { says: seen[shown], fix: { label: following === shown ? this.#words.replayFix : next[following], isPrimary: following !== shown, run: () => this.#tryOut(remedies[following]) } };
+  }
+
+  get #endings(): string[] {
+    return endings(this.#film.runs, this.#film.scenes, this.#fault, this.#words);
   }
 
   /** The fault of the cell that is played. */
@@ -487,20 +521,23 @@ export class DeliveryLabElement extends LitElement {
   }
 
   /** Copies what was found, each run with its link. */
-  #takeAway(lines: string[]): void {
-    void copy(lines.filter(Boolean).join('\n')).then((copied) => (this.copied = copied));
-  }
+  readonly #takeAway = (): void => {
+    this.#film.finish();
+    const summary = this.pair?.isStruck ? [this.#comparison(this.pair).says] : [];
+    const lines = this.#endings.map((one, index) => `${one} ${address(this.#film.runs[index]?.link ?? '')}`);
+    void copy([...summary, ...lines].join('\n')).then((copied) => (this.copied = copied));
+  };
 
   /** The run that the picture shows, led step by step, and all that can be looked up. */
   #more(view: DeliveryView): TemplateResult {
     const words = this.#words;
     const { limits } = this;
-    return html`${this.#isLed ? nothing : this.#moves(view)}
+    return html`${this.task ? nothing : this.#predictSwitch()}
       <div class="view">
-        ${stepsPanel(view, limits?.moves.includes('x') === false ? undefined : (before) => this.#goOn((engine) => engine.crashBefore(before)), words)}
+        ${stepsPanel(view, this.task || limits?.moves.includes('x') === false ? undefined : (before) => this.#goOn((engine) => engine.crashBefore(before)), words)}
         <div class="sides">${memoryPanel(view, words)} ${ledgerPanel(view, words)}</div>
       </div>
-      ${timeline(momentsTold(this.moments, this.text, words), this.#travel, this.text)} ${this.#isWhole ? matrixPanel(this.#rows, this.#play, words) : nothing}`;
+      ${timeline(momentsTold(this.moments, this.text, words), this.#travel, this.text)}`;
   }
 
   #own(view: DeliveryView): TemplateResult | typeof nothing {
@@ -510,19 +547,18 @@ export class DeliveryLabElement extends LitElement {
     const ordering = {
       steps,
       all: allSteps(view),
-      // Where nothing may die, only the run in which nothing does is judged.
-      cells: (this.#cells(view.strategy) ?? []).filter(({ turn }) => turn === 'none' || (this.limits?.moves.includes('x') ?? true)),
+      // An exercise has its own checker.
+      cells: this.limits ? [] : (this.#cells(view.strategy) ?? []),
       isRefused: this.isOrderRefused,
       add: (step: Step) => this.#change([...steps, step], steps.length),
       play: this.#play,
       offered: this.limits?.order ?? lettersOf(this.#isAgent),
-      isOpen: this.limits !== undefined,
     };
     return ownPanel(ordering, arranging, this.#words);
   }
 
-  #moves(view: DeliveryView): TemplateResult {
-    const { limits, text } = this;
+  #moves(view: DeliveryView): unknown {
+    const { limits } = this;
     const words = this.#words;
     const moving: Moving = {
       offered: (Object.keys(words.strategies) as StrategyName[]).filter((name) => limits?.strategies.includes(name) ?? isRun(name) === this.#isAgent),
@@ -530,18 +566,19 @@ export class DeliveryLabElement extends LitElement {
       may: (action) => limits?.moves.includes(action.charAt(0)) ?? (!this.#isAgent || 'sxw'.includes(action.charAt(0))),
       choose: (strategy) => this.#open(fresh(strategy)),
       act: (action) => this.#act(action),
-      run: () => this.#runOn(),
-      restart: this.#restart,
     };
-    const predicting = html`${this.#question()}
-      <div class="buttons">
+    return movesPanel(view, moving, words);
+  }
+
+  #predictSwitch(): TemplateResult {
+    const { text } = this;
+    return html`<div class="buttons">
         ${checkbox(text.predict.show, this.isPredicting, (on) => {
           this.isPredicting = on;
           this.#predicting.cancel();
         })}
         ${this.isPredicting ? html`<span class="note">${text.predict.tally(this.#predicting.tally.right, this.#predicting.tally.wrong)}</span>` : ''}
       </div>`;
-    return movesPanel(view, moving, [told(this.last, view.ledger.verdict, this.#predicting.said, text, words), this.said], predicting, words);
   }
 
   #question(): TemplateResult | '' {
@@ -549,11 +586,11 @@ export class DeliveryLabElement extends LitElement {
     if (!question) return '';
     const words = this.#words;
     const options = question.prospects.map((prospect) => ({
-      code: words.short[prospect.verdict],
+      code: '',
       meaning: words.verdict[prospect.verdict],
       choose: () => {
         this.#predicting.choose(prospect, () => this.#runToEnd());
-        this.renderRoot.querySelector<HTMLElement>('.take')?.focus();
+        this.renderRoot.querySelector<HTMLElement>('[data-action=play]')?.focus();
       },
     }));
     return questionPanel(words.askEnd, words.askEndLead, options, () => this.#predicting.cancel(), this.text);

@@ -1,4 +1,4 @@
-// The question that each strategy is about: the map stands in these groups.
+// The question that each strategy is about: the matrix stands in these groups.
 import type { StrategyName } from '../../engine/types/delivery.ts';
 
 export type Group = 'order' | 'id' | 'which' | 'set' | 'outside' | 'dead' | 'anew' | 'person' | 'yes' | 'key' | 'unsure';

@@ -24,7 +24,10 @@ export const laneStyles = css`
     line-height: 1.4;
   }
   /* The path of the bolt runs behind what is to be read. */
-  .ending,
+  .lane h3 > :first-child {
+    background: var(--card);
+  }
+  .lane h3 > span,
   .ids {
     position: relative;
     z-index: 2;
@@ -112,6 +115,7 @@ export const laneStyles = css`
     font-size: 0.9rem;
     font-weight: 700;
     line-height: 1.4;
+    text-align: center;
   }
   .memory {
     height: 112px;
@@ -169,6 +173,7 @@ export const laneStyles = css`
   .columns li {
     position: relative;
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     justify-items: center;
     align-content: end;
     gap: 0.2rem;
@@ -215,7 +220,7 @@ export const laneStyles = css`
   .held-letter,
   .dead {
     position: absolute;
-    inset-block-start: 22px;
+    inset-block-start: 24px;
     translate: -50% 0;
     color: var(--ink);
   }
@@ -241,6 +246,9 @@ export const laneStyles = css`
   }
   /* Where a letter turned to dust. */
   .dead {
+    display: grid;
+    place-items: center;
+    color: var(--held);
     width: 46px;
     height: 34px;
     box-sizing: border-box;
@@ -358,6 +366,20 @@ export const laneStyles = css`
   .exact .sum {
     color: var(--pass);
   }
+  .ending:lang(th) {
+    padding-block-start: 0.25rem;
+  }
+  @container (width < 1200px) {
+    .many .columns li {
+      font-size: 0.75rem;
+    }
+    .crowd .columns {
+      inset: 0 10px 12px;
+    }
+    .crowd li:nth-child(even) > span:last-child {
+      translate: 0 14px;
+    }
+  }
   @container (width < 700px) {
     .lane {
       padding-block: 0;
@@ -367,11 +389,19 @@ export const laneStyles = css`
       padding-block-start: 0.2rem;
     }
     .lane h3 {
-      font-size: 0.95rem;
+      gap: 0.3rem;
+      font-size: 0.82rem;
       min-height: 1.7rem;
     }
     .ending {
-      font-size: 0.82rem;
+      padding-inline: 0.35rem;
+      font-size: 0.75rem;
+    }
+    .sent {
+      font-size: 0.7rem;
+    }
+    .account {
+      gap: 0;
     }
     .long {
       display: none;
@@ -384,13 +414,13 @@ export const laneStyles = css`
     }
     .broker,
     .account {
-      height: 146px;
+      height: 136px;
     }
     .memory {
-      height: 106px;
+      height: 102px;
     }
     .disk {
-      height: 34px;
+      height: 28px;
       margin-block-start: 6px;
       padding-inline: 0.4rem;
     }
@@ -402,26 +432,36 @@ export const laneStyles = css`
       grid-column: 1 / -1;
       grid-row: 2;
     }
-    .many .broker {
-      grid-column: 1 / 3;
-      grid-auto-flow: column;
-      justify-content: center;
-      align-items: center;
-      gap: 0.75rem;
+    .lane.many {
+      grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+      column-gap: 6px;
     }
     .many :is(.broker, .account) {
-      height: 130px;
+      display: flex;
+      justify-content: center;
+      align-items: center;
+      gap: 0.4rem;
+      height: 68px;
       margin-block-start: 6px;
-      padding-block-start: 1.5rem;
+    }
+    .many :is(.caption, .should) {
+      font-size: 0.7rem;
+    }
+    .many :is(.sent, .should) {
+      position: absolute;
+      inset: 0.3rem 0.4rem auto auto;
+    }
+    .many .post {
+      scale: 0.85;
+    }
+    .many .sum {
+      font-size: 1.3rem;
     }
     .many .columns li {
       font-size: 0.7rem;
     }
-    .crowd li > span:last-child {
-      display: none;
-    }
-    .crowd li::before {
-      inset-block-end: calc(0.35rem + 6px);
+    .crowd .memory {
+      height: 112px;
     }
     .whole .dot {
       width: 2.4rem;
@@ -444,6 +484,21 @@ export const laneStyles = css`
     }
     .should {
       font-size: 0.75rem;
+    }
+  }
+  @container (width < 350px) {
+    .columns li,
+    .many .columns li,
+    .disk {
+      font-size: 0.65rem;
+      font-weight: 400;
+    }
+    .disk {
+      gap: 0.2rem;
+    }
+    .ids .sign {
+      width: 14px;
+      padding: 0;
     }
   }
 `;

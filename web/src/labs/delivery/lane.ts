@@ -2,14 +2,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Column, Item, RunView, Scene } from '../../engine/types/delivery.ts';
 import { type Arranging, dragStep, stepButton } from './moved-steps.ts';
-import { key, letter, tick } from '../../parts/signs.ts';
+import { bolt, key, letter, tick } from '../../parts/signs.ts';
 import type { DeliveryText } from './texts.ts';
 import { answerCode, isRun, money } from './wording.ts';
 
 /** More columns than this need the whole width of a phone, as those do that are moved, and an agent's. */
 export const FEW = 4;
-/** More than this have no room for their names there. */
-const CROWD = 8;
+/** More than this have their names in two rows there. */
+const CROWD = 6;
 
 /** A place between two columns, in percent of the memory's width. */
 export const placeOf = (before: number, columns: number): number => (before / columns) * 100;
@@ -61,7 +61,7 @@ export function lane({ run, scene, isOver, arranging }: Laned, words: DeliveryTe
             </li>`,
           )}
         </ol>
-        ${died === null ? nothing : html`<span class="dead" .style=${at(died)}></span>`}
+        ${died === null ? nothing : html`<span class="dead" .style=${at(died)}>${bolt(22)}</span>`}
         ${hand > 0
           ? html`<span class="held-letter ${isBad ? 'poison' : ''}" .style=${at(next)}>
               ${letter(isBad)} ${scene.wording > 0 ? html`<small>${picture.wordings[scene.wording - 1]}</small>` : nothing}
@@ -74,7 +74,7 @@ export function lane({ run, scene, isOver, arranging }: Laned, words: DeliveryTe
       </div>
     </div>
     <div class="box account">
-      <span class="caption">${picture.account}</span>
+      <span class="caption">${letters.some(({ is_poison: isPoison }) => isPoison) ? picture.dlqAndAccount : picture.account}</span>
       <span class="items">${scene.items.map((item) => thing(item, isAgent, words))}</span>
       <span class="sum">${money(scene.balance)}</span>
       <span class="should">${scene.balance === scene.expected_balance ? nothing : picture.should(money(scene.expected_balance))}</span>
@@ -89,7 +89,7 @@ const idsOf = ({ ids }: Scene, words: DeliveryText) => (ids > 0 ? Array.from({ l
 const keptOf = ({ kept }: Scene, words: DeliveryText) => (kept.length > 0 ? kept.map((one) => html`<span class="kept">${words.kept[one]}</span>`) : none(words));
 
 /** What a run is called. */
-export const wayOf = ({ name, is_own: isOwn }: RunView, words: DeliveryText): string => (isOwn ? words.own : words.ways[name]);
+export const wayOf = ({ name, is_own: isOwn }: RunView, words: DeliveryText): string => (isOwn ? words.own : words.strategies[name]);
 
 function thing({ amount, outcome }: Item, isAgent: boolean, { picture }: DeliveryText): TemplateResult {
   const name = amount === null ? picture.deadLetter : money(amount);

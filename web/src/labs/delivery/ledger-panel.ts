@@ -5,10 +5,10 @@ import type { DeliveryText } from './texts.ts';
 import { isRun, money, signs, tones } from './wording.ts';
 
 export const ledgerStyles = css`
-  .memory {
+  .volatile {
     border: 2px dashed var(--line-strong);
   }
-  .memory p {
+  .volatile p {
     margin: 0.2rem 0;
   }
   .ledger table {
@@ -34,7 +34,7 @@ export const ledgerStyles = css`
 export function memoryPanel({ name, volatile, messages, is_swapped }: DeliveryView, words: DeliveryText): TemplateResult {
   const { hand, is_open, held, words: wording } = volatile;
   const names = (Object.keys(held) as (keyof typeof held)[]).filter((name) => held[name]).map((name) => words.held[name]);
-  return html`<section class="card memory" aria-label=${words.volatile}>
+  return html`<section class="card volatile" aria-label=${words.volatile}>
     <h2>${words.volatile}</h2>
     <p>${words.hand(hand)}</p>
     ${wording > 0 ? html`<p>${words.step.ask_model}: ${words.picture.wordings[wording - 1]}</p>` : ''}

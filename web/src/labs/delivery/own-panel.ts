@@ -7,11 +7,23 @@ import type { DeliveryText } from './texts.ts';
 import { cellButtons } from './matrix-panel.ts';
 
 export const ownStyles = css`
-  .own {
-    display: grid;
-    gap: 0.5rem;
+  .custom {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.3rem 1.5rem;
   }
-  .own .buttons strong {
+  .custom > :is(p, .cells) {
+    flex-basis: 100%;
+  }
+  .custom .buttons {
+    gap: 0.3rem;
+  }
+  .custom .buttons button {
+    min-width: 44px;
+    padding-inline: clamp(0.25rem, 1cqi, 0.75rem);
+    font-size: clamp(0.8rem, 2cqi, 0.95rem);
+  }
+  .custom strong {
     min-width: 5rem;
   }
 `;
@@ -58,14 +70,12 @@ export interface Ordering {
   play(link: string): void;
   /** The letters of the steps that may be added. */
   offered: string;
-  /** Whether they lie open: where a level names them. */
-  isOpen: boolean;
 }
 
-export function ownPanel({ steps, all, cells, isRefused, add, play, offered, isOpen }: Ordering, { picked, move, remove }: Arranging, words: DeliveryText): TemplateResult {
+export function ownPanel({ steps, all, cells, isRefused, add, play, offered }: Ordering, { picked, move, remove }: Arranging, words: DeliveryText): TemplateResult {
   const step = steps[picked];
   const name = step ? words.column[step] : '';
-  return html`<section class="card own" aria-label=${words.ownSteps}>
+  return html`<section class="custom" aria-label=${words.ownSteps}>
     <p class="note">${words.ownLead}</p>
     <div class="buttons">
       <strong>${name}</strong>
@@ -73,12 +83,9 @@ export function ownPanel({ steps, all, cells, isRefused, add, play, offered, isO
       ${button('→', picked > 0 && picked < steps.length - 1, () => move(picked, picked + 1), words.later(name))}
       ${button('−', picked > 0 && step !== undefined, () => remove(picked), words.remove(name))}
     </div>
-    <details ?open=${isOpen}>
-      <summary class="button">${words.add}</summary>
-      <div class="buttons" role="group" aria-label=${words.add}>
-        ${allKinds.filter((kind) => kind !== 'fetch' && offered.includes(letters[kind])).map((kind) => html`<button @click=${() => add(kind)}>+ ${words.column[kind]}</button>`)}
-      </div>
-    </details>
+    <div class="buttons" role="group" aria-label=${words.add}>
+      ${allKinds.filter((kind) => kind !== 'fetch' && offered.includes(letters[kind])).map((kind) => html`<button @click=${() => add(kind)}>+ ${words.column[kind]}</button>`)}
+    </div>
     ${isRefused ? html`<p class="problem" role="alert">${words.ownRefused}</p>` : nothing}
     <div class="cells">${cellButtons(cells, all, play, words)}</div>
   </section>`;

@@ -14,20 +14,28 @@ export const railStyles = css`
   }
   .rail {
     position: relative;
-    height: 58px;
+    height: 48px;
     pointer-events: auto;
     touch-action: pan-y;
     cursor: pointer;
   }
   .rail > span {
     position: absolute;
-    inset-block-start: 20px;
+    inset-block-start: 17px;
     translate: -50% 0;
     box-sizing: border-box;
     width: 18px;
     height: 18px;
     border: 3px solid var(--hand);
     border-radius: 50%;
+  }
+  .rail small {
+    position: absolute;
+    inset: 15px auto auto 0;
+    font-size: 0.85rem;
+    font-weight: 600;
+    color: var(--hand);
+    translate: -100% 0;
   }
   .bolt-hand,
   .path {
@@ -42,8 +50,8 @@ export const railStyles = css`
     inset-block-start: 4px;
     display: grid;
     place-items: center;
-    width: 50px;
-    height: 50px;
+    width: 44px;
+    height: 44px;
     border-radius: 50%;
     color: var(--on-strong);
     background: var(--hand);
@@ -63,17 +71,23 @@ export const railStyles = css`
     outline-offset: 3px;
   }
   .path {
-    inset-block: 54px 0.4rem;
+    inset-block: 48px 0.4rem;
     border-inline-start: 3px dashed var(--hand);
     opacity: 0.75;
   }
   @container (width < 700px) {
+    .rail small {
+      translate: -60px 0;
+    }
+    .many .rail small {
+      display: none;
+    }
     .many > .strike {
       grid-column: 1 / -1;
     }
     /* It ends above the broker and the account. */
     .many > .strike .path {
-      inset-block-end: 146px;
+      inset-block-end: 80px;
     }
   }
   .struck .path {
@@ -120,6 +134,7 @@ export function rail({ before, columns, says, isStruck, move, strike }: Striking
   const at = `inset-inline-start: var(--dragged, ${placeOf(before, columns)}%)`;
   return html`<div class="strike ${isStruck ? 'struck' : 'ready'}">
     <div class="rail" @pointerdown=${(event: PointerEvent) => drag(event, columns, go, strike)}>
+      <small aria-hidden="true">${label}</small>
       ${places.map((place) => html`<span .style=${`inset-inline-start: ${placeOf(place, columns)}%`}></span>`)}
       <div
         class="bolt-hand"

@@ -1,4 +1,4 @@
-// The picture and its result: consumers below one another under one bolt, and a sentence with the next presses.
+// The picture: consumers below one another under one bolt.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { RunView, Scene } from '../../engine/types/delivery.ts';
 import { columnName, FEW, lane, wayOf } from './lane.ts';
@@ -15,10 +15,6 @@ export const stageStyles = [
   movedStyles,
   railStyles,
   css`
-    .opening {
-      font-size: 1.6rem;
-      line-height: 1.35;
-    }
     .stage {
       display: grid;
       grid-template-columns: 150px minmax(0, 1fr) 218px;
@@ -29,71 +25,26 @@ export const stageStyles = [
     .stage.struck-here::before {
       content: '';
       grid-column: 1 / -1;
-      height: 54px;
+      height: 46px;
     }
-    .result {
-      display: flex;
-      flex-wrap: wrap;
-      align-items: center;
-      gap: 0.6rem 0.75rem;
-      min-height: 3.4rem;
-    }
-    .result p {
-      flex: 1 1 18rem;
-      margin: 0;
-      font-size: 1.2rem;
-      font-weight: 650;
-      line-height: 1.45;
-    }
-    .result button {
-      display: inline-flex;
-      align-items: center;
-      justify-content: center;
-      gap: 0.5rem;
-      min-height: 48px;
-      padding-inline: 1.2rem;
-      font-weight: 700;
-    }
-    .result .small-press {
-      flex: none;
-      padding: 0;
-      width: 48px;
-    }
-    .result .on {
-      color: var(--on-strong);
-      background: var(--strong);
-      border-color: var(--strong);
+    @container (width < 1000px) {
+      .stage {
+        grid-template-columns: 110px minmax(0, 1fr) 170px;
+        gap: 0 10px;
+      }
     }
     @container (width < 700px) {
-      .opening {
-        font-size: 1.2rem;
-      }
       .stage {
         grid-template-columns: 62px minmax(0, 1fr) 88px;
         gap: 0 6px;
         padding: 0 0.5rem 0.4rem;
       }
-      /* What a run refunds has more digits. */
-      .stage.agent {
-        grid-template-columns: 62px minmax(0, 1fr) 108px;
-      }
-      .result p {
-        flex-basis: 100%;
-        font-size: 1.05rem;
-        min-height: 1.5em;
-      }
-      .result button {
-        flex: 1;
-        padding-inline: 0.5rem;
-        white-space: nowrap;
-      }
-      .result .on {
-        flex-grow: 2;
-        white-space: normal;
-      }
-      .result .small-press {
-        flex: none;
-        padding: 0;
+    }
+    @container (width < 350px) {
+      .stage {
+        grid-template-columns: 58px minmax(0, 1fr) 78px;
+        gap: 0 3px;
+        padding-inline: 0.25rem;
       }
     }
     @media (prefers-reduced-motion: reduce) {
@@ -127,7 +78,7 @@ export function stage({ runs, scenes, isOver, bolt, arranging }: Staged, words: 
     const [last, next] = [run.columns[before - 1], run.columns[before]];
     return last && next ? words.between(columnName(last, words), columnName(next, words)) : '';
   });
-  return html`<div class="card stage ${isAgent ? 'agent' : ''} ${bolt ? 'struck-here' : ''} ${columns > FEW || arranging || isAgent ? 'many' : ''}">
+  return html`<div class="card stage ${bolt ? 'struck-here' : ''} ${columns > FEW || arranging || isAgent ? 'many' : ''}">
     ${runs.map((run, index) => lane({ run, scene: scenes[index] as Scene, isOver, arranging }, words))}
     ${bolt ? rail({ ...bolt, before, columns, says: says.join('; ') }, words.bolt) : nothing}
   </div>`;

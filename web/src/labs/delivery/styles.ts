@@ -1,31 +1,27 @@
 // How the crash points look: the styles of their parts, and what is their own.
 import { css } from 'lit';
-import { answerStyles } from '../../parts/answer.ts';
-import { base } from '../../parts/base.ts';
-import { controlStyles } from '../../parts/controls.ts';
+import { segmentStyles } from '../../parts/segments.ts';
+import { shellStyles } from '../../shell/styles.ts';
 import { foldStyles } from '../../parts/fold.ts';
 import { questionStyles } from '../../parts/question.ts';
 import { timelineStyles } from '../../parts/timeline.ts';
 import { checksStyles } from './checks-panel.ts';
 import { ledgerStyles } from './ledger-panel.ts';
 import { matrixStyles } from '../../parts/matrix.ts';
-import { mapStyles } from './map-panel.ts';
 import { moveStyles } from './moves-panel.ts';
 import { ownStyles } from './own-panel.ts';
 import { stageStyles } from './stage.ts';
 import { stepStyles } from './steps-panel.ts';
 
 const own = css`
-  .more[open] {
+  .lab,
+  .simulation {
     display: grid;
-    gap: 1rem;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.5rem;
   }
-  .entry {
-    padding: 1.25rem;
-    text-align: start;
-  }
-  .entry strong {
-    margin-inline-end: 0.6rem;
+  .more > .view {
+    margin-block: 0.5rem;
   }
   .sides {
     display: grid;
@@ -40,15 +36,13 @@ const own = css`
     min-height: 44px;
     color: var(--ink-soft);
   }
-  blockquote {
-    margin: 1rem 0 0.25rem;
-    padding-inline-start: 1rem;
-    border-inline-start: 5px solid var(--pass);
-    font-weight: 700;
-  }
-  h3 {
+  :is(.matrix, .view) h3 {
     font-size: 1.05rem;
     margin: 0.75rem 0 0.3rem;
+  }
+  .matrix h3 {
+    color: var(--ink-soft);
+    border-block-end: 2px solid var(--line-strong);
   }
   @container (min-width: 900px) {
     .view {
@@ -58,4 +52,4 @@ const own = css`
   }
 `;
 
-export const styles = [base, answerStyles, controlStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, mapStyles, checksStyles, own, stageStyles];
+export const styles = [shellStyles, segmentStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, stageStyles];

@@ -3,7 +3,7 @@ import type { Answer, MomentView, Verdict } from '../../engine/types/delivery.ts
 import type { Announcement } from '../../parts/answer.ts';
 import type { Text } from '../../text/en.ts';
 import type { DeliveryText } from './texts.ts';
-import { actionWords, answerCode, answerWords } from './wording.ts';
+import { actionWords, answerWords, tones } from './wording.ts';
 
 /** What led to the present moment. */
 export type Last = Answer | 'start' | 'arrived';
@@ -11,11 +11,12 @@ export type Last = Answer | 'start' | 'arrived';
 /** `predicted` is what was said beforehand of the end. */
 export function told(last: Last, verdict: Verdict, predicted: { right: boolean; verdict: Verdict } | undefined, { predict }: Text, words: DeliveryText): Announcement {
   if (last === 'start') return { code: '', words: words.start, tone: '' };
-  if (last === 'arrived') return { code: '', words: `${words.answer.arrived} ${words.verdict[verdict]}`, tone: '' };
-  const announced: Announcement = { code: '', words: answerWords(last, words), tone: '' };
+  if (last === 'arrived') return { code: '', words: words.verdict[verdict], tone: tones[verdict] };
+  const outcome = verdict === 'running' ? '' : ` ${words.verdict[verdict]}`;
+  const announced: Announcement = { code: '', words: answerWords(last, words) + outcome, tone: tones[verdict] };
   if (!predicted) return announced;
   const { right, verdict: said } = predicted;
-  return { ...announced, graded: { right, words: right ? predict.right : `${predict.wrong(words.short[said])} ${words.verdict[verdict]}` } };
+  return { ...announced, graded: { right, words: right ? predict.right : predict.wrong(words.short[said]) } };
 }
 
 /** The moments of a run, for the timeline. */
@@ -24,7 +25,7 @@ export const momentsTold = (moments: MomentView[], text: Text, words: DeliveryTe
     number,
     from,
     place,
-    step: action === null ? text.timeline.start : actionWords(action, answer, words),
-    code: answer === null ? '' : answerCode(answer),
+    step: action === null ? text.timeline.start : actionWords(action, answer, text, words),
+    code: '',
     tone: answer === 'crashed' ? 'held' : '',
   }));

@@ -1,6 +1,7 @@
 // A view's values in words: money, answers, faults.
 import { agents, type Answer, type DeliveryView, type FaultModel, type Step, type StrategyName, type Verdict } from '../../engine/types/delivery.ts';
 import type { Announcement } from '../../parts/answer.ts';
+import type { Text } from '../../text/en.ts';
 import type { DeliveryText } from './texts.ts';
 
 /** Whether a strategy is that of an agent's run. */
@@ -15,7 +16,7 @@ export const signs: Record<Verdict, string> = { running: '…', exact: '✓', lo
 
 export function answerWords(answer: Answer, words: DeliveryText): string {
   if (typeof answer === 'string') return words.answer[answer];
-  if ('held' in answer) return `${words.verdict.held} ${words.stopped[answer.held]}`;
+  if ('held' in answer) return words.stopped[answer.held];
   return 'did' in answer ? words.answer.did(words.step[answer.did]) : words.refused[answer.refused];
 }
 
@@ -26,42 +27,36 @@ export function answerCode(answer: Answer): string {
 }
 
 /** What a step came to, in short. */
-function tried(answer: Answer | null, words: DeliveryText): string {
+function tried(answer: Answer | null, text: Text, words: DeliveryText): string {
   if (answer === 'swallowed' || answer === 'failed') return words.tried[answer];
   if (answer === 'asked') return words.step.ask_person;
-  return answer !== null && typeof answer === 'object' && 'did' in answer ? words.step[answer.did] : words.takeStep;
+  return answer !== null && typeof answer === 'object' && 'did' in answer ? words.step[answer.did] : text.actions.step;
 }
 
 /** What was done, for the timeline. */
-export function actionWords(action: string, answer: Answer | null, words: DeliveryText): string {
+export function actionWords(action: string, answer: Answer | null, text: Text, words: DeliveryText): string {
   const number = Number(action[1] ?? 0) + 1;
   const known: Record<string, () => string> = {
-    x: () => words.crash,
+    x: () => text.actions.crash,
     r: () => words.repeat(number),
     d: () => words.redrive(number),
     f: () => words.forget,
     o: () => words.swap,
     w: () => words.reword,
   };
-  return known[action[0] ?? '']?.() ?? tried(answer, words);
+  return known[action[0] ?? '']?.() ?? tried(answer, text, words);
 }
 
 /** All steps of a view, in one line. */
 export const allSteps = ({ steps, give_up }: Pick<DeliveryView, 'steps' | 'give_up'>): Step[] => [...steps, ...give_up].map(({ step }) => step);
 
-export function faultWords(faults: FaultModel, steps: Step[], words: DeliveryText): string {
-  if (typeof faults === 'string') return words.turn[faults];
-  const step = steps[placeOf(faults)];
-  if (!step) return '';
-  return 'crash_before' in faults ? words.column[step] : `${words.column[step]}, ${words.turn.reword}`;
-}
-
 /** The step before which the process dies. */
 const placeOf = (faults: Exclude<FaultModel, string>): number => ('crash_before' in faults ? faults.crash_before : faults.reword_and_crash_before);
 
-/** The same as a sentence of its own. */
+/** A fault in words. */
 export function faultTold(faults: FaultModel, steps: Step[], words: DeliveryText): string {
-  const step = typeof faults === 'string' ? undefined : steps[placeOf(faults)];
-  if (!step || typeof faults === 'string') return faultWords(faults, steps, words);
-  return 'crash_before' in faults ? words.dies(words.column[step]) : `${words.dies(words.column[step])}, ${words.otherWords}`;
+  if (typeof faults === 'string') return words.turn[faults];
+  const step = steps[placeOf(faults)];
+  if (!step) return '';
+  return 'crash_before' in faults ? words.dies(words.column[step]) : `${words.dies(words.column[step])}, ${words.turn.reword}`;
 }
