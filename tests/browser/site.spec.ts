@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { overviews } from '../../web/src/site/structure.ts';
+import { words as course } from '../../web/src/text/course.en.ts';
 import { texts } from '../../web/src/text/language.ts';
 import { words as levelWords } from '../../web/src/text/levels.en.ts';
 import released from '../released/level-codes.json' with { type: 'json' };
@@ -12,18 +13,63 @@ test.use({ isNew: true });
 
 const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
 
-test('Next leads from the lab through every teaching page and exercise set to the recap, and Previous leads back', async ({ page }) => {
+test('Next leads through each chapter’s introduction, pages, exercises and recap to the checklist, and Previous leads back', async ({ page }) => {
   test.slow();
-  const pages = 'course.en refund levels check walls walls-levels delivery crash-levels flow flow-levels periodic timers clocks workflow schedule-levels';
-  await page.goto('./?lang=en');
-  let previous = './?lang=en';
-  for (const address of ['./?lang=en#story', ...pages.split(' ').map((name) => `./${name}.html?lang=en`)]) {
+  const pages = (names: string) => names.split(' ').map((name) => `./${name}.html?lang=en`);
+  const learn = (id: string) => `./learn.html?lang=en#${id}`;
+  const chapter = (id: string, addresses: string[]) => [learn(id), ...addresses, learn(`${id}-recap`)];
+  const path = [
+    ...chapter('dlq', ['./?lang=en', './?lang=en#story', ...pages('course.en refund check walls levels walls-levels')]),
+    ...chapter('idempotency', pages('delivery crash-levels')),
+    ...chapter('streams', pages('flow flow-levels periodic timers clocks workflow schedule-levels')),
+    learn('end'),
+  ];
+  await page.goto('./learn.html?lang=en');
+  await link(page, 'Start chapter 1').click();
+  await expect(page.getByText(course.chapters.dlq.intro)).toBeInViewport();
+  for (const [index, address] of path.slice(1).entries()) {
     await page.locator(`.pager [rel=next][href="${address}"]`).click();
-    await expect(page.locator('.pager [rel=prev]')).toHaveAttribute('href', previous);
-    previous = address;
+    await expect(page.locator('.pager [rel=prev]')).toHaveAttribute('href', path[index] ?? '');
   }
-  await page.locator('.pager [rel=next]').click();
-  await expect(page.getByRole('heading', { name: 'Course recap' })).toBeInViewport();
+  const title = page.getByRole('heading', { name: 'Production checklist' });
+  await expect(title).toBeInViewport();
+  await expect(title).toBeFocused();
+  await expect(page.locator('.pager [rel=next]')).toHaveCount(0);
+  await page.goBack();
+  await expect(page.locator('.takeaways li')).toHaveText(course.chapters.streams.recap);
+});
+
+test('the checklist follows other tabs, survives a reload, and is copied and downloaded as Markdown', async ({ page, context }) => {
+  const words = course.checklist;
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const other = await context.newPage();
+  for (const tab of [page, other]) await tab.goto('./learn.html#end');
+  await other.getByLabel(words.rows.dead).fill('on call');
+  await expect(page.getByLabel(words.rows.dead)).toHaveValue('on call');
+  await other.close();
+  await page.getByLabel(words.rows.age).fill('<ledger> is\nnever dropped');
+  await page.reload();
+  await expect(page.getByRole('status')).toHaveText('2 of 10 answered');
+  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: words.download }).click()]);
+  const markdown = readFileSync(await file.path(), 'utf8');
+  expect(markdown).toContain(`- [x] ${words.rows.age}\n  - ${words.answer}: \\<ledger> is never dropped\n`);
+  expect(markdown).toContain(`- [ ] ${words.rows.idempotent}`);
+  expect(markdown).toMatch(/\(http.*flow\.html#1\.flow\..*retention/);
+  await page.getByRole('button', { name: words.copy }).click();
+  await expect(page.getByRole('status')).toHaveText(words.copied);
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(markdown);
+});
+
+test('every glossary term links to a state that its lab accepts', async ({ page }) => {
+  test.slow();
+  await page.goto('./learn.html#glossary');
+  const links = page.locator('dt a');
+  await expect(links).toHaveText(Object.values(course.terms).map(({ name }) => name));
+  for (const address of new Set(await links.evaluateAll((all: HTMLAnchorElement[]) => all.map(({ href }) => href)))) {
+    await page.goto(address);
+    await whole(page);
+    await expect(page.getByRole('alert').filter({ hasText: /\S/ }), address).toHaveCount(0);
+  }
 });
 
 test('a first visit opens the lab; the tour opens without a request, and Back returns to the same state', async ({ lab, page }) => {
@@ -112,8 +158,8 @@ test('without storage, the config checker is two key presses away and the theme 
 
 test('the overview pages are accessible and fit 320 px', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 700 });
-  for (const name of overviews) {
-    await page.goto(`./${name}.html`);
+  for (const name of [...overviews.map((it) => `${it}.html`), 'learn.html#dlq-recap', 'learn.html#end']) {
+    await page.goto(`./${name}`);
     await whole(page);
     for (const language of ['en', 'th'] as const) {
       await speak(page, language);

@@ -28,3 +28,24 @@ export const stepName = ({ language }: SiteContext, step: CourseStep): string =>
   ({ ...namesIn(language), ...navigationTexts[language].steps })[step];
 
 export const stepHref = ({ href }: SiteContext, step: CourseStep): string => (step === 'tour' ? `${href('lifecycle')}#story` : href(step));
+
+/** A page on the Next path. The `id` of a page in Learn is its fragment. */
+interface CoursePage {
+  id: string;
+  name: string;
+  href: string;
+  chapter?: Chapter;
+}
+
+/** Each chapter's introduction, steps and recap, then the production checklist. */
+export function coursePath(site: SiteContext): CoursePage[] {
+  const words = navigationTexts[site.language];
+  const inLearn = (id: string, name: string) => ({ id, name, href: `${site.href('learn')}#${id}` });
+  const pagesOf = (chapter: Chapter) =>
+    [
+      inLearn(chapter.id, words.intro(chapter.number)),
+      ...chapter.steps.map((id) => ({ id, name: stepName(site, id), href: stepHref(site, id) })),
+      inLearn(`${chapter.id}-recap`, words.recap(chapter.number)),
+    ].map((page) => ({ ...page, chapter }));
+  return [...chaptersOf(site).flatMap(pagesOf), inLearn('end', words.end)];
+}

@@ -5,7 +5,7 @@ import { overviewTexts } from '../text/overview.ts';
 import { type Completion, readCompletion, type Verifier, verifyCodes } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf } from './course.ts';
-import { learnPage } from './learn.ts';
+import { learnPage, learnView } from './learn.ts';
 import { practicePage } from './practice.ts';
 import { type ExerciseSet, isOverview, type Overview, order } from './structure.ts';
 import { type TeachActions, type TeachState, teachPage } from './teach.ts';
@@ -31,6 +31,7 @@ class OverviewPage implements TeachActions {
     main.replaceChildren();
     this.show(site);
     document.getElementById(location.hash.slice(1))?.scrollIntoView();
+    if (page === 'learn') addEventListener('hashchange', this.#navigate);
     if (page === 'teach') void this.#run(() => this.#verifyAll(''));
     if (page === 'learn' || page === 'practice') {
       this.#refresh();
@@ -51,6 +52,12 @@ class OverviewPage implements TeachActions {
       const rows = await this.#verifyAll(codes);
       if (codes === this.#teach.codes) this.#teach.rows = rows;
     });
+  };
+
+  readonly #navigate = (): void => {
+    this.show();
+    this.#main.querySelector('h1')?.focus({ preventScroll: true });
+    scrollTo(0, 0);
   };
 
   readonly #refresh = (): void => {
@@ -90,11 +97,12 @@ class OverviewPage implements TeachActions {
       tools: () => toolsPage(site),
       teach: () => teachPage(site, this.#teach, this),
     };
+    const view = this.#page === 'learn' ? learnView(site, location.hash.slice(1), this.#completion, () => this.show()) : undefined;
     render(
-      html`<h1>${headerTexts[site.language].sections[this.#page]}</h1>
-        <p class="lead">${site.labs.length < order.length ? words.singleFile : words.leads[this.#page]}</p>
+      html`<h1 tabindex="-1">${view?.title ?? headerTexts[site.language].sections[this.#page]}</h1>
+        <p class="lead">${view?.lead ?? (site.labs.length < order.length ? words.singleFile : words.leads[this.#page])}</p>
         ${this.#error ? html`<p class="site-card" role="alert">${words.verifierFailed} <code>${this.#error}</code></p>` : nothing}
-        ${content[this.#page]()}`,
+        ${view?.content ?? content[this.#page]()}`,
       this.#main,
     );
   }

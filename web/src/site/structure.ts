@@ -2,7 +2,7 @@
 
 /** A step is a lab's folder name, the lesson or the tour. Learn, Practice, the catalog and Previous/Next follow this order. */
 export const chapters = [
-  { id: 'dlq', steps: ['lifecycle', 'tour', 'lesson', 'refund', 'levels', 'check', 'walls', 'walls-levels'] },
+  { id: 'dlq', steps: ['lifecycle', 'tour', 'lesson', 'refund', 'check', 'walls', 'levels', 'walls-levels'] },
   { id: 'idempotency', steps: ['delivery', 'crash-levels'] },
   { id: 'streams', steps: ['flow', 'flow-levels', 'periodic', 'timers', 'clocks', 'workflow', 'schedule-levels'] },
 ] as const;

@@ -2,5 +2,5 @@
 export const words = {
   navigation: 'Site',
   sections: { lifecycle: 'Lab', learn: 'Learn', practice: 'Practice', tools: 'Tools', teach: 'Teach' },
-  tagline: 'A hands-on course and tools for reliable queues and schedulers',
+  tagline: 'A course, exercises and tools for reliable queues',
 };

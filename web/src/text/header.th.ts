@@ -4,5 +4,5 @@ import type { words as en } from './header.en.ts';
 export const words: typeof en = {
   navigation: 'เมนูหลัก',
   sections: { lifecycle: 'แล็บ', learn: 'บทเรียน', practice: 'ฝึกทำ', tools: 'เครื่องมือ', teach: 'ผู้สอน' },
-  tagline: 'คอร์สลงมือทำและเครื่องมือสำหรับ queue และ scheduler ที่เชื่อถือได้',
+  tagline: 'คอร์สเรื่อง queue พร้อมแบบฝึกหัดและเครื่องมือ',
 };

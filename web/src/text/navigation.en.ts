@@ -3,7 +3,9 @@ export const words = {
   course: 'Course',
   prev: 'Previous',
   next: 'Next',
-  end: 'Course recap',
+  end: 'Production checklist',
+  intro: (chapter: number) => `Chapter ${chapter} introduction`,
+  recap: (chapter: number) => `Chapter ${chapter} recap`,
   position: (chapter: number, page: number, pages: number) => `Chapter ${chapter}, page ${page} of ${pages}`,
   chapters: {
     dlq: { title: 'Dead-letter queues', summary: 'Quarantine, redrive gates, and an agent that refunds twice' },

@@ -5,7 +5,9 @@ export const words: typeof en = {
   course: 'ลำดับบทเรียน',
   prev: 'ก่อนหน้า',
   next: 'ถัดไป',
-  end: 'สรุปท้ายคอร์ส',
+  end: 'Checklist ก่อนขึ้น production',
+  intro: (chapter) => `เกริ่นนำบทที่ ${chapter}`,
+  recap: (chapter) => `สรุปบทที่ ${chapter}`,
   position: (chapter, page, pages) => `บทที่ ${chapter} หน้า ${page} จาก ${pages}`,
   chapters: {
     dlq: { title: 'Dead-letter queue', summary: 'การกักข้อความ gate ก่อน redrive และ agent ที่คืนเงินซ้ำ' },
@@ -18,7 +20,7 @@ export const words: typeof en = {
   teach: { name: 'นำไปใช้ในชั้นเรียน', summary: 'สื่อสำหรับผู้สอน และการตรวจรหัสยืนยันของผู้เรียน' },
   tools: {
     bench: 'วางข้อความจาก DLQ แล้วดูว่ารายการใด redrive ได้',
-    settings: 'หาค่าตั้งที่ทำให้ข้อความหายหรือซ้ำ',
+    settings: 'หา config ที่ทำให้ข้อความหายหรือซ้ำ',
     crontab: 'หางานที่รันชนกันแล้วกระจายเวลาเริ่ม',
   },
 };

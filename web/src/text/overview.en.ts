@@ -9,17 +9,11 @@ export const words = {
   },
   singleFile:
     'This single-file edition has part of the course. The full site adds more labs and exercises, the tools, the class poll and SCORM packages.',
-  startCourse: 'Start chapter 1',
   chapter: (number: number) => `Chapter ${number}`,
   steps: {
     lifecycle: 'Move a failing message to the DLQ, fix the cause, and redrive it through eight gates.',
     tour: 'A guided tour of short incidents. Read the evidence, then decide whether to hold or redrive.',
     lesson: 'The reasoning behind quarantine and each gate, with interactive figures.',
-  },
-  takeaways: {
-    dlq: 'Limit retries and move poison messages to a DLQ. Redrive only after the cause is fixed and you know that no side effect happened.',
-    idempotency: 'At-least-once delivery produces duplicates. Record an idempotency key in the same transaction as the work.',
-    streams: 'Watch consumer lag, retry with backoff and jitter, claim jobs with a lease, and do not order writes by wall-clock time.',
   },
   apply: 'Check your own system with the tools',
   start: 'Start practicing',

@@ -1,0 +1,94 @@
+// The production checklist: the learner's stored answers, a lab to review for each item, and the Markdown export.
+import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { namesIn } from '../labs/names.ts';
+import { type Copied, copy } from '../parts/clipboard.ts';
+import { download } from '../parts/download.ts';
+import { keepTexts, keptTexts } from '../parts/kept-texts.ts';
+import { courseTexts } from '../text/course.ts';
+import { navigationTexts } from '../text/navigation.ts';
+import type { SiteContext } from './context.ts';
+import { termHref } from './glossary.ts';
+import type { Term } from './terms.ts';
+
+const STORAGE_KEY = 'dlq-lab-checklist';
+
+/** Also the field's name in storage. */
+type Row = keyof typeof courseTexts.en.checklist.rows;
+
+const topics: Record<Row, Term | 'crontab'> = {
+  choice: 'log',
+  idempotent: 'idempotent',
+  dead: 'redrive',
+  retry: 'backoff',
+  lag: 'lag',
+  partitions: 'hot',
+  age: 'retention',
+  periodic: 'leader',
+  alignment: 'crontab',
+  timestamps: 'lww',
+};
+
+interface Item {
+  row: Row;
+  answer: string;
+  topic: string;
+  href: string | undefined;
+}
+
+function itemsOf(site: SiteContext): Item[] {
+  const answers = keptTexts(STORAGE_KEY);
+  const review = (topic: Term | 'crontab') =>
+    topic === 'crontab'
+      ? { topic: namesIn(site.language)[topic], href: site.labs.includes(topic) ? site.href(topic) : undefined }
+      : { topic: courseTexts.en.terms[topic].name, href: termHref(site, topic) };
+  return (Object.keys(topics) as Row[]).map((row) => ({ row, answer: answers.get(row) ?? '', ...review(topics[row]) }));
+}
+
+/** An answer stays on one line, and cannot become HTML or a link. */
+const plain = (answer: string): string =>
+  answer
+    .replace(/\s+/g, ' ')
+    .replace(/[\\`*_<[\]]/g, '\\$&')
+    .trim();
+
+function markdown(site: SiteContext): string {
+  const words = courseTexts[site.language].checklist;
+  const lines = itemsOf(site).flatMap(({ row, answer, topic, href }) => [
+    `- [${answer.trim() ? 'x' : ' '}] ${words.rows[row]}`,
+    `  - ${words.answer}: ${plain(answer)}`,
+    ...(href ? [`  - [${words.review}: ${topic}](${new URL(href, location.href)})`] : []),
+  ]);
+  return [`# ${navigationTexts[site.language].end}`, '', ...lines, ''].join('\n');
+}
+
+let copied: Copied;
+
+export function checklist(site: SiteContext, redraw: () => void): TemplateResult {
+  const words = courseTexts[site.language].checklist;
+  const items = itemsOf(site);
+  const save = (row: Row) => (event: Event) => {
+    keepTexts(STORAGE_KEY, { [row]: [(event.target as HTMLInputElement).value] });
+    copied = undefined;
+    redraw();
+  };
+  const copyAll = async () => {
+    copied = await copy(markdown(site));
+    redraw();
+  };
+  const item = ({ row, answer, topic, href }: Item) => html`<li>
+    <label for="answer-${row}">${words.rows[row]}</label>
+    <div>
+      <input id="answer-${row}" type="text" autocomplete="off" dir="auto" placeholder=${words.answer} .value=${live(answer)} @input=${save(row)} />
+      ${href ? html`<a href=${href}>${words.review}: ${topic}</a>` : nothing}
+    </div>
+  </li>`;
+  return html`<section class="site-card">
+    <ol class="checklist">${items.map(item)}</ol>
+    <div class="buttons">
+      <button class="primary" @click=${() => download('production-checklist.md', 'text/markdown', markdown(site))}>${words.download}</button>
+      <button @click=${copyAll}>${words.copy}</button>
+      <span role="status">${copied ? words[copied] : words.answered(items.filter(({ answer }) => answer.trim()).length, items.length)}</span>
+    </div>
+  </section>`;
+}

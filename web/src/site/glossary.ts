@@ -1,0 +1,24 @@
+// A chapter's glossary entries: the English term as a link to its lab state, its Thai gloss, and the definition.
+import { html, type TemplateResult } from 'lit';
+import { courseTexts } from '../text/course.ts';
+import type { SiteContext } from './context.ts';
+import type { ChapterId } from './structure.ts';
+import { type Term, terms } from './terms.ts';
+
+/** Undefined if this build does not have the term's lab. */
+export function termHref({ labs, href }: SiteContext, term: Term): string | undefined {
+  const { lab, link } = terms[term];
+  return labs.includes(lab) ? `${href(lab)}${link && `#${link}`}` : undefined;
+}
+
+export function termList(site: SiteContext, chapter: ChapterId): TemplateResult {
+  const item = (term: Term) => {
+    const href = termHref(site, term);
+    const { name } = courseTexts.en.terms[term];
+    return html`<div class="entry">
+      <dt lang="en">${href ? html`<a href=${href}>${name}</a>` : name} <small lang="th">${courseTexts.th.terms[term].name}</small></dt>
+      <dd>${courseTexts[site.language].terms[term].definition}</dd>
+    </div>`;
+  };
+  return html`<dl class="terms">${(Object.keys(terms) as Term[]).filter((term) => terms[term].chapter === chapter).map(item)}</dl>`;
+}

@@ -1,0 +1,37 @@
+// The glossary's terms in teaching order, each with its chapter and the lab state that shows it.
+import type { words } from '../text/course.en.ts';
+import type { ChapterId, LabName } from './structure.ts';
+
+export type Term = keyof typeof words.terms;
+
+/** An empty link is the lab's opening state. */
+export const terms: Record<Term, { chapter: ChapterId; lab: LabName; link: string }> = {
+  dlq: { chapter: 'dlq', lab: 'lifecycle', link: '1.lifecycle.c' },
+  redrive: { chapter: 'dlq', lab: 'lifecycle', link: '1.lifecycle.c~s1-2~a~f~d' },
+  consumer: { chapter: 'dlq', lab: 'lifecycle', link: '1.lifecycle.c~s1-2~a~f~d~k' },
+  gate: { chapter: 'dlq', lab: 'lifecycle', link: '1.lifecycle.c~d' },
+  hold: { chapter: 'dlq', lab: 'lifecycle', link: '3.lifecycle.c~u..o' },
+  effect: { chapter: 'dlq', lab: 'lifecycle', link: '1.lifecycle.c~s1-2~a~f~u~d' },
+  ttl: { chapter: 'dlq', lab: 'lifecycle', link: '1.lifecycle.c~s1-2~a~f~t12~d' },
+  toctou: { chapter: 'dlq', lab: 'walls', link: '1.lifecycle.c~t3~s1-2~a~f~d~t2~u~k' },
+  checker: { chapter: 'dlq', lab: 'check', link: '' },
+  ack: { chapter: 'idempotency', lab: 'delivery', link: '1.delivery.s3...at-least-once' },
+  atMostOnce: { chapter: 'idempotency', lab: 'delivery', link: '1.delivery.s2~x...at-most-once' },
+  atLeastOnce: { chapter: 'idempotency', lab: 'delivery', link: '1.delivery.s2~x~s3...at-least-once' },
+  idempotent: { chapter: 'idempotency', lab: 'delivery', link: '1.delivery.s5~x~s4...one-transaction' },
+  idempotencyKey: { chapter: 'idempotency', lab: 'delivery', link: '1.delivery.s3~x~s6...keyed-call-then-commit' },
+  log: { chapter: 'streams', lab: 'flow', link: '1.flow....replay' },
+  partition: { chapter: 'streams', lab: 'flow', link: '1.flow....idle-consumers' },
+  poison: { chapter: 'streams', lab: 'flow', link: '1.flow....poison' },
+  blocking: { chapter: 'streams', lab: 'flow', link: '1.flow....poison' },
+  backoff: { chapter: 'streams', lab: 'flow', link: '1.flow....retry-storm' },
+  lag: { chapter: 'streams', lab: 'flow', link: '1.flow....lag-in-time' },
+  hot: { chapter: 'streams', lab: 'flow', link: '1.flow....hot-key' },
+  retention: { chapter: 'streams', lab: 'flow', link: '1.flow....retention' },
+  leader: { chapter: 'streams', lab: 'periodic', link: '1.periodic.p43210-0-120...lead-lost~1~d60' },
+  lease: { chapter: 'streams', lab: 'timers', link: '1.timers.p0~s0~s0~x0~t3~p1~s1~s1~s1~s1~s1...lease' },
+  skew: { chapter: 'streams', lab: 'clocks', link: '2.clocks.t4~w0~a0~o1-3~r1~w1~a1' },
+  lww: { chapter: 'streams', lab: 'clocks', link: '2.clocks.t4~w0~a0~o1-3~r1~w1~a1' },
+  durable: { chapter: 'streams', lab: 'workflow', link: '1.workflow.p~s5~x~l~p~s3...durable-workflow' },
+  saga: { chapter: 'streams', lab: 'workflow', link: '1.workflow.p~s2~f~s~f~s~f~s3...durable-workflow' },
+};

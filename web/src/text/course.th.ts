@@ -1,0 +1,110 @@
+// The text of the Learn section, in Thai.
+import type { words as en } from './course.en.ts';
+
+export const words: typeof en = {
+  contents: 'สารบัญ',
+  inChapter: 'เนื้อหาในบทนี้',
+  start: (chapter) => `เริ่มบทที่ ${chapter}`,
+  open: (page) => `เริ่มเรียน: ${page}`,
+  introSummary: 'ปัญหาที่บทนี้จะพาไปแก้',
+  recapSummary: 'ประเด็นสำคัญ คำศัพท์ และผลแบบฝึกหัดของคุณ',
+  exercises: 'แบบฝึกหัด',
+  keyPoints: 'ประเด็นสำคัญ',
+  keyTerms: 'คำศัพท์ในบทนี้',
+  chapters: {
+    dlq: {
+      intro:
+        'ข้อความสั่งตัดเงินล้มเหลวสามครั้งจนถูกย้ายเข้า dead-letter queue (DLQ) การส่งกลับไปลองใหม่ หรือ redrive ทำได้ในคลิกเดียว แต่ลูกค้าอาจถูกตัดเงินซ้ำ บทนี้จะพาดูว่าต้องตรวจอะไรก่อน และเมื่อไรควร Hold ข้อความไว้',
+      recap: [
+        'retry แก้ได้เฉพาะปัญหาชั่วคราว จึงต้องจำกัดจำนวนครั้ง แล้วย้ายข้อความที่ยังล้มเหลวเข้า DLQ',
+        'redrive เมื่อแก้ต้นเหตุและอนุมัติแล้ว ข้อความยังไม่หมดอายุ และยังไม่เกินจำนวนครั้งที่กำหนด โดยคง operation ID กับ body ไว้ตามเดิม',
+        'timeout ไม่ได้แปลว่าไม่มีอะไรเกิดขึ้น ถ้าไม่รู้ว่าเกิด side effect หรือยัง ให้ Hold แล้วตรวจกับระบบปลายทาง',
+        'เงื่อนไขยังเปลี่ยนได้หลัง redrive ดังนั้น consumer ต้องตรวจซ้ำก่อนลงมือทำ',
+      ],
+    },
+    idempotency: {
+      intro:
+        'consumer ต้องทำสองอย่างกับทุกข้อความ คือประมวลผล และส่ง ack บอก broker แต่มันอาจ crash ระหว่างสองขั้นนี้ได้ ในบทนี้คุณจะจำลอง crash เอง ดูว่าการจ่ายเงินหายหรือซ้ำได้อย่างไร แล้วออกแบบ consumer ที่รับมือได้',
+      recap: [
+        'ถ้า ack ก่อนประมวลผล crash จะทำให้ข้อความหาย เรียกว่า at-most-once',
+        'ถ้า ack หลังประมวลผล crash จะทำให้งานซ้ำ เรียกว่า at-least-once',
+        'idempotent consumer บันทึก idempotency key ใน transaction เดียวกับงาน จึงข้ามข้อความซ้ำได้',
+        'transaction ของเราไม่ครอบคลุม API ภายนอก จึงต้องส่ง idempotency key เดิมไปทุกครั้งที่ retry',
+      ],
+    },
+    streams: {
+      intro:
+        'ระบบจริงมีข้อความนับพัน มีหลาย replica และนาฬิกาแต่ละเครื่องก็ไม่ตรงกัน ครึ่งแรกของบทนี้ว่าด้วยการรับมือ poison message และ retry storm ครึ่งหลังว่าด้วยการทำให้ cron job, timer และ workflow ทำงานต่อได้หลัง crash โดยไม่เกิด side effect ซ้ำ',
+      recap: [
+        'poison message ขวางทั้ง partition จึงควรจำกัด retry ใช้ backoff กับ jitter และตั้ง rate limit เมื่อ redrive จำนวนมาก',
+        'ตั้ง alert จาก consumer lag ที่วัดเป็นเวลา และจำไว้ว่าการเพิ่ม consumer แก้ hot partition ไม่ได้',
+        'leader election และ lease ช่วยให้ worker อื่นรับงานต่อได้ แต่งานยังอาจรันซ้ำ จึงต้องเป็น idempotent',
+        'เมื่อมี clock skew วิธี last write wins อาจทิ้งค่าที่ใหม่กว่า ให้ตรวจ version หรือใช้ sequence ของฐานข้อมูลแทน',
+        'durable execution ทำให้ workflow ไปต่อได้หลัง crash แต่ทุกขั้นยังต้องมี idempotency key',
+      ],
+    },
+  },
+  checklist: {
+    lead: 'จบคอร์สแล้ว ถึงเวลาลองใช้กับระบบของคุณ เขียนว่าระบบรับมือแต่ละข้ออย่างไร แล้วนำไปคุยใน design review คำตอบจะบันทึกไว้ในเบราว์เซอร์นี้',
+    summary: 'สิบข้อที่ควรตรวจในระบบของคุณก่อนใช้งานจริง',
+    rows: {
+      choice: 'เลือก queue หรือ log โดยดูว่าต้องมีหลาย consumer group หรือต้อง replay หรือไม่',
+      idempotent: 'consumer ทุกตัวเป็น idempotent และบันทึก ID ที่ประมวลผลแล้ว',
+      dead: 'DLQ มีผู้รับผิดชอบ มี runbook สำหรับ redrive และมี alert เมื่อมีข้อความค้าง',
+      retry: 'retry จำกัดจำนวนครั้ง มี backoff กับ jitter และไม่บล็อก partition',
+      lag: 'วัด consumer lag เป็นเวลาและตั้ง alert ไว้',
+      partitions: 'จำนวน partition เผื่อการเติบโต และไม่มี hot key ที่รู้อยู่แล้ว',
+      age: 'consumer ตรวจข้อความหมดอายุ และระบุไว้แล้วว่าข้อความแบบใดห้ามทิ้ง',
+      periodic: 'periodic job ทุกงานเป็น idempotent มี leader หรือ lock มี jitter และมีกติกาเมื่อรอบก่อนยังไม่จบ',
+      alignment: 'ไม่มี crontab ที่เริ่มหลายงานพร้อมกันตอนนาที :00',
+      timestamps: 'ความถูกต้องของข้อมูลไม่ขึ้นกับ last write wins',
+    },
+    answer: 'คำตอบของคุณ',
+    review: 'ทบทวน',
+    answered: (count, total) => `ตอบแล้ว ${count} จาก ${total} ข้อ`,
+    copy: 'คัดลอกเป็น Markdown',
+    download: 'ดาวน์โหลด Markdown',
+    copied: 'คัดลอกแล้ว',
+    notCopied: 'เบราว์เซอร์ไม่อนุญาตให้คัดลอก โปรดดาวน์โหลดไฟล์แทน',
+  },
+  glossary: { title: 'คำศัพท์', lead: 'คำศัพท์ของคอร์สทั้งภาษาอังกฤษและไทย กดที่คำเพื่อดูตัวอย่างในแล็บ' },
+  terms: {
+    dlq: { name: 'คิวพักข้อความที่ล้มเหลว', definition: 'คิวแยกสำหรับกักข้อความที่ retry ครบจำนวนแล้วยังไม่สำเร็จ' },
+    redrive: { name: 'การส่งกลับไปลองใหม่', definition: 'การส่งข้อความจาก DLQ กลับเข้าคิวเพื่อประมวลผลอีกครั้ง' },
+    consumer: { name: 'ตัวประมวลผลข้อความ', definition: 'โปรแกรมที่รับข้อความจากคิวไปประมวลผล' },
+    gate: { name: 'เงื่อนไขที่ต้องผ่าน', definition: 'ชื่อที่คอร์สนี้ใช้เรียกเงื่อนไขก่อน redrive ส่วน final gate คือการตรวจซ้ำตอน consume' },
+    hold: { name: 'การพักไว้ตรวจสอบ', definition: 'การตัดสินใจเก็บข้อความไว้ใน DLQ ระหว่างหาหลักฐานเพิ่ม' },
+    effect: { name: 'ผลต่อระบบภายนอก', definition: 'การเปลี่ยนแปลงนอก consumer เช่น ตัดเงินหรือส่งอีเมล ถ้า timeout เราจะไม่รู้ว่าเกิดขึ้นแล้วหรือยัง' },
+    ttl: { name: 'อายุสูงสุดของข้อความ', definition: 'เมื่อข้อความมีอายุถึงค่านี้ จะถือว่าหมดอายุและไม่ควรประมวลผลอีก' },
+    toctou: { name: 'เงื่อนไขเปลี่ยนหลังตรวจ', definition: 'race condition ที่เงื่อนไขเปลี่ยนไปหลังตรวจผ่าน แต่ก่อนลงมือทำจริง' },
+    checker: {
+      name: 'ตัวตรวจทุกสถานะ',
+      definition: 'โปรแกรมที่ไล่ตรวจทุกสถานะของแบบจำลองในขอบเขตที่กำหนด แล้วแสดงลำดับขั้นที่ทำให้ผิดกฎ (counterexample)',
+    },
+    ack: { name: 'การยืนยันกับ broker', definition: 'สัญญาณจาก consumer ว่า broker ไม่ต้องส่งข้อความนี้อีก ใน Kafka คือการ commit offset' },
+    atMostOnce: { name: 'ส่งไม่เกินหนึ่งครั้ง', definition: 'ack ก่อนแล้วค่อยประมวลผล ถ้า crash ระหว่างนั้น ข้อความจะหาย' },
+    atLeastOnce: { name: 'ส่งอย่างน้อยหนึ่งครั้ง', definition: 'ประมวลผลก่อนแล้วค่อย ack ถ้า crash ระหว่างนั้น ข้อความจะถูกประมวลผลซ้ำ' },
+    idempotent: { name: 'รับซ้ำได้โดยผลไม่ซ้ำ', definition: 'consumer ที่ให้ผลเหมือนเดิม ไม่ว่าจะได้รับข้อความเดียวกันกี่ครั้ง' },
+    idempotencyKey: { name: 'รหัสกันทำซ้ำ', definition: 'ID ที่คงเดิมทุกครั้งที่ retry งานเดียวกัน ปลายทางจึงรู้ว่าเป็นคำขอซ้ำและไม่ทำอีก' },
+    log: {
+      name: 'บันทึกที่อ่านย้อนได้',
+      definition: 'log ยังเก็บข้อความไว้หลังอ่าน แต่ละ consumer group จำตำแหน่ง (offset) ของตัวเอง และย้อนกลับไป replay ได้',
+    },
+    partition: { name: 'ส่วนย่อยของ log', definition: 'ส่วนของ log ที่รักษาลำดับข้อความ ในแต่ละ consumer group มี consumer อ่านได้ทีละตัว' },
+    poison: { name: 'ข้อความที่ล้มเหลวทุกครั้ง', definition: 'ข้อความที่ retry กี่ครั้งก็ไม่สำเร็จ เช่น ข้อมูลผิดรูปแบบ' },
+    blocking: { name: 'หัวคิวขวางทั้งแถว', definition: 'ข้อความเดียวที่ค้างอยู่หัวคิวทำให้ทุกข้อความถัดไปใน partition ต้องรอ' },
+    backoff: { name: 'รอนานขึ้นและสุ่มเวลา', definition: 'รอนานขึ้นหลังล้มเหลวแต่ละครั้งและสุ่มเวลารอ เพื่อไม่ให้ retry พร้อมกันจนเกิด retry storm' },
+    lag: { name: 'งานที่ยังตามไม่ทัน', definition: 'ระยะที่ consumer ตามหลัง producer วัดเป็นจำนวนข้อความหรือเวลา' },
+    hot: { name: 'partition ที่รับงานหนักเกิน', definition: 'partition ที่ได้ข้อความมากกว่าตัวอื่นมาก มักเกิดจากข้อความกระจุกที่ partition key เดียว' },
+    retention: { name: 'ระยะเวลาเก็บข้อความ', definition: 'เมื่อพ้นระยะนี้ broker จะลบข้อความ แม้ยังไม่มีใครอ่าน' },
+    leader: { name: 'การเลือกเครื่องหลัก', definition: 'การเลือก replica ตัวเดียวให้รันงาน แต่ leader ที่ค้างไปอาจกลับมาทำต่อหลังมีตัวใหม่แล้ว' },
+    lease: {
+      name: 'สิทธิ์ถืองานที่หมดอายุได้',
+      definition: 'การ claim งานแบบมีเวลาหมดอายุ worker อื่นจึงรับต่อได้หลัง crash เช่นเดียวกับ visibility timeout ของ SQS',
+    },
+    skew: { name: 'นาฬิกาไม่ตรงกัน', definition: 'ผลต่างของเวลาบนนาฬิกาสองเครื่องในขณะเดียวกัน' },
+    lww: { name: 'timestamp ใหม่กว่าชนะ', definition: 'การแก้ conflict โดยเก็บค่าที่ timestamp มากที่สุด ถ้ามี clock skew ค่าที่เขียนทีหลังอาจถูกทิ้ง' },
+    durable: { name: 'ทำงานต่อได้หลัง crash', definition: 'การบันทึกผลของทุกขั้น เพื่อให้ workflow ทำต่อจากประวัติได้หลัง crash' },
+    saga: { name: 'การชดเชยขั้นที่ทำไปแล้ว', definition: 'ขั้นตอนที่ย้อนผลของงานที่ทำไปแล้ว เมื่อขั้นถัดมาล้มเหลวถาวร' },
+  },
+};
