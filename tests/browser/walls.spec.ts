@@ -1,4 +1,4 @@
-// The three walls: the letter's way in seven presses, the table and the picture that move together, and a browser without WebGL.
+// The three walls: the guided example, the table and the picture that move together, and a browser without WebGL.
 import type { Page } from '@playwright/test';
 import { en as text } from '../../web/src/text/en.ts';
 import { faults } from './axe.ts';
@@ -48,7 +48,7 @@ async function next(page: Page, act: keyof typeof words.acts): Promise<void> {
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('seven presses: the letter passes wall 2, is held by wall 3 where it was foretold, slips through without that question, and is the learner’s', async ({ page, opened }) => {
+  test('the primary button leads through the TOCTOU race and then its fix', async ({ page, opened }) => {
     const screens = [{ width: 390, height: 844 }, { width: 1280, height: 800 }] as const;
     const canvas = page.locator('canvas');
     await page.setViewportSize(screens[0]);
@@ -59,18 +59,18 @@ test.describe('with motion', () => {
         for (const part of [told(page), canvas, page.getByRole('button', { name: words.next.rest, exact: true }), page.getByRole('group', { name: words.view })]) {
           await expect(part).toBeInViewport({ ratio: 0.99 });
         }
-        // A label that does not fit is hidden.
-        await expect(page.locator('.words text:not(.column)[visibility=hidden]')).toHaveCount(0);
-        for (const axis of [words.age, words.axes.condition, words.axes.state]) await expect(page.locator('.axis', { hasText: axis })).toBeVisible();
+        for (const label of [words.age, words.axes.condition, words.lanes.well, 'QUARANTINED', ...Object.values(words.walls)]) {
+          await expect(page.locator('.words text', { hasText: new RegExp(label) })).toBeVisible();
+        }
       }
+      // The wide picture has room for every label.
+      await expect(page.locator('.words text:not(.column)[visibility=hidden]')).toHaveCount(0);
     });
     // The letter flies, once.
     await next(page, 'rest');
     await expect(told(page)).toContainText(said('passed'));
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await next(page, 'passed');
     await test.step('a place of the next wall is foretold in the picture, and the table shows the same', async () => {
-      await expect(told(page)).toContainText(said('moved'));
       await press(page, words.views.wall);
       await press(page, words.table);
       const { width, height } = (await canvas.boundingBox()) as { width: number; height: number };
@@ -91,14 +91,17 @@ test.describe('with motion', () => {
       await expect(cell(page, 'id_changed', '12')).toHaveAccessibleName(new RegExp(words.said));
       await cell(page, 'effect_unknown', '5').click();
     });
-    await next(page, 'moved');
+    await next(page, 'passed');
     await expect(told(page)).toContainText(words.guessed.right);
-    await expect(page).toHaveURL(/#1\.lifecycle\.c~t3~s1-2~a~f~d~t2~u~k$/);
-    await next(page, 'held');
-    await next(page, 'off');
-    await expect(told(page)).toContainText(said('slipped'));
-    await expect(page).toHaveURL(/p3-1-12~f1$/);
+    await next(page, 'moved');
+    await expect(page).toHaveURL(/~u~k\..*p3-1-12~f1$/);
+    await expect(page.locator('.sign')).toHaveText(words.twice);
     await next(page, 'slipped');
+    await expect(page.locator('.state.now')).toHaveText('REDRIVEN');
+    await next(page, 'fixed');
+    await expect(page).toHaveURL(/#1\.lifecycle\.c~t3~s1-2~a~f~d~t2~u~k$/);
+    await expect(page.locator('.sign')).toContainText('HELD');
+    await next(page, 'held');
     await expect(told(page)).toContainText(words.free.open);
   });
 });
@@ -170,10 +173,10 @@ test('without WebGL there are the tables, a map of the way, and a sentence that 
   await expect(page.getByText(words.noPicture)).toBeVisible();
   await expect(table(page)).toBeVisible();
   await expect(page.getByRole('img', { name: words.map('').trim() })).toBeVisible();
-  for (const act of ['rest', 'passed', 'moved'] as const) await next(page, act);
+  for (const act of ['rest', 'passed', 'moved', 'slipped', 'fixed'] as const) await next(page, act);
   await expect(told(page)).toContainText(said('held'));
   await expect(cell(page, 'effect_unknown', '5')).toHaveAccessibleName(new RegExp(words.here));
-  for (const act of ['held', 'off', 'slipped'] as const) await next(page, act);
+  await next(page, 'held');
   await press(page, words.lives);
   expect(await faults(page)).toEqual([]);
   await test.step('a link of the main lab keeps its state, rules, scenario and decisions on the way back', async () => {

@@ -1,5 +1,5 @@
 // The levels of the three walls as a lab: a letter to lead, a gate to take out, or places to mark; the core judges, and gives codes.
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { Named } from '../../engine/level-files.ts';
@@ -89,21 +89,15 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
     const { name, level } = chosen;
     const words = wallsLevelsTexts[this.language];
     const load = () => Promise.resolve(this.#engine.lab());
-    const judged =
-      level.kind === 'lead'
-        ? nothing
-        : html`<section class="card task">
-            <p>${words.doing[level.kind]}</p>
-            <div class="buttons"><button class="try" @click=${() => this.#judge(name, { steps: '', said: this.#said })}>${words.check[level.kind]}</button></div>
-          </section>`;
-    return html`${judged}
-    ${keyed(
+    const check = { name: 'check', label: words.check[level.kind], isPrimary: true, run: () => this.#judge(name, { steps: '', said: this.#said }) };
+    return html`${keyed(
       this.machine,
       html`<dlq-lab-walls
         .text=${this.text}
         .language=${this.language}
         .load=${load}
         .task=${level.kind}
+        .check=${check}
         .start=${this.begins}
         .compact=${true}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#hear(chosen, detail.link)}

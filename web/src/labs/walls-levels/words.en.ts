@@ -8,11 +8,6 @@ export const words = {
   off: (most: number) => (most === 1 ? 'Only one gate is off.' : `At most ${most} gates are off.`),
   exact: 'Exactly the reachable cells are selected.',
   check: { lead: '', switch: 'Run the model checker', paint: 'Check my selection' } satisfies Record<WallsKind, string>,
-  doing: {
-    lead: '',
-    switch: 'Choose a check in the table, then use the switch above a column.',
-    paint: 'Select cells in the table. A heading selects its whole row or column.',
-  } satisfies Record<WallsKind, string>,
   notReplayed: 'These steps cannot be replayed. Reset the exercise.',
   notAllowed: 'This exercise does not allow that action. Reset the exercise.',
 };

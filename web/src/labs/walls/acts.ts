@@ -2,18 +2,29 @@
 import type { WallsEngine } from './walls-client.ts';
 import type { WallsScreen } from '../../engine/types/walls.ts';
 
-export type Act = 'rest' | 'passed' | 'moved' | 'held' | 'off' | 'slipped' | 'free';
+export type Act = 'rest' | 'passed' | 'moved' | 'slipped' | 'fixed' | 'held' | 'free';
 
 interface Step {
   next: Act;
-  /** What the core is asked for; in one act something is told before it is shown, so that it can be predicted. */
-  does?: (engine: WallsEngine) => WallsScreen;
+  does: (engine: WallsEngine) => WallsScreen;
 }
 
-export const acts: Record<Exclude<Act, 'slipped' | 'free'>, Step> = {
+export const acts: Record<Exclude<Act, 'held' | 'free'>, Step> = {
   rest: { next: 'passed', does: (engine) => engine.live(['send']) },
-  passed: { next: 'moved' },
-  moved: { next: 'held', does: (engine) => engine.live(['tick', 'tick', 'effect', 'send']) },
-  held: { next: 'off', does: (engine) => engine.switch('consume', 'known_effect') },
-  off: { next: 'slipped', does: (engine) => engine.live(['send']) },
+  passed: { next: 'moved', does: (engine) => engine.live(['tick', 'tick', 'effect']) },
+  moved: {
+    next: 'slipped',
+    does: (engine) => {
+      engine.switch('consume', 'known_effect');
+      return engine.live(['send']);
+    },
+  },
+  slipped: {
+    next: 'fixed',
+    does: (engine) => {
+      engine.back();
+      return engine.switch('consume', 'known_effect');
+    },
+  },
+  fixed: { next: 'held', does: (engine) => engine.live(['send']) },
 };

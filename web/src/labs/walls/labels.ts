@@ -1,7 +1,8 @@
-// The axes and labels of the 3D view. They follow the scene's directions but are never sheared or drawn too small to read.
-import { css, html, svg, type TemplateResult } from 'lit';
+// The axes and labels of the 3D view. They are horizontal, and a narrow picture shows only those that it has room for.
+import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import { lanes, type WallsScreen } from '../../engine/types/walls.ts';
 import { oldRow } from './numbers.ts';
+import type { View } from './scene.ts';
 import type { WallsText } from './texts.ts';
 
 export const labelStyles = css`
@@ -10,7 +11,7 @@ export const labelStyles = css`
     inset: 0;
     width: 100%;
     height: 100%;
-    font: 600 clamp(min(11.5px, 3.3cqi), min(1.7cqi, 3.4cqb), 16px) / 1 var(--font);
+    font: 600 clamp(min(13px, 3.7cqi), min(1.7cqi, 3.4cqb), 16px) / 1 var(--font);
     fill: var(--ink-soft);
     visibility: hidden;
     pointer-events: none;
@@ -25,8 +26,17 @@ export const labelStyles = css`
   .words :is(.condition, .age) {
     text-anchor: end;
   }
-  .words :is(.column, .across, .along) {
+  .words :is(.column, .across, .name) {
     text-anchor: middle;
+  }
+  .words .condition {
+    font-size: min(1em, 14px);
+  }
+  .words .message {
+    fill: #fff;
+    stroke: #1e2a47;
+    stroke-width: 2.5px;
+    stroke-linejoin: round;
   }
   .words .well {
     fill: var(--pass);
@@ -42,7 +52,7 @@ export const labelStyles = css`
 
 const STATES = ['READY', 'QUARANTINED', 'REDRIVEN', 'SUCCEEDED'];
 
-export function labels(screen: WallsScreen, words: WallsText): TemplateResult {
+export function labels(screen: WallsScreen, words: WallsText, hasMessage: boolean): TemplateResult {
   const current = screen.way.at(-1)?.lane;
   const tone = (lane: string) => (lane === 'well' ? 'well' : lane === current ? 'wrong' : '');
   return html`<svg class="words">
@@ -53,8 +63,9 @@ export function labels(screen: WallsScreen, words: WallsText): TemplateResult {
     <text class="age">0 –</text>
     <text class="age axis">${words.age} ↓</text>
     <text class="age">${words.ttl(screen.rows[oldRow(screen)]?.from ?? 0)} –</text>
-    <text class="across axis">← ${words.axes.condition} →</text>
+    <text class="across axis">↑ ${words.axes.condition}</text>
     <text class="along axis">${words.axes.state} →</text>
+    ${hasMessage ? svg`<path class="message" d="M-19 -6h38v26h-38zl19 15 19-15" />` : nothing}
   </svg>`;
 }
 
@@ -64,20 +75,14 @@ const SURFACES = { firstFloor: 0, lastFloor: 6, states: 12, names: 16, sign: 19 
 /** A wall's cells in the coordinates of its name: the measures of `crates/stage/src/plan.rs`, at 0.052 per unit. */
 const CELLS = { left: -5.8, top: 5.4, width: 230.8, height: 134.6 };
 
-const direction = (x: number, y: number): number => (Math.atan2(y, x) * 180) / Math.PI;
-
 /** A horizontal label at a point of a surface. */
 function level(surface: DOMMatrix | undefined, x: number, y: number): DOMMatrix | undefined {
   const point = surface?.transformPoint({ x, y });
   return point && new DOMMatrix().translate(point.x, point.y);
 }
 
-/** A label that runs along its surface. */
-const aligned = (surface: DOMMatrix | undefined, x: number, y: number): DOMMatrix | undefined =>
-  surface && level(surface, x, y)?.rotate(direction(surface.a, surface.b));
-
 /** Positions the labels within `picture`. One that the view has no room for is hidden, not cropped. */
-export function placeLabels(picture: HTMLElement, places: Float32Array, screen: WallsScreen): void {
+export function placeLabels(picture: HTMLElement, places: Float32Array, screen: WallsScreen, view: View): void {
   // Measure everything first, so that a frame needs one layout.
   const { clientWidth: width, clientHeight: height } = picture;
   const texts = [...picture.querySelectorAll('text')].map((text) => ({ text, box: text.getBBox() }));
@@ -103,24 +108,37 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
   const wall = screen.walls.map((_, index) => surface(SURFACES.names + index)).find(Boolean);
   const onWall = (across: number, down: number) => level(wall, CELLS.left + across * CELLS.width, CELLS.top + down * CELLS.height);
   const middle = floor(2);
-  const ages = [0.5, oldRow(screen) * 0.58, oldRow(screen) + 0.5].map((row) => row / screen.rows.length);
-  const longest = Math.max(...group('condition').map(({ box }) => box.width));
+  const ages = [0.5, oldRow(screen) * 0.66, oldRow(screen) + 0.5].map((row) => row / screen.rows.length);
+  const isNarrow = width < 600;
+  const isTop = view === 'above';
+  const currentLane = lanes.indexOf(screen.way.at(-1)?.lane ?? 'well');
+  const isCrowded = (level(floor(1), 0, 0)?.f ?? 0) - (level(floor(0), 0, 0)?.f ?? 0) < 13;
+  const isBrief = isNarrow || isCrowded;
+  const state = (index: number) => {
+    const point = level(surface(SURFACES.states + index), isTop ? 0 : 40, 14)?.translate(isTop ? -16 : 4, 10);
+    const overflow = Math.max(0, (point?.e ?? 0) + (group('state')[index]?.box.width ?? 0) + 1 - width);
+    return point?.translate(-overflow, Math.min(overflow, 24));
+  };
 
-  place('condition', (lane) => aligned(floor(lane), 0, -7));
+  place('condition', (lane) => (isBrief && lane !== currentLane ? undefined : level(floor(lane), -10, -7)));
   place('column', (lane) => (middle ? undefined : onWall((lane + 0.5) / lanes.length, 1.08)?.translate(0, 12)));
-  place('state', (index) => aligned(surface(SURFACES.states + index), 0, -7)?.translate([-22, -16, 7, -2][index] ?? 0, 0));
-  place('name', (index) => aligned(surface(SURFACES.names + index), 0, -20)?.translate(0, -9));
+  place('state', (index) => (isNarrow && STATES[index] !== screen.state ? undefined : state(index)));
+  place('name', (index) => {
+    const top = surface(SURFACES.names + index);
+    return view === 'wall' ? level(top, CELLS.left + CELLS.width / 2, -6) : level(top, 20, -20)?.translate(0, -14);
+  });
   place('age', (index) => onWall(0, ages[index] ?? 0)?.translate(-2, 0));
-  place('along', () => aligned(surface(SURFACES.states + 2), 0, 14)?.translate(0, 16));
+  place('along', () => (isNarrow ? undefined : state(2)?.translate(0, 24)));
   place('across', () => {
     if (!middle) return onWall(0.5, 1.08)?.translate(0, 32);
-    const turn = direction(middle.c, middle.d) - direction(middle.a, middle.b);
-    return aligned(middle, 0, 30)
-      ?.translate(-longest - 14, 0)
-      .rotate(turn);
+    return level(floor(isBrief ? currentLane : lanes.length - 1), -10, -7)?.translate(-42, 20);
   });
 
+  // The scene's own envelope is too small on a phone, so a larger one covers it.
   const { e: left = 0, f: top = 0 } = surface(SURFACES.sign) ?? {};
+  const message = picture.querySelector('.message');
+  message?.setAttribute('transform', `translate(${left} ${top})`);
+  message?.setAttribute('visibility', isNarrow && view === 'way' ? 'visible' : 'hidden');
   const x = Math.max(0, Math.min(width - signWidth, left - signWidth / 2));
   if (sign) sign.style.transform = `translate(${x}px, ${Math.max(0, top - signHeight)}px)`;
 }

@@ -34,11 +34,14 @@ const most = [40, 25] as const;
 /** A narrow overview runs diagonally, which leaves room for every label. */
 const NARROW_TURN = [-19, 15] as const;
 
+/** A wide one is raised, which spreads the condition labels. */
+const WIDE_TURN = [0, 7] as const;
+
 /** Pixels kept free for the axes: top, right, bottom, left. */
 const MARGINS: Record<View, Record<'narrow' | 'wide', number[]>> = {
-  way: { narrow: [12, 18, 36, 28], wide: [14, 24, 30, 70] },
-  behind: { narrow: [18, 8, 40, 56], wide: [20, 20, 50, 70] },
-  wall: { narrow: [20, 4, 30, 52], wide: [20, 70, 24, 70] },
+  way: { narrow: [34, 0, 4, 24], wide: [26, 60, 16, 70] },
+  behind: { narrow: [52, 8, 30, 56], wide: [32, 20, 50, 70] },
+  wall: { narrow: [30, 4, 30, 52], wide: [20, 70, 24, 70] },
   above: { narrow: [8, 18, 30, 56], wide: [20, 20, 34, 30] },
 };
 
@@ -179,11 +182,11 @@ export class Scene {
     const { clientWidth: width, clientHeight: height } = canvas;
     const { view, screen } = this.#shown;
     const isNarrow = width < 600;
-    const [around, up] = isNarrow && view === 'way' ? NARROW_TURN : [0, 0];
+    const [around, up] = view === 'way' ? (isNarrow ? NARROW_TURN : WIDE_TURN) : [0, 0];
     stage.resize(width, height, Math.min(2, devicePixelRatio || 1), Float32Array.from(MARGINS[view][isNarrow ? 'narrow' : 'wide']));
     stage.look(views.indexOf(view), around + this.#turn[0], up + this.#turn[1]);
     stage.setWay(wayNumbers(this.#way));
-    placeLabels(canvas.parentElement as HTMLElement, stage.draw(flown), screen);
+    placeLabels(canvas.parentElement as HTMLElement, stage.draw(flown), screen, view);
   }
 
   /** Three numbers from 0 to 1 for each colour of the theme. */

@@ -47,7 +47,7 @@ const own = css`
     border-radius: 8px;
     background: var(--card);
     font-weight: 700;
-    font-size: clamp(0.72rem, 1.7cqi, 0.95rem);
+    font-size: clamp(0.85rem, 1.7cqi, 0.95rem);
     white-space: nowrap;
     pointer-events: none;
   }
@@ -89,6 +89,19 @@ const own = css`
     /* Above the message, the sign would cover a wall. It stays in the corner. */
     .sign {
       transform: none !important;
+    }
+    /* The guided example needs only its own button. */
+    .guided .world {
+      display: none;
+    }
+    .guided .picture {
+      height: calc(18rem + 49px);
+    }
+    .exercise .picture {
+      height: 16.5rem;
+    }
+    .legend {
+      min-height: 2lh;
     }
     /* A phone has room for one of the two. */
     .tabled .picture {

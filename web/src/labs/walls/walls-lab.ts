@@ -10,10 +10,11 @@ import { BEGINNING, WallsEngine } from './walls-client.ts';
 import { tell } from '../../lab.ts';
 import type { Announcement } from '../../parts/answer.ts';
 import { historyLine } from '../../parts/timeline.ts';
-import type { Controls, LabAction } from '../../shell/control-bar.ts';
+import { type Controls, controlBar, type LabAction } from '../../shell/control-bar.ts';
 import { dock } from '../../shell/dock.ts';
 import { labHeading } from '../../shell/heading.ts';
 import { LabShell } from '../../shell/lab-shell.ts';
+import { takeaway } from '../../shell/takeaway.ts';
 import { stepsOf } from '../lifecycle/steps.ts';
 import { otherViews } from '../lifecycle/views.ts';
 import { type Act, acts } from './acts.ts';
@@ -36,6 +37,8 @@ export class WallsLabElement extends LabShell {
 
   /** In a level: what is done there. What would do it for the learner is then left out. */
   @property({ attribute: false }) task: 'lead' | 'switch' | 'paint' | '' = '';
+  /** Submits the answer of an exercise that is solved in the table. */
+  @property({ attribute: false }) check: LabAction | undefined;
   /** Where the core comes from, when a page around the lab has its own. */
   @property({ attribute: false }) load = () => WallsEngine.load();
 
@@ -158,7 +161,7 @@ export class WallsLabElement extends LabShell {
     this.shown = screen.next === null ? (screen.way.at(-1)?.passed ?? 0) : screen.walls.findIndex(({ at }) => at === screen.next);
     this.shown = Math.min(this.shown, screen.walls.length - 1);
     this.point = undefined;
-    if (next !== 'held') this.guess = undefined;
+    if (next !== 'moved') this.guess = undefined;
     if (this.lives !== undefined) this.#findLives();
     const link = this.#labLink.follow(screen);
     this.#link = link ?? '';
@@ -203,7 +206,7 @@ export class WallsLabElement extends LabShell {
     const at = this.screen.walls[wall]?.at;
     if (this.#isOf('paint')) this.#paint([row * lanes.length + cell[2]]);
     else if (this.task) return;
-    else if (this.act === 'moved') this.guess = at === this.screen.next ? cell : this.guess;
+    else if (this.act === 'passed') this.guess = at === this.screen.next ? cell : this.guess;
     else if (at) await this.#show((engine) => engine.goTo(at, laneOf(cell), row), 'free');
   }
 
@@ -224,12 +227,11 @@ export class WallsLabElement extends LabShell {
     await this.#arrival();
     const { act } = this;
     if (act === 'free') return this.#apply('send');
-    if (act === 'slipped') return this.#reset('free');
+    if (act === 'held') return this.#reset('free');
     this.lives = undefined;
     this.many = undefined;
     const { next, does } = acts[act];
-    if (does) void this.#show(does, next);
-    else this.act = next;
+    void this.#show(does, next);
   };
 
   #apply(deed: Deed): void {
@@ -251,22 +253,23 @@ export class WallsLabElement extends LabShell {
     const isTable = this.isTable || this.hasPicture === false;
     const canMove = !this.#isOf('switch', 'paint');
     const sentences = this.#told(screen);
-    const result: Announcement = { code: '', words: sentences.join(' '), tone: this.many || this.lives ? '' : TONES[screen.ending] };
-    return html`<div class="run ${this.task ? 'exercise' : ''}">
-        ${this.task ? nothing : labHeading(words.title, words.setup, otherViews('walls', this.#link, this.way, text))}
+    const result: Announcement = { code: '', words: sentences.join(' '), tone: this.many || this.lives ? '' : this.act === 'held' ? 'good' : TONES[screen.ending] };
+    return html`<div class="run ${this.task ? 'exercise' : ''} ${this.act === 'free' ? '' : 'guided'}">
+        ${this.task || this.compact ? nothing : labHeading(words.title, words.setup, otherViews('walls', this.#link, this.way, text))}
         <div class="board ${isTable ? 'beside' : ''}">
           <section class="card scene ${isTable ? 'tabled' : ''}">
             ${this.#views(isTable)}
             ${this.hasPicture === false ? html`<p class="note">${words.noPicture}</p>` : this.#picture(screen)}
             <div class=${this.hasPicture === false ? '' : 'printed'}>${wallMap(screen, sentences[0] ?? '', words)}</div>
-            <div class="toolbar">${canMove ? this.#world(screen) : nothing}<p class="note legend">${words.legend}</p></div>
+            <div class="toolbar">${canMove ? this.#world(screen) : nothing}<p class="note legend">${this.act === 'passed' ? words.predict : words.legend}</p></div>
           </section>
           ${isTable ? this.#front(screen) : nothing}
         </div>
-        ${canMove ? dock(result, this.#count, this.#controls(screen), text) : nothing}
+        ${canMove ? dock(result, this.#count, this.#controls(screen), text) : html`<div class="dock">${controlBar({ actions: this.check ? [this.check] : [] }, text)}</div>`}
       </div>
-      ${screen.altered && !this.task ? html`<p class="note">${text.lab.altered}</p>` : nothing}
-      ${this.task ? nothing : html`<div class="buttons">${this.#modes()}</div>`}
+      ${screen.altered && !this.task && this.act === 'free' ? html`<p class="note">${text.lab.altered}</p>` : nothing}
+      ${this.compact ? nothing : takeaway(words.takeaway, text)}
+      ${this.compact ? nothing : html`<div class="buttons">${this.#modes()}</div>`}
       ${this.compact ? nothing : this.#more(screen)}`;
   }
 
@@ -299,7 +302,7 @@ export class WallsLabElement extends LabShell {
     const free = ending === 'held' || ending === 'caught' ? words.free[ending](reason) : words.free[ending];
     const advice = screen.next === 'redrive' ? words.approves : words.freeMeans[ending];
     const told = this.act === 'free' ? [free, advice] : words.acts[this.act];
-    if (!this.guess || this.act !== 'held') return told;
+    if (!this.guess || this.act !== 'moved') return told;
     const isRight = this.#letter(screen)?.cell.every((part, at) => part === this.guess?.[at]);
     return [`${isRight ? words.guessed.right : words.guessed.wrong} ${told[0]}`, told[1] ?? ''];
   }
@@ -350,10 +353,11 @@ export class WallsLabElement extends LabShell {
     const last = screen.way.at(-1);
     const slipped = screen.ending === 'slipped' && last?.lane === 'effect_unknown';
     const { many } = this;
-    const sign = many ? words.manySign(many) : slipped ? words.twice : screen.hold ? `HELD · ${screen.hold.reason}` : words.left(screen.left);
+    const condition = last ? `${words.lanes[last.lane]} · ` : '';
+    const sign = many ? words.manySign(many) : slipped ? words.twice : screen.hold ? `HELD · ${screen.hold.reason}` : condition + words.left(screen.left);
     return html`<div class="picture" aria-hidden="true">
       <canvas></canvas>
-      ${labels(screen, words)}
+      ${labels(screen, words, !many)}
       <span class="sign ${screen.hold || slipped ? 'held' : ''}">${sign}</span>
     </div>`;
   }

@@ -7,9 +7,19 @@ import type { Act } from './acts.ts';
 const ages = ({ from, to }: RowView) => (to === null ? `${from}+` : to > from ? `${from}–${to}` : `${from}`);
 
 export const words = {
-  title: 'Time-of-check to time-of-use',
-  setup: 'Each wall is a check: a message can pass at redrive, go stale while it waits, and be refused at consume.',
-  legend: 'A message passes only through an opening. Green: the gates allow it. Red: open because a gate is off.',
+  title: 'Time-of-check to time-of-use (TOCTOU)',
+  setup: 'A message can pass its checks at redrive and become unsafe before a consumer processes it.',
+  legend: 'Each wall is a check. Green opening: the gates allow it. Red opening: a gate is skipped.',
+  predict: 'Optional: select where on wall 3 the message will arrive, two ticks older and with its effect unknown.',
+  takeaway: {
+    summary:
+      'A check is only valid when it runs. To narrow a TOCTOU race, check again in the consumer, just before the side effect. To close it, make the check and the write atomic, or use an idempotency key.',
+    systems: {
+      SQS: 'A redrive (StartMessageMoveTask) does not validate messages. The consumer must.',
+      RabbitMQ: 'Message TTL applies only until delivery. A prefetched message can go stale in the consumer.',
+      PostgreSQL: 'A conditional UPDATE … WHERE, or SELECT … FOR UPDATE in the same transaction.',
+    },
+  },
   axes: { condition: 'Condition', state: 'Lifecycle state' },
   ttl: (ticks: number) => `TTL ${ticks}`,
   walls: { receive: 'Receive', redrive: 'Redrive', consume: 'Consume' } satisfies Record<Checkpoint, string>,
@@ -42,20 +52,20 @@ export const words = {
   map: (told: string) => `The message’s path from above. ${told}`,
   /** What happened, and what it means. */
   acts: {
-    rest: ['This message is in the DLQ. The cause is fixed and the redrive is approved.', 'Redrive it through check 2.'],
-    passed: ['Time of check: every redrive gate passed.', 'The message now waits for a consumer, and conditions can still change.'],
-    moved: ['Two ticks later a charge times out, so its side effect is unknown.', 'Select where the message will hit check 3, or just consume it.'],
-    held: ['Time of use: the final Known effect gate refused the message.', 'The result from redrive was stale, so consume checks again.'],
-    off: ['The final Known effect gate is off, so check 3 has a second opening.', 'Consume the same message again.'],
-    slipped: ['The message was processed, and the customer may have paid twice.', 'This is a TOCTOU race: check again just before the side effect.'],
+    rest: ['This payment message is in the DLQ. The cause is fixed and the redrive is approved.', 'Redrive it through check 2.'],
+    passed: ['Time of check: every redrive gate passed.', 'The message now waits in the queue for a consumer.'],
+    moved: ['Meanwhile, another attempt at this charge timed out: the customer may have paid.', 'The result of check 2 is now stale.'],
+    slipped: ['Time of use: the consumer trusted the stale check and may have charged twice.', 'This is a TOCTOU race.'],
+    fixed: ['Rewound to just before consume.', 'The consumer now rechecks the side effect with a final gate, so the red opening is gone.'],
+    held: ['Fixed: the final gate held the message, so there is no second charge.', 'Recheck just before the side effect.'],
   } satisfies Record<Exclude<Act, 'free'>, [string, string]>,
   next: {
     rest: 'Redrive',
-    passed: 'Wait two ticks',
-    moved: 'Consume',
-    held: 'Turn that gate off',
-    off: 'Consume',
-    slipped: 'Try it yourself',
+    passed: 'Wait in the queue',
+    moved: 'Consume anyway',
+    slipped: 'Fix: add a recheck',
+    fixed: 'Consume',
+    held: 'Try it yourself',
   } satisfies Record<Exclude<Act, 'free'>, string>,
   /** The result outside the guided example. */
   free: {
