@@ -106,20 +106,20 @@ async function favour(page: Page, question: Question, hash = ''): Promise<void> 
   await by[question]();
 }
 
-const soFar = (page: Page) => page.getByRole('status', { name: words.guide.soFar });
+const soFar = (page: Page) => page.getByRole('status', { name: text.answer.title, exact: true });
 
 test('a real case comes first: whoever sends it again sees what came of it, and whoever holds it, what did not', async ({ page, opened }) => {
   await opened();
   const { guide, cases } = words;
   const { said, after, title, lesson } = cases['timed-out-charge'];
-  const told = page.getByRole('status', { name: words.realCase });
+  const told = page.getByRole('status', { name: text.answer.title, exact: true });
   await expect(page.getByText(said)).toBeInViewport({ ratio: 1 });
   await expect(page.getByText(after)).toHaveCount(0);
   await page.getByRole('button', { name: guide.redrive }).click();
   await expect(told).toHaveText(after);
   await page.getByText(guide.why, { exact: true }).click();
   await expect(page.getByText(lesson)).toBeVisible();
-  await page.getByRole('button', { name: guide.again }).click();
+  await page.getByRole('button', { name: text.actions.undo }).click();
   await page.getByRole('button', { name: guide.hold }).click();
   await expect(told).toContainText(guide.held);
   await page.getByRole('button', { name: words.caseNext }).click();
@@ -144,7 +144,7 @@ test('a real case comes first: whoever sends it again sees what came of it, and 
     await press(page, guide.answers.nobody);
     await expect(soFar(page)).toContainText(guide.moot(7));
     await expect(card(page)).toContainText(words.codes.why.not_approved);
-    await press(page, guide.undo);
+    await page.getByRole('button', { name: text.actions.undo }).click();
     await expect(soFar(page)).toContainText(guide.left(8));
     expect(await asked(page)).toBe('approval');
   });
@@ -638,4 +638,13 @@ test('a quoted ledger reports its matches, and an unreadable line is named in bo
   await expect(page.locator('.fields')).toHaveCount(0);
   await expect(page.getByText(words.ledgerMatches(1, 2))).toBeVisible();
   await expect(page.getByRole('alert')).toHaveText(words.badLine(3));
+});
+
+test('the sample message is first received just after it is sent', async ({ page, opened }) => {
+  await page.clock.setFixedTime('2030-01-01T12:00:00Z');
+  await opened();
+  await page.getByRole('button', { name: words.guide.sample }).click();
+  const exported = await page.getByRole('textbox', { name: words.paste, exact: true }).inputValue();
+  const sent = Date.parse('2030-01-01T10:00:00Z');
+  expect(JSON.parse(exported)).toMatchObject({ Messages: [{ Attributes: { SentTimestamp: `${sent}`, ApproximateFirstReceiveTimestamp: `${sent + 151}` } }] });
 });

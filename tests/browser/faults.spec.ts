@@ -1,9 +1,10 @@
 // When something is wrong: a core that traps, a core that does not load, and several labs on one page.
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { labs } from '../../web/src/labs.ts';
 import { type Language, texts } from '../../web/src/text/language.ts';
-import { expect, Lab, test } from './lab.ts';
-import { checkTexts, labWords } from './words.ts';
+import { expect, Lab, replace, test, whole } from './lab.ts';
+import { benchTexts, checkTexts, labWords } from './words.ts';
 
 /** Lets the page's own core trap where this is asked of it, while the page says `trap`; `once` traps one call. */
 const trap = (asked: string) => {
@@ -93,8 +94,8 @@ test('a core that does not load says what to ask for, in every kind of lab', asy
     document.documentElement.setAttribute('data-told', code);
   }));
   const { chrome } = new Lab(page, 'en').text;
-  // In the page, in a worker, and among levels.
-  for (const lab of ['lifecycle', 'check', 'levels'] as const) {
+  // In the page, in a worker, among exercises, and in a tool.
+  for (const lab of ['lifecycle', 'check', 'levels', 'settings'] as const) {
     await page.goto(labs[lab].page);
     const alert = page.locator(`dlq-lab[lab=${lab}]`).getByRole('alert');
     await expect(alert, lab).toContainText(chrome.failed);
@@ -103,6 +104,32 @@ test('a core that does not load says what to ask for, in every kind of lab', asy
     await expect(page.getByText(chrome.loading)).toHaveCount(0);
   }
 });
+
+const fixture = (path: string): string => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8');
+
+for (const [tool, input, place, result] of [
+  ['bench', fixture('intake/samples/sqs-1-standard.json'), '.triage', 'pay-7f31'],
+  ['settings', 'resource "aws_sqs_queue" "early" {\n  name = "early"\n}\n', '.verdict', 'early'],
+  ['crontab', '0 3 * * * /srv/early\n', '.lanes', '/srv/early'],
+] as const) {
+  test(`${tool}: input entered while the core loads is kept and analyzed`, async ({ page }) => {
+    let release = () => {};
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route('**/*.wasm', (route) => released.then(() => route.continue()));
+    await page.goto(labs[tool].page, { waitUntil: 'commit' });
+    const field = page.locator('.paste textarea');
+    await field.focus();
+    await replace(field, input);
+    await expect(page.getByText(texts.en.chrome.loading)).toBeVisible();
+    if (tool === 'bench') await page.getByRole('button', { name: benchTexts.en.read, exact: true }).click();
+    release();
+    await whole(page);
+    await expect(page.locator(place)).toContainText(result);
+    await expect(field).toHaveValue(input);
+    // Triage moves the focus to its first question.
+    if (tool !== 'bench') await expect(field).toBeFocused();
+  });
+}
 
 test('a check whose core traps is told with its rules, what was chosen stays, and a fresh one goes on', async ({ page }) => {
   const words = checkTexts.en;

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Report } from '../../web/src/engine/types/settings.ts';
+import { en } from '../../web/src/text/en.ts';
 import { sized } from './benchmark.ts';
 import { expect, test, whole } from './lab.ts';
-import { settingsTexts } from './words.ts';
 
 const ROUNDS = sized(9, 1);
 
@@ -42,7 +42,7 @@ test('the first finding of many settings', async ({ page }) => {
         const seen = performance.now() - start;
         const report = ((await step) as CustomEvent<{ answer: { Ok?: Report } }>).detail.answer.Ok;
         return { answered: time, seen, flagged: report?.hearings.filter(({ findings }) => findings.some(({ code }) => code === 'run_outlives_lease')).length };
-      }, { text, verdict: settingsTexts.en.verdict }),
+      }, { text, verdict: en.answer.title }),
     );
   }
   // The visibility timeout of every copy is too short for its function.

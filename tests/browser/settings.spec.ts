@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
+import { en } from '../../web/src/text/en.ts';
 import { expect, replace, testOf } from './lab.ts';
 import { settingsTexts } from './words.ts';
 
@@ -11,7 +12,7 @@ const test = testOf('settings', (page, language) => expect(verdict(page, setting
 
 const verdict = (page: Page, name = words.verdict) => page.getByRole('region', { name, exact: true });
 
-const says = (page: Page) => verdict(page).getByRole('status', { name: words.verdict, exact: true });
+const says = (page: Page) => verdict(page).getByRole('status', { name: en.answer.title, exact: true });
 
 const field = (page: Page) => page.getByRole('region', { name: words.title, exact: true }).getByRole('textbox');
 
@@ -41,6 +42,19 @@ test('the example is handled twice after a minute, and its changed line ends tha
     await expect(question.getByRole('heading')).toHaveText(words.questions['handler_answers'] ?? '');
     await question.getByRole('button', { name: words.yes, exact: true }).click();
     await expect(says(page)).toHaveText(words.codes.failures_ignored());
+  });
+  await test.step('Undo restores what Reset replaced, and the config enters the address only on Share', async () => {
+    await press(page, en.actions.reset);
+    await expect(field(page)).toHaveValue(example);
+    await press(page, en.actions.undo);
+    await expect(field(page)).toHaveValue(settings('13-answer-not-asked-for.tf'));
+    await expect(says(page)).toHaveText(words.codes.batch_repeats());
+    await expect(page).not.toHaveURL(/#./);
+    await press(page, en.actions.share);
+    await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(/settings\.html.*#./);
+    await press(page, en.actions.close);
+    await replace(field(page), example);
+    await expect(page).not.toHaveURL(/#./);
   });
   await test.step('what is no settings says what is wrong, and keeps the text', async () => {
     await replace(field(page), 'resource "aws_sqs_queue" "a" {\n  visibility_timeout_seconds = (30\n');

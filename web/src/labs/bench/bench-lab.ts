@@ -1,8 +1,10 @@
 // The bench: a real case first; then a dead letter of one's own, of which only that is asked what still decides.
-import { html, LitElement, nothing, type TemplateResult } from 'lit';
-import { customElement, property, state } from 'lit/decorators.js';
-import type { Text } from '../../text/en.ts';
-import type { Language } from '../../text/language.ts';
+import { html, nothing, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import type { Standing } from '../../engine/types/intake.ts';
+import { dock } from '../../shell/dock.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { ToolShell } from '../../shell/tool-shell.ts';
 import { tell } from '../../lab.ts';
 import { copy, type Copied } from '../../parts/clipboard.ts';
 import { download } from '../../parts/download.ts';
@@ -18,7 +20,7 @@ import { ledgerStatus } from './ledger-status.ts';
 import { letterText } from './letter-text.ts';
 import { hiding } from './mask.ts';
 import { pasteField } from './paste-field.ts';
-import { type Asked, questionCard, undoButton } from './question-card.ts';
+import { type Asked, questionCard } from './question-card.ts';
 import { resendPanel } from './resend-panel.ts';
 import { freshSample } from './samples.ts';
 import { BenchSession, fileOf } from './session.ts';
@@ -33,6 +35,8 @@ import { type BenchText, benchTexts, type CaseName } from './texts.ts';
 /** The case that a visit begins with. */
 const FIRST: CaseName = 'timed-out-charge';
 
+const tones = { open: '', hold: 'held', redrive: 'good' } as const;
+
 /** A group that lies open, and the part of it that is listed. */
 interface Part {
   of?: number | undefined;
@@ -43,12 +47,8 @@ interface Part {
 const encodingOf = ({ record }: BenchSession) => (record && 'body' in record.body ? record.body.body.encoding : null);
 
 @customElement('dlq-lab-bench')
-export class BenchLabElement extends LitElement {
+export class BenchLabElement extends ToolShell {
   static override styles = styles;
-
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
-  @property({ attribute: false }) compact = false;
 
   @state() private pasted = '';
   /** What the learner chose for the prepared case, and which gate they named. */
@@ -66,7 +66,6 @@ export class BenchLabElement extends LitElement {
   @state() private copied: Copied;
   @state() private formCopied: Copied;
   @state() private isMasked = true;
-  @state() private failed = false;
 
   /** Of which record, and in which encoding, the bytes are that are shown. */
   #shownOf = '';
@@ -82,10 +81,7 @@ export class BenchLabElement extends LitElement {
       this.copied = undefined;
       if (!this.#isHidden) tell.step(this, { answer: reason ?? 'redrive', link: '' });
     },
-    failed: (error) => {
-      this.failed = true;
-      tell.failed(this, error);
-    },
+    failed: (error) => this.fail(error),
     crashed: (error) => tell.crashed(this, { error, link: '' }),
   });
 
@@ -98,18 +94,12 @@ export class BenchLabElement extends LitElement {
     return this.#session.open !== undefined && this.guess === undefined && this.choice === undefined;
   }
 
-  override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('.paste textarea')?.focus();
-  }
-
-  override connectedCallback(): void {
-    super.connectedCallback();
+  protected async connect(): Promise<void> {
     this.#session.start();
-    void this.#openCase(FIRST).then(() => this.#session.summary && tell.ready(this));
+    await this.#openCase(FIRST);
   }
 
-  override disconnectedCallback(): void {
-    super.disconnectedCallback();
+  protected disconnect(): void {
     this.#session.close();
   }
 
@@ -162,16 +152,15 @@ export class BenchLabElement extends LitElement {
     if (bytes) download(`${fileOf(this.#session.at)}.bin`, 'application/octet-stream', bytes);
   };
 
-  protected override render(): TemplateResult {
-    if (this.failed) return html``;
+  protected content(): TemplateResult {
     const { text } = this;
     const words = this.#words;
     const session = this.#session;
     const { open, summary } = session;
-    return html`<div class="lab">
+    return html`${labHeading(words.heading, words.setup)}
       ${open
         ? caseStage(
-            { name: open, record: session.record, choice: this.choice, holding: session.holding, hasOwn: session.hasOwn },
+            { name: open, record: session.record, choice: this.choice, holding: session.holding, hasOwn: session.hasOwn, isLoading: this.isLoading },
             {
               choose: (choice) => this.#choose(choice),
               next: () => void this.#openCase(following(open)).then(() => this.#toHeading()),
@@ -207,8 +196,7 @@ export class BenchLabElement extends LitElement {
       >
         <summary class="button all">${words.guide.all}</summary>
         ${this.isWhole ? this.#fields() : nothing}
-      </details>
-    </div>`;
+      </details>`;
   }
 
   #sample(sample: string): void {
@@ -241,7 +229,6 @@ export class BenchLabElement extends LitElement {
         this.requestUpdate();
       },
       takeOver: () => void this.#answer(session.takeOver()),
-      undo: () => void this.#answer(session.undo()),
     };
     const asked: Omit<Asked, 'question' | 'gate' | 'why' | 'letters' | 'schemas'> = {
       all,
@@ -250,14 +237,15 @@ export class BenchLabElement extends LitElement {
       stating,
       before: session.lastStating,
       hasAside: aside !== undefined && !this.isWhole,
-      canUndo,
     };
+    const undo = { run: () => void this.#answer(session.undo()), isEnabled: canUndo };
+    const result = (standing: Standing, heading: string, detail: string) => dock({ code: '', words: `${heading} · ${detail}`, tone: tones[standing] }, 0, { undo }, this.text);
     const count = (letters: number) => letters.toLocaleString('en');
     if (isMany) {
       const waiting = batch.groups.find(({ standing }) => standing === 'open');
       const heading = batch.may_go > 0 ? guide.mayGo(count(batch.may_go)) : guide.standing[batch.standing];
-      return html`<div class="own">
-        ${gateLine(batch.standing, heading, batch.left > 0 ? guide.left(batch.left) : batch.may_go > 0 ? guide.passed : guide.moot(0), batch.lights, words)}
+      return html`<div class="triage">
+        ${gateLine(batch.standing, heading, batch.lights, words)}
         <div class="desk">
           ${groupsPanel(
             { batch, open: this.cluster.of, page: this.cluster.page ?? 0 },
@@ -280,16 +268,16 @@ export class BenchLabElement extends LitElement {
             : html`<section class="ask done" aria-label=${guide.takeAway}>
                 <h2 tabindex="-1">${waiting ? guide.noneOpen : batch.may_go === all ? guide.everyOne : guide.stay(count(all - batch.may_go))}</h2>
                 <button class="on" @click=${this.#saveAll}>${guide.saveList}</button>
-                ${undoButton(canUndo, on.undo, words)}
               </section>`}
         </div>
+        ${result(batch.standing, heading, batch.left > 0 ? guide.left(batch.left) : batch.may_go > 0 ? guide.passed : guide.moot(0))}
       </div>`;
     }
     const { inquiry, excerpt } = letter;
     const { standing, next, left, moot, gate, why, lights } = inquiry;
     const below = { open: guide.left(left), hold: guide.moot(moot), redrive: guide.passed }[standing];
     const { schemas } = record;
-    return html`<div class="own">
+    return html`<div class="triage">
       ${all > 1
         ? html`<div class="buttons">
             <button
@@ -302,7 +290,7 @@ export class BenchLabElement extends LitElement {
             <span>${words.record(record.place.number, record.place.line)}</span>
           </div>`
         : nothing}
-      ${gateLine(standing, guide.standing[standing], below, lights, words)}
+      ${gateLine(standing, guide.standing[standing], lights, words)}
       <div class="desk">
         ${letterText(excerpt, gate, words, this.isMasked && isConversation(record.format) ? (text) => hiding(text, (kind) => words.hidden[kind]) : (text) => text)}
         ${next
@@ -311,14 +299,14 @@ export class BenchLabElement extends LitElement {
               {
                 inquiry,
                 hasBytes: !this.isWhole && 'body' in record.body && record.body.body.sha256 !== null,
-                canUndo,
                 sending: this.isWhole || !session.sending ? nothing : resendPanel(session.sending, words),
                 note: this.isWhole ? nothing : html`<details><summary class="button">${words.take}</summary>${this.#note()}</details>`,
               },
-              { save: () => void this.#save(record.envelope !== null), undo: on.undo },
+              { save: () => void this.#save(record.envelope !== null) },
               words,
             )}
       </div>
+      ${result(standing, guide.standing[standing], below)}
     </div>`;
   }
 

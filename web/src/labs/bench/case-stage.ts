@@ -2,6 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Record } from '../../engine/types/intake.ts';
 import type { Gate } from '../../engine/view.ts';
+import { dock } from '../../shell/dock.ts';
 import type { Text } from '../../text/en.ts';
 import { harm, shelf, unknown } from './drawings.ts';
 import { draggable } from './drag.ts';
@@ -16,6 +17,7 @@ interface Told {
   /** The gate that holds it; none until it is decided. */
   holding: Gate | null | undefined;
   hasOwn: boolean;
+  isLoading: boolean;
 }
 
 interface Callbacks {
@@ -30,14 +32,14 @@ export const caseStyles = css`
     gap: 0.6rem;
   }
   .case h2 {
-    font-size: clamp(1.2rem, 1rem + 1.2vw, 1.7rem);
+    font-size: 1.1rem;
     line-height: 1.5;
   }
   .scene {
     display: grid;
     grid-template-columns: minmax(0, 1fr) minmax(0, 1.1fr) minmax(0, 1fr);
     gap: 1rem;
-    min-height: clamp(13rem, 100svh - 24.5rem, 30rem);
+    min-height: clamp(13rem, 100svh - 30rem, 30rem);
   }
   .side {
     display: grid;
@@ -151,27 +153,6 @@ export const caseStyles = css`
   .envelope.sent::before {
     background: var(--line-strong);
   }
-  .came {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.5rem 1rem;
-    align-items: center;
-    min-height: 3.4rem;
-  }
-  .came > div:first-child {
-    flex: 1 1 18rem;
-  }
-  .came p {
-    margin: 0;
-  }
-  .came strong {
-    font-size: 1.1rem;
-  }
-  .came .on {
-    color: var(--on-strong);
-    background: var(--strong);
-    border-color: var(--strong);
-  }
   .story {
     padding: 0.75rem 1rem;
   }
@@ -208,7 +189,7 @@ export const caseStyles = css`
   }
 `;
 
-export function caseStage({ name, record, choice, holding, hasOwn }: Told, on: Callbacks, { gates: { names } }: Text, words: BenchText): TemplateResult {
+export function caseStage({ name, record, choice, holding, hasOwn, isLoading }: Told, on: Callbacks, text: Text, words: BenchText): TemplateResult {
   const { title, said, after, story, lesson } = words.cases[name];
   const { guide } = words;
   const isDone = choice !== undefined && !!holding;
@@ -221,6 +202,12 @@ export function caseStage({ name, record, choice, holding, hasOwn }: Told, on: C
     html`<button class="side ${tone}" data-side=${one} aria-pressed=${choice === one ? 'true' : 'false'} @click=${() => on.choose(one)}>
       <b>${heading}</b><span>${means}</span>${drawing}
     </button>`;
+  const result = redriven ? after : held ? `${guide.held} ${guide.without(after)}` : isLoading ? text.chrome.loading : guide.drag;
+  const actions = [
+    { name: 'next', label: words.caseNext, run: on.next, isEnabled: isDone, isPrimary: true },
+    ...(hasOwn ? [{ name: 'back', label: words.caseBack, run: on.back }] : []),
+  ];
+  const undo = { run: () => on.choose(undefined), isEnabled: isDone };
   return html`<section class="case" aria-label=${title}>
     <h2 tabindex="-1">${guide.dead}</h2>
     <div class="scene">
@@ -233,26 +220,12 @@ export function caseStage({ name, record, choice, holding, hasOwn }: Told, on: C
       </div>
       ${side('redrive', redriven ? 'bad' : '', guide.redrive, guide.redriveMeans, redriven ? harm(holding) : unknown())}
     </div>
-    <div class="came">
-      <div role="status" aria-label=${words.realCase}>
-        ${isDone
-          ? html`<p><strong>${redriven ? after : guide.held}</strong></p>
-              ${redriven ? nothing : html`<p class="note">${guide.without(after)}</p>`}`
-          : html`<p><strong>${guide.drag}</strong></p>`}
-      </div>
-      ${isDone
-        ? html`<div class="buttons">
-            <button @click=${() => on.choose(undefined)}>${guide.again}</button>
-            <button class="on" @click=${on.next}>${words.caseNext}</button>
-          </div>`
-        : nothing}
-      ${hasOwn ? html`<button @click=${on.back}>${words.caseBack}</button>` : nothing}
-    </div>
+    ${dock({ code: '', words: result, tone: redriven ? 'held' : held ? 'good' : '' }, 0, { actions, undo }, text)}
     ${isDone
       ? html`<details>
           <summary class="button">${guide.why}</summary>
           <div class="card story">
-            <p><strong>${guide.stops(names[holding])}</strong></p>
+            <p><strong>${guide.stops(text.gates.names[holding])}</strong></p>
             <p>${story}</p>
             <p>${lesson}</p>
           </div>

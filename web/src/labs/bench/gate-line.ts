@@ -115,10 +115,10 @@ export const lineStyles = css`
   }
 `;
 
-export function gateLine(standing: Standing, heading: string, below: string, lights: Light[], words: BenchText): TemplateResult {
+export function gateLine(standing: Standing, heading: string, lights: Light[], words: BenchText): TemplateResult {
   const { gates, lights: said } = words.guide;
   return html`<div class="so-far ${standing}">
-    <p role="status" aria-label=${words.guide.soFar}><strong>${heading}</strong> <span class="note">${below}</span></p>
+    <p><strong>${heading}</strong></p>
     <ol class="lights" aria-label=${words.passes}>
       ${REDRIVE.map((gate, at) => {
         const light = lights[at] ?? 'open';

@@ -95,13 +95,6 @@ export const cardStyles = css`
   .ask .step {
     font-size: 1.1rem;
   }
-  .undo {
-    justify-self: start;
-    border-color: transparent;
-    color: var(--ink-soft);
-    text-decoration: underline;
-    text-underline-offset: 0.2em;
-  }
 `;
 
 export interface Asked {
@@ -122,21 +115,15 @@ export interface Asked {
   before: Stating | undefined;
   /** Something that was stated of another export can be taken over. */
   hasAside: boolean;
-  /** Whether an answer can be taken back. */
-  canUndo: boolean;
 }
 
 export interface Answering {
   answer(change: Change): void;
   stating(stating: Stating): void;
   takeOver(): void;
-  undo(): void;
 }
 
 const valueOf = (event: Event) => (event.target as HTMLInputElement).value.trim();
-
-export const undoButton = (canUndo: boolean, undo: () => void, words: BenchText): TemplateResult | typeof nothing =>
-  canUndo ? html`<button class="undo" @click=${undo}>${words.guide.undo}</button>` : nothing;
 
 export function questionCard(asked: Asked, on: Answering, words: BenchText): TemplateResult {
   const { question, gate, why, stating, letters, all } = asked;
@@ -173,7 +160,6 @@ export function questionCard(asked: Asked, on: Answering, words: BenchText): Tem
         </details>`
       : nothing}
     <p class="hangs">${gate ? harm(gate) : nothing}<span>${hangs}</span></p>
-    ${undoButton(asked.canUndo, on.undo, words)}
   </section>`;
 }
 

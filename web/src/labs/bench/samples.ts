@@ -18,5 +18,9 @@ export const samples: Record<string, string> = Object.fromEntries(
   Object.entries(files).map(([path, text]) => [path.replace(/^.*\/|\.jsonl?$/g, ''), text]),
 );
 
-/** A letter to try, sent two hours ago, so that its age does not decide. */
-export const freshSample = (): string => (samples['sqs-1-standard'] ?? '').replace(/(?<="SentTimestamp": ")\d+/, String(Date.now() - 7_200_000));
+/** A sample message sent two hours ago, so that it passes the Age gate. All its timestamps move by the same amount. */
+export function freshSample(): string {
+  const sample = samples['sqs-1-standard'] ?? '';
+  const shift = Date.now() - 7_200_000 - Number(/(?<="SentTimestamp": ")\d+/.exec(sample)?.[0]);
+  return sample.replace(/(?<=Timestamp": ")\d+/g, (time) => String(Number(time) + shift));
+}

@@ -83,11 +83,7 @@ export class BenchSession {
   }
 
   start(): void {
-    try {
-      this.#bench = new Bench();
-    } catch (error) {
-      this.#listener.failed(error);
-    }
+    this.#bench = new Bench();
   }
 
   close(): void {

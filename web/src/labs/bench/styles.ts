@@ -1,12 +1,10 @@
 // How the bench looks: the styles of its parts, and what is its own.
 import { css } from 'lit';
-import { answerStyles } from '../../parts/answer.ts';
-import { base } from '../../parts/base.ts';
 import { cardStyles } from '../../parts/cards.ts';
-import { controlStyles } from '../../parts/controls.ts';
 import { factStyles } from '../../parts/facts.ts';
 import { questionStyles } from '../../parts/question.ts';
 import { rowStyles } from '../../parts/rows.ts';
+import { shellStyles } from '../../shell/styles.ts';
 import { caseStyles } from './case-stage.ts';
 import { casesStyles } from './cases.ts';
 import { lineStyles } from './gate-line.ts';
@@ -18,7 +16,7 @@ import { cardStyles as questionCardStyles } from './question-card.ts';
 import { drawingStyles } from './drawings.ts';
 
 const own = css`
-  .own,
+  .triage,
   .lab > details,
   .fields {
     display: grid;
@@ -92,7 +90,7 @@ const own = css`
     white-space: nowrap;
   }
   /* What has the focus does not lie under it. */
-  .lab :is(input, select, textarea, button, summary, pre) {
+  .fields :is(input, select, textarea, button, summary, pre) {
     scroll-margin-block: 6rem;
   }
   .situation h2:focus-visible {
@@ -153,4 +151,4 @@ const own = css`
   }
 `;
 
-export const styles = [base, controlStyles, cardStyles, answerStyles, factStyles, rowStyles, questionStyles, drawingStyles, caseStyles, casesStyles, lineStyles, groupStyles, textStyles, pasteStyles, brokenStyles, questionCardStyles, own];
+export const styles = [shellStyles, cardStyles, factStyles, rowStyles, questionStyles, drawingStyles, caseStyles, casesStyles, lineStyles, groupStyles, textStyles, pasteStyles, brokenStyles, questionCardStyles, own];

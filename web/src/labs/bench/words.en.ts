@@ -5,6 +5,8 @@ import enCases from './situations.en.json' with { type: 'json' };
 export const words = {
   codes: enCodes,
   cases: enCases,
+  heading: 'Dead-letter triage',
+  setup: 'Paste dead letters exported from SQS, RabbitMQ, Kafka or another system to see which can be redriven.',
   title: 'Your dead letter',
   lead: 'Paste what your queue’s tool shows of its dead letters, or drop the file. It is read in this page and goes nowhere. The eight gates then say HOLD or REDRIVE, and what each of them stands on.',
   paste: 'Now yours: paste it',
@@ -159,7 +161,6 @@ export const words = {
   days: (days: number, hours: number, minutes: number) => `${days} d ${hours} h ${minutes} min`,
   operationId: 'Operation id',
   guide: {
-    soFar: 'Decision so far',
     takeAway: 'To take away',
     letterGroups: 'Letters by what stops them',
     dead: 'This letter is dead. Send it again?',
@@ -170,7 +171,6 @@ export const words = {
     drag: 'Drag the letter, or press a side.',
     held: 'You held it. Nothing went wrong.',
     without: (after: string) => `With a redrive: ${after}`,
-    again: 'Choose again',
     why: 'Why?',
     stops: (gate: string) => `The gate that stops it: ${gate}`,
     sample: 'Try a sample',
@@ -226,7 +226,6 @@ export const words = {
     who: 'Who says so',
     source: 'From what: a ticket, a log',
     same: (who: string, source: string) => `Again: ${who}, ${source}`,
-    undo: 'Change my last answer',
     else: 'Another answer',
     use: 'Use it',
     answers: {

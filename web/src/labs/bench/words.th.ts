@@ -6,6 +6,8 @@ import type { BenchText } from './texts.ts';
 export const words: BenchText = {
   codes: thCodes,
   cases: thCases,
+  heading: 'คัดแยก dead letter',
+  setup: 'วาง dead letter ที่ export จาก SQS, RabbitMQ, Kafka หรือระบบอื่น เพื่อดูว่าข้อความใด redrive ได้',
   title: 'dead letter ของคุณ',
   lead: 'วางสิ่งที่เครื่องมือของคิวแสดงเกี่ยวกับ dead letter หรือลากไฟล์มาวาง หน้านี้อ่านเองและไม่ส่งไปไหน จากนั้นแปดประตูจะบอกว่า HOLD หรือ REDRIVE พร้อมบอกว่าแต่ละประตูตัดสินจากอะไร',
   paste: 'ทีนี้ลองของคุณเอง: วางตรงนี้',
@@ -159,7 +161,6 @@ export const words: BenchText = {
   days: (days, hours, minutes) => `${days} วัน ${hours} ชม. ${minutes} นาที`,
   operationId: 'operation ID',
   guide: {
-    soFar: 'คำตัดสินตอนนี้',
     takeAway: 'นำไปใช้ต่อ',
     letterGroups: 'ข้อความแยกตามสิ่งที่หยุดไว้',
     dead: 'นี่คือ dead letter จะส่งกลับไหม',
@@ -170,7 +171,6 @@ export const words: BenchText = {
     drag: 'ลากข้อความไปวาง หรือกดฝั่งที่เลือก',
     held: 'คุณหยุดไว้ จึงไม่มีอะไรเสียหาย',
     without: (after) => `ถ้าส่งกลับ: ${after}`,
-    again: 'เลือกใหม่',
     why: 'เพราะอะไร',
     stops: (gate) => `ประตูที่หยุดไว้: ${gate}`,
     sample: 'ลองตัวอย่าง',
@@ -225,7 +225,6 @@ export const words: BenchText = {
     who: 'ใครเป็นผู้ยืนยัน',
     source: 'รู้จากอะไร เช่น ticket หรือ log',
     same: (who, source) => `คนเดิม: ${who}, ${source}`,
-    undo: 'แก้คำตอบล่าสุด',
     else: 'คำตอบอื่น',
     use: 'ใช้ค่านี้',
     answers: {

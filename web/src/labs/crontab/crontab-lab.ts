@@ -1,6 +1,6 @@
 // The crontab lab: a pasted crontab's load by minute, and the jobs that meet in it, which a hand or a spread parts.
-import { html, LitElement, nothing, type TemplateResult } from 'lit';
-import { customElement, property, state } from 'lit/decorators.js';
+import { html, nothing, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { LatestAnswer } from '../../controllers/latest-answer.ts';
 import { Crontabs } from './crontab-client.ts';
@@ -13,8 +13,10 @@ import { tell } from '../../lab.ts';
 import { type Copied, copy } from '../../parts/clipboard.ts';
 import { download } from '../../parts/download.ts';
 import { type CrontabText, crontabTexts } from './texts.ts';
-import type { Text } from '../../text/en.ts';
-import type { Language } from '../../text/language.ts';
+import type { LabAction } from '../../shell/control-bar.ts';
+import { dock } from '../../shell/dock.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { ToolShell } from '../../shell/tool-shell.ts';
 import { example, exampleKnown } from './example.ts';
 import { Hand } from './hand.ts';
 import { ignoredBy, judgementPanel } from './judgement-panel.ts';
@@ -37,12 +39,8 @@ interface Chosen extends Omit<Looking, 'from' | 'firstDay'> {
 type Moves = Pick<Chosen, 'shifts' | 'isSpread'>;
 
 @customElement('dlq-lab-crontab')
-export class CrontabLabElement extends LitElement {
+export class CrontabLabElement extends ToolShell {
   static override styles = styles;
-
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
-  @property({ attribute: false }) compact = false;
 
   @state() private pasted = example;
   @state() private chosen: Chosen = {
@@ -63,7 +61,6 @@ export class CrontabLabElement extends LitElement {
   @state() private copied: Copied;
   /** How many jobs are listed. */
   @state() private listed = PART;
-  @state() private failed = false;
   /** The job that a hand moves, or has just moved. */
   @state() private held: HeldWeek | undefined;
   /** Why the job that was moved last went no farther. */
@@ -107,7 +104,7 @@ export class CrontabLabElement extends LitElement {
       this.#seen = asked;
       this.#show(looked);
     },
-    fail: (error) => this.#fail(error),
+    fail: (error) => this.fail(error),
     crash: (error) => this.#crash(error),
   });
 
@@ -115,33 +112,14 @@ export class CrontabLabElement extends LitElement {
     return crontabTexts[this.language];
   }
 
-  override focus(): void {
-    this.renderRoot.querySelector('textarea')?.focus();
+  protected async connect(): Promise<void> {
+    this.#crontabs = new Crontabs();
+    await this.#latest.renew();
   }
 
-  override connectedCallback(): void {
-    super.connectedCallback();
-    if (this.failed) return;
-    try {
-      this.#crontabs = new Crontabs();
-    } catch (error) {
-      return this.#fail(error);
-    }
-    void this.#latest.renew().then(async () => {
-      await this.updateComplete;
-      if (this.looked) tell.ready(this);
-    });
-  }
-
-  override disconnectedCallback(): void {
-    super.disconnectedCallback();
+  protected disconnect(): void {
     this.#crontabs?.close();
     this.#crontabs = undefined;
-  }
-
-  #fail(error: unknown): void {
-    this.failed = true;
-    tell.failed(this, error);
   }
 
   /** By how many minutes jobs stand elsewhere than in their lines. */
@@ -221,14 +199,14 @@ export class CrontabLabElement extends LitElement {
     area?.setSelectionRange(from, from + (lines[line - 1]?.length ?? 0));
   }
 
-  protected override render(): TemplateResult {
-    const { text, looked, refusal } = this;
+  protected content(): TemplateResult {
+    const { text, looked, refusal, isLoading } = this;
     const words = this.#words;
-    if (this.failed) return html``;
-    if (!this.#latest.isBegun) return html`<p role="status" aria-busy="true">${text.chrome.loading}</p>`;
     const say = sayingOf(words);
-    return html`<div class=${`lab ${looked ? 'shown' : ''} ${looked?.spread ? 'spread' : ''}`} aria-busy=${this.#latest.isAsking ? 'true' : 'false'}>
-      ${looked ? this.#picture(looked, words, say) : nothing}
+    const loading = isLoading ? html`<p class="card picture" role="status">${text.chrome.loading}</p>` : nothing;
+    return html`${labHeading(words.heading, words.setup)}
+    <div class=${`panels ${looked || isLoading ? 'shown' : ''} ${looked?.spread ? 'spread' : ''}`} aria-busy=${this.#latest.isAsking ? 'true' : 'false'}>
+      ${looked ? this.#picture(looked, words, say) : loading}
       ${textPanel(
         { text: this.pasted, hasUser: this.chosen.hasUser, refusal, judgement: looked ? this.#judgement(looked, words, say) : nothing },
         {
@@ -259,19 +237,18 @@ export class CrontabLabElement extends LitElement {
     const ignored = ignoredBy(looked.crontab, words);
     const { spread } = looked;
     const text = spread && textOf(spread);
-    const doing = {
-      set: (change: Partial<Chosen>) => this.#set(change),
-      spread: (isSpread: boolean) => this.#move({ isSpread, shifts: this.chosen.shifts }),
-      undo: this.past.length > 0 ? () => this.#undo() : undefined,
-      copy: typeof text === 'string' ? () => void copy(text).then((copied) => (this.copied = copied)) : undefined,
-      copied: this.copied,
-    };
+    const { isSpread, shifts } = this.chosen;
+    const actions: LabAction[] = [{ name: 'spread', label: isSpread ? words.unspread : words.spread, isPrimary: true, run: () => this.#move({ isSpread: !isSpread, shifts }) }];
+    if (typeof text === 'string') {
+      actions.push({ name: 'copy', label: this.copied === 'copied' ? words.copied : words.copyAll, run: () => void copy(text).then((copied) => (this.copied = copied)) });
+    }
+    const undo = { run: () => this.#undo(), isEnabled: this.past.length > 0 };
     return html`<section class="card picture" aria-label=${words.picture}>
       <h2>${words.picture}</h2>
       ${ignored ? html`<p class="problem" role="alert">${ignored}</p>` : nothing}
       ${lanesPicture(looked, this.held, this.#loads(looked, this.held), { take: this.#hand.take, key: this.#hand.key, drop: this.#hand.drop }, words, say)}
-      <p class="told" role="status">${this.#told(looked, words, say)}</p>
-      ${spreadControls(this.chosen, looked.badTerms ?? looked.badOrder, doing, words)}
+      ${dock({ code: '', words: this.#told(looked, words, say), tone: '' }, 0, { actions, undo }, this.text)}
+      ${spreadControls(this.chosen, looked.badTerms ?? looked.badOrder, { set: (change) => this.#set(change) }, words)}
       ${looked.names.some((name, at) => !looked.crontab.entries[at]?.is_at_reboot && !this.chosen.known.has(name)) ? html`<p class="note">${words.assumed}</p>` : nothing}
     </section>`;
   }

@@ -16,12 +16,6 @@ export const spreadStyles = css`
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 8.5rem), 1fr));
     align-items: end;
   }
-  .take {
-    background: var(--strong);
-    color: var(--on-strong);
-    border-color: var(--strong);
-    font-weight: 700;
-  }
   .result textarea {
     white-space: pre;
     overflow: auto;
@@ -43,16 +37,9 @@ type Terms = Pick<Looking, 'bound' | 'maxShift' | 'isSpread' | 'isFree'>;
 
 interface Actions {
   set(change: Partial<Terms>): void;
-  /** Shows the jobs spread, or as they were before that. */
-  spread(isSpread: boolean): void;
-  /** Takes the last move back; none where nothing was moved. */
-  undo: (() => void) | undefined;
-  /** Takes the crontab away; none where nothing was moved, or where it is no text. */
-  copy: (() => void) | undefined;
-  copied: Copied;
 }
 
-export function spreadControls({ isSpread, isFree, ...terms }: Terms, badTerms: CrontabRefusal | null, doing: Actions, words: CrontabText): TemplateResult {
+export function spreadControls({ isFree, ...terms }: Terms, badTerms: CrontabRefusal | null, doing: Actions, words: CrontabText): TemplateResult {
   const number = (name: 'bound' | 'maxShift') => html`<label class="field">
     <span>${words[name]}</span>
     <input
@@ -65,12 +52,7 @@ export function spreadControls({ isSpread, isFree, ...terms }: Terms, badTerms: 
       @input=${(event: Event) => doing.set({ [name]: (event.target as HTMLInputElement).value })}
     />
   </label>`;
-  const { undo, copy } = doing;
-  return html`<div class="buttons">
-      <button class="take" @click=${() => doing.spread(!isSpread)}>${isSpread ? words.unspread : words.spread}</button>
-      ${undo ? html`<button @click=${undo}>${words.undo}</button>` : nothing} ${copy ? html`<button @click=${copy}>${doing.copied === 'copied' ? words.copied : words.copyAll}</button>` : nothing}
-    </div>
-    <details class="limits">
+  return html`<details class="limits">
       <summary>${words.limits}</summary>
       <div class="terms">${number('bound')} ${number('maxShift')}</div>
       ${checkbox(words.isFree, isFree, (isFree) => doing.set({ isFree }))}

@@ -1,8 +1,7 @@
 // How the crontab looks: the styles of its parts, and where they stand.
 import { css } from 'lit';
-import { base } from '../../parts/base.ts';
 import { cardStyles } from '../../parts/cards.ts';
-import { controlStyles } from '../../parts/controls.ts';
+import { shellStyles } from '../../shell/styles.ts';
 import { judgementStyles } from './judgement-panel.ts';
 import { jobsStyles } from './jobs-panel.ts';
 import { pictureStyles } from './picture-panel.ts';
@@ -12,12 +11,20 @@ import { textStyles } from './text-panel.ts';
 import { weekStyles } from './week-panel.ts';
 
 const own = css`
+  .panels {
+    display: grid;
+    gap: 1rem;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .card .dock {
+    padding-inline: 0;
+    border: 0;
+    border-radius: 0;
+    box-shadow: none;
+  }
   .card ul {
     margin: 0;
     overflow-wrap: anywhere;
-  }
-  .told {
-    font-weight: 600;
   }
   /* What was pasted turns no letter of the page around. */
   .command {
@@ -62,11 +69,11 @@ const own = css`
     text-align: start;
   }
   @container (min-width: 960px) {
-    .lab.shown {
+    .panels.shown {
       grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
       grid-template-areas: 'picture paste' 'week jobs';
     }
-    .lab.spread {
+    .panels.spread {
       grid-template-areas: 'picture paste' 'picture result' 'week result' 'week jobs';
       grid-template-rows: auto auto auto 1fr;
     }
@@ -96,4 +103,4 @@ const own = css`
   }
 `;
 
-export const styles = [base, controlStyles, cardStyles, stripStyles, textStyles, judgementStyles, pictureStyles, spreadStyles, weekStyles, jobsStyles, own];
+export const styles = [shellStyles, cardStyles, stripStyles, textStyles, judgementStyles, pictureStyles, spreadStyles, weekStyles, jobsStyles, own];

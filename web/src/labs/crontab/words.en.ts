@@ -6,6 +6,8 @@ import { counted } from '../../text/counted.ts';
 export const words = {
   /** How dates are written. */
   locale: 'en-GB',
+  heading: 'Cron analyzer',
+  setup: 'Paste a crontab to see which jobs overlap, then spread them out.',
   title: 'Your crontab',
   lead: 'Paste yours, or drop the file.',
   private: 'It never leaves this page.',
@@ -129,7 +131,6 @@ export const words = {
     hour: 'Its starts would lie in different hours, which one line cannot say.',
     day: 'It stays within its day.',
   } satisfies Record<Obstacle, string>,
-  undo: 'Undo',
   copyAll: 'Copy the crontab',
   limits: 'Limits',
   bound: 'Load that no minute may exceed',

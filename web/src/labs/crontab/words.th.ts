@@ -4,6 +4,8 @@ import type { CrontabText } from './texts.ts';
 
 export const words: CrontabText = {
   locale: 'th-TH-u-ca-gregory',
+  heading: 'วิเคราะห์ cron',
+  setup: 'วาง crontab เพื่อดูว่างานใดรันชนกัน แล้วกระจายเวลารัน',
   title: 'crontab ของคุณ',
   lead: 'วาง crontab ของคุณ หรือลากไฟล์มาวางที่นี่',
   private: 'ข้อมูลอยู่ในหน้านี้เท่านั้น',
@@ -128,7 +130,6 @@ export const words: CrontabText = {
     hour: 'เวลาเริ่มแต่ละครั้งจะอยู่คนละชั่วโมง ซึ่งเขียนในบรรทัดเดียวไม่ได้',
     day: 'งานนี้ต้องอยู่ในวันเดิม',
   },
-  undo: 'เลิกทำ',
   copyAll: 'คัดลอก crontab',
   limits: 'ขอบเขต',
   bound: 'เพดานโหลดในแต่ละนาที',

@@ -1,6 +1,7 @@
 // The verdict: every way to go wrong, and of the chosen one its run, its number and its changed line.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Finding, Format as Kind, Hearing, Mend, Turn } from '../../engine/types/settings.ts';
+import type { Announcement } from '../../parts/answer.ts';
 import type { Format } from './format.ts';
 import { runPicture } from './run-picture.ts';
 import { sourceOf } from './sources.ts';
@@ -28,17 +29,6 @@ export const findingStyles = css`
   }
   .way:is(.refused, .blocked, .wrongly_dead)::before {
     background: var(--aside);
-  }
-  .says {
-    font-size: 1.15rem;
-    font-weight: 650;
-    min-height: 1.7em;
-  }
-  .next {
-    background: var(--strong) !important;
-    color: var(--on-strong) !important;
-    border-color: var(--strong) !important;
-    font-weight: 700;
   }
   .change {
     margin: 0;
@@ -102,34 +92,39 @@ export interface Chosen {
   isGone: boolean;
   /** How many steps of the run are shown; all at rest. */
   shown: number | undefined;
-  hasPlayed: boolean;
   copied: string;
 }
 
 interface Actions {
   choose(finding: Finding): void;
-  play(): void;
-  skip(): void;
   turn(turn: Turn, value: number): void;
   copy(mend: Mend): void;
-  apply(mend: Mend): void;
+}
+
+/** The change for the slider's value, or else the one that fixes the finding. */
+export const fixOf = ({ hearing, finding, tried }: Chosen): Mend | null => (tried === undefined ? finding.mend : (hearing.changes[0] ?? finding.mend));
+
+/** Describes the step that is playing, the effect of the slider's value, or the finding. */
+export function findingResult({ finding, tried, isGone, shown }: Chosen, words: SettingsText, say: Format): Announcement {
+  const { run, turn } = finding;
+  const event = shown === undefined ? undefined : run[shown - 1]?.event;
+  if (event) return { code: '', words: words.events[event], tone: '' };
+  const result = tried !== undefined && turn ? (isGone ? words.gone : words.stays)(say.tried(turn.name, tried)) : say.told(finding);
+  return { code: '', words: result, tone: isGone ? 'good' : 'held' };
 }
 
 export function findingPanel(kind: Kind, chosen: Chosen, doing: Actions, words: SettingsText, say: Format): TemplateResult {
-  const { hearing, finding, tried, isGone, shown, hasPlayed, copied } = chosen;
+  const { hearing, finding, tried, isGone, shown, copied } = chosen;
   const { run, turn, mend: own } = finding;
-  // The line of the number that is tried, else the one that ends it.
-  const mend = tried === undefined ? own : (hearing.changes[0] ?? own);
+  const mend = fixOf(chosen);
   const isPlaying = shown !== undefined;
   // What can be played comes first, as it is what is opened.
   const findings = [...hearing.findings].sort((one, other) => Number(other.run.length > 0) - Number(one.run.length > 0));
-  const event = isPlaying ? run[shown - 1]?.event : undefined;
   const isConnect = kind === 'kafka-connect';
   const note = isConnect ? words.connectNote : finding.code === 'push_drops' ? words.roleNote : '';
   // The fix for a source connector adds no DLQ, so the note states the trade-off instead.
   const hasPrice = !(isConnect && finding.code === 'no_letters');
   const price = tried === undefined && mend && hasPrice ? words.prices[finding.code]?.(mend.value === null ? '' : say.time(mend.value)) : '';
-  const play = html`<button class=${hasPlayed ? '' : 'next'} @click=${isPlaying ? doing.skip : doing.play}>${isPlaying ? words.skip : hasPlayed ? words.again : words.play}</button>`;
   return html`${hearing.findings.length > 1
       ? html`<div class="ways" role="group" aria-label=${words.ways(say.count(hearing.findings.length), false)}>
           ${findings.map(
@@ -139,19 +134,12 @@ export function findingPanel(kind: Kind, chosen: Chosen, doing: Actions, words: 
           )}
         </div>`
       : nothing}
-    <p class="says" role="status" aria-label=${words.verdict}>
-      ${event ? words.events[event] : tried !== undefined && turn ? (isGone ? words.gone : words.stays)(say.tried(turn.name, tried)) : say.told(finding)}
-    </p>
     ${run.length > 0 ? runPicture(run, { shown: isPlaying ? shown : run.length, isGone }, words, say.count) : nothing}
+    ${mend ? changed(mend, words) : html`<p class="note">${words.noMend}</p>`}
     <div class="buttons">
-      ${run.length > 0 ? play : nothing}
-      ${mend
-        ? html`<button class=${hasPlayed || run.length === 0 ? 'next' : ''} @click=${() => doing.copy(mend)}>${mend.line === null ? words.copyCommand : words.copyLine}</button>
-            ${mend.line === null ? nothing : html`<button @click=${() => doing.apply(mend)}>${words.apply}</button>`}`
-        : nothing}
+      ${mend ? html`<button @click=${() => doing.copy(mend)}>${mend.line === null ? words.copyCommand : words.copyLine}</button>` : nothing}
       <span role="status">${copied}</span>
     </div>
-    ${mend ? changed(mend, words) : html`<p class="note">${words.noMend}</p>`}
     ${note ? html`<p class="note">${note}</p>` : nothing}
     ${turn ? slider(turn, own, tried, doing, words, say) : nothing}
     <details>

@@ -11,7 +11,7 @@ export const pasteStyles = css`
     outline: 3px dashed var(--strong);
   }
   .paste textarea {
-    height: 7.5rem;
+    height: 6rem;
     white-space: pre;
     overflow: auto;
   }
@@ -42,7 +42,7 @@ export const pasteStyles = css`
   }
   @container (min-width: 900px) {
     .paste textarea {
-      height: max(14rem, calc(100dvh - 19rem));
+      height: max(14rem, calc(100dvh - 23rem));
     }
   }
 `;
@@ -50,7 +50,6 @@ export const pasteStyles = css`
 interface Actions {
   type(text: string): void;
   open(file: File): void;
-  reset(): void;
   toLine(line: number): void;
 }
 
@@ -105,7 +104,7 @@ export function pastePanel(
       </ul>
       <p class="note">${words.readLegend}</p>
       <p class="note">${words.formats}</p>
-      <div class="buttons">${fileField(words.file, doing.open)}<button @click=${doing.reset}>${words.example}</button></div>
+      <div class="buttons">${fileField(words.file, doing.open)}</div>
     </details>
   </section>`;
 }

@@ -1,20 +1,21 @@
 // The settings lab: pasted settings, every way in which they lose or double a message, and the line that ends it.
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { customElement, property, state } from 'lit/decorators.js';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
 import { LatestAnswer } from '../../controllers/latest-answer.ts';
 import { Playback } from '../../controllers/playback.ts';
 import { Settings } from './settings-client.ts';
 import type { Limits } from './settings-worker.ts';
 import type { Finding, Hearing, Mend, Refusal, Report, Turn } from '../../engine/types/settings.ts';
 import { tell } from '../../lab.ts';
-import type { LabName } from '../../labs.ts';
-import { address } from '../../parts/address.ts';
+import type { Announcement } from '../../parts/answer.ts';
 import { copy, toldCopied } from '../../parts/clipboard.ts';
 import { download } from '../../parts/download.ts';
-import type { Text } from '../../text/en.ts';
-import type { Language } from '../../text/language.ts';
+import type { Controls, LabAction } from '../../shell/control-bar.ts';
+import { dock } from '../../shell/dock.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { ToolShell } from '../../shell/tool-shell.ts';
 import { example } from './example.ts';
-import { findingPanel, keyOf, newLines } from './finding-panel.ts';
+import { type Chosen, findingPanel, findingResult, fixOf, keyOf, newLines } from './finding-panel.ts';
 import { type Format, formatOf } from './format.ts';
 import { manyOf } from './many.ts';
 import { marginsPanel } from './margins-panel.ts';
@@ -40,17 +41,12 @@ interface Tried {
 const command = 'cargo run -p settings --example findings main.tf';
 
 @customElement('dlq-lab-settings')
-export class SettingsLabElement extends LitElement {
+export class SettingsLabElement extends ToolShell {
   static override styles = styles;
 
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
-  /** A link to settings, which are shown in place of the example. */
-  @property({ attribute: false }) start = { link: '' };
-  @property({ attribute: false }) compact = false;
-  @property({ attribute: false }) way: ((lab: LabName) => string) | undefined;
-
   @state() private pasted = example;
+  /** The text before Reset or an applied fix, which Undo restores. */
+  @state() private replaced: string | undefined;
   @state() private answers: ReadonlyMap<string, string> = new Map();
   /** Questions that nobody here can answer. */
   @state() private passed: readonly string[] = [];
@@ -62,16 +58,18 @@ export class SettingsLabElement extends LitElement {
   @state() private chosen: string | undefined;
   @state() private tried: Tried | undefined;
   @state() private hasPlayed = false;
+  /** How many steps were shown when the run was paused. */
+  @state() private pausedAt: number | undefined;
   @state() private isWrong = false;
   @state() private copied = '';
-  @state() private failed = false;
 
   readonly #film = new Playback<{ pause: number; shown: number }>(this);
   #settings: Settings | undefined;
+  #isShared = false;
   #from: Blob | Uint8Array | string = new TextEncoder().encode(example);
   readonly #latest = new LatestAnswer(this, {
     ask: () => this.#judge(),
-    fail: (error) => this.#fail(error),
+    fail: (error) => this.fail(error),
     crash: (error) => this.#crash(error),
   });
 
@@ -79,37 +77,18 @@ export class SettingsLabElement extends LitElement {
     return settingsTexts[this.language];
   }
 
-  override focus(): void {
-    this.renderRoot.querySelector('textarea')?.focus();
-  }
-
-  override connectedCallback(): void {
-    super.connectedCallback();
-    if (this.failed) return;
-    try {
-      this.#settings = new Settings();
-    } catch (error) {
-      return this.#fail(error);
-    }
-    void this.#latest.renew().then(async () => {
-      await this.updateComplete;
-      if (this.#latest.isBegun && !this.failed) tell.ready(this);
-    });
+  protected async connect(): Promise<void> {
+    this.#settings = new Settings();
+    await this.#latest.renew();
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('start') && this.start.link) this.#take(this.start.link, this.pasted);
   }
 
-  override disconnectedCallback(): void {
-    super.disconnectedCallback();
+  protected disconnect(): void {
     this.#settings?.close();
     this.#settings = undefined;
-  }
-
-  #fail(error: unknown): void {
-    this.failed = true;
-    tell.failed(this, error);
   }
 
   async #judge(): Promise<void> {
@@ -117,6 +96,8 @@ export class SettingsLabElement extends LitElement {
     const answers = tried ? new Map(this.answers).set(tried.turn.id, String(tried.value)) : this.answers;
     const judged = await this.#settings?.judge({ from: this.#from, answers, limits: this.limits });
     if (!judged) return;
+    if (this.#isShared && typeof this.#from !== 'string') this.setLink('');
+    this.#isShared = false;
     // From now on it is a text like any other.
     if (judged.text !== undefined && typeof this.#from === 'string') {
       this.pasted = judged.text;
@@ -138,6 +119,7 @@ export class SettingsLabElement extends LitElement {
   #take(from: Blob | Uint8Array | string, text: string): void {
     this.#from = from;
     this.pasted = text;
+    this.replaced = undefined;
     this.answers = new Map();
     this.passed = [];
     this.at = 0;
@@ -149,6 +131,12 @@ export class SettingsLabElement extends LitElement {
     this.#take(new TextEncoder().encode(text), text);
   }
 
+  #replace(text: string): void {
+    const replaced = text === this.pasted ? this.replaced : this.pasted;
+    this.#type(text);
+    this.replaced = replaced;
+  }
+
   async #open(file: File): Promise<void> {
     this.#take(file, await file.slice(0, 1_000_000).text());
   }
@@ -156,7 +144,7 @@ export class SettingsLabElement extends LitElement {
   #choose(finding: Finding | undefined): void {
     this.chosen = finding && keyOf(finding);
     this.copied = '';
-    this.#film.skip();
+    this.#stop();
     const wasTried = this.tried !== undefined;
     this.tried = undefined;
     if (wasTried) void this.#latest.renew();
@@ -173,11 +161,25 @@ export class SettingsLabElement extends LitElement {
   #play(finding: Finding): void {
     this.hasPlayed = true;
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;
-    this.#film.play(finding.run.map((_, at) => ({ shown: at + 1, pause: PAUSE })));
+    this.#film.play(finding.run.map((_, at) => ({ shown: at + 1, pause: PAUSE })).slice(this.pausedAt));
+    this.pausedAt = undefined;
+  }
+
+  /** Stops the run at a step, or at its end. */
+  #stop(step?: number): void {
+    this.pausedAt = step;
+    this.#film.skip();
+  }
+
+  /** The user's config enters the address only on Share, and leaves it with the next change. */
+  #share(link: string): void {
+    this.#isShared = true;
+    this.setLink(link);
+    this.share();
   }
 
   #turn(finding: Finding, turn: Turn, value: number): void {
-    this.#film.skip();
+    this.#stop();
     this.copied = '';
     this.tried = value === turn.value ? undefined : { finding, turn, value };
     void this.#latest.renew();
@@ -193,7 +195,7 @@ export class SettingsLabElement extends LitElement {
     const lines = this.pasted.split('\n');
     const count = old.split('\n').length;
     lines.splice((line ?? 1) - 1, count, ...now.replaceAll('\r', '').split('\n'));
-    this.#type(lines.join('\n'));
+    this.#replace(lines.join('\n'));
   }
 
   /** Marks a line in the text. */
@@ -205,25 +207,24 @@ export class SettingsLabElement extends LitElement {
     area?.setSelectionRange(from, from + (lines[line - 1]?.length ?? 0));
   }
 
-  protected override render(): TemplateResult {
-    const { text, report, refusal } = this;
+  protected content(): TemplateResult {
+    const { report, refusal } = this;
     const words = this.#words;
-    if (this.failed) return html``;
-    if (!this.#latest.isBegun) return html`<p role="status" aria-busy="true">${text.chrome.loading}</p>`;
     const say = formatOf(this.language, words);
     const hearing = report?.hearings[this.at] ?? report?.hearings[0];
-    return html`<div class="lab" aria-busy=${this.#latest.isAsking ? 'true' : 'false'}>
+    return html`${labHeading(words.heading, words.setup)}
+    <div class="panels" aria-busy=${this.#latest.isAsking ? 'true' : 'false'}>
       ${pastePanel(
         { text: this.pasted, refusal, hearing },
         {
           type: (pasted) => this.#type(pasted),
           open: (file) => void this.#open(file),
-          reset: () => this.#type(example),
           toLine: (line) => this.#toLine(line),
         },
         words,
         say,
       )}
+      ${this.#verdict(report, hearing, words, say)}
       ${report && hearing ? this.#judged(report, hearing, words, say) : nothing}
     </div>`;
   }
@@ -241,8 +242,7 @@ export class SettingsLabElement extends LitElement {
       },
     };
     const hasAnswers = this.answers.size > 0 || this.passed.length > 0;
-    return html`<section class="card verdict" aria-label=${words.verdict}>${this.#verdict(report, hearing, words, say)}</section>
-      ${questionPanel(question, this.isWrong, hasAnswers, asking, words, say)}
+    return html`${questionPanel(question, this.isWrong, hasAnswers, asking, words, say)}
       ${this.compact
         ? nothing
         : html`${marginsPanel(hearing.margins, this.limits, (change) => this.#limit(change), words, say)} ${this.#taking(report, hearing, words, say)}`}`;
@@ -254,31 +254,59 @@ export class SettingsLabElement extends LitElement {
     void this.#latest.renew();
   }
 
-  #verdict(report: Report, hearing: Hearing, words: SettingsText, say: Format): TemplateResult {
+  /** The selected finding, or the worst one that can be played. */
+  #selected(hearing: Hearing): Chosen | undefined {
     const { tried } = this;
     const { findings } = hearing;
     const found = findings.find((one) => keyOf(one) === (tried ? keyOf(tried.finding) : this.chosen));
     const finding = tried?.finding ?? found ?? findings.find(({ run }) => run.length > 0) ?? findings[0];
-    const queues = report.hearings.length > 1 ? this.#queues(report, words, say) : html`<p class="note">${words.queues}: <strong>${hearing.queue}</strong></p>`;
-    const count = findings.length;
-    const title = html`<h2>${count === 0 ? words.none : words.ways(say.count(count), count === 1)}</h2>`;
-    if (!finding) return html`${queues} ${title}<p class="note">${words.noneMore}</p>`;
-    const chosen = {
+    if (!finding) return undefined;
+    return {
       hearing,
       finding: tried ? { ...finding, turn: tried.turn } : finding,
       tried: tried?.value,
       isGone: tried !== undefined && !found,
-      shown: this.#film.scene?.shown,
-      hasPlayed: this.hasPlayed,
+      shown: this.#film.scene?.shown ?? this.pausedAt,
       copied: this.copied,
     };
+  }
+
+  #controls(hearing: Hearing | undefined, chosen: Chosen | undefined, words: SettingsText): Controls {
+    const { isPlaying, scene } = this.#film;
+    const playable = chosen?.finding.run.length ? chosen.finding : undefined;
+    const fix = chosen && fixOf(chosen);
+    const link = hearing?.link;
+    const actions: LabAction[] = [];
+    if (fix && fix.line !== null) actions.push({ name: 'apply', label: words.apply, isPrimary: this.hasPlayed || !playable, run: () => this.#apply(fix) });
+    const { replaced } = this;
+    return {
+      actions,
+      play: playable && { isPlaying, isPrimary: !this.hasPlayed, run: () => (isPlaying ? this.#stop(scene?.shown) : this.#play(playable)) },
+      undo: { isEnabled: replaced !== undefined, run: () => this.#type(replaced ?? '') },
+      reset: { run: () => this.#replace(example) },
+      share: { isEnabled: !!link, run: () => link && this.#share(link) },
+    };
+  }
+
+  #verdict(report: Report | undefined, hearing: Hearing | undefined, words: SettingsText, say: Format): TemplateResult {
+    const chosen = hearing && this.#selected(hearing);
+    const otherwise = hearing ? words.noneMore : this.isLoading ? this.text.chrome.loading : words.kept;
+    const result: Announcement = chosen ? findingResult(chosen, words, say) : { code: '', words: otherwise, tone: '' };
+    return html`<section class="card verdict" aria-label=${words.verdict}>
+      ${report && hearing ? this.#findings(report, hearing, chosen, words, say) : nothing}
+      ${dock(result, 0, this.#controls(hearing, chosen, words), this.text)}
+    </section>`;
+  }
+
+  #findings(report: Report, hearing: Hearing, chosen: Chosen | undefined, words: SettingsText, say: Format): TemplateResult {
+    const queues = report.hearings.length > 1 ? this.#queues(report, words, say) : html`<p class="note">${words.queues}: <strong>${hearing.queue}</strong></p>`;
+    const count = hearing.findings.length;
+    const title = html`<h2>${count === 0 ? words.none : words.ways(say.count(count), count === 1)}</h2>`;
+    if (!chosen) return html`${queues} ${title}`;
     const doing = {
       choose: (one: Finding) => this.#choose(one),
-      play: () => this.#play(finding),
-      skip: () => this.#film.skip(),
-      turn: (turn: Turn, value: number) => this.#turn(finding, turn, value),
-      copy: (mend: Mend) => this.#copy(newLines(mend)),
-      apply: (mend: Mend) => this.#apply(mend),
+      turn: (turn: Turn, value: number) => this.#turn(chosen.finding, turn, value),
+      copy: (fix: Mend) => this.#copy(newLines(fix)),
     };
     return html`${queues} ${title} ${findingPanel(report.format, chosen, doing, words, say)}`;
   }
@@ -299,11 +327,9 @@ export class SettingsLabElement extends LitElement {
   #taking(report: Report, hearing: Hearing, words: SettingsText, say: Format): TemplateResult {
     const { way } = this;
     const many = manyOf(hearing);
-    const { link } = hearing;
     return html`<section class="card take" aria-label=${words.take}>
       <h2>${words.take}</h2>
       <div class="buttons">
-        ${link ? html`<button @click=${() => this.#copy(address(link))}>${words.copyLink}</button>` : nothing}
         <button @click=${() => this.#copy(table(report, words, say))}>${words.copyTable}</button>
         <button @click=${() => download('settings.sarif', 'application/json', sarif(report, words, say))}>${words.sarif}</button>
       </div>

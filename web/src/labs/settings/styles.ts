@@ -1,8 +1,7 @@
 // How the settings lab looks: the styles of its parts, and where they stand.
 import { css } from 'lit';
-import { base } from '../../parts/base.ts';
 import { cardStyles } from '../../parts/cards.ts';
-import { controlStyles } from '../../parts/controls.ts';
+import { shellStyles } from '../../shell/styles.ts';
 import { findingStyles } from './finding-panel.ts';
 import { marginsStyles } from './margins-panel.ts';
 import { pasteStyles } from './paste-panel.ts';
@@ -10,6 +9,17 @@ import { askStyles } from './question-panel.ts';
 import { pictureStyles } from './run-picture.ts';
 
 const own = css`
+  .panels {
+    display: grid;
+    gap: 1rem;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .card .dock {
+    padding-inline: 0;
+    border: 0;
+    border-radius: 0;
+    box-shadow: none;
+  }
   a {
     color: inherit;
   }
@@ -25,11 +35,11 @@ const own = css`
     min-height: 44px;
   }
   @container (min-width: 900px) {
-    .lab {
+    .panels {
       grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
       align-items: start;
     }
   }
 `;
 
-export const styles = [base, controlStyles, cardStyles, pictureStyles, findingStyles, pasteStyles, askStyles, marginsStyles, own];
+export const styles = [shellStyles, cardStyles, pictureStyles, findingStyles, pasteStyles, askStyles, marginsStyles, own];
