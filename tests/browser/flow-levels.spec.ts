@@ -52,7 +52,7 @@ async function set(page: Page, said: string): Promise<void> {
   };
   for (const part of said.split('~').filter(Boolean)) {
     const [, letter = '', value = ''] = /^([a-z]+)(\d+)$/.exec(part) ?? [];
-    const field = page.locator('.settings label').filter({ has: page.getByText(letters[letter] ?? '', { exact: true }) });
+    const field = page.locator('.settings label').filter({ has: page.locator(`[name=${letters[letter]}]`) });
     await expect(field).toBeVisible();
     const choice = field.locator('select');
     if ((await choice.count()) > 0) await down(page, choice, Number(value));
@@ -71,14 +71,14 @@ async function take(page: Page, language: Language, step: string, length: number
   const place = Math.round((at * 1000) / length);
   for (let pages = 0; pages < Math.floor(place / 100); pages++) await page.keyboard.press('PageUp');
   for (let rest = 0; rest < place % 100; rest++) await page.keyboard.press('ArrowRight');
-  const list = page.getByRole('combobox', { name: words.deed });
+  const list = page.locator('select.deed');
   const offered = await list.locator('option').evaluateAll((all) => all.map((it) => (it as HTMLOptionElement).value));
   // An option shows its words; its value is the deed's as the element knows it.
   const places = await list.locator('option').allTextContents();
-  await down(page, list, Math.max(places.indexOf(words.deeds[deed]), offered.indexOf(deed)));
+  if (offered.length > 1) await down(page, list, Math.max(places.indexOf(words.deeds[deed]), offered.indexOf(deed)));
   const fields = page.locator('.turns input[type=text]');
   for (const [at, number] of numbers.entries()) await write(page, fields.nth(at), String(number));
-  await press(page, page.locator('.turns .buttons button').first(), 'Enter');
+  await press(page, page.locator('.dock .primary'), 'Enter');
 }
 
 const lengths: Record<string, number> = { 'useful-age': 18_000_000, replay: 180_000, redrive: 1_200_000 };
@@ -103,6 +103,7 @@ test.describe('by keyboard in Thai', () => {
   test.use({ language: 'th' });
 
   test('each kind of level is solved', async ({ page, opened }) => {
+    expect(levels[0]?.level.kind).toBe('run');
     await opened(chosen[0]?.name);
     for (const { name, level } of chosen) {
       await turnTo(page, name);
@@ -122,11 +123,12 @@ test('a wrong way is told why, with what each run has shown, and a solved level 
   await expect(state(page)).toHaveText(levelsTexts.en.goalsMet(2, 3));
   await set(page, 'w16');
   await expect(state(page)).toContainText(stories.en['room-to-read']?.wrong['idle'] ?? '');
-  await expect(page.locator('.goals li').nth(1)).toContainText('In the runs: 12, 12, 12.');
-  await page.locator('.brief').getByRole('button', { name: levelsTexts.en.again }).click();
+  await expect(page.locator('.goals li').nth(1)).toContainText('Idle consumers: none (now 12)');
+  await page.getByRole('button', { name: levelsTexts.en.again }).click();
   await expect(state(page)).toHaveText(levelsTexts.en.goalsMet(2, 3));
-  await solve(page, 'en', 'room-to-read', levels[1]?.level as FlowLevel);
+  await solve(page, 'en', 'room-to-read', levels[2]?.level as FlowLevel);
   await expect(state(page)).toContainText(stories.en['room-to-read']?.done ?? '');
+  for (const part of [state(page), page.getByRole('button', { name: levelsTexts.en.next })]) await expect(part).toBeInViewport({ ratio: 1 });
   await opened('the-storm');
   await expect(page.getByText(levelsTexts.en.solvedOf(1, 9))).toBeVisible();
 });

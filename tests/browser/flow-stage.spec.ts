@@ -5,10 +5,13 @@ import { type Scene, scenes } from '../../web/src/engine/types/flow.ts';
 import { expect, moving, speak, testOf } from './lab.ts';
 import { flowTexts } from './words.ts';
 import { scaleOf } from '../../web/src/labs/flow/lanes.ts';
+import { lessons } from '../../web/src/labs/flow/lessons.en.ts';
+import { en } from '../../web/src/text/en.ts';
 
+const { actions } = en;
 const words = flowTexts.en;
 
-const test = testOf('flow', (page) => expect(page.locator('.result')).toBeVisible());
+const test = testOf('flow', (page) => expect(page.locator('.dock')).toBeVisible());
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
 
@@ -17,16 +20,16 @@ const time = (page: Page, at: string) => slider(page).fill(at);
 
 const slider = (page: Page) => page.getByRole('slider', { name: words.time });
 
-const result = (page: Page) => page.locator('.result [role=status]');
+const result = (page: Page) => page.locator('.dock [role=status]');
 
 const gallery = (page: Page) => page.getByRole('region', { name: words.gallery.title });
 
-const card = (page: Page, scene: Scene) => gallery(page).getByRole('button', { name: words.gallery.names[scene] });
+const card = (page: Page, scene: Scene) => gallery(page).getByRole('button', { name: lessons[scene].title });
 
 /** Chooses a scene by its picture, and waits until it plays above. */
 async function choose(page: Page, scene: Scene): Promise<void> {
   await card(page, scene).click();
-  await expect(page.getByRole('heading', { name: words.stage.questions[scene] })).toBeInViewport();
+  await expect(page.getByRole('heading', { name: lessons[scene].title })).toBeInViewport();
 }
 
 /** The waiting messages of a world. */
@@ -37,40 +40,40 @@ const waiting = (page: Page, world: string) =>
     .textContent()
     .then((told) => Number(told?.replace(/\D/g, '')));
 
-const [jammed = '', flowing = ''] = words.stage.worlds.poison;
+const [jammed = '', flowing = ''] = lessons.poison.worlds;
 
 test('both worlds, the result, its buttons and the chart are in the first view on a desk and on a phone', async ({ page, opened }) => {
   await opened();
   for (const [width, height, language] of [[1280, 800, 'en'], [390, 844, 'en'], [390, 844, 'th']] as const) {
     await page.setViewportSize({ width, height });
     await speak(page, language);
-    await expect(result(page)).toContainText(language === 'th' ? 'poison' : 'bad letter');
-    for (const part of ['.world.wrong', '.world.good', '.result', '.event-chart']) await expect(page.locator(part), `${part} ${width} ${language}`).toBeInViewport({ ratio: 0.98 });
+    await expect(result(page)).toContainText('poison message');
+    for (const part of ['.world.wrong', '.world.good', '.dock', '.event-chart']) await expect(page.locator(part), `${part} ${width} ${language}`).toBeInViewport({ ratio: 0.98 });
   }
 });
 
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('it plays by itself: one lane jams behind a bad letter, and beside it all flow on', async ({ page, opened }) => {
+  test('it plays by itself: one lane jams behind a poison message, and beside it all flow on', async ({ page, opened }) => {
     await opened();
     await expect(slider(page)).not.toHaveValue('0');
-    await press(page, words.pausePlay);
+    await press(page, actions.pause);
     // From here on four times as fast.
     await page.locator('details.more > summary').click();
     await page.getByRole('combobox', { name: words.speed }).selectOption('4');
-    await press(page, words.play);
-    await expect(result(page)).toContainText(/behind 3 bad letters/);
+    await press(page, actions.play);
+    await expect(result(page)).toContainText(/behind 3 poison messages/);
     await time(page, '1000');
     expect(await waiting(page, jammed)).toBeGreaterThan(300);
     expect(await waiting(page, flowing)).toBeLessThan(10);
     // It is mended in the run, which plays on until the lanes flow again.
-    await press(page, words.stage.mend);
-    await expect(result(page)).toHaveText(/^Six tries, then DLQ: \d waits?, not 3\d\d\.$/, { timeout: 30_000 });
+    await press(page, /^Fix:/);
+    await expect(result(page)).toHaveText(/Retry queue \+ DLQ: (no backlog|\d messages? waiting) \(3\d\d before the fix\)/, { timeout: 30_000 });
     await expect(page).toHaveURL(/#1\.flow\.s\d+-6\.\.\.poison~1/);
     await expect(page.locator('.world.wrong')).toHaveCount(0);
-    await press(page, words.stage.unmend);
-    await expect(result(page)).toContainText(/behind 3 bad letters/);
+    await press(page, actions.undo);
+    await expect(result(page)).toContainText(/behind 3 poison messages/);
   });
 });
 
@@ -79,27 +82,27 @@ test('a worker is killed and the service breaks where they are drawn, in the wor
   const chart = page.locator('.event-chart');
   await test.step('without motion the end is drawn at once, and a press goes on in steps', async () => {
     await expect(slider(page)).toHaveValue('1000');
-    await expect(result(page)).toContainText(/behind 3 bad letters/);
-    await press(page, words.stage.step);
+    await expect(result(page)).toContainText(/behind 3 poison messages/);
+    await press(page, actions.step);
     await expect(slider(page)).toHaveValue('0');
-    await press(page, words.stage.step);
+    await press(page, actions.step);
     await expect(slider(page)).toHaveValue('125');
   });
   await test.step('the messages of a dead worker wait until it is back', async () => {
     await time(page, '300');
-    await press(page, /^Worker 3:/);
-    await expect(page.getByRole('button', { name: words.stage.undo })).toBeVisible();
+    await press(page, 'Crash consumer C2');
+    await expect(page.getByRole('button', { name: actions.undo })).toBeEnabled();
     await expect(chart).toContainText(words.stage.down);
     await expect.poll(() => page.url()).toMatch(/#1\.flow\.k\d+-2\.\.\.poison~1/);
     await time(page, '370');
     await expect.poll(() => waiting(page, flowing)).toBeGreaterThan(3);
-    await press(page, words.stage.undo);
+    await press(page, actions.undo);
     await expect.poll(() => page.url()).toMatch(/#1\.flow\.k\d+-2\.0\.\.poison~1/);
     await expect(chart).not.toContainText(words.stage.down);
   });
   await choose(page, 'retention');
   await time(page, '1000');
-  await expect(result(page)).toHaveText('18,236 letters lost. Beside it: 0.');
+  await expect(result(page)).toHaveText('1-hour retention: 18,236 messages lost. 3-hour retention: 0 messages lost.');
   await choose(page, 'poison');
   await test.step('the service breaks and heals', async () => {
     await time(page, '200');
@@ -108,36 +111,44 @@ test('a worker is killed and the service breaks where they are drawn, in the wor
     await time(page, '600');
     await press(page, words.stage.service(true));
     await expect.poll(() => page.url()).toMatch(/#1\.flow\.b\d+~h\d+\.\.\.poison~1/);
-    await press(page, words.stage.undo);
+    await press(page, actions.undo);
     await expect.poll(() => page.url()).toMatch(/#1\.flow\.b\d+~h\d+\.1\.\.poison~1/);
   });
 });
 
-test('each scene has its picture from the core, is mended where it plays, and is taken away with its numbers', async ({ page, opened, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+test('each scene has its picture from the core, is mended where it plays, and is taken away with its numbers', async ({ page, opened }) => {
   await opened();
   await test.step('the link and the numbers are taken where the result stands', async () => {
-    await press(page, words.copyLink);
-    await expect(page.getByText(words.copied)).toBeVisible();
-    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/flow\.html.*#1\.flow\.\.\.\.poison~1/);
+    await press(page, actions.share);
+    await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/flow\.html.*#1\.flow\.\.\.\.poison~1/);
+    await page.keyboard.press('Escape');
+    await page.locator('details.more > summary').click();
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, words.stage.csv)]);
     expect(file.suggestedFilename()).toBe('dlq-lab-poison-waiting.csv');
     const lines = readFileSync(await file.path(), 'utf8').trim().split('\r\n');
-    expect(lines[0]).toBe(`at_ms,"${jammed}","${flowing}"`);
+    expect(lines[0]).toBe('at_ms,"Try again until it works","Six tries, then DLQ"');
     expect(lines).toHaveLength(402);
   });
   await expect(gallery(page).getByRole('button')).toHaveCount(scenes.length);
-  await expect(card(page, 'poison')).toContainText('5,827 wait · 0');
-  await expect(card(page, 'redrive')).toContainText('11,519 late · 0');
+  await expect(card(page, 'poison')).toContainText('Over the full run Backlog: 5,827 · 0');
+  await expect(card(page, 'redrive')).toContainText('Late: 11,519 · 0');
   await choose(page, 'hot-key');
   await test.step('what only another world mends is played in that one', async () => {
     await time(page, '1000');
     const names = page.locator('.world h3');
     const [wrong = '', good = ''] = await names.allTextContents();
-    await press(page, words.stage.mend);
+    await press(page, /^Fix:/);
     await expect(names).toHaveText([good, good]);
-    await press(page, words.stage.unmend);
+    await press(page, actions.undo);
     await expect(names).toHaveText([wrong, good]);
+  });
+  await test.step('an incident that passes is shown at its worst, and the primary button leads through the fix to the next scene', async () => {
+    await choose(page, 'lag-in-time');
+    await expect(result(page)).toContainText(/2 consumers: 3\d,\d{3} messages waiting/);
+    await page.locator('.dock .primary').click();
+    await expect(result(page)).toContainText(/3\d,\d{3} before the fix/);
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('heading', { name: lessons['lag-alert'].title })).toBeVisible();
   });
 });
 

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { type Scene, scenes } from '../../web/src/engine/types/flow.ts';
 import { about } from '../../web/src/labs/flow/figures.ts';
+import { lessons } from '../../web/src/labs/flow/lessons.en.ts';
 import type { Language } from '../../web/src/text/language.ts';
 import { en } from '../../web/src/text/en.ts';
 import { expect, firsts, testOf, turnTo, whole } from './lab.ts';
@@ -21,9 +22,9 @@ async function ran(page: Page): Promise<void> {
   await whole(page);
 }
 
-async function choose(page: Page, scene: Scene, language: Language = 'en'): Promise<void> {
-  await page.getByRole('combobox', { name: flowTexts[language].scene, exact: true }).selectOption(scene);
-  await expect(page.locator('dlq-lab-flow-gallery [aria-current=true]')).toContainText(flowTexts[language].gallery.names[scene]);
+async function choose(page: Page, scene: Scene): Promise<void> {
+  await page.getByRole('combobox', { name: words.scene, exact: true }).selectOption(scene);
+  await expect(page.locator('dlq-lab-flow-gallery [aria-current=true]')).toContainText(lessons[scene].title);
 }
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -77,9 +78,7 @@ test('a scene runs beside its twins with the figures that it has natively, and t
     expect(expected.length, scene).toBeGreaterThan(1);
     await expect.poll(() => page.evaluate(() => (window as unknown as { runs: unknown[] }).runs), scene).toEqual(expected);
     await ran(page);
-    const [title = '', claim = ''] = words.scenes[scene];
-    expect(title).not.toBe('');
-    await expect(page.getByText(claim, { exact: true })).toBeVisible();
+    await expect(page.locator('.takeaway')).toContainText(lessons[scene].summary);
     for (const figure of about[scene].figures) await expect(cells(page, figure)).toHaveCount(expected.length);
     // The closer lab is one press away.
     if (scene === 'guarantees') await expect(page.getByRole('link', { name: words.deeper.delivery })).toHaveAttribute('href', /^\.\/delivery\.html/);
@@ -92,7 +91,7 @@ test('a scene runs beside its twins with the figures that it has natively, and t
     await expect(here).toContainText(words.moment.rebalancing);
     await expect(here.getByRole('img')).toHaveCount(12);
     await expect(twin.getByRole('img')).toHaveCount(4);
-    await expect(twin.getByRole('img').first()).toHaveAccessibleName(/^Partition 0: [\d,]+ kept and read, [\d,]+ unread, read by worker 0$/);
+    await expect(twin.getByRole('img').first()).toHaveAccessibleName(/^Partition 0: [\d,]+ consumed and retained, [\d,]+ unread, assigned to consumer 0$/);
     await time(page, '900');
     await here.getByText(words.moment.moved).click();
     await expect(here.getByText(/^\d+: P\d+ → P\d+$/)).toHaveCount(24);
@@ -103,7 +102,7 @@ test('what differs is told in words, the chart in a sentence, a table and a CSV,
   await opened();
   await expect(told(page)).toContainText(words.names.greatest_lag);
   await expect(told(page)).toContainText(words.twins['in-place']);
-  const chart = page.getByRole('img', { name: new RegExp(`^${words.here}: at most`) });
+  const chart = page.getByRole('img', { name: new RegExp(`^${words.here}: peak of`) });
   await expect(chart).toHaveAccessibleName(new RegExp(words.twins['in-place']));
   await unfold(page, words.asTable);
   const table = page.getByRole('region', { name: words.asTable }).getByRole('table');
@@ -113,7 +112,7 @@ test('what differs is told in words, the chart in a sentence, a table and a CSV,
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, words.csv)]);
   expect(file.suggestedFilename()).toBe('dlq-lab-poison-lag.csv');
   const lines = readFileSync(await file.path(), 'utf8').trim().split('\r\n');
-  expect(lines[0]).toBe(`until_ms,"${words.here}","${words.twins['in-place']}"`);
+  expect(lines[0]).toBe('until_ms,"This world","Retried in place, without end"');
   expect(lines).toHaveLength(601);
   expect(lines.at(-1)).toMatch(/^600000,\d+,5\d{5}$/);
   await test.step('a dead letter keeps what was written down of it', async () => {
@@ -245,7 +244,7 @@ test('a number out of bounds stays where it was typed, a scenario is text that i
     await expect(page.locator('dlq-lab-chart')).toHaveCount(0);
     await press(page, words.run);
     await press(page, words.hold);
-    await expect(page.getByText(/^Held at \d+ %\.$/)).toBeVisible();
+    await expect(page.getByText(/^Paused at \d+%\.$/)).toBeVisible();
     const held = await page.getByRole('progressbar').getAttribute('value');
     await page.getByRole('combobox', { name: words.speed }).selectOption('2');
     expect(await page.getByRole('progressbar').getAttribute('value')).toBe(held);
@@ -256,8 +255,7 @@ test('a number out of bounds stays where it was typed, a scenario is text that i
   });
 });
 
-test('partitions are planned for years, and the checklist takes the runs that were tried, is copied as Markdown, and outlives a reload', async ({ page, opened, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+test('partitions are planned for years, and the page links to the production checklist', async ({ page, opened }) => {
   await opened('1.flow....retention');
   await test.step('a key that is too hot for any number of partitions is told', async () => {
     await unfold(page, words.plan.title);
@@ -269,21 +267,7 @@ test('partitions are planned for years, and the checklist takes the runs that we
     await plan.getByRole('textbox', { name: words.plan.fields[1] ?? '' }).fill('1001');
     await expect(plan.getByRole('alert')).toContainText(words.problems.setting_too_large);
   });
-  await unfold(page, words.stage.checklist);
-  await expect(page.getByRole('link', { name: words.tried(words.scenes.retention[0] ?? '') })).toBeVisible();
-  const answer = page.getByRole('listitem').filter({ hasText: words.rows.age }).getByRole('textbox', { name: words.answer });
-  await answer.fill('ledger is\nnever dropped');
-  await press(page, words.copyChecklist);
-  await expect(page.getByText(words.copied)).toBeVisible();
-  const copied = await page.evaluate(() => navigator.clipboard.readText());
-  expect(copied).toContain(`- [x] ${words.rows.age}\n  - ${words.answer}: ledger is`);
-  expect(copied).toMatch(/\(http.*flow\.html.*#1\.flow\.w7200000-4\.\.\.retention~1/);
-  expect(copied).toContain(`- [ ] ${words.rows.idempotent}`);
-  // What other labs are about is tried there.
-  expect(copied).toMatch(new RegExp(`- \\[ \\] ${words.rows.timestamps}\\n.*\\n  - \\[.*\\]\\(http.*clocks\\.html`));
-  await opened();
-  await unfold(page, words.stage.checklist);
-  await expect(answer).toHaveValue(/^ledger is/);
+  await expect(page.getByRole('link', { name: words.checklist })).toHaveAttribute('href', /learn\.html.*#end$/);
 });
 
 test.describe('in Thai', () => {
@@ -328,6 +312,6 @@ test.describe('in Thai', () => {
     await tabTo('button', said.csv, 'Shift+Tab');
     const [file] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
     expect(file.suggestedFilename()).toBe('dlq-lab-redrive-lag.csv');
-    expect(readFileSync(await file.path(), 'utf8')).toContain(said.twins.canary);
+    expect(readFileSync(await file.path(), 'utf8')).toContain(said.csvColumns.twins.canary);
   });
 });

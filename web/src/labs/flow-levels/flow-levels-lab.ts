@@ -49,7 +49,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   }
 
   protected begin({ name, level }: Named<FlowLevel>): void {
-    this.#limits = { settings: new Map(level.settings), deeds: new Map(level.deeds) };
+    this.#limits = { settings: new Map(level.settings), deeds: new Map(level.deeds), from: level.from };
     this.#tries += 1;
     const tries = this.#tries;
     this.grade = undefined;
@@ -86,6 +86,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
       grade,
       goals: goals.map((goal, at) => goalWords(goal, grade?.measured[at] ?? [], jobs, words, flowTexts[language], units)),
       refusal: grade?.outside === 'not_replayed' ? words.notReplayed : notAllowed,
+      hasOwnReset: !level.jobs,
       isUntried: grade?.used === 0,
       judging: this.isJudging ? words.judging : undefined,
     };
@@ -101,13 +102,13 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
       };
       return jobsTask(level.jobs, flowStories[language][name]?.jobs ?? {}, this.said, doing, words);
     }
-    return html`${this.#judged(level)} ${begins ? this.#lab(name, begins) : html`<p class="card" role="status" aria-busy="true">${this.text.chrome.loading}</p>`}`;
+    return html`${begins ? this.#lab(name, begins) : html`<p class="card" role="status" aria-busy="true">${this.text.chrome.loading}</p>`} ${this.#judged(level)}`;
   }
 
   /** How it is judged, and from when on something can be done. */
   #judged({ from = 0, seeds = [] }: FlowLevel): TemplateResult {
     const words = flowLevelsTexts[this.language];
-    return html`<p class="card note">${words.seeds(seeds.length)} ${from > 0 ? words.from(this.#units.time(from)) : nothing}</p>`;
+    return html`<p class="note">${words.seeds(seeds.length)} ${from > 0 ? words.from(this.#units.time(from)) : nothing}</p>`;
   }
 
   #lab(name: string, begins: { link: string }): TemplateResult {

@@ -27,7 +27,6 @@ export function jobsTask(
     </label>`;
   };
   return html`<section class="card jobs" aria-label=${words.jobs}>
-    <h2>${words.jobs}</h2>
     <div class="grid">
       ${jobs.map(
         (job, at) => html`<fieldset>
@@ -36,6 +35,6 @@ export function jobsTask(
         </fieldset>`,
       )}
     </div>
-    <div class="buttons"><button class="move" @click=${doing.judge}>${words.judge}</button></div>
+    <div class="buttons"><button class="move on" @click=${doing.judge}>${words.judge}</button></div>
   </section>`;
 }

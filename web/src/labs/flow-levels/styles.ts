@@ -9,10 +9,16 @@ const own = css`
     display: grid;
     gap: 0.5rem;
   }
+  .jobs .buttons {
+    position: sticky;
+    bottom: 0;
+    padding-block: 0.4rem;
+    background: var(--card);
+  }
   .grid {
     display: grid;
     gap: 0.6rem 1rem;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 20rem), 1fr));
   }
   fieldset {
     border: 1px solid var(--line-strong);
@@ -20,7 +26,9 @@ const own = css`
     margin: 0;
     padding: 0.25rem 0.75rem;
     min-width: 0;
-    display: grid;
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: 1rem;
   }
   legend {
     font-weight: 700;

@@ -9,9 +9,12 @@ const say = (figure: Figure, value: number, units: Units): string => (rows.find(
 
 /** A goal as a sentence, with what the runs have shown of it. */
 export function goalWords(goal: Goal, measured: (number | null)[], jobs: Record<string, string>, words: FlowLevelsText, flow: FlowText, units: Units): string {
-  if ('says' in goal) return words.says(jobs[goal.says[0]] ?? '');
+  if ('says' in goal) return jobs[goal.says[0]] ?? '';
   const [figure, bound] = 'at_most' in goal ? goal.at_most : goal.at_least;
   const sentence = ('at_most' in goal ? words.atMost : words.atLeast)(flow.names[figure], say(figure, bound, units));
-  const values = measured.map((value) => (value === null ? words.never : say(figure, value, units)));
-  return values.length > 0 ? `${sentence} ${words.measured(values.join(', '))}` : sentence;
+  if (measured.length === 0) return sentence;
+  // Every run must meet the goal, so the worst one is shown.
+  const values = measured.filter((value) => value !== null);
+  const worst = ('at_most' in goal ? Math.max : Math.min)(...values);
+  return `${sentence} ${values.length < measured.length ? words.never : words.measured(say(figure, worst, units))}`;
 }

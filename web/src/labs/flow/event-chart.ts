@@ -38,9 +38,6 @@ export const eventChartStyles = css`
   .event-chart .well {
     stroke: var(--pass);
   }
-  .event-chart .before {
-    stroke-dasharray: 2 5;
-  }
   .event-chart .most {
     fill: var(--held-ink);
     font-weight: 700;
@@ -79,8 +76,8 @@ export const eventChartStyles = css`
   /* The line of time lies over the chart: a press anywhere goes there. */
   .event-chart input {
     position: absolute;
-    inset: 0;
-    width: 100%;
+    inset: 0 0 0 30px;
+    width: calc(100% - 30px);
     height: 100%;
     margin: 0;
     opacity: 0;
@@ -107,6 +104,9 @@ export const eventChartStyles = css`
 /** Half of the handle: the plot begins and ends with its middle. */
 const KNOB = 22;
 
+/** Room for the labels of the y-axis. */
+const AXIS = 30;
+
 /** What may lie between two marks of the time, in milliseconds. */
 const steps = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200, 86_400, 172_800, 345_600].map((seconds) => seconds * 1000);
 
@@ -131,18 +131,20 @@ interface Area {
   width: number;
   top: number;
   base: number;
+  most: number;
 }
 
 function areaOf({ frames, before, span: [from, until], width, height }: Charted): Area {
   const length = Math.max(1, until - from);
-  const [top, base] = [2 * KNOB + 4, height - 24];
+  const [top, base] = [KNOB + 4, height - 24];
   const most = [...frames, before].reduce((most, one) => Math.max(most, one?.most ?? 0), 1);
   return {
-    x: (time) => KNOB + ((Math.max(from, Math.min(until, time)) - from) / length) * Math.max(1, width - 2 * KNOB),
+    x: (time) => AXIS + KNOB + ((Math.max(from, Math.min(until, time)) - from) / length) * Math.max(1, width - AXIS - 2 * KNOB),
     y: (value) => base - (value / most) * (base - top),
     width,
     top,
     base,
+    most,
   };
 }
 
@@ -151,7 +153,6 @@ export function eventChart(charted: Charted, go: (at: number) => void, words: Fl
   const [from, until] = span;
   const length = Math.max(1, until - from);
   const area = areaOf(charted);
-  const [number = '', unit = ''] = units.short(at).split(' ');
   // Only the handle moves while it plays.
   const still = guard([...frames, before, from, until, done, width, height, words], () => drawn(charted, area, words, units));
   return html`<div class="event-chart">
@@ -159,8 +160,8 @@ export function eventChart(charted: Charted, go: (at: number) => void, words: Fl
       ${still}
       <g .style=${`transform: translateX(${area.x(at).toFixed(1)}px)`}>
         <path class="now" d=${`M0 ${KNOB}V${area.base}`} />
-        <circle class="knob" cy=${KNOB} r=${KNOB} />
-        <text class="knob-time" y=${KNOB - 5}>${number}<tspan x="0" dy="1em">${unit}</tspan></text>
+        <rect class="knob" x="-29" width="58" height=${KNOB} rx=${KNOB / 2} />
+        <text class="knob-time" y=${KNOB / 2}>${units.short(at)}</text>
       </g>
     </svg>
     <input
@@ -178,7 +179,7 @@ export function eventChart(charted: Charted, go: (at: number) => void, words: Fl
 
 /** All of the chart but its handle. */
 function drawn({ frames, before, span: [from, until], done, height }: Charted, area: Area, words: FlowText, units: Units): SVGTemplateResult {
-  const { x, y, width, top, base } = area;
+  const { x, y, width, top, base, most } = area;
   const curve = (one: Frames) => `M${[...one.values].map((value, frame) => `${x(one.time(frame)).toFixed(1)} ${y(value).toFixed(1)}`).join('L')}`;
   const wrong = before ? [before] : frames.length > 1 ? frames.slice(0, -1) : frames;
   const well = before ? frames[0] : frames[frames.length > 1 ? frames.length - 1 : 1];
@@ -193,11 +194,13 @@ function drawn({ frames, before, span: [from, until], done, height }: Charted, a
   const down = worst.view.workers.flatMap((worker) => worst.stretches(worker, (stand) => stand === 'down'));
   return svg`
     ${shades(worst.stretches(worst.view.broken, Boolean), words.stage.outage, area)} ${shades(joined(down), words.stage.down, area)}
-    <path class="base" d=${`M${KNOB} ${base}H${width - KNOB}`} />
+    <path class="base" fill="none" d=${`M${x(from)} ${top}V${base}H${width - KNOB}`} />
+    ${[0, most].map((value) => svg`<text x=${x(from) - 8} y=${y(value) + 4} text-anchor="end">${worst.gauge === 'lag' ? units.short(value) : units.count(value)}</text>`)}
     ${ticks.map((time) => svg`<text x=${x(time)} y=${height - 6} text-anchor=${anchor(x(time))}>${time === 0 ? units.short(0) : units.time(time)}</text>`)}
     ${before ? nothing : svg`<path class="area" d=${`${curve(worst)}V${base}H${x(worst.from)}Z`} />`}
-    ${wrong.map((one, place) => svg`<path class=${['curve', before ? 'before' : '', place > 0 ? 'second' : ''].join(' ')} d=${curve(one)} />`)}
+    ${before ? nothing : wrong.map((one, place) => svg`<path class=${['curve', place > 0 ? 'second' : ''].join(' ')} d=${curve(one)} />`)}
     ${well ? svg`<path class="curve well" d=${curve(well)} />` : nothing}
+    ${before ? svg`<path class="curve" d=${curve(before)} />` : nothing}
     ${worst.view.poison.map(([, , came]) => came / 1000).filter(within).map((came) => svg`<rect class="bad-came" x=${x(came) - 6} y=${base - 6} width="12" height="12" rx="2" />`)}
     ${done.filter(({ at }) => within(at)).map(({ at }) => svg`<path class="hand-did" d=${`M${x(at)} ${top}V${base}`} />`)}
     ${peak(worst, before !== undefined, area, words, units)}`;
@@ -207,7 +210,7 @@ function drawn({ frames, before, span: [from, until], done, height }: Charted, a
 function peak(frames: Frames, isBefore: boolean, { x, y, width, base }: Area, words: FlowText, units: Units): SVGTemplateResult {
   const { most } = frames;
   const at = x(frames.time(frames.values.indexOf(most)));
-  const said = words.stage.gauge(frames.gauge, most, units);
+  const said = words.stage.peak(words.stage.bare(frames.gauge, most, units));
   const isLate = at > width / 2;
   return svg`<text class="most" x=${at + (isLate ? -8 : 8)} y=${Math.min(y(most) + 32, base - 8)} text-anchor=${isLate ? 'end' : 'start'}>${isBefore ? words.stage.before(said) : said}</text>`;
 }

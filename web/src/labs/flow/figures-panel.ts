@@ -55,4 +55,4 @@ export function figuresPanel(view: FlowView, runs: Run[], words: FlowText, units
   </section>`;
 }
 
-export const worldNames = ({ worlds }: FlowView, words: FlowText): string[] => worlds.map(({ name }) => (name === null ? words.here : words.twins[name]));
+export const worldNames = ({ worlds }: FlowView, words: Pick<FlowText, 'here' | 'twins'>): string[] => worlds.map(({ name }) => (name === null ? words.here : words.twins[name]));

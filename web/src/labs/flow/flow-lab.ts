@@ -1,5 +1,5 @@
 // The lab of flows: a scene is played beside its twins from one seed; all that can be set and read of it is folded below.
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { Flows, interventionText } from './flow-client.ts';
@@ -9,18 +9,16 @@ import type { Growth, SceneAction } from './flow-answers.ts';
 import { NotLoaded } from '../../engine/remote.ts';
 import type { Refused } from '../../engine/refused.ts';
 import { tell } from '../../lab.ts';
-import type { LabName } from '../../labs.ts';
-import { namesIn } from '../names.ts';
-import { type Copied, copy } from '../../parts/clipboard.ts';
-import { keepTexts, keptTexts } from '../../parts/kept-texts.ts';
+import { labHeading } from '../../shell/heading.ts';
+import { LabShell } from '../../shell/lab-shell.ts';
+import { takeaway } from '../../shell/takeaway.ts';
+import type { PageName } from '../../site/structure.ts';
 import { type FlowText, flowTexts } from './texts.ts';
-import type { Text } from '../../text/en.ts';
-import type { Language } from '../../text/language.ts';
 import { alertPanel, firstThresholds, thresholdText, type Thresholds, type Watched } from './alert-panel.ts';
 import { type Chart, chartsPanel, tellingMoment } from './charts-panel.ts';
 import { about } from './figures.ts';
 import { figuresPanel } from './figures-panel.ts';
-import './gallery.ts';
+import type { Lessons } from './lessons.ts';
 import { picturePanel } from './picture-panel.ts';
 import { growthOf, planPanel } from './plan-panel.ts';
 import { scenarioPanel } from './scenario-panel.ts';
@@ -28,7 +26,6 @@ import { runningControls, scenePanel } from './scene-panel.ts';
 import { type Draft, settingsPanel } from './settings-panel.ts';
 import { type FlowStageElement, mendedAt, type StageCallbacks } from './stage.ts';
 import { styles } from './styles.ts';
-import { type CheckRow, rowsOf, takePanel, type Tried } from './take-panel.ts';
 import { firstNumbers, interventionsPanel, type NextIntervention } from './interventions-panel.ts';
 import { type Units, unitsOf } from './units.ts';
 
@@ -44,31 +41,22 @@ const SLOW = 600_000;
 /** What the page opens with. */
 const FIRST: Scene = 'poison';
 
-/** Where the answers of the production checklist are kept. */
-const CHECKLIST = 'dlq-lab-checklist';
-
-const savedAnswers = () => new Map([...keptTexts(CHECKLIST)] as [CheckRow, string][]);
-
 /** What may be changed and done, where not everything may; the worlds beside the scene's own are then not shown. */
 export interface Limits {
   settings: ReadonlyMap<Parameter, number>;
   deeds: ReadonlyMap<InterventionName, number>;
+  /** The earliest time for an action; the chart starts there. */
+  from?: number | undefined;
 }
 
 @customElement('dlq-lab-flow')
-export class FlowLabElement extends LitElement {
+export class FlowLabElement extends LabShell {
   static override styles = styles;
 
-  @property({ attribute: false }) text!: Text;
-  @property({ attribute: false }) language!: Language;
-  /** A link to begin at; a new object is opened again. */
-  @property({ attribute: false }) start = { link: '' };
-  @property({ attribute: false }) compact = false;
+  declare way: ((page: PageName) => string) | undefined;
   @property({ attribute: false }) limits: Limits | undefined;
   /** The worker of who is around the lab and keeps it; else it has its own. */
   @property({ attribute: false }) flows: Flows | undefined;
-  /** Where another lab is; none where there is no way to one. */
-  @property({ attribute: false }) way: ((lab: LabName) => string) | undefined;
 
   @state() private view: FlowView | undefined;
   @state() private parameters: ParameterView[] = [];
@@ -101,17 +89,15 @@ export class FlowLabElement extends LitElement {
   @state() private next: NextIntervention = { deed: 'workers', numbers: firstNumbers.workers };
   @state() private refusal: InterventionRefusal | null = null;
   @state() private drafts: ReadonlyMap<Parameter, Draft> = new Map();
-  @state() private badLink: Pick<Refused, 'code' | 'detail'> | null = null;
-  @state() private copied: Copied;
   /** A scenario as it was typed; empty: the present one. */
   @state() private scenario = '';
   @state() private seedFault: SettingFaultView | undefined;
   @state() private scenarioFault: SettingFaultView | undefined;
-  @state() private tried = new Map<CheckRow, Tried>();
-  @state() private answers = savedAnswers();
-  @state() private failed = false;
 
   #flows: Flows | undefined;
+  #course: typeof import('./gallery.ts') | undefined;
+  #firstRun: Promise<void> | undefined;
+  #wasDetached = false;
   #link = '';
   #isStopped = false;
   /** Counts what was done, so that an answer that is no longer wanted is left aside. */
@@ -134,36 +120,33 @@ export class FlowLabElement extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback();
-    if (!this.#flows && !this.failed) void this.#load();
+    // Moving the element closes its worker.
+    if (this.#wasDetached) this.boot().catch((error: unknown) => tell.failed(this, error));
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
+    this.#wasDetached = true;
     if (this.#flows !== this.flows) this.#flows?.close();
     this.#flows = undefined;
   }
 
-  async #load(): Promise<void> {
-    try {
-      this.#flows = this.flows ?? new Flows();
-      this.#flows.heard = ({ percent }) => {
-        if (this.percent !== undefined) this.percent = percent;
-      };
-    } catch (error) {
-      return this.#fail(error);
-    }
-    const catalogue = await this.#ask((flows) => flows.catalogue());
+  protected async boot(): Promise<void> {
+    this.#flows = this.flows ?? new Flows();
+    this.#flows.heard = ({ percent }) => {
+      if (this.percent !== undefined) this.percent = percent;
+    };
+    const [catalogue, course] = await Promise.all([this.#ask((flows) => flows.catalogue()), this.limits ? undefined : import('./gallery.ts')]);
     if (!catalogue) return;
+    this.#course = course;
     this.parameters = catalogue[1];
-    const { link } = this.start;
-    await this.#do(link ? { open: link } : { begin: FIRST });
-    await this.updateComplete;
-    tell.ready(this);
+    const link = this.#link || this.start.link;
+    this.#firstRun = this.#do(link ? { open: link } : { begin: FIRST });
   }
 
-  #fail(error: unknown): void {
-    this.failed = true;
-    tell.failed(this, error);
+  /** The lab is on screen during its first run, so that a long one can be stopped. */
+  protected override async bootRest(): Promise<void> {
+    await this.#firstRun;
   }
 
   /** An answer of the worker; none when it was given up, or a fault was told. */
@@ -173,12 +156,10 @@ export class FlowLabElement extends LitElement {
       return await ask(this.#flows);
     } catch (error) {
       if (error instanceof DOMException) return undefined;
-      if (error instanceof NotLoaded) this.#fail(error);
-      else {
-        this.#flows.close();
-        this.#flows = undefined;
-        tell.crashed(this, { error, link: this.#link, kept: undefined });
-      }
+      if (error instanceof NotLoaded) throw error;
+      this.#flows?.close();
+      this.#flows = undefined;
+      tell.crashed(this, { error, link: this.#link, kept: undefined });
       return undefined;
     }
   }
@@ -198,7 +179,6 @@ export class FlowLabElement extends LitElement {
     this.drafts = draftsAfter(action, fault, this.drafts);
     if (done !== this.#done) return;
     this.refusal = refusal;
-    this.badLink = badLink;
     this.seedFault = fault && 'seed' in action ? fault : undefined;
     this.scenarioFault = fault && 'read' in action ? fault : undefined;
     if (!this.scenarioFault && 'read' in action) this.scenario = '';
@@ -210,8 +190,8 @@ export class FlowLabElement extends LitElement {
     const isSame = link === this.#link && this.view !== undefined;
     this.view = view;
     this.#link = link;
-    this.copied = undefined;
-    tell.link(this, link);
+    this.setLink(link);
+    if (badLink && 'open' in action) this.rejectLink(action.open, badLink as Refused);
     if (!this.growth) void this.#expect();
     if (isOther) {
       this.chart = about[view.scene].chart;
@@ -222,10 +202,10 @@ export class FlowLabElement extends LitElement {
     if (!isAgain) {
       this.acted = 0;
       this.isAll = false;
-    }
+    } else if (!isSame) this.acted = Math.max(0, this.acted + ('go' in action && action.go === 'back' ? -1 : 1));
     if (isSame && this.runs.length > 0 && this.percent === undefined) {
       // The worker has left aside what it was following.
-      if (this.isTracking) await this.#track();
+      if (this.isTracking || 'begin' in action) await this.#track();
       return;
     }
     if (this.#messages > LARGE) {
@@ -255,14 +235,10 @@ export class FlowLabElement extends LitElement {
     this.percent = undefined;
     this.runs = runs;
     this.isWhole = !this.#isStopped;
-    const { scene } = this.view;
-    if (this.isWhole) {
-      this.tried = new Map([...this.tried, ...rowsOf(scene).map((row) => [row, { scene, link: this.#link }] as const)]);
-      tell.step(this, { answer: runs.map(({ figures }) => figures.digest), link: this.#link });
-    }
+    if (this.isWhole) tell.step(this, { answer: runs.map(({ figures }) => figures.digest), link: this.#link });
     if (this.#isNew && this.isWhole) {
       this.#isNew = false;
-      this.at = tellingMoment(this.#shownChart, this.view, runs, this.#words);
+      this.at = this.limits?.from ?? tellingMoment(this.#shownChart, this.view, runs, this.#words);
     }
     await Promise.all([this.#track(shown && (await this.#untilCalm(shown))), this.#draw(), this.#watch()]);
   }
@@ -355,45 +331,44 @@ export class FlowLabElement extends LitElement {
     void this.#draw();
   }
 
-  async #copy(text: string): Promise<void> {
-    this.copied = await copy(text);
-  }
-
-  protected override render(): TemplateResult {
-    const { view, runs, text } = this;
+  protected content(): TemplateResult | undefined {
+    const { view, runs } = this;
     const [words, units] = [this.#words, this.#units];
-    if (this.failed) return html``;
-    if (!view) return html`<p role="status" aria-busy="true">${text.chrome.loading}</p>`;
+    if (!view) return undefined;
     const isBusy = (this.percent !== undefined && !this.isHeld) || this.isTracking;
     const shown = this.tracks.length > 0 ? this.tracked : undefined;
     const isDone = this.percent === undefined && runs.length > 0 && this.isWhole;
-    const kind = ['lab', this.limits ? 'limited' : ''].filter(Boolean).join(' ');
-    return html`<div class=${kind} aria-busy=${isBusy ? 'true' : 'false'}>
-      ${this.badLink ? html`<p class="problem" role="alert">${this.text.errors.of[this.badLink.code](this.badLink.detail)}</p>` : nothing}
+    const lesson = this.compact ? undefined : this.#lessons?.[(shown ?? view).scene];
+    return html`<div class=${`flow ${this.limits ? 'limited' : ''}`} aria-busy=${isBusy}>
+      ${lesson ? labHeading(lesson.title, view.is_shipped ? lesson.setup : words.customized) : nothing}
       ${this.refusal && !this.limits && !this.isOpen ? html`<p class="problem" role="alert">${words.refusals[this.refusal]}</p>` : nothing}
-      ${shown ? this.#stage(shown) : nothing} ${this.#messages > SLOW && !isDone ? this.#running(words, units) : nothing}
-      ${shown && !this.limits && !this.compact ? this.#taken(words) : nothing}
-      ${this.limits ? html`<div class="moves">${this.#settings(view, words, units)} ${this.#interventions(view, words, units)}</div>` : nothing}
-      ${this.limits || this.compact
+      ${shown ? this.#stage(shown, view) : nothing} ${this.#messages > SLOW && !isDone ? this.#running(words, units) : nothing}
+      ${lesson && (shown || !isBusy) ? html`${takeaway(lesson, this.text)}${this.#gallery(view)}` : nothing}
+      ${this.compact && !this.limits
         ? nothing
-        : html`<dlq-lab-flow-gallery
-            .language=${this.language}
-            .present=${view.scene}
-            .small=${this.#small}
-            .choose=${this.#choose}
-          ></dlq-lab-flow-gallery>`}
-      <details class="more" @toggle=${(event: Event) => this.#open((event.target as HTMLDetailsElement).open)}>
-        <summary class="button">${words.more}</summary>
-        ${this.isOpen ? html`<div class=${`panels ${runs.length === view.worlds.length ? 'shown' : ''}`}>${this.#panels(view, runs, words, units)}</div>` : nothing}
-      </details>
+        : html`<details class="more" @toggle=${(event: Event) => this.#open((event.target as HTMLDetailsElement).open)}>
+            <summary class="button">${this.limits ? words.figures : words.more}</summary>
+            ${this.isOpen ? html`<div class=${`panels ${runs.length === view.worlds.length ? 'shown' : ''}`}>${this.#panels(view, runs, words, units)}</div>` : nothing}
+          </details>`}
     </div>`;
   }
+
+  get #lessons(): Lessons | undefined {
+    return this.#course?.lessonTexts[this.language];
+  }
+
+  #gallery({ scene }: FlowView): TemplateResult {
+    return html`<dlq-lab-flow-gallery .language=${this.language} .present=${scene} .small=${this.#small} .choose=${this.#choose}></dlq-lab-flow-gallery>
+      ${this.way ? html`<a class="way" href=${`${this.way('learn')}#end`}>${this.#words.checklist}</a>` : nothing}`;
+  }
+
+  readonly #take = (): void => void this.#do({ take: interventionText(this.next.deed, this.at, this.next.numbers) });
 
   readonly #small = (scene: Scene) => this.#ask((flows) => flows.small(scene));
 
   readonly #choose = (scene: Scene): void => {
     void this.#do({ begin: scene });
-    this.renderRoot.querySelector('dlq-lab-flow-stage')?.scrollIntoView({ block: 'nearest' });
+    this.renderRoot.querySelector('.lab-heading')?.scrollIntoView({ block: 'nearest' });
   };
 
   #open(isOpen: boolean): void {
@@ -402,20 +377,22 @@ export class FlowLabElement extends LitElement {
     void this.#draw();
   }
 
-  #stage(view: FlowView): TemplateResult {
-    const act = (deed: InterventionName, at: number, numbers: string[] = []) => {
-      this.acted += 1;
-      void this.#do({ take: interventionText(deed, at, numbers) });
-    };
+  /** `view` is the scene that is drawn; `latest` may already have newer settings. */
+  #stage(view: FlowView, latest: FlowView): TemplateResult {
+    const { limits } = this;
+    const [words, units] = [this.#words, this.#units];
+    const act = (deed: InterventionName, at: number, numbers: string[] = []) => void this.#do({ take: interventionText(deed, at, numbers) });
+    const scenes = this.compact ? undefined : this.#course?.shownScenes;
+    const next = scenes?.[scenes.indexOf(view.scene) + 1];
     const on: StageCallbacks = {
       kill: (worker, at) => act('kill', at, [String(worker)]),
       serve: (isBroken, at) => act(isBroken ? 'break' : 'heal', at),
-      undo: () => {
-        this.acted -= 1;
-        void this.#do({ go: 'back' });
-      },
+      undo: limits?.deeds.size === 0 ? undefined : () => void this.#do({ go: 'back' }),
+      reset: () => void this.#do(limits ? { open: this.start.link } : { begin: view.scene }),
+      share: limits ? undefined : this.share,
+      next: next && (() => this.#choose(next)),
+      apply: limits?.deeds.size ? this.#take : undefined,
       mend: (at) => void this.#mend(at),
-      unmend: () => void this.#do({ go: 'back' }),
       turn: (isAll) => {
         this.isAll = isAll;
         void this.#track();
@@ -424,6 +401,8 @@ export class FlowLabElement extends LitElement {
     };
     return html`<dlq-lab-flow-stage
       .language=${this.language}
+      .text=${this.text}
+      .lesson=${this.#lessons?.[view.scene]}
       .view=${view}
       .tracks=${this.tracks}
       .span=${this.span}
@@ -431,10 +410,10 @@ export class FlowLabElement extends LitElement {
       .isWhole=${this.isAll}
       .isAlone=${this.limits !== undefined}
       .mendedAt=${mendedAt(view)}
-      .canUndo=${this.acted > 0}
+      .canUndo=${limits ? latest.can_go[0] : this.acted > 0}
       .speed=${this.speed}
       .on=${on}
-    ></dlq-lab-flow-stage>`;
+    >${limits ? html`<div class="card moves">${this.#settings(latest, words, units)} ${this.#interventions(latest, words, units)}</div>` : nothing}</dlq-lab-flow-stage>`;
   }
 
   /** All that can be set and read beside what is seen first. */
@@ -443,7 +422,7 @@ export class FlowLabElement extends LitElement {
     // While a run tells how far it is, what shows the last one is not written anew.
     const still = (more: unknown[], part: () => TemplateResult) => guard([view, runs, this.text, ...more], part);
     const isDone = this.percent === undefined && isShown && this.isWhole;
-    return html`${this.limits ? nothing : this.#scene(view, words)} ${this.#messages > SLOW && isDone ? this.#running(words, units) : nothing}
+    return html`${this.#lessons ? this.#scene(view, this.#lessons, words) : nothing} ${this.#messages > SLOW && isDone ? this.#running(words, units) : nothing}
       ${isShown ? still([this.chart, this.at, this.thresholds, this.alarms], () => this.#charts(view, words, units)) : nothing}
       ${picturePanel(view, { at: this.at, length: this.#length, pictures: this.pictures, speed: this.speed }, (speed) => (this.speed = speed), words, units)}
       ${this.limits ? nothing : this.#interventions(view, words, units)}
@@ -456,10 +435,10 @@ export class FlowLabElement extends LitElement {
     if (offered.length === 0) return nothing;
     return interventionsPanel(
       view,
-      { next: this.next, at: this.at, refusal: this.refusal, offered, most: this.limits?.deeds.get(this.next.deed) },
+      { next: this.next, at: this.at, refusal: this.refusal, offered, isExercise: this.limits !== undefined, most: this.limits?.deeds.get(this.next.deed) },
       {
         change: (next) => (this.next = next),
-        take: () => void this.#do({ take: interventionText(this.next.deed, this.at, this.next.numbers) }),
+        take: this.#take,
         go: (where) => void this.#do({ go: where }),
       },
       words,
@@ -467,9 +446,10 @@ export class FlowLabElement extends LitElement {
     );
   }
 
-  #scene(view: FlowView, words: FlowText): TemplateResult {
+  #scene(view: FlowView, lessons: Lessons, words: FlowText): TemplateResult {
     const on = { begin: (scene: string) => void this.#do({ begin: scene }), seed: (seed: string) => void this.#do({ seed }) };
-    return scenePanel(view, this.seedFault, on, this.way, words);
+    const save = () => this.renderRoot.querySelector<FlowStageElement>('dlq-lab-flow-stage')?.save();
+    return scenePanel(view, lessons, this.seedFault, { ...on, save }, this.way, words);
   }
 
   #running(words: FlowText, units: Units): TemplateResult {
@@ -522,22 +502,6 @@ export class FlowLabElement extends LitElement {
       { type: (scenario) => (this.scenario = scenario), read: () => void this.#do({ read: this.scenario || view.scenario }) },
       words,
     )}`;
-  }
-
-  /** What can be taken away stands where something has just come out. */
-  #taken(words: FlowText): TemplateResult {
-    return takePanel(
-      { link: this.#link, copied: this.copied, tried: this.tried, answers: this.answers, labs: namesIn(this.language), way: this.way },
-      {
-        copy: (text) => void this.#copy(text),
-        save: () => this.renderRoot.querySelector<FlowStageElement>('dlq-lab-flow-stage')?.save(),
-        answer: (row, answer) => {
-          keepTexts(CHECKLIST, { [row]: [answer] });
-          this.answers = savedAnswers();
-        },
-      },
-      words,
-    );
   }
 }
 

@@ -8,8 +8,11 @@ import { base } from '../../parts/base.ts';
 import { controlStyles } from '../../parts/controls.ts';
 import type { Language } from '../../text/language.ts';
 import { Frames } from './frames.ts';
+import { lessonTexts } from './lessons.ts';
 import { type FlowText, flowTexts } from './texts.ts';
 import { type Units, unitsOf } from './units.ts';
+
+export { lessonTexts };
 
 /** The accident that the page opens with comes first. */
 const FIRST: Scene = 'poison';
@@ -76,6 +79,7 @@ const own = css`
     color: var(--held-ink);
   }
   .told .good {
+    white-space: nowrap;
     color: var(--pass);
   }
 `;
@@ -110,13 +114,15 @@ export class FlowGalleryElement extends LitElement {
     const units = unitsOf(this.language, words);
     return html`<section aria-label=${words.gallery.title}>
       <h2>${words.gallery.title}</h2>
+      <p class="note">${words.gallery.lead}</p>
       <ul>
         ${shownScenes.map((scene) => {
           const picture = this.pictures.get(scene);
           return html`<li>
             <button aria-current=${scene === this.present ? 'true' : 'false'} @click=${() => this.choose(scene)}>
               ${guard([picture], () => curves(picture ?? []))}
-              <b>${words.gallery.names[scene]}</b>
+              <b>${lessonTexts[this.language][scene].title}</b>
+              <span class="note">${words.gallery.range}</span>
               <span class="told">${told(picture ?? [], words, units)}</span>
             </button>
           </li>`;

@@ -15,7 +15,7 @@ export interface NextIntervention {
 
 /** The numbers of each intervention, as they first stand there. */
 export const firstNumbers: Record<InterventionName, string[]> = {
-  workers: ['8'],
+  workers: ['4'],
   kill: ['0'],
   break: [],
   heal: [],
@@ -39,25 +39,25 @@ interface Callbacks {
 
 export function interventionsPanel(
   view: FlowView,
-  showing: { next: NextIntervention; at: number; refusal: InterventionRefusal | null; offered: InterventionName[]; most: number | undefined },
+  showing: { next: NextIntervention; at: number; refusal: InterventionRefusal | null; offered: InterventionName[]; isExercise: boolean; most: number | undefined },
   on: Callbacks,
   words: FlowText,
   units: Units,
 ): TemplateResult {
-  const { next, at, refusal, most } = showing;
+  const { next, at, refusal, most, isExercise } = showing;
   const done = view.worlds[0]?.turns ?? [];
   const [back, forward] = view.can_go;
   const offered = showing.offered.includes(next.deed) ? showing.offered : [next.deed, ...showing.offered];
   const labels = next.deed === 'redrive_canary' ? words.canary : [words.deeds[next.deed]];
-  return html`<section class="card turns" aria-label=${words.interventions}>
-    <h2>${words.interventions}</h2>
+  return html`<section class=${isExercise ? 'turns' : 'card turns'} aria-label=${words.interventions}>
+    ${isExercise ? nothing : html`<h2>${words.interventions}</h2>`}
     <p class="note">${words.interventionsLead}</p>
     <ol>
       ${done.map((it) => html`<li>${interventionWords(it, words, units)}</li>`)}
     </ol>
-    ${done.length === 0 ? html`<p>${words.noInterventions}</p>` : nothing}
+    ${done.length === 0 && !isExercise ? html`<p>${words.noInterventions}</p>` : nothing}
     <div class="grid">
-      <label class="field">
+      <label class="field" ?hidden=${offered.length === 1}>
         <span>${words.deed}</span>
         <select
           class="deed"
@@ -84,11 +84,11 @@ export function interventionsPanel(
       )}
     </div>
     ${refusal ? html`<p class="problem" role="alert">${words.refusals[refusal]} ${words.stays}</p>` : nothing}
-    <div class="buttons">
+    ${isExercise ? nothing : html`<div class="buttons">
       <button @click=${on.take}>${words.doIt(units.time(at))}</button>
       ${button(words.back, back, () => on.go('back'))}
       ${button(words.forward, forward, () => on.go('forward'))}
-    </div>
+    </div>`}
   </section>`;
 }
 

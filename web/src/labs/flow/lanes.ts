@@ -15,6 +15,12 @@ const HEAD = 30;
 /** Room for a lane's number. */
 const NUMBER = 46;
 
+/** Room for a partition's label. */
+const LABEL = 26;
+
+/** In a narrower picture, the consumers are drawn small and share one button. */
+const NARROW = 480;
+
 /** The narrowest that letters stand together, in pixels. */
 const CLOSE = 3.2;
 
@@ -30,7 +36,7 @@ export interface Scale {
 /** The finest scale at which so many letters that wait have room, and so many that roll in. */
 export function scaleOf(most: number, rolling: number, width: number): Scale {
   // Before it is laid out, a picture has no width.
-  const room = Math.max(1, width - END - HEAD - NUMBER);
+  const room = Math.max(1, width - END - HEAD - NUMBER - LABEL);
   let unit = 1;
   while (Math.max(most * CLOSE, rolling * (unit === 1 ? ROLLING.letters : ROLLING.marks)) / unit > room) unit *= 10;
   return { unit, pitch: Math.min(unit === 1 ? 13 : 22, room / Math.max(1, most / unit)) };
@@ -55,6 +61,24 @@ export const laneStyles = css`
     stroke-width: 6;
     paint-order: stroke;
     font-variant-numeric: tabular-nums;
+  }
+  .lanes .partition {
+    font-size: 0.7rem;
+    font-weight: 400;
+    text-anchor: start;
+    stroke: none;
+  }
+  .world > .columns {
+    gap: 0 0.4rem;
+    font-size: 0.75rem;
+    color: var(--ink-soft);
+  }
+  .columns :first-child {
+    flex: 1;
+  }
+  .columns :last-child {
+    min-width: 44px;
+    text-align: center;
   }
   .bed {
     stroke: var(--line);
@@ -177,11 +201,13 @@ interface Showing {
   travel: number;
   width: number;
   scale: Scale;
+  /** Uses thin rows at any width. */
+  isDense: boolean;
 }
 
 /** What can be pressed. */
 export interface Pressing {
-  kill(worker: number): void;
+  kill: ((worker: number) => void) | undefined;
   /** The service breaks, or is there again; none where it stays as it is. */
   turn: ((isBroken: boolean) => void) | undefined;
 }
@@ -189,18 +215,26 @@ export interface Pressing {
 /** Two machines, the lower one crossed out where they are broken. */
 const service = (isBroken: boolean) => svg`<rect x="3" y="3" width="18" height="7" rx="1.5" /><rect x="3" y="14" width="18" height="7" rx="1.5" />${isBroken ? svg`<path d="M1 1 23 23" />` : svg`<path d="M7 6.500h.01M7 17.500h.01" />`}`;
 
-export function lanesOf(showing: Showing, { kill, turn }: Pressing, words: FlowText, units: Units): TemplateResult {
+const isSmall = ({ frames: { lanes }, width, isDense }: Showing): boolean => lanes > MOST_HANDS || (lanes > 1 && (isDense || width < NARROW));
+
+export function lanesOf(showing: Showing, pressing: Pressing, words: FlowText, units: Units): TemplateResult {
   const { frames, time, width } = showing;
+  const { kill = () => {}, turn } = pressing;
   const isBroken = frames.isBroken(time);
   const { lanes } = frames;
-  const isNarrow = width < 480;
-  const row = lanes > MOST_HANDS ? Math.max(8, (isNarrow ? 176 : 208) / lanes) : isNarrow ? 44 : 52;
+  const isNarrow = showing.isDense || width < NARROW;
+  const row = lanes > MOST_HANDS ? Math.max(8, (isNarrow ? 128 : 184) / lanes) : isSmall(showing) ? 22 : 46;
   const workers = frames.workers(time);
   const numbers = [...Array(lanes).keys()];
-  return html`<div class="lanes">
+  return html`<div class="columns" aria-hidden="true">
+    <span>${frames.isShared && !frames.view.merged ? words.stage.queue : words.plan.partitions}</span>
+    <span>${words.groups.workers}</span>
+    <span>${turn ? 'API' : nothing}</span>
+  </div>
+  <div class="lanes">
     <svg height=${row * lanes} aria-hidden="true">${numbers.map((lane) => laneOf(showing, lane, row, workers, units))}</svg>
-    <div class="hands">
-      ${lanes > MOST_HANDS || frames.isShared
+    <div class="hands" ?inert=${!pressing.kill}>
+      ${isSmall(showing) || frames.isShared
         ? together(workers, lanes, kill, words, units)
         : numbers.map((lane) => {
             const { worker } = frames.lane(lane, time);
@@ -216,8 +250,8 @@ export function lanesOf(showing: Showing, { kill, turn }: Pressing, words: FlowT
 }
 
 const hand = (worker: number, stand: Stand, kill: (worker: number) => void, words: FlowText): TemplateResult =>
-  html`<button class=${`hand ${stand}`} aria-label=${words.stage.kill(worker + 1, words.stage.stands[stand])} @click=${() => kill(worker)}>
-    ${stand === 'stuck' ? badLetter : worker + 1}
+  html`<button class=${`hand ${stand}`} aria-label=${words.stage.kill(worker, words.stage.stands[stand])} title=${words.stage.kill(worker, '')} @click=${() => kill(worker)}>
+    ${stand === 'stuck' ? badLetter : `C${worker}`}
   </button>`;
 
 /** One target for workers that are drawn too small for one each, or that share a queue: the next who lives is meant. */
@@ -230,7 +264,8 @@ function together(workers: Stand[], lanes: number, kill: (worker: number) => voi
   </button>`;
 }
 
-function laneOf({ frames, time, travel, width, scale }: Showing, lane: number, row: number, workers: Stand[], units: Units): SVGTemplateResult {
+function laneOf(showing: Showing, lane: number, row: number, workers: Stand[], units: Units): SVGTemplateResult {
+  const { frames, time, travel, width, scale } = showing;
   const { unit, pitch } = scale;
   const { came, waits, worker } = frames.lane(lane, time);
   const y = (lane + 0.5) * row;
@@ -245,7 +280,7 @@ function laneOf({ frames, time, travel, width, scale }: Showing, lane: number, r
   const isCounted = waits > 9 && row > 16;
   const door = tail - (isCounted ? NUMBER : 8);
   const poison = new Set(frames.view.poison.flatMap(([of, place]) => (of === lane ? [place] : [])));
-  const coming = door < 12 ? [] : frames.coming(lane, time, travel, unit).map(({ place, gone }) => ({ place, x: 6 + (door - 6) * gone }));
+  const coming = door < LABEL + 12 ? [] : frames.coming(lane, time, travel, unit).map(({ place, gone }) => ({ place, x: LABEL + 6 + (door - LABEL - 6) * gone }));
   const bad = [
     ...coming.filter(({ place }) => poison.has(place)).map(({ x }) => x),
     ...[...poison].map((place) => place - (came - waits)).filter((before) => before >= 0 && before < waits).map((before) => first - (before / unit) * pitch),
@@ -254,7 +289,8 @@ function laneOf({ frames, time, travel, width, scale }: Showing, lane: number, r
   const dots = (xs: number[]) => xs.map((x) => `M${x.toFixed(1)} ${y}h.01`).join('');
   const stand = worker === null ? undefined : workers[worker];
   return svg`<g>
-    <path class="bed" d=${`M${thick / 2} ${y}H${width - thick / 2}`} stroke-width=${thick} />
+    ${frames.isShared || lane % Math.ceil(14 / row) ? nothing : svg`<text class="partition" y=${y}>P${lane}</text>`}
+    <path class="bed" d=${`M${LABEL + thick / 2} ${y}H${width - thick / 2}`} stroke-width=${thick} />
     <path class="letters" d=${dots(coming.filter(({ place }) => !poison.has(place)).map(({ x }) => x))} stroke-linecap="round" stroke-width=${size} />
     ${waits === 0
       ? nothing
@@ -263,7 +299,7 @@ function laneOf({ frames, time, travel, width, scale }: Showing, lane: number, r
           stroke-linecap=${isOne ? 'round' : 'butt'} stroke-width=${size} stroke-dasharray=${isOne ? `0 ${pitch}` : `${pitch * 0.86} ${pitch * 0.14}`} />`}
     <path class="gone" d=${dots(gone)} stroke-linecap="round" stroke-width=${Math.min(9, size)} />
     ${row < 16 ? nothing : bad.map((x) => svg`<g class="bad" transform=${`translate(${x.toFixed(1)} ${y})`}>${crossed}</g>`)}
-    ${isCounted ? svg`<text x=${Math.max(tail - 6, NUMBER - 4)} y=${y}>${units.count(waits)}</text>` : nothing}
-    ${frames.lanes > MOST_HANDS && stand ? svg`<circle class=${`small-worker ${stand}`} cx=${middle} cy=${y} r=${Math.min(14, row / 2 - 1.5)} />` : nothing}
+    ${isCounted ? svg`<text x=${Math.max(tail - 6, LABEL + NUMBER - 4)} y=${y}>${units.count(waits)}</text>` : nothing}
+    ${isSmall(showing) && stand === 'stuck' && row > 20 ? svg`<g class="bad" transform=${`translate(${middle} ${y})`}>${crossed}</g>` : isSmall(showing) && stand ? svg`<circle class=${`small-worker ${stand}`} cx=${middle} cy=${y} r=${Math.min(14, row / 2 - 1.5)} />` : nothing}
   </g>`;
 }

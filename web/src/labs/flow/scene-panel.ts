@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { type FlowView, type Scene, scenes, type SettingFaultView } from '../../engine/types/flow.ts';
 import type { LabName } from '../../labs.ts';
+import type { Lessons } from './lessons.ts';
 import type { FlowText } from './texts.ts';
 
 /** How far the run is. */
@@ -17,6 +18,7 @@ export interface Running {
 interface Choosing {
   begin(scene: string): void;
   seed(seed: string): void;
+  save(): void;
 }
 
 interface Callbacks {
@@ -29,8 +31,7 @@ interface Callbacks {
 const closer: Partial<Record<Scene, keyof FlowText['deeper']>> = { guarantees: 'delivery', poison: 'delivery', redrive: 'lifecycle', 'run-book': 'lifecycle' };
 
 /** `seedFault` says why what was typed is no seed. */
-export function scenePanel(view: FlowView, seedFault: SettingFaultView | undefined, on: Choosing, way: ((lab: LabName) => string) | undefined, words: FlowText): TemplateResult {
-  const [, claim, look] = words.scenes[view.scene];
+export function scenePanel(view: FlowView, lessons: Lessons, seedFault: SettingFaultView | undefined, on: Choosing, way: ((lab: LabName) => string) | undefined, words: FlowText): TemplateResult {
   const deeper = closer[view.scene];
   return html`<section class="card scene" aria-label=${words.scene}>
     <h2>${words.title}</h2>
@@ -39,7 +40,7 @@ export function scenePanel(view: FlowView, seedFault: SettingFaultView | undefin
       <label class="field">
         <span>${words.scene}</span>
         <select class="scene-choice" @change=${(event: Event) => on.begin((event.target as HTMLSelectElement).value)}>
-          ${scenes.map((scene) => html`<option value=${scene} .selected=${live(scene === view.scene)}>${words.scenes[scene][0]}</option>`)}
+          ${scenes.map((scene) => html`<option value=${scene} .selected=${live(scene === view.scene)}>${lessons[scene].title}</option>`)}
         </select>
       </label>
       <div class="buttons">
@@ -56,14 +57,11 @@ export function scenePanel(view: FlowView, seedFault: SettingFaultView | undefin
         </label>
         <button @click=${() => on.seed(String((view.seed + 1) % 1_000_000))}>${words.nextSeed}</button>
       </div>
+      <button @click=${on.save}>${words.stage.csv}</button>
     </div>
     ${seedFault
       ? html`<p class="problem" role="alert">${words.problems[seedFault.code]} ${words.bounds('0', '4,294,967,295')} ${words.stays}</p>`
       : nothing}
-    <dl class="facts">
-      <div><dt>${words.claim}</dt><dd>${claim}</dd></div>
-      <div><dt>${words.look}</dt><dd>${look}</dd></div>
-    </dl>
     ${deeper && way ? html`<p><a class="way" href=${way(deeper)}>${words.deeper[deeper]}</a></p>` : nothing}
     <p class="note">${words.model}</p>
   </section>`;

@@ -37,9 +37,9 @@ export function settingsPanel(
     return parameter ? setting({ ...parameter, max: only?.get(code) ?? parameter.max }, value.get(code) ?? parameter.usual, drafts.get(code), set, words, units, only !== undefined) : nothing;
   };
   if (only) {
-    return html`<section class="card settings" aria-label=${words.settings}>
-      <h2>${words.settings}</h2>
+    return html`<section class="settings" aria-label=${words.settings}>
       <div class="grid">${[...only.keys()].map(one)}</div>
+      ${parameters.some(({ code, unit }) => only.has(code) && typeof unit === 'string') ? html`<p class="note">${words.pressEnter}</p>` : nothing}
     </section>`;
   }
   return html`<section class="card settings" aria-label=${words.settings}>
@@ -66,11 +66,11 @@ function setting(
   isBounded: boolean,
 ): TemplateResult {
   const changed = (event: Event) => set(code, (event.target as HTMLInputElement | HTMLSelectElement).value);
-  const label = html`<span>${words.parameters[code]} <code>${code}</code>${isBounded && typeof unit === 'string' ? html` ${words.upTo(units.count(max))}` : nothing}${isBounded || value === usual ? nothing : html` <span class="changed">≠</span>`}</span>`;
+  const label = html`<span>${words.parameters[code]}${isBounded ? nothing : html` <code>${code}</code>`}${isBounded && typeof unit === 'string' ? html` ${words.upTo(units.count(max))}` : nothing}${isBounded || value === usual ? nothing : html` <span class="changed">≠</span>`}</span>`;
   if (typeof unit !== 'string') {
     return html`<label class="field">
       ${label}
-      <select @change=${changed}>
+      <select name=${code} @change=${changed}>
         ${unit.choice.map((choice, at) => html`<option value=${at} .selected=${live(at === value)}>${words.choices[choice]}</option>`)}
       </select>
     </label>`;
@@ -80,6 +80,7 @@ function setting(
     ${label}
     <span class="with-unit">
       <input
+        name=${code}
         type="text"
         inputmode="numeric"
         autocomplete="off"

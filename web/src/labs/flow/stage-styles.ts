@@ -1,7 +1,6 @@
 // How the first sight of a scene looks: two worlds, a line of result and buttons, and the chart.
 import { css } from 'lit';
-import { base } from '../../parts/base.ts';
-import { controlStyles } from '../../parts/controls.ts';
+import { shellStyles } from '../../shell/styles.ts';
 import { eventChartStyles } from './event-chart.ts';
 import { laneStyles } from './lanes.ts';
 
@@ -12,14 +11,23 @@ const own = css`
     align-content: start;
     grid-template-columns: minmax(0, 1fr);
   }
-  h2 {
-    font-size: clamp(1.2rem, 0.9rem + 1.2vw, 1.65rem);
-    line-height: 1.4;
+  .picture {
+    display: grid;
+    gap: 0.5rem;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  @container (min-width: 720px) {
+    .exercise {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 2fr);
+    }
+    ::slotted(*) {
+      grid-row: span 2;
+    }
   }
   .worlds {
     display: grid;
     gap: 0.6rem 1rem;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 23rem), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
   }
   .world {
     padding: 0.5rem 0.9rem;
@@ -76,65 +84,58 @@ const own = css`
   .unit.many::before {
     border-radius: 2px;
   }
-  .result {
+  .chart {
+    padding: 0.25rem 0.9rem 0;
+  }
+  .chart header {
+    display: flex;
+    gap: 0.5rem;
+    align-items: center;
+    justify-content: space-between;
+    font-size: 0.85rem;
+  }
+  .chart p {
     display: flex;
     flex-wrap: wrap;
-    justify-content: space-between;
-    align-items: center;
-    gap: 0.25rem 1rem;
-    min-height: 3.25rem;
-  }
-  .result p {
-    flex: 1 1 16rem;
+    gap: 0 0.75rem;
     margin: 0;
-    font-size: 1.15rem;
-    font-weight: 700;
-    line-height: 1.45;
   }
-  .result button {
-    display: inline-flex;
-    align-items: center;
-    gap: 0.5rem;
-    font-weight: 700;
+  .chart button {
+    flex: none;
+    padding-inline: 0.5rem;
+    font-size: inherit;
+    text-decoration: underline;
+    border-color: transparent;
   }
-  .result button svg {
-    width: 20px;
-    height: 20px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 2.5;
-    stroke-linejoin: round;
-    stroke-linecap: round;
+  .legend::before {
+    content: '';
+    display: inline-block;
+    width: 18px;
+    margin-inline: 0.5rem 0.35rem;
+    vertical-align: middle;
+    border-block-start: 3px solid var(--held);
   }
-  .result .play {
-    color: var(--on-strong);
-    background: var(--strong);
-    border-color: var(--strong);
+  .legend.healthy::before {
+    border-color: var(--pass);
   }
-  .play span {
-    min-width: 3rem;
+  .legend.dashed::before {
+    border-block-start-style: dashed;
   }
-  .chart {
-    padding: 0.25rem 0.5rem 0;
+  .legend.poison::before {
+    width: 10px;
+    border-width: 10px;
   }
   @container (width < 700px) {
-    .result {
-      flex-wrap: nowrap;
-    }
-    .result p {
-      flex-basis: 0;
-      font-size: 0.95rem;
-      line-height: 1.4;
-    }
-    .result .buttons {
-      flex-wrap: nowrap;
-    }
-    .result button {
-      justify-content: center;
-      padding: 0;
-    }
-    .result button span {
+    .legend,
+    footer :is(.dead, .later) {
       display: none;
+    }
+    .chart header {
+      font-size: 0.8rem;
+    }
+    .world h3,
+    footer {
+      font-size: 0.85rem;
     }
     .world {
       padding: 0 0.6rem;
@@ -146,7 +147,7 @@ const own = css`
       min-height: 1.9rem;
     }
     .count {
-      font-size: 1.1rem;
+      font-size: 0.95rem;
       line-height: 1.4;
     }
     .chart,
@@ -156,4 +157,4 @@ const own = css`
   }
 `;
 
-export const stageStyles = [base, controlStyles, laneStyles, eventChartStyles, own];
+export const stageStyles = [...shellStyles, laneStyles, eventChartStyles, own];

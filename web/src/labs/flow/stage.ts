@@ -4,19 +4,23 @@ import { customElement, property, state } from 'lit/decorators.js';
 import type { Span, Track } from './flow-answers.ts';
 import type { FlowView, InterventionView } from '../../engine/types/flow.ts';
 import { download } from '../../parts/download.ts';
+import type { Announcement } from '../../parts/answer.ts';
+import type { Controls, LabAction } from '../../shell/control-bar.ts';
+import { dock } from '../../shell/dock.ts';
+import type { Text } from '../../text/en.ts';
 import type { Language } from '../../text/language.ts';
 import { csvOf } from './csv.ts';
 import { eventChart } from './event-chart.ts';
 import { worldNames } from './figures-panel.ts';
 import { Frames } from './frames.ts';
-import { icons } from './icons.ts';
 import { badLetter, lanesOf, type Pressing, type Scale, scaleOf } from './lanes.ts';
+import type { Lesson } from './lessons.ts';
 import { stageStyles } from './stage-styles.ts';
 import { type FlowText, flowTexts } from './texts.ts';
 import { type Units, unitsOf } from './units.ts';
 
 /** The stretch that is shown is played in so many milliseconds, at the first speed. */
-const PLAYED = 14_000;
+const PLAYED = 10_000;
 
 /** What follows from a mend is played in at least so many. */
 const CLEARED = 4_500;
@@ -35,6 +39,9 @@ const isStill = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').ma
 /** What was done in the world in which it goes wrong. */
 const turnsOf = ({ compared, worlds }: FlowView): InterventionView[] => worlds[compared[0]?.[0] ?? 0]?.turns ?? [];
 
+/** A variant with a script of its own ignores the user's actions. */
+const takesActions = (view: FlowView): boolean => JSON.stringify(turnsOf(view)) === JSON.stringify(view.worlds[0]?.turns);
+
 const isMend = ({ mend }: FlowView, turn: InterventionView | undefined): boolean => turn?.deed === mend?.[0] && String(turn?.numbers) === String(mend?.[1]);
 
 /** When what goes wrong in a scene was mended in its run; none where it was not. */
@@ -44,10 +51,15 @@ export interface StageCallbacks {
   kill(worker: number, at: number): void;
   /** What the workers call breaks, or is there again. */
   serve(isBroken: boolean, at: number): void;
-  undo(): void;
+  undo: (() => void) | undefined;
+  reset(): void;
+  share: (() => void) | undefined;
+  /** Opens the next scene. */
+  next: (() => void) | undefined;
+  /** Applies the action that is selected in an exercise. */
+  apply: (() => void) | undefined;
   /** What goes wrong is mended in the run. */
   mend(at: number): void;
-  unmend(): void;
   /** All of the run, or the part in which it happens. */
   turn(isWhole: boolean): void;
   /** The moment at which it stands still. */
@@ -59,6 +71,8 @@ export class FlowStageElement extends LitElement {
   static override styles = stageStyles;
 
   @property({ attribute: false }) language!: Language;
+  @property({ attribute: false }) text!: Text;
+  @property({ attribute: false }) lesson: Lesson | undefined;
   @property({ attribute: false }) view!: FlowView;
   /** Of each compared world what moved. */
   @property({ attribute: false }) tracks: Track[] = [];
@@ -84,6 +98,7 @@ export class FlowStageElement extends LitElement {
   #frames: Frames[] = [];
   /** What went wrong before it was mended in the run. */
   #broken: Frames | undefined;
+  #hadFocus = false;
   #turn = 0;
   #before = 0;
   readonly #resized = new ResizeObserver(() => this.#measure());
@@ -100,14 +115,17 @@ export class FlowStageElement extends LitElement {
   }
 
   override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('.play')?.focus();
+    this.renderRoot.querySelector<HTMLElement>('.control-bar button')?.focus();
   }
 
   /** Hands over what the chart shows, as CSV. */
   save(): void {
     const [first] = this.#frames;
     if (!first) return;
-    const lines = this.#frames.map(({ values }, place) => ({ label: this.#names()[place] ?? '', values }));
+    const { view } = this;
+    const { csvColumns } = this.#words;
+    const names = view.is_shipped ? csvColumns.worlds[view.scene] : view.compared.map(([place]) => worldNames(view, csvColumns)[place]);
+    const lines = this.#frames.map(({ values }, place) => ({ label: names[place] ?? '', values }));
     const times = [...first.values].map((_, frame) => Math.round(first.time(frame)));
     download(`dlq-lab-${this.view.scene}-${first.gauge}.csv`, 'text/csv', csvOf(lines, times, 'at_ms'));
   }
@@ -121,6 +139,7 @@ export class FlowStageElement extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
+    this.#hadFocus = this.shadowRoot?.activeElement?.matches('.primary') ?? false;
     const isMended = this.hasUpdated && changed.has('mendedAt') && this.mendedAt !== undefined;
     if (changed.has('mendedAt')) this.#broken = isMended ? this.#frames[0] : undefined;
     if (changed.has('tracks')) this.#frames = this.tracks.map((track) => new Frames(track));
@@ -130,13 +149,17 @@ export class FlowStageElement extends LitElement {
       // It goes on from where it was mended.
       this.at = (isMended && this.mendedAt) || from;
       if (this.isAlone) this.at = Math.max(from, Math.min(until, this.moment));
-      else if (isStill()) this.#rest(this.#end);
+      else if (isStill()) this.#rest(this.#highlight);
       else this.#play();
     }
   }
 
   protected override updated(changed: PropertyValues<this>): void {
     if (changed.has('tracks')) this.#measure();
+    // The primary button is removed when there is no next scene.
+    if (this.#hadFocus && !this.shadowRoot?.activeElement) this.focus();
+    // The result changes with every frame, so it is announced only when playback stops.
+    this.renderRoot.querySelector('.banner')?.setAttribute('aria-live', this.isPlaying ? 'off' : 'polite');
   }
 
   #measure(): void {
@@ -152,7 +175,20 @@ export class FlowStageElement extends LitElement {
     return this.mendedAt === undefined ? until : until - (until - from) * TRAVEL;
   }
 
+  /** When the two curves are furthest apart. Playback pauses there, because some incidents are over by the end. */
+  get #highlight(): number {
+    const [failing, healthy] = this.#broken ? [this.#broken, this.#frames[0]] : [this.#frames[0], this.#frames.at(-1)];
+    const end = this.#end;
+    if (!failing || !healthy || (this.mendedAt !== undefined && !this.#broken)) return end;
+    const gap = (time: number) => Math.abs(failing.value(time) - healthy.value(time));
+    const times = Array.from(healthy.values, (_, frame) => Math.min(end, healthy.time(frame)));
+    const widest = times.reduce((best, time) => (gap(time) >= gap(best) ? time : best), end);
+    return gap(end) >= gap(widest) * 0.95 ? end : widest;
+  }
+
   #play(): void {
+    const highlight = this.#highlight;
+    const stop = this.at < highlight ? highlight : this.#end;
     this.isPlaying = true;
     this.#before = performance.now();
     cancelAnimationFrame(this.#turn);
@@ -163,9 +199,9 @@ export class FlowStageElement extends LitElement {
       this.#before = now;
       const mended = this.mendedAt ?? until;
       const pace = this.at < mended || mended === until ? (until - from) / PLAYED : Math.min((until - from) / PLAYED, (until - mended) / CLEARED);
-      this.at = Math.min(this.#end, this.at + pace * passed * this.speed);
-      if (this.at < this.#end) this.#turn = requestAnimationFrame(turn);
-      else this.#rest(this.#end);
+      this.at = Math.min(stop, this.at + pace * passed * this.speed);
+      if (this.at < stop) this.#turn = requestAnimationFrame(turn);
+      else this.#rest(stop);
     };
     this.#turn = requestAnimationFrame(turn);
   }
@@ -182,12 +218,14 @@ export class FlowStageElement extends LitElement {
   }
 
   #press(): void {
-    const [from, until] = this.span;
     if (this.isPlaying) return this.#rest(this.at);
-    const isOver = this.at >= this.#end;
-    if (isStill()) return this.#rest(isOver ? from : Math.min(until, this.at + (until - from) / STEPS));
-    if (isOver) this.at = from;
+    if (this.at >= this.#end) this.at = this.span[0];
     this.#play();
+  }
+
+  #step(): void {
+    const [from, until] = this.span;
+    this.#rest(this.at >= this.#end ? from : Math.min(until, this.at + (until - from) / STEPS));
   }
 
   /** Does something in the run; what follows from it is seen when time goes on. */
@@ -200,10 +238,12 @@ export class FlowStageElement extends LitElement {
 
   /** Mends it here and now, and plays on; what only another world mends is played in that one from the beginning. */
   #mend(): void {
-    if (this.view.mend) return this.on.mend(Math.round(this.at));
-    const [from, until] = this.span;
+    // An early press skips ahead to the failure, so that there is something to fix. Earlier actions are kept.
+    const at = this.isPlaying || this.#frames[0]?.isCalm(this.at) ? this.#highlight : this.at;
+    if (this.view.mend && takesActions(this.view)) return this.on.mend(Math.max(Math.round(at), turnsOf(this.view).at(-1)?.at ?? 0));
+    const [from] = this.span;
     this.isReplaced = true;
-    if (isStill()) return this.#rest(until);
+    if (isStill()) return this.#rest(this.#highlight);
     this.at = from;
     this.#play();
   }
@@ -211,30 +251,24 @@ export class FlowStageElement extends LitElement {
   /** What each compared world is called. */
   #names(): string[] {
     const { view } = this;
-    const told = this.#words.stage.worlds[view.scene];
+    if (!this.lesson) return [this.#words.stage.yours];
+    const told = this.lesson.worlds;
     const names = worldNames(view, this.#words);
-    return view.compared.map(([place], at) => (view.is_shipped && !this.isAlone ? told[at] : names[place]) ?? '');
+    return view.compared.map(([place], at) => (view.is_shipped ? told[at] : names[place]) ?? '');
   }
 
-  #said(): string {
-    const [words, units] = [this.#words, this.#units];
-    const { at } = this;
-    const read = this.#frames.map((frames) => {
-      const [gauge, value] = [frames.gauge, frames.value(at)];
-      return { told: words.stage.told(gauge, value, units), text: words.stage.gauge(gauge, value, units), bare: words.stage.bare(gauge, value, units) };
-    });
-    const [first] = this.#frames;
-    const last = read.at(-1);
-    if (!first || !last) return '';
-    const wrong = read.length > 1 ? read.slice(0, -1) : read;
-    const told = wrong.map(({ told }) => told).join(', ');
-    const mended = this.#names().at(-1) ?? '';
-    if (this.isReplaced) return words.stage.mended(mended, last.text, wrong.map(({ bare }) => bare).join(', '));
-    if (this.#broken && this.#isMended) return words.stage.mended(mended, read[0]?.text ?? '', words.stage.bare(first.gauge, this.#broken.value(at), units));
-    const stuck = first.stuck(at);
-    if (stuck > 0 && read.length > 1) return words.stage.stuck(told, stuck, last.bare);
-    if (this.#frames.slice(0, wrong.length).every((frames) => frames.isCalm(at))) return words.stage.calm;
-    return read.length > 1 ? words.stage.now(told, last.bare) : `${told}.`;
+  #result(first: Frames, last: Frames): Announcement {
+    const [{ stage }, units, names, { at }] = [this.#words, this.#units, this.#names(), this];
+    const describe = (frames: Frames) =>
+      frames.gauge === 'waiting' && frames.stuck(at) > 0 ? stage.stuck(frames.value(at), frames.stuck(at), units) : stage.told(frames.gauge, frames.value(at), units);
+    const before = this.isReplaced ? first : this.#isMended && this.#broken;
+    if (before) {
+      const words = stage.mended(names.at(-1) ?? '', describe(this.isReplaced ? last : first), stage.bare(before.gauge, before.value(at), units));
+      return { code: '', tone: 'good', words };
+    }
+    const name = (place: number) => (this.isAlone ? stage.at(units.time(at)) : (names.at(this.#isMended ? -1 : place) ?? ''));
+    const words = stage.sentences(this.#frames.map((frames, place) => `${name(place)}: ${describe(frames)}`));
+    return { code: '', tone: this.isAlone || first.isCalm(at) ? '' : 'held', words };
   }
 
   /** It was mended before the moment that is shown. */
@@ -254,10 +288,12 @@ export class FlowStageElement extends LitElement {
     const heap = (one: Frames) => [...Array(one.lanes).keys()].map((lane) => one.lane(lane, at).waits);
     const scale = scaleOf(Math.max(...shown.flatMap(heap)), Math.max(...shown.map((one) => one.rolling(travel))), this.widths.lanes);
     const names = this.#names();
-    const said = this.#said();
+    const result = this.#result(first, good);
+    const length = view.settings.find(({ code }) => code === 'length')?.value ?? span[1];
     const isAlone = frames.length === 1;
     return html`
-      ${this.isAlone ? nothing : html`<h2>${view.is_shipped ? words.stage.questions[view.scene] : words.scenes[view.scene][0]}</h2>`}
+      <div class=${`picture ${this.isAlone ? 'exercise' : ''}`}>
+      <slot></slot>
       <div class=${`worlds of-${frames.length}`}>
         ${shown.map((one, place) => {
           // A world alone is judged by itself, where its number says so.
@@ -266,11 +302,16 @@ export class FlowStageElement extends LitElement {
           return this.#world(one, (isReplaced || this.#isMended ? names.at(-1) : names[place]) ?? '', kind, { travel, scale }, words, units);
         })}
       </div>
-      <div class="result">
-        <p role="status" aria-live=${this.isPlaying ? 'off' : 'polite'}>${said}</p>
-        ${this.#buttons(words, isAlone)}
-      </div>
       <div class="card chart">
+        <header>
+          <p>
+            <b>${[...new Set(frames.map(({ gauge }) => words.stage.axes[gauge]))].join(' / ')}</b>
+            <span>${words.stage.range(units.short(span[0]), units.short(span[1]), units.short(length))}</span>
+            ${isAlone ? nothing : names.map((name, place) => html`<span class=${`legend ${place === names.length - 1 ? 'healthy' : place > 0 ? 'dashed' : ''}`}>${name}</span>`)}
+            ${first.view.poison.length > 0 ? html`<span class="legend poison">${words.causes.poison}</span>` : nothing}
+          </p>
+          ${this.isAlone ? nothing : html`<button @click=${() => this.on.turn(!this.isWhole)}>${this.isWhole ? words.stage.event : words.stage.whole}</button>`}
+        </header>
         ${eventChart(
           {
             frames: isReplaced ? [good] : frames,
@@ -278,35 +319,48 @@ export class FlowStageElement extends LitElement {
             span,
             at,
             done: view.worlds[view.compared[0]?.[0] ?? 0]?.turns ?? [],
-            said: `${units.time(Math.round(at / 100) * 100)}. ${said}`,
+            said: `${units.time(Math.round(at / 100) * 100)}. ${result.words}`,
             width: this.widths.chart,
-            height: this.widths.chart < 640 ? 112 : 176,
+            height: this.widths.chart < 640 ? 92 : this.isAlone ? 120 : 150,
           },
           (at) => this.#rest(at),
           words,
           units,
         )}
       </div>
+      </div>
+      ${dock(result, 0, this.#controls(), this.text)}
     `;
   }
 
-  #buttons(words: FlowText, isAlone: boolean): TemplateResult {
-    const { stage } = words;
-    const one = (icon: keyof typeof icons, name: string, press: () => void, kind = '') =>
-      html`<button class=${kind} aria-label=${name} @click=${press}>${icons[icon]}<span>${name}</span></button>`;
-    // The last thing that was done is taken back first.
-    const isLast = this.mendedAt !== undefined && isMend(this.view, turnsOf(this.view).at(-1));
-    return html`<div class="buttons">
-      ${this.canUndo && !isLast ? one('undo', stage.undo, () => this.on.undo()) : nothing}
-      ${this.isAlone ? nothing : this.isWhole ? one('event', stage.event, () => this.on.turn(false)) : one('whole', stage.whole, () => this.on.turn(true))}
-      ${isAlone || (this.mendedAt !== undefined && !isLast) ? nothing : this.#mending(one, stage)}
-      ${this.isPlaying ? one('pause', words.pausePlay, () => this.#press(), 'play') : one('play', isStill() ? stage.step : words.play, () => this.#press(), 'play')}
-    </div>`;
+  #controls(): Controls {
+    const { undo, reset, share } = this.on;
+    const canUndo = this.isReplaced || this.canUndo || this.mendedAt !== undefined;
+    return {
+      actions: this.#primary().map((action) => ({ ...action, name: 'advance', isPrimary: true })),
+      play: isStill() ? undefined : { run: () => this.#press(), isPlaying: this.isPlaying },
+      step: { run: () => this.#step() },
+      undo: undo && { run: () => (this.isReplaced ? (this.isReplaced = false) : undo()), isEnabled: canUndo },
+      reset: { run: reset },
+      share: share && { run: share },
+    };
   }
 
-  #mending(one: (icon: keyof typeof icons, name: string, press: () => void) => TemplateResult, { mend, unmend }: FlowText['stage']): TemplateResult {
-    if (this.mendedAt !== undefined) return one('undo', unmend, () => this.on.unmend());
-    return this.isReplaced ? one('undo', unmend, () => (this.isReplaced = false)) : one('mend', mend, () => this.#mend());
+  /** One button leads through the page and keeps the focus: the fix, its result, the next scene. */
+  #primary(): Omit<LabAction, 'name'>[] {
+    const { apply, next } = this.on;
+    const words = this.#words;
+    if (apply) {
+      const run = () => {
+        this.#rest(this.at);
+        apply();
+      };
+      return [{ label: words.doIt(this.#units.time(this.at)), run }];
+    }
+    if (!this.lesson) return [];
+    if (this.lesson.fix && !this.isReplaced && this.mendedAt === undefined) return [{ label: this.lesson.fix, run: () => this.#mend() }];
+    if (this.isPlaying) return [{ label: words.stage.skip, run: () => this.#rest(this.#highlight) }];
+    return next ? [{ label: words.stage.next, run: next }] : [];
   }
 
   #world(frames: Frames, name: string, kind: string, { travel, scale }: { travel: number; scale: Scale }, words: FlowText, units: Units): TemplateResult {
@@ -318,7 +372,7 @@ export class FlowStageElement extends LitElement {
     const idle = reading.has(null) ? 0 : frames.workers(at).filter((stand, worker) => stand === 'up' && !reading.has(worker)).length;
     const merged = frames.view.merged;
     const pressing: Pressing = {
-      kill: (worker) => this.#do((at) => this.on.kill(worker, at)),
+      kill: this.isAlone ? undefined : (worker) => this.#do((at) => this.on.kill(worker, at)),
       turn: this.isAlone ? undefined : (isBroken) => this.#do((at) => this.on.serve(isBroken, at)),
     };
     return html`<section class=${`card world ${kind}`} aria-label=${name}>
@@ -326,13 +380,13 @@ export class FlowStageElement extends LitElement {
         <h3>${name}</h3>
         <p class="count">${words.stage.gauge(frames.gauge, frames.value(at), units)}</p>
       </header>
-      ${lanesOf({ frames, time: at, travel, width: this.widths.lanes, scale }, pressing, words, units)}
+      ${lanesOf({ frames, time: at, travel, width: this.widths.lanes, scale, isDense: this.isAlone }, pressing, words, units)}
       <footer>
-        <b>DLQ ${units.count(dead)}</b> ${signs(dead, 'dead')} ${signs(delayed, 'later')}
+        <b>DLQ: ${units.count(dead)}</b> ${signs(dead, 'dead')} ${signs(delayed, 'later')}
         ${delayed > 0 ? html`<span>${words.stage.later(units.count(delayed))}</span>` : nothing}
         ${idle > 0 ? html`<span>${words.stage.idle(units.count(idle))}</span>` : nothing}
         ${merged > 0 ? html`<span>${words.stage.merged(units.count(merged))}</span>` : nothing}
-        <span class=${`unit ${scale.unit > 1 ? 'many' : ''}`}>= ${units.count(scale.unit)}</span>
+        <span class=${`unit ${scale.unit > 1 ? 'many' : ''}`}>${words.stage.unit(scale.unit, units)}</span>
       </footer>
     </section>`;
   }

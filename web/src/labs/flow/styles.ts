@@ -1,9 +1,8 @@
 // How the flows look: the styles of their parts, and what is their own.
 import { css } from 'lit';
-import { base } from '../../parts/base.ts';
 import { cardStyles } from '../../parts/cards.ts';
-import { controlStyles } from '../../parts/controls.ts';
 import { factStyles } from '../../parts/facts.ts';
+import { shellStyles } from '../../shell/styles.ts';
 import { pictureStyles } from './picture-panel.ts';
 
 const own = css`
@@ -13,18 +12,37 @@ const own = css`
     margin-block-start: 0.75rem;
     grid-template-columns: minmax(0, 1fr);
   }
-  .moves {
+  .flow {
     display: grid;
-    gap: 0.75rem;
-    align-content: start;
+    gap: 0.6rem;
+    grid-template-columns: minmax(0, 1fr);
   }
-  @container (min-width: 760px) {
-    .limited {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 19rem);
+  .card.moves {
+    padding: 0.5rem 0.75rem;
+    font-size: 0.85rem;
+  }
+  .moves .grid {
+    gap: 0.3rem 0.6rem;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 9.5rem), 1fr));
+  }
+  @container (min-width: 720px) {
+    .moves .settings .grid {
+      grid-template-columns: minmax(0, 1fr);
     }
-    .limited > :not(dlq-lab-flow-stage, .moves) {
-      grid-column: 1 / -1;
-    }
+  }
+  .moves .field {
+    font-size: inherit;
+  }
+  .moves :is(input, select) {
+    width: 100%;
+    min-width: 0;
+  }
+  .moves .note {
+    margin: 0.2rem 0;
+    font-size: 0.8rem;
+  }
+  .field[hidden] {
+    display: none;
   }
   @media (min-width: 1100px) {
     .panels.shown {
@@ -62,18 +80,6 @@ const own = css`
     .shown > .running {
       grid-column: 1 / -1;
     }
-  }
-  .take-away {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.5rem;
-    align-items: center;
-  }
-  .take-away details[open] {
-    flex: 1 1 100%;
-  }
-  .take-away .card {
-    margin-block-start: 0.5rem;
   }
   :is(.scroll, a):focus-visible {
     outline: 3px solid var(--focus);
@@ -167,29 +173,10 @@ const own = css`
   summary.button {
     display: inline-flex;
   }
-  .checklist {
-    list-style: none;
-    display: grid;
-    gap: 0.75rem 1rem;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 20rem), 1fr));
-    margin: 0;
-    padding: 0;
-  }
-  .checklist li {
-    display: grid;
-    gap: 0.2rem;
-    align-content: space-between;
-  }
-  .checklist a {
-    display: inline-flex;
-    min-height: 44px;
-    align-items: center;
-    color: inherit;
-  }
   ol {
     margin: 0;
     padding-inline-start: 1.5rem;
   }
 `;
 
-export const styles = [base, controlStyles, cardStyles, factStyles, pictureStyles, own];
+export const styles = [...shellStyles, cardStyles, factStyles, pictureStyles, own];

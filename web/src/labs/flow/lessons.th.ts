@@ -1,0 +1,143 @@
+// What each scene teaches, in Thai.
+import type { Lessons } from './lessons.ts';
+
+export const lessons: Lessons = {
+  poison: {
+    title: 'Poison message และ head-of-line blocking',
+    setup: 'poison message ล้มเหลวทุกครั้ง ระหว่างที่ consumer ยัง retry อยู่ ข้อความข้างหลังใน partition เดียวกันต้องรอทั้งหมด',
+    worlds: ['Retry ไม่จำกัด', 'Retry queue + DLQ'],
+    fix: 'แก้: เพิ่ม DLQ',
+    summary:
+      'การ retry poison message อยู่กับที่จะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ในอีกคิวพร้อม backoff แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อแลกเปลี่ยนคือข้อความที่มาทีหลังอาจแซงได้',
+    systems: {
+      SQS: 'RedrivePolicy, maxReceiveCount',
+      Kafka: 'Retry topic, dead-letter topic',
+      RabbitMQ: 'delivery-limit, dead-letter exchange',
+    },
+  },
+  'second-reader': {
+    title: 'Queue กับ log ต่างกันอย่างไร',
+    setup: 'service ที่สองเริ่มอ่านช้าไปหนึ่งนาที และต้องการข้อความก่อนหน้านั้นด้วย',
+    worlds: ['Queue', 'Log'],
+    fix: 'แก้: ใช้ log',
+    summary:
+      'queue ลบข้อความทันทีที่ ack ส่วน log เก็บไว้ และแต่ละ consumer group จำตำแหน่งที่อ่าน (offset) เอง งานที่ทำแล้วจบให้ใช้ queue ส่วน event ที่หลาย service ต้องอ่านหรือ replay ให้ใช้ log',
+    systems: { SQS: 'Queue: DeleteMessage', Kafka: 'Log: auto.offset.reset=earliest', RabbitMQ: 'Queue: quorum queue. Log: stream' },
+  },
+  replay: {
+    title: 'Replay และ idempotent consumer',
+    setup: 'ที่วินาทีที่ 90 มีการถอย offset ไปหนึ่งนาที ข้อความช่วงนั้นจึงถูกส่งมาอีกครั้ง',
+    worlds: ['ไม่กันข้อความซ้ำ', 'Idempotent consumer'],
+    fix: 'แก้: กันข้อความซ้ำ',
+    summary: 'replay ทำให้ side effect เกิดซ้ำ เว้นแต่ consumer เป็น idempotent คือบันทึก ID ของข้อความใน transaction เดียวกับงาน และข้าม ID ที่เคยทำแล้ว',
+    systems: {
+      Kafka: 'kafka-consumer-groups.sh --reset-offsets',
+      RabbitMQ: 'Stream: x-stream-offset',
+      PostgreSQL: 'INSERT … ON CONFLICT DO NOTHING',
+    },
+  },
+  'idle-consumers': {
+    title: 'จำนวน partition จำกัดการทำงานขนาน',
+    setup: 'มี consumer 8 ตัวแต่มีแค่ 4 partition จึงว่างอยู่ 4 ตัวทั้งที่ backlog โตขึ้นเรื่อย ๆ',
+    worlds: ['4 partition', '8 partition'],
+    fix: 'แก้: เพิ่ม partition',
+    summary: 'จำนวน partition คือเพดานของจำนวน consumer ที่ทำงานพร้อมกันได้ใน group เดียว ควรเผื่อ partition ให้พอกับช่วงพีกก่อนเพิ่ม consumer',
+    systems: {
+      Kafka: 'consumer group ให้ consumer อ่านได้ partition ละตัวเดียว ส่วน share group (Kafka 4.2) อ่านร่วมกันได้หลายตัว',
+      SQS: 'FIFO message groups',
+    },
+  },
+  guarantees: {
+    title: 'At-least-once กับ at-most-once',
+    setup: 'consumer crash ราว 1% ของการประมวลผล จังหวะที่ ack เป็นตัวกำหนดว่าข้อความจะซ้ำหรือหาย',
+    worlds: ['At-least-once', 'At-most-once', 'Idempotent consumer'],
+    fix: 'แก้: กันข้อความซ้ำ',
+    summary:
+      'ack หลังประมวลผล (at-least-once) งานอาจซ้ำ ack ก่อน (at-most-once) งานอาจหาย ให้ใช้ at-least-once คู่กับ idempotent consumer ผลจึงเกิดครั้งเดียว',
+    systems: { SQS: 'DeleteMessage, visibility timeout', Kafka: 'Offset commit', RabbitMQ: 'basic.ack' },
+  },
+  'retry-storm': {
+    title: 'Retry storm และ jitter',
+    setup: 'API ล่มสองวินาที แล้วทุก call ที่ล้มเหลวก็ retry ในอีกแปดวินาทีพอดี',
+    worlds: ['Backoff คงที่', 'Backoff พร้อม jitter'],
+    fix: 'แก้: เพิ่ม jitter',
+    summary:
+      'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบที่เพิ่งฟื้นรับไม่ไหว เรียกว่า retry storm ส่วน jitter คือการสุ่มเวลา backoff เพื่อให้ retry กระจายออกไป',
+    systems: { SQS: 'ChangeMessageVisibility โดยสุ่มเวลารอ', Kafka: 'Retry topic โดยสุ่มเวลารอ' },
+  },
+  'lag-in-time': {
+    title: 'Consumer lag',
+    setup: 'ทั้งสองระบบมี backlog สะสม 40,000 ข้อความก่อนที่ consumer จะเริ่มทำงาน',
+    worlds: ['Consumer 2 ตัว', 'Consumer 20 ตัว'],
+    fix: 'แก้: เพิ่ม consumer',
+    summary:
+      'consumer lag บอกว่า consumer ตามหลังอยู่เท่าไร เวลาที่ใช้ตามให้ทันคือ backlog ÷ (อัตราอ่าน − อัตราเข้า) เมื่อมีข้อความใหม่วินาทีละ 10 ถ้าอ่านได้วินาทีละ 200 จะใช้ไม่กี่นาที แต่ถ้าได้แค่ 20 จะเกินหนึ่งชั่วโมง',
+    systems: { SQS: 'ApproximateNumberOfMessagesVisible', Kafka: 'records-lag-max', RabbitMQ: 'messages_ready' },
+  },
+  'lag-alert': {
+    title: 'ตั้ง alert จากอายุข้อความ',
+    setup: 'consumer หยุดทำงานตอนทราฟฟิกน้อย backlog มีแค่ราว 300 แต่ข้อความต้องรอถึงห้านาที',
+    worlds: ['Consumer หยุดทำงาน', 'Consumer ปกติ'],
+    summary:
+      'alert ที่รอให้ค้างเกิน 1,000 ข้อความจะพลาดเหตุนี้ แต่กลับเตือนตอน burst ที่ไม่มีปัญหา จึงควรตั้ง alert จากอายุของข้อความที่เก่าที่สุด ลองทั้งสองแบบได้ใน “การตั้งค่าและ metric”',
+    systems: { SQS: 'ApproximateAgeOfOldestMessage', RabbitMQ: 'head_message_timestamp' },
+  },
+  'hot-key': {
+    title: 'Hot partition',
+    setup: 'ระบบแบ่ง partition ตามร้านค้า และมีร้านหนึ่งส่งมาถึง 40% ของทราฟฟิก',
+    worlds: ['มี hot key', 'Key กระจายเท่ากัน'],
+    fix: 'แก้: เปลี่ยน key',
+    summary:
+      'ข้อความที่มี partition key เดียวกันไปลง partition เดียวกันเสมอ เพิ่ม partition จึงไม่ช่วย ให้เลือก key ที่ละเอียดขึ้น เช่น account ID โดยจะรับประกันลำดับได้เฉพาะภายใน key นั้น',
+    systems: { Kafka: 'Record key', SQS: 'FIFO: MessageGroupId', RabbitMQ: 'Consistent hash exchange: routing key' },
+  },
+  'more-partitions': {
+    title: 'การเพิ่ม partition กับลำดับข้อความ',
+    setup: 'topic เพิ่มจาก 4 เป็น 12 partition ขณะที่ยังมี backlog',
+    worlds: ['4 → 12 partition', 'จำนวน partition คงที่'],
+    fix: 'แก้: คงจำนวนเดิม',
+    summary:
+      'partition คำนวณจาก hash(key) % N เมื่อ N เปลี่ยน key จะย้ายที่ ข้อความใหม่จึงแซงข้อความเก่าได้ ควรเผื่อจำนวนไว้แต่แรก หรือหยุด producer และระบาย backlog ให้หมดก่อนเปลี่ยน',
+    systems: { Kafka: 'kafka-topics.sh --alter --partitions' },
+  },
+  retention: {
+    title: 'Retention กับข้อมูลสูญหาย',
+    setup: 'log เก็บข้อความไว้หนึ่งชั่วโมง แต่ consumer หยุดไปสองชั่วโมง',
+    worlds: ['Retention 1 ชั่วโมง', 'Retention 3 ชั่วโมง'],
+    fix: 'แก้: เพิ่ม retention',
+    summary: 'retention ลบข้อความเก่าโดยไม่สนว่าอ่านแล้วหรือยัง จึงต้องตั้งให้นานกว่าช่วงที่ระบบอาจล่มรวมกับเวลาที่ใช้ตามให้ทัน และตั้ง alert ก่อน lag จะถึงค่านี้',
+    systems: { SQS: 'MessageRetentionPeriod', Kafka: 'retention.ms', RabbitMQ: 'Stream: max-age' },
+  },
+  'useful-age': {
+    title: 'อายุของข้อความ (TTL)',
+    setup: 'หลังระบบล่มสองชั่วโมง backlog ส่วนใหญ่เป็น OTP และการแจ้งเตือนที่เก่าเกินใช้',
+    worlds: ['ประมวลผลทั้งหมด', 'ข้ามข้อความหมดอายุ'],
+    fix: 'แก้: ตั้ง TTL',
+    summary: 'กำหนดอายุ (TTL) ให้ข้อความแต่ละชนิด ข้อความที่หมดอายุให้ ack และนับไว้โดยไม่ต้องประมวลผล งานที่ยังมีประโยชน์จะได้เสร็จเร็วขึ้น แต่ข้อความเรื่องเงินห้ามทิ้ง',
+    systems: { RabbitMQ: 'message-ttl, expiration', SQS: 'ให้ consumer ตรวจ SentTimestamp' },
+  },
+  drain: {
+    title: 'การระบาย backlog',
+    setup: 'คุณเพิ่ม consumer จาก 2 เป็น 16 ตัวเพื่อระบาย backlog แต่ topic มีแค่ 4 partition',
+    worlds: ['4 partition', '16 partition'],
+    fix: 'แก้: เพิ่ม partition',
+    summary: 'เพิ่ม consumer ช่วยได้ไม่เกินจำนวน partition ส่วน partition ที่เพิ่มทีหลังรับได้เฉพาะข้อความใหม่และอาจทำให้ลำดับสลับ จึงควรเผื่อไว้ก่อนเกิดเหตุ',
+    systems: { Kafka: 'num.partitions, consumer group rebalance', RabbitMQ: 'Super stream' },
+  },
+  'run-book': {
+    title: 'การเฝ้าระวัง DLQ',
+    setup: 'มีข้อความเข้า DLQ ทุกวัน แต่ alert เตือนเมื่อเกิน 100 ข้อความเท่านั้น',
+    worlds: ['เตือนเมื่อเกิน 100', 'เตือนเมื่อเกิน 0'],
+    fix: 'แก้: เตือนทันที',
+    summary: 'DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว ให้ตั้ง alert ตั้งแต่ข้อความแรก และกำหนดผู้รับผิดชอบพร้อม runbook',
+    systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
+  },
+  redrive: {
+    title: 'Redrive แบบจำกัดอัตรา',
+    setup: 'คุณ redrive 10,000 ข้อความจาก DLQ กลับเข้าคิวที่ยังรับทราฟฟิกปกติอยู่',
+    worlds: ['Redrive รวดเดียว', 'จำกัดวินาทีละ 20'],
+    fix: 'แก้: จำกัดอัตรา',
+    summary: 'redrive รวดเดียวทำให้ทราฟฟิกปกติต้องรอ ให้จำกัดอัตราโดยนับรวม retry ไม่ให้เกินกำลังที่เหลือ และส่งชุดเล็ก (canary) ก่อนเพื่อยืนยันว่าแก้ต้นเหตุแล้ว',
+    systems: { SQS: 'StartMessageMoveTask: MaxNumberOfMessagesPerSecond', Kafka: 'Producer quota: producer_byte_rate' },
+  },
+};

@@ -1,0 +1,17 @@
+// What each scene teaches, in every language. The exercises do not load this text.
+import type { Scene } from '../../engine/types/flow.ts';
+import type { Takeaway } from '../../shell/takeaway.ts';
+import { byLanguage } from '../../text/language.ts';
+
+export interface Lesson extends Takeaway {
+  title: string;
+  setup: string;
+  /** The names of the compared systems; the healthy one is last. */
+  worlds: string[];
+  /** Labels the button that applies the fix. Absent when the healthy system is only a control. */
+  fix?: string;
+}
+
+export type Lessons = Record<Scene, Lesson>;
+
+export const lessonTexts = byLanguage(import.meta.glob<Lessons>('./lessons.*.ts', { eager: true, import: 'lessons' }));
