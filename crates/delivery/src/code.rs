@@ -9,16 +9,16 @@ impl Strategy {
         let agent = self.agent.as_ref();
         match step {
             Step::Fetch if agent.is_some() => "run = runs.take()  // with the results that were saved",
-            Step::AskModel => "call = model.next(conversation)  // each time new words, and a new call.id",
+            Step::AskModel => "call = model.next(conversation)  // new arguments and a new call.id each time",
             Step::AskPerson => match agent.and_then(|agent| agent.approval) {
-                None => "interrupt(\"Go on?\")  // the answer begins the run at its first line",
+                None => "interrupt(\"Go on?\")  // resuming restarts the run from its first line",
                 Some(Approval::Name) => "if call.tool not in approved: ask(person, call)",
                 Some(Approval::Arguments) => "if sha256(call.arguments) not in approved: ask(person, call)",
             },
             Step::AskProvider => "if provider.has(\"refund-1042-1\"): results.refund = provider.answer",
             Step::Note => match agent.map(|agent| agent.unanswered) {
                 Some(Unanswered::Skip) => "if journal.has(refund): skip it  else: journal.add(refund)",
-                Some(Unanswered::Fail) => "conversation.save(call)  // its result is still to come",
+                Some(Unanswered::Fail) => "conversation.save(call)  // the result is pending",
                 _ => "if journal.has(refund): hold(\"unknown_effect\")  else: journal.add(refund)",
             },
             Step::Notify => "results.notice = send_mail(customer, \"Refunded\")",
@@ -70,7 +70,7 @@ impl Strategy {
             Step::Call => "provider.charge(amount)",
             Step::Acknowledge => "broker.commit_offset(message)",
             Step::DeadLetter if self.dedupes_dead_letters => {
-                "dead_letters.publish(message)  // its reader drops a second copy by event_id"
+                "dead_letters.publish(message)  // the DLQ consumer deduplicates by event_id"
             }
             Step::DeadLetter => "dead_letters.publish(message)",
             Step::DeadLetterRow => {

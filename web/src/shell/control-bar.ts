@@ -50,7 +50,7 @@ export const controlBarStyles = css`
       flex: 1 1 auto;
       padding-inline: 0.5rem;
     }
-    .control-bar .own [aria-disabled='true'] {
+    .control-bar .own :is(svg, [aria-disabled='true']) {
       display: none;
     }
   }

@@ -36,7 +36,7 @@ pub const POLICIES: [Policy; 5] = [
     Policy {
         name: "newest-timestamp-wins",
         order: Order::WallClock,
-        code: "UPDATE record SET value = :value, written_at = :clock WHERE id = :id AND written_at <= :clock;  -- 0 rows: ok all the same",
+        code: "UPDATE record SET value = :value, written_at = :clock WHERE id = :id AND written_at <= :clock;  -- 0 rows: still reports success",
     },
     Policy {
         name: "version-compare-and-set",

@@ -51,7 +51,7 @@ impl Workflow {
 }
 
 const MARK: &str = "UPDATE loans SET status = 'DOING_' || :status WHERE id = :id;";
-const WRITE: &str = "UPDATE loans SET status = :next, tries = :tries WHERE id = :id;";
+const WRITE: &str = "UPDATE loans SET status = :next, attempts = :attempts WHERE id = :id;";
 const GUARDED_WRITE: &str = "UPDATE loans SET status = :next, tries = :tries, worker = NULL \
      WHERE id = :id AND status = :status AND worker = :me;";
 const REAP: &str = "UPDATE loans SET status = substr(status, 7) \
@@ -71,7 +71,7 @@ fn read(variant: &Variant) -> &'static str {
 fn call(variant: &Variant, step: Step, is_corrected: bool) -> &'static str {
     match step.task {
         Task::CheckIdentity => "identity.check(customer)",
-        Task::AskBureau if variant.is_replayed() => "bureau.ask(customer, tries = 3)",
+        Task::AskBureau if variant.is_replayed() => "bureau.ask(customer, max_attempts = 3)",
         Task::AskBureau => "bureau.ask(customer)",
         // The branch that the history took, and no question to the clock.
         Task::ReserveMoney if is_corrected => "bank.reserve_today(amount, key)",
@@ -81,7 +81,7 @@ fn call(variant: &Variant, step: Step, is_corrected: bool) -> &'static str {
         Task::ReserveMoney if step.is_keyed => "bank.reserve(amount, key = loan + '/reserve')",
         Task::ReserveMoney => "bank.reserve(amount)",
         Task::AwaitSignature if variant.is_replayed() => "wait_for(signature, timer = 7 days)",
-        Task::AwaitSignature => "if signed_at is null and now() > sign_until { turn back }",
+        Task::AwaitSignature => "if signed_at is null and now() > sign_until { compensate() }",
         Task::PayOut if step.is_keyed => "bank.pay_out(amount, key = loan + '/pay_out')",
         Task::PayOut => "bank.pay_out(amount)",
         Task::Notify if step.is_keyed => "mail.send(paid, key = loan + '/notify')",
