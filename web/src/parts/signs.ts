@@ -1,4 +1,4 @@
-// Signs that pictures share: a letter, a tick, a key, the bolt, the plug.
+// Signs that pictures share: a letter, a tick, a key and the bolt.
 import { css, svg, type SVGTemplateResult } from 'lit';
 
 export const signStyles = css`
@@ -33,9 +33,6 @@ const square = (name: string, size: number, drawn: SVGTemplateResult): SVGTempla
 export const bolt = (size: number) => square('bolt', size, svg`<path d="M13.500 2 5 13.500h5.600L9.500 22 19 9.800h-6z" />`);
 export const tick = (size: number) => square('tick', size, svg`<path d="M4.500 12.500l5 5L19.500 7" />`);
 export const key = (size: number) => square('key', size, svg`<circle cx="7.500" cy="12" r="4" /><path d="M11.500 12H21M17.500 12v4" />`);
-export const again = (size: number) => square('again', size, svg`<path d="M5 12a7 7 0 1 0 2.200-5.100M5 4v4.400h4.400" />`);
-export const plug = (size: number) => square('plug', size, svg`<path d="M9 2.500v5M15 2.500v5M6 7.500h12v3.500a6 6 0 0 1-12 0zM12 17v4.500" />`);
-export const sheets = (size: number) => square('sheets', size, svg`<path d="M9 8h11v13H9zM5 16H4V3h11v2" />`);
 
 /** One that always fails has a cross besides its colour. */
 export const letter = (isPoison: boolean): SVGTemplateResult =>
