@@ -1,5 +1,7 @@
 // What the pages say of real brokers, where a wrong sentence would cost an engineer messages; each in both languages.
-import { type Language, languages } from '../../web/src/text/language.ts';
+import { lessons as lessonsEn } from '../../web/src/labs/flow/lessons.en.ts';
+import { lessons as lessonsTh } from '../../web/src/labs/flow/lessons.th.ts';
+import { type Language, languages, texts } from '../../web/src/text/language.ts';
 import { expect, speak, testOf } from './lab.ts';
 import { benchTexts, deliveryTexts, flowTexts } from './words.ts';
 
@@ -9,11 +11,11 @@ const letters = testOf('bench');
 
 crash('who counts failed tries is told: a nack on RabbitMQ 4.3 and a consumer group of Kafka have no limit by themselves', async ({ page, opened }) => {
   await opened('1.delivery.s1...poison-blocks');
-  const told = (language: Language) => page.getByRole('status', { name: deliveryTexts[language].happened });
+  const told = (language: Language) => page.getByRole('status', { name: texts[language].answer.title });
   // Begin, note the id, apply: the effect is what fails.
   for (let step = 0; step < 3; step++) {
     const before = await told('en').innerText();
-    await page.getByRole('button', { name: deliveryTexts.en.takeStep, exact: true }).click();
+    await page.getByRole('button', { name: texts.en.actions.step, exact: true }).click();
     await expect(told('en')).not.toHaveText(before);
   }
   for (const language of languages) {
@@ -27,8 +29,8 @@ queues('nobody buys partitions for a share group, or waits for a FIFO queue to k
   await page.locator('details.more > summary').click();
   for (const language of languages) {
     await speak(page, language);
-    const { model, scenes } = flowTexts[language];
-    const [, claim = ''] = scenes['idle-consumers'];
+    const { model } = flowTexts[language];
+    const claim = { en: lessonsEn, th: lessonsTh }[language]['idle-consumers'].systems['Kafka'] ?? '';
     expect(claim).toMatch(/consumer group.*share group \(Kafka 4\.2\)/);
     await expect(page.getByText(claim, { exact: true })).toBeVisible();
     expect(model).toMatch(/SQS.*4.*standard queue.*FIFO/);

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { texts } from '../../web/src/text/language.ts';
 import { expect, test, whole } from './lab.ts';
-import { clocksTexts, deliveryTexts, timersTexts, workflowTexts } from './words.ts';
+import { clocksTexts, timersTexts } from './words.ts';
 
 /** Counts the calls of the classes that the core has for labs. */
 const count = () => {
@@ -33,12 +33,14 @@ const callsOf = (page: Page) =>
     return (window as unknown as { calls: string[] }).calls.splice(0);
   });
 
+const { step, play } = texts.en.actions;
+
 /** The first view of each leads no run; a link does. */
 const labs: [lab: string, presses: string[], link?: string][] = [
-  ['delivery', [deliveryTexts.en.takeStep, deliveryTexts.en.run], '1.delivery....at-least-once'],
-  ['timers', [timersTexts.en.pass, timersTexts.en.toEnd], '1.timers....lease'],
-  ['clocks', [clocksTexts.en.pass], '1.clocks.t'],
-  ['workflow', [workflowTexts.en.goOn, workflowTexts.en.run], '1.workflow.p'],
+  ['delivery', [step, play], '1.delivery....at-least-once'],
+  ['timers', [timersTexts.en.pass, step, play], '1.timers....lease'],
+  ['clocks', [`A: ${clocksTexts.en.write}`], '1.clocks.t'],
+  ['workflow', [step, play], '1.workflow.p'],
 ];
 
 test('each press in a lab that is played step by step is one call of the core', async ({ page }) => {
@@ -47,6 +49,7 @@ test('each press in a lab that is played step by step is one call of the core', 
     await page.goto(`./${lab}.html?lang=en#${link}`);
     await expect(page.locator('.lab').first()).toHaveAttribute('aria-busy', 'false');
     await whole(page);
+    for (const fold of await page.locator('details:not([open]):has(.history) > summary').all()) await fold.click();
     // What its panels ask for while the page is loaded is no press.
     await expect.poll(() => callsOf(page)).toEqual([]);
     const found: Record<string, string[]> = {};
@@ -54,10 +57,10 @@ test('each press in a lab that is played step by step is one call of the core', 
       await button.click();
       found[name] = await callsOf(page);
     };
-    for (const name of presses) await press(page.getByRole('button', { name }).first(), name);
-    const { title, back, forward } = texts.en.timeline;
-    const line = page.getByRole('region', { name: title });
-    for (const name of [back, forward]) await press(line.getByRole('button', { name }), name);
+    for (const name of presses) await press(page.getByRole('button', { name, exact: name === step || name === play }).first(), name);
+    await press(page.locator('.control-bar [data-action=undo]'), 'undo');
+    await page.getByRole('region', { name: texts.en.timeline.title }).getByRole('button').first().press('ArrowRight');
+    found['redo'] = await callsOf(page);
     expect(Object.entries(found).filter(([, calls]) => calls.length !== 1), lab).toEqual([]);
   }
 });

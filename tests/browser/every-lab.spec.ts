@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { type LabName, labs, names } from '../../web/src/labs.ts';
+import { chapters, isExerciseSet } from '../../web/src/site/structure.ts';
 import { headerTexts } from '../../web/src/text/header.ts';
-import type { Language } from '../../web/src/text/language.ts';
+import { type Language, texts } from '../../web/src/text/language.ts';
 import { faults } from './axe.ts';
 import { answers, expect, hearsReady, isReady, keepsNothing, Lab, listen, replace, speak, test, turnTo, whole } from './lab.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
@@ -81,7 +82,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
       reach: async (page) => {
         const words = crontabTexts.en;
         const pasted = `0 2 * * * /srv/${'long/'.repeat(40)}\n*/30 2 * * * backup\n61 * * * * wrong\n@reboot warm\n`;
-        await replace(page.getByRole('textbox', { name: 'crontab', exact: true }), pasted);
+        await replace(page.getByRole('textbox', { name: words.paste, exact: true }), pasted);
         await choose(page, words.zone, 'Europe/Berlin');
         await press(page, words.toChange);
         await press(page, words.spread);
@@ -126,13 +127,43 @@ async function misfits(width: number): Promise<string[]> {
   return found;
 }
 
-/** All five sections are in view, in a header of one row. */
-async function expectPlaced(page: Page, language: Language): Promise<void> {
+/** All five sections are in view, in a header of one row. The first page adds a line for the tagline. */
+async function expectPlaced(page: Page, name: LabName, language: Language): Promise<void> {
   await page.evaluate(() => scrollTo(0, 0));
   const links = page.getByRole('navigation', { name: headerTexts[language].navigation }).getByRole('link');
   await expect(links).toHaveText(Object.values(headerTexts[language].sections));
   await expect(links.last()).toBeInViewport({ ratio: 1 });
-  expect((await page.locator('.site-header').boundingBox())?.height).toBeLessThanOrEqual(56);
+  expect((await page.locator('.site-header').boundingBox())?.height).toBeLessThanOrEqual(name === 'lifecycle' ? 66 : 56);
+}
+
+const teachingPages: string[] = chapters.flatMap(({ steps }) => steps.filter((step) => !isExerciseSet(step)));
+
+const standardControls = ['play', 'pause', 'step', 'undo', 'reset', 'share'] as const;
+
+/** The lab has the shared heading, a takeaway if it teaches a concept, and each standard control once, in order, after its own actions. */
+async function expectShell(page: Page, name: LabName, language: Language): Promise<void> {
+  const { actions } = texts[language];
+  const heading = isExerciseSet(name) ? '.brief' : '.lab-heading hgroup';
+  await expect(page.locator(heading).first().locator('h2, p'), 'title and setup').toHaveText([/\S/, /\S/]);
+  if (teachingPages.includes(name)) await expect(page.locator('.takeaway dd').first(), 'takeaway').toBeVisible();
+  const bars = await page
+    .locator('.control-bar')
+    .evaluateAll((bars) => bars.map((bar) => [...bar.querySelectorAll('button')].map((button) => [button.dataset['action'], button.textContent.trim()])));
+  if (!isExerciseSet(name) && name !== 'class') expect(bars, 'control bar').not.toEqual([]);
+  for (const buttons of bars) {
+    const standard = standardControls.filter((control) => buttons.some(([action, label]) => action === control || label === actions[control]));
+    expect(buttons.slice(buttons.length - standard.length)).toEqual(standard.map((control) => [control, actions[control]]));
+    for (const [action, label] of buttons) if (action === 'crash') expect(label).toBe(actions.crash);
+  }
+  const labels = await page.locator('dlq-lab button:visible').allTextContents();
+  for (const control of standardControls) expect(labels.filter((label) => label.trim() === actions[control]).length, `${control} buttons`).toBeLessThanOrEqual(1);
+}
+
+/** An exercise's goals and feedback are between its brief and its lab, and in view without scrolling. */
+async function expectGoalsInView(page: Page): Promise<void> {
+  await page.evaluate(() => scrollTo(0, 0));
+  const bar = page.locator('.frame > .brief + .bar:has(+ .played)');
+  for (const part of ['.goals', '.feedback']) await expect(bar.locator(part)).toBeInViewport({ ratio: 0.99 });
 }
 
 /**
@@ -177,8 +208,10 @@ for (const name of names) {
         for (const width of widths) {
           await page.setViewportSize({ width, height: 800 });
           expect(await page.evaluate(misfits, width), `${at ?? name} in ${language} at ${width} px`).toEqual([]);
-          if (place === 0 && width === 320) await expectPlaced(page, language);
+          if (place === 0 && width === 320) await expectPlaced(page, name, language);
+          if (isExerciseSet(name) && (width === 390 || width === 1280)) await expectGoalsInView(page);
         }
+        await expectShell(page, name, language);
         expect(await faults(page), `${at ?? name} in ${language}`).toEqual([]);
       }
     }

@@ -2,6 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { namesIn } from '../../web/src/labs/names.ts';
 import { lessonPage } from '../../web/src/labs.ts';
+import lessonWords from '../../web/src/lesson/words.en.json' with { type: 'json' };
 import { en } from '../../web/src/text/en.ts';
 import { headerTexts } from '../../web/src/text/header.ts';
 import { navigationTexts } from '../../web/src/text/navigation.ts';
@@ -61,7 +62,7 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   await speak(page, 'en');
   await whole(page);
   await page.getByRole('article').getByRole('link', { name: /^tick 12/i }).click();
-  await expect(page.getByRole('figure', { name: 'Gate 5' })).toContainText('12 ≥ 12');
+  await expect(page.getByRole('figure', { name: lessonWords.names.age })).toContainText('12 ≥ 12');
   expect(overNetwork(elsewhere.asked).filter((url) => !url.startsWith('file:'))).toEqual([]);
   expect(elsewhere.said).toEqual([]);
 });

@@ -3,9 +3,10 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type LabName, labs } from '../../web/src/labs.ts';
 import { gates } from '../../web/src/story/gates.ts';
+import { en } from '../../web/src/text/en.ts';
 import { expectSolved, noteField, openNote } from './exercise.ts';
 import { expect, test, testOf, turnTo, whole } from './lab.ts';
-import { classTexts, flowTexts, levelsTexts, periodicTexts } from './words.ts';
+import { classTexts, levelsTexts, periodicTexts } from './words.ts';
 
 const progress = JSON.parse(readFileSync(fileURLToPath(new URL('../released/progress.json', import.meta.url)), 'utf8')) as Record<string, string>;
 
@@ -29,7 +30,7 @@ test('levels that were solved in an earlier release are solved still', async ({ 
 
 testOf('delivery')('a link from before the first release says that it is old, and not only that it is damaged', async ({ page, opened }) => {
   await opened('1.delivery.s11~d0~s3~r0...dlq-then-offset');
-  await expect(page.getByRole('alert')).toContainText('made by an earlier version');
+  await expect(page.getByRole('alert')).toContainText(en.errors.of.link_broken({}));
 });
 
 testOf('periodic')('a link of the periodic jobs looks at the part of the day that it was made for', async ({ page, opened }) => {
@@ -59,8 +60,8 @@ test('a stored note, checklist and 3D exercise are restored', async ({ page }) =
   await page.goto('./levels.html#hold-note');
   await openNote(page);
   await expect(await noteField(page, 'operation_id')).toHaveValue('video-review-17 ทดสอบ & more');
-  await page.goto('./flow.html');
-  await expect(page.locator('li').filter({ hasText: flowTexts.en.rows.choice }).locator('input')).toHaveValue('Kept for 14 days; ดูทุกเช้า');
+  await page.goto('./learn.html#end');
+  await expect(page.locator('.checklist input').first()).toHaveValue('Kept for 14 days; ดูทุกเช้า');
   await page.goto('./walls-levels.html');
   await expectSolved(page, 1);
 });

@@ -2,7 +2,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { exerciseList, expectSolved, noteField, openNote, solveFirstContact, solvePassingFault } from './exercise.ts';
 import { expect, hearsReady, isReady, test } from './lab.ts';
-import { flowTexts, levelsTexts } from './words.ts';
+import { levelsTexts } from './words.ts';
 
 async function openTab(context: BrowserContext, address: string): Promise<Page> {
   const tab = await context.newPage();
@@ -67,17 +67,18 @@ test('a note keeps the fields and evidence entered in either tab', async ({ cont
 });
 
 test('the checklist keeps the answers entered in either tab', async ({ context }) => {
-  const answers = async (tab: Page) => {
-    await tab.locator('summary').filter({ hasText: flowTexts.en.stage.checklist }).click();
-    return tab.locator('.checklist input');
-  };
-  const first = await openTab(context, './flow.html');
-  const second = await openTab(context, './flow.html');
-  await (await answers(first)).nth(0).fill('14 days');
+  const answers = (tab: Page) => tab.locator('.checklist input');
+  const first = await context.newPage();
+  const second = await context.newPage();
+  for (const tab of [first, second]) {
+    await tab.goto('./learn.html#end');
+    await expect(answers(tab).first()).toBeVisible();
+  }
+  await answers(first).nth(0).fill('14 days');
   await replicated(first, second);
-  await (await answers(second)).nth(1).fill('on call');
+  await answers(second).nth(1).fill('on call');
   await second.reload();
-  const saved = await answers(second);
+  const saved = answers(second);
   await expect(saved.nth(0)).toHaveValue('14 days');
   await expect(saved.nth(1)).toHaveValue('on call');
 });
