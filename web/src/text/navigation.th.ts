@@ -10,8 +10,8 @@ export const words: typeof en = {
   recap: (chapter) => `สรุปบทที่ ${chapter}`,
   position: (chapter, page, pages) => `บทที่ ${chapter} หน้า ${page} จาก ${pages}`,
   chapters: {
-    dlq: { title: 'Dead-letter queue', summary: 'การกักข้อความ gate ก่อน redrive และ agent ที่คืนเงินซ้ำ' },
-    idempotency: { title: 'Idempotent consumer', summary: 'crash ระหว่างสองขั้นตอนทำให้การจ่ายเงินหายหรือซ้ำได้อย่างไร' },
+    dlq: { title: 'Dead-letter queue', summary: 'การกักข้อความ การตรวจ gate ก่อน redrive และ agent ที่คืนเงินซ้ำ' },
+    idempotency: { title: 'Idempotent consumer', summary: 'crash ระหว่างสองขั้นตอนทำให้รายการจ่ายเงินตกหล่นหรือซ้ำได้อย่างไร' },
     streams: { title: 'Queue, stream และ scheduler', summary: 'poison message, consumer lag, lease, clock skew และ workflow' },
   },
   steps: { tour: 'ทำไมต้องมีแต่ละ gate', lesson: 'บทอ่าน: hold หรือ redrive' },

@@ -63,7 +63,7 @@ export const words: ToolsWords = {
     fixed: (fixed: boolean, supported: string, covered: boolean) =>
       `${fixed ? 'แจ้งว่าแก้แล้ว' : 'ยังไม่ได้แจ้งว่าแก้'} ตอนนี้ consumer รองรับ ${supported} ซึ่ง${covered ? 'ครอบคลุม' : 'ยังไม่ครอบคลุม'} body นี้`,
     left: 'โควตาที่เหลือ',
-    lefts: ({ receives, redrives, ticks }: Left) => `รับในรอบนี้ได้อีก ${receives} ครั้ง redrive ได้อีก ${redrives} ครั้ง เหลืออายุ ${ticks} ticks`,
+    lefts: ({ receives, redrives, ticks }: Left) => `รับในรอบนี้ได้อีก ${receives} ครั้ง redrive ได้อีก ${redrives} ครั้ง เหลืออายุ ${ticks} tick`,
     find: 'หลักฐานที่ยังขาด',
     nothing: 'ไม่มี ผ่านทุก gate',
     link: 'ลิงก์',
@@ -94,7 +94,7 @@ export const words: ToolsWords = {
     where: (id: string, state: string, note: string) => `ข้อความ ${id} อยู่ที่ ${state} (${note})`,
     counted: (cycle: number, budget: number, total: number, redrives: number, allowed: number) =>
       `รับในรอบนี้ ${cycle} จาก ${budget} ครั้ง รับรวม ${total} ครั้ง redrive แล้ว ${redrives} จาก ${allowed} ครั้ง`,
-    age: (age: number, ttl: number, alive: boolean) => `อายุ ${age} จาก ${ttl} ticks ${alive ? 'ยังไม่หมดอายุ' : 'หมดอายุแล้ว'}`,
+    age: (age: number, ttl: number, alive: boolean) => `อายุ ${age} จาก ${ttl} tick ${alive ? 'ยังไม่หมดอายุ' : 'หมดอายุแล้ว'}`,
     identity: (id: boolean, body: boolean) =>
       `operation ID ${id ? 'ตรงกับ ID เดิม' : 'ไม่ตรงกับ ID เดิม'} และ body ${body ? 'ตรงกับ body เดิม' : 'ไม่ตรงกับ body เดิม'}`,
     schema: (fact: string, effect: string) => `${fact} ${effect}`,
@@ -145,7 +145,7 @@ export const words: ToolsWords = {
     notCopied: 'เบราว์เซอร์ไม่ให้คัดลอก เลือกลิงก์ไว้แล้ว ให้คัดลอกเอง',
     send: 'ส่งต่อ …',
     qr: 'คิวอาร์โค้ด',
-    qrOf: 'คิวอาร์โค้ดของลิงก์มาที่จุดนี้',
+    qrOf: 'คิวอาร์โค้ดของลิงก์นี้',
     qrTooLong: 'ลิงก์นี้ยาวเกินไปสำหรับคิวอาร์โค้ด',
   },
   embed: {
@@ -167,7 +167,7 @@ export const words: ToolsWords = {
     born: 'สร้างที่ tick',
     age: 'อายุ',
     now: 'นาฬิกา',
-    ageOf: (age: number, ttl: number) => `${age} จาก ${ttl} ticks`,
+    ageOf: (age: number, ttl: number) => `${age} จาก ${ttl} tick`,
     effect: 'ผลข้างเคียง',
     schema: 'schema',
     noSchema: 'ไม่มี',
@@ -197,7 +197,7 @@ export const words: ToolsWords = {
     points: [
       'เป็นแบบจำลองในหน่วยความจำ ไม่มี broker ไม่บันทึกถาวร ไม่มี worker อื่น ปิดหน้านี้แล้วทุกอย่างหายไป',
       'การอนุมัติเป็นเพียงค่าจำลอง (fixture) ไม่ได้ยืนยันตัวตนหรือสิทธิ์ ส่วน hash บอกได้ว่า body เหมือนเดิม แต่ไม่บอกว่าใครส่งหรือเนื้อหาถูกต้องหรือไม่',
-      'รับสามครั้ง redrive หนึ่งครั้ง และอายุสิบสอง ticks เป็นตัวเลขของบทเรียนนี้ ไม่ใช่ค่าที่นำไปตั้งใน broker จริง',
+      'รับสามครั้ง redrive หนึ่งครั้ง และอายุสิบสอง tick เป็นตัวเลขของบทเรียนนี้ ไม่ใช่ค่าที่นำไปตั้งใน broker จริง',
       'SUCCEEDED หมายถึง handler ยอมรับ schema ได้ ไม่รับประกัน exactly-once และไม่ได้แปลว่างานธุรกิจเสร็จแล้ว',
     ],
   },

@@ -19,7 +19,7 @@ export function tablePanel(context: CheckContext): TemplateResult {
   const { search, words } = context;
   return html`<section class="card panel" aria-label=${words.table}>
     <h2>${words.table}</h2>
-    <p>${words.takeaway}</p>
+    <p>${words.tableSummary}</p>
     <details class="more">
       <summary>${words.tableLead}</summary>
       <table>

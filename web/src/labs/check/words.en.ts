@@ -83,7 +83,7 @@ export const words = {
     held_is_final: 'The message leaves HELD, which should be final.',
   } satisfies Record<Invariant, string>,
   table: 'What each gate prevents',
-  takeaway: 'A final gate can cover for a redrive gate, but not the reverse: inputs can change while the message waits in the queue. This race is called time-of-check to time-of-use (TOCTOU). An SQS redrive or a Kafka replay does not run these checks for you, so put the final gates in your consumer.',
+  tableSummary: 'A final gate can cover for a redrive gate, but not the reverse: inputs can change while the message waits in the queue. This race is called time-of-check to time-of-use (TOCTOU). An SQS redrive or a Kafka replay does not run these checks for you, so put the final gates in your consumer.',
   tableLead: 'Compare all gates, turned off alone and in pairs',
   off: 'Turned off',
   outcome: 'Outcome',

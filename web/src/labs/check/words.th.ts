@@ -82,7 +82,7 @@ export const words: CheckText = {
     held_is_final: 'ข้อความออกจาก HELD ซึ่งควรเป็นสถานะสุดท้าย',
   },
   table: 'แต่ละ gate ป้องกันอะไร',
-  takeaway: 'final gate ช่วยดักแทน gate ก่อน redrive ได้ แต่กลับกันไม่ได้ เพราะเงื่อนไขอาจเปลี่ยนระหว่างที่ข้อความรออยู่ในคิว ปัญหานี้เรียกว่า time-of-check to time-of-use (TOCTOU) การ redrive ของ SQS และการ replay ของ Kafka ไม่ได้ตรวจสิ่งเหล่านี้ให้ จึงต้องเขียน final gate ไว้ใน consumer เอง',
+  tableSummary: 'final gate ช่วยดักแทน gate ก่อน redrive ได้ แต่กลับกันไม่ได้ เพราะเงื่อนไขอาจเปลี่ยนระหว่างที่ข้อความรออยู่ในคิว ปัญหานี้เรียกว่า time-of-check to time-of-use (TOCTOU) การ redrive ของ SQS และการ replay ของ Kafka ไม่ได้ตรวจสิ่งเหล่านี้ให้ จึงต้องเขียน final gate ไว้ใน consumer เอง',
   tableLead: 'เทียบผลเมื่อข้ามทีละ gate และทีละคู่',
   off: 'Gate ที่ข้าม',
   outcome: 'ผลที่เกิดขึ้น',

@@ -3,7 +3,7 @@ import type { ClocksText } from './texts.ts';
 
 export const words: ClocksText = {
   title: 'Clock skew กับ last write wins',
-  setup: 'เซิร์ฟเวอร์สองเครื่องแก้ราคาเดียวกัน โดยใส่ timestamp จากนาฬิกาของตัวเอง ฐานข้อมูลแบบ last write wins จะเก็บค่าที่ timestamp สูงสุด',
+  setup: 'เซิร์ฟเวอร์สองเครื่องแก้ราคาสินค้าชิ้นเดียวกัน โดยใส่ timestamp จากนาฬิกาของตัวเอง ฐานข้อมูลแบบ last write wins จะเก็บค่าที่ timestamp สูงสุด',
   takeaway: {
     summary:
       'นาฬิกาของแต่ละเครื่องคลาดเคลื่อนกันเสมอ (clock skew) last write wins จึงอาจทิ้งค่าที่ใหม่กว่าโดยไม่แจ้ง error อย่าใช้ wall clock ตัดสินลำดับการเขียน ให้ใช้ version check (compare-and-set หรือ optimistic locking) ซึ่งปฏิเสธการเขียนที่อิงข้อมูลเก่า เพื่อให้อ่านใหม่แล้ว retry ได้',
@@ -174,5 +174,5 @@ export const words: ClocksText = {
   undisturbed: 'ไม่มี',
   readings: { wall: 'Wall clock', monotonic: 'Monotonic', boottime: 'Boottime' },
   durationsNote:
-    'หน่วยเป็นวินาที monotonic และ boottime ไม่ย้อนกลับ แต่ยังได้รับผลจาก drift และ smear ซึ่งในที่นี้ขยายให้เห็นชัด ค่าจริงอยู่ที่ไม่กี่ส่วนในแสน บน Linux CLOCK_MONOTONIC หยุดนับระหว่าง suspend ส่วน CLOCK_BOOTTIME นับต่อ และ wall clock จะตรงเมื่อเครื่องกลับมาทำงาน',
+    'หน่วยเป็นวินาที monotonic และ boottime ไม่ย้อนกลับ แต่ยังได้รับผลจาก drift และ smear ซึ่งในที่นี้ขยายให้เห็นชัด ของจริงคลาดเคลื่อนเพียงไม่กี่สิบ ppm บน Linux CLOCK_MONOTONIC หยุดนับระหว่าง suspend ส่วน CLOCK_BOOTTIME นับต่อ และ wall clock จะตรงเมื่อเครื่องกลับมาทำงาน',
 };

@@ -8,7 +8,7 @@ export const lessons: Lessons = {
     worlds: ['Retry ไม่จำกัด', 'Retry queue + DLQ'],
     fix: 'แก้: เพิ่ม DLQ',
     summary:
-      'การ retry poison message อยู่กับที่จะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ในอีกคิวพร้อม backoff แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อแลกเปลี่ยนคือข้อความที่มาทีหลังอาจแซงได้',
+      'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ในอีกคิวพร้อม backoff แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
     systems: {
       SQS: 'RedrivePolicy, maxReceiveCount',
       Kafka: 'Retry topic, dead-letter topic',
@@ -26,7 +26,7 @@ export const lessons: Lessons = {
   },
   replay: {
     title: 'Replay และ idempotent consumer',
-    setup: 'ที่วินาทีที่ 90 มีการถอย offset ไปหนึ่งนาที ข้อความช่วงนั้นจึงถูกส่งมาอีกครั้ง',
+    setup: 'ในวินาทีที่ 90 มีการถอย offset ไปหนึ่งนาที ข้อความช่วงนั้นจึงถูกส่งมาอีกครั้ง',
     worlds: ['ไม่กันข้อความซ้ำ', 'Idempotent consumer'],
     fix: 'แก้: กันข้อความซ้ำ',
     summary: 'replay ทำให้ side effect เกิดซ้ำ เว้นแต่ consumer เป็น idempotent คือบันทึก ID ของข้อความใน transaction เดียวกับงาน และข้าม ID ที่เคยทำแล้ว',
@@ -113,7 +113,7 @@ export const lessons: Lessons = {
     setup: 'หลังระบบล่มสองชั่วโมง backlog ส่วนใหญ่เป็น OTP และการแจ้งเตือนที่เก่าเกินใช้',
     worlds: ['ประมวลผลทั้งหมด', 'ข้ามข้อความหมดอายุ'],
     fix: 'แก้: ตั้ง TTL',
-    summary: 'กำหนดอายุ (TTL) ให้ข้อความแต่ละชนิด ข้อความที่หมดอายุให้ ack และนับไว้โดยไม่ต้องประมวลผล งานที่ยังมีประโยชน์จะได้เสร็จเร็วขึ้น แต่ข้อความเรื่องเงินห้ามทิ้ง',
+    summary: 'กำหนดอายุ (TTL) ให้ข้อความแต่ละชนิด ข้อความที่หมดอายุให้ ack และนับไว้โดยไม่ต้องประมวลผล งานที่ยังมีประโยชน์จะได้เสร็จเร็วขึ้น แต่ข้อความธุรกรรมการเงินห้ามทิ้ง',
     systems: { RabbitMQ: 'message-ttl, expiration', SQS: 'ให้ consumer ตรวจ SentTimestamp' },
   },
   drain: {

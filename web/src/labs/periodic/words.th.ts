@@ -36,7 +36,7 @@ export const words: PeriodicText = {
   },
   takeaway: {
     summary:
-      'Leader election ช่วยไม่ให้ทุก replica รัน job เดียวกัน แต่ไม่รับประกันว่าจะรันครั้งเดียว เพราะ leader ที่ค้างอาจกลับมาทำงานต่อหลัง lease หมดอายุ จึงต้องทำให้ job idempotent ด้วย จากนั้นกำหนด overrun policy สำหรับรอบที่รันนาน และเพิ่ม jitter เพื่อกระจายโหลด',
+      'Leader election ป้องกันไม่ให้หลาย replica รัน job เดียวกัน แต่ไม่รับประกันว่าจะรันครั้งเดียว เพราะ leader ที่ค้างอาจกลับมาทำงานต่อหลัง lease หมดอายุ จึงต้องทำให้ job idempotent ด้วย จากนั้นกำหนด overrun policy สำหรับรอบที่รันนาน และเพิ่ม jitter เพื่อกระจายโหลด',
     systems: {
       PostgreSQL: 'ใช้ pg_try_advisory_lock เลือกตัวที่จะรัน และใช้ UNIQUE constraint บนชื่อ job กับเวลาของรอบเพื่อตรวจการรันซ้ำ',
       Kubernetes: 'ทำ leader election ด้วย Lease object ส่วน overrun policy ของ CronJob คือ concurrencyPolicy',
@@ -124,7 +124,7 @@ export const words: PeriodicText = {
   brokenOff: (who, slot) => `${who} รัน${slot} แต่หยุดก่อนส่งอีเมล`,
   effects: {
     none: 'แต่หยุดก่อนส่งอีเมล',
-    first: 'การรันครั้งนี้เป็นครั้งที่ส่งอีเมล',
+    first: 'อีเมลถูกส่งในการรันครั้งนี้',
     again: 'อีเมลจึงถูกส่งซ้ำ',
     known: 'แต่พบว่าส่งอีเมลไปแล้ว จึงไม่ส่งซ้ำ',
     fenced: 'แต่ fencing token เป็นของ leader ตัวเก่า อีเมลจึงถูกปฏิเสธ',
@@ -201,7 +201,7 @@ export const words: PeriodicText = {
     coordination: 'Leader election',
     lease: 'อายุของ lease',
     renewal: 'ต่ออายุทุก',
-    belief: 'หยุดเป็น leader เมื่อต่ออายุไม่ได้นาน',
+    belief: 'สละบทบาท leader เมื่อต่ออายุไม่สำเร็จนานเกิน',
     fenced: 'Fencing token',
     period: 'แต่ละรอบห่างกัน',
     length: 'รันครั้งหนึ่งใช้เวลา',

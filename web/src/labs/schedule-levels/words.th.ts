@@ -2,7 +2,7 @@
 import type { ScheduleLevelsText } from './texts.ts';
 
 export const words: ScheduleLevelsText = {
-  ends: (end) => `ทำให้เกิดกรณี: ${end}`,
+  ends: (end) => `จำลองปัญหา: ${end}`,
   avoids: (ends) => `ป้องกัน: ${ends}`,
   end: {
     open: 'งานยังไม่จบ',

@@ -3,7 +3,7 @@ import type { TimersText } from './texts.ts';
 
 export const words: TimersText = {
   title: 'Lease: กู้งานคืนเมื่อ worker crash',
-  setup: 'timer คืองานตั้งเวลาที่เก็บในตารางฐานข้อมูล worker จะ poll ตาราง claim แถวที่ถึงกำหนด รันงาน แล้วบันทึกเป็น DONE',
+  setup: 'timer คืองานตั้งเวลาที่เก็บในตารางฐานข้อมูล worker จะ poll ตารางเพื่อ claim แถวที่ถึงกำหนด รันงาน แล้วบันทึกเป็น DONE',
   picture: 'Timer และ worker',
   manual: 'ควบคุมเอง',
   walkthrough: 'ดูตัวอย่าง',
@@ -14,7 +14,7 @@ export const words: TimersText = {
     claimed: {
       title: 'claim โดยไม่มี lease',
       playing: '',
-      result: 'Worker 1 claim timer 1 ไว้แล้วแต่ยังไม่ได้รัน worker อื่นจึงข้ามแถวนี้ ถ้า crash ตอนนี้ timer จะยังทำงานไหม',
+      result: 'Worker 1 claim timer 1 ไว้แล้วแต่ยังไม่ได้รัน ส่วน worker อื่นจะข้ามแถวนี้ ถ้า crash ตอนนี้ timer จะยังทำงานไหม',
     },
     stuck: {
       title: 'ปัญหา: งานค้างถาวร',
@@ -39,7 +39,7 @@ export const words: TimersText = {
   },
   takeaway: {
     summary:
-      'claim งานพร้อม lease และให้ query reclaim แถวที่ lease หมดอายุ ระบบแยกไม่ออกว่า worker ช้าหรือ crash จึงควรต่ออายุ lease ระหว่างรันงานยาว และทำให้งาน idempotent พร้อมจำกัดจำนวน retry แล้วย้ายงานที่เกินเข้า DLQ',
+      'claim งานพร้อม lease และเขียน query ให้ reclaim แถวที่ lease หมดอายุ ระบบแยกไม่ออกว่า worker ช้าหรือ crash จึงควรต่ออายุ lease ระหว่างรันงานที่ใช้เวลานาน และทำให้งาน idempotent พร้อมจำกัดจำนวน retry แล้วย้ายงานที่ retry ครบแล้วเข้า DLQ',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED ร่วมกับคอลัมน์ lease ที่เพิ่มเอง',
       SQS: 'Visibility timeout ต่ออายุด้วย ChangeMessageVisibility',
@@ -103,7 +103,7 @@ export const words: TimersText = {
   by: (who, what) => `${who}: ${what}`,
   answer: {
     passed: (time) => `ขณะนี้เวลา ${time}`,
-    locked: 'ล็อกแถวที่ถึงกำหนดแล้ว แต่ยังไม่ได้ commit การ claim',
+    locked: 'ล็อกแถวที่ถึงกำหนดไว้แล้ว แต่ยังไม่ได้ commit',
     waits: 'ต้องรอให้ worker อีกตัวปล่อย row lock',
     claimed: 'ตั้งสถานะเป็น CLAIMED และ commit แล้ว',
     putAside: (count) => `retry ครบแล้ว จึงย้าย timer ${count} ตัวเข้า DLQ`,
@@ -198,7 +198,7 @@ export const words: TimersText = {
     order: 'ถ้า hash ตรงกัน แสดงว่า timer ชุดเดียวกันทำงานในลำดับเดียวกัน',
     database: 'ทำไมฐานข้อมูลจึงช้ากว่า',
     durability:
-      'timer เหล่านี้อยู่ในหน่วยความจำและหายเมื่อปิดแท็บ ส่วนฐานข้อมูลต้องรับประกัน durability จึงเขียน log ลงดิสก์ทุกครั้งที่ commit และต้องดูแลทั้งแถว index และข้อมูลเวอร์ชันเก่า',
+      'timer เหล่านี้อยู่ในหน่วยความจำและหายเมื่อปิดแท็บ ส่วนฐานข้อมูลต้องรับประกัน durability จึงเขียน log ลงดิสก์ทุกครั้งที่ commit และต้องดูแลทั้งแถวข้อมูล ตัว index และข้อมูลเวอร์ชันเก่า',
     measured: (rate, minutes) =>
       `เมื่อ sync ลงดิสก์ทุก commit SQLite รัน timer ได้ราว ${rate} ตัวต่อวินาทีบนเครื่อง 2 core สิบล้านตัวจึงใช้ ${minutes} นาที ผลจริงขึ้นกับดิสก์ ขนาด batch และจำนวน worker`,
   },

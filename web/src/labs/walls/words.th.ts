@@ -3,12 +3,12 @@ import type { WallsText } from './texts.ts';
 
 export const words: WallsText = {
   title: 'ตรวจผ่านแล้ว ทำไมต้องตรวจซ้ำ',
-  setup: 'เงื่อนไขอาจเปลี่ยนหลังตรวจ แต่ก่อนทำงานจริง เรียกว่า time-of-check to time-of-use (TOCTOU)',
+  setup: 'เงื่อนไขอาจเปลี่ยนระหว่างตอนตรวจกับตอนทำจริง ปัญหานี้เรียกว่า time-of-check to time-of-use (TOCTOU)',
   legend: 'ซองคือข้อความ กำแพงคือจุดตรวจ ช่องเขียวคือตรวจผ่าน ช่องแดงคือหลุดไปได้เพราะข้าม gate',
-  predict: 'ลองทายก็ได้: ถ้าอายุเพิ่ม 2 ticks และไม่รู้ side effect ข้อความจะไปถึงช่องไหนของกำแพง 3',
+  predict: 'ลองทายดู: ถ้าอายุเพิ่ม 2 tick และไม่รู้ side effect ข้อความจะไปถึงช่องไหนของกำแพง 3',
   takeaway: {
     summary:
-      'ผลตรวจเชื่อได้แค่ ณ เวลาที่ตรวจ consumer จึงควรตรวจซ้ำทันทีก่อนทำ side effect เพื่อลดโอกาสเกิด TOCTOU ถ้าจะกันให้หมด ต้องตรวจและเขียนแบบ atomic หรือใช้ idempotency key',
+      'ผลตรวจเชื่อได้แค่ ณ เวลาที่ตรวจ consumer จึงควรตรวจซ้ำทันทีก่อนทำ side effect เพื่อลดโอกาสเกิด TOCTOU ถ้าจะป้องกันได้ทุกกรณี ต้องตรวจและเขียนแบบ atomic หรือใช้ idempotency key',
     systems: {
       SQS: 'การ redrive (StartMessageMoveTask) ไม่ตรวจเนื้อหาข้อความ consumer ต้องตรวจเอง',
       RabbitMQ: 'message TTL มีผลแค่ก่อนส่งออก ข้อความที่ prefetch ไปแล้วอาจหมดอายุระหว่างรอใน consumer',
@@ -49,7 +49,7 @@ export const words: WallsText = {
     passed: ['ตอนตรวจ (time of check) ข้อความผ่านทุก gate', 'จากนี้ต้องรอในคิวจนกว่า consumer จะมารับ'],
     moved: ['ระหว่างรอ มีการลองตัดเงินรายการเดียวกันแล้ว timeout ลูกค้าอาจจ่ายไปแล้ว', 'ผลจากจุดตรวจ 2 จึงเชื่อไม่ได้อีก'],
     slipped: ['ตอนทำจริง (time of use) consumer เชื่อผลตรวจเก่า ลูกค้าจึงอาจถูกตัดเงินซ้ำ', 'นี่คือปัญหา TOCTOU'],
-    fixed: ['ย้อนกลับมาก่อน consume', 'คราวนี้ consumer มี final gate ไว้ตรวจ side effect ซ้ำ ช่องแดงจึงหายไป'],
+    fixed: ['ย้อนกลับมาก่อน consume', 'คราวนี้ consumer มี final gate ไว้ตรวจ side effect อีกครั้ง ช่องแดงจึงหายไป'],
     held: ['แก้ได้แล้ว: final gate หยุดข้อความไว้ ลูกค้าไม่ถูกตัดเงินซ้ำ', 'จึงควรตรวจซ้ำทันทีก่อนทำ side effect'],
   },
   next: {
@@ -74,7 +74,7 @@ export const words: WallsText = {
     slipped: 'เพราะข้าม final gate และหลังจากนั้นไม่มีจุดตรวจอีก',
     done: 'ในระบบจริงควรตรวจผลที่ระบบปลายทางด้วย',
   },
-  approves: 'ในมุมมองนี้ การกด Redrive จะอนุมัติและระบุว่าแก้ต้นเหตุแล้วให้ด้วย',
+  approves: 'ในมุมมองนี้ เมื่อกด Redrive จะถือว่าอนุมัติและแก้ต้นเหตุแล้ว',
   reasons: {
     not_quarantined: 'ข้อความไม่ได้อยู่ใน DLQ',
     approval_required: 'ยังไม่มีใครอนุมัติ',
@@ -86,14 +86,14 @@ export const words: WallsText = {
     replay_limit: 'redrive ครบจำนวนที่กำหนดแล้ว',
   },
   twice: 'ตัดเงินซ้ำ?',
-  left: (ticks: number) => (ticks > 0 ? `หมดอายุใน ${ticks} ticks` : 'หมดอายุ'),
+  left: (ticks: number) => (ticks > 0 ? `หมดอายุใน ${ticks} tick` : 'หมดอายุ'),
   guessed: { right: 'คุณทายถูก', wrong: 'คุณทายช่องสีน้ำเงินไว้' },
   world: 'เปลี่ยนเงื่อนไข',
   deeds: { body: 'body เปลี่ยน', id: 'ID เปลี่ยน', schema: 'schema ไม่ตรง', effect: 'ไม่รู้ side effect' },
   lives: 'แสดงช่องที่ยังสำเร็จได้',
   livesTold: (count: number, of: number) => `ข้อความยังสำเร็จได้ใน ${count} จาก ${of} กรณี (ช่องที่ไฮไลต์)`,
   livesMean: 'เงื่อนไขแก้ได้ แต่อายุย้อนกลับไม่ได้',
-  noLives: ['ขอบเขตนี้กว้างเกินกว่าจะค้นได้ครบ', 'TTL ต้องไม่เกิน 120 ticks'],
+  noLives: ['ขอบเขตนี้กว้างเกินกว่าจะค้นได้ครบ', 'TTL ต้องไม่เกิน 120 tick'],
   many: 'Redrive 10,000 ข้อความ',
   heldOf: (count: number, reason: string) => `ถูกปฏิเสธ ${count.toLocaleString('en')} ข้อความ (${reason})`,
   manyTold: ({ letters, redriven }) => `redrive พร้อมกัน ${letters.toLocaleString('en')} ข้อความ ผ่าน gate ได้ ${redriven.toLocaleString('en')} ข้อความ`,

@@ -3,10 +3,10 @@ import type { WorkflowText } from './texts.ts';
 
 export const words: WorkflowText = {
   title: 'Durable execution: ทำงานต่อหลัง crash',
-  setup: 'worker ดำเนินการสินเชื่อ ฿5,000 ในหกขั้น และบันทึกความคืบหน้าหลังจบแต่ละขั้น ถ้า crash กลางทาง worker ตัวถัดไปจะทำต่อจากตรงไหน',
+  setup: 'worker ประมวลผลคำขอสินเชื่อ ฿5,000 ในหกขั้น และบันทึกความคืบหน้าหลังจบแต่ละขั้น ถ้า crash กลางทาง worker ตัวถัดไปจะทำต่อจากตรงไหน',
   takeaway: {
     summary:
-      'Durable execution คือการที่ workflow engine บันทึกทุกขั้นที่เสร็จแล้ว และ replay ประวัตินั้นหลัง crash ขั้นที่ทำแล้วแต่ยังไม่ได้บันทึกจะถูกรันซ้ำ (at-least-once) ทุก side effect จึงยังต้องมี idempotency key',
+      'Durable execution คือการที่ workflow engine บันทึกทุกขั้นที่เสร็จแล้ว และ replay ประวัตินั้นหลัง crash ส่วนขั้นที่ทำแล้วแต่ยังไม่ได้บันทึกจะถูกรันซ้ำ (at-least-once) ทุก side effect จึงยังต้องมี idempotency key',
     systems: {
       Temporal: 'Workflow จะ replay จาก event history ส่วน activity ถูก retry ได้ จึงควรเป็น idempotent',
       AWS: 'Step Functions แบบ Standard เก็บ execution history และรัน task ซ้ำตาม Retry ที่ตั้งไว้',
@@ -171,11 +171,11 @@ export const words: WorkflowText = {
     non_deterministic: 'Replay ไม่ผ่าน',
   },
   verdict: {
-    done_once: 'สินเชื่อเสร็จสมบูรณ์ และแต่ละ side effect เกิดครั้งเดียว',
+    done_once: 'ดำเนินการตามคำขอสินเชื่อครบแล้ว และแต่ละ side effect เกิดครั้งเดียว',
     compensated: 'ยกเลิกสินเชื่อแล้ว ไม่มีการโอนเงิน ไม่มีวงเงินค้าง และแจ้งลูกค้าแล้ว',
     stuck: 'งานจะค้างอยู่จนกว่าผู้ดูแลจะแก้ไข',
     half_done: 'งานจบครึ่งทาง คือทำไม่ครบและชดเชยไม่ครบ',
-    doubled: 'มี side effect เกิดซ้ำสองครั้ง',
+    doubled: 'มี side effect เกิดซ้ำ',
   },
   end: {
     running: 'กำลังทำงาน',
