@@ -35,6 +35,9 @@ export const dockStyles = css`
   :is(input, select, button, summary):not(.dock *) {
     scroll-margin-block: var(--sticky-top, 0) calc(11rem + var(--bar, 0px));
   }
+  .dock:not(:has(.control-bar)) {
+    position: static;
+  }
   @media (height < 520px), print {
     .dock {
       position: static;

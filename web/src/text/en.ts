@@ -86,7 +86,7 @@ export const en = {
     moved: {
       READY: 'The message is waiting in the main queue.',
       RETRY: 'The attempt failed. The queue will deliver the message again.',
-      QUARANTINED: 'Attempts exhausted: it waits in the DLQ until someone holds or redrives it.',
+      QUARANTINED: 'Attempts exhausted: it moved to the DLQ, where nothing retries it.',
       HELD: 'The message is held.',
       REDRIVEN: 'All eight gates passed. One more attempt is allowed; nothing has been processed yet.',
       SUCCEEDED: 'The consumer processed the message. In production, confirm the result in the downstream system too.',

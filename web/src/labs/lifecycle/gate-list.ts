@@ -66,7 +66,7 @@ export const gateListStyles = css`
   .fails .lamp {
     background: var(--held);
   }
-  /* Before the message is in the DLQ, a failing gate is no alarm. */
+  /* Where no redrive is possible yet, a failing gate is no alarm. */
   .idle .gate .lamp {
     background: var(--line-strong);
   }
@@ -101,7 +101,8 @@ const lamps = { passes: 'M6 12.5l4 4L18 8', fails: 'M7 7l10 10M17 7 7 17', off: 
 export function gateList(context: GateContext, showsVerdicts: boolean, footer: unknown): TemplateResult {
   const { screen, text, words } = context;
   const isFinal = screen.checkpoint === 'consume';
-  const deciding = showsVerdicts ? screen.forecasts[0]?.transition.refused_by : undefined;
+  const isIdle = screen.task === 'receive' || !(['redrive', 'consume', 'hold'] as const).some(context.allows);
+  const deciding = showsVerdicts && !isIdle ? screen.forecasts[0]?.transition.refused_by : undefined;
   const refused = screen.can_rewind ? screen.path.at(-1)?.refused_by : undefined;
   const row = ({ gate, fact: input, passes, is_off }: LiveGate, index: number) => {
     const result = passes ? 'passes' : 'fails';
@@ -118,7 +119,7 @@ export function gateList(context: GateContext, showsVerdicts: boolean, footer: u
   };
   const order = isFinal || screen.can_hold ? words.gatesOrder : words.gatesIdle;
   const title = isFinal ? text.gates.finalTitle : text.gates.title;
-  return html`<section class="card side gates ${screen.task === 'receive' ? 'idle' : ''}" aria-label=${title}>
+  return html`<section class="card side gates ${isIdle ? 'idle' : ''}" aria-label=${title}>
     <div><h3>${title}</h3><span class="note">${screen.can_rewind ? words.gatesAfterRefusal : order}</span></div>
     <ol>${repeat(screen.gates, ({ gate }) => gate, row)}</ol>
     <div><span class="note">${isFinal ? words.whyFinal : words.checkedAgain}</span>${footer}</div>

@@ -284,7 +284,7 @@ export class LifecycleLabElement extends LabShell {
     if (this.mode === 'record') return html`<div class="card">${later(tools?.details)}${counters(screen, text, words)}${later(tools?.history)}</div>`;
 
     const showsNext = !options.isPredicting && !options.hidesForecast && this.mode === 'operate';
-    const next = showsNext && !screen.is_holding ? screen.forecasts[0] : undefined;
+    const next = showsNext && !screen.is_holding ? screen.forecasts.find(({ name }) => this.#allows(name)) : undefined;
     const result = resultOf(run.last, screen, next, text, words);
     if (predictions.said && tools && context) result.graded = tools.graded(predictions.said, run.last, screen.view, context.text);
     const { state } = screen.view.record;
