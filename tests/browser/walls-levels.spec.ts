@@ -19,7 +19,9 @@ const expectPassed = async (page: Page, level: string) => {
 test('one wall says yes and the next one no; from then on a learner is led from level to level', async ({ page, opened }) => {
   await opened('yes-then-no');
   await press(page, en.moves.redrive);
-  await press(page, walls.deeds.effect);
+  await expect(page.getByText(walls.prompts.change)).toBeVisible();
+  await press(page, walls.deeds.schema);
+  await expect(page.getByText(walls.prompts.consume)).toBeVisible();
   await press(page, en.moves.consume);
   await expectPassed(page, 'yes-then-no');
   await test.step('a gate of wall 2 is missed by nobody, one of wall 3 is', async () => {

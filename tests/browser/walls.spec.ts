@@ -16,6 +16,8 @@ const said = (act: keyof typeof words.acts): string => words.acts[act][0] ?? '';
 
 const told = (page: Page) => page.getByRole('status', { name: text.answer.title });
 
+const race = (page: Page) => page.getByRole('list', { name: words.race.title });
+
 const table = (page: Page) => page.getByRole('grid');
 
 /** A cell of the wall that is shown. */
@@ -56,18 +58,21 @@ test.describe('with motion', () => {
     await test.step('task, picture, button and views are the first view, with every axis labelled', async () => {
       for (const screen of screens) {
         await page.setViewportSize(screen);
-        for (const part of [told(page), canvas, page.getByRole('button', { name: words.next.rest, exact: true }), page.getByRole('group', { name: words.view })]) {
+        for (const part of [told(page), race(page), canvas, page.getByRole('button', { name: words.next.passed, exact: true }), page.getByRole('group', { name: words.view })]) {
           await expect(part).toBeInViewport({ ratio: 0.99 });
         }
-        for (const label of [words.age, words.axes.condition, words.lanes.well, 'QUARANTINED', ...Object.values(words.walls)]) {
+        for (const label of [words.age, words.axes.condition, words.lanes.well, 'REDRIVEN', ...Object.values(words.walls)]) {
           await expect(page.locator('.words text', { hasText: new RegExp(label) })).toBeVisible();
         }
       }
-      // The wide picture has room for every label.
-      await expect(page.locator('.words text:not(.column)[visibility=hidden]')).toHaveCount(0);
+      // The wide picture has room for every label but those of the other conditions.
+      await expect(page.locator('.words text:not(.column, .condition)[visibility=hidden]')).toHaveCount(0);
     });
     // The letter flies, once.
-    await next(page, 'rest');
+    await next(page, 'passed');
+    await expect(race(page)).toContainText(words.race.paid);
+    await expect(page.getByRole('group', { name: words.world })).toHaveCount(0);
+    await press(page, text.actions.undo);
     await expect(told(page)).toContainText(said('passed'));
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await test.step('a place of the next wall is foretold in the picture, and the table shows the same', async () => {
@@ -96,13 +101,14 @@ test.describe('with motion', () => {
     await next(page, 'moved');
     await expect(page).toHaveURL(/~u~k\..*p3-1-12~f1$/);
     await expect(page.locator('.sign')).toHaveText(words.twice);
+    await expect(race(page).locator('b')).toHaveText([words.race.unpaid, words.race.paid, words.race.twice]);
     await next(page, 'slipped');
     await expect(page.locator('.state.now')).toHaveText('REDRIVEN');
     await next(page, 'fixed');
     await expect(page).toHaveURL(/#1\.lifecycle\.c~t3~s1-2~a~f~d~t2~u~k$/);
     await expect(page.locator('.sign')).toContainText('HELD');
     await next(page, 'held');
-    await expect(told(page)).toContainText(words.free.open);
+    await expect(told(page)).toContainText(words.prompts.redrive);
   });
 });
 
@@ -173,10 +179,18 @@ test('without WebGL there are the tables, a map of the way, and a sentence that 
   await expect(page.getByText(words.noPicture)).toBeVisible();
   await expect(table(page)).toBeVisible();
   await expect(page.getByRole('img', { name: words.map('').trim() })).toBeVisible();
-  for (const act of ['rest', 'passed', 'moved', 'slipped', 'fixed'] as const) await next(page, act);
+  for (const act of ['passed', 'moved', 'slipped', 'fixed'] as const) await next(page, act);
   await expect(told(page)).toContainText(said('held'));
   await expect(cell(page, 'effect_unknown', '5')).toHaveAccessibleName(new RegExp(words.here));
+  await expect(race(page)).toContainText(words.race.held);
   await next(page, 'held');
+  await test.step('a change before the redrive is not a race, and leads back to the guided example', async () => {
+    await press(page, words.deeds.body);
+    await press(page, text.moves.redrive);
+    await expect(told(page)).toContainText(words.prompts.tooEarly);
+    await press(page, words.replay);
+    await expect(told(page)).toContainText(said('passed'));
+  });
   await press(page, words.lives);
   expect(await faults(page)).toEqual([]);
   await test.step('a link of the main lab keeps its state, rules, scenario and decisions on the way back', async () => {
@@ -189,9 +203,9 @@ test('without WebGL there are the tables, a map of the way, and a sentence that 
     await press(page, text.actions.tick);
     await linksTo('3.lifecycle.c~u~t..ae.p3-1-12~r4');
     await press(page, text.actions.reset);
-    await linksTo('1.lifecycle.c~t3~s1-2~a~f..a');
+    await linksTo('1.lifecycle.c~t3~s1-2~a~f~d..a');
     await turnTo(page, '1.lifecycle.nonsense');
     await expect(page.getByRole('alert')).toHaveText(text.errors.of.link_broken({}));
-    await linksTo('1.lifecycle.c~t3~s1-2~a~f..a');
+    await linksTo('1.lifecycle.c~t3~s1-2~a~f~d..a');
   });
 });

@@ -15,11 +15,8 @@ import { type WallsText, wallsTexts } from '../walls/texts.ts';
 import '../walls/walls-lab.ts';
 import { type WallsLevelsText, wallsLevelsTexts, wallsStories } from './texts.ts';
 
-/** The walls in the order of a life. */
-const order: Checkpoint[] = ['receive', 'redrive', 'consume'];
-
-function goalWords(goal: WallsGoal, words: WallsLevelsText, { wall, walls }: WallsText): string {
-  const name = (at: Checkpoint) => wall(order.indexOf(at) + 1, walls[at]);
+function goalWords(goal: WallsGoal, words: WallsLevelsText, { walls }: WallsText): string {
+  const name = (at: Checkpoint) => walls[at].toLowerCase();
   if (goal === 'breaks') return words.breaks;
   if (typeof goal === 'string') return words.exact;
   if ('passes' in goal) return words.passes(name(goal.passes));

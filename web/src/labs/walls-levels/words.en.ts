@@ -2,8 +2,8 @@
 import type { WallsKind } from './walls-levels-view.ts';
 
 export const words = {
-  passes: (wall: string) => `The message passes check ${wall}.`,
-  held: (wall: string) => `Check ${wall} refuses it.`,
+  passes: (wall: string) => `The message passes the ${wall} gates.`,
+  held: (wall: string) => `The ${wall} gates refuse it.`,
   breaks: 'An unsafe message can be processed.',
   off: (most: number) => (most === 1 ? 'Only one gate is off.' : `At most ${most} gates are off.`),
   exact: 'Exactly the reachable cells are selected.',

@@ -2,8 +2,8 @@
 import type { WallsLevelsText } from './texts.ts';
 
 export const words: WallsLevelsText = {
-  passes: (wall: string) => `ข้อความผ่านจุดตรวจ ${wall}`,
-  held: (wall: string) => `จุดตรวจ ${wall} ปฏิเสธข้อความ`,
+  passes: (wall: string) => `ข้อความผ่าน gate ตอน ${wall}`,
+  held: (wall: string) => `ถูกปฏิเสธตอน ${wall}`,
   breaks: 'ข้อความที่ไม่ปลอดภัยถูกประมวลผลได้',
   off: (most: number) => (most === 1 ? 'ข้าม gate เพียงตัวเดียว' : `ข้าม gate ไม่เกิน ${most} ตัว`),
   exact: 'เลือกครบทุกช่องที่เป็นไปได้ และไม่มีช่องเกิน',

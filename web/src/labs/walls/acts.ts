@@ -2,7 +2,7 @@
 import type { WallsEngine } from './walls-client.ts';
 import type { WallsScreen } from '../../engine/types/walls.ts';
 
-export type Act = 'rest' | 'passed' | 'moved' | 'slipped' | 'fixed' | 'held' | 'free';
+export type Act = 'passed' | 'moved' | 'slipped' | 'fixed' | 'held' | 'free';
 
 interface Step {
   next: Act;
@@ -10,7 +10,6 @@ interface Step {
 }
 
 export const acts: Record<Exclude<Act, 'held' | 'free'>, Step> = {
-  rest: { next: 'passed', does: (engine) => engine.live(['send']) },
   passed: { next: 'moved', does: (engine) => engine.live(['tick', 'tick', 'effect']) },
   moved: {
     next: 'slipped',

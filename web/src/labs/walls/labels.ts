@@ -86,8 +86,6 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
   // Measure everything first, so that a frame needs one layout.
   const { clientWidth: width, clientHeight: height } = picture;
   const texts = [...picture.querySelectorAll('text')].map((text) => ({ text, box: text.getBBox() }));
-  const sign = picture.querySelector<HTMLElement>('.sign');
-  const [signWidth, signHeight] = [sign?.offsetWidth ?? 0, sign?.offsetHeight ?? 0];
 
   const surface = (index: number) => {
     const parts = [...places.subarray(index * 6, index * 6 + 6)];
@@ -108,11 +106,11 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
   const wall = screen.walls.map((_, index) => surface(SURFACES.names + index)).find(Boolean);
   const onWall = (across: number, down: number) => level(wall, CELLS.left + across * CELLS.width, CELLS.top + down * CELLS.height);
   const middle = floor(2);
-  const ages = [0.5, oldRow(screen) * 0.66, oldRow(screen) + 0.5].map((row) => row / screen.rows.length);
+  const ages = [0.5, oldRow(screen) / 2 + 0.5, oldRow(screen) + 0.5].map((row) => row / screen.rows.length);
   const isNarrow = width < 600;
   const isTop = view === 'above';
   const currentLane = lanes.indexOf(screen.way.at(-1)?.lane ?? 'well');
-  const isCrowded = (level(floor(1), 0, 0)?.f ?? 0) - (level(floor(0), 0, 0)?.f ?? 0) < 13;
+  const isCrowded = (level(floor(1), 0, 0)?.f ?? 0) - (level(floor(0), 0, 0)?.f ?? 0) < 20;
   const isBrief = isNarrow || isCrowded;
   const state = (index: number) => {
     const point = level(surface(SURFACES.states + index), isTop ? 0 : 40, 14)?.translate(isTop ? -16 : 4, 10);
@@ -137,8 +135,6 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
   // The scene's own envelope is too small on a phone, so a larger one covers it.
   const { e: left = 0, f: top = 0 } = surface(SURFACES.sign) ?? {};
   const message = picture.querySelector('.message');
-  message?.setAttribute('transform', `translate(${left} ${top})`);
+  message?.setAttribute('transform', `translate(${left} ${top}) scale(${Math.min(1, height / 340)})`);
   message?.setAttribute('visibility', isNarrow && view === 'way' ? 'visible' : 'hidden');
-  const x = Math.max(0, Math.min(width - signWidth, left - signWidth / 2));
-  if (sign) sign.style.transform = `translate(${x}px, ${Math.max(0, top - signHeight)}px)`;
 }

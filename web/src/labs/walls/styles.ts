@@ -7,6 +7,7 @@ import { viewLinkStyles } from '../lifecycle/views.ts';
 import { ownColours } from './colours.ts';
 import { labelStyles } from './labels.ts';
 import { mapStyles } from './map.ts';
+import { raceStyles } from './race.ts';
 import { tableStyles } from './table.ts';
 
 const own = css`
@@ -24,10 +25,16 @@ const own = css`
     position: relative;
     overflow: hidden;
     container-type: size;
-    height: clamp(18rem, 100svh - 22.5rem, 56cqi);
+    height: clamp(15rem, 100svh - 27rem, 56cqi);
+  }
+  .guided .picture {
+    height: clamp(15rem, 100svh - 25.5rem, 56cqi);
   }
   .exercise .picture {
     height: clamp(18rem, 100svh - 26rem, 56cqi);
+  }
+  .exercise.steered .picture {
+    height: clamp(15rem, 100svh - 32rem, 56cqi);
   }
   canvas {
     display: block;
@@ -86,16 +93,19 @@ const own = css`
     gap: 1rem;
   }
   @container (max-width: 599px) {
-    /* Above the message, the sign would cover a wall. It stays in the corner. */
-    .sign {
-      transform: none !important;
-    }
-    /* The guided example needs only its own button. */
-    .guided .world {
-      display: none;
+    .picture {
+      height: 14rem;
     }
     .guided .picture {
-      height: calc(18rem + 49px);
+      height: 18.5rem;
+    }
+    /* The goals track the same steps as the timeline, and the conditions need two rows. */
+    .steered .race,
+    .steered .scene:not(.tabled) .views {
+      display: none;
+    }
+    .exercise.steered .picture {
+      height: clamp(14rem, 100svh - 38.5rem, 16.5rem);
     }
     .exercise .picture {
       height: 16.5rem;
@@ -116,6 +126,13 @@ const own = css`
       min-width: 44px;
       padding: 0 0.15rem;
       font-size: 0.75rem;
+    }
+    .scene .world {
+      flex-wrap: wrap;
+    }
+    .scene .world button {
+      flex-basis: 30%;
+      white-space: nowrap;
     }
     .dock .banner {
       min-height: calc(4.8em + 0.6rem);
@@ -153,4 +170,4 @@ const own = css`
   }
 `;
 
-export const styles = [...shellStyles, viewLinkStyles, labelStyles, foldStyles, timelineStyles, tableStyles, mapStyles, ownColours, own];
+export const styles = [...shellStyles, viewLinkStyles, labelStyles, foldStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];

@@ -8,6 +8,9 @@ import type { Deed, Lane, LivesView, WallsScreen } from '../../engine/types/wall
 /** Put aside after three tries, three ticks old; the cause is mended since, and somebody approved. */
 export const BEGINNING = '1.lifecycle.c~t3~s1-2~a~f';
 
+/** The guided example starts just after a successful redrive. */
+export const REDRIVEN = `${BEGINNING}~d`;
+
 export class WallsEngine {
   readonly #lab: WallsLab;
 

@@ -6,7 +6,7 @@ import { isRefused, type Refused } from '../../engine/refused.ts';
 import type { CrossingView } from '../../engine/types/flow.ts';
 import type { Checkpoint, Gate } from '../../engine/types/lifecycle.ts';
 import { type Deed, lanes, type LivesView, type WallsScreen } from '../../engine/types/walls.ts';
-import { BEGINNING, WallsEngine } from './walls-client.ts';
+import { BEGINNING, REDRIVEN, WallsEngine } from './walls-client.ts';
 import { tell } from '../../lab.ts';
 import type { Announcement } from '../../parts/answer.ts';
 import { historyLine } from '../../parts/timeline.ts';
@@ -21,6 +21,7 @@ import { type Act, acts } from './acts.ts';
 import { LabLink } from './lab-link.ts';
 import { labels } from './labels.ts';
 import { wallMap } from './map.ts';
+import { changeInQueue, raceTimeline, trail } from './race.ts';
 import { type Cell, laneOf, Scene, type View, views } from './scene.ts';
 import { styles } from './styles.ts';
 import { frontTable } from './table.ts';
@@ -44,7 +45,7 @@ export class WallsLabElement extends LabShell {
 
   /** What the core says of the moment that is seen. */
   @state() private screen: WallsScreen | undefined;
-  @state() private act: Act = 'rest';
+  @state() private act: Act = 'passed';
   @state() private view: View = 'way';
   /** Whether the table stands beside the picture; on a phone, in its place. */
   @state() private isTable = false;
@@ -69,6 +70,8 @@ export class WallsLabElement extends LabShell {
   #count = 0;
   /** Undo stops here: the steps before it set up the exercise. */
   #firstStep = 0;
+  /** The earlier steps of the guided example, for Undo. */
+  #guided: { act: Act; link: string }[] = [];
   #isReady = false;
   #link = '';
   readonly #labLink = new LabLink();
@@ -95,8 +98,9 @@ export class WallsLabElement extends LabShell {
   protected async boot(): Promise<void> {
     this.#core.engine = await this.load();
     const { link } = this.start;
-    const refusal = link ? await this.#open(link) : undefined;
-    if (!this.screen) await this.#open(BEGINNING, 'rest');
+    // A reload at the start of the guided example stays in it.
+    const refusal = link ? await this.#open(link, link === REDRIVEN && !this.task ? 'passed' : 'free') : undefined;
+    if (!this.screen) await this.#open(REDRIVEN, 'passed');
     if (refusal) this.rejectLink(link, refusal);
     this.isTable = this.#isOf('switch', 'paint');
     if (this.#isOf('paint')) this.view = 'wall';
@@ -128,7 +132,7 @@ export class WallsLabElement extends LabShell {
 
   #drawn(screen: WallsScreen) {
     const { lives, many, guess, point, painted, view } = this;
-    return { screen, lives, many, guess, point, painted, view };
+    return { screen: { ...screen, way: trail(screen) }, lives, many, guess, point, painted, view };
   }
 
   /** Does what a person wants done; the letter flies, and then it is told what happened. What cannot be done changes nothing. */
@@ -187,7 +191,8 @@ export class WallsLabElement extends LabShell {
   /** Returns to the start of the exercise, or of the guided example. */
   #reset(act: Act): void {
     this.lives = undefined;
-    void (this.task ? this.#open(this.start.link) : this.#open(this.#labLink.inScenario(BEGINNING), act));
+    this.#guided = [];
+    void (this.task ? this.#open(this.start.link) : this.#open(this.#labLink.inScenario(act === 'free' ? BEGINNING : REDRIVEN), act));
   }
 
   #findLives(): void {
@@ -207,7 +212,7 @@ export class WallsLabElement extends LabShell {
     if (this.#isOf('paint')) this.#paint([row * lanes.length + cell[2]]);
     else if (this.task) return;
     else if (this.act === 'passed') this.guess = at === this.screen.next ? cell : this.guess;
-    else if (at) await this.#show((engine) => engine.goTo(at, laneOf(cell), row), 'free');
+    else if (at && this.act === 'free') await this.#show((engine) => engine.goTo(at, laneOf(cell), row), 'free');
   }
 
   /** Marks places of the last wall, or unmarks them where all of them are. */
@@ -226,12 +231,19 @@ export class WallsLabElement extends LabShell {
   readonly #next = async (): Promise<void> => {
     await this.#arrival();
     const { act } = this;
-    if (act === 'free') return this.#apply('send');
+    if (act === 'free') return this.screen?.next || this.task ? this.#apply('send') : this.#reset('passed');
     if (act === 'held') return this.#reset('free');
     this.lives = undefined;
     this.many = undefined;
     const { next, does } = acts[act];
+    this.#guided.push({ act, link: this.#link });
     void this.#show(does, next);
+  };
+
+  readonly #undoGuided = async (): Promise<void> => {
+    await this.#arrival();
+    const step = this.#guided.pop();
+    if (step) await this.#open(step.link, step.act);
   };
 
   #apply(deed: Deed): void {
@@ -252,16 +264,18 @@ export class WallsLabElement extends LabShell {
     const words = this.#words;
     const isTable = this.isTable || this.hasPicture === false;
     const canMove = !this.#isOf('switch', 'paint');
+    const isGuided = this.act !== 'free';
     const sentences = this.#told(screen);
     const result: Announcement = { code: '', words: sentences.join(' '), tone: this.many || this.lives ? '' : this.act === 'held' ? 'good' : TONES[screen.ending] };
-    return html`<div class="run ${this.task ? 'exercise' : ''} ${this.act === 'free' ? '' : 'guided'}">
+    return html`<div class="run ${this.task ? 'exercise' : ''} ${this.#isOf('lead') ? 'steered' : ''} ${isGuided ? 'guided' : ''}">
         ${this.task || this.compact ? nothing : labHeading(words.title, words.setup, otherViews('walls', this.#link, this.way, text))}
+        ${canMove ? raceTimeline(screen, words, isGuided) : nothing}
         <div class="board ${isTable ? 'beside' : ''}">
           <section class="card scene ${isTable ? 'tabled' : ''}">
             ${this.#views(isTable)}
             ${this.hasPicture === false ? html`<p class="note">${words.noPicture}</p>` : this.#picture(screen)}
             <div class=${this.hasPicture === false ? '' : 'printed'}>${wallMap(screen, sentences[0] ?? '', words)}</div>
-            <div class="toolbar">${canMove ? this.#world(screen) : nothing}<p class="note legend">${this.act === 'passed' ? words.predict : words.legend}</p></div>
+            <div class="toolbar">${canMove && !isGuided ? this.#world(screen) : nothing}<p class="note legend">${this.act === 'passed' && (isTable || this.view === 'wall') ? words.predict : words.legend}</p></div>
           </section>
           ${isTable ? this.#front(screen) : nothing}
         </div>
@@ -277,12 +291,15 @@ export class WallsLabElement extends LabShell {
     const { act, text } = this;
     const move = next === 'receive' ? 'receive_once' : (next ?? 'consume');
     const isGuided = act !== 'free';
-    const label = isGuided ? this.#words.next[act] : text.moves[move];
-    const send: LabAction = { name: 'next', label, run: this.#next, isPrimary: true, isEnabled: isGuided || next !== null };
+    const canReplay = next === null && !this.task;
+    const label = isGuided ? this.#words.next[act] : canReplay ? this.#words.replay : text.moves[move];
+    const send: LabAction = { name: 'next', label, run: this.#next, isPrimary: true, isEnabled: isGuided || canReplay || next !== null };
     return {
       actions: [send],
-      undo: { run: this.#travel.back, isEnabled: moments[this.#firstStep]?.place !== 'here' },
-      reset: { run: () => this.#reset('rest') },
+      undo: isGuided
+        ? { run: this.#undoGuided, isEnabled: act !== 'passed' }
+        : { run: this.#travel.back, isEnabled: moments[this.#firstStep]?.place !== 'here' },
+      reset: { run: () => this.#reset('passed') },
       share: this.compact ? undefined : { run: this.share },
     };
   }
@@ -300,7 +317,9 @@ export class WallsLabElement extends LabShell {
     const { ending, hold } = screen;
     const reason = hold ? words.reasons[hold.reason] : '';
     const free = ending === 'held' || ending === 'caught' ? words.free[ending](reason) : words.free[ending];
-    const advice = screen.next === 'redrive' ? words.approves : words.freeMeans[ending];
+    if (this.act === 'free' && screen.next === 'consume') return [changeInQueue(screen, words) ? words.prompts.consume : words.prompts.change];
+    if (screen.next === 'redrive') return [words.prompts.redrive, this.task ? '' : words.approves];
+    const advice = hold?.at === 'redrive' ? words.prompts.tooEarly : words.freeMeans[ending];
     const told = this.act === 'free' ? [free, advice] : words.acts[this.act];
     if (!this.guess || this.act !== 'moved') return told;
     const isRight = this.#letter(screen)?.cell.every((part, at) => part === this.guess?.[at]);

@@ -13,13 +13,34 @@ export const words = {
   predict: 'Optional: select where on wall 3 the message will arrive, two ticks older and with its effect unknown.',
   takeaway: {
     summary:
-      'A check is only valid when it runs. To narrow a TOCTOU race, check again in the consumer, just before the side effect. To close it, make the check and the write atomic, or use an idempotency key.',
+      'A check is only valid when it runs. To narrow a TOCTOU race, check again in the consumer, just before the side effect. To close it, make the check and the write atomic. An idempotency key prevents only duplicates: it does not catch an expired message or an unsupported schema.',
     systems: {
       SQS: 'A redrive (StartMessageMoveTask) does not validate messages. The consumer must.',
       RabbitMQ: 'Message TTL applies only until delivery. A prefetched message can go stale in the consumer.',
       PostgreSQL: 'A conditional UPDATE … WHERE, or SELECT … FOR UPDATE in the same transaction.',
     },
   },
+  race: {
+    phases: ['Time of check', 'In the queue', 'Time of use'],
+    title: 'Timeline from check to use',
+    unreached: 'Not reached',
+    refused: '✕ Redrive refused',
+    passed: '✓ Redrive passed',
+    unpaid: '✓ Not paid yet: redrive passed',
+    unchanged: 'No new problem',
+    paid: 'Customer may have paid',
+    held: '✓ Rechecked and held',
+    twice: '✕ No recheck: charged twice?',
+    slipped: '✕ Processed while unsafe',
+    done: '✓ Processed',
+  },
+  prompts: {
+    redrive: 'Select Redrive first.',
+    change: 'The redrive passed. Now change a condition while the message waits: select Wrong schema, for example.',
+    consume: 'Something changed after the redrive check. Select Consume to see whether a final gate catches it.',
+    tooEarly: 'That is not a race. Undo, and make the change after the redrive.',
+  },
+  replay: 'Show the race',
   axes: { condition: 'Condition', state: 'Lifecycle state' },
   ttl: (ticks: number) => `TTL ${ticks}`,
   walls: { receive: 'Receive', redrive: 'Redrive', consume: 'Consume' } satisfies Record<Checkpoint, string>,
@@ -52,15 +73,13 @@ export const words = {
   map: (told: string) => `The message’s path from above. ${told}`,
   /** What happened, and what it means. */
   acts: {
-    rest: ['This payment message is in the DLQ. The cause is fixed and the redrive is approved.', 'Redrive it through check 2.'],
-    passed: ['Time of check: every redrive gate passed.', 'The message now waits in the queue for a consumer.'],
-    moved: ['Meanwhile, another attempt at this charge timed out: the customer may have paid.', 'The result of check 2 is now stale.'],
+    passed: ['Time of check: the customer had not paid, so this payment message passed the redrive gates.', 'It now waits for a consumer.'],
+    moved: ['Meanwhile, another attempt at this charge timed out: the customer may have paid.', 'The redrive check is now stale.'],
     slipped: ['Time of use: the consumer trusted the stale check and may have charged twice.', 'This is a TOCTOU race.'],
     fixed: ['Rewound to just before consume.', 'The consumer now rechecks the side effect with a final gate, so the red opening is gone.'],
     held: ['Fixed: the final gate held the message, so there is no second charge.', 'Recheck just before the side effect.'],
   } satisfies Record<Exclude<Act, 'free'>, [string, string]>,
   next: {
-    rest: 'Redrive',
     passed: 'Wait in the queue',
     moved: 'Consume anyway',
     slipped: 'Fix: add a recheck',
@@ -83,7 +102,7 @@ export const words = {
     slipped: 'A final gate is off, and no later check can catch it.',
     done: 'In production, confirm the result downstream too.',
   },
-  approves: 'In this view, Redrive also grants approval and marks the cause as fixed.',
+  approves: 'Here it also grants approval and marks the cause as fixed. Reset returns to the guided example.',
   reasons: {
     not_quarantined: 'the message was not in the DLQ',
     approval_required: 'nobody approved the redrive',
