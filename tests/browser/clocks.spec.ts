@@ -42,8 +42,8 @@ test('a hand is turned until the newer write is lost: question, clocks, answer a
   await expect(arrow(words.would.stay('$20'))).toBeVisible();
   await hand.press('ArrowLeft');
   await expect(arrow(words.would.go('$20'))).toBeVisible();
-  await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
-  await expect(beside(page, 'version-compare-and-set')).toContainText(words.fates.current);
+  await expect(beside(page, 'newest-timestamp-wins')).not.toContainText(words.fates.newest_lost);
+  await expect(beside(page, 'version-compare-and-set')).not.toContainText(words.fates.current);
   // Dragged around the face to 4 o'clock it is ahead, and the write stays.
   const { x, y, width: size } = (await hand.boundingBox()) as { x: number; y: number; width: number };
   const at = (hour: number) => [x + size / 2 + Math.sin((hour * Math.PI) / 6) * size * 0.3, y + size / 2 - Math.cos((hour * Math.PI) / 6) * size * 0.3] as const;
@@ -59,7 +59,10 @@ test('a hand is turned until the newer write is lost: question, clocks, answer a
   await press(page, words.send('B', '$20'));
   await expect(told(page)).toContainText(words.lost('$20', false));
   await expect(page).toHaveURL(/#2\.clocks\..*o1-3~w1~a1$/);
+  await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
+  await expect(beside(page, 'version-compare-and-set')).toContainText(words.fates.current);
   await press(page, words.fix);
+  await expect(page.getByText(words.tradeOff['version-compare-and-set'], { exact: true })).toBeVisible();
   await expect(arrow(words.fates.current)).toHaveAccessibleName(/^\$20.*12:00:11\.5/);
   await expect(told(page)).toContainText(words.fixed('$20'));
   await press(page, words.race);

@@ -30,6 +30,10 @@ const [clocks, timers] = [clocksTexts.en, timersTexts.en];
 const keptBack: Record<string, (page: Page) => Promise<void>> = {
   'never-rings': async (page) => {
     await expect(page.getByText(timers.worker(2))).toHaveCount(0);
+    for (const name of [timers.move.poll(), actions.crash]) await page.locator('.dock').getByRole('button', { name }).click();
+    await expect(page.locator('.dock')).toContainText(timers.afterCrash.PENDING(1));
+    await expect(page.getByText(timers.crashedBefore(timers.worker(1)))).toContainText('Claim');
+    await button(page, actions.reset).click();
     for (const name of [timers.move.poll(), timers.move.claim(), actions.crash]) {
       await expect(page.locator('.queries [aria-current=step]')).toBeInViewport();
       await page.locator('.dock').getByRole('button', { name }).click();

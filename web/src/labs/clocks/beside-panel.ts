@@ -13,7 +13,10 @@ export const besideStyles = css`
   }
   .beside button {
     display: flex;
-    gap: 0.6rem;
+    flex-wrap: wrap;
+    gap: 0 0.6rem;
+    padding-block: 0.25rem;
+    align-content: center;
     align-items: center;
     text-align: start;
     line-height: 1.3;
@@ -41,17 +44,34 @@ export const besideStyles = css`
     outline-offset: -1px;
     font-weight: 700;
   }
+  .beside h3 span {
+    font-weight: 400;
+  }
+  .beside button > small {
+    width: 100%;
+  }
+  .trade-off {
+    display: none;
+    grid-column: 1 / -1;
+    margin: 0;
+    font-size: 0.8rem;
+  }
   .beside h3 {
+    display: flex;
+    gap: 0.5rem;
+    justify-content: space-between;
     grid-column: 1 / -1;
     align-self: center;
     font-size: 0.85rem;
   }
   .beside small {
-    display: block;
     font-size: 0.82rem;
     font-weight: 400;
   }
   @container (width < 860px) {
+    .trade-off {
+      display: block;
+    }
     .beside small {
       display: none;
     }
@@ -76,17 +96,19 @@ export const besideStyles = css`
 `;
 
 /** `fates`: of the write that the picture shows, under each policy. */
-export function besidePanel(beside: BesideView[], fates: (Fate | undefined)[], here: Policy, choose: (policy: Policy) => void, words: ClocksText): TemplateResult {
+export function besidePanel(beside: BesideView[], fates: (Fate | undefined)[], here: Policy, hasTradeOffs: boolean, choose: (policy: Policy) => void, words: ClocksText): TemplateResult {
   return html`<div class="card beside" role="group" aria-label=${words.policies}>
-    <h3>${words.policies}</h3>
+    <h3>${words.policies} <span>${fates.some(Boolean) ? words.thisRun : nothing}</span></h3>
     ${beside.map(({ policy }, at) => {
       const fate = fates[at];
       const kind = isLost(fate) ? 'lost' : fate === 'refused' || fate === 'conflict' ? 'other' : '';
       return html`<button class=${kind} aria-current=${policy === here ? 'true' : nothing} title=${words.policyRule[policy]} @click=${() => choose(policy)}>
-        <span>${words.policyShort[policy]}<small>${words.policyRule[policy]}</small></span>
-        <b aria-hidden="true">${fate ? html`${signs[fate]}<small>${words.ends[fate]}</small>` : nothing}</b>
+        <span>${words.policyShort[policy]}</span>
+        <b aria-hidden="true">${fate ? html`${signs[fate]} <small>${(fate === 'current' ? words.fates : words.ends)[fate]}</small>` : nothing}</b>
+        <small>${words.policyRule[policy]}${hasTradeOffs ? html`<br />${words.tradeOff[policy]}` : nothing}</small>
         <span class="unseen">${words.policy[policy]}: ${fate ? words.fates[fate] : nothing}</span>
       </button>`;
     })}
+    ${hasTradeOffs ? html`<p class="trade-off">${words.tradeOff[here]}</p>` : nothing}
   </div>`;
 }

@@ -151,12 +151,12 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     const shown = this.#shown?.view ?? view;
     const turnings = this.#turnings(shown);
     const subject = this.#isStepwise ? undefined : this.#coming;
-    const trial = subject === undefined ? undefined : trialOf(turnings[subject] as Turning);
-    const outcomes = trial?.beside ?? beside.map(({ fates }): Fate | undefined => fates.findLast(isLost) ?? fates.at(-1));
-    const fates = this.#film.isPlaying || link === beforeAccident ? [] : outcomes;
+    const outcomes = beside.map(({ fates }): Fate | undefined => fates.findLast(isLost) ?? fates.at(-1));
+    // Results appear only after the write, so that the learner can predict them.
+    const fates = this.#film.isPlaying || subject !== undefined || link === beforeAccident ? [] : outcomes;
     return html`<div class="figure">
       ${this.#isStepwise ? picturePanel(path, view, words) : scenePanel({ view: shown, subject, turnings }, words)}
-      ${this.allowed?.length === 1 ? nothing : besidePanel(beside, fates, view.policy, (policy) => this.#under(policy), words)}
+      ${this.allowed?.length === 1 ? nothing : besidePanel(beside, fates, view.policy, !this.allowed, (policy) => this.#under(policy), words)}
     </div>`;
   }
 

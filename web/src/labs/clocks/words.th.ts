@@ -26,7 +26,7 @@ export const words: ClocksText = {
   send: (server, value) => `ให้ ${server} เขียน ${value}`,
   fix: 'แก้ด้วย version check',
   race: 'ลองเขียนพร้อมกัน',
-  fixed: (value) => `บันทึกราคาใหม่ ${value} แล้ว version check (compare-and-set) เทียบเลข version แทน timestamp ข้อมูลจึงไม่หายแม้มี clock skew`,
+  fixed: (value) => `บันทึก ${value} แล้ว เพราะ version check (compare-and-set) ไม่พึ่งนาฬิกา วิธีอื่นก็ผ่านได้เมื่อผลัดกันเขียน ลองเขียนพร้อมกันเพื่อดูความต่าง`,
   price: (amount) => `฿${amount}`,
   seconds: (seconds) => `${seconds} วินาที`,
   notSent: 'ยังไม่ได้ส่ง',
@@ -142,6 +142,14 @@ export const words: ClocksText = {
     'logical-clock': 'เก็บค่าที่ counter สูงสุด',
     'vector-clock': 'เก็บทุกค่าที่เขียนพร้อมกัน',
   },
+  tradeOff: {
+    'newest-timestamp-wins': 'ทำง่าย แต่นาฬิกาทุกเครื่องต้องตรงกัน',
+    'version-compare-and-set': 'ข้อมูลไม่หายเงียบ ๆ แต่ client ต้อง retry',
+    'database-sequence': 'ไม่ต้อง retry แต่เขียนพร้อมกันแล้วค่าหาย',
+    'logical-clock': 'ไม่ต้องมีตัวนับกลาง แต่เขียนพร้อมกันแล้วค่าหาย',
+    'vector-clock': 'ข้อมูลไม่หาย แต่ client ต้อง merge เอง',
+  },
+  thisRun: 'ผลเฉพาะรอบนี้',
   fates: {
     sent: 'กำลังส่ง',
     current: 'บันทึกแล้ว',

@@ -2,6 +2,14 @@
 import { css } from 'lit';
 
 export const laneStyles = css`
+  .atomic {
+    font-weight: inherit;
+  }
+  @container (width < 900px) {
+    .atomic {
+      display: none;
+    }
+  }
   .lane {
     grid-column: 1 / -1;
     display: grid;

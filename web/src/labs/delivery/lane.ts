@@ -57,7 +57,7 @@ export function lane({ run, scene, isOver, arranging }: Laned, words: DeliveryTe
             (column, index) => html`<li class="${hand > 0 && index < next ? 'did' : ''} ${column.steps.length > 1 ? 'whole' : ''}">
               <span class="dot"></span>${arranging && index > 0 && index < arranging.count
                 ? stepButton(columnName(column, words), index, arranging)
-                : html`<span>${columnName(column, words)}</span>`}
+                : html`<span>${columnName(column, words)}${column.steps.length > 1 ? html`<b class="atomic"> ${words.atomically}</b>` : nothing}</span>`}
             </li>`,
           )}
         </ol>

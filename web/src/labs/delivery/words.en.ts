@@ -17,7 +17,7 @@ export const words = {
       SQS: 'DeleteMessage is the ack. Without it, the message is redelivered after the visibility timeout.',
       Kafka: 'Commit the offset after processing for at-least-once, before it for at-most-once.',
       RabbitMQ: 'A manual basic.ack after processing is at-least-once; auto-ack is at-most-once.',
-      PostgreSQL: 'Deduplicate with a unique event ID and INSERT … ON CONFLICT DO NOTHING.',
+      PostgreSQL: 'INSERT a unique event ID with ON CONFLICT DO NOTHING in the payment’s transaction. If no row was inserted, skip the payment.',
     } as Record<string, string>,
   },
   strategies: {
@@ -93,6 +93,7 @@ export const words = {
     spend: 'Redeem',
   } satisfies Record<Step, string>,
   together: 'Pay + ID',
+  atomically: 'in one transaction',
   picture: {
     broker: 'Broker',
     memory: { long: 'Consumer (a crash clears its memory)', short: 'Consumer' },

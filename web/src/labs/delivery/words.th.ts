@@ -16,7 +16,7 @@ export const words: DeliveryText = {
       SQS: 'ack ด้วย DeleteMessage ถ้าไม่เรียก ข้อความจะถูกส่งซ้ำเมื่อหมด visibility timeout',
       Kafka: 'commit offset หลังประมวลผลคือ at-least-once ถ้า commit ก่อนคือ at-most-once',
       RabbitMQ: 'เรียก basic.ack หลังประมวลผลคือ at-least-once ส่วน auto-ack คือ at-most-once',
-      PostgreSQL: 'กันซ้ำด้วย unique constraint บน event ID และ INSERT … ON CONFLICT DO NOTHING',
+      PostgreSQL: 'INSERT event ID ที่เป็น unique ด้วย ON CONFLICT DO NOTHING ใน transaction เดียวกับการจ่าย ถ้าไม่มีแถวเพิ่ม ต้องข้ามการจ่าย',
     },
   },
   strategies: {
@@ -92,6 +92,7 @@ export const words: DeliveryText = {
     spend: 'ใช้สิทธิ์',
   },
   together: 'จ่าย + ID',
+  atomically: 'ใน transaction เดียว',
   picture: {
     broker: 'Broker',
     memory: { long: 'Consumer (หน่วยความจำหายเมื่อ crash)', short: 'Consumer' },

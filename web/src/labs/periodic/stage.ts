@@ -116,6 +116,10 @@ export const stageStyles = css`
     }
   }
   @container (width < 560px) {
+    .totals li + li {
+      padding-inline-start: 0.6rem;
+      border-inline-start: 1px solid var(--line-strong);
+    }
     .totals li {
       flex-direction: column;
       gap: 0;

@@ -48,7 +48,7 @@ export const words = {
     summary:
       'Leader election stops every replica from running the same job, but it does not guarantee exactly one run: a paused leader can resume after its lease expires. Make the job idempotent too. Then choose an overrun policy for slow runs, and add jitter to spread the load.',
     systems: {
-      PostgreSQL: 'pg_try_advisory_lock selects one runner. A UNIQUE constraint on job and scheduled time detects duplicates.',
+      PostgreSQL: 'pg_try_advisory_lock selects one runner. Unlike a lease, the lock does not expire: it lasts until it is released or the session ends. A UNIQUE constraint on job and scheduled time detects duplicates.',
       Kubernetes: 'Leader election uses a Lease object. A CronJob’s overrun policy is concurrencyPolicy.',
       Kafka: 'Each partition has one leader. The leader epoch fences a stale one.',
       systemd: 'RandomizedDelaySec adds jitter to a timer.',
@@ -60,7 +60,7 @@ export const words = {
   leader: 'Leader',
   totals: { effects_again: 'Duplicate emails/day', missed: 'Missed runs/day', most_at_once: 'Peak running' },
   stop: (replica: number) => `Crash or restart Replica ${replica} at`,
-  hint: (time: string) => `Select a point on a row to crash that replica. Its button crashes it at ${time}.`,
+  hint: (time: string) => `To crash a replica, select a time on its row, or select its name to crash it at ${time}.`,
   switches: { coordination: 'Leader election', jitter: 'Jitter', overrun: 'Overrun policy', idempotent: 'Idempotent job' },
   /** What becomes of a slot when the run before is not over, on its switch. */
   rules: { skip: 'Skip', queue: 'Queue', overlap: 'Overlap' },

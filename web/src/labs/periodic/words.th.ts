@@ -38,7 +38,7 @@ export const words: PeriodicText = {
     summary:
       'Leader election ป้องกันไม่ให้หลาย replica รัน job เดียวกัน แต่ไม่รับประกันว่าจะรันครั้งเดียว เพราะ leader ที่ค้างอาจกลับมาทำงานต่อหลัง lease หมดอายุ จึงต้องทำให้ job idempotent ด้วย จากนั้นกำหนด overrun policy สำหรับรอบที่รันนาน และเพิ่ม jitter เพื่อกระจายโหลด',
     systems: {
-      PostgreSQL: 'ใช้ pg_try_advisory_lock เลือกตัวที่จะรัน และใช้ UNIQUE constraint บนชื่อ job กับเวลาของรอบเพื่อตรวจการรันซ้ำ',
+      PostgreSQL: 'ใช้ pg_try_advisory_lock เลือกตัวที่จะรัน lock นี้ไม่หมดอายุเองแบบ lease แต่อยู่จนกว่าจะปลดหรือจบ session และใช้ UNIQUE constraint บนชื่อ job กับเวลาของรอบเพื่อตรวจการรันซ้ำ',
       Kubernetes: 'ทำ leader election ด้วย Lease object ส่วน overrun policy ของ CronJob คือ concurrencyPolicy',
       Kafka: 'แต่ละ partition มี leader ตัวเดียว และใช้ leader epoch กัน leader ตัวเก่า',
       systemd: 'RandomizedDelaySec เพิ่ม jitter ให้ timer',

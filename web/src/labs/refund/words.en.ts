@@ -11,7 +11,7 @@ const results: Record<Variant, Record<Moment, (paid: number, owed: number) => st
   keyed: {
     asked: () => 'Run it again with an idempotency key: an ID for this refund that stays the same on every attempt.',
     called: (paid) => `The bank paid ${paid} baht and stored the idempotency key with the result. Crash the agent at the same point.`,
-    crashed: () => 'The result is lost again. The idempotency key comes from the refund request, so the retry will send the same one.',
+    crashed: () => 'The result is lost again. The idempotency key survives: the agent derives it from the stored refund request, so the retry sends the same one.',
     retried: (paid) => `Fixed: two calls, one payment of ${paid} baht. The bank recognized the idempotency key and returned the stored result.`,
   },
 };
@@ -42,7 +42,7 @@ export const words = {
       Stripe: 'The Idempotency-Key request header.',
       SQS: 'MessageDeduplicationId on FIFO queues drops duplicate sends for 5 minutes. Consumers must still be idempotent.',
       Kafka: 'enable.idempotence deduplicates producer retries, but not a consumer’s API calls.',
-      PostgreSQL: 'A UNIQUE idempotency key column with INSERT … ON CONFLICT DO NOTHING.',
+      PostgreSQL: 'A UNIQUE idempotency key column with INSERT … ON CONFLICT DO NOTHING. Skip the operation if no row was inserted.',
     },
   },
   fallback: 'What if the API does not support idempotency keys?',

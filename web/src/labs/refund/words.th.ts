@@ -14,7 +14,7 @@ export const words: RefundText = {
     keyed: {
       asked: () => 'ลองใหม่โดยส่ง idempotency key ซึ่งเป็น ID ของการคืนเงินรายการนี้ และใช้ค่าเดิมทุกครั้งที่ retry',
       called: (paid) => `ธนาคารจ่าย ${paid} บาท และเก็บ idempotency key ไว้คู่กับผลลัพธ์ ลองจำลอง crash ที่จุดเดิม`,
-      crashed: () => 'ผลลัพธ์หายเหมือนเดิม แต่ idempotency key มาจากคำขอคืนเงิน ตอน retry จึงส่งค่าเดิมได้',
+      crashed: () => 'ผลลัพธ์หายเหมือนเดิม แต่ idempotency key สร้างจากคำขอคืนเงินที่บันทึกไว้ก่อน crash ตอน retry จึงได้ค่าเดิม',
       retried: (paid) => `แก้ได้แล้ว: เรียกสองครั้ง แต่จ่าย ${paid} บาทครั้งเดียว ธนาคารพบ idempotency key เดิม จึงตอบด้วยผลที่เก็บไว้`,
     },
   },
@@ -40,7 +40,7 @@ export const words: RefundText = {
       Stripe: 'ส่ง header Idempotency-Key ไปกับ request',
       SQS: 'MessageDeduplicationId ของ FIFO queue กันการส่งซ้ำภายใน 5 นาที แต่ consumer ยังต้อง idempotent',
       Kafka: 'enable.idempotence กันข้อความซ้ำจากการ retry ของ producer แต่ไม่ครอบคลุม API ที่ consumer เรียก',
-      PostgreSQL: 'ตั้งคอลัมน์ idempotency key เป็น UNIQUE แล้วใช้ INSERT … ON CONFLICT DO NOTHING',
+      PostgreSQL: 'ตั้งคอลัมน์ idempotency key เป็น UNIQUE แล้วใช้ INSERT … ON CONFLICT DO NOTHING ถ้าไม่มีแถวเพิ่ม ให้ข้าม operation นั้น',
     },
   },
   fallback: 'ถ้า API ไม่รองรับ idempotency key ต้องทำอย่างไร',

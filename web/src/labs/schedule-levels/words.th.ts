@@ -2,14 +2,14 @@
 import type { ScheduleLevelsText } from './texts.ts';
 
 export const words: ScheduleLevelsText = {
-  ends: (end) => `จำลองปัญหา: ${end}`,
+  ends: (end) => `ทำให้${/^[a-z]/i.test(end) ? ' ' : ''}${end}`,
   avoids: (ends) => `ป้องกัน: ${ends}`,
   end: {
     open: 'งานยังไม่จบ',
     once: 'timer ทำงานครั้งเดียว',
     absorbed: 'งานซ้ำถูกข้าม',
     dead_letter: 'timer เข้า DLQ',
-    silent: 'timer ไม่ทำงานเลย',
+    silent: 'timer ค้างจนไม่ได้รัน',
     doubled: 'side effect ซ้ำ',
     current: 'ค่าถูกบันทึก',
     superseded: 'ค่าถูกแทนที่ตามปกติ',

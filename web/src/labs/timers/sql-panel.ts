@@ -1,6 +1,6 @@
 // The variant beside the rows: what it lacks, its queries with the current one marked and what the mended one has instead, and the dashboard's.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Line, TimersView } from '../../engine/types/timers.ts';
+import type { Line, Next, Scene, TimersView } from '../../engine/types/timers.ts';
 import type { TimersText } from './texts.ts';
 import type { Stage } from './walkthrough.ts';
 
@@ -20,6 +20,15 @@ export const sqlStyles = css`
   .queries .here {
     border-color: var(--strong);
     background: var(--page);
+  }
+  .queries .crashed {
+    border-color: var(--held);
+    background: var(--held-soft);
+    color: var(--held-ink);
+  }
+  .queries .who {
+    display: block;
+    line-height: 1.3;
   }
   .queries .instead {
     border-color: var(--pass);
@@ -95,8 +104,15 @@ const highlighted = ({ same, other, rest }: Record<'same' | 'other' | 'rest', st
 /** What a lease is counted from. */
 const PRESENT = 'clock_timestamp()';
 
+/** The step that a worker's crash interrupted; undefined while the worker is running. */
+function interruptedStep(scenes: Scene[], worker: number): Next | undefined {
+  const alive = scenes.findLast(({ next }) => next[worker] !== 'return');
+  const step = alive === scenes.at(-1) ? undefined : alive?.next[worker];
+  return step === 'wait' ? 'poll' : step;
+}
+
 /** Without `mending` nothing says what the variant lacks. */
-export function sqlPanel({ name, lines, mended_by: by }: TimersView, workers: number[], mending: Mending | undefined, words: TimersText): TemplateResult {
+export function sqlPanel({ name, lines, mended_by: by }: TimersView, scenes: Scene[], workers: number[], mending: Mending | undefined, words: TimersText): TemplateResult {
   const instead = differing(lines, mending?.lines ?? []);
   const steps = [...new Set(lines.map(({ of }) => of))];
   return html`<section class="sql" aria-label=${words.sql}>
@@ -104,8 +120,10 @@ export function sqlPanel({ name, lines, mended_by: by }: TimersView, workers: nu
       ${steps.map((step) => {
         const own = lines.filter(({ of }) => of === step);
         const who = workers.flatMap((worker) => (own[0]?.is_next[worker] ? [words.worker(worker + 1)] : [])).join(', ');
-        return html`<li class=${who ? 'here' : ''} aria-current=${who ? 'step' : nothing}>
-            ${who ? html`<span class="who">${words.isNext(who)}</span>` : nothing}
+        const crashed = workers.flatMap((worker) => (interruptedStep(scenes, worker) === step ? [words.worker(worker + 1)] : [])).join(', ');
+        const label = [words.block[step], crashed && `✕ ${words.crashedBefore(crashed)}`, who && words.isNext(who)];
+        return html`<li class=${crashed ? 'here crashed' : who ? 'here' : ''} aria-current=${who ? 'step' : nothing}>
+            <span class="who">${label.filter(Boolean).join(' · ')}</span>
             <pre>${own.map(({ code }) => code).join('\n').replace('BEGIN;\n', 'BEGIN; ')}</pre>
           </li>
           ${instead && lines[instead.at]?.of === step ? html`<li class="instead"><span class="who">${words.fixed}</span><pre>${highlighted(instead)}</pre></li>` : nothing}`;

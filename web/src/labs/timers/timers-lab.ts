@@ -20,7 +20,7 @@ import { styles } from './styles.ts';
 import { type TimersText, timersTexts } from './texts.ts';
 import { startOf, TimersEngine } from './timers-client.ts';
 import { type Stage, stages } from './walkthrough.ts';
-import { answerWords, doneWords, titleOf, tones } from './wording.ts';
+import { afterCrashWords, answerWords, doneWords, titleOf, tones } from './wording.ts';
 
 const STEP_MS = 500;
 
@@ -183,7 +183,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
         ${singleWorker ? nothing : workerList(view, (worker) => this.#workerActions(view, worker), words)}
         ${rowsTable(view, pictured, true, words)}
       </div>
-      ${sqlPanel(view, workers, mending, words)}`;
+      ${sqlPanel(view, scenes, workers, mending, words)}`;
   }
 
   #manualControls(view: TimersView): Controls {
@@ -222,7 +222,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     </div>`;
   }
 
-  protected override told(last: Answer | 'start' | 'arrived', { view, moments }: ScreenView): Announcement {
+  protected override told(last: Answer | 'start' | 'arrived', { view, moments, scenes }: ScreenView): Announcement {
     const words = this.#words;
     if (this.stage) {
       const { playing, result } = words.stages[this.stage.name];
@@ -232,7 +232,8 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const wasRefused = typeof last === 'object' && 'refused' in last;
     const step = wasRefused ? { answer: last, action: this.#action } : moments.find(({ place }) => place === 'here');
     const said = step?.answer ? answerWords(step.answer, step.action ?? '', view.now, words) : words.start;
-    return { code: '', words: `${said} ${words.verdict[view.verdict]}`.trim(), tone: tones[view.verdict] };
+    const left = step?.answer === 'died' ? afterCrashWords(scenes, words) : '';
+    return { code: '', words: [said, left, words.verdict[view.verdict]].filter(Boolean).join(' '), tone: tones[view.verdict] };
   }
 
   protected override moment(action: string, answer: Answer): Pick<Moment, 'step' | 'code' | 'tone'> {

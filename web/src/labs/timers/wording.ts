@@ -1,5 +1,5 @@
 // A view's values in words: times of day, moves, answers, verdicts.
-import type { Answer, TimersView, VariantName, Verdict } from '../../engine/types/timers.ts';
+import type { Answer, Scene, TimersView, VariantName, Verdict } from '../../engine/types/timers.ts';
 import type { Announcement } from '../../parts/answer.ts';
 import type { TimersText } from './texts.ts';
 
@@ -52,6 +52,16 @@ export function answerWords(answer: Answer, action: string, now: number, words: 
   const said = whatWas(answer, now, words);
   const number = workerOf(action);
   return number === undefined ? said : words.by(words.worker(number + 1), said);
+}
+
+/** What the crash in the last scene leaves of the worker's timer, or of the next unclaimed one if it held none. */
+export function afterCrashWords(scenes: Scene[], words: TimersText): string {
+  const [before, crash] = scenes.slice(-2);
+  if (!before || !crash) return '';
+  const held = before.holders.indexOf(crash.worker);
+  const timer = held < 0 ? crash.status.indexOf('PENDING') : held;
+  const status = crash.status[timer];
+  return status ? words.afterCrash[status](timer + 1) : '';
 }
 
 function whatWas(answer: Answer, now: number, { answer: words, refused }: TimersText): string {

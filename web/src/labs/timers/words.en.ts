@@ -16,7 +16,7 @@ export const words = {
     claimed: {
       title: 'A claim without a lease',
       playing: '',
-      result: 'Worker 1 has claimed timer 1, so other workers skip it. It has not fired yet. Crash the worker: will the timer ever fire?',
+      result: 'Worker 1 has committed its claim on timer 1, so other workers skip it. It has not fired yet. Crash the worker: will the timer ever fire?',
     },
     stuck: {
       title: 'Failure: the job is stuck',
@@ -113,7 +113,7 @@ export const words = {
     absorbed: (timer: number) => `timer ${timer} had already fired, so the duplicate was skipped.`,
     failed: (timer: number) => `timer ${timer} failed. Its row stays CLAIMED.`,
     marked: (timer: number) => `marked timer ${timer} DONE.`,
-    died: 'crashed. Only committed changes remain.',
+    died: 'crashed.',
     returned: 'restarted with no memory of its claims.',
   },
   refused: {
@@ -140,7 +140,15 @@ export const words = {
   sql: 'Worker SQL',
   query: { poll: 'The polling query', work: 'The job’s side effect' },
   schema: 'Full SQL and monitoring',
-  isNext: (who: string) => `Next SQL for ${who}`,
+  block: { poll: 'Poll', claim: 'Claim', work: 'Fire', mark: 'Done' } as Partial<Record<Next, string>>,
+  crashedBefore: (who: string) => `${who} crashed before this step`,
+  afterCrash: {
+    PENDING: (timer: number) => `No claim was committed, so timer ${timer} is still PENDING and a later poll will pick it up.`,
+    CLAIMED: (timer: number) => `Timer ${timer} stays CLAIMED, because that claim was committed.`,
+    DONE: (timer: number) => `Timer ${timer} is already DONE, so no poll will pick it up.`,
+    DEAD: (timer: number) => `Timer ${timer} stays in the DLQ.`,
+  },
+  isNext: (who: string) => `next for ${who}`,
   present: 'The lease starts at clock_timestamp(), the current time. now() is the start of the transaction, so waiting for a lock would shorten the lease.',
   dashboard: 'Metric to alert on',
   figure: 'claimed with an expired lease',

@@ -14,7 +14,7 @@ export const words: TimersText = {
     claimed: {
       title: 'claim โดยไม่มี lease',
       playing: '',
-      result: 'Worker 1 claim timer 1 ไว้แล้วแต่ยังไม่ได้รัน ส่วน worker อื่นจะข้ามแถวนี้ ถ้า crash ตอนนี้ timer จะยังทำงานไหม',
+      result: 'Worker 1 claim timer 1 และ commit แล้ว แต่ยังไม่ได้รัน ส่วน worker อื่นจะข้ามแถวนี้ ถ้า crash ตอนนี้ timer จะยังทำงานไหม',
     },
     stuck: {
       title: 'ปัญหา: งานค้างถาวร',
@@ -111,7 +111,7 @@ export const words: TimersText = {
     absorbed: (timer) => `timer ${timer} เคยทำงานแล้ว จึงข้ามงานซ้ำ`,
     failed: (timer) => `timer ${timer} ล้มเหลว แถวยังเป็น CLAIMED`,
     marked: (timer) => `บันทึก timer ${timer} เป็น DONE แล้ว`,
-    died: 'crash แล้ว เหลือเฉพาะข้อมูลที่ commit ไว้',
+    died: 'crash แล้ว',
     returned: 'restart แล้ว และจำงานที่เคย claim ไม่ได้',
   },
   refused: {
@@ -138,7 +138,15 @@ export const words: TimersText = {
   sql: 'SQL ของ worker',
   query: { poll: 'query ที่ใช้ poll', work: 'side effect ของงาน' },
   schema: 'SQL ทั้งหมดและการ monitor',
-  isNext: (who) => `SQL ถัดไปของ ${who}`,
+  block: { poll: 'Poll', claim: 'Claim', work: 'Fire (รันงาน)', mark: 'Done' },
+  crashedBefore: (who) => `${who} crash ก่อนขั้นนี้`,
+  afterCrash: {
+    PENDING: (timer) => `แต่ยังไม่ได้ commit การ claim แถวของ timer ${timer} จึงยังเป็น PENDING และจะถูก poll ไปรันได้ตามปกติ`,
+    CLAIMED: (timer) => `timer ${timer} ยังเป็น CLAIMED เพราะ commit ไปก่อนแล้ว`,
+    DONE: (timer) => `timer ${timer} เป็น DONE อยู่ จึงไม่ถูก poll อีก`,
+    DEAD: (timer) => `timer ${timer} ยังอยู่ใน DLQ`,
+  },
+  isNext: (who) => `ขั้นถัดไปของ ${who}`,
   present: 'lease นับจาก clock_timestamp() ซึ่งเป็นเวลาปัจจุบัน ถ้าใช้ now() ซึ่งเป็นเวลาเริ่ม transaction การรอ lock จะทำให้ lease สั้นลง',
   dashboard: 'Metric ที่ควรตั้ง alert',
   figure: 'แถว CLAIMED ที่ lease หมดอายุ',

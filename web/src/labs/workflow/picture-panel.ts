@@ -128,6 +128,9 @@ export const pictureStyles = css`
     border-color: var(--strong);
     font-weight: 700;
   }
+  .chip.status code {
+    display: inline-block;
+  }
   .hand .chip {
     border-style: dashed;
     border-color: var(--aside);

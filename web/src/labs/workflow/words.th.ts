@@ -6,7 +6,7 @@ export const words: WorkflowText = {
   setup: 'worker ประมวลผลคำขอสินเชื่อ ฿5,000 ในหกขั้น และบันทึกความคืบหน้าหลังจบแต่ละขั้น ถ้า crash กลางทาง worker ตัวถัดไปจะทำต่อจากตรงไหน',
   takeaway: {
     summary:
-      'Durable execution คือการที่ workflow engine บันทึกทุกขั้นที่เสร็จแล้ว และ replay ประวัตินั้นหลัง crash ส่วนขั้นที่ทำแล้วแต่ยังไม่ได้บันทึกจะถูกรันซ้ำ (at-least-once) ทุก side effect จึงยังต้องมี idempotency key',
+      'Durable execution คือการที่ workflow engine บันทึกทุกขั้นที่เสร็จแล้ว และ replay ประวัตินั้นหลัง crash คอลัมน์ status ก็ทำงานต่อจากเดิมได้ แต่ต้องเขียน polling, lease, retry และ timer เอง ซึ่ง engine มีให้แล้ว ไม่ว่าแบบไหน ขั้นที่ทำแล้วแต่ยังไม่ได้บันทึกจะถูกรันซ้ำ (at-least-once) ทุก side effect จึงยังต้องมี idempotency key',
     systems: {
       Temporal: 'Workflow จะ replay จาก event history ส่วน activity ถูก retry ได้ จึงควรเป็น idempotent',
       AWS: 'Step Functions แบบ Standard เก็บ execution history และรัน task ซ้ำตาม Retry ที่ตั้งไว้',
