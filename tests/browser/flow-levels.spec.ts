@@ -121,13 +121,16 @@ test.describe('by keyboard in Thai', () => {
 test('a wrong way is told why, with what each run has shown, and a solved level is known after a reload', async ({ page, opened }) => {
   await opened('room-to-read');
   await expect(state(page)).toHaveText(levelsTexts.en.goalsMet(2, 3));
+  const original = await page.locator('.event-chart .curve').getAttribute('d');
   await set(page, 'w16');
   await expect(state(page)).toContainText(stories.en['room-to-read']?.wrong['idle'] ?? '');
-  await expect(page.locator('.goals li').nth(1)).toContainText('Idle consumers: none (now 12)');
+  await expect(page.locator('.goals li').nth(1)).toContainText('Idle consumers: none (full run: 12)');
   await page.getByRole('button', { name: levelsTexts.en.again }).click();
   await expect(state(page)).toHaveText(levelsTexts.en.goalsMet(2, 3));
   await solve(page, 'en', 'room-to-read', levels[2]?.level as FlowLevel);
   await expect(state(page)).toContainText(stories.en['room-to-read']?.done ?? '');
+  await expect(page.locator('.curve.well')).toHaveCount(1);
+  await expect(page.locator('.curve.before')).toHaveAttribute('d', original ?? '');
   for (const part of [state(page), page.getByRole('button', { name: levelsTexts.en.next })]) await expect(part).toBeInViewport({ ratio: 1 });
   await opened('the-storm');
   await expect(page.getByText(levelsTexts.en.solvedOf(1, 9))).toBeVisible();

@@ -132,13 +132,23 @@ test('each scene has its picture from the core, is mended where it plays, and is
   await expect(gallery(page).getByRole('button')).toHaveCount(scenes.length);
   await expect(card(page, 'poison')).toContainText('Over the full run Backlog: 5,827 · 0');
   await expect(card(page, 'redrive')).toContainText('Late: 11,519 · 0');
+  await test.step('a fix from the full run is compared with the incident only', async () => {
+    const peak = page.locator('.event-chart .most');
+    const incident = (await peak.textContent()) ?? '';
+    await press(page, words.stage.whole);
+    await expect(peak).toHaveText('Peak: 5,827');
+    await press(page, /^Fix:/);
+    await expect(peak).toHaveText(words.stage.before(incident));
+    await expect(result(page)).toContainText(`(${incident.replace('Peak: ', '')} before the fix)`);
+    await expect(page.locator('.world h3')).toHaveText([/^Fixed late/, words.stage.fromStart(flowing)]);
+  });
   await choose(page, 'hot-key');
   await test.step('what only another world mends is played in that one', async () => {
     await time(page, '1000');
     const names = page.locator('.world h3');
     const [wrong = '', good = ''] = await names.allTextContents();
     await press(page, /^Fix:/);
-    await expect(names).toHaveText([good, good]);
+    await expect(names).toHaveText([words.stage.rerun, good]);
     await press(page, actions.undo);
     await expect(names).toHaveText([wrong, good]);
   });

@@ -2,10 +2,10 @@
 export const words = {
   atMost: (figure: string, value: string) => `${figure}: ${value === '0' ? 'none' : `at most ${value}`}`,
   atLeast: (figure: string, value: string) => `${figure}: at least ${value}`,
-  measured: (value: string) => `(now ${value})`,
+  measured: (value: string) => `(full run: ${value})`,
   never: '(not reached)',
   judging: 'Checking…',
-  seeds: (count: number) => `The goals show the worst of ${count} runs with different seeds, so their numbers can differ from the chart.`,
+  seeds: (count: number) => `The goals show the worst of ${count} runs with different seeds, each to its end. The diagram shows one run at the selected time.`,
   from: (time: string) => `Actions are allowed from ${time} onward.`,
   jobs: 'Workloads',
   others: 'Other subscribers',

@@ -110,6 +110,9 @@ const AXIS = 30;
 /** What may lie between two marks of the time, in milliseconds. */
 const steps = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200, 86_400, 172_800, 345_600].map((seconds) => seconds * 1000);
 
+/** An estimate in pixels, with padding. Thai combining marks take no room. */
+const labelWidth = (label: string): number => label.replace(/\p{M}/gu, '').length * 7 + 14;
+
 export interface Charted {
   /** What is shown, the worlds in which it goes wrong first. */
   frames: Frames[];
@@ -153,6 +156,7 @@ export function eventChart(charted: Charted, go: (at: number) => void, words: Fl
   const [from, until] = span;
   const length = Math.max(1, until - from);
   const area = areaOf(charted);
+  const knob = Math.max(58, labelWidth(units.short(at)));
   // Only the handle moves while it plays.
   const still = guard([...frames, before, from, until, done, width, height, words], () => drawn(charted, area, words, units));
   return html`<div class="event-chart">
@@ -160,7 +164,7 @@ export function eventChart(charted: Charted, go: (at: number) => void, words: Fl
       ${still}
       <g .style=${`transform: translateX(${area.x(at).toFixed(1)}px)`}>
         <path class="now" d=${`M0 ${KNOB}V${area.base}`} />
-        <rect class="knob" x="-29" width="58" height=${KNOB} rx=${KNOB / 2} />
+        <rect class="knob" x=${-knob / 2} width=${knob} height=${KNOB} rx=${KNOB / 2} />
         <text class="knob-time" y=${KNOB / 2}>${units.short(at)}</text>
       </g>
     </svg>
@@ -186,21 +190,22 @@ function drawn({ frames, before, span: [from, until], done, height }: Charted, a
   const [worst] = wrong;
   if (!worst) return svg``;
   const room = width < 640 ? 70 : 140;
-  const step = steps.find((one) => x(from + one) - x(from) >= room) ?? until - from;
+  const step = steps.find((one) => x(from + one) - x(from) >= Math.max(room, ...[0, 1].map((back) => labelWidth(units.time(Math.max(0, Math.floor(until / one) - back) * one))))) ?? until - from;
   const first = Math.ceil(from / step);
   const ticks = Array.from({ length: Math.floor(until / step) - first + 1 }, (_, place) => (first + place) * step);
   const anchor = (at: number) => (at > width - 40 ? 'end' : at < 40 ? 'start' : 'middle');
   const within = (time: number) => time >= from && time <= until;
-  const down = worst.view.workers.flatMap((worker) => worst.stretches(worker, (stand) => stand === 'down'));
+  const [current = worst] = frames;
+  const down = current.view.workers.flatMap((worker) => current.stretches(worker, (stand) => stand === 'down'));
   return svg`
-    ${shades(worst.stretches(worst.view.broken, Boolean), words.stage.outage, area)} ${shades(joined(down), words.stage.down, area)}
+    ${shades(current.stretches(current.view.broken, Boolean), words.stage.outage, area)} ${shades(joined(down), words.stage.down, area)}
     <path class="base" fill="none" d=${`M${x(from)} ${top}V${base}H${width - KNOB}`} />
     ${[0, most].map((value) => svg`<text x=${x(from) - 8} y=${y(value) + 4} text-anchor="end">${worst.gauge === 'lag' ? units.short(value) : units.count(value)}</text>`)}
     ${ticks.map((time) => svg`<text x=${x(time)} y=${height - 6} text-anchor=${anchor(x(time))}>${time === 0 ? units.short(0) : units.time(time)}</text>`)}
     ${before ? nothing : svg`<path class="area" d=${`${curve(worst)}V${base}H${x(worst.from)}Z`} />`}
     ${before ? nothing : wrong.map((one, place) => svg`<path class=${['curve', place > 0 ? 'second' : ''].join(' ')} d=${curve(one)} />`)}
     ${well ? svg`<path class="curve well" d=${curve(well)} />` : nothing}
-    ${before ? svg`<path class="curve" d=${curve(before)} />` : nothing}
+    ${before ? svg`<path class="curve before" d=${curve(before)} />` : nothing}
     ${worst.view.poison.map(([, , came]) => came / 1000).filter(within).map((came) => svg`<rect class="bad-came" x=${x(came) - 6} y=${base - 6} width="12" height="12" rx="2" />`)}
     ${done.filter(({ at }) => within(at)).map(({ at }) => svg`<path class="hand-did" d=${`M${x(at)} ${top}V${base}`} />`)}
     ${peak(worst, before !== undefined, area, words, units)}`;
@@ -212,7 +217,7 @@ function peak(frames: Frames, isBefore: boolean, { x, y, width, base }: Area, wo
   const at = x(frames.time(frames.values.indexOf(most)));
   const said = words.stage.peak(words.stage.bare(frames.gauge, most, units));
   const isLate = at > width / 2;
-  return svg`<text class="most" x=${at + (isLate ? -8 : 8)} y=${Math.min(y(most) + 32, base - 8)} text-anchor=${isLate ? 'end' : 'start'}>${isBefore ? words.stage.before(said) : said}</text>`;
+  return svg`<text class="most" x=${at + (isLate ? -8 : 8)} y=${Math.min(y(most) + 44, base - 8)} text-anchor=${isLate ? 'end' : 'start'}>${isBefore ? words.stage.before(said) : said}</text>`;
 }
 
 function shades(stretches: [number, number][], name: string, { x, top, base }: Area): SVGTemplateResult[] {

@@ -248,7 +248,13 @@ export class FlowLabElement extends LabShell {
     const [deed, numbers = []] = this.view?.mend ?? [];
     const event = this.isAll ? await this.#ask((flows) => flows.span()) : this.span;
     if (!deed || !event) return;
-    this.isAll = false;
+    if (this.isAll) {
+      // The curve on screen becomes the "before" curve, so it must cover the incident only.
+      const done = this.#done;
+      this.isAll = false;
+      await this.#track(event);
+      if (done !== this.#done) return;
+    }
     const [from, until] = event;
     // Nothing follows the end of the run.
     const time = Math.min(at, until) < this.#length ? Math.min(at, until) : Math.round((from + until) / 2);

@@ -87,6 +87,19 @@ export const laneStyles = css`
   .letters {
     stroke: var(--ink);
   }
+  .incoming {
+    fill: var(--card);
+    stroke: var(--line-strong);
+  }
+  .arriving::before {
+    content: '';
+    display: inline-block;
+    width: 6px;
+    height: 6px;
+    margin-inline-end: 0.3rem;
+    border: 1px solid var(--line-strong);
+    border-radius: 50%;
+  }
   .gone {
     stroke: var(--pass);
   }
@@ -287,11 +300,13 @@ function laneOf(showing: Showing, lane: number, row: number, workers: Stand[], u
   ];
   const gone = frames.done(lane, time, travel, unit).map(({ gone }) => middle + 22 + gone * (END - 66));
   const dots = (xs: number[]) => xs.map((x) => `M${x.toFixed(1)} ${y}h.01`).join('');
+  const radius = Math.min(3, thick / 2);
+  const rings = (xs: number[]) => xs.map((x) => `M${x.toFixed(1)} ${y - radius}a${radius} ${radius} 0 1 0 .1 0z`).join('');
   const stand = worker === null ? undefined : workers[worker];
   return svg`<g>
     ${frames.isShared || lane % Math.ceil(14 / row) ? nothing : svg`<text class="partition" y=${y}>P${lane}</text>`}
     <path class="bed" d=${`M${LABEL + thick / 2} ${y}H${width - thick / 2}`} stroke-width=${thick} />
-    <path class="letters" d=${dots(coming.filter(({ place }) => !poison.has(place)).map(({ x }) => x))} stroke-linecap="round" stroke-width=${size} />
+    <path class="incoming" d=${rings(coming.filter(({ place }) => !poison.has(place)).map(({ x }) => x))} />
     ${waits === 0
       ? nothing
       : svg`<path class="letters" fill="none"

@@ -10,9 +10,9 @@ export const lessons: Lessons = {
     summary:
       'Retrying a poison message in place blocks its whole partition: head-of-line blocking. Retry from a separate queue with backoff, and move the message to a dead-letter queue (DLQ) after a limit, here 6 attempts. The trade-off: later messages can overtake it.',
     systems: {
-      SQS: 'RedrivePolicy, maxReceiveCount',
+      SQS: 'RedrivePolicy, maxReceiveCount. Head-of-line blocking occurs only within a FIFO message group, not in standard queues.',
       Kafka: 'Retry topic, dead-letter topic',
-      RabbitMQ: 'delivery-limit, dead-letter exchange',
+      RabbitMQ: 'delivery-limit (quorum queues only), dead-letter exchange',
     },
   },
   'second-reader': {
@@ -65,7 +65,7 @@ export const lessons: Lessons = {
     fix: 'Fix: add jitter',
     summary:
       'Calls that fail together retry together and overload a service that has just recovered: a retry storm. Jitter randomizes each backoff delay, which spreads the retries out.',
-    systems: { SQS: 'ChangeMessageVisibility with a random delay', Kafka: 'Retry topics with a random delay' },
+    systems: { SQS: 'ChangeMessageVisibility with a random delay', Kafka: 'Retry topics; your consumer adds the random delay' },
   },
   'lag-in-time': {
     title: 'Consumer lag',
@@ -82,7 +82,7 @@ export const lessons: Lessons = {
     worlds: ['Stalled consumers', 'Healthy consumers'],
     summary:
       'An alert on queue depth above 1,000 misses this stall, yet fires during a harmless burst. Alert on the age of the oldest message instead. You can test both thresholds under “Settings and metrics”.',
-    systems: { SQS: 'ApproximateAgeOfOldestMessage', RabbitMQ: 'head_message_timestamp' },
+    systems: { SQS: 'ApproximateAgeOfOldestMessage', RabbitMQ: 'head_message_timestamp (needs the timestamp property)' },
   },
   'hot-key': {
     title: 'Hot partitions',
@@ -127,7 +127,7 @@ export const lessons: Lessons = {
     fix: 'Fix: add partitions',
     summary:
       'Scaling out helps only up to the partition count. New partitions take new traffic only and can reorder messages, so provision spare partitions before an incident.',
-    systems: { Kafka: 'num.partitions, consumer group rebalance', RabbitMQ: 'Super stream' },
+    systems: { Kafka: 'The topic’s partition count, consumer group rebalance', RabbitMQ: 'Super stream' },
   },
   'run-book': {
     title: 'DLQ monitoring',

@@ -10,9 +10,9 @@ export const lessons: Lessons = {
     summary:
       'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ในอีกคิวพร้อม backoff แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
     systems: {
-      SQS: 'RedrivePolicy, maxReceiveCount',
+      SQS: 'RedrivePolicy, maxReceiveCount โดย head-of-line blocking เกิดเฉพาะใน message group ของ FIFO queue ไม่เกิดกับ standard queue',
       Kafka: 'Retry topic, dead-letter topic',
-      RabbitMQ: 'delivery-limit, dead-letter exchange',
+      RabbitMQ: 'delivery-limit (เฉพาะ quorum queue), dead-letter exchange',
     },
   },
   'second-reader': {
@@ -63,7 +63,7 @@ export const lessons: Lessons = {
     fix: 'แก้: เพิ่ม jitter',
     summary:
       'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบที่เพิ่งฟื้นรับไม่ไหว เรียกว่า retry storm ส่วน jitter คือการสุ่มเวลา backoff เพื่อให้ retry กระจายออกไป',
-    systems: { SQS: 'ChangeMessageVisibility โดยสุ่มเวลารอ', Kafka: 'Retry topic โดยสุ่มเวลารอ' },
+    systems: { SQS: 'ChangeMessageVisibility โดยสุ่มเวลารอ', Kafka: 'Retry topic โดย consumer ต้องสุ่มเวลารอเอง' },
   },
   'lag-in-time': {
     title: 'Consumer lag',
@@ -80,7 +80,7 @@ export const lessons: Lessons = {
     worlds: ['Consumer หยุดทำงาน', 'Consumer ปกติ'],
     summary:
       'alert ที่รอให้ค้างเกิน 1,000 ข้อความจะพลาดเหตุนี้ แต่กลับเตือนตอน burst ที่ไม่มีปัญหา จึงควรตั้ง alert จากอายุของข้อความที่เก่าที่สุด ลองทั้งสองแบบได้ใน “การตั้งค่าและ metric”',
-    systems: { SQS: 'ApproximateAgeOfOldestMessage', RabbitMQ: 'head_message_timestamp' },
+    systems: { SQS: 'ApproximateAgeOfOldestMessage', RabbitMQ: 'head_message_timestamp (ข้อความต้องมี property timestamp)' },
   },
   'hot-key': {
     title: 'Hot partition',
@@ -122,7 +122,7 @@ export const lessons: Lessons = {
     worlds: ['4 partition', '16 partition'],
     fix: 'แก้: เพิ่ม partition',
     summary: 'เพิ่ม consumer ช่วยได้ไม่เกินจำนวน partition ส่วน partition ที่เพิ่มทีหลังรับได้เฉพาะข้อความใหม่และอาจทำให้ลำดับสลับ จึงควรเผื่อไว้ก่อนเกิดเหตุ',
-    systems: { Kafka: 'num.partitions, consumer group rebalance', RabbitMQ: 'Super stream' },
+    systems: { Kafka: 'จำนวน partition ของ topic, consumer group rebalance', RabbitMQ: 'Super stream' },
   },
   'run-book': {
     title: 'การเฝ้าระวัง DLQ',

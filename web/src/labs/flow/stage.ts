@@ -98,6 +98,8 @@ export class FlowStageElement extends LitElement {
   #frames: Frames[] = [];
   /** What went wrong before it was mended in the run. */
   #broken: Frames | undefined;
+  /** An exercise's run before any change. */
+  #original: Frames | undefined;
   #hadFocus = false;
   #turn = 0;
   #before = 0;
@@ -143,6 +145,7 @@ export class FlowStageElement extends LitElement {
     const isMended = this.hasUpdated && changed.has('mendedAt') && this.mendedAt !== undefined;
     if (changed.has('mendedAt')) this.#broken = isMended ? this.#frames[0] : undefined;
     if (changed.has('tracks')) this.#frames = this.tracks.map((track) => new Frames(track));
+    if (this.isAlone) this.#original ??= this.#frames[0];
     if (changed.has('span') || isMended) {
       const [from, until] = this.span;
       this.isReplaced = false;
@@ -257,6 +260,22 @@ export class FlowStageElement extends LitElement {
     return view.compared.map(([place], at) => (view.is_shipped ? told[at] : names[place]) ?? '');
   }
 
+  /** Panel titles, which distinguish a system that was fixed from the one that never failed. */
+  #titles(): string[] {
+    const { stage } = this.#words;
+    const names = this.#names();
+    if (this.isAlone || !(this.isReplaced || this.#isMended)) return names;
+    const fixed = this.isReplaced ? stage.rerun : stage.fixedLate(this.#units.short(this.mendedAt ?? 0));
+    return names.map((name, place) => (place < names.length - 1 ? fixed : this.isReplaced ? name : stage.fromStart(name)));
+  }
+
+  /** The curve that the current one is compared with. */
+  #baseline(current: Frames): Frames | undefined {
+    const original = this.#original;
+    if (!original) return this.isReplaced ? current : this.#broken;
+    return original.values.some((value, frame) => value !== current.values[frame]) ? original : undefined;
+  }
+
   #result(first: Frames, last: Frames): Announcement {
     const [{ stage }, units, names, { at }] = [this.#words, this.#units, this.#names(), this];
     const describe = (frames: Frames) =>
@@ -266,7 +285,7 @@ export class FlowStageElement extends LitElement {
       const words = stage.mended(names.at(-1) ?? '', describe(this.isReplaced ? last : first), stage.bare(before.gauge, before.value(at), units));
       return { code: '', tone: 'good', words };
     }
-    const name = (place: number) => (this.isAlone ? stage.at(units.time(at)) : (names.at(this.#isMended ? -1 : place) ?? ''));
+    const name = (place: number) => (this.isAlone ? stage.at(units.time(at)) : (this.#titles()[place] ?? ''));
     const words = stage.sentences(this.#frames.map((frames, place) => `${name(place)}: ${describe(frames)}`));
     return { code: '', tone: this.isAlone || first.isCalm(at) ? '' : 'held', words };
   }
@@ -287,7 +306,8 @@ export class FlowStageElement extends LitElement {
     const travel = (span[1] - span[0]) * TRAVEL;
     const heap = (one: Frames) => [...Array(one.lanes).keys()].map((lane) => one.lane(lane, at).waits);
     const scale = scaleOf(Math.max(...shown.flatMap(heap)), Math.max(...shown.map((one) => one.rolling(travel))), this.widths.lanes);
-    const names = this.#names();
+    const titles = this.#titles();
+    const legend = this.isAlone ? [words.stage.original, words.stage.changed] : this.#broken ? [words.stage.beforeFix, words.stage.afterFix] : isReplaced ? this.#names() : titles;
     const result = this.#result(first, good);
     const length = view.settings.find(({ code }) => code === 'length')?.value ?? span[1];
     const isAlone = frames.length === 1;
@@ -299,7 +319,7 @@ export class FlowStageElement extends LitElement {
           // A world alone is judged by itself, where its number says so.
           const isGood = isAlone ? one.isCalm(at) : one === good || (this.#isMended && one.isCalm(at));
           const kind = isGood ? 'good' : isAlone && one.view.calm === null ? '' : 'wrong';
-          return this.#world(one, (isReplaced || this.#isMended ? names.at(-1) : names[place]) ?? '', kind, { travel, scale }, words, units);
+          return this.#world(one, titles[place] ?? '', kind, { travel, scale }, words, units);
         })}
       </div>
       <div class="card chart">
@@ -307,7 +327,7 @@ export class FlowStageElement extends LitElement {
           <p>
             <b>${[...new Set(frames.map(({ gauge }) => words.stage.axes[gauge]))].join(' / ')}</b>
             <span>${words.stage.range(units.short(span[0]), units.short(span[1]), units.short(length))}</span>
-            ${isAlone ? nothing : names.map((name, place) => html`<span class=${`legend ${place === names.length - 1 ? 'healthy' : place > 0 ? 'dashed' : ''}`}>${name}</span>`)}
+            ${legend.length < 2 ? nothing : legend.map((name, place) => html`<span class=${`legend ${place === legend.length - 1 ? 'healthy' : place > 0 ? 'dashed' : ''}`}>${name}</span>`)}
             ${first.view.poison.length > 0 ? html`<span class="legend poison">${words.causes.poison}</span>` : nothing}
           </p>
           ${this.isAlone ? nothing : html`<button @click=${() => this.on.turn(!this.isWhole)}>${this.isWhole ? words.stage.event : words.stage.whole}</button>`}
@@ -315,7 +335,7 @@ export class FlowStageElement extends LitElement {
         ${eventChart(
           {
             frames: isReplaced ? [good] : frames,
-            before: isReplaced ? first : this.#broken,
+            before: this.#baseline(first),
             span,
             at,
             done: view.worlds[view.compared[0]?.[0] ?? 0]?.turns ?? [],
@@ -387,6 +407,7 @@ export class FlowStageElement extends LitElement {
         ${idle > 0 ? html`<span>${words.stage.idle(units.count(idle))}</span>` : nothing}
         ${merged > 0 ? html`<span>${words.stage.merged(units.count(merged))}</span>` : nothing}
         <span class=${`unit ${scale.unit > 1 ? 'many' : ''}`}>${words.stage.unit(scale.unit, units)}</span>
+        <span class="arriving">${words.stage.arriving}</span>
       </footer>
     </section>`;
   }
