@@ -32,6 +32,15 @@ test('every pupil is in the picture by name, also from a messy chat, and the rig
   await expectNoSpoiler(page);
   const questions = page.getByRole('combobox', { name: words.question });
   await expect(questions).not.toContainText('side effect');
+  await expect(questions).toHaveJSProperty('selectedIndex', 0);
+  await test.step('the sample chat follows the question', async () => {
+    await page.getByRole('button', { name: words.trySample }).click();
+    for (const index of [12, 0]) {
+      await questions.selectOption({ index });
+      await page.getByRole('button', { name: words.show }).click();
+      await expect(page.locator('.piles .right')).toContainText(words.counted(4));
+    }
+  });
   await page.getByRole('checkbox', { name: words.showTopics }).check();
   await expect(questions).toContainText('side effect');
   const link = await page.getByRole('textbox', { name: words.link }).inputValue();
@@ -44,6 +53,7 @@ test('every pupil is in the picture by name, also from a messy chat, and the rig
   const chat = [`[23/12/26, 10:32:11] Malee: ${redriven}`, 'สมชาย  10:33 AM', `${held.toUpperCase()} 🙂`, `Ann — ${redriven} !!`, `Malee: no, ${held}`, 'Tom dlqa1.abcdefg', '<img src=x onerror=alert(1)> hello'];
   await page.getByRole('textbox', { name: words.chat }).fill(chat.join('\n'));
   await expect(page.getByText(words.counted(3), { exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: words.trySample })).toHaveCount(0);
   const pile = (code: string) => page.getByRole('listitem').filter({ has: page.getByText(code, { exact: true }) });
   await expect(pile('REDRIVEN')).toContainText('Ann');
   await expect(pile('HELD:unknown_effect')).toContainText('สมชาย');

@@ -200,7 +200,7 @@ test('what was done outlives a reload', async ({ page, level }) => {
     await page.reload();
     const list = page.getByText(levelsTexts.en.solvedOf(1, levels.length));
     await list.click();
-    await expect(page.getByRole('button', { name: '1. A poison message ✓ solved' })).toBeVisible();
+    await expect(page.getByRole('button', { name: '1. Warm-up: a poison message ✓ solved' })).toBeVisible();
     await page.getByRole('button', { name: levelsTexts.en.forget }).click();
     await expect(page.getByText(levelsTexts.en.solvedOf(0, levels.length))).toBeVisible();
   });

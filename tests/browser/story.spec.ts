@@ -19,9 +19,9 @@ async function press(page: Page, ...actions: string[]): Promise<void> {
 
 test('the tour starts with dead-lettering, the cost of a needless hold, and the double charge', async ({ page }) => {
   await page.goto('./?lang=en#story');
-  await press(page, 'receive', 'receive', 'receive');
+  await press(page, 'receive');
   await expect(page.locator('.state.current')).toHaveText('QUARANTINED');
-  await press(page, 'fix');
+  await expect(page.locator('.checkpoint .off')).toHaveCount(13);
   await expect(page.getByRole('heading', { name: 'Case 1 of 13' })).toBeFocused();
   await press(page, 'hold');
   await expect(result(page)).toContainText(en.needless(12));
@@ -43,7 +43,9 @@ test('the tour starts with dead-lettering, the cost of a needless hold, and the 
   await expect(page.getByRole('button', { name: en.actions.gate })).toBeFocused();
   await press(page, 'gate');
   await expect(page.locator('.state.current')).toHaveText('HELD');
+  await expect(page.locator('.checkpoint .off')).toHaveCount(0);
 
+  await expect(page).toHaveURL(/#story4$/);
   await page.reload();
   await expectCase(page, 'known_effect');
   await expect(page.getByRole('button', { name: en.cases.dead_letter.title })).toHaveAccessibleName(/needless hold/);
@@ -70,7 +72,7 @@ test.describe('in Thai, by keyboard', () => {
     const heard = listen(page);
     await page.goto('./?lang=th#story');
     await whole(page);
-    await press(page, 'receive', 'receive', 'receive', 'fix');
+    await press(page, 'receive');
     for (const { name, correct } of cases) {
       await expectCase(page, name);
       await press(page, 'redrive');

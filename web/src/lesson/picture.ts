@@ -47,12 +47,12 @@ export function roadPicture(moment: Moment, name: FigureName, words: LessonText)
   const isCharged = charged !== undefined;
   const spots: Record<Moment['place'], Spot> = {
     queue: { x: 70, y: 48, scale: 0.72 },
-    tray: { x: 78, y: 140, scale: 0.66 },
+    tray: { x: 78, y: 133, scale: 0.64 },
     consumer: { x: 274, y: 70, scale: 0.66 },
   };
   const [gate] = gates;
   return svg`<path class="road" d=${isCharged ? 'M 150 146 H 180 V 66 H 214' : 'M 4 48 H 214'} />
-    <g class="tray"><rect class="box" x="6" y="94" width="144" height="100" rx="10" /><text x="78" y="189" font-size="11.5" text-anchor="middle">${words.tray}</text></g>
+    <g class="tray"><rect class="box" x="6" y="90" width="144" height="106" rx="10" /><text x="78" y="187" font-size="11.5" text-anchor="middle">${words.tray}</text></g>
     <rect class="box" x="214" y="8" width="120" height="98" rx="10" />
     <text class="label" x="274" y="26" font-size="13" text-anchor="middle">${words.consumer}</text>
     ${isCharged ? customer(charged, words) : reads(view.supported, words.reads, 116)}
@@ -72,7 +72,9 @@ function reads(supported: number[], label: string, y: number): SVGTemplateResult
 function customer(charged: number | null, words: LessonText): SVGTemplateResult {
   return svg`<g class="customer"><rect class="box" x="214" y="114" width="120" height="80" rx="10" /></g>
     <text class="label" x="224" y="132" font-size="13">${words.customer}</text>
-    <text class="label" x="324" y="132" font-size="15" text-anchor="end">${charged ?? '?'}×</text>
+    ${charged === null
+      ? svg`<text x="274" y="168" font-size="15" text-anchor="middle">${words.unknown}</text>`
+      : svg`<text class="label" x="324" y="132" font-size="15" text-anchor="end">${charged}×</text>`}
     ${Array.from({ length: charged ?? 0 }, (_, index) => {
       const x = 246 + index * 52;
       return svg`<g class="coin ${index > 0 ? 'more' : ''}"><circle cx=${x} cy="165" r="20" /><path d="M ${x} 157 v 16" /></g>`;

@@ -7,11 +7,8 @@ export type Choice = 'hold' | 'redrive';
 /** A case that must be held is named after the gate that it explains. */
 export type CaseName = StoryGate | 'dead_letter' | 'no_effect' | 'near_expiry' | 'same_hash';
 
-/** The steps before the first decision: ordinary dead-lettering. */
-export const INTRO = ['queued', 'failed', 'failedAgain', 'deadLettered'] as const;
-
-/** `redrive` runs with the case's gate turned off, and `gated` with all gates on. */
-export type Step = (typeof INTRO)[number] | 'evidence' | Choice | 'gated' | 'fixed' | 'recovered';
+/** `queued` precedes ordinary dead-lettering. `redrive` runs with the case's gate turned off, and `gated` with all gates on. */
+export type Step = 'queued' | 'evidence' | Choice | 'gated' | 'fixed' | 'recovered';
 
 export interface Case {
   name: CaseName;

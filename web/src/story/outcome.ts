@@ -1,6 +1,6 @@
 // What a step of the tour led to: the result in words, the customer's charges, and the arrows taken.
 import { html, type TemplateResult } from 'lit';
-import type { LabScreen, Transition } from '../engine/view.ts';
+import type { GateRow, LabScreen, Transition, View } from '../engine/view.ts';
 import type { LabWords } from '../labs/lifecycle/texts.ts';
 import type { Announcement } from '../parts/answer.ts';
 import type { Text } from '../text/en.ts';
@@ -12,9 +12,6 @@ export function resultOf({ name, correct }: Case, step: Step, { view, charged }:
   const times = lab.times(charged);
   const say = (sentence: string, tone: Announcement['tone'] = ''): Announcement => ({ code: '', words: sentence, tone });
   switch (step) {
-    case 'failed':
-    case 'failedAgain':
-      return say(lab.attemptFailed(view.record.receives_this_cycle, view.policy.receive_budget));
     case 'hold':
       return correct === step
         ? say(`${words.correct} ${own.hold(times)}`, 'good')
@@ -30,6 +27,13 @@ export function resultOf({ name, correct }: Case, step: Step, { view, charged }:
     default:
       return say(words.prompts[step]);
   }
+}
+
+/** The diagram draws the gates as off until the learner replays with them on, or fixes the cause. */
+export function drawnView(step: Step, { view }: LabScreen): View {
+  if (step === 'gated' || step === 'fixed' || step === 'recovered') return view;
+  const off = (row: GateRow): GateRow => ({ ...row, verdict: 'off' });
+  return { ...view, redrive_gates: view.redrive_gates.map(off), final_gates: view.final_gates.map(off) };
 }
 
 /** One coin is one charge. `isLost`: a safe message expired on hold. */

@@ -11,9 +11,9 @@ import type { LabAction } from '../shell/control-bar.ts';
 import { dock } from '../shell/dock.ts';
 import { labHeading } from '../shell/heading.ts';
 import { LabShell } from '../shell/lab-shell.ts';
-import { type Case, type Choice, cases, INTRO, indexOfAnchor, RECAP, type Step } from './cases.ts';
+import { type Case, type Choice, cases, indexOfAnchor, RECAP, type Step } from './cases.ts';
 import { evidence } from './evidence.ts';
-import { customer, movedSince, resultOf } from './outcome.ts';
+import { customer, drawnView, movedSince, resultOf } from './outcome.ts';
 import { casePicker, type Overview, recap, score } from './overview.ts';
 import { markOver, saveAnchor, saveAnswers, savedAnchor, savedAnswers } from './progress.ts';
 import { styles } from './styles.ts';
@@ -28,8 +28,6 @@ interface Frame {
   /** What the evidence panel shows: after a redrive, still the inputs that it was decided on. */
   inputs: LabScreen;
 }
-
-const isIntro = (step: Step): boolean => INTRO.some((it) => it === step);
 
 @customElement('dlq-lab-story')
 export class StoryElement extends LabShell {
@@ -96,8 +94,10 @@ export class StoryElement extends LabShell {
     void this.updateComplete.then(() => this.focus());
   };
 
+  /** A new question starts at its title, so that a repeated Enter cannot answer it. */
   override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('h3[tabindex]')?.focus();
+    if (this.frames.length > 1 && this.frames.at(-1)?.step !== 'evidence') super.focus();
+    else this.renderRoot.querySelector<HTMLElement>('h3[tabindex]')?.focus();
   }
 
   #show(step: Step): void {
@@ -106,21 +106,16 @@ export class StoryElement extends LabShell {
     if (!this.#engine || !link) return;
     const screen = this.#engine.run({ open: link });
     const before = this.frames.findLast((frame) => frame.step !== 'hold')?.inputs ?? screen;
-    const hasNewInputs = isIntro(step) || step === 'evidence' || step === 'fixed' || screen.is_holding;
+    const hasNewInputs = step === 'queued' || step === 'evidence' || step === 'fixed' || screen.is_holding;
     this.frames = [...this.frames, { step, screen, inputs: hasNewInputs ? screen : before }];
-    void this.#afterStep(movedSince(before, screen));
+    void this.#animate(movedSince(before, screen));
   }
 
-  async #afterStep(moved: Transition[]): Promise<void> {
-    const focused = this.shadowRoot?.activeElement;
+  async #animate(moved: Transition[]): Promise<void> {
     await this.updateComplete;
     this.#motion?.cancel();
     const message = this.renderRoot.querySelector('.message');
     if (message) this.#motion = animateMessage(message, moved, this.geometry);
-    if (!focused || this.shadowRoot?.activeElement) return;
-    // The button that was pressed is gone. A repeated Enter must not answer a new question.
-    if (this.frames.at(-1)?.step === 'evidence') this.focus();
-    else super.focus();
   }
 
   /** Only the first choice in a case is scored. */
@@ -132,7 +127,7 @@ export class StoryElement extends LabShell {
 
   readonly #undo = (): void => {
     this.frames = this.frames.slice(0, -1);
-    void this.#afterStep([]);
+    void this.#animate([]);
   };
 
   readonly #reset = (): void => {
@@ -154,13 +149,7 @@ export class StoryElement extends LabShell {
     const onward = current.links.fixed ? to('fixed', 'fix', actions.fix) : next;
     switch (step) {
       case 'queued':
-        return [to('failed', 'receive', moves.receive_once)];
-      case 'failed':
-        return [to('failedAgain', 'receive', moves.receive_once)];
-      case 'failedAgain':
-        return [to('deadLettered', 'receive', moves.receive_once)];
-      case 'deadLettered':
-        return [to('evidence', 'fix', actions.fix)];
+        return [to('evidence', 'receive', actions.deliver)];
       case 'evidence':
         return [choice('hold', shared.hold), choice('redrive', moves.redrive)];
       case 'hold':
@@ -181,8 +170,8 @@ export class StoryElement extends LabShell {
     const lab = labWords[this.language];
     const own = words.cases[current.name];
     const { state, original_operation_id } = screen.view.record;
-    const isDecided = !isIntro(step) && step !== 'evidence';
-    const setup = isIntro(step) ? words.intro : own.setup(original_operation_id);
+    const isDecided = step !== 'queued' && step !== 'evidence';
+    const setup = step === 'queued' ? words.intro : own.setup(original_operation_id);
     const refusal = screen.path.find(({ refused_by }) => refused_by);
     const path = screen.path.filter((transition) => transition !== refusal);
     const controls = { actions: this.#actions(current, step, words), undo: { run: this.#undo, isEnabled: frames.length > 1 } };
@@ -192,7 +181,7 @@ export class StoryElement extends LabShell {
           <h3 tabindex="-1" aria-describedby="brief">${words.count(this.index + 1, cases.length)}: ${own.title}</h3>
           <p id="brief" aria-live=${isDecided ? 'polite' : 'off'}>${isDecided ? own.takeaway : setup}</p>
         </div>
-        ${diagram({ screen: { ...screen, path }, geometry, next: refusal, goal: undefined }, text.lab.picture(state, text.states[state]), lab)}
+        ${diagram({ screen: { ...screen, path, view: drawnView(step, screen) }, geometry, next: refusal, goal: undefined }, text.lab.picture(state, text.states[state]), lab)}
         ${customer(screen, step === 'hold' && current.correct !== step, text, lab, words)}
       </div>
       ${evidence(inputs, isDecided, text, lab, words)} ${dock(resultOf(current, step, screen, lab, words), frames.length, controls, text)}

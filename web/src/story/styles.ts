@@ -31,6 +31,14 @@ const layout = css`
   h3[tabindex]:focus {
     outline: none;
   }
+  /* Off is the tour's normal state, so it is no alarm. */
+  .diagram .checkpoint .off {
+    stroke: var(--line-strong);
+  }
+  .diagram .checkpoint .off + text {
+    font-weight: 400;
+    fill: var(--ink-soft);
+  }
   .customer {
     display: flex;
     gap: 0.5rem;

@@ -17,7 +17,7 @@ interface CaseWords {
 const cases: Record<CaseName, CaseWords> = {
   dead_letter: {
     title: 'A dead letter',
-    setup: () => 'The fix is deployed and on-call has approved. Redrive sends the message back for one more attempt. Hold leaves it in the DLQ.',
+    setup: () => 'Three attempts failed, so it moved to the DLQ. The consumer has since been fixed. Redrive sends the message back; Hold leaves it there.',
     hold: () => 'The customer never got their review.',
     redrive: (times) => `The fixed consumer processed the order, and the customer was charged ${times}.`,
     takeaway: 'Normal recovery has two steps: fix the cause, then redrive once. Eight checks, called gates, confirm that the redrive is safe.',
@@ -130,9 +130,8 @@ export const words = {
     hashes: (now: string, sent: string): string => `Hash ${now}, sent ${sent}`,
   },
   prompts: {
-    queued: 'Press Receive to deliver the message to the consumer.',
-    deadLettered: 'The attempts are exhausted, so the message moved to the DLQ. Nothing retries it now. Fix the cause first.',
-    evidence: 'Check the evidence. Hold or redrive? No gate will stop a mistake.',
+    queued: 'The consumer cannot read this message. Run its attempts, then make your first decision.',
+    evidence: 'Check the evidence. Hold or redrive? The gates are off (crossed out), so nothing will stop a mistake.',
     fixed: 'The consumer now reads this schema, and all eight gates pass. Press Redrive.',
   },
   correct: 'Correct.',
@@ -141,6 +140,7 @@ export const words = {
   lost: 'Order lost',
   recovered: (times: string): string => `The unchanged message was processed, and the customer was charged ${times}.`,
   actions: {
+    deliver: 'Run all three attempts',
     fix: 'Fix the consumer',
     gate: 'Replay with the gate on',
     finalGates: 'Replay with final gates on',

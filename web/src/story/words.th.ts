@@ -4,7 +4,7 @@ import type { StoryText } from './texts.ts';
 const cases: StoryText['cases'] = {
   dead_letter: {
     title: 'รู้จัก dead letter',
-    setup: () => 'deploy โค้ดที่แก้ไขแล้ว และ on-call อนุมัติแล้ว Redrive คือส่งข้อความกลับไปประมวลผลอีกครั้ง ส่วน Hold คือเก็บไว้ใน DLQ ต่อ',
+    setup: () => 'ข้อความล้มเหลวสามครั้งจึงย้ายไป DLQ ตอนนี้ทีมแก้ consumer แล้ว Redrive คือส่งกลับไปประมวลผล ส่วน Hold คือเก็บไว้ต่อ',
     hold: () => 'ลูกค้าจึงไม่ได้รับผลตรวจวิดีโอ',
     redrive: (times) => `consumer ที่แก้แล้วประมวลผลสำเร็จ และตัดเงินลูกค้า ${times}`,
     takeaway: 'การกู้คืนตามปกติคือแก้ต้นเหตุก่อน แล้ว redrive หนึ่งครั้ง โดยมีจุดตรวจแปดข้อที่เรียกว่า gate ช่วยยืนยันว่าปลอดภัย',
@@ -117,17 +117,17 @@ export const words: StoryText = {
     hashes: (now, sent) => `hash ${now} เดิม ${sent}`,
   },
   prompts: {
-    queued: 'กด “รับข้อความ” เพื่อให้ consumer เริ่มประมวลผล',
-    deadLettered: 'retry ครบจำนวนแล้ว ข้อความจึงย้ายไป DLQ และจะไม่ถูก retry อีก ต้องแก้ต้นเหตุก่อน',
-    evidence: 'จากหลักฐานที่เห็น ข้อความนี้ควร Hold หรือ redrive (ถ้าเลือกผิดจะไม่มี gate ช่วยหยุด)',
+    queued: 'consumer อ่านข้อความนี้ไม่ได้ ลองประมวลผลให้ครบ แล้วตัดสินใจว่าจะทำอย่างไรต่อ',
+    evidence: 'จากหลักฐาน ควร Hold หรือ redrive ตอนนี้ gate ปิดใช้งานอยู่ (ขีดฆ่าในภาพ) ถ้าเลือกผิดจะไม่มีอะไรช่วยหยุด',
     fixed: 'consumer อ่าน schema นี้ได้แล้ว และผ่านครบแปด gate กด Redrive ได้เลย',
   },
-  correct: 'ถูกต้อง',
-  unsafe: 'Redrive นี้ไม่ปลอดภัย',
+  correct: 'ถูกต้อง:',
+  unsafe: 'Redrive นี้ไม่ปลอดภัย:',
   needless: (age) => `Hold โดยไม่จำเป็น คำสั่งซื้อที่ redrive ได้กลับค้างใน DLQ จนหมดอายุเมื่อครบ ${age} tick`,
   lost: 'เสียคำสั่งซื้อ',
   recovered: (times) => `ประมวลผลสำเร็จโดยไม่ต้องแก้ข้อความ และตัดเงินลูกค้า ${times}`,
   actions: {
+    deliver: 'ประมวลผลให้ครบสามครั้ง',
     fix: 'แก้ consumer',
     gate: 'เปิด gate แล้วดูอีกครั้ง',
     finalGates: 'เปิด final gate แล้วดูอีกครั้ง',

@@ -31,6 +31,15 @@ export class ClassEngine {
     return this.#question.codes()[this.tally('').piles.findIndex((pile) => JSON.stringify(pile.answer) === given)];
   }
 
+  /** The codes of a sample class: four correct answers, and five spread over two wrong ones. */
+  sampleCodes(): string[] {
+    const { piles } = this.tally('');
+    const codes = this.#question.codes();
+    const correct = codes.find((_, at) => piles[at]?.right);
+    const [common, rare] = codes.filter((code) => code !== correct);
+    return [common, correct, correct, rare, common, correct, common, rare, correct].flatMap((code) => code ?? []);
+  }
+
   tally(chat: string): Tally {
     return this.#question.tally(new TextEncoder().encode(chat)) as Tally;
   }

@@ -5,7 +5,6 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { ClassEngine, type Tally } from './class-client.ts';
-import type { Move } from '../../engine/view.ts';
 import { type Copied, copy, toldCopied } from '../../parts/clipboard.ts';
 import { checkbox } from '../../parts/controls.ts';
 import { qrCode } from '../../parts/qr.ts';
@@ -26,7 +25,9 @@ type Situation = keyof (typeof toolsTexts)['en']['situations']['names'];
 const questionOf = ({ move, link }: (typeof prepared)[number]): string => `${move}.${link}`;
 
 /** The one that most people get wrong: everything but one fact is in order. */
-const first = prepared.find(({ name }) => name === 'effect_unknown') ?? prepared[0];
+const OPENER = 'effect_unknown';
+const questions = [...prepared.filter(({ name }) => name === OPENER), ...prepared.filter(({ name }) => name !== OPENER)];
+const [first] = questions;
 
 @customElement('dlq-lab-class')
 export class ClassLabElement extends LabShell {
@@ -36,6 +37,7 @@ export class ClassLabElement extends LabShell {
   @state() private question = '';
   @state() private isAsked = false;
   @state() private chat = '';
+  @state() private isSample = false;
   @state() private tally: Tally | undefined;
   @state() private isShown = false;
   @state() private copied: Copied;
@@ -67,11 +69,20 @@ export class ClassLabElement extends LabShell {
     this.engine = ClassEngine.read(question);
     this.copied = undefined;
     this.isShown = false;
-    this.#count(this.chat);
+    if (this.isSample) this.#loadSample();
+    else this.#count(this.chat);
     if (!this.isAsked) this.setLink(COUNT + question);
   }
 
-  #count(chat: string): void {
+  #loadSample(): void {
+    const lines = this.engine?.sampleCodes().map((code, at) => `${this.#words.student(at + 1)}: ${code}\n`) ?? [];
+    this.#count(lines.join(''), true);
+  }
+
+  /** An answer revealed for the sample must not stay revealed for the class. */
+  #count(chat: string, isSample = false): void {
+    if (isSample !== this.isSample) this.isShown = false;
+    this.isSample = isSample;
     this.chat = chat;
     this.tally = this.engine?.tally(chat);
   }
@@ -101,8 +112,8 @@ export class ClassLabElement extends LabShell {
     const words = this.#words;
     const { names } = toolsTexts[this.language].situations;
     const choose = (event: Event) => this.#ask((event.target as HTMLSelectElement).value);
-    const options = prepared.map((one, at) => {
-      const topic = this.showsTopics ? names[one.name as Situation] : this.text.moves[one.move as Move];
+    const options = questions.map((one, at) => {
+      const topic = (this.showsTopics ? names : words.titles)[one.name as Situation];
       return html`<option value=${questionOf(one)} .selected=${questionOf(one) === this.question}>${words.numbered(at + 1, topic)}</option>`;
     });
     const isPrepared = prepared.some((one) => questionOf(one) === this.question);
@@ -143,6 +154,9 @@ export class ClassLabElement extends LabShell {
         <textarea rows="3" dir="auto" autocomplete="off" spellcheck="false" .value=${this.chat} @input=${type}></textarea>
       </label>
       <p class="note">${words.chatNote}</p>
+      ${this.isSample || !this.chat.trim()
+        ? html`<button @click=${() => (this.isSample ? this.#count('') : this.#loadSample())}>${this.isSample ? words.removeSample : words.trySample}</button>`
+        : nothing}
       <b role="status">${this.#answerCount > 0 ? words.counted(this.#answerCount) : words.none}</b>
       ${tally && tally.strange.length > 0 ? html`<p class="problem">${words.strange(tally.strange.join(', '))}</p>` : nothing}
       ${tally && tally.left_out > 0 ? html`<p class="problem">${words.leftOut(tally.left_out)}</p>` : nothing}`;
@@ -153,7 +167,7 @@ export class ClassLabElement extends LabShell {
     const { tally, isShown } = this;
     if (!tally || this.#answerCount === 0) return nothing;
     return html`<section class="card lab" aria-label=${words.answers}>
-      <div class="buttons"><h3>${words.answers}</h3><button class="on" @click=${() => (this.isShown = !isShown)}>${isShown ? words.hide : words.show}</button></div>
+      <div class="buttons"><h3>${this.isSample ? words.sampleAnswers : words.answers}</h3><button class="on" @click=${() => (this.isShown = !isShown)}>${isShown ? words.hide : words.show}</button></div>
       ${pilesPicture(tally.piles, isShown, toolsTexts[this.language], words)}
     </section>`;
   }
