@@ -131,7 +131,7 @@ test('on the site a check finds what breaks with one gate off', async () => {
 test('the three walls are seen from another side, and again when their context was lost', async () => {
   const words = wallsTexts.en;
   const { page, said } = await open('walls.html#1.lifecycle.c~t3~s1-2~a~f');
-  await answers(page, words.free.open);
+  await answers(page, words.prompts.redrive);
   // Without a picture the table stands in its place.
   const hasWebGl = await page.evaluate(() => document.createElement('canvas').getContext('webgl2') !== null);
   if (hasWebGl) {

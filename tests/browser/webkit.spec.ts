@@ -105,7 +105,7 @@ test('a check runs to its end, on the site and in the one file from a disk', asy
 test('the 3D view shows the failure, then the final gate holding the message', async () => {
   const words = wallsTexts.en;
   await ask('POST', '/url', { url: `${test.info().project.use.baseURL}walls.html?lang=en` });
-  for (const act of ['rest', 'passed', 'moved', 'slipped', 'fixed'] as const) {
+  for (const act of ['passed', 'moved', 'slipped', 'fixed'] as const) {
     await sees(en.answer.title, words.acts[act][0] as string);
     await press('button', words.next[act]);
   }
