@@ -1,6 +1,6 @@
 - region "Message lifecycle":
   - group "Task":
-    - paragraph: A gate refused, so the state is HELD. In production it would stay stored until someone supplies the missing evidence. Here, go back once every gate passes.
+    - paragraph: A gate refused, so the state is HELD. Make every red gate pass, then go back and try again. In production, it stays stored for review until its retention ends.
     - button "Dismiss the task line"
   - 'img "State diagram. The message is HELD: refused by a gate."': "Main queue Dead-letter queue receive fails fails again attempts exhausted receive succeeds retry succeeds redrive: 8 gates a gate refuses consume: 5 final gates a gate refuses 1 2 3 4 × 6 7 8 1 2 3 4 5 READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD"
   - term: Operation ID
@@ -17,7 +17,7 @@
   - code: HELD:expired
   - text: Refused at gate 5 (Age). The message reached its time to live (TTL). A redrive does not reset its age.
 - group "Actions":
-  - button "Go back and keep my changes"
+  - button "Go back and try again"
   - button "Undo"
   - button "Reset"
   - button "Share"
@@ -80,6 +80,6 @@
     - listitem:
       - img "Passes"
       - paragraph: 8. Redrive budget 0 of 1 used
-  - text: Gates 4 to 7 and the schema are checked again at consume.
+  - text: Effect, age, identity, body and schema are checked again at consume.
   - link "Turn gates off":
     - /url: ./check.html?lang=en#1.lifecycle.c~s1-2~a~f~n12~d

@@ -1,13 +1,13 @@
 - region "วงจรชีวิตของข้อความ":
   - group "ภารกิจ":
-    - paragraph: gate ปฏิเสธ สถานะจึงเป็น HELD ในระบบจริง ข้อความจะถูกเก็บไว้จนกว่าหลักฐานจะครบ ในแล็บนี้ เมื่อผ่านทุก gate แล้วให้กลับไปลองใหม่
+    - paragraph: gate ปฏิเสธ สถานะจึงเป็น HELD แก้ gate สีแดงให้ผ่าน แล้วกลับไปลองใหม่ (ในระบบจริง ข้อความจะรอการตรวจสอบจนหมด retention)
     - button "ซ่อนคำแนะนำ"
   - 'img "แผนภาพสถานะ ข้อความอยู่ที่ HELD: ถูก gate ปฏิเสธ"': "คิวหลัก Dead-letter queue รับแล้วล้มเหลว ล้มเหลวซ้ำ retry ครบจำนวน สำเร็จในครั้งแรก retry สำเร็จ redrive: 8 gate gate ปฏิเสธ consume: 5 final gate gate ปฏิเสธ 1 2 3 4 × 6 7 8 1 2 3 4 5 READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD"
   - term: Operation ID
   - definition: /video-review-\d+/
   - term: รับในรอบนี้
   - definition: 3 จาก 3
-  - term: ยอดรับรวม
+  - term: รับรวม (ครั้ง)
   - definition: "3"
   - term: Redrive แล้ว
   - definition: 0 จาก 1
@@ -17,7 +17,7 @@
   - code: HELD:expired
   - text: "ไม่ผ่าน gate 5 (อายุ): อายุของข้อความถึง TTL แล้ว การ redrive ไม่ได้เริ่มนับอายุใหม่"
 - group "คำสั่ง":
-  - button "กลับไปลองด้วยค่าใหม่"
+  - button "กลับไปลองใหม่"
   - button "ย้อนกลับ"
   - button "เริ่มใหม่"
   - button "แชร์"
@@ -80,6 +80,6 @@
     - listitem:
       - img "ผ่าน"
       - paragraph: 8. โควตา redrive ใช้ไป 0 จาก 1
-  - text: gate 4 ถึง 7 และ schema จะถูกตรวจอีกครั้งตอน consume
+  - text: side effect, อายุ, ID, เนื้อหา และ schema จะถูกตรวจอีกครั้งตอน consume
   - link "ลองข้าม gate":
     - /url: ./check.html?lang=th#1.lifecycle.c~s1-2~a~f~n12~d
