@@ -80,6 +80,6 @@
     - listitem:
       - img "Passes"
       - paragraph: 8. Redrive budget 0 of 1 used
-  - text: Effect, age, identity, body and schema are checked again at consume.
+  - text: Brokers do not run these checks; your code must. Five are repeated at consume.
   - link "Turn gates off":
     - /url: ./check.html?lang=en#1.lifecycle.c~s1-2~a~f~n12~d

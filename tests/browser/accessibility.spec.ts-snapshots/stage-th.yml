@@ -80,6 +80,6 @@
     - listitem:
       - img "ผ่าน"
       - paragraph: 8. โควตา redrive ใช้ไป 0 จาก 1
-  - text: side effect, อายุ, ID, เนื้อหา และ schema จะถูกตรวจอีกครั้งตอน consume
+  - text: broker ไม่ได้ตรวจให้ โค้ดของคุณต้องตรวจเอง และตรวจซ้ำ 5 ข้อตอน consume
   - link "ลองข้าม gate":
     - /url: ./check.html?lang=th#1.lifecycle.c~s1-2~a~f~n12~d

@@ -210,7 +210,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const next = names[names.indexOf(present.name) + 1] ?? names.find((name) => !solved?.has(name));
     const result = feedback(standing, story, words);
     if (result.kind === 'passed' && !next) result.said += ` ${words.allSolved}`;
-    const score = grade?.passed ? words.used(grade.used, present.level.par) : '';
+    const score = grade?.passed ? words.used(grade.used, Math.min(grade.used, present.level.par)) : '';
     return html`<div class="frame" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
         ${brief(titled(present.name), story, this.hints, actions, words)}
         ${bar({ ...result, goals, next: next ? () => this.#go(next) : undefined, rest: standing.rest }, words)}

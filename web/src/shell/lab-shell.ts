@@ -56,9 +56,9 @@ export abstract class LabShell extends LitElement {
     this.isSharing = false;
   };
 
-  override focus(): void {
+  override focus(options?: FocusOptions): void {
     const find = (selector: string) => this.renderRoot.querySelector<HTMLElement>(selector);
-    (find('.control-bar .primary') ?? find('.control-bar [aria-disabled=false]'))?.focus();
+    (find('.control-bar .primary') ?? find('.control-bar [aria-disabled=false]'))?.focus(options);
   }
 
   override connectedCallback(): void {
@@ -88,7 +88,8 @@ export abstract class LabShell extends LitElement {
   protected override update(changed: PropertyValues): void {
     const focused = this.shadowRoot?.activeElement?.closest('.control-bar button');
     super.update(changed);
-    if (focused && (!focused.isConnected || (focused.ariaDisabled === 'true' && !focused.checkVisibility()))) this.focus();
+    if (focused && (!focused.isConnected || (focused.ariaDisabled === 'true' && !focused.checkVisibility())))
+      this.focus({ preventScroll: true });
   }
 
   protected override render(): TemplateResult | typeof nothing {

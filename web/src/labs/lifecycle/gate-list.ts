@@ -70,6 +70,10 @@ export const gateListStyles = css`
   .idle .gate .lamp {
     background: var(--line-strong);
   }
+  .idle ol:not(:hover, :focus-within) {
+    --hand: var(--ink-soft);
+    color: var(--ink-soft);
+  }
   .inputs {
     display: flex;
     gap: 0.3rem;

@@ -83,10 +83,10 @@ export class LifecycleLabElement extends LabShell {
     this.#replay.play();
   }
 
-  override focus(): void {
+  override focus(options?: FocusOptions): void {
     const next = this.renderRoot.querySelector<HTMLElement>(NEXT);
-    if (next) next.focus();
-    else super.focus();
+    if (next) next.focus(options);
+    else super.focus(options);
   }
 
   override connectedCallback(): void {
@@ -290,9 +290,12 @@ export class LifecycleLabElement extends LabShell {
     const { state } = screen.view.record;
     const isWhole = this.#isFree && !this.compact;
     const task = this.#hasTasks ? this.#tasks.render(screen, way?.('levels'), words) : nothing;
+    // An exercise that only receives never reaches the gates.
+    const hasGates = !this.allowed?.length || this.allowed.some((control) => !control.startsWith('receive'));
     const side = () => {
       if (this.mode === 'replay') return html`<div class="side"><slot name="side"></slot></div>`;
       if (panel === 'note' && tools) return later(tools.decisionNote);
+      if (!hasGates) return nothing;
       const checker = isWhole ? viewLink('check', words.turnOff, run.link, way) : nothing;
       return gateList({ ...shared, text, edit: () => this.#openDialog('editor') }, showsNext, checker);
     };
@@ -304,7 +307,7 @@ export class LifecycleLabElement extends LabShell {
       ${isWhole ? labHeading(words.title, words.setup, hasColumns ? this.#choices(words) : nothing) : nothing}
       ${this.#isFree && this.compact ? html`<h2 class="unseen">${text.lab.title}</h2>` : nothing}
       ${screen.view.altered && this.#isFree ? html`<p class="problem">${text.lab.altered}</p>` : nothing}
-      <div class="board ${hasColumns ? 'columns' : ''}">
+      <div class="board ${hasColumns && hasGates ? 'columns' : ''}">
         ${hasColumns ? nothing : task}
         <section class="card stage" aria-label=${text.lab.title}>
           <slot name="task">${hasColumns ? task : nothing}</slot>

@@ -27,7 +27,7 @@ export const words = {
   gatesOrder: 'The first failing gate decides',
   gatesIdle: 'Checked at redrive, not at receive',
   gatesAfterRefusal: 'Inputs for the next attempt',
-  checkedAgain: 'Effect, age, identity, body and schema are checked again at consume.',
+  checkedAgain: 'Brokers do not run these checks; your code must. Five are repeated at consume.',
   whyFinal: 'A redriven message waits in the queue, and these inputs can change meanwhile. The consumer checks them again.',
   turnOff: 'Turn gates off',
   verdicts: { passes: 'Passes', fails: 'Fails', off: 'Turned off', hidden: 'Verdict hidden' },

@@ -27,7 +27,7 @@ export const words: LabWords = {
   gatesOrder: 'หยุดที่ gate แรกที่ไม่ผ่าน',
   gatesIdle: 'ตรวจเฉพาะตอน redrive',
   gatesAfterRefusal: 'ค่าสำหรับการลองครั้งถัดไป',
-  checkedAgain: 'side effect, อายุ, ID, เนื้อหา และ schema จะถูกตรวจอีกครั้งตอน consume',
+  checkedAgain: 'broker ไม่ได้ตรวจให้ โค้ดของคุณต้องตรวจเอง และตรวจซ้ำ 5 ข้อตอน consume',
   whyFinal: 'หลัง redrive ข้อความยังต้องรอในคิว และเงื่อนไขอาจเปลี่ยนระหว่างนั้น consumer จึงตรวจอีกครั้ง',
   turnOff: 'ลองข้าม gate',
   verdicts: { passes: 'ผ่าน', fails: 'ไม่ผ่าน', off: 'ข้ามการตรวจ', hidden: 'ซ่อนผลไว้' },
