@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin, type UserConfig } from 'vite';
 import { bindings, core } from './web/build/core.ts';
 import { development } from './web/build/development.ts';
-import { besideSite, form, isForm } from './web/build/forms.ts';
+import { besideSite, engine, forms } from './web/build/forms.ts';
 import { labFolders } from './web/build/labs.ts';
 import { lessonSheet } from './web/build/lesson.ts';
 import { offline } from './web/build/offline.ts';
@@ -54,7 +54,7 @@ const common: UserConfig = {
   base: './',
   clearScreen: false,
   resolve: { alias: { bindings: bindings(root) } },
-  define: { IN_FORM: 'undefined' },
+  define: { FORM: 'undefined' },
 };
 
 function site(): UserConfig {
@@ -92,5 +92,6 @@ function site(): UserConfig {
 
 export default defineConfig(({ mode, command, isPreview }) => {
   if (command === 'serve' && !isPreview) return development(root, { ...common, plugins: [lessonSheet, labFolders, labOutline(), rules] });
-  return isForm(mode) ? form(mode, root, { ...common, plugins: [labFolders, rules, styles, imports] }, target) : site();
+  const build = { forms, engine }[mode];
+  return build ? build(root, { ...common, plugins: [labFolders, rules, styles, imports] }, target) : site();
 });

@@ -10,10 +10,9 @@ import { dirname, join } from 'node:path';
 import ts from 'typescript';
 import { languages } from '../src/text/language.ts';
 
-/** Into `folder`, from what stands in the checkout and in `forms`, where the module was built to. */
-export function writePackage(root: string, forms: string, folder: string): void {
+/** Completes `folder`, into which the scripts were built. */
+export function writePackage(root: string, folder: string): void {
   writeFileSync(`${folder}/package.json`, manifest(root));
-  cpSync(`${forms}/dlq-lab.js`, `${folder}/dlq-lab.js`);
   for (const file of ['README.md', 'EMBEDDING.md', 'docs', 'LICENSE-MIT', 'LICENSE-APACHE']) cpSync(`${root}/${file}`, `${folder}/${file}`, { recursive: true });
   writeDeclarations(root, folder);
 }
@@ -31,7 +30,7 @@ export function writeDeclarations(root: string, folder: string): void {
 function manifest(root: string): string {
   const own = JSON.parse(readFileSync(`${root}/package.json`, 'utf8')) as Record<string, unknown>;
   for (const name of ['private', 'scripts', 'workspaces', 'devDependencies']) delete own[name];
-  return `${JSON.stringify({ ...own, sideEffects: ['./dlq-lab.js'] }, undefined, 2)}\n`;
+  return `${JSON.stringify({ ...own, sideEffects: ['./dlq-lab.js', './labs/*.js'] }, undefined, 2)}\n`;
 }
 
 /** The types of the engine, as they stand in its own files: those that a program can come to, and no others. */

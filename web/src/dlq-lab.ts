@@ -2,6 +2,7 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { chromeStyles } from './chrome.ts';
+import { loadLabFiles, MissingLabFile } from './lab-files.ts';
 import { type Fault, type LabElement, tell } from './lab.ts';
 import { type Addresses, type LabName, labs, names } from './labs.ts';
 import { choices } from './site/choices.ts';
@@ -78,7 +79,7 @@ export class DlqLab extends LitElement {
   @state() private within: LabElement | undefined;
 
   /** What went wrong, and the fault's own words for a report. */
-  @state() private trouble: { kind: 'failed' | 'crashed'; fault: string; link: string } | undefined;
+  @state() private trouble: { kind: 'failed' | 'crashed'; fault: string; link: string; isMissing: boolean } | undefined;
 
   /** Loads what the page shows around the lab. It runs after the first screen, and the ready event waits for it. */
   beforeReady: (() => Promise<void>) | undefined;
@@ -162,11 +163,13 @@ export class DlqLab extends LitElement {
   async #load(): Promise<void> {
     const load = ++this.#loads;
     this.within = undefined;
+    this.trouble = undefined;
     this.isComplete = false;
     const name = this.#known;
     if (!name) return;
     const { tag, module } = labs[name];
     try {
+      await loadLabFiles(name);
       await (this.#isTouring ? importTour() : modules[module]?.());
     } catch (error) {
       this.#tell('failed', { error, link: '' });
@@ -219,7 +222,8 @@ export class DlqLab extends LitElement {
 
   #tell(kind: 'failed' | 'crashed', fault: Fault): void {
     const { error, link } = fault;
-    this.trouble = { kind, fault: String(error), link };
+    const isMissing = error instanceof MissingLabFile;
+    this.trouble = { kind, fault: isMissing ? error.message : String(error), link, isMissing };
     if (kind === 'failed') void this.#complete();
     if ('kept' in fault && this.within) {
       // The fresh lab must not be led to the same fault.
@@ -237,7 +241,7 @@ export class DlqLab extends LitElement {
       ${this.trouble
         ? html`<div class="trouble" role="alert">
             <p>${this.trouble.kind === 'failed' ? chrome.failed : chrome.crashed}</p>
-            ${this.trouble.kind === 'failed' ? html`<p>${chrome.failedNext}</p>` : ''}
+            ${this.trouble.kind === 'failed' ? html`<p>${this.trouble.isMissing ? chrome.missingFile : chrome.failedNext}</p>` : ''}
             <p><code>${this.trouble.fault}</code> <code>${this.trouble.link}</code></p>
           </div>`
         : ''}

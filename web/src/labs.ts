@@ -1,4 +1,5 @@
 // The labs: what each folder of `labs/` is on the page, in the order of the course.
+import { form } from './form.ts';
 import { type LabName, order, type PageName } from './site/structure.ts';
 import type { Language } from './text/language.ts';
 
@@ -17,16 +18,11 @@ export const labs = Object.fromEntries(
   order.map((name): [LabName, Lab] => [name, { tag: `dlq-lab-${name}`, module: `./labs/${name}/${name}-lab.ts`, page: `${name === order[0] ? 'index' : name}.html` }]),
 ) as Record<LabName, Lab>;
 
-/** What a build of one file has: with the others, it would be larger than a form may be. */
+/** The labs inside `dlq-lab.js`, `embed.html` and `dlq-lab.html`. */
 export const inForms: LabName[] = ['lifecycle', 'levels', 'check', 'delivery', 'crash-levels'];
 
-/** The labs of a build of one file; only such a build defines it. */
-declare const IN_FORM: readonly LabName[] | undefined;
-
-const own = typeof IN_FORM === 'undefined' ? order : IN_FORM;
-
-/** The labs of this build. */
-export const names = order.filter((name) => own.includes(name));
+/** The labs that this build offers; the first is the default. */
+export const names = form?.labs ?? order;
 
 /** Gives the address of a page, with what was chosen. */
 export type Addresses = (page: PageName, language: Language, chosen: URLSearchParams) => string;

@@ -1,6 +1,2 @@
-// The lab as one module: a page that loads it has the element <dlq-lab>, and loads nothing else.
-
-// Before the element: those that already stand in the page are made as soon as their class is known.
-import './guest/guest.ts';
-
+// The exports of `dlq-lab.js`. A page that loads it has the element <dlq-lab>.
 export { DlqLab, type Theme } from './dlq-lab.ts';

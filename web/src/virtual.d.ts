@@ -21,8 +21,6 @@ declare module 'virtual:forms' {
   export const folder: string;
   /** The address of the lab's own site, as the build was told; empty when it was not. */
   export const site: string;
-  /** The name of the script that this is, where a page may give it another: a bundler moves it away from the folder. */
-  export const file: string;
   /** The digest of `dlq-lab.js`; empty in what was built before it. */
   export const integrity: string;
 }

@@ -3,14 +3,8 @@
 use crate::failure::Outcome;
 use crate::process::{npm_tool, run};
 use crate::stamp::Stamp;
-use crate::{modules, parts, root, together};
+use crate::{modules, parts, root};
 use std::path::PathBuf;
-
-/// The forms of the lab that are one file, without the element's module; `web/build/forms.ts` says what each is.
-const FORMS: [&str; 4] = ["walls", "engine", "standalone", "frame"];
-
-/// Those that are in the npm package.
-const PACKAGE: [&str; 1] = ["engine"];
 
 /// What the stamp of the whole site is called.
 const PAGE: &str = "page";
@@ -41,7 +35,7 @@ pub(crate) fn site() -> Outcome<PathBuf> {
     if stamp.is_fresh(&site.join("sizes.md")) {
         return Ok(site);
     }
-    forms(&FORMS)?;
+    forms()?;
     // The last, since it takes the others to itself.
     run(&mut npm_tool("vite", &["build"]), VITE)?;
     stamp.remember();
@@ -50,18 +44,18 @@ pub(crate) fn site() -> Outcome<PathBuf> {
 
 /// The npm package alone, into dist/package/.
 pub(crate) fn package() -> Outcome {
-    modules::of_package()?;
+    modules::all()?;
     parts::begin("package");
-    forms(&PACKAGE)
+    forms()
 }
 
-/// Builds the element's module, and then these: they copy it, or tell its digest.
-fn forms(names: &[&str]) -> Outcome {
+/// Builds the single-file forms, and then the engine, which completes the package.
+fn forms() -> Outcome {
     // The package's lies in the site's folder.
     Stamp::forget(PAGE);
-    let form = |name: &str| run(&mut npm_tool("vite", &["build", "--mode", name]), VITE);
-    form("module")?;
-    together(names.iter().map(|name| move || form(name)))
+    ["forms", "engine"]
+        .into_iter()
+        .try_for_each(|mode| run(&mut npm_tool("vite", &["build", "--mode", mode]), VITE))
 }
 
 #[cfg(test)]

@@ -6,7 +6,6 @@ mod parts;
 mod stamp;
 mod setup;
 mod browsers;
-mod imports;
 mod modules;
 mod build;
 mod serve;

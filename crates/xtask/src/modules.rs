@@ -4,7 +4,7 @@ use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, find, npm_tool, program, run};
 use crate::setup::{self, WASM};
 use crate::stamp::Stamp;
-use crate::{imports, parts, root, say, together};
+use crate::{parts, root, say, together};
 use std::num::NonZero;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -77,23 +77,11 @@ const FORMER_NAMES: [(&str, &str); 6] = [
 
 /// Every module that ships, into target/bindings/.
 pub(crate) fn all() -> Outcome {
-    these(names()?)
-}
-
-/// The modules that the npm package has: those of its element, and those of the core in a program.
-pub(crate) fn of_package() -> Outcome {
-    let mut names = imports::modules(&["web/src/engine/headless.ts", "web/src/engine/terminal.ts"])?;
-    // `web/build/forms.ts` puts them into the element.
-    names.extend(["check", "forms"].map(str::to_owned));
-    these(names.into_iter().collect())
-}
-
-fn these(names: Vec<String>) -> Outcome {
     setup::wasm_target()?;
     setup::npm_packages()?;
     parts::begin("core");
     let (fast, small): (Vec<String>, Vec<String>) =
-        names.into_iter().partition(|name| FAST_MODULES.contains(&name.as_str()));
+        names()?.into_iter().partition(|name| FAST_MODULES.contains(&name.as_str()));
     together([(&FAST, &fast), (&SMALL, &small)].map(|(aim, names)| move || modules(aim, names)))
 }
 

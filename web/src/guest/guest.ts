@@ -1,15 +1,20 @@
 // The element in somebody else's page: it has its own size, takes that page's colours, and leads its address if it may.
 import { css, LitElement, type ReactiveController } from 'lit';
 import type { DlqLab } from '../dlq-lab.ts';
-import { names } from '../labs.ts';
+import { site } from 'virtual:forms';
+import { type LabName, labs, names } from '../labs.ts';
 import { tell } from '../lab.ts';
 import { writeFragment } from '../pages/fragment.ts';
+import { inThisPage, resolveAddressesWith } from '../parts/address.ts';
 
 /** The elements that lead the address of this page: in practice one. */
 const leading = new Set<DlqLab>();
 
-/** Whether this page's address names the moment of such a lab. */
-export const leads = (lab: string): boolean => [...leading].some((element) => element.lab === lab);
+// This page's address where it names the lab's state, else the lab's own site, if the build knows it.
+resolveAddressesWith((link) => {
+  const lab = link.split('.')[1] as LabName;
+  return [...leading].some((element) => element.lab === lab) ? inThisPage(link) : site && `${site}${labs[lab].page}#${link}`;
+});
 
 /** A host page's background may be any colour, whatever its `color-scheme` says, so the element paints its own. */
 const backdrop = css`

@@ -1,6 +1,7 @@
 // What an author pastes to have this moment in a page of their own, beside how it looks there.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { file, folder, integrity, site } from 'virtual:forms';
+import { folder, integrity as siteIntegrity, site } from 'virtual:forms';
+import { form } from '../form.ts';
 import type { Language } from '../text/language.ts';
 import type { ToolsText } from '../text/tools.ts';
 import { type Copied, toldCopied } from './clipboard.ts';
@@ -50,7 +51,7 @@ function base(): string {
   if (site) return site;
   // With a plain `import.meta.url` a bundler would copy the folder's index into the page that it builds.
   const script = String(import.meta.url);
-  const isInPlace = script.startsWith('http') && script.includes(file) && !script.includes('/node_modules/');
+  const isInPlace = script.startsWith('http') && (!form?.file.endsWith('.js') || script.includes(form.file)) && !script.includes('/node_modules/');
   return isInPlace ? new URL(folder, script).href : 'https://lab.example/';
 }
 
@@ -62,6 +63,7 @@ export function snippet(kind: Kind, lab: string, link: string, isCompact: boolea
     const address = `${base()}embed.html?lab=${lab}&amp;${query}${isCompact ? '&amp;compact' : ''}#${link}`;
     return `<iframe src="${address}" title="DLQ Lab" sandbox="allow-scripts allow-downloads" allow="clipboard-write" style="width: 100%; height: 900px; border: 0"></iframe>`;
   }
+  const integrity = form?.integrity ?? siteIntegrity;
   const pinned = integrity ? ` integrity="${integrity}" crossorigin` : '';
   return `<script type="module" src="${base()}dlq-lab.js"${pinned}></script>
 <dlq-lab lab="${lab}" lang="${language}" start="${link}"${isCompact ? ' compact' : ''} bare></dlq-lab>`;

@@ -1,0 +1,79 @@
+// Puts the chunks of one build together into scripts.
+//
+// Every form and lab file registers its chunks, as CommonJS functions, in one table per build. A page therefore has one copy of Lit,
+// of each element and of each wasm module, in whatever combination and order the files load.
+import { createHash } from 'node:crypto';
+import type { Rolldown } from 'vite';
+import type { Form, LabFile } from '../src/form.ts';
+import { type LabName, labs } from '../src/labs.ts';
+
+type Chunk = Rolldown.OutputChunk;
+
+export const digest = (text: string | Buffer, algorithm: 'sha256' | 'sha384'): string =>
+  `${algorithm}-${createHash(algorithm).update(text).digest('base64')}`;
+
+const contains = ({ moduleIds, facadeModuleId }: Chunk, file: string): boolean =>
+  [facadeModuleId, ...moduleIds].some((id) => id?.endsWith(`/web/src/${file}`));
+
+/** The files that can import any lab. Their dynamic imports are followed only for the labs of a form. */
+const REGISTRIES = ['dlq-lab.ts', 'site/verifiers.ts'];
+
+export class Chunks {
+  readonly #all: Map<string, Chunk>;
+  /** An expression for the page's table of this build. */
+  readonly #table: string;
+
+  constructor(chunks: Chunk[]) {
+    this.#all = new Map(chunks.map((chunk) => [chunk.fileName, chunk]));
+    const build = digest(chunks.map(({ code }) => code).join(), 'sha256').slice(7, 19);
+    this.#table = `(globalThis[Symbol.for('dlq-lab ${build}')] ??= { chunks: {}, loaded: {} })`;
+  }
+
+  /** The chunk that an import of a file of `web/src` loads. */
+  of(file: string): string {
+    const chunks = [...this.#all.values()];
+    const found =
+      chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(`/web/src/${file}`)) ?? chunks.find((chunk) => contains(chunk, file));
+    if (!found) throw new Error(`web/src/${file} is in no chunk`);
+    return found.fileName;
+  }
+
+  /** Every chunk that these files and labs can come to need. */
+  neededBy(files: string[], included: LabName[]): string[] {
+    const roots = [...files, ...included.map((lab) => labs[lab].module.slice(2))];
+    if (included.includes('lifecycle')) roots.push('story/story-element.ts');
+    const needed = new Set(roots.map((file) => this.of(file)));
+    for (const name of needed) {
+      const chunk = this.#all.get(name) as Chunk;
+      const isRegistry = REGISTRIES.some((file) => contains(chunk, file));
+      const isWanted = (other: string) => {
+        const { facadeModuleId, moduleIds } = this.#all.get(other) as Chunk;
+        const [, lab] = /\/src\/(?:labs\/)?(story|(?<=labs\/)[\w-]+)\//.exec(facadeModuleId ?? moduleIds.at(-1) ?? '') ?? [];
+        return !isRegistry || !lab || included.some((name) => name === lab);
+      };
+      for (const other of [...chunk.imports, ...chunk.dynamicImports.filter(isWanted)]) needed.add(other);
+    }
+    return [...needed];
+  }
+
+  /** A script, valid as a classic one and as a module, that registers these chunks. */
+  register(names: string[]): string {
+    const functions = names.map((name) => `'${name}'(require, exports, FORM) {\n${this.#all.get(name)?.code}\n}`);
+    return `'use strict';\nObject.assign(${this.#table}.chunks, {\n${functions.join(',\n')}\n});\n`;
+  }
+
+  /** A script that runs these files in order, and leaves the exports of the last in `main`. */
+  start(entries: string[], { files, ...form }: Omit<Form, 'url' | 'hasChunk'>, importsFiles = false): string {
+    const file = (it: LabFile) => (importsFiles ? `{ ...${JSON.stringify(it)}, load: () => import('./${it.path}') }` : JSON.stringify(it));
+    const byLab = Object.entries(files).map(([lab, needed]) => `'${lab}': [${needed.map(file)}]`);
+    return `const table = ${this.#table};
+const form = { ...${JSON.stringify(form)}, files: { ${byLab} }, url: import.meta.url, hasChunk: (name) => name in table.chunks };
+function run(path) {
+  const name = path.replace('./', '');
+  if (!table.loaded[name]) table.chunks[name](run, (table.loaded[name] = {}), form);
+  return table.loaded[name];
+}
+const main = ${JSON.stringify(entries.map((entry) => this.of(entry)))}.map(run).at(-1);
+`;
+  }
+}

@@ -1,0 +1,92 @@
+// The files of the single-file forms and of `labs/`, and which chunks each contains.
+import type { Form, LabFile } from '../src/form.ts';
+import { inForms, type LabName, names } from '../src/labs.ts';
+import { inFile } from '../src/pages/addresses.ts';
+import { overviews } from '../src/site/structure.ts';
+import { languages } from '../src/text/language.ts';
+import { type Chunks, digest } from './chunks.ts';
+import { inlinePage, readStyles } from './inline-page.ts';
+import { figureStyles } from './lesson.ts';
+import { labMain, lessonMain, overviewMain } from './pages.ts';
+import { pageWords } from './words.ts';
+
+/** The files of `web/src` that each kind of form runs, in order. The first of two must run before `<dlq-lab>` is defined. */
+export const entries = {
+  module: ['guest/guest.ts', 'module.ts'],
+  frame: ['pages/frame.ts'],
+  standalone: ['pages/place.ts', 'pages/standalone.ts'],
+};
+
+/** Stand-ins for the browser's globals, visible only inside the module, so that a server can import it while it renders a page. */
+const withoutPage = `const nothing = new Proxy(function () {}, { get: (_, name) => (name === Symbol.toPrimitive ? () => '' : nothing), apply: () => nothing, construct: () => nothing });
+const { HTMLElement = class {}, customElements = nothing, document = nothing, window = nothing } = globalThis;`;
+
+/** All that the one file can show: the labs as templates, the lesson as it is read without scripts. */
+function allPages(web: string, shown: LabName[]): string {
+  const template = (name: string, main: string) =>
+    `<template data-lab="${name}">${main.replace(/<noscript>.*<\/noscript>\s*/s, '')}</template>`;
+  const labs = [
+    ...shown.map((name) => template(name, labMain(web, name, inFile))),
+    ...overviews.map((name) => template(name, overviewMain(web, name, inFile))),
+  ];
+  const missing = languages.map((language) => `<p lang="${language}">${pageWords[language].site.noScript}</p>`);
+  const lessons = languages.map(
+    (language) => `<div data-lesson="${language}" lang="${language}">\n${lessonMain(web, language, inFile, shown)}\n</div>`,
+  );
+  return [...labs, `<noscript>${missing.join('')}</noscript>`, ...lessons].join('\n');
+}
+
+/** The contents of each file, by its path in the build. */
+export function formFiles(web: string, chunks: Chunks): Record<string, string> {
+  const written: Record<string, string> = {};
+  const inModule = chunks.neededBy(entries.module, inForms);
+  const inFrame = chunks.neededBy(entries.frame, inForms);
+  const inWalls = chunks.neededBy(entries.module, ['walls']);
+
+  const labFile = (name: string, contents: string[]): LabFile => {
+    const path = `labs/${name}.js`;
+    written[path] = chunks.register(contents);
+    return { path, integrity: digest(written[path], 'sha384'), chunks: contents };
+  };
+  const files: Form['files'] = {};
+  for (const lab of names.filter((name) => !inForms.includes(name))) {
+    const missing = chunks.neededBy([], [lab]).filter((chunk) => !inModule.includes(chunk) || !inFrame.includes(chunk));
+    files[lab] = [labFile(lab, missing)];
+  }
+  // Lab files build on what dlq-lab.js contains, so dlq-lab-walls.js needs that too.
+  const base = labFile(
+    'base',
+    inModule.filter((chunk) => !inWalls.includes(chunk)),
+  );
+  const others = names.filter((lab) => lab !== 'walls');
+  const wallsFiles = Object.fromEntries(others.map((lab) => [lab, [base, ...(files[lab] ?? [])]]));
+
+  const module = (contents: string[], form: Pick<Form, 'file' | 'labs' | 'files'>, importsFiles = false) =>
+    `${withoutPage}\n${chunks.register(contents)}${chunks.start(entries.module, { ...form, integrity: '' }, importsFiles)}export const DlqLab = main.DlqLab;\n`;
+  const main = { file: 'dlq-lab.js', labs: names, files };
+  written['dlq-lab.js'] = module(inModule, main);
+  written['dlq-lab-walls.js'] = module(inWalls, { file: 'dlq-lab-walls.js', labs: ['walls', ...others], files: wallsFiles });
+  written['package/dlq-lab.js'] = module(inModule, main, true);
+  for (const { path } of Object.values(files).flat()) written[`package/${path}`] = written[path] as string;
+
+  const integrity = digest(written['dlq-lab.js'], 'sha384');
+  written['embed.html'] = inlinePage(web, {
+    code: chunks.register(inFrame) + chunks.start(entries.frame, { file: 'embed.html', labs: names, files, integrity }),
+    css: readStyles(`${web}/src/pages/frame.css`),
+    body: languages.map((language) => `<p lang="${language}">${pageWords[language].site.notStarted}</p>`).join('\n'),
+    loadsLabs: true,
+  });
+  for (const [file, labs] of Object.entries({
+    'dlq-lab.html': names.filter((name) => inForms.includes(name)),
+    'dlq-lab-course.html': names,
+  })) {
+    written[file] = inlinePage(web, {
+      code:
+        chunks.register(chunks.neededBy(entries.standalone, labs)) + chunks.start(entries.standalone, { file, labs, files: {}, integrity }),
+      css: `${readStyles(`${web}/src/pages/standalone.css`)}\n${figureStyles()}`,
+      body: allPages(web, labs),
+      loadsLabs: false,
+    });
+  }
+  return written;
+}

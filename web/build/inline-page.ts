@@ -1,0 +1,55 @@
+// An HTML file with its script and style inside, and a content policy that names both by digest.
+import { readFileSync } from 'node:fs';
+import { languages } from '../src/text/language.ts';
+import { digest } from './chunks.ts';
+import { pageWords } from './words.ts';
+
+export interface InlinePage {
+  code: string;
+  css: string;
+  body: string;
+  /** Lets the script load lab files. `'self'` would not do: a sandboxed frame has no origin. */
+  loadsLabs: boolean;
+}
+
+/** A style sheet with those that it imports. */
+export function readStyles(file: string): string {
+  return readFileSync(file, 'utf8').replace(/@import '(.*?)';/g, (_, other: string) =>
+    readStyles(`${file.slice(0, file.lastIndexOf('/'))}/${other}`),
+  );
+}
+
+export function inlinePage(web: string, { code, css, body, loadsLabs }: InlinePage): string {
+  // Only strings can hold these; a page would end its script there.
+  const script = `\n${code.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--').trim()}\n`;
+  const style = `\n${css}\n`;
+  const policy = [
+    "default-src 'none'",
+    `script-src '${digest(script, 'sha256')}' 'wasm-unsafe-eval'${loadsLabs ? " 'strict-dynamic'" : ''}`,
+    `style-src '${digest(style, 'sha256')}'`,
+    'img-src data:',
+    'worker-src blob:',
+    "base-uri 'none'",
+    "form-action 'none'",
+    "require-trusted-types-for 'script'",
+    'trusted-types lit-html dlq-lab',
+  ].join('; ');
+  const [icon] = /<link rel="icon".*?\/>/.exec(readFileSync(`${web}/page.html`, 'utf8')) ?? [];
+  const titles = languages.map((language) => `data-${language}="${pageWords[language].labs.lifecycle.title}"`);
+  return `<!doctype html>
+<html lang="th">
+<head>
+<meta charset="utf-8" />
+<meta name="viewport" content="width=device-width, initial-scale=1" />
+<meta http-equiv="Content-Security-Policy" content="${policy}" />
+<title ${titles.join(' ')}>${pageWords.th.labs.lifecycle.title}</title>
+${icon}
+<style>${style}</style>
+</head>
+<body>
+${body}
+<script type="module">${script}</script>
+</body>
+</html>
+`;
+}

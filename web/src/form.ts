@@ -1,0 +1,32 @@
+// What differs between the single-file forms, which share their compiled code. `web/build/chunks.ts` provides it.
+import type { LabName } from './site/structure.ts';
+
+/** A script in `labs/` with code that the form does not contain. */
+export interface LabFile {
+  /** Relative to the form. */
+  path: string;
+  /** Its digest, for Subresource Integrity. */
+  integrity: string;
+  /** Chunks that exist once it has run. */
+  chunks: string[];
+  /** Imports it by a literal path, which bundlers follow. Only the npm package has this. */
+  load?: () => Promise<unknown>;
+}
+
+export interface Form {
+  /** The labs that it offers; the first is the default. */
+  labs: LabName[];
+  /** Its file name and address. A bundler changes the address. */
+  file: string;
+  url: string;
+  /** The digest of `dlq-lab.js`; empty in the modules. */
+  integrity: string;
+  /** The files that each lab needs. */
+  files: Partial<Record<LabName, LabFile[]>>;
+  hasChunk(name: string): boolean;
+}
+
+declare const FORM: Form | undefined;
+
+/** Undefined on the site. */
+export const form = typeof FORM === 'undefined' ? undefined : FORM;
