@@ -7,7 +7,7 @@
 //   is compiled once a page.
 // - The worker is a classic script from a blob: a page from a disk or in a sandbox cannot start a module worker.
 // - All forms come from one build. `form-files.ts` says which labs each contains; the modules and the frame load the others on demand.
-import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import type { Plugin, UserConfig } from 'vite';
 import { Chunks, digest } from './chunks.ts';
 import { bindings, core } from './core.ts';
@@ -129,6 +129,12 @@ export function formsTold(folder: string, module: string | undefined): Plugin {
   };
 }
 
+/** Copies what a host serves into `site/`. Site generators compile any Markdown in their public folder, so it has none. */
+function writeSiteFolder(dist: string): void {
+  const served = readdirSync(dist).filter((name) => !['site', 'package'].includes(name) && !name.endsWith('.md'));
+  for (const name of served) cpSync(`${dist}/${name}`, `${dist}/site/${name}`, { recursive: true });
+}
+
 /** For the site: it knows the forms, and they are put beside it. */
 export function besideSite(root: string): Plugin[] {
   const place: Plugin = {
@@ -139,6 +145,7 @@ export function besideSite(root: string): Plugin[] {
         writeScorm(root, `${root}/dist`);
       }
       await writeSizes(`${root}/dist`);
+      writeSiteFolder(`${root}/dist`);
     },
   };
   return [formsTold('../', `${built(root)}/dlq-lab.js`), place];
