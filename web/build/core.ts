@@ -15,6 +15,8 @@ export function core(root: string, isCarried: boolean): Plugin {
   return {
     name: 'core',
     enforce: 'pre',
+    // Node.js prints the source line of an uncaught error. In a minified engine, that line would include a wasm module's base64.
+    config: (_, { mode }) => (mode === 'engine' ? { build: { minify: false } } : undefined),
     resolveId: (id) => (id.startsWith('core:') ? `\0${id}` : undefined),
     load: (id) => (id.startsWith('\0core:') ? source(id.slice('\0core:'.length)) : undefined),
   };

@@ -9,11 +9,13 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
 import { languages } from '../src/text/language.ts';
+import { writeDocs } from './package-docs.ts';
 
 /** Completes `folder`, into which the scripts were built. */
 export function writePackage(root: string, folder: string): void {
   writeFileSync(`${folder}/package.json`, manifest(root));
-  for (const file of ['README.md', 'EMBEDDING.md', 'docs', 'LICENSE-MIT', 'LICENSE-APACHE']) cpSync(`${root}/${file}`, `${folder}/${file}`, { recursive: true });
+  for (const file of ['LICENSE-MIT', 'LICENSE-APACHE']) cpSync(`${root}/${file}`, `${folder}/${file}`);
+  writeDocs(root, folder);
   writeDeclarations(root, folder);
 }
 

@@ -1,13 +1,16 @@
 //! Building what ships: the modules of the core, and the page around them.
 
-use crate::failure::Outcome;
-use crate::process::{npm_tool, run};
+use crate::failure::{Failure, Outcome};
+use crate::process::{npm_tool, program, run};
 use crate::stamp::Stamp;
 use crate::{modules, parts, root};
 use std::path::PathBuf;
 
 /// What the stamp of the whole site is called.
 const PAGE: &str = "page";
+
+/// The name of the stamp of the single-file forms and the package.
+const FORMS: &str = "forms-and-package";
 
 /// The environment variables that `web/build` reads.
 const VARIABLES: [&str; 1] = ["DLQ_LAB_SITE"];
@@ -24,13 +27,7 @@ pub(crate) fn site() -> Outcome<PathBuf> {
     modules::all()?;
     parts::begin("page");
     let site = root().join("dist");
-    let tests = ["tests/browser/", "tests/native/", "tests/wasm/"];
-    let stamp = Stamp::of_checkout(
-        PAGE,
-        |file| !tests.iter().any(|tests| file.starts_with(tests)),
-        &modules::built()?,
-    )
-    .map(with_environment)?;
+    let stamp = stamp_of_sources(PAGE)?;
     // The build writes its table of sizes last.
     if stamp.is_fresh(&site.join("sizes.md")) {
         return Ok(site);
@@ -49,13 +46,45 @@ pub(crate) fn package() -> Outcome {
     forms()
 }
 
+/// What the page tests read: the archive that `npm pack` writes into target/pack/, and the site.
+pub(crate) fn archive_and_site() -> Outcome {
+    // Before npm runs: its PATH would hide a native wasm-opt.
+    modules::all()?;
+    parts::begin("npm pack");
+    let folder = root().join("target/pack");
+    std::fs::create_dir_all(&folder)
+        .map_err(|error| Failure::new(format!("{}: {error}", folder.display()), "Is target/ writable?"))?;
+    // The `prepare` script runs `cargo xtask package`, whose forms the site then reuses.
+    run(
+        program("npm", &["pack", "--ignore-scripts=false", "--loglevel=warn", "--pack-destination"])
+            .arg(folder),
+        "Fix the error above, then run the command again.",
+    )?;
+    site().map(|_| ())
+}
+
+/// The cache key of a Vite build.
+fn stamp_of_sources(name: &str) -> Outcome<Stamp> {
+    let tests = ["tests/browser/", "tests/native/", "tests/wasm/"];
+    Stamp::of_checkout(name, |file| !tests.iter().any(|tests| file.starts_with(tests)), &modules::built()?)
+        .map(with_environment)
+}
+
 /// Builds the single-file forms, and then the engine, which completes the package.
 fn forms() -> Outcome {
+    let stamp = stamp_of_sources(FORMS)?;
+    let products = ["target/forms/package/package.json", "dist/package/package.json"];
+    if products.iter().all(|product| stamp.is_fresh(&root().join(product))) {
+        return Ok(());
+    }
+    Stamp::forget(FORMS);
     // The package's lies in the site's folder.
     Stamp::forget(PAGE);
-    ["forms", "engine"]
-        .into_iter()
-        .try_for_each(|mode| run(&mut npm_tool("vite", &["build", "--mode", mode]), VITE))
+    for mode in ["forms", "engine"] {
+        run(&mut npm_tool("vite", &["build", "--mode", mode]), VITE)?;
+    }
+    stamp.remember();
+    Ok(())
 }
 
 #[cfg(test)]

@@ -33,19 +33,25 @@ pub(crate) fn test(again: bool) -> Outcome {
         ],
     )?;
     let programs = programs(&browsers)?;
+    let cold_install = std::env::var("DLQ_LAB_COLD_INSTALL").unwrap_or_default();
     let unless_passed = |kind: &'static str, reads: fn(&str) -> bool, tests: &dyn Fn() -> Outcome| {
         parts::begin(kind);
         // Installing a missing program changes the key, so the tests that were skipped then run.
-        let stamp = Stamp::of_checkout(kind, reads, &[])?.made_with(&[&programs, &skipped]);
+        let stamp = Stamp::of_checkout(kind, reads, &[])?.made_with(&[&programs, &skipped, &cold_install]);
         run_kind(kind, &build::with_environment(stamp), again || is_ci(), tests)
     };
     unless_passed("native tests", of_the_core, &|| native(postgres.as_deref()))?;
     // Its modules hold most of what the wasm tests are compiled from.
-    build::site()?;
+    build::archive_and_site()?;
     unless_passed("wasm tests in Node", of_the_core, &wasm_in_node)?;
     unless_passed("wasm tests in Chromium", of_the_core, &|| wasm_in_chromium(&browsers))?;
     unless_passed("page tests", |file| !file.starts_with("tests/native/"), &|| page(&browsers, &[]))?;
     print!("{skipped}");
+    if cold_install.is_empty() {
+        println!(
+            "skipped: the cold install from a git URL. `DLQ_LAB_COLD_INSTALL=1 cargo xtask test --page git-address` runs it."
+        );
+    }
     Ok(())
 }
 
@@ -110,7 +116,7 @@ fn programs(browsers: &Browsers) -> Outcome<String> {
 /// Only the tests of the page whose file or title has this name.
 pub(crate) fn some_of_the_page(name: &str) -> Outcome {
     let browsers = browsers()?;
-    build::site()?;
+    build::archive_and_site()?;
     page(&browsers, &["--grep", name])
 }
 
@@ -123,7 +129,7 @@ pub(crate) fn soak(rounds: &str) -> Outcome {
         )
     })?;
     let browsers = browsers()?;
-    build::site()?;
+    build::archive_and_site()?;
     let over = AtomicBool::new(false);
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, NonZero::get) {
