@@ -6,6 +6,11 @@ export type Changes = Record<string, string[]>;
 /** Changes that are not in storage, by storage key. */
 const unsaved = new Map<string, Changes>();
 
+/** The storage keys whose last write failed. */
+const failed = new Set<string>();
+
+export const hasFailedWrite = (place: string): boolean => failed.has(place);
+
 function stored(place: string): string {
   try {
     return localStorage.getItem(place) ?? '';
@@ -34,7 +39,9 @@ export function keepTexts(place: string, changes: Changes): void {
   try {
     localStorage.setItem(place, keptTexts(place).toString());
     unsaved.delete(place);
+    failed.delete(place);
   } catch {
     // Full, or forbidden.
+    failed.add(place);
   }
 }

@@ -1,5 +1,6 @@
 // What stands around the lab of a level: the list of all, the task with its goals and hints, how it stands, and its code.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import { icons } from '../shell/control-bar.ts';
 import { icon } from '../shell/icon.ts';
 import type { LevelsText, Story } from '../text/levels.ts';
 import { type Copied, toldCopied } from './clipboard.ts';
@@ -205,6 +206,13 @@ export const levelStyles = css`
   .exercises details > button {
     margin-block: 0.5rem;
   }
+  .brief [data-action='share'] {
+    display: grid;
+    place-items: center;
+  }
+  .problem.unsaved {
+    font-size: 0.8rem;
+  }
 `;
 
 /** The levels of a lab, with their titles. */
@@ -233,14 +241,22 @@ export function listPanel(
           </li>`,
         )}
       </ol>
-      <p class="note">${progress?.isOnPlatform ? words.savedOnPlatform : progress?.kept ? words.kept : words.notKept}</p>
+      <p class="note">${progress?.isOnPlatform ? words.savedOnPlatform : progress?.kept ? words.kept : nothing}</p>
       <button @click=${doing.forget}>${words.forget}</button>
     </details>
   </section>`;
 }
 
+/** Warns that progress or a draft could not be written to browser storage. */
+export function storageWarning(progress: Progress | undefined, isDraftUnsaved: boolean, words: LevelsText): TemplateResult | typeof nothing {
+  const isProgressUnsaved = progress && !progress.isOnPlatform && !progress.kept;
+  if (!isProgressUnsaved && !isDraftUnsaved) return nothing;
+  return html`<p class="problem unsaved" role="alert">${isProgressUnsaved ? words.notKept : nothing} ${isDraftUnsaved ? words.draftNotKept : nothing}</p>`;
+}
+
 interface BriefActions {
   hint(): void;
+  share: { label: string; run(): void };
   /** Undefined when the lab's control bar has the Reset button. */
   reset: (() => void) | undefined;
 }
@@ -253,6 +269,7 @@ export function brief(title: string, story: Story, hints: number, on: BriefActio
     <div class="buttons">
       ${button(words.hint(Math.min(hints + 1, count), count), hints < count, on.hint)}
       ${on.reset ? html`<button @click=${on.reset}>${words.again}</button>` : nothing}
+      <button data-action="share" aria-label=${on.share.label} title=${on.share.label} @click=${on.share.run}>${icon(icons.share)}</button>
     </div>
     <p class="story">${story.story}</p>
     <div role="status">${hints > 0 ? html`<ol class="hints">${story.hints.slice(0, hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}</div>

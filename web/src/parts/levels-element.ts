@@ -8,7 +8,7 @@ import { LabShell } from '../shell/lab-shell.ts';
 import type { Language } from '../text/language.ts';
 import { type LevelsText, levelsTexts, type Story } from '../text/levels.ts';
 import { type Copied, copy } from './clipboard.ts';
-import { bar, brief, codePanel, type Feedback, listPanel, type Rest } from './level.ts';
+import { bar, brief, codePanel, type Feedback, listPanel, type Rest, storageWarning } from './level.ts';
 import { Progress } from './progress.ts';
 
 /** The levels of a lab. */
@@ -40,6 +40,8 @@ export interface Standing {
   judging?: string | undefined;
   /** Whether the lab's own Reset returns to the start of the exercise, so that the frame needs none. */
   hasOwnReset?: boolean;
+  /** Whether text that the learner typed could not be stored. */
+  isDraftUnsaved?: boolean;
 }
 
 /** What the lab within says of itself is not said of the levels. */
@@ -174,6 +176,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   /** A level is solved. */
   protected pass(level: string, code: string): void {
     this.#progress?.add(level, code);
+    this.requestUpdate();
     this.dispatchEvent(new CustomEvent('dlq-lab-level-passed', { detail: { level, code }, bubbles: true, composed: true }));
     this.#report();
   }
@@ -204,15 +207,17 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const standing = this.standing(present);
     const { grade } = standing;
     const goals = standing.goals.map((words, at) => ({ words, met: grade?.goals[at] ?? false }));
-    const actions = { hint: () => (this.hints += 1), reset: standing.hasOwnReset ? undefined : () => this.again(present) };
+    const share = { label: this.text.actions.share, run: this.share };
+    const actions = { share, hint: () => (this.hints += 1), reset: standing.hasOwnReset ? undefined : () => this.again(present) };
     const solved = this.#progress?.solved;
     // After the last exercise, Next returns to one that was skipped.
     const next = names[names.indexOf(present.name) + 1] ?? names.find((name) => !solved?.has(name));
     const result = feedback(standing, story, words);
     if (result.kind === 'passed' && !next) result.said += ` ${words.allSolved}`;
     const score = grade?.passed ? words.used(grade.used, Math.min(grade.used, present.level.par)) : '';
-    return html`<div class="frame" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
+    return html`<div class="frame ${this.compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
         ${brief(titled(present.name), story, this.hints, actions, words)}
+        ${storageWarning(this.#progress, standing.isDraftUnsaved ?? false, words)}
         ${bar({ ...result, goals, next: next ? () => this.#go(next) : undefined, rest: standing.rest }, words)}
         <div class="played">${this.within(present)}</div>
       </div>

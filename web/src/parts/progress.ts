@@ -24,8 +24,8 @@ export function storedCodes(key: string): string {
 }
 
 export class Progress {
-  /** Whether the browser lets the page keep anything; a sandboxed frame does not. */
-  readonly kept: boolean;
+  /** Whether the last write succeeded. It fails in a sandboxed frame, and when storage is full. */
+  #kept: boolean;
   readonly #place: string | undefined;
   readonly #replay: Replay;
   #solved = new Map<string, string>();
@@ -34,7 +34,7 @@ export class Progress {
 
   private constructor(place: string | undefined, kept: boolean, replay: Replay) {
     this.#place = place;
-    this.kept = kept;
+    this.#kept = kept;
     this.#replay = replay;
   }
 
@@ -82,6 +82,10 @@ export class Progress {
     return this.#solved;
   }
 
+  get kept(): boolean {
+    return this.#kept;
+  }
+
   get isOnPlatform(): boolean {
     return this.#place === undefined;
   }
@@ -99,12 +103,14 @@ export class Progress {
   }
 
   #keep(update: (stored: string[]) => string[]): void {
-    if (!this.kept || this.#place === undefined) return;
+    if (this.#place === undefined) return;
     try {
       localStorage.setItem(this.#place, update(codesIn(localStorage.getItem(this.#place))).join('\n'));
       this.#unsaved.clear();
+      this.#kept = true;
     } catch {
       // Full, or forbidden meanwhile: what is solved is still known to this page.
+      this.#kept = false;
     }
   }
 }

@@ -82,7 +82,7 @@ export interface Controls {
   share?: Control | undefined;
 }
 
-const icons = {
+export const icons = {
   play: 'M7 5v14l12-7z',
   pause: 'M8 5v14M16 5v14',
   step: 'M6 6v12l9-6zM18 6v12',

@@ -1,6 +1,6 @@
 // The HOLD note that a learner has begun in a level, kept field by field with the evidence that was ticked.
 import type { NoteForm } from './levels-client.ts';
-import { type Changes, keepInMemory, keepTexts, keptTexts } from '../../parts/kept-texts.ts';
+import { type Changes, hasFailedWrite, keepInMemory, keepTexts, keptTexts } from '../../parts/kept-texts.ts';
 import { emptyNote } from './note-form.ts';
 
 interface Draft {
@@ -11,6 +11,8 @@ interface Draft {
 /** Under a course platform each learner has their own key; `v1` is the version of that key's format. */
 const place = (level: string, learner: string | undefined): string =>
   learner === undefined ? `dlq-lab-note-${level}` : `dlq-lab-learner-v1:${learner}:note-${level}`;
+
+export const isDraftUnsaved = (level: string, learner: string | undefined): boolean => hasFailedWrite(place(level, learner));
 
 export function draftOf(level: string, learner: string | undefined): Draft {
   const kept = keptTexts(place(level, learner));

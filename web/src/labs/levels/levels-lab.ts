@@ -17,6 +17,7 @@ import { Attempt } from './attempt.ts';
 import { controlsOf, goalState } from './lab-setup.ts';
 import { noteForm, openPart, type Part } from './note-form.ts';
 import { counterexamples, ruleSwitches } from './rules-task.ts';
+import { isDraftUnsaved } from './draft.ts';
 import { styles } from './styles.ts';
 import { tracePanel } from './trace.ts';
 
@@ -51,6 +52,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
     return {
       grade,
       goals: stories[this.language][name]?.goals ?? [],
+      isDraftUnsaved: isDraftUnsaved(name, this.learner),
       hasOwnReset: level.kind !== 'trace',
       rest: level.kind === 'note' ? this.#rest(grade, words) : undefined,
       refusal: outside === 'not_replayed' ? words.notReplayed : words.notAllowed,

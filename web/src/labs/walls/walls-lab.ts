@@ -300,7 +300,7 @@ export class WallsLabElement extends LabShell {
         ? { run: this.#undoGuided, isEnabled: act !== 'passed' }
         : { run: this.#travel.back, isEnabled: moments[this.#firstStep]?.place !== 'here' },
       reset: { run: () => this.#reset('passed') },
-      share: this.compact ? undefined : { run: this.share },
+      share: this.task ? undefined : { run: this.share },
     };
   }
 
