@@ -10,7 +10,8 @@ import { labWords, toolsTexts } from './words.ts';
 
 export { expect };
 
-export const dist = fileURLToPath(new URL('../../dist', import.meta.url));
+/** The build under test. */
+export const dist = process.env['DLQ_LAB_DIST'] ?? fileURLToPath(new URL('../../dist', import.meta.url));
 
 /** A page, frame or element that a lab stands in. */
 export type Place = Page | FrameLocator | Locator;

@@ -18,7 +18,7 @@ const element = (attributes: string) => `<dlq-lab lang="en" ${attributes}></dlq-
 const listening = `<script>errors = []; addEventListener('dlq-lab-error', ({ detail }) => errors.push(detail));</script>`;
 const errors = 'errors' as unknown as () => { code: string; link: string }[];
 
-test('in a dark page the lab is dark, with letters of the reader’s size; where the page cannot name a moment it offers no link, where it may, one that opens it', async ({ page, elsewhere }) => {
+test('in a dark page the lab is dark, with letters of the reader’s size; where the page cannot name a moment it links to the frame, where it may, to the page', async ({ page, elsewhere }) => {
   const dark = '<style>html { color-scheme: dark; font-size: 62.5%; background: #111 }</style>';
   const course = await elsewhere.serve({
     '/': written(dark + element('')),
@@ -39,7 +39,7 @@ test('in a dark page the lab is dark, with letters of the reader’s size; where
   await lab.press('receive_cycle');
   await lab.panel('share');
   await expect(page.getByRole('region', { name: embed.title })).toBeVisible();
-  await expect(link).toHaveCount(0);
+  await expect(link).toHaveValue(`${course}/embed.html?lab=lifecycle&lang=en#1.lifecycle.c`);
   await expect(page).toHaveURL(`${course}/`);
   await page.goto(`${course}/led`);
   await lab.press('receive_cycle');

@@ -51,7 +51,7 @@ test('the example is handled twice after a minute, and its changed line ends tha
     await expect(says(page)).toHaveText(words.codes.batch_repeats());
     await expect(page).not.toHaveURL(/#./);
     await press(page, en.actions.share);
-    await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(/settings\.html.*#./);
+    await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/settings\.html.*#./);
     await press(page, en.actions.close);
     await replace(field(page), example);
     await expect(page).not.toHaveURL(/#./);

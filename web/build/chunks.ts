@@ -16,7 +16,7 @@ const contains = ({ moduleIds, facadeModuleId }: Chunk, file: string): boolean =
   [facadeModuleId, ...moduleIds].some((id) => id?.endsWith(`/web/src/${file}`));
 
 /** The files that can import any lab. Their dynamic imports are followed only for the labs of a form. */
-const REGISTRIES = ['dlq-lab.ts', 'site/verifiers.ts'];
+const REGISTRIES = ['dlq-lab.ts', 'site/verifiers.ts', 'engine/verifiers.ts'];
 
 export class Chunks {
   readonly #all: Map<string, Chunk>;

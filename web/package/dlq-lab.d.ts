@@ -27,6 +27,7 @@ export declare class DlqLab extends HTMLElement {
 
 export type Theme = 'auto' | 'light' | 'dark';
 
+/** The labs inside `dlq-lab.js`. */
 export type LabName = 'lifecycle' | 'levels' | 'check' | 'delivery' | 'crash-levels';
 
 /** What is solved of a lab with levels. */
@@ -38,7 +39,23 @@ export interface Progress {
 
 /** The element's own attributes, as templates of React and Vue have them. */
 export type LabAttributes = Partial<Pick<DlqLab, 'theme' | 'start' | 'level' | 'solved' | 'addressed' | 'predict' | 'compact' | 'story' | 'bare'>> & {
-  lab?: LabName;
+  /** Labs other than those of {@link LabName} are loaded on demand. */
+  lab?:
+    | LabName
+    | 'refund'
+    | 'walls'
+    | 'walls-levels'
+    | 'flow'
+    | 'flow-levels'
+    | 'periodic'
+    | 'timers'
+    | 'clocks'
+    | 'workflow'
+    | 'schedule-levels'
+    | 'bench'
+    | 'settings'
+    | 'crontab'
+    | 'class';
   lang?: 'th' | 'en';
   subject?: 'agent';
 };
@@ -46,6 +63,8 @@ export type LabAttributes = Partial<Pick<DlqLab, 'theme' | 'start' | 'level' | '
 /** The element's events by their names. */
 export interface LabEvents {
   'dlq-lab-ready': CustomEvent<null>;
+  /** The element's height in CSS pixels, whenever it changes. */
+  'dlq-lab-height': CustomEvent<{ height: number }>;
   'dlq-lab-step': CustomEvent<Step>;
   'dlq-lab-link': CustomEvent<{ link: string }>;
   'dlq-lab-level-passed': CustomEvent<{ level: string; code: string }>;
@@ -54,10 +73,11 @@ export interface LabEvents {
   'dlq-lab-theme': CustomEvent<Theme>;
   /**
    * `failed`, `crashed`, or what is not there: `unknown_lab`, `unknown_level`, `link_broken` …
+   * `file` names a lab file that did not load.
    *
    * Upgrading from `3fad54b`: `code` is any string; narrow it with `code === 'failed' || code === 'crashed'`.
    */
-  'dlq-lab-error': CustomEvent<{ code: string; link: string }>;
+  'dlq-lab-error': CustomEvent<{ code: string; link: string; file?: string }>;
 }
 
 /** What is told of a step. */

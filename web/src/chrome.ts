@@ -68,6 +68,7 @@ export const chromeStyles = css`
     }
   }
   .trouble {
+    overflow-wrap: anywhere;
     padding: 1rem;
     background: var(--held-soft);
     border-inline-start: 6px solid var(--held);

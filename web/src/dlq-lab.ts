@@ -39,12 +39,15 @@ const INITIAL_LINK = '1.lifecycle.';
 
 const importTour = () => import('./story/story-element.ts');
 
+/** The 3D view is the default of `dlq-lab-walls.js` only where the page does not load `dlq-lab.js` too. */
+const defaultLab = (): string => (names[0] === 'walls' && !document.querySelector('script[src*="dlq-lab.js"]') ? 'walls' : 'lifecycle');
+
 @customElement('dlq-lab')
 export class DlqLab extends LitElement {
   static override styles = [tokens, chromeStyles];
 
   /** Which lab. */
-  @property() lab: string = names[0] ?? '';
+  @property() lab: string = defaultLab();
   /** `th` or `en`; else the page's language, else the browser's. */
   @property() override lang = '';
   @property({ reflect: true }) theme: Theme = 'auto';
@@ -166,13 +169,18 @@ export class DlqLab extends LitElement {
     this.trouble = undefined;
     this.isComplete = false;
     const name = this.#known;
-    if (!name) return;
+    if (!name) {
+      // After this update, so that a listener can choose another lab.
+      const { lab } = this;
+      queueMicrotask(() => tell.refused(this, 'unknown_lab', lab));
+      return;
+    }
     const { tag, module } = labs[name];
     try {
       await loadLabFiles(name);
       await (this.#isTouring ? importTour() : modules[module]?.());
     } catch (error) {
-      this.#tell('failed', { error, link: '' });
+      if (load === this.#loads) this.#tell('failed', { error, link: '' });
       return;
     }
     // Another lab may have been asked for meanwhile.
@@ -229,7 +237,8 @@ export class DlqLab extends LitElement {
       // The fresh lab must not be led to the same fault.
       this.#place(this.within.localName, '', fault.kept);
     }
-    this.dispatchEvent(new CustomEvent('dlq-lab-error', { detail: { code: kind, link }, bubbles: true, composed: true }));
+    const detail = { code: kind, link, ...(isMissing && { file: error.message }) };
+    this.dispatchEvent(new CustomEvent('dlq-lab-error', { detail, bubbles: true, composed: true }));
   }
 
   protected override render(): TemplateResult {

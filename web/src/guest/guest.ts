@@ -2,18 +2,16 @@
 import { css, LitElement, type ReactiveController } from 'lit';
 import type { DlqLab } from '../dlq-lab.ts';
 import { site } from 'virtual:forms';
-import { type LabName, labs, names } from '../labs.ts';
-import { tell } from '../lab.ts';
+import { labs } from '../labs.ts';
 import { writeFragment } from '../pages/fragment.ts';
-import { inThisPage, resolveAddressesWith } from '../parts/address.ts';
+import { fragment, inThisPage, resolveAddressesWith } from '../parts/address.ts';
 
 /** The elements that lead the address of this page: in practice one. */
 const leading = new Set<DlqLab>();
 
 // This page's address where it names the lab's state, else the lab's own site, if the build knows it.
-resolveAddressesWith((link) => {
-  const lab = link.split('.')[1] as LabName;
-  return [...leading].some((element) => element.lab === lab) ? inThisPage(link) : site && `${site}${labs[lab].page}#${link}`;
+resolveAddressesWith((link, lab) => {
+  return [...leading].some((element) => element.lab === lab) ? inThisPage(link) : site && `${site}${labs[lab].page}${fragment(link)}`;
 });
 
 /** A host page's background may be any colour, whatever its `color-scheme` says, so the element paints its own. */
@@ -27,8 +25,8 @@ const backdrop = css`
 
 class Guest implements ReactiveController {
   readonly #lab: DlqLab;
-  /** A lab that is not there is told of once. */
-  #missed = '';
+  readonly #resizes = new ResizeObserver(() => this.#reportHeight());
+  #height = 0;
 
   constructor(lab: DlqLab) {
     this.#lab = lab;
@@ -40,6 +38,7 @@ class Guest implements ReactiveController {
 
   hostConnected(): void {
     this.#takeSize();
+    this.#resizes.observe(this.#lab);
     const { adoptedStyleSheets } = this.#lab.renderRoot as ShadowRoot;
     if (backdrop.styleSheet && !adoptedStyleSheets.includes(backdrop.styleSheet)) adoptedStyleSheets.push(backdrop.styleSheet);
     if (!this.#lab.addressed) return;
@@ -49,15 +48,16 @@ class Guest implements ReactiveController {
   }
 
   hostDisconnected(): void {
+    this.#resizes.disconnect();
     leading.delete(this.#lab);
     removeEventListener('hashchange', this.#open);
   }
 
-  hostUpdated(): void {
-    const lab = this.#lab;
-    const isMissing = !names.some((name) => name === lab.lab);
-    if (isMissing && this.#missed !== lab.lab) tell.refused(lab, 'unknown_lab', lab.lab);
-    this.#missed = isMissing ? lab.lab : '';
+  #reportHeight(): void {
+    const height = Math.ceil(this.#lab.getBoundingClientRect().height);
+    if (height === this.#height) return;
+    this.#height = height;
+    this.#lab.dispatchEvent(new CustomEvent('dlq-lab-height', { detail: { height }, bubbles: true, composed: true }));
   }
 
   /** The size that a person has chosen in the browser, where the page says none: that of its root may be a trick of its own layout. */

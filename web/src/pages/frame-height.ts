@@ -1,9 +1,8 @@
 // Tells the page around a frame how high the frame must be to need no scroll bar: also in the words of course platforms.
 
-/** Canvas listens to the first, and pages with H5P to the others; a page that knows neither ignores them. */
+/** Canvas listens to the first, and pages with H5P to the second; a page that knows neither ignores them. */
 const forPlatforms = (height: number): object[] => [
   { subject: 'lti.frameResize', height },
-  { context: 'h5p', action: 'hello' },
   { context: 'h5p', action: 'resize', scrollHeight: height },
 ];
 

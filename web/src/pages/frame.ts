@@ -2,6 +2,8 @@
 import type { Step } from '../lab.ts';
 import { DlqLab, type Theme } from '../dlq-lab.ts';
 import { namesIn } from '../labs/names.ts';
+import { fragment, resolveAddressesWith } from '../parts/address.ts';
+import { dispatchSubmitEvents } from './frame-forms.ts';
 import { tellHeight } from './frame-height.ts';
 import { followSight } from './frame-sight.ts';
 
@@ -10,9 +12,10 @@ export type FrameMessage = { source: 'dlq-lab'; version: 1; id: string } & (
   | { type: 'ready' }
   | { type: 'height'; height: number }
   | ({ type: 'step' } & Step)
+  | { type: 'link'; link: string }
   | { type: 'level-passed'; level: string; code: string }
   | ({ type: 'progress' } & Progress)
-  | { type: 'error'; code: string; link: string }
+  | { type: 'error'; code: string; link: string; file?: string }
 );
 
 interface Progress {
@@ -58,9 +61,16 @@ const name = `DLQ Lab: ${Object.entries(namesIn(lab.language)).find(([known]) =>
 document.documentElement.lang = lab.language;
 document.title = name;
 
+// The frame's own address has the host's settings, and may have this learner's completion codes.
+resolveAddressesWith((link, name) => `${new URL(`?lab=${name}&lang=${lab.language}`, location.href)}${fragment(link)}`);
+addEventListener('hashchange', () => {
+  lab.start = location.hash.slice(1);
+});
+
 const hear = <Detail>(kind: string, heard: (detail: Detail) => void) =>
   lab.addEventListener(`dlq-lab-${kind}`, (event) => heard((event as CustomEvent<Detail>).detail));
 hear('ready', () => tell({ type: 'ready' }));
+hear<{ link: string }>('link', ({ link }) => tell({ type: 'link', link }));
 hear<Step>('step', (step) => tell({ type: 'step', ...step }));
 hear<{ level: string; code: string }>('level-passed', (passed) => tell({ type: 'level-passed', ...passed }));
 hear<Progress>('progress', (progress) => tell({ type: 'progress', ...progress }));
@@ -79,5 +89,6 @@ const title = Object.assign(document.createElement('h1'), { className: 'unseen',
 const main = document.createElement('main');
 main.append(title, lab);
 document.body.replaceChildren(main);
+dispatchSubmitEvents();
 followSight(lab);
 tellHeight((height) => tell({ type: 'height', height }), origin);

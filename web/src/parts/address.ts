@@ -1,13 +1,16 @@
 // The address that opens a link.
+import type { LabName } from '../labs.ts';
 
-export const inThisPage = (link: string): string => `${location.href.split('#')[0]}#${link}`;
+export const fragment = (link: string): string => link && `#${link}`;
 
-let resolve = inThisPage;
+export const inThisPage = (link: string): string => `${location.href.split('#')[0]}${fragment(link)}`;
 
-/** Empty where no page opens the link. */
-export const address = (link: string): string => resolve(link);
+let resolve: (link: string, lab: LabName) => string = inThisPage;
+
+/** Empty where no page opens the link. Pass `lab` unless the link itself names the lab that opens it. */
+export const address = (link: string, lab = link.split('.')[1] as LabName): string => resolve(link, lab);
 
 /** In a host page, a link has another address than on the lab's own pages. */
-export function resolveAddressesWith(other: typeof address): void {
+export function resolveAddressesWith(other: typeof resolve): void {
   resolve = other;
 }

@@ -1,11 +1,13 @@
 // What an author pastes to have this moment in a page of their own, beside how it looks there.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { folder, integrity as siteIntegrity, site } from 'virtual:forms';
+import { integrity as siteIntegrity } from 'virtual:forms';
 import { form } from '../form.ts';
+import type { LabName } from '../labs.ts';
 import type { Language } from '../text/language.ts';
 import type { ToolsText } from '../text/tools.ts';
 import { type Copied, toldCopied } from './clipboard.ts';
 import { checkbox } from './controls.ts';
+import { frameAddress, PLACEHOLDER, pageAddress, publishedFolder } from './published.ts';
 
 export const embeddingStyles = css`
   .embedding {
@@ -46,33 +48,25 @@ export interface Embedding {
   copy(field: HTMLTextAreaElement): void;
 }
 
-/** Where the forms of this build are: on the lab's own site, or beside this script, unless it is on a disk or a bundler has moved it. */
-function base(): string {
-  if (site) return site;
-  // With a plain `import.meta.url` a bundler would copy the folder's index into the page that it builds.
-  const script = String(import.meta.url);
-  const isInPlace = script.startsWith('http') && (!form?.file.endsWith('.js') || script.includes(form.file)) && !script.includes('/node_modules/');
-  return isInPlace ? new URL(folder, script).href : 'https://lab.example/';
-}
+const attribute = (value: string): string => value.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
 
 /** The HTML to paste: `lab` at a moment. */
-export function snippet(kind: Kind, lab: string, link: string, isCompact: boolean, language: Language): string {
-  const query = `lang=${language}`;
-  if (kind === 'link') return `<a href="${base()}?${query}#${link}">DLQ Lab</a>`;
+export function snippet(kind: Kind, lab: LabName, link: string, isCompact: boolean, language: Language): string {
+  if (kind === 'link') return `<a href="${attribute(pageAddress(lab, link, language))}">DLQ Lab</a>`;
   if (kind === 'frame') {
-    const address = `${base()}embed.html?lab=${lab}&amp;${query}${isCompact ? '&amp;compact' : ''}#${link}`;
+    const address = attribute(frameAddress(lab, link, language, isCompact));
     return `<iframe src="${address}" title="DLQ Lab" sandbox="allow-scripts allow-downloads" allow="clipboard-write" style="width: 100%; height: 900px; border: 0"></iframe>`;
   }
   const integrity = form?.integrity ?? siteIntegrity;
   const pinned = integrity ? ` integrity="${integrity}" crossorigin` : '';
-  return `<script type="module" src="${base()}dlq-lab.js"${pinned}></script>
-<dlq-lab lab="${lab}" lang="${language}" start="${link}"${isCompact ? ' compact' : ''} bare></dlq-lab>`;
+  return `<script type="module" src="${publishedFolder() ?? PLACEHOLDER}dlq-lab.js"${pinned}></script>
+<dlq-lab lab="${lab}" lang="${language}"${link && ` start="${attribute(link)}"`}${isCompact ? ' compact' : ''} bare></dlq-lab>`;
 }
 
 /** What is done in the preview is not done in the lab around it. */
 const keepWithin = (event: Event) => event.stopPropagation();
 
-export function embeddingPanel(embedding: Embedding, lab: string, link: string, language: Language, text: ToolsText): TemplateResult {
+export function embeddingPanel(embedding: Embedding, lab: LabName, link: string, language: Language, text: ToolsText): TemplateResult {
   const { kind, isCompact, isPreviewed, copied } = embedding;
   const { embed: words, share } = text;
   const press = (event: Event) => {
@@ -81,7 +75,7 @@ export function embeddingPanel(embedding: Embedding, lab: string, link: string, 
   };
   return html`<section class="embedding" aria-label=${words.title}>
     <h3>${words.title}</h3>
-    <p class="note">${words.lead}</p>
+    <p class="note">${link ? words.lead : words.leadAtStart} ${publishedFolder() ? nothing : words.placeholder(PLACEHOLDER)}</p>
     <div class="buttons" role="group" aria-label=${words.form}>
       ${kinds.map(
         (it) => html`<button aria-pressed=${it === kind ? 'true' : 'false'} @click=${() => embedding.choose({ kind: it })}>${words.kinds[it]}</button>`,
@@ -103,6 +97,10 @@ export function embeddingPanel(embedding: Embedding, lab: string, link: string, 
           @dlq-lab-step=${keepWithin}
           @dlq-lab-link=${keepWithin}
           @dlq-lab-ready=${keepWithin}
+          @dlq-lab-height=${keepWithin}
+          @dlq-lab-progress=${keepWithin}
+          @dlq-lab-level-passed=${keepWithin}
+          @dlq-lab-play=${keepWithin}
           @dlq-lab-error=${keepWithin}
         >
           <dlq-lab lab=${lab} lang=${language} bare ?compact=${isCompact} start=${link}></dlq-lab>

@@ -2,7 +2,6 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { ToolsText } from '../text/tools.ts';
-import { address } from './address.ts';
 import { type Copied, toldCopied } from './clipboard.ts';
 import { qrCode } from './qr.ts';
 
@@ -26,10 +25,9 @@ export interface Sharing {
   showQr(shown: boolean): void;
 }
 
-export function sharePanel(link: string, sharing: Sharing, text: ToolsText): TemplateResult {
+export function sharePanel(url: string, sharing: Sharing, text: ToolsText): TemplateResult {
   const { qrShown } = sharing;
   const words = text.share;
-  const url = address(link);
   // In somebody else's page nothing may open this moment; the HTML to paste still does.
   if (!url) return html``;
   const press = (event: Event) => {
@@ -37,11 +35,10 @@ export function sharePanel(link: string, sharing: Sharing, text: ToolsText): Tem
     if (field) sharing.copy(field);
   };
   return html`<div class="share">
-    <p class="note">${words.lead}</p>
     <div class="buttons">
       <label class="field"><span>${words.link}</span><input type="text" readonly .value=${url} /></label>
       <button @click=${press}>${words.copy}</button>
-      ${'share' in navigator
+      ${'share' in navigator && parent === window
         ? html`<button @click=${() => void navigator.share({ url, title: document.title }).catch(() => undefined)}>${words.send}</button>`
         : nothing}
       <button aria-expanded=${qrShown ? 'true' : 'false'} @click=${() => sharing.showQr(!qrShown)}>${words.qr}</button>

@@ -7,6 +7,9 @@ import type { LabName } from '../labs.ts';
 import type { Text } from '../text/en.ts';
 import type { Language } from '../text/language.ts';
 
+/** The refusal of a link that the page reads without the core. */
+export const brokenLink = (): Refused => Object.assign(new Error(), { name: 'DlqLabError', code: 'link_broken', detail: {} }) as Refused;
+
 export abstract class LabShell extends LitElement {
   @property({ attribute: false }) text!: Text;
   @property({ attribute: false }) language!: Language;
@@ -22,6 +25,9 @@ export abstract class LabShell extends LitElement {
   @state() private isSharing = false;
 
   #link: string | null = '';
+  /** The link when Share was pressed: a lab that is playing must not change it while it is being copied. */
+  #sharedLink: string | null = '';
+  #hasReportedLink = false;
   #hasStarted = false;
 
   /** Loads the core and computes the first screen. */
@@ -36,6 +42,7 @@ export abstract class LabShell extends LitElement {
   /** Reports the link to the current state; null when the state does not fit into a link. */
   setLink(link: string | null): void {
     this.#link = link;
+    this.#hasReportedLink = true;
     this.linkError = undefined;
     tell.link(this, link ?? '');
   }
@@ -49,6 +56,7 @@ export abstract class LabShell extends LitElement {
 
   /** Opens the Share dialog. */
   protected readonly share = (): void => {
+    this.#sharedLink = this.#link;
     this.isSharing = true;
   };
 
@@ -76,6 +84,7 @@ export abstract class LabShell extends LitElement {
       await Promise.all([this.bootRest(), import('./share-dialog.ts')]);
       this.phase = 'ready';
       await this.updateComplete;
+      if (!this.#hasReportedLink) this.setLink('');
       tell.ready(this);
     } catch (error) {
       // A lab that is already on screen stays usable.
@@ -97,9 +106,10 @@ export abstract class LabShell extends LitElement {
     if (phase === 'failed') return nothing;
     const content = phase === 'loading' ? undefined : this.content();
     if (content === undefined) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
-    const lab = this.localName.replace('dlq-lab-', '');
+    // The lifecycle lab opens the tour's links.
+    const lab = this.localName === 'dlq-lab-story' ? 'lifecycle' : this.localName.replace('dlq-lab-', '');
     const dialog = () =>
-      html`<dlq-share .lab=${lab} .link=${this.#link} .language=${this.language} @close=${this.#closeShare}></dlq-share>`;
+      html`<dlq-share .lab=${lab} .link=${this.#sharedLink} .language=${this.language} .way=${this.way} @close=${this.#closeShare}></dlq-share>`;
     return html`<div class="lab" aria-busy=${phase !== 'ready'}>
         ${linkError ? html`<p class="problem" role="alert">${text.errors.of[linkError.code](linkError.detail)}</p>` : nothing}
         ${content}

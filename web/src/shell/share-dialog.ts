@@ -1,16 +1,18 @@
 // The Share dialog: the link to a lab's current state, and the HTML that embeds it. It opens when it is added to the page.
-import { css, html, LitElement, nothing, type TemplateResult } from 'lit';
+import { css, html, LitElement, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { Embedding } from '../controllers/embedding.ts';
 import { ShareLink } from '../controllers/share-link.ts';
-import { inForms, type LabName } from '../labs.ts';
+import type { LabName } from '../labs.ts';
 import { base } from '../parts/base.ts';
 import { controlStyles } from '../parts/controls.ts';
 import { close, dialogStyles } from '../parts/dialog.ts';
 import { embeddingPanel, embeddingStyles } from '../parts/embedding.ts';
+import { shareAddress } from '../parts/published.ts';
 import { sharePanel, shareStyles } from '../parts/share.ts';
+import { isExerciseSet, isTourLink, sectionOf } from '../site/structure.ts';
 import type { Language } from '../text/language.ts';
-import { toolsTexts } from '../text/tools.ts';
+import { type ToolsText, toolsTexts } from '../text/tools.ts';
 
 const layout = css`
   dialog {
@@ -21,6 +23,13 @@ const layout = css`
   }
 `;
 
+/** Says what is shared, and what is not. */
+function contents(lab: LabName, link: string, { share }: ToolsText): string {
+  if (sectionOf(lab) === 'tools') return link ? share.withInput : share.withoutInput;
+  if (!link) return share.atStart;
+  return isExerciseSet(lab) || isTourLink(link) || lab === 'class' ? share.withoutAnswers : share.lead;
+}
+
 @customElement('dlq-share')
 export class ShareDialog extends LitElement {
   static override styles = [base, controlStyles, dialogStyles, shareStyles, embeddingStyles, layout];
@@ -29,6 +38,7 @@ export class ShareDialog extends LitElement {
   /** Null when the state does not fit into a link. */
   @property({ attribute: false }) link: string | null = '';
   @property({ attribute: false }) language!: Language;
+  @property({ attribute: false }) way: ((lab: LabName) => string) | undefined;
 
   readonly #sharing = new ShareLink(this);
   readonly #embedding = new Embedding(this);
@@ -42,8 +52,13 @@ export class ShareDialog extends LitElement {
     const text = toolsTexts[language];
     return html`<dialog aria-label=${text.actions.share} @close=${() => this.dispatchEvent(new Event('close'))}>
       <h2>${text.actions.share}</h2>
-      ${link === null ? html`<p class="problem">${text.share.tooLong}</p>` : sharePanel(link, this.#sharing, text)}
-      ${link !== null && inForms.includes(lab) ? embeddingPanel(this.#embedding, lab, link, language, text) : nothing}
+      ${
+        link === null
+          ? html`<p class="problem">${text.share.tooLong}</p>`
+          : html`<p class="note">${contents(lab, link, text)}</p>
+            ${sharePanel(shareAddress(lab, link, language, this.way), this.#sharing, text)}
+            ${embeddingPanel(this.#embedding, lab, link, language, text)}`
+      }
       <button @click=${close}>${text.actions.close}</button>
     </dialog>`;
   }

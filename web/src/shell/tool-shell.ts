@@ -1,6 +1,8 @@
 // The base of tools that analyze the user's input in a worker. The input field is usable while the core loads.
+import type { PropertyValues } from 'lit';
 import { state } from 'lit/decorators.js';
 import { tell } from '../lab.ts';
+import { fold } from '../parts/fold.ts';
 import { LabShell } from './lab-shell.ts';
 
 export abstract class ToolShell extends LabShell {
@@ -21,6 +23,20 @@ export abstract class ToolShell extends LabShell {
   protected fail(error: unknown): void {
     if (this.isLoading) this.#loadError = error;
     else tell.failed(this, error);
+  }
+
+  /** Opens the link in `start`. A tool without a link format has none to open. */
+  protected openLink(link: string): void {
+    tell.refused(this, 'link_broken', link);
+  }
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('start') && this.start.link) this.openLink(this.start.link);
+  }
+
+  /** A panel that is collapsed in the compact layout. */
+  protected collapsible(title: string, panel: unknown): unknown {
+    return this.compact ? fold(title, panel) : panel;
   }
 
   /** The input field needs no core. */
@@ -49,6 +65,7 @@ export abstract class ToolShell extends LabShell {
   }
 
   override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('.paste textarea')?.focus();
+    const field = this.renderRoot.querySelector<HTMLElement>('.paste textarea');
+    (field?.closest('details:not([open])')?.querySelector('summary') ?? field)?.focus();
   }
 }

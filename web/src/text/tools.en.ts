@@ -138,6 +138,10 @@ export const words = {
   },
   share: {
     lead: 'The link contains every step and opens at the current one.',
+    atStart: 'This shares the lab from its beginning.',
+    withInput: 'This shares the queue’s timeouts and limits, not the text that you pasted.',
+    withoutInput: 'This shares the tool with its example. Your input is not included and stays in your browser.',
+    withoutAnswers: 'This shares the current task. Answers and progress are not included.',
     tooLong: 'This run is too large for a link. Use a smaller body or fewer steps.',
     link: 'Link',
     copy: 'Copy the link',
@@ -151,6 +155,8 @@ export const words = {
   embed: {
     title: 'Embed in your page',
     lead: 'Paste this HTML into your page. The lab opens in its current state.',
+    leadAtStart: 'Paste this HTML into your page.',
+    placeholder: (address: string) => `Replace ${address} with the folder where DLQ Lab is published.`,
     form: 'Embed as',
     kinds: { frame: 'Frame', element: 'Element', link: 'Link' },
     compact: 'Hide reference panels',

@@ -128,6 +128,8 @@ export class BenchLabElement extends ToolShell {
   async #read(reading: Promise<void>): Promise<void> {
     this.#begin();
     await reading;
+    // In the compact layout the result takes the place of the input.
+    if (this.#session.record) this.renderRoot.querySelector('.more:has(> .paste)')?.removeAttribute('open');
     if (!this.isWhole && this.#session.record) await this.#toHeading('.ask');
   }
 
@@ -157,21 +159,21 @@ export class BenchLabElement extends ToolShell {
     const words = this.#words;
     const session = this.#session;
     const { open, summary } = session;
-    return html`${labHeading(words.heading, words.setup)}
-      ${open
+    const main = html`${open
         ? caseStage(
             { name: open, record: session.record, choice: this.choice, holding: session.holding, hasOwn: session.hasOwn, isLoading: this.isLoading },
             {
               choose: (choice) => this.#choose(choice),
               next: () => void this.#openCase(following(open)).then(() => this.#toHeading()),
               back: () => void this.#goBack(),
+              share: this.share,
             },
             text,
             words,
           )
         : this.#own()}
       ${open || this.isWhole ? nothing : ledgerStatus(session.sorted, words)}
-      ${pasteField(
+      ${this.collapsible(words.title, pasteField(
         { pasted: this.pasted, wanted: session.wanted, isReading: session.isReading && !open, isTooLarge: session.isTooLarge, summary: open ? undefined : summary },
         {
           type: (pasted) => {
@@ -186,7 +188,10 @@ export class BenchLabElement extends ToolShell {
           cancel: () => session.cancel(),
         },
         words,
-      )}
+      ))}`;
+    if (this.compact) return html`<div class="compact">${main}</div>`;
+    return html`${labHeading(words.heading, words.setup)}
+      ${main}
       ${casesPanel(open, (name) => void this.#openCase(name).then(() => this.#toHeading()), words)}
       <details
         ?open=${this.isWhole}
@@ -239,7 +244,7 @@ export class BenchLabElement extends ToolShell {
       hasAside: aside !== undefined && !this.isWhole,
     };
     const undo = { run: () => void this.#answer(session.undo()), isEnabled: canUndo };
-    const result = (standing: Standing, heading: string, detail: string) => dock({ code: '', words: `${heading} · ${detail}`, tone: tones[standing] }, 0, { undo }, this.text);
+    const result = (standing: Standing, heading: string, detail: string) => dock({ code: '', words: `${heading} · ${detail}`, tone: tones[standing] }, 0, { undo, share: { run: this.share } }, this.text);
     const count = (letters: number) => letters.toLocaleString('en');
     if (isMany) {
       const waiting = batch.groups.find(({ standing }) => standing === 'open');
@@ -247,7 +252,7 @@ export class BenchLabElement extends ToolShell {
       return html`<div class="triage">
         ${gateLine(batch.standing, heading, batch.lights, words)}
         <div class="desk">
-          ${groupsPanel(
+          ${this.collapsible(words.messageGroups, groupsPanel(
             { batch, open: this.cluster.of, page: this.cluster.page ?? 0 },
             {
               open: (of) => {
@@ -262,7 +267,7 @@ export class BenchLabElement extends ToolShell {
               },
             },
             words,
-          )}
+          ))}
           ${batch.next
             ? questionCard({ ...asked, question: batch.next, gate: batch.gate, why: null, letters: batch.waiting, schemas: batch.schemas }, on, words)
             : html`<section class="ask done" aria-label=${guide.takeAway}>
@@ -292,7 +297,7 @@ export class BenchLabElement extends ToolShell {
         : nothing}
       ${gateLine(standing, guide.standing[standing], lights, words)}
       <div class="desk">
-        ${letterText(excerpt, gate, words, this.isMasked && isConversation(record.format) ? (text) => hiding(text, (kind) => words.hidden[kind]) : (text) => text)}
+        ${this.collapsible(words.messageText, letterText(excerpt, gate, words, this.isMasked && isConversation(record.format) ? (text) => hiding(text, (kind) => words.hidden[kind]) : (text) => text))}
         ${next
           ? questionCard({ ...asked, question: next, gate, why, letters: 1, schemas: schemas.slice(0, 1).map(({ value }) => [value, 1]) }, on, words)
           : takeCard(

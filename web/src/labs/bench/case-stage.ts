@@ -24,6 +24,7 @@ interface Callbacks {
   choose(choice: Choice | undefined): void;
   next(): void;
   back(): void;
+  share(): void;
 }
 
 export const caseStyles = css`
@@ -220,7 +221,7 @@ export function caseStage({ name, record, choice, holding, hasOwn, isLoading }: 
       </div>
       ${side('redrive', redriven ? 'bad' : '', guide.redrive, guide.redriveMeans, redriven ? harm(holding) : unknown())}
     </div>
-    ${dock({ code: '', words: result, tone: redriven ? 'held' : held ? 'good' : '' }, 0, { actions, undo }, text)}
+    ${dock({ code: '', words: result, tone: redriven ? 'held' : held ? 'good' : '' }, 0, { actions, undo, share: { run: on.share } }, text)}
     ${isDone
       ? html`<details>
           <summary class="button">${guide.why}</summary>

@@ -102,6 +102,11 @@ export const lineStyles = css`
   }
   @container (width < 640px) {
     .lights .name {
+      font-size: 0.7rem;
+    }
+  }
+  @container (width < 600px) {
+    .lights .name {
       position: absolute;
       width: 1px;
       height: 1px;

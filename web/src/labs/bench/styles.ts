@@ -5,6 +5,7 @@ import { factStyles } from '../../parts/facts.ts';
 import { questionStyles } from '../../parts/question.ts';
 import { rowStyles } from '../../parts/rows.ts';
 import { shellStyles } from '../../shell/styles.ts';
+import { compactToolStyles } from '../../shell/tool-styles.ts';
 import { caseStyles } from './case-stage.ts';
 import { casesStyles } from './cases.ts';
 import { lineStyles } from './gate-line.ts';
@@ -28,6 +29,12 @@ const own = css`
     gap: 1rem;
     align-items: start;
     grid-template-columns: minmax(0, 1.15fr) minmax(0, 1fr);
+  }
+  .compact :is(.triage, .desk) {
+    gap: 0.4rem;
+  }
+  .compact .scene {
+    min-height: 0;
   }
   .all {
     justify-self: start;
@@ -151,4 +158,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, cardStyles, factStyles, rowStyles, questionStyles, drawingStyles, caseStyles, casesStyles, lineStyles, groupStyles, textStyles, pasteStyles, brokenStyles, questionCardStyles, own];
+export const styles = [shellStyles, cardStyles, factStyles, rowStyles, questionStyles, drawingStyles, caseStyles, casesStyles, lineStyles, groupStyles, textStyles, pasteStyles, brokenStyles, questionCardStyles, own, compactToolStyles];

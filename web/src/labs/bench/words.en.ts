@@ -9,6 +9,8 @@ export const words = {
   setup: 'Paste dead letters exported from SQS, RabbitMQ, Kafka or another system to see which can be redriven.',
   title: 'Your dead letter',
   lead: 'Paste what your queue’s tool shows of its dead letters, or drop the file. It is read in this page and goes nowhere. The eight gates then say HOLD or REDRIVE, and what each of them stands on.',
+  messageText: 'Show the message',
+  messageGroups: 'Show the messages by group',
   paste: 'Now yours: paste it',
   pasteNote: 'A file is read byte by byte; a pasted text can lose its line ends.',
   beforeLooking: 'RabbitMQ 4: a look into a dead-letter queue of type quorum can delete the message. Give that queue the delivery limit -1 first.',

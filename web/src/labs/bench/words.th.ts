@@ -10,6 +10,8 @@ export const words: BenchText = {
   setup: 'วาง dead letter ที่ export จาก SQS, RabbitMQ, Kafka หรือระบบอื่น เพื่อดูว่าข้อความใด redrive ได้',
   title: 'dead letter ของคุณ',
   lead: 'วางสิ่งที่เครื่องมือของคิวแสดงเกี่ยวกับ dead letter หรือลากไฟล์มาวาง หน้านี้อ่านเองและไม่ส่งไปไหน จากนั้นแปดประตูจะบอกว่า HOLD หรือ REDRIVE พร้อมบอกว่าแต่ละประตูตัดสินจากอะไร',
+  messageText: 'ดูข้อความ',
+  messageGroups: 'ดูข้อความแยกตามกลุ่ม',
   paste: 'ทีนี้ลองของคุณเอง: วางตรงนี้',
   beforeLooking: 'RabbitMQ 4: การเปิดดู dead-letter queue ชนิด quorum อาจทำให้ข้อความถูกลบ ก่อนเปิดดูให้ตั้ง delivery limit ของคิวนั้นเป็น -1',
   formCopy: 'คัดลอกตัวอย่างที่ปิดข้อมูลแล้ว',

@@ -204,10 +204,10 @@ export class CrontabLabElement extends ToolShell {
     const words = this.#words;
     const say = sayingOf(words);
     const loading = isLoading ? html`<p class="card picture" role="status">${text.chrome.loading}</p>` : nothing;
-    return html`${labHeading(words.heading, words.setup)}
-    <div class=${`panels ${looked || isLoading ? 'shown' : ''} ${looked?.spread ? 'spread' : ''}`} aria-busy=${this.#latest.isAsking ? 'true' : 'false'}>
+    return html`${this.compact ? nothing : labHeading(words.heading, words.setup)}
+    <div class=${this.compact ? 'compact' : `panels ${looked || isLoading ? 'shown' : ''} ${looked?.spread ? 'spread' : ''}`} aria-busy=${this.#latest.isAsking ? 'true' : 'false'}>
       ${looked ? this.#picture(looked, words, say) : loading}
-      ${textPanel(
+      ${this.collapsible(words.title, textPanel(
         { text: this.pasted, hasUser: this.chosen.hasUser, refusal, judgement: looked ? this.#judgement(looked, words, say) : nothing },
         {
           type: (pasted) => this.#type(pasted),
@@ -215,7 +215,7 @@ export class CrontabLabElement extends ToolShell {
           user: (hasUser) => this.#set({ hasUser }),
         },
         words,
-      )}
+      ))}
       ${looked ? guard([looked, this.chosen, this.copied, this.listed, this.compact, words], () => this.#details(looked, words, say)) : nothing}
     </div>`;
   }
@@ -247,7 +247,7 @@ export class CrontabLabElement extends ToolShell {
       <h2>${words.picture}</h2>
       ${ignored ? html`<p class="problem" role="alert">${ignored}</p>` : nothing}
       ${lanesPicture(looked, this.held, this.#loads(looked, this.held), { take: this.#hand.take, key: this.#hand.key, drop: this.#hand.drop }, words, say)}
-      ${dock({ code: '', words: this.#told(looked, words, say), tone: '' }, 0, { actions, undo }, this.text)}
+      ${dock({ code: '', words: this.#told(looked, words, say), tone: '' }, 0, { actions, undo, share: { run: this.share } }, this.text)}
       ${spreadControls(this.chosen, looked.badTerms ?? looked.badOrder, { set: (change) => this.#set(change) }, words)}
       ${looked.names.some((name, at) => !looked.crontab.entries[at]?.is_at_reboot && !this.chosen.known.has(name)) ? html`<p class="note">${words.assumed}</p>` : nothing}
     </section>`;
@@ -256,7 +256,7 @@ export class CrontabLabElement extends ToolShell {
   #details(looked: Looked, words: CrontabText, say: Format): TemplateResult {
     const { spread } = looked;
     return html`${spread
-        ? resultPanel(
+        ? this.collapsible(words.result, resultPanel(
             { spread, looked, copied: this.copied },
             {
               copy: (text) => void copy(text).then((copied) => (this.copied = copied)),
@@ -264,9 +264,9 @@ export class CrontabLabElement extends ToolShell {
             },
             words,
             say,
-          )
+          ))
         : nothing}
-      ${weekPanel(
+      ${this.collapsible(words.week, weekPanel(
         looked,
         this.#loads(looked),
         this.chosen.zone,
@@ -277,7 +277,7 @@ export class CrontabLabElement extends ToolShell {
         },
         words,
         say,
-      )}
+      ))}
       ${this.compact
         ? nothing
         : jobsPanel(

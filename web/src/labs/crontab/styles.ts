@@ -2,6 +2,7 @@
 import { css } from 'lit';
 import { cardStyles } from '../../parts/cards.ts';
 import { shellStyles } from '../../shell/styles.ts';
+import { compactToolStyles } from '../../shell/tool-styles.ts';
 import { judgementStyles } from './judgement-panel.ts';
 import { jobsStyles } from './jobs-panel.ts';
 import { pictureStyles } from './picture-panel.ts';
@@ -103,4 +104,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, cardStyles, stripStyles, textStyles, judgementStyles, pictureStyles, spreadStyles, weekStyles, jobsStyles, own];
+export const styles = [shellStyles, cardStyles, stripStyles, textStyles, judgementStyles, pictureStyles, spreadStyles, weekStyles, jobsStyles, own, compactToolStyles];

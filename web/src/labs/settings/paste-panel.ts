@@ -41,8 +41,8 @@ export const pasteStyles = css`
     overflow-wrap: anywhere;
   }
   @container (min-width: 900px) {
-    .paste textarea {
-      height: max(14rem, calc(100dvh - 23rem));
+    .panels .paste textarea {
+      height: clamp(14rem, 100dvh - 23rem, 40rem);
     }
   }
 `;

@@ -1,5 +1,5 @@
 // The settings lab: pasted settings, every way in which they lose or double a message, and the line that ends it.
-import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { LatestAnswer } from '../../controllers/latest-answer.ts';
 import { Playback } from '../../controllers/playback.ts';
@@ -13,6 +13,7 @@ import { download } from '../../parts/download.ts';
 import type { Controls, LabAction } from '../../shell/control-bar.ts';
 import { dock } from '../../shell/dock.ts';
 import { labHeading } from '../../shell/heading.ts';
+import { brokenLink } from '../../shell/lab-shell.ts';
 import { ToolShell } from '../../shell/tool-shell.ts';
 import { example } from './example.ts';
 import { type Chosen, findingPanel, findingResult, fixOf, keyOf, newLines } from './finding-panel.ts';
@@ -82,8 +83,8 @@ export class SettingsLabElement extends ToolShell {
     await this.#latest.renew();
   }
 
-  protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('start') && this.start.link) this.#take(this.start.link, this.pasted);
+  protected override openLink(link: string): void {
+    this.#take(link, this.pasted);
   }
 
   protected disconnect(): void {
@@ -94,12 +95,21 @@ export class SettingsLabElement extends ToolShell {
   async #judge(): Promise<void> {
     const { tried } = this;
     const answers = tried ? new Map(this.answers).set(tried.turn.id, String(tried.value)) : this.answers;
-    const judged = await this.#settings?.judge({ from: this.#from, answers, limits: this.limits });
+    const from = this.#from;
+    const judged = await this.#settings?.judge({ from, answers, limits: this.limits });
     if (!judged) return;
     if (this.#isShared && typeof this.#from !== 'string') this.setLink('');
     this.#isShared = false;
     // From now on it is a text like any other.
-    if (judged.text !== undefined && typeof this.#from === 'string') {
+    if (judged.text !== undefined && typeof from === 'string' && from === this.#from) {
+      if (!judged.text) {
+        this.setLink('');
+        this.rejectLink(from, brokenLink());
+        this.#type(this.pasted);
+        return;
+      }
+      this.#isShared = true;
+      this.setLink(from);
       this.pasted = judged.text;
       this.#from = new TextEncoder().encode(judged.text);
     }
@@ -212,9 +222,9 @@ export class SettingsLabElement extends ToolShell {
     const words = this.#words;
     const say = formatOf(this.language, words);
     const hearing = report?.hearings[this.at] ?? report?.hearings[0];
-    return html`${labHeading(words.heading, words.setup)}
-    <div class="panels" aria-busy=${this.#latest.isAsking ? 'true' : 'false'}>
-      ${pastePanel(
+    return html`${this.compact ? nothing : labHeading(words.heading, words.setup)}
+    <div class=${this.compact ? 'compact' : 'panels'} aria-busy=${this.#latest.isAsking ? 'true' : 'false'}>
+      ${this.collapsible(words.title, pastePanel(
         { text: this.pasted, refusal, hearing },
         {
           type: (pasted) => this.#type(pasted),
@@ -223,7 +233,7 @@ export class SettingsLabElement extends ToolShell {
         },
         words,
         say,
-      )}
+      ))}
       ${this.#verdict(report, hearing, words, say)}
       ${report && hearing ? this.#judged(report, hearing, words, say) : nothing}
     </div>`;
@@ -242,7 +252,8 @@ export class SettingsLabElement extends ToolShell {
       },
     };
     const hasAnswers = this.answers.size > 0 || this.passed.length > 0;
-    return html`${questionPanel(question, this.isWrong, hasAnswers, asking, words, say)}
+    const asked = questionPanel(question, this.isWrong, hasAnswers, asking, words, say);
+    return html`${asked === nothing ? nothing : this.collapsible(words.ask, asked)}
       ${this.compact
         ? nothing
         : html`${marginsPanel(hearing.margins, this.limits, (change) => this.#limit(change), words, say)} ${this.#taking(report, hearing, words, say)}`}`;

@@ -2,6 +2,7 @@
 import { css } from 'lit';
 import { cardStyles } from '../../parts/cards.ts';
 import { shellStyles } from '../../shell/styles.ts';
+import { compactToolStyles } from '../../shell/tool-styles.ts';
 import { findingStyles } from './finding-panel.ts';
 import { marginsStyles } from './margins-panel.ts';
 import { pasteStyles } from './paste-panel.ts';
@@ -42,4 +43,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, cardStyles, pictureStyles, findingStyles, pasteStyles, askStyles, marginsStyles, own];
+export const styles = [shellStyles, cardStyles, pictureStyles, findingStyles, pasteStyles, askStyles, marginsStyles, own, compactToolStyles];
