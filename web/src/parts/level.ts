@@ -213,6 +213,38 @@ export const levelStyles = css`
   .problem.unsaved {
     font-size: 0.8rem;
   }
+  /* A compact exercise fits one screen. Its lab gets the attribute "dense" where it must save height too. */
+  .lab:has(> .frame.compact), .frame.compact, .compact .played {
+    gap: 0.35rem;
+  }
+  .compact .feedback {
+    min-height: max(2lh, 44px);
+  }
+  .compact :is(.story, .bar) {
+    line-height: 1.5;
+  }
+  .compact .played > .note, .compact + .solved .note {
+    margin: 0;
+    font-size: 0.75rem;
+  }
+  .compact + .solved {
+    padding: 0.3rem 0.6rem;
+    font-size: 0.85rem;
+  }
+  @container (width >= 590px) {
+    .compact + .solved .code {
+      display: flex;
+      flex: 1;
+      flex-direction: row;
+      gap: 0.5rem;
+      align-items: center;
+      white-space: nowrap;
+    }
+    .compact + .solved input {
+      flex: 1;
+      min-width: 0;
+    }
+  }
 `;
 
 /** The levels of a lab, with their titles. */
@@ -256,7 +288,7 @@ export function storageWarning(progress: Progress | undefined, isDraftUnsaved: b
 
 interface BriefActions {
   hint(): void;
-  share: { label: string; run(): void };
+  share: { label: string; run(): void } | undefined;
   /** Undefined when the lab's control bar has the Reset button. */
   reset: (() => void) | undefined;
 }
@@ -269,7 +301,7 @@ export function brief(title: string, story: Story, hints: number, on: BriefActio
     <div class="buttons">
       ${button(words.hint(Math.min(hints + 1, count), count), hints < count, on.hint)}
       ${on.reset ? html`<button @click=${on.reset}>${words.again}</button>` : nothing}
-      <button data-action="share" aria-label=${on.share.label} title=${on.share.label} @click=${on.share.run}>${icon(icons.share)}</button>
+      ${on.share ? html`<button data-action="share" aria-label=${on.share.label} title=${on.share.label} @click=${on.share.run}>${icon(icons.share)}</button>` : nothing}
     </div>
     <p class="story">${story.story}</p>
     <div role="status">${hints > 0 ? html`<ol class="hints">${story.hints.slice(0, hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}</div>
@@ -319,7 +351,7 @@ export function bar({ kind, said, goals, next, rest }: Bar, words: LevelsText): 
 
 export function codePanel(
   code: string | undefined,
-  score: string,
+  note: string,
   copied: Copied,
   copy: (field: HTMLInputElement) => void,
   words: LevelsText,
@@ -335,6 +367,6 @@ export function codePanel(
       <button @click=${press}>${words.copy}</button>
       <span role="status">${toldCopied(copied, words.copied, words.notCopied)}</span>
     </div>
-    <p class="note">${score} ${words.codeLead}</p>
+    <p class="note">${note}</p>
   </section>`;
 }

@@ -207,7 +207,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const standing = this.standing(present);
     const { grade } = standing;
     const goals = standing.goals.map((words, at) => ({ words, met: grade?.goals[at] ?? false }));
-    const share = { label: this.text.actions.share, run: this.share };
+    // A course platform's package has no page that a link could open.
+    const share = this.learner === undefined ? { label: this.text.actions.share, run: this.share } : undefined;
     const actions = { share, hint: () => (this.hints += 1), reset: standing.hasOwnReset ? undefined : () => this.again(present) };
     const solved = this.#progress?.solved;
     // After the last exercise, Next returns to one that was skipped.
@@ -221,7 +222,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
         ${bar({ ...result, goals, next: next ? () => this.#go(next) : undefined, rest: standing.rest }, words)}
         <div class="played">${this.within(present)}</div>
       </div>
-      ${codePanel(grade?.code ?? solved?.get(present.name), score, this.copied, (field) => this.#copy(field), words)}
+      ${codePanel(grade?.code ?? solved?.get(present.name), this.compact ? score : `${score} ${words.codeLead}`, this.copied, (field) => this.#copy(field), words)}
       ${this.compact ? nothing : this.#listed(names, present.name, titled, words)}`;
   }
 

@@ -121,6 +121,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
         .flows=${this.#worker}
         .start=${begins}
         .compact=${true}
+        ?dense=${this.compact}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => void this.#judge(name, this.#worker.judge(name, detail.link))}
       ></dlq-lab-flow>`,
     )}`;

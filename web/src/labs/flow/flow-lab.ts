@@ -57,6 +57,8 @@ export class FlowLabElement extends LabShell {
   @property({ attribute: false }) limits: Limits | undefined;
   /** The worker of who is around the lab and keeps it; else it has its own. */
   @property({ attribute: false }) flows: Flows | undefined;
+  /** Inside a compact exercise, which must fit one screen. */
+  @property({ type: Boolean }) dense = false;
 
   @state() private view: FlowView | undefined;
   @state() private parameters: ParameterView[] = [];
@@ -406,6 +408,7 @@ export class FlowLabElement extends LabShell {
       rest: (at) => this.#go(at),
     };
     return html`<dlq-lab-flow-stage
+      ?dense=${this.dense}
       .language=${this.language}
       .text=${this.text}
       .lesson=${this.#lessons?.[view.scene]}

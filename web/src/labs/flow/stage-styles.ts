@@ -1,5 +1,6 @@
 // How the first sight of a scene looks: two worlds, a line of result and buttons, and the chart.
 import { css } from 'lit';
+import { denseDockStyles } from '../../shell/dock.ts';
 import { shellStyles } from '../../shell/styles.ts';
 import { eventChartStyles } from './event-chart.ts';
 import { laneStyles } from './lanes.ts';
@@ -155,6 +156,17 @@ const own = css`
       padding-block: 0;
     }
   }
+  :host([dense]), :host([dense]) .picture {
+    gap: 0.35rem;
+  }
+  @container (590px <= width < 720px) {
+    :host([dense]) .exercise {
+      grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+    }
+    :host([dense]) ::slotted(*) {
+      grid-row: span 2;
+    }
+  }
 `;
 
-export const stageStyles = [...shellStyles, laneStyles, eventChartStyles, own];
+export const stageStyles = [...shellStyles, denseDockStyles, laneStyles, eventChartStyles, own];

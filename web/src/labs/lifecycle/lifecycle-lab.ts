@@ -100,8 +100,13 @@ export class LifecycleLabElement extends LabShell {
     this.#resized.disconnect();
   }
 
+  /** An exercise that only receives never reaches the gates. */
+  get #hasGates(): boolean {
+    return !this.allowed?.length || this.allowed.some((control) => !control.startsWith('receive'));
+  }
+
   #fit(width: number): void {
-    this.hasColumns = width >= WIDTHS.columns;
+    this.hasColumns = width >= (this.compact && !this.#isFree && this.#hasGates ? WIDTHS.wide : WIDTHS.columns);
     this.geometry = width >= (this.hasColumns ? WIDTHS.wideColumns : WIDTHS.wide) ? wide : narrow;
   }
 
@@ -122,6 +127,7 @@ export class LifecycleLabElement extends LabShell {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     const run = this.#run;
+    if (changed.has('compact') && this.hasUpdated) this.#fit(this.getBoundingClientRect().width);
     if (changed.has('predicting')) run.setOptions({ isPredicting: this.predicting });
     if (changed.has('subject')) run.setOptions({ isAgent: this.subject === 'agent' });
     if (changed.has('start')) run.open(this.start.link);
@@ -290,8 +296,7 @@ export class LifecycleLabElement extends LabShell {
     const { state } = screen.view.record;
     const isWhole = this.#isFree && !this.compact;
     const task = this.#hasTasks ? this.#tasks.render(screen, way?.('levels'), words) : nothing;
-    // An exercise that only receives never reaches the gates.
-    const hasGates = !this.allowed?.length || this.allowed.some((control) => !control.startsWith('receive'));
+    const hasGates = this.#hasGates;
     const side = () => {
       if (this.mode === 'replay') return html`<div class="side"><slot name="side"></slot></div>`;
       if (panel === 'note' && tools) return later(tools.decisionNote);
@@ -303,7 +308,7 @@ export class LifecycleLabElement extends LabShell {
       tools?.history(context),
       this.compact || this.mode === 'replay' ? nothing : tools?.toolbar(context, !this.#isFree, otherViews('lifecycle', run.link, way, text)),
     ];
-    return html`<div class="run" @keydown=${this.#onKey}>
+    return html`<div class="run ${this.compact ? 'compact' : ''} ${this.compact && this.#isFree ? 'tiled' : ''}" @keydown=${this.#onKey}>
       ${isWhole ? labHeading(words.title, words.setup, hasColumns ? this.#choices(words) : nothing) : nothing}
       ${this.#isFree && this.compact ? html`<h2 class="unseen">${text.lab.title}</h2>` : nothing}
       ${screen.view.altered && this.#isFree ? html`<p class="problem">${text.lab.altered}</p>` : nothing}

@@ -2,6 +2,7 @@
 import { css, type CSSResult } from 'lit';
 import { segmentStyles } from '../../parts/segments.ts';
 import { shellStyles } from '../../shell/styles.ts';
+import { compactStyles } from './compact-styles.ts';
 import { counterStyles } from './counters.ts';
 import { diagramStyles } from './diagram/diagram.ts';
 import { gateListStyles } from './gate-list.ts';
@@ -63,4 +64,4 @@ const layout = css`
   }
 `;
 
-export const styles: CSSResult[] = [...shellStyles, segmentStyles, viewLinkStyles, diagramStyles, counterStyles, gateListStyles, taskStyles, layout];
+export const styles: CSSResult[] = [...shellStyles, segmentStyles, viewLinkStyles, diagramStyles, counterStyles, gateListStyles, taskStyles, layout, compactStyles];

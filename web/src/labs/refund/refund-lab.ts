@@ -5,7 +5,7 @@ import type { Ledger } from '../../engine/types/delivery.ts';
 import { fold } from '../../parts/fold.ts';
 import { dock } from '../../shell/dock.ts';
 import { labHeading } from '../../shell/heading.ts';
-import { LabShell } from '../../shell/lab-shell.ts';
+import { brokenLink, LabShell } from '../../shell/lab-shell.ts';
 import { takeaway } from '../../shell/takeaway.ts';
 import { DeliveryEngine } from '../delivery/delivery-client.ts';
 import { DECISION, HOLD, type Moment, moments, runTo, type Step, steps } from './moments.ts';
@@ -31,7 +31,11 @@ export class RefundLabElement extends LabShell {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('start')) this.#go(steps.findIndex((step) => runTo(step) === this.start.link));
+    const { link } = this.start;
+    if (!changed.has('start') || !link) return;
+    const position = steps.findIndex((step) => runTo(step) === link);
+    if (position < 0) this.rejectLink(link, brokenLink());
+    else this.#go(position);
   }
 
   #go(position: number): void {

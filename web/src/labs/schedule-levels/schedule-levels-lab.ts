@@ -119,6 +119,7 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
         .start=${this.begins}
         .singleWorker=${chosen.name === SINGLE_WORKER}
         .compact=${true}
+        ?dense=${this.compact}
         .allowed=${chosen.level.variants}
         @dlq-lab-link=${({ detail }: CustomEvent<{ link: string }>) => this.#hear(chosen, detail.link)}
       ></${tag}>`,

@@ -48,6 +48,22 @@ export const sceneStyles = css`
       display: none;
     }
   }
+  @container (590px <= width < 900px) {
+    :host([dense]) .workers {
+      grid-template-columns: 1fr 1fr;
+      column-gap: 1rem;
+    }
+    :host([dense]) .rows :is(th, td) {
+      padding-block: 0;
+    }
+  }
+  :host([dense]) .card.picture {
+    row-gap: 0.15rem;
+    padding-block: 0.25rem;
+  }
+  :host([dense]) .workers button:first-of-type {
+    min-width: 5em;
+  }
 `;
 
 /** The rows at the pictured scene. `isDetailed` adds the columns that are known only for the last scene. */

@@ -79,6 +79,13 @@ export const sqlStyles = css`
   .figure strong {
     font: 700 2rem/1.2 var(--mono);
   }
+  :host([dense]) .queries :is(.who, pre) {
+    display: inline;
+    margin-inline-end: 0.4rem;
+  }
+  :host([dense]) .queries {
+    line-height: 1.2;
+  }
 `;
 
 /** The variant that has what this one lacks, if there is one, and its queries. */
