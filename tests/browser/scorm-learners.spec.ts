@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import type { FrameLocator, Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { folders } from '../../web/build/labs.ts';
+import { isExerciseSet, order } from '../../web/src/site/structure.ts';
+import released from '../released/level-codes.json' with { type: 'json' };
 import { dist, type Elsewhere, expect, page as htmlPage, test } from './elsewhere.ts';
 import { completionCodes, exerciseList, expectSolved, noteField, openNote, solveFirstContact } from './exercise.ts';
 
@@ -11,6 +13,8 @@ const versions = [
     version: '1.2',
     script: 'scorm12',
     create: 'API = new Scorm12API',
+    passed: { core: { lesson_status: 'passed' } },
+    afterAnHour: { core: { exit: 'suspend', session_time: expect.stringMatching(/^01:\d\d:\d\d$/) } },
     learner: (id: string) => ({ core: { student_id: id } }),
     grade: (raw: number) => ({ core: { score: { raw: String(raw) }, lesson_status: raw === 100 ? 'completed' : 'incomplete' } }),
   },
@@ -18,6 +22,8 @@ const versions = [
     version: '2004',
     script: 'scorm2004',
     create: 'API_1484_11 = new Scorm2004API',
+    passed: { success_status: 'passed' },
+    afterAnHour: { exit: 'suspend', session_time: expect.stringMatching(/^PT1H\d+M/) },
     learner: (id: string) => ({ learner_id: id }),
     grade: (raw: number) => ({
       score: { raw: String(raw), scaled: String(raw / 100) },
@@ -27,7 +33,7 @@ const versions = [
   },
 ];
 
-type Launch = (learnerId: string, suspendData?: string) => Promise<FrameLocator>;
+type Launch = (learnerId: string, suspendData?: string, options?: { set?: string; record?: object }) => Promise<FrameLocator>;
 
 /** Serves the package inside an LMS page, which takes the learner's record from its query string. */
 async function serveCourse(
@@ -47,10 +53,13 @@ async function serveCourse(
         lms = ${create}({});
         lms.loadFromJSON({ cmi: JSON.parse(new URLSearchParams(location.search).get('cmi')) });
       </script>
-      <iframe src="sco/index.html?lab=levels&lang=en" width="1200" height="700"></iframe>`),
+      <iframe width="1200" height="700"></iframe>
+      <script>document.querySelector('iframe').src = 'sco/index.html?lang=en&lab=' + new URLSearchParams(location.search).get('set');</script>`),
   });
-  return async (id, suspendData = '') => {
-    await page.goto(`${origin}/?${new URLSearchParams({ cmi: JSON.stringify({ ...learner(id), suspend_data: suspendData }) })}`);
+  return async (id, suspendData = '', { set = 'levels', record = {} } = {}) => {
+    await page.goto(
+      `${origin}/?${new URLSearchParams({ set, cmi: JSON.stringify({ ...learner(id), ...record, suspend_data: suspendData }) })}`,
+    );
     const sco = page.frameLocator('iframe');
     await expect(exerciseList(sco)).toBeVisible();
     return sco;
@@ -60,6 +69,27 @@ async function serveCourse(
 const score = (solved: number): number => Math.round((100 * solved) / (folders.levels.levels ?? 0));
 
 for (const scorm of versions) {
+  test(`SCORM ${scorm.version}: every set resumes from released codes, a pass stays, and the time is reported`, async ({
+    page,
+    elsewhere,
+  }) => {
+    const launch = await serveCourse(page, elsewhere, scorm);
+    const record = () => page.evaluate<{ suspend_data: string }>('lms.renderCMIToJSONObject().cmi');
+    for (const set of order.filter(isExerciseSet)) {
+      const codes = released[set].slice(0, 2);
+      await launch('learner-a', codes.join('\n'), { set });
+      await expect.poll(record, set).toMatchObject(scorm.grade(Math.round((100 * codes.length) / (folders[set].levels ?? 0))));
+      expect((await record()).suspend_data.split('\n').sort()).toEqual(codes.sort());
+    }
+    await page.clock.install();
+    await solveFirstContact(await launch('learner-a', '', { record: scorm.passed }));
+    await expect.poll(record).toMatchObject({ ...scorm.passed, suspend_data: completionCodes[0] });
+    await page.clock.fastForward('01:02:03');
+    await page.locator('iframe').evaluate((frame) => frame.setAttribute('src', 'about:blank'));
+    await expect.poll(record).toMatchObject(scorm.afterAnHour);
+    expect(elsewhere.said.filter((line) => !line.includes('GL Driver Message'))).toEqual([]);
+  });
+
   test(`SCORM ${scorm.version}: a grade counts only the learner's own codes`, async ({ page, elsewhere }) => {
     const launch = await serveCourse(page, elsewhere, scorm);
     const record = () => page.evaluate<{ suspend_data: string }>('lms.renderCMIToJSONObject().cmi');

@@ -13,14 +13,14 @@ const runtimes = {
     name: 'API',
     prefix: 'LMS',
     end: 'Finish',
-    elements: ['cmi.suspend_data', 'cmi.core.student_id', 'cmi.core.score.raw', 'cmi.core.score.min', 'cmi.core.score.max', 'cmi.core.lesson_status', 'cmi.core.exit'],
+    elements: ['cmi.suspend_data', 'cmi.core.student_id', 'cmi.core.score.raw', 'cmi.core.score.min', 'cmi.core.score.max', 'cmi.core.lesson_status', 'cmi.core.exit', 'cmi.core.session_time'],
     reached: { 'cmi.core.score.raw': '8', 'cmi.core.lesson_status': 'incomplete' },
   },
   '2004': {
     name: 'API_1484_11',
     prefix: '',
     end: 'Terminate',
-    elements: ['cmi.suspend_data', 'cmi.learner_id', 'cmi.score.raw', 'cmi.score.min', 'cmi.score.max', 'cmi.score.scaled', 'cmi.completion_status', 'cmi.success_status', 'cmi.exit'],
+    elements: ['cmi.suspend_data', 'cmi.learner_id', 'cmi.score.raw', 'cmi.score.min', 'cmi.score.max', 'cmi.score.scaled', 'cmi.completion_status', 'cmi.success_status', 'cmi.exit', 'cmi.session_time'],
     reached: { 'cmi.score.scaled': '0.08', 'cmi.score.raw': '8', 'cmi.completion_status': 'incomplete' },
   },
 };
@@ -71,3 +71,23 @@ for (const [version, runtime] of Object.entries(runtimes)) {
     expect(elsewhere.said).toEqual([]);
   });
 }
+
+test('the manifests list every set under a stable identifier, and SCORM 2004 has sequencing', async ({ page }) => {
+  for (const version of Object.keys(runtimes)) {
+    const { 'imsmanifest.xml': xml = [], ...files } = unzipSync(readFileSync(`${dist}/dlq-lab-scorm-${version}.zip`));
+    const manifest = await page.evaluate((text) => {
+      const root = new DOMParser().parseFromString(text, 'text/xml');
+      const values = (selector: string, name: string) => [...root.querySelectorAll(selector)].map((it) => it.getAttribute(name));
+      return {
+        error: root.querySelector('parsererror')?.textContent,
+        items: values('item', 'identifier'),
+        files: values('file', 'href'),
+        flow: values('organization > sequencing > controlMode', 'flow'),
+        setByContent: values('item:has(deliveryControls[completionSetByContent=true][objectiveSetByContent=true])', 'identifier'),
+      };
+    }, Buffer.from(xml).toString());
+    const items = ['levels', 'walls-levels', 'crash-levels', 'flow-levels', 'schedule-levels'];
+    const sequencing = version === '2004' ? { flow: ['true'], setByContent: items } : { flow: [], setByContent: [] };
+    expect(manifest).toEqual({ items, files: Object.keys(files), ...sequencing });
+  }
+});

@@ -1,4 +1,4 @@
-// The packages for course platforms: the labs of levels that are in the forms, each as a part with a score of its own.
+// The packages for course platforms: every exercise set, each as a part with a score of its own.
 //
 // The standard asks for a file imsmanifest.xml in a zip. SCORM 1.2 is what most platforms take; 2004 has a scaled score.
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -6,6 +6,7 @@ import { strToU8, zipSync } from 'fflate';
 import ts from 'typescript';
 import { namesIn } from '../src/labs/names.ts';
 import { inForms } from '../src/labs.ts';
+import { isExerciseSet, order } from '../src/site/structure.ts';
 import { languages } from '../src/text/language.ts';
 
 /** What the manifest's two versions have apart. */
@@ -14,26 +15,32 @@ const versions = {
     namespaces: 'xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2"',
     schema: '1.2',
     part: 'adlcp:scormtype',
+    itemSequencing: '',
+    courseSequencing: '',
   },
   '2004': {
-    namespaces: 'xmlns="http://www.imsglobal.org/xsd/imscp_v1p1" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_v1p3"',
+    namespaces: 'xmlns="http://www.imsglobal.org/xsd/imscp_v1p1" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_v1p3" xmlns:imsss="http://www.imsglobal.org/xsd/imsss"',
     schema: '2004 3rd Edition',
     part: 'adlcp:scormType',
+    // Otherwise an LMS marks a part as completed and passed when the learner leaves it.
+    itemSequencing: '<imsss:sequencing><imsss:deliveryControls completionSetByContent="true" objectiveSetByContent="true"/></imsss:sequencing>',
+    courseSequencing: '<imsss:sequencing><imsss:controlMode choice="true" flow="true"/></imsss:sequencing>',
   },
 } as const;
 
-const files = ['index.html', 'platform.js', 'dlq-lab.js'];
+/** A set's name is its item identifier, under which an LMS stores the learners' records. */
+const sets = order.filter(isExerciseSet);
+
+const scripts = ['dlq-lab.js', ...sets.filter((set) => !inForms.includes(set)).map((set) => `labs/${set}.js`)];
 
 const asText = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 
-function manifest(version: keyof typeof versions): string {
-  const { namespaces, schema, part } = versions[version];
-  const items = inForms
-    .filter((name) => name.endsWith('levels'))
-    .map((name) => {
-      const title = languages.map((language) => namesIn(language)[name]).join(' · ');
-      return `<item identifier="${name}" identifierref="page" parameters="?lab=${name}"><title>${asText(title)}</title></item>`;
-    });
+function manifest(version: keyof typeof versions, files: string[]): string {
+  const { namespaces, schema, part, itemSequencing, courseSequencing } = versions[version];
+  const items = sets.map((name) => {
+    const title = languages.map((language) => namesIn(language)[name]).join(' · ');
+    return `<item identifier="${name}" identifierref="page" parameters="?lab=${name}"><title>${asText(title)}</title>${itemSequencing}</item>`;
+  });
   return `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="dlq-lab" version="1" ${namespaces}>
   <metadata><schema>ADL SCORM</schema><schemaversion>${schema}</schemaversion></metadata>
@@ -41,6 +48,7 @@ function manifest(version: keyof typeof versions): string {
     <organization identifier="levels-of-the-lab">
       <title>DLQ Lab</title>
       ${items.join('\n      ')}
+      ${courseSequencing}
     </organization>
   </organizations>
   <resources>
@@ -60,11 +68,11 @@ export function writeScorm(root: string, folder: string): void {
   const shared = {
     'index.html': readFileSync(`${root}/web/src/scorm/page.html`),
     'platform.js': strToU8(outputText),
-    'dlq-lab.js': readFileSync(`${folder}/dlq-lab.js`),
-  } satisfies Record<(typeof files)[number], Uint8Array>;
+    ...Object.fromEntries(scripts.map((file) => [file, readFileSync(`${folder}/${file}`)])),
+  };
   for (const version of Object.keys(versions) as (keyof typeof versions)[]) {
     // The same build gives the same bytes.
-    const packed = zipSync({ 'imsmanifest.xml': strToU8(manifest(version)), ...shared }, { mtime: '1980-01-01T00:00:00' });
+    const packed = zipSync({ 'imsmanifest.xml': strToU8(manifest(version, Object.keys(shared))), ...shared }, { mtime: '1980-01-01T00:00:00' });
     writeFileSync(`${folder}/dlq-lab-scorm-${version}.zip`, packed);
   }
 }

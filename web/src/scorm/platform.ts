@@ -21,6 +21,8 @@ interface Version {
   /** What is said of a whole: how it is named, and the words for "not yet" and "all is solved". */
   states: [name: string, open: string, done: string][];
   exit: string;
+  sessionTime: string;
+  formatTime(hours: number, minutes: number, seconds: number): string;
 }
 
 const versions: Version[] = [
@@ -40,6 +42,8 @@ const versions: Version[] = [
       ['cmi.success_status', 'unknown', 'passed'],
     ],
     exit: 'cmi.exit',
+    sessionTime: 'cmi.session_time',
+    formatTime: (hours, minutes, seconds) => `PT${hours}H${minutes}M${seconds}S`,
   },
   {
     name: 'API',
@@ -54,6 +58,8 @@ const versions: Version[] = [
     score: 'cmi.core.score',
     states: [['cmi.core.lesson_status', 'incomplete', 'completed']],
     exit: 'cmi.core.exit',
+    sessionTime: 'cmi.core.session_time',
+    formatTime: (...parts) => parts.map((part) => String(part).padStart(2, '0')).join(':'),
   },
 ];
 
@@ -89,6 +95,7 @@ interface Progress {
 class Platform {
   readonly #runtime: Runtime;
   readonly #version: Version;
+  readonly #startedAt = performance.now();
   #isOpen: boolean;
 
   constructor({ runtime, version }: { runtime: Runtime; version: Version }) {
@@ -122,21 +129,34 @@ class Platform {
 
   report({ solved, total, codes }: Progress): void {
     if (!this.#isOpen || total === 0) return;
-    const { score, states, exit, keep, room } = this.#version;
+    const { score, states, room } = this.#version;
     const points = Math.round((100 * solved) / total);
     // A score that was reached stays, also where not all codes had room.
     if (points >= Number(this.#call(this.#version.get, `${score}.raw`))) {
       for (const [name, value] of [['min', 0], ['max', 100], ['raw', points]] as const) this.#set(`${score}.${name}`, String(value));
       if (this.#version.name === 'API_1484_11') this.#set(`${score}.scaled`, String(points / 100));
-      for (const [name, open, done] of states) this.#set(name, solved === total ? done : open);
+      for (const [name, open, done] of states) {
+        // An LMS sets `passed` itself when the score reaches its mastery score.
+        if (this.#call(this.#version.get, name) !== 'passed') this.#set(name, solved === total ? done : open);
+      }
     }
     this.#set(this.#version.codes, fitting(codes, room));
+    this.#commit();
+  }
+
+  /** Without `suspend`, an LMS may start the next session with an empty record, even if the lab never loaded in this one. */
+  #commit(): void {
+    const { sessionTime, formatTime, exit, keep } = this.#version;
+    const seconds = Math.round((performance.now() - this.#startedAt) / 1000);
+    this.#set(sessionTime, formatTime(Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60));
     this.#set(exit, 'suspend');
     this.#call(keep, '');
   }
 
   end(): void {
-    if (this.#isOpen) this.#call(this.#version.end, '');
+    if (!this.#isOpen) return;
+    this.#commit();
+    this.#call(this.#version.end, '');
     this.#isOpen = false;
   }
 }
