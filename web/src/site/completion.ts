@@ -1,14 +1,11 @@
 // Which exercises are solved in this browser. A stored completion code counts only after the core has replayed it.
 import { outline } from '../../build/outline.ts';
 import type { Row } from '../engine/types/levels.ts';
+import { mergeVerdicts, type Verifier } from '../engine/verifiers.ts';
 import { storedCodes } from '../parts/progress.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf } from './course.ts';
 import type { ExerciseSet } from './structure.ts';
-
-export interface Verifier {
-  roster(list: string): Row[] | Promise<Row[]>;
-}
 
 /** The names of the solved exercises, by set. */
 export type Completion = ReadonlyMap<string, string[]>;
@@ -46,5 +43,5 @@ export const countSolved = (exercises: Exercise[]): number => exercises.filter((
 /** Verifies a mixed list: each line gets the verdict of the set that knows its exercise. */
 export async function verifyCodes(verifiers: Verifier[], list: string): Promise<Row[]> {
   const results = await Promise.all(verifiers.map((verifier) => verifier.roster(list)));
-  return results.reduce((rows, others) => rows.map((row, index) => (row.verdict === 'unknown_level' ? (others[index] ?? row) : row)));
+  return results.reduce(mergeVerdicts);
 }

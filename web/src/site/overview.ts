@@ -1,8 +1,9 @@
 // Runs an overview page (Learn, Practice, Tools or Teach): holds its state, loads its verifiers and renders it.
 import { html, nothing, render, type TemplateResult } from 'lit';
+import type { Verifier } from '../engine/verifiers.ts';
 import { headerTexts } from '../text/header.ts';
 import { overviewTexts } from '../text/overview.ts';
-import { type Completion, readCompletion, type Verifier, verifyCodes } from './completion.ts';
+import { type Completion, readCompletion, verifyCodes } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf } from './course.ts';
 import { learnPage, learnView } from './learn.ts';
