@@ -1,6 +1,10 @@
 // The site's service worker: keeps one whole version for use without a network. A newer one waits until no page of this one is open,
-// so that no page is ever made of two versions.
-const version = 'dlq-lab-{{version}}';
+// or until the user applies it. No page is ever made of two versions.
+const { scope } = registration;
+// Workers of earlier releases delete every cache of the origin whose name starts with this, so newer names must not.
+const legacyPrefix = 'dlq-lab-';
+const prefix = `dlq-lab:v2 ${scope} `;
+const version = `${prefix}{{version}}`;
 const files = {{files}};
 
 addEventListener('install', (event) => {
@@ -8,15 +12,38 @@ addEventListener('install', (event) => {
   event.waitUntil(caches.open(version).then((cache) => cache.addAll(fresh)));
 });
 
-addEventListener('activate', (event) => {
-  const isOlder = (name) => name.startsWith('dlq-lab-') && name !== version;
-  event.waitUntil(caches.keys().then((names) => Promise.all(names.filter(isOlder).map((name) => caches.delete(name)))));
+/** Deployments of the same build shared one legacy cache, and one deployment can be in a subfolder of another. */
+async function leaveLegacyCache(name) {
+  const cache = await caches.open(name);
+  const requests = await cache.keys();
+  const own = requests.filter(({ url }) => [scope, `${scope}assets/`].includes(new URL('./', url).href));
+  await Promise.all(own.map((request) => cache.delete(request)));
+  if (own.length > 0 && own.length === requests.length) await caches.delete(name);
+}
+
+/** Deletes this deployment's other versions, unless a page or an update may need one. `currentPage` is known to run this version. */
+async function deleteOldVersions(currentPage) {
+  const [pages, names] = await Promise.all([clients.matchAll(), caches.keys()]);
+  if (pages.some(({ id }) => id !== currentPage?.id) || registration.installing || registration.waiting) return;
+  for (const name of names) {
+    if (name.startsWith(legacyPrefix)) await leaveLegacyCache(name);
+    else if (name.startsWith(prefix) && name !== version) await caches.delete(name);
+  }
+}
+
+addEventListener('activate', (event) => event.waitUntil(deleteOldVersions()));
+
+addEventListener('message', (event) => {
+  if (event.data === 'apply-update') event.waitUntil(skipWaiting());
+  if (event.data === 'page-loaded') event.waitUntil(deleteOldVersions(event.source));
 });
 
 /** The cached response, if any. Many hosts redirect `x.html` to `x`, so a page is found under both addresses. */
 async function cached(request) {
   const cache = await caches.open(version);
   const exact = await cache.match(request, { ignoreSearch: true });
+  // A tab that stayed open during an update still needs its own assets. Their names contain a content hash.
+  if (request.url.startsWith(`${scope}assets/`)) return exact ?? caches.match(request);
   if (request.mode !== 'navigate') return exact;
   const page = exact ?? (await cache.match(`${location.origin}${new URL(request.url).pathname}.html`));
   // Browsers reject a redirected response to a navigation. A copy has no redirect history.

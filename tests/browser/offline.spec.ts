@@ -2,8 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { texts } from '../../web/src/text/language.ts';
+import { updateTexts } from '../../web/src/text/update.ts';
 import { type Answer, check, dist, expect, listen, test } from './elsewhere.ts';
-import { whole } from './lab.ts';
+import { speak, whole } from './lab.ts';
 
 test.use({ keepsOffline: true });
 
@@ -16,6 +17,17 @@ function site(): Record<string, Answer> {
     files.map((name) => [`/${name}`, { type: kinds[name.split('.').pop() ?? ''] ?? 'application/json', body: readFileSync(`${dist}/${name}`) }]),
   );
   return { ...answers, '/': answers['/index.html'] as Answer };
+}
+
+/** Replaces the site with its next version: every asset has another name, and the old ones are gone. */
+function deployNext(answers: Record<string, Answer>): void {
+  const assets = readdirSync(`${dist}/assets`);
+  const next = (text: string) => assets.reduce((text, name) => text.replaceAll(name, name.replace('.', '.next.')), text);
+  for (const [path, answer] of Object.entries(answers)) {
+    delete answers[path];
+    const isText = /html|javascript/.test(answer.type) && !/^\/(dlq-lab|embed)/.test(path);
+    answers[next(path)] = isText ? { ...answer, body: next(answer.body.toString()).replace(/^const version = `[^`]*/m, '$&-next').replace(/(<title [^>]*data-en=")/, '$1NEXT ') } : answer;
+  }
 }
 
 /** Waits until a version is kept. */
@@ -43,14 +55,7 @@ test('after one visit every page works offline; a newer version waits for the la
   await page.goto(`${origin}/practice.html`);
   await expect(page.getByRole('progressbar')).toBeVisible();
   await new Promise<void>((done) => server.listen(Number(new URL(origin).port), '127.0.0.1', done));
-  // The next version: other files by other names, and none of the old ones is there any more.
-  const assets = readdirSync(`${dist}/assets`);
-  const next = (text: string) => assets.reduce((text, name) => text.replaceAll(name, name.replace('.', '.next.')), text);
-  for (const [path, answer] of Object.entries(answers)) {
-    delete answers[path];
-    const isText = /html|javascript/.test(answer.type);
-    answers[next(path)] = isText ? { ...answer, body: next(answer.body.toString()).replace('dlq-lab-', 'dlq-lab-next-').replace(/(<title [^>]*data-en=")/, '$1NEXT ') } : answer;
-  }
+  deployNext(answers);
   const files = () => page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).filter((name) => name.includes('/assets/')));
   await page.reload();
   await whole(page);
@@ -78,6 +83,41 @@ test('after one visit every page works offline; a newer version waits for the la
   expect((await fresh.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).filter((name) => name.includes('/assets/')))).filter((name) => !name.includes('.next.'))).toEqual([]);
   server.close();
   server.closeAllConnections();
+});
+
+test('a waiting update is announced and applied on request, while another tab keeps its input and its files', async ({ page, context, elsewhere }) => {
+  const { en, th } = updateTexts;
+  const answers = site();
+  const origin = await elsewhere.serve(answers);
+  await page.goto(`${origin}/tools.html?lang=en`);
+  await kept(page);
+  const other = await context.newPage();
+  await other.goto(`${origin}/teach.html?lang=en`);
+  await other.locator('#codes textarea').fill('a class list');
+  await page.reload();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  const oldAsset = Object.keys(answers).find((path) => path.endsWith('.wasm')) as string;
+
+  deployNext(answers);
+  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  await expect(page.getByRole('alert')).toContainText(en.available);
+  await page.getByRole('button', { name: en.later }).click();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await page.reload();
+  await page.getByRole('button', { name: en.reload }).press('Enter');
+  await expect(page).toHaveTitle(/^NEXT/);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await page.close();
+
+  await expect(other.locator('#codes textarea')).toHaveValue('a class list');
+  expect(await other.evaluate(async (path) => (await fetch(path)).status, oldAsset)).toBe(200);
+  await speak(other, 'th');
+  await Promise.all([other.waitForEvent('load'), other.getByRole('button', { name: th.reload }).click()]);
+  await expect(other.locator('title')).toHaveAttribute('data-en', /^NEXT/);
+  await expect(async () => {
+    await other.reload();
+    expect(await other.evaluate(() => caches.keys())).toEqual([expect.stringMatching(/-next$/)]);
+  }).toPass();
 });
 
 test('the manifest names the site, its icon and its pages', async ({ request }) => {

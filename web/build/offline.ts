@@ -1,7 +1,7 @@
 // Makes the site installable and usable offline: a service worker that knows every file of this build, and a manifest.
 //
-// The worker keeps one version and never takes over an open page. A newer version waits until the last page of the old
-// one is closed. It has no library: routes and strategies are of no use to a site of one version.
+// The worker keeps one version per deployment. A newer version waits until the user applies it or closes the last page
+// of the old one. It has no library: routes and strategies are of no use to a site of one version.
 //
 // The icon comes from `page.html`, where it is a data URL. Browsers would request a file again each time the address
 // names another moment.
