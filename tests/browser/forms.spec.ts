@@ -1,14 +1,19 @@
 // The lab wherever it is opened. In each form the course's way is led, a check runs to its end, and nothing more is asked for.
+import { execFileSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';
 import { namesIn } from '../../web/src/labs/names.ts';
 import { lessonPage } from '../../web/src/labs.ts';
 import lessonWords from '../../web/src/lesson/words.en.json' with { type: 'json' };
+import { order } from '../../web/src/site/structure.ts';
 import { en } from '../../web/src/text/en.ts';
 import { headerTexts } from '../../web/src/text/header.ts';
+import { words as levelWords } from '../../web/src/text/levels.en.ts';
 import { navigationTexts } from '../../web/src/text/navigation.ts';
 import { th } from '../../web/src/text/th.ts';
+import released from '../released/level-codes.json' with { type: 'json' };
 import { built, check, dist, expect, leadToSuccess, page as written, test } from './elsewhere.ts';
-import { speak, whole } from './lab.ts';
+import { solveFirstContact } from './exercise.ts';
+import { answers, speak, whole } from './lab.ts';
 
 /** What was asked for over a network. */
 const overNetwork = (asked: string[]) => asked.filter((url) => !url.startsWith('data:') && !url.startsWith('blob:'));
@@ -65,6 +70,38 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   await expect(page.getByRole('figure', { name: lessonWords.names.age })).toContainText('12 ≥ 12');
   expect(overNetwork(elsewhere.asked).filter((url) => !url.startsWith('file:'))).toEqual([]);
   expect(elsewhere.said).toEqual([]);
+});
+
+test('the course file, opened from disk: every lab, Practice and Teach, without a request', async ({ page, elsewhere }) => {
+  test.slow();
+  const file = pathToFileURL(`${dist}/dlq-lab-course.html`).href;
+  const linksToOtherFiles = page.locator('a[href]:not([href^="?"], [href^="#"], [href^="https:"], [href*="dlq-lab-course.html"])');
+  for (const lab of order) {
+    await page.goto(`${file}?lab=${lab}&lang=en`);
+    await answers(page, lab);
+    await expect(page.getByRole('alert').filter({ hasText: /\S/ }), lab).toHaveCount(0);
+    await expect(linksToOtherFiles, lab).toHaveCount(0);
+    if (lab === 'levels') await solveFirstContact(page);
+  }
+  await page.getByRole('link', { name: headerTexts.en.sections.practice, exact: true }).click();
+  await expect(page.getByRole('progressbar')).toHaveAttribute('value', '1');
+  await expect(page.locator('.exercises')).toHaveCount(5);
+  await page.getByRole('link', { name: headerTexts.en.sections.teach, exact: true }).click();
+  const codes = Object.values(released).map(([first]) => first);
+  await page.getByRole('textbox', { name: levelWords.teacherList }).fill(codes.join('\n'));
+  await page.getByRole('button', { name: levelWords.check }).click();
+  await expect(page.getByText(levelWords.counted(5, 5))).toBeVisible();
+  await expect(linksToOtherFiles).toHaveCount(0);
+  expect(overNetwork(elsewhere.asked).filter((url) => !url.startsWith(file))).toEqual([]);
+  expect(elsewhere.said.filter((line) => !line.includes('GL Driver Message'))).toEqual([]);
+});
+
+test('verifyCodes accepts the released code of every exercise in Node.js', () => {
+  const codes = Object.values(released).flat();
+  const program = `import { verifyCodes } from '${pathToFileURL(`${dist}/package/engine.js`)}';
+    for (const { verdict } of await verifyCodes(${JSON.stringify(codes)})) console.log(verdict);`;
+  const output = execFileSync(process.execPath, ['--input-type=module'], { input: program, encoding: 'utf8' });
+  expect(output.trim().split('\n')).toEqual(codes.map(() => 'right'));
 });
 
 test('the site: each page says where the others are, from any folder', async ({ page }) => {

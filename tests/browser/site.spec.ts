@@ -1,7 +1,7 @@
 // Navigation: the five sections, the order of the course, real completion, and stored preferences.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { overviews } from '../../web/src/site/structure.ts';
+import { order, overviews } from '../../web/src/site/structure.ts';
 import { words as course } from '../../web/src/text/course.en.ts';
 import { texts } from '../../web/src/text/language.ts';
 import { words as levelWords } from '../../web/src/text/levels.en.ts';
@@ -60,6 +60,28 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(markdown);
 });
 
+test('the checklist warns while its answers cannot be stored, and keeps them', async ({ page }) => {
+  const { rows, notSaved } = course.checklist;
+  await page.goto('./learn.html#end');
+  await page.evaluate(() => {
+    for (let size = 2 ** 23; size >= 1; size /= 2) {
+      try {
+        localStorage.setItem(`filler-${size}`, 'x'.repeat(size));
+      } catch {
+        // A smaller entry may still fit.
+      }
+    }
+  });
+  await page.getByLabel(rows.choice).fill('a log, for replay');
+  await expect(page.getByRole('alert')).toHaveText(notSaved);
+  await expect(page.getByRole('alert')).toBeInViewport();
+  await page.evaluate(() => localStorage.clear());
+  await page.getByLabel(rows.dead).fill('on call');
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await page.reload();
+  await expect(page.getByLabel(rows.choice)).toHaveValue('a log, for replay');
+});
+
 test('every glossary term links to a state that its lab accepts', async ({ page }) => {
   test.slow();
   await page.goto('./learn.html#glossary');
@@ -114,8 +136,11 @@ test('Teach verifies released codes of all five sets in one list, exports them a
   await expect(page.getByRole('row', { name: '<b>absent</b>' })).toContainText(levelWords.verdict.no_code);
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: levelWords.csv }).click()]);
   expect(readFileSync(await file.path(), 'utf8')).toContain(`"46","'=1+1","DLQ exercises 1: `);
-  await page.getByRole('combobox', { name: 'Lab', exact: true }).selectOption('delivery');
-  await expect(page.getByRole('textbox', { name: 'HTML' })).toHaveValue(/embed\.html\?lab=delivery/);
+  for (const lab of order) {
+    await page.getByRole('combobox', { name: 'Lab', exact: true }).selectOption(lab);
+    await expect(page.getByRole('textbox', { name: 'HTML' })).toHaveValue(new RegExp(`embed.html\\?lab=${lab}&`));
+  }
+  await expect(link(page, 'Download the whole course')).toHaveAttribute('href', './dlq-lab-course.html');
   heard.check();
 });
 

@@ -41,6 +41,12 @@ async function loaded(page: Page, path: string, name: LabName): Promise<Map<stri
   return files;
 }
 
+const filesIn = (folder: string): string[] =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => `${parentPath.slice(folder.length)}/${name}`)
+    .sort();
+
 const sum = (sizes: Iterable<number>): number => [...sizes].reduce((all, size) => all + size, 0);
 
 /** The first of what is asked for only when the picture stands. */
@@ -66,14 +72,20 @@ test('the first load of the main lab is at most 110 KB, a visit to a teaching pa
   }
 });
 
-test('the forms of one file are at most 450 KB by gzip, and the table of sizes names every file', () => {
-  for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js']) {
+test('the forms of one file are at most 450 KB by gzip, the whole course 2.5 MB, and the table of sizes names every file', () => {
+  for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js', 'dlq-lab-walls.js']) {
     const size = sizes.get(`/${file}`);
     expect(size?.gzip).toBe(gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length);
     expect(size?.gzip).toBeLessThanOrEqual(450_000);
   }
+  expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(2_500_000);
   const page = readFileSync(`${dist}/index.html`);
   expect(sizeOf('/index.html')).toBe(brotliCompressSync(page, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }).length);
-  const files = readdirSync(dist, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile() && entry.name !== 'sizes.md');
-  expect(sizes.size).toBe(files.length);
+  expect([...sizes.keys()].sort()).toEqual(filesIn(dist).filter((file) => file !== '/sizes.md' && !file.startsWith('/site/')));
+});
+
+test('dist/site has every file that a host serves, and no Markdown or package', () => {
+  const files = filesIn(`${dist}/site`);
+  expect(files).toEqual([...sizes.keys()].filter((file) => !file.startsWith('/package/')).sort());
+  expect(files.filter((file) => file.endsWith('.md'))).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { live } from 'lit/directives/live.js';
 import { namesIn } from '../labs/names.ts';
 import { type Copied, copy } from '../parts/clipboard.ts';
 import { download } from '../parts/download.ts';
-import { keepTexts, keptTexts } from '../parts/kept-texts.ts';
+import { hasFailedWrite, keepTexts, keptTexts } from '../parts/kept-texts.ts';
 import { courseTexts } from '../text/course.ts';
 import { navigationTexts } from '../text/navigation.ts';
 import type { SiteContext } from './context.ts';
@@ -85,6 +85,7 @@ export function checklist(site: SiteContext, redraw: () => void): TemplateResult
   </li>`;
   return html`<section class="site-card">
     <ol class="checklist">${items.map(item)}</ol>
+    ${hasFailedWrite(STORAGE_KEY) ? html`<p class="storage-warning" role="alert">${words.notSaved}</p>` : nothing}
     <div class="buttons">
       <button class="primary" @click=${() => download('production-checklist.md', 'text/markdown', markdown(site))}>${words.download}</button>
       <button @click=${copyAll}>${words.copy}</button>

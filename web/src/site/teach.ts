@@ -2,8 +2,8 @@
 import { html, type TemplateResult } from 'lit';
 import { outline } from '../../build/outline.ts';
 import type { Row } from '../engine/types/levels.ts';
+import { form } from '../form.ts';
 import { namesIn } from '../labs/names.ts';
-import { inForms } from '../labs.ts';
 import { type Copied, copy, toldCopied } from '../parts/clipboard.ts';
 import { snippet } from '../parts/embedding.ts';
 import { verificationForm } from '../parts/teacher.ts';
@@ -11,7 +11,6 @@ import { levelsTexts } from '../text/levels.ts';
 import { overviewTexts } from '../text/overview.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf, stepName } from './course.ts';
-import { isExerciseSet, order } from './structure.ts';
 
 const EMBED_KINDS = ['frame', 'element'] as const;
 const SCORM_VERSIONS = ['1.2', '2004'];
@@ -45,13 +44,13 @@ function verification(site: SiteContext, { codes, rows }: TeachState, { update, 
   </section>`;
 }
 
-function embedding({ language }: SiteContext, { lab, kind, copied }: TeachState, { update }: TeachActions): TemplateResult {
+function embedding({ language, labs }: SiteContext, { lab, kind, copied }: TeachState, { update }: TeachActions): TemplateResult {
   const words = overviewTexts[language].embed;
   const code = snippet(kind, lab, '', false, language);
   const select = (field: 'lab' | 'kind', options: TemplateResult[]) => html`<label class="field"><span>${words[field]}</span>
     <select @change=${(event: Event) => update({ [field]: (event.target as HTMLSelectElement).value, copied: undefined })}>${options}</select>
   </label>`;
-  const labOptions = inForms.map((it) => html`<option value=${it}>${namesIn(language)[it]}</option>`);
+  const labOptions = labs.map((it) => html`<option value=${it}>${namesIn(language)[it]}</option>`);
   const kindOptions = EMBED_KINDS.map((it) => html`<option value=${it}>${words.kinds[it]}</option>`);
   return html`<section class="site-card" id="embed">
     <h2>${words.title}</h2>
@@ -65,22 +64,31 @@ function embedding({ language }: SiteContext, { lab, kind, copied }: TeachState,
   </section>`;
 }
 
+function downloads(site: SiteContext): TemplateResult {
+  const { scorm, offline } = overviewTexts[site.language];
+  return html`<section class="site-card" id="scorm">
+      <h2>${scorm.title}</h2>
+      <p>${scorm.lead(exerciseSetsOf(site).map((set) => stepName(site, set)))}</p>
+      <div class="buttons">
+        ${SCORM_VERSIONS.map((version) => html`<a class="button" download href="./dlq-lab-scorm-${version}.zip">${scorm.download(version)}</a>`)}
+      </div>
+    </section>
+    <section class="site-card" id="offline">
+      <h2>${offline.title}</h2>
+      <p>${offline.lead}</p>
+      <a class="button" download href="./dlq-lab-course.html">${offline.download}</a>
+    </section>`;
+}
+
 export function teachPage(site: SiteContext, state: TeachState, actions: TeachActions): TemplateResult {
-  // The single file has no other files beside it to embed or download.
-  if (site.labs.length < order.length) return verification(site, state, actions);
-  const { poll, scorm, offline } = overviewTexts[site.language];
+  if (!site.labs.includes('class')) return verification(site, state, actions);
+  const words = overviewTexts[site.language];
+  // A single file has no other files beside it to embed or download.
+  const publishing = form ? html`<p>${words.offline.onSiteOnly}</p>` : [embedding(site, state, actions), downloads(site)];
   return html`<section class="site-card" id="poll">
       <h2>${namesIn(site.language).class}</h2>
       <p>${outline[site.language].class?.description}</p>
-      <a class="button primary" href=${site.href('class')}>${poll}</a>
+      <a class="button primary" href=${site.href('class')}>${words.poll}</a>
     </section>
-    ${verification(site, state, actions)} ${embedding(site, state, actions)}
-    <section class="site-card" id="scorm">
-      <h2>${scorm.title}</h2>
-      <p>${scorm.lead(inForms.filter(isExerciseSet).map((set) => stepName(site, set)))}</p>
-      <div class="buttons">
-        ${SCORM_VERSIONS.map((version) => html`<a class="button" download href="./dlq-lab-scorm-${version}.zip">${scorm.download(version)}</a>`)}
-        <a class="button" download href="./dlq-lab.html">${offline}</a>
-      </div>
-    </section>`;
+    ${verification(site, state, actions)} ${publishing}`;
 }

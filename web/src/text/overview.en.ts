@@ -42,10 +42,15 @@ export const words = {
     notCopied: 'Copying is blocked. Select the HTML and copy it manually.',
   },
   scorm: {
-    title: 'SCORM and offline use',
+    title: 'SCORM packages',
     lead: (sets: string[]) =>
       `Upload a package to your learning management system (LMS). It reports a score for each of these sets: ${sets.join(', ')}.`,
     download: (version: string) => `Download SCORM ${version}`,
   },
-  offline: 'Download the single-file edition',
+  offline: {
+    title: 'Offline use',
+    lead: 'One HTML file contains every lab, exercise and tool. Students open it from disk, with no server or network.',
+    download: 'Download the whole course',
+    onSiteOnly: 'This is the offline edition. To embed a lab or download a SCORM package, use the Teach page of the DLQ Lab site.',
+  },
 };
