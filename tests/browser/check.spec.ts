@@ -40,6 +40,18 @@ test('it starts with all gates on, says what it verified, and plays what each ga
   await expect(invariants).toContainText(words.proves.holds);
   await expect(coverage).toContainText(budgetNeverDecides);
   await expect(coverage).toContainText(words.neverRejects);
+  await expect(page.locator('.necessity p')).toContainText([
+    'Required: Quarantined, Approval, all final gates.',
+    'Covered by a final gate: Remediation, Known effect, Age, Identity, Body.',
+    'Backup: Redrive budget',
+  ]);
+  await test.step('the first button plays a double charge', async () => {
+    await button(page, words.demo).click();
+    await expect(page.locator('.control-bar .primary')).toBeFocused();
+    await history(page).last().click();
+    await expect(verdict(page)).toContainText(words.chargedTwice);
+    await expect(page.getByText('2 times', { exact: true })).toBeVisible();
+  });
   await test.step('a row of the table sets the switches, the verdict and the diagram', async () => {
     await page.getByText(words.tableLead).click();
     const row = (name: string) => page.getByRole('row').filter({ has: page.getByRole('rowheader', { name, exact: true }) });

@@ -55,12 +55,18 @@ test('every pupil is in the picture by name, also from a messy chat, and the rig
   await expect(page.getByText(words.counted(3), { exact: true })).toBeVisible();
   await expect(page.getByRole('button', { name: words.trySample })).toHaveCount(0);
   const pile = (code: string) => page.getByRole('listitem').filter({ has: page.getByText(code, { exact: true }) });
+  await expect(pile('REDRIVEN')).not.toContainText('Ann');
+  await expect(page.getByRole('region', { name: words.explanation })).toHaveCount(0);
+  await page.getByRole('checkbox', { name: words.showNames }).check();
   await expect(pile('REDRIVEN')).toContainText('Ann');
   await expect(pile('HELD:unknown_effect')).toContainText('สมชาย');
   await expect(page.getByText(words.strange('6'))).toBeVisible();
   await expect(page.getByText(words.right)).toHaveCount(0);
   await page.getByRole('button', { name: words.show }).click();
   await expect(pile('HELD:unknown_effect')).toContainText(words.right);
+  await expect(page.getByRole('region', { name: words.answers })).toContainText(words.ask('Redrive'));
+  await expect(page.getByRole('region', { name: words.explanation })).toContainText('may already have had a side effect');
+  await expect(page.locator('.solution .stopped')).toHaveText('✕ 4. Known effect');
   await test.step('a teacher comes back to the question that the address names, and a cut link says what to do', async () => {
     await turnTo(page, 'count1.redrive.1.lifecycle.c~s1-2~a~f~n12');
     await expect(page.getByRole('textbox', { name: words.link })).toHaveValue(/#ask1\.redrive\.1\.lifecycle\.c~s1-2~a~f~n12$/);

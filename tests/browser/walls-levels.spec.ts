@@ -24,6 +24,7 @@ test('one wall says yes and the next one no; from then on a learner is led from 
   await expect(page.getByText(walls.prompts.consume)).toBeVisible();
   await press(page, en.moves.consume);
   await expectPassed(page, 'yes-then-no');
+  await expect(page.getByText(walls.rolledBack)).toBeVisible();
   await test.step('a gate of wall 2 is missed by nobody, one of wall 3 is', async () => {
     await turnTo(page, 'one-gate-out');
     const gate = page.getByRole('switch').last();
@@ -38,6 +39,8 @@ test('one wall says yes and the next one no; from then on a learner is led from 
   });
   await test.step('the places that are left are marked row by row', async () => {
     await turnTo(page, 'where-to');
+    await press(page, wallsLevelsTexts.en.check.paint);
+    await expect(page.getByText(wallsLevelsTexts.en.nothingChosen.paint)).toBeVisible();
     const row = (age: string) => press(page, walls.mark(`${walls.age} ${age}`));
     for (const age of ['7', '8', '9', '10', '11', '12', '13+']) await row(age);
     await press(page, wallsLevelsTexts.en.check.paint);

@@ -55,18 +55,18 @@ test.describe('with motion', () => {
     const canvas = page.locator('canvas');
     await page.setViewportSize(screens[0]);
     await opened();
-    await test.step('task, picture, button and views are the first view, with every axis labelled', async () => {
+    await test.step('task, picture, button and views are the first view, with both checks labelled', async () => {
       for (const screen of screens) {
         await page.setViewportSize(screen);
         for (const part of [told(page), race(page), canvas, page.getByRole('button', { name: words.next.passed, exact: true }), page.getByRole('group', { name: words.view })]) {
           await expect(part).toBeInViewport({ ratio: 0.99 });
         }
-        for (const label of [words.age, words.axes.condition, words.lanes.well, 'REDRIVEN', ...Object.values(words.walls)]) {
+        for (const label of ['REDRIVEN', words.walls.redrive, words.walls.consume]) {
           await expect(page.locator('.words text', { hasText: new RegExp(label) })).toBeVisible();
         }
       }
-      // The wide picture has room for every label but those of the other conditions.
-      await expect(page.locator('.words text:not(.column, .condition)[visibility=hidden]')).toHaveCount(0);
+      // The overview names only the walls and the current state.
+      await expect(page.locator('.words text:not(.name, .now)[visibility=visible]')).toHaveCount(0);
     });
     // The letter flies, once.
     await next(page, 'passed');
@@ -98,6 +98,7 @@ test.describe('with motion', () => {
     });
     await next(page, 'passed');
     await expect(told(page)).toContainText(words.guessed.right);
+    await expect(cell(page, 'effect_unknown', '5')).toHaveAccessibleName(new RegExp(words.slips));
     await next(page, 'moved');
     await expect(page).toHaveURL(/~u~k\..*p3-1-12~f1$/);
     await expect(page.locator('.sign')).toHaveText(words.twice);

@@ -6,6 +6,7 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { LifecycleEngine } from '../lifecycle/lifecycle-client.ts';
 import type { Report, Run } from '../../engine/report.ts';
 import { type Fault, tell } from '../../lab.ts';
+import { fold } from '../../parts/fold.ts';
 import { labHeading } from '../../shell/heading.ts';
 import { LabShell } from '../../shell/lab-shell.ts';
 import { takeaway } from '../../shell/takeaway.ts';
@@ -13,10 +14,12 @@ import '../lifecycle/lifecycle-lab.ts';
 import type { LifecycleLabElement } from '../lifecycle/lifecycle-lab.ts';
 import { otherViews } from '../lifecycle/views.ts';
 import { type CheckContext, mainRun } from './findings.ts';
+import { FINAL } from './gates.ts';
 import { invariantsPanel } from './invariants.ts';
-import { asLink, atStart, emptyRun, rulesIn } from './links.ts';
+import { asLink, atStart, emptyRun, rulesIn, withEffect } from './links.ts';
+import { necessity } from './necessity.ts';
 import { gatesPanel, modelPanel } from './rule-panels.ts';
-import { type RuleChoice, written } from './rules.ts';
+import { course, type RuleChoice, written } from './rules.ts';
 import { Search } from './search.ts';
 import { styles } from './styles.ts';
 import { tablePanel } from './table.ts';
@@ -41,6 +44,8 @@ export class CheckLabElement extends LabShell {
   readonly #search = new Search(this, (report) => this.#onReport(report));
   /** The rules that the user just chose; their result plays as soon as it arrives. */
   #autoplay: string | undefined;
+  /** Whether those rules came from the double charge button. */
+  #isDemo = false;
   #engine: Promise<LifecycleEngine> | undefined;
   #setDiagramReady = (): void => {};
   readonly #diagramReady = new Promise<void>((resolve) => {
@@ -84,8 +89,14 @@ export class CheckLabElement extends LabShell {
 
   readonly #choose = (change: Partial<RuleChoice>): void => {
     const choice = { ...rulesIn(this.link), ...change };
+    this.#isDemo = false;
     this.#autoplay = written(choice);
     this.opened = { link: emptyRun(choice) };
+  };
+
+  readonly #demo = (): void => {
+    this.#choose({ consumeOff: [FINAL.indexOf('known_effect') + 1] });
+    this.#isDemo = true;
   };
 
   #onLink(event: CustomEvent<{ link: string }>): void {
@@ -111,13 +122,15 @@ export class CheckLabElement extends LabShell {
   #onReport(report: Report): void {
     const run = this.#autoplay === written(rulesIn(this.link)) ? mainRun(report) : undefined;
     this.#autoplay = undefined;
-    if (run) void this.#play(run, true);
+    if (run) void this.#play(run, !this.#isDemo);
   }
 
   /** A run that plays unasked leaves the focus on the control that caused it. */
   async #play({ link }: Run, isUnasked: boolean): Promise<void> {
     this.#autoplay = undefined;
-    this.opened = { link: atStart(link) };
+    // A side effect is recorded only on steps that are done, so the demo opens at its end; Play rewinds it.
+    this.opened = { link: this.#isDemo ? withEffect(link) : atStart(link) };
+    this.#isDemo = false;
     await this.updateComplete;
     this.diagram?.play();
     if (!isUnasked) {
@@ -135,8 +148,11 @@ export class CheckLabElement extends LabShell {
     const { text, language, compact, link, way } = this;
     const search = this.#search;
     const words = checkTexts[language];
-    const context: CheckContext = { search, choice: rulesIn(link), text, words, choose: this.#choose, play: (run) => void this.#play(run, false) };
+    const choice = rulesIn(link);
+    const demo = written(choice) === written(course) && !this.subject ? this.#demo : undefined;
+    const context: CheckContext = { search, choice, demo, text, words, choose: this.#choose, play: (run) => void this.#play(run, false) };
     const views = way ? html`<div class="buttons views">${otherViews('check', link, way, text)}</div>` : nothing;
+    const panels = html`<div class="panels">${invariantsPanel(context)}${modelPanel(context)}</div>`;
     return html`${compact ? html`<h2 class="unseen">${words.title}</h2>` : labHeading(words.title, words.setup)}
       <dlq-lab-lifecycle
         .mode=${'replay'}
@@ -154,11 +170,12 @@ export class CheckLabElement extends LabShell {
         @dlq-lab-crashed=${({ detail }: CustomEvent<Fault>) => tell.crashed(this, detail)}
       >
         <div slot="task">${verdict(context, link)}</div>
-        <div slot="side" class="card">${gatesPanel(context)}${views}</div>
+        <div slot="side" class="card ${compact ? 'compact' : ''}">${gatesPanel(context)}${compact ? nothing : necessity(context)}</div>
       </dlq-lab-lifecycle>
+      ${views}
       <slot></slot>
       ${compact ? nothing : takeaway(words.takeaway, text)}
-      <div class="panels">${invariantsPanel(context)}${modelPanel(context)}</div>
+      ${compact ? fold(words.details, panels) : panels}
       ${compact ? nothing : [tablePanel(context), transitionsPanel(context)]}`;
   }
 }

@@ -4,6 +4,7 @@ import { course, letters, type RuleChoice, variants, written } from './rules.ts'
 
 const STEPS = 2;
 const POSITION = 3;
+const OPTIONS = 4;
 const RULES = 5;
 
 const part = (link: string, index: number): string => link.split('.')[index] ?? '';
@@ -34,6 +35,16 @@ export function atStart(link: string): string {
   parts[POSITION] = '0';
   return parts.join('.');
 }
+
+/** The same run, in which the unknown side effect did happen. That option needs link version 3. */
+export function withEffect(link: string): string {
+  const [, ...rest] = link.split('.');
+  const parts = ['3', ...rest];
+  parts[OPTIONS] = 'e';
+  return parts.join('.');
+}
+
+export const hasEffect = (link: string): boolean => part(link, OPTIONS).includes('e');
 
 /** How many steps of `run` are done at `link`; undefined when the link has other steps. */
 export const stepIn = (link: string, run: Run): number | undefined =>

@@ -10,8 +10,7 @@ export const gatesPanel = ({ choice, choose, text, words }: CheckContext): Templ
   html`<div class="gate-switches">
       ${gateSwitches(words.redriveGates, REDRIVE, choice.redriveOff, (redriveOff) => choose({ redriveOff }), text, words)}
       ${gateSwitches(words.finalGates, FINAL, choice.consumeOff, (consumeOff) => choose({ consumeOff }), text, words)}
-    </div>
-    <p class="note">${words.hint}</p>`;
+    </div>`;
 
 export function modelPanel({ choice, choose, words }: CheckContext): TemplateResult {
   const bound = (name: keyof Bounds) => html`<label class="bound">

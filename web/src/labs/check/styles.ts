@@ -44,8 +44,31 @@ const own = css`
     height: 100%;
     padding: 0.6rem 0.75rem;
   }
-  .views {
-    margin-block-start: auto;
+  @container (width >= 1120px) {
+    .lab {
+      position: relative;
+    }
+    .lab-heading {
+      padding-inline-end: 19rem;
+    }
+    .lab-heading ~ .views {
+      position: absolute;
+      inset: 0.3rem 0 auto auto;
+    }
+  }
+  .necessity {
+    display: grid;
+    gap: 0.2rem;
+    align-content: start;
+    min-height: 5lh;
+    font-size: 0.875rem;
+  }
+  button.demo {
+    margin-inline-start: auto;
+    font-weight: 600;
+    color: var(--on-strong);
+    background: var(--strong);
+    border-color: var(--strong);
   }
   .gate-switches {
     display: grid;
@@ -203,6 +226,26 @@ const own = css`
       height: 1rem;
     }
     .gate-switches svg {
+      display: none;
+    }
+  }
+  @container (590px <= width < 730px) {
+    [slot='side'].compact {
+      padding-inline: 0.4rem;
+    }
+    .compact .gate-switches fieldset {
+      grid-template-columns: 1fr 1fr;
+    }
+    .compact .gate-switches .check {
+      gap: 0.25rem;
+      padding-inline-end: 0;
+      font-size: 0.78rem;
+    }
+    .compact .gate-switches input {
+      width: 1rem;
+      height: 1rem;
+    }
+    .compact .gate-switches svg {
       display: none;
     }
   }

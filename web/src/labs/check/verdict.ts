@@ -2,12 +2,16 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Report } from '../../engine/report.ts';
 import { type CheckContext, consequence, formatCount, mainRun, playButton, violations } from './findings.ts';
-import { stepIn } from './links.ts';
+import { hasEffect, stepIn } from './links.ts';
 
-function summary(report: Report, context: CheckContext): { tone: string; headline: string; detail: string } {
+function summary(report: Report, context: CheckContext, link: string): { tone: string; headline: string; detail: string } {
   const { words } = context;
   const { length } = violations(report);
   const states = formatCount(report.states);
+  const duplicate = violations(report).find(({ name }) => name === 'success_is_known')?.run;
+  if (duplicate && hasEffect(link) && stepIn(link, duplicate) === duplicate.actions.length) {
+    return { tone: 'held', headline: words.chargedTwice, detail: words.chargedWhy };
+  }
   if (length > 0) return { tone: 'held', headline: words.breaks(length), detail: consequence(report, context) };
   if (report.ended !== 'done') return { tone: '', headline: words.holdsSoFar(states), detail: '' };
   if (report.gates.some(({ off }) => off)) return { tone: 'good', headline: words.stillHolds, detail: consequence(report, context) };
@@ -26,6 +30,7 @@ function caption(context: CheckContext, link: string): unknown {
   }
   if (!report) return nothing;
   const run = mainRun(report);
+  if (context.demo) return html`<span>${words.demoLead}</span><button class="demo" @click=${context.demo}>${words.demo}</button>`;
   if (!run) return report.ended === 'done' ? words.verified : nothing;
   const title = violations(report).length > 0 ? words.counterexample : words.example;
   const step = stepIn(link, run);
@@ -37,7 +42,7 @@ function caption(context: CheckContext, link: string): unknown {
 export function verdict(context: CheckContext, link: string): TemplateResult {
   const { search, words } = context;
   const { tone, headline, detail } = search.report
-    ? summary(search.report, context)
+    ? summary(search.report, context, link)
     : { tone: '', headline: words[search.problem ?? 'checking'], detail: '' };
   return html`<div class="banner finding ${tone}">
     <p role="status" aria-label=${words.result}><b>${headline}</b>${detail && ` ${detail}`}</p>

@@ -5,16 +5,22 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { ClassEngine, type Tally } from './class-client.ts';
+import type { LabScreen } from '../../engine/view.ts';
+import { tell } from '../../lab.ts';
 import { type Copied, copy, toldCopied } from '../../parts/clipboard.ts';
 import { checkbox } from '../../parts/controls.ts';
+import { fold } from '../../parts/fold.ts';
+import { shareAddress } from '../../parts/published.ts';
 import { qrCode } from '../../parts/qr.ts';
 import { labHeading } from '../../shell/heading.ts';
-import { LabShell } from '../../shell/lab-shell.ts';
+import { brokenLink, LabShell } from '../../shell/lab-shell.ts';
 import { toolsTexts } from '../../text/tools.ts';
+import { LifecycleEngine } from '../lifecycle/lifecycle-client.ts';
 import prepared from '../lifecycle/situations.json';
 import { type ClassText, classTexts } from './texts.ts';
 import './pupil.ts';
 import { pilesPicture } from './piles.ts';
+import { solution, splitQuestion } from './solution.ts';
 import { styles } from './styles.ts';
 
 const COUNT = 'count1.';
@@ -39,18 +45,22 @@ export class ClassLabElement extends LabShell {
   @state() private chat = '';
   @state() private isSample = false;
   @state() private tally: Tally | undefined;
-  @state() private isShown = false;
+  /** The lab after the question's move, while the answer is revealed. */
+  @state() private revealed: LabScreen | undefined;
+  @state() private showsNames = false;
   @state() private copied: Copied;
   /** Off at first: a topic hints at the answer, and the class may see this screen. */
   @state() private showsTopics = false;
   @state() private isReady = false;
+
+  #lifecycle!: LifecycleEngine;
 
   get #words(): ClassText {
     return classTexts[this.language];
   }
 
   protected async boot(): Promise<void> {
-    await ClassEngine.load();
+    [this.#lifecycle] = await Promise.all([LifecycleEngine.load(), ClassEngine.load()]);
     this.isReady = true;
     this.#open(this.start.link);
   }
@@ -62,16 +72,18 @@ export class ClassLabElement extends LabShell {
   #open(link: string): void {
     this.isAsked = link.startsWith(ASK);
     this.#ask(link.startsWith(ASK) ? link.slice(ASK.length) : link.startsWith(COUNT) ? link.slice(COUNT.length) : first ? questionOf(first) : '');
+    if (!this.engine) tell.refused(this, 'link_broken', link);
+    else if (link && !this.isAsked && !link.startsWith(COUNT)) this.rejectLink(link, brokenLink());
   }
 
   #ask(question: string): void {
     this.question = question;
     this.engine = ClassEngine.read(question);
     this.copied = undefined;
-    this.isShown = false;
+    this.revealed = undefined;
     if (this.isSample) this.#loadSample();
     else this.#count(this.chat);
-    if (!this.isAsked) this.setLink(COUNT + question);
+    this.setLink((this.isAsked ? ASK : COUNT) + question);
   }
 
   #loadSample(): void {
@@ -81,7 +93,7 @@ export class ClassLabElement extends LabShell {
 
   /** An answer revealed for the sample must not stay revealed for the class. */
   #count(chat: string, isSample = false): void {
-    if (isSample !== this.isSample) this.isShown = false;
+    if (isSample !== this.isSample) this.revealed = undefined;
     this.isSample = isSample;
     this.chat = chat;
     this.tally = this.engine?.tally(chat);
@@ -89,9 +101,7 @@ export class ClassLabElement extends LabShell {
 
   /** What a pupil opens. */
   get #address(): string {
-    const page = new URL(location.href);
-    page.hash = ASK + this.question;
-    return page.href;
+    return shareAddress('class', ASK + this.question, this.language, this.way);
   }
 
   protected content(): unknown {
@@ -102,10 +112,14 @@ export class ClassLabElement extends LabShell {
     // Each question has its own answer code.
     if (isAsked) return keyed(question, pupil);
     const steps = [this.#choosing(), this.#sharing(), this.#collecting()];
-    return html`${labHeading(words.title, words.lead)}
+    const { compact } = this;
+    const share = html`<button data-action="share" @click=${this.share}>${text.actions.share}</button>`;
+    return html`<div class=${compact ? 'lab compact' : 'lab'}>
+      ${compact ? html`<div class="buttons"><h2>${words.title}</h2>${share}</div>` : labHeading(words.title, words.lead, share)}
       <ol class="steps">${steps.map((step, at) => html`<li class="card"><h3>${at + 1}. ${words.steps[at]}</h3>${step}</li>`)}</ol>
       ${this.#results()}
-      <section class="preview" aria-label=${words.preview}><p class="note">${words.preview}</p>${pupil}</section>`;
+      ${compact ? fold(words.preview, pupil) : html`<section class="preview" aria-label=${words.preview}><p class="note">${words.preview}</p>${pupil}</section>`}
+    </div>`;
   }
 
   #choosing(): TemplateResult {
@@ -121,13 +135,15 @@ export class ClassLabElement extends LabShell {
         <span class="unseen">${words.question}</span>
         <select @change=${choose}>${options}${isPrepared ? nothing : html`<option value=${this.question} selected>${words.custom}</option>`}</select>
       </label>
-      ${checkbox(words.showTopics, this.showsTopics, (isOn) => (this.showsTopics = isOn))}
-      <p class="note">${words.topicsNote}</p>`;
+      ${this.compact
+        ? nothing
+        : html`${checkbox(words.showTopics, this.showsTopics, (isOn) => (this.showsTopics = isOn))}<p class="note">${words.topicsNote}</p>`}`;
   }
 
   #sharing(): TemplateResult {
     const words = this.#words;
     const address = this.#address;
+    if (!address) return html`<p class="problem">${words.noAddress}</p>`;
     const copying = async () => {
       this.copied = await copy(address);
     };
@@ -162,13 +178,28 @@ export class ClassLabElement extends LabShell {
       ${tally && tally.left_out > 0 ? html`<p class="problem">${words.leftOut(tally.left_out)}</p>` : nothing}`;
   }
 
+  #reveal(): void {
+    const [move, link] = splitQuestion(this.question);
+    this.#lifecycle.run({ open: link });
+    this.revealed = this.#lifecycle.run({ act: move });
+  }
+
   #results(): TemplateResult | typeof nothing {
     const words = this.#words;
-    const { tally, isShown } = this;
+    const { tally, revealed, showsNames, text, language } = this;
+    const [move] = splitQuestion(this.question);
     if (!tally || this.#answerCount === 0) return nothing;
     return html`<section class="card lab" aria-label=${words.answers}>
-      <div class="buttons"><h3>${this.isSample ? words.sampleAnswers : words.answers}</h3><button class="on" @click=${() => (this.isShown = !isShown)}>${isShown ? words.hide : words.show}</button></div>
-      ${pilesPicture(tally.piles, isShown, toolsTexts[this.language], words)}
+      <div class="buttons">
+        <h3>${this.isSample ? words.sampleAnswers : words.answers}</h3>
+        ${checkbox(words.showNames, showsNames, (isOn) => (this.showsNames = isOn))}
+        <button class="on" @click=${() => (revealed ? (this.revealed = undefined) : this.#reveal())}>${revealed ? words.hide : words.show}</button>
+      </div>
+      <b>${words.ask(text.moves[move])}</b>
+      <div class="results" tabindex=${this.compact ? 0 : nothing}>
+        ${pilesPicture(tally.piles, revealed !== undefined, showsNames, toolsTexts[language], words)}
+        <div aria-live="polite">${revealed ? solution(move, revealed, text, language) : nothing}</div>
+      </div>
     </section>`;
   }
 }

@@ -2,13 +2,14 @@
 import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { ClassEngine } from './class-client.ts';
-import type { Move, ProspectView } from '../../engine/view.ts';
+import type { ProspectView } from '../../engine/view.ts';
 import type { Step } from '../../lab.ts';
 import { type Copied, copy, toldCopied } from '../../parts/clipboard.ts';
 import { labHeading } from '../../shell/heading.ts';
 import type { Text } from '../../text/en.ts';
 import type { Language } from '../../text/language.ts';
 import '../lifecycle/lifecycle-lab.ts';
+import { splitQuestion } from './solution.ts';
 import { styles } from './styles.ts';
 import { classTexts } from './texts.ts';
 
@@ -27,11 +28,6 @@ export class PupilElement extends LitElement {
   @state() private code = '';
   @state() private copied: Copied;
 
-  get #asked(): [move: Move, link: string] {
-    const at = this.question.indexOf('.');
-    return [this.question.slice(0, at) as Move, this.question.slice(at + 1)];
-  }
-
   #hear(predicted: unknown): void {
     if (this.code || !predicted) return;
     this.code = this.engine.codeOf((predicted as ProspectView).answer) ?? '';
@@ -40,7 +36,7 @@ export class PupilElement extends LitElement {
 
   protected override render(): TemplateResult {
     const words = classTexts[this.language];
-    const [move, link] = this.#asked;
+    const [move, link] = splitQuestion(this.question);
     const copying = async () => {
       this.copied = await copy(this.code);
     };

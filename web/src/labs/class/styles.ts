@@ -3,6 +3,7 @@ import { css } from 'lit';
 import { base } from '../../parts/base.ts';
 import { cardStyles } from '../../parts/cards.ts';
 import { controlStyles } from '../../parts/controls.ts';
+import { foldStyles } from '../../parts/fold.ts';
 import { headingStyles } from '../../shell/heading.ts';
 
 const own = css`
@@ -36,6 +37,22 @@ const own = css`
       grid-template-columns: minmax(0, 1fr) minmax(0, 1.4fr) minmax(0, 1fr);
     }
   }
+  @container (560px <= width < 900px) {
+    .compact .steps {
+      grid-template-columns: minmax(0, 1.5fr) minmax(0, 1fr);
+    }
+    .compact .steps > :last-child {
+      grid-area: 1 / 2 / 3;
+    }
+  }
+  .compact .card {
+    padding: 0.5rem 0.75rem;
+  }
+  .compact .results {
+    max-height: 14rem;
+    font-size: 0.85rem;
+    overflow: auto;
+  }
   .sharing {
     display: grid;
     grid-template-columns: min(48%, 13rem) minmax(0, 1fr);
@@ -50,8 +67,9 @@ const own = css`
     padding-block-start: 0.5rem;
     border-block-start: 2px dashed var(--line-strong);
   }
-  .buttons h3 {
-    flex: 1;
+  .buttons :is(h2, h3) {
+    align-self: center;
+    flex: 1 1 10rem;
   }
   .answer p {
     margin: 0;
@@ -71,6 +89,45 @@ const own = css`
   }
   .piles > .right {
     border-color: var(--pass);
+  }
+  .results {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 16rem), 1fr));
+    gap: 0.5rem 1rem;
+    align-items: start;
+  }
+  .votes {
+    display: block;
+    width: 100%;
+    height: 0.9rem;
+    margin-block: 0.2rem;
+    fill: var(--ink-soft);
+  }
+  .right .votes {
+    fill: var(--pass);
+  }
+  .solution p {
+    margin: 0 0 0.5rem;
+  }
+  .solution ol {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.3rem;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .solution li {
+    padding: 0.1em 0.5em;
+    color: var(--ink-soft);
+    border: 1px solid var(--line-strong);
+    border-radius: 8px;
+  }
+  .solution .stopped {
+    font-weight: 700;
+    color: var(--held-ink);
+    background: var(--held-soft);
+    border-color: var(--held);
   }
   /* Each answer is a letter with its name on it. */
   .names {
@@ -96,4 +153,4 @@ const own = css`
   }
 `;
 
-export const styles = [base, controlStyles, cardStyles, headingStyles, own];
+export const styles = [base, controlStyles, cardStyles, foldStyles, headingStyles, own];

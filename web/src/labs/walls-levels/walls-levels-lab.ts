@@ -11,12 +11,11 @@ import { base } from '../../parts/base.ts';
 import { controlStyles } from '../../parts/controls.ts';
 import { levelStyles } from '../../parts/level.ts';
 import { type Levels, LevelsElement, type Standing } from '../../parts/levels-element.ts';
-import { type WallsText, wallsTexts } from '../walls/texts.ts';
 import '../walls/walls-lab.ts';
 import { type WallsLevelsText, wallsLevelsTexts, wallsStories } from './texts.ts';
 
-function goalWords(goal: WallsGoal, words: WallsLevelsText, { walls }: WallsText): string {
-  const name = (at: Checkpoint) => walls[at].toLowerCase();
+function goalWords(goal: WallsGoal, words: WallsLevelsText): string {
+  const name = (at: Checkpoint) => words.gates[at];
   if (goal === 'breaks') return words.breaks;
   if (typeof goal === 'string') return words.exact;
   if ('passes' in goal) return words.passes(name(goal.passes));
@@ -76,8 +75,8 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
     return {
       grade,
       hasOwnReset: level.kind === 'lead',
-      goals: level.goal.map((goal) => goalWords(goal, words, wallsTexts[language])),
-      refusal: grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
+      goals: level.goal.map((goal) => goalWords(goal, words)),
+      refusal: level.kind !== 'lead' && !this.#said ? words.nothingChosen[level.kind] : grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
       isUntried: grade?.used === 0,
     };
   }
@@ -97,6 +96,7 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
         .check=${check}
         .start=${this.begins}
         .compact=${true}
+        ?dense=${this.compact}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#hear(chosen, detail.link)}
         @dlq-lab-painted=${({ detail }: CustomEvent<string>) => this.#choose(detail)}
       ></dlq-lab-walls>`,

@@ -2,12 +2,14 @@
 import type { WallsKind } from './walls-levels-view.ts';
 
 export const words = {
-  passes: (wall: string) => `The message passes the ${wall} gates.`,
-  held: (wall: string) => `The ${wall} gates refuse it.`,
+  gates: { receive: 'receive gates', redrive: 'redrive gates', consume: 'final gates' },
+  passes: (wall: string) => `The message passes the ${wall}.`,
+  held: (wall: string) => `The ${wall} refuse it.`,
   breaks: 'An unsafe message can be processed.',
   off: (most: number) => (most === 1 ? 'Only one gate is off.' : `At most ${most} gates are off.`),
   exact: 'Exactly the reachable cells are selected.',
   check: { lead: '', switch: 'Run the model checker', paint: 'Check my selection' } satisfies Record<WallsKind, string>,
+  nothingChosen: { switch: 'Turn off a gate in the table first.', paint: 'Select cells in the table first.' },
   notReplayed: 'These steps cannot be replayed. Reset the exercise.',
   notAllowed: 'This exercise does not allow that action. Reset the exercise.',
 };

@@ -2,12 +2,14 @@
 import type { WallsLevelsText } from './texts.ts';
 
 export const words: WallsLevelsText = {
-  passes: (wall: string) => `ข้อความผ่าน gate ตอน ${wall}`,
-  held: (wall: string) => `ถูกปฏิเสธตอน ${wall}`,
+  gates: { receive: 'gate ตอนรับข้อความ', redrive: 'gate ตอน redrive', consume: 'final gate' },
+  passes: (wall: string) => `ข้อความผ่าน ${wall}`,
+  held: (wall: string) => `ถูก ${wall} ปฏิเสธ`,
   breaks: 'ข้อความที่ไม่ปลอดภัยถูกประมวลผลได้',
   off: (most: number) => (most === 1 ? 'ข้าม gate เพียงตัวเดียว' : `ข้าม gate ไม่เกิน ${most} ตัว`),
   exact: 'เลือกครบทุกช่องที่เป็นไปได้ และไม่มีช่องเกิน',
   check: { lead: '', switch: 'รัน model checker', paint: 'ตรวจช่องที่เลือก' },
+  nothingChosen: { switch: 'เลือก gate ที่จะข้ามในตารางก่อน', paint: 'เลือกช่องในตารางก่อน' },
   notReplayed: 'เล่นซ้ำขั้นตอนเหล่านี้ไม่ได้ โปรดกดเริ่มใหม่',
   notAllowed: 'แบบฝึกหัดนี้ไม่ให้ใช้คำสั่งนั้น โปรดกดเริ่มใหม่',
 };

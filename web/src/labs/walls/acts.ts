@@ -10,14 +10,14 @@ interface Step {
 }
 
 export const acts: Record<Exclude<Act, 'held' | 'free'>, Step> = {
-  passed: { next: 'moved', does: (engine) => engine.live(['tick', 'tick', 'effect']) },
-  moved: {
-    next: 'slipped',
+  passed: {
+    next: 'moved',
     does: (engine) => {
       engine.switch('consume', 'known_effect');
-      return engine.live(['send']);
+      return engine.live(['tick', 'tick', 'effect']);
     },
   },
+  moved: { next: 'slipped', does: (engine) => engine.live(['send']) },
   slipped: {
     next: 'fixed',
     does: (engine) => {

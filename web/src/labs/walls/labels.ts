@@ -75,6 +75,9 @@ const SURFACES = { firstFloor: 0, lastFloor: 6, states: 12, names: 16, sign: 19 
 /** A wall's cells in the coordinates of its name: the measures of `crates/stage/src/plan.rs`, at 0.052 per unit. */
 const CELLS = { left: -5.8, top: 5.4, width: 230.8, height: 134.6 };
 
+/** The overview leaves the axes to the legend and the other views. */
+const OVERVIEW_LABELS = ['name', 'state'];
+
 /** A horizontal label at a point of a surface. */
 function level(surface: DOMMatrix | undefined, x: number, y: number): DOMMatrix | undefined {
   const point = surface?.transformPoint({ x, y });
@@ -95,7 +98,7 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
   const isInside = ({ x, y }: DOMPoint) => x >= 0 && x <= width && y >= 0 && y <= height;
   const place = (name: string, where: (index: number) => DOMMatrix | undefined) => {
     for (const [index, { text, box }] of group(name).entries()) {
-      const matrix = where(index);
+      const matrix = view !== 'way' || OVERVIEW_LABELS.includes(name) ? where(index) : undefined;
       const fits = matrix && [box.x, box.x + box.width].every((x) => isInside(matrix.transformPoint({ x })));
       text.setAttribute('visibility', fits ? 'visible' : 'hidden');
       if (matrix) text.setAttribute('transform', matrix.toString());
@@ -115,12 +118,12 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
   const state = (index: number) => {
     const point = level(surface(SURFACES.states + index), isTop ? 0 : 40, 14)?.translate(isTop ? -16 : 4, 10);
     const overflow = Math.max(0, (point?.e ?? 0) + (group('state')[index]?.box.width ?? 0) + 1 - width);
-    return point?.translate(-overflow, Math.min(overflow, 24));
+    return point?.translate(-overflow, Math.min(overflow, 24, view === 'way' ? height - 10 - point.f : Infinity));
   };
 
   place('condition', (lane) => (isBrief && lane !== currentLane ? undefined : level(floor(lane), -10, -7)));
   place('column', (lane) => (middle ? undefined : onWall((lane + 0.5) / lanes.length, 1.08)?.translate(0, 12)));
-  place('state', (index) => (isNarrow && STATES[index] !== screen.state ? undefined : state(index)));
+  place('state', (index) => ((isNarrow || view === 'way') && STATES[index] !== screen.state ? undefined : state(index)));
   place('name', (index) => {
     const top = surface(SURFACES.names + index);
     return view === 'wall' ? level(top, CELLS.left + CELLS.width / 2, -6) : level(top, 20, -20)?.translate(0, -14);
@@ -132,9 +135,9 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
     return level(floor(isBrief ? currentLane : lanes.length - 1), -10, -7)?.translate(-42, 20);
   });
 
-  // The scene's own envelope is too small on a phone, so a larger one covers it.
+  // The scene's own envelope is too small on a phone and hidden behind the last wall, so a larger one covers it.
   const { e: left = 0, f: top = 0 } = surface(SURFACES.sign) ?? {};
   const message = picture.querySelector('.message');
-  message?.setAttribute('transform', `translate(${left} ${top}) scale(${Math.min(1, height / 340)})`);
-  message?.setAttribute('visibility', isNarrow && view === 'way' ? 'visible' : 'hidden');
+  message?.setAttribute('transform', `translate(${left} ${top}) scale(${isNarrow ? Math.min(1, height / 340) : Math.min(height / 290, width / 700)})`);
+  message?.setAttribute('visibility', (isNarrow || screen.way.at(-1)?.passed === screen.walls.length) && view === 'way' ? 'visible' : 'hidden');
 }

@@ -4,6 +4,7 @@ import type { CrossingView } from '../../engine/types/flow.ts';
 import type { HoldReason } from '../../engine/types/lifecycle.ts';
 import { type Lane, lanes, type LivesView, type SpotView, type WallsScreen } from '../../engine/types/walls.ts';
 import { colourNames } from './colours.ts';
+import { overviewFraming } from './framing.ts';
 import { placeLabels } from './labels.ts';
 import { cellNumbers, oldRow, wayNumbers } from './numbers.ts';
 
@@ -31,15 +32,8 @@ export interface Shown {
 /** How far a hand can turn the picture, in degrees: around and up. */
 const most = [40, 25] as const;
 
-/** A narrow overview runs diagonally, which leaves room for every label. */
-const NARROW_TURN = [-19, 15] as const;
-
-/** A wide one is raised, which spreads the condition labels. */
-const WIDE_TURN = [0, 7] as const;
-
 /** Pixels kept free for the axes: top, right, bottom, left. */
-const MARGINS: Record<View, Record<'narrow' | 'wide', number[]>> = {
-  way: { narrow: [34, 0, 4, 24], wide: [26, 60, 16, 70] },
+const MARGINS: Record<Exclude<View, 'way'>, Record<'narrow' | 'wide', number[]>> = {
   behind: { narrow: [52, 8, 30, 56], wide: [32, 20, 50, 70] },
   wall: { narrow: [30, 4, 30, 52], wide: [20, 70, 24, 70] },
   above: { narrow: [8, 18, 30, 56], wide: [20, 20, 34, 30] },
@@ -180,10 +174,11 @@ export class Scene {
     const canvas = this.#canvas;
     if (!stage || !canvas || !this.#shown || canvas.clientWidth === 0) return;
     const { clientWidth: width, clientHeight: height } = canvas;
-    const { view, screen } = this.#shown;
-    const isNarrow = width < 600;
-    const [around, up] = view === 'way' ? (isNarrow ? NARROW_TURN : WIDE_TURN) : [0, 0];
-    stage.resize(width, height, Math.min(2, devicePixelRatio || 1), Float32Array.from(MARGINS[view][isNarrow ? 'narrow' : 'wide']));
+    const { view, screen, many, lives } = this.#shown;
+    const isZoomed = !many && !lives && Boolean(screen.way.at(-1)?.passed);
+    const { turn, margins } = view === 'way' ? overviewFraming(width, height, isZoomed) : { turn: [], margins: MARGINS[view][width < 600 ? 'narrow' : 'wide'] };
+    const [around = 0, up = 0] = turn;
+    stage.resize(width, height, Math.min(2, devicePixelRatio || 1), Float32Array.from(margins));
     stage.look(views.indexOf(view), around + this.#turn[0], up + this.#turn[1]);
     stage.setWay(wayNumbers(this.#way));
     placeLabels(canvas.parentElement as HTMLElement, stage.draw(flown), screen, view);

@@ -2,6 +2,7 @@
 import { css } from 'lit';
 import { foldStyles } from '../../parts/fold.ts';
 import { timelineStyles } from '../../parts/timeline.ts';
+import { denseDockStyles } from '../../shell/dock.ts';
 import { shellStyles } from '../../shell/styles.ts';
 import { viewLinkStyles } from '../lifecycle/views.ts';
 import { ownColours } from './colours.ts';
@@ -147,6 +148,9 @@ const own = css`
       display: grid;
       align-content: start;
     }
+    .board:not(.beside) .sign {
+      inset: 0 0 auto auto;
+    }
     .toolbar,
     .printed {
       grid-column: 1 / -1;
@@ -168,6 +172,47 @@ const own = css`
       display: none;
     }
   }
+  /* Independent of the viewport, whose height follows the content in an auto-height frame. */
+  .run.compact .picture {
+    height: clamp(18.5rem, 56cqi, 26rem);
+  }
+  :host([dense]) .run.exercise .picture {
+    height: 16.5rem;
+  }
+  @container (600px <= width < 800px) {
+    :host([dense]) .race b {
+      min-height: 0;
+    }
+    .scene .world button {
+      padding-inline: 0.5rem;
+    }
+    :is(.compact, :host([dense]) .run) .tabled .legend {
+      display: none;
+    }
+    :is(.compact, :host([dense]) .run) .front {
+      gap: 0.25rem;
+      padding: 0.4rem;
+    }
+    :is(.compact, :host([dense]) .run) .scrolls {
+      max-height: 20rem;
+      scroll-padding-block-start: 56px;
+    }
+    :host([dense]) .run.steered .scrolls {
+      max-height: 11.5rem;
+    }
+    .scrolls thead {
+      position: sticky;
+      top: 0;
+      z-index: 2;
+      background: var(--card);
+    }
+    .scrolls {
+      isolation: isolate;
+    }
+    .compact .tabled .picture, :host([dense]) .tabled .picture {
+      display: none;
+    }
+  }
 `;
 
-export const styles = [...shellStyles, viewLinkStyles, labelStyles, foldStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];
+export const styles = [...shellStyles, denseDockStyles, viewLinkStyles, labelStyles, foldStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];

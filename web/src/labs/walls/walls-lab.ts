@@ -32,6 +32,9 @@ const turns: Record<Exclude<Deed, 'send' | 'tick'>, Gate> = { body: 'body', id: 
 
 const TONES: Record<WallsScreen['ending'], Announcement['tone']> = { open: '', held: 'held', caught: 'held', slipped: 'held', done: 'good' };
 
+/** At consume, `unfixed` has only one cause. */
+const isRolledBack = ({ hold }: WallsScreen): boolean => hold?.at === 'consume' && hold.reason === 'unfixed';
+
 @customElement('dlq-lab-walls')
 export class WallsLabElement extends LabShell {
   static override styles = styles;
@@ -267,7 +270,7 @@ export class WallsLabElement extends LabShell {
     const isGuided = this.act !== 'free';
     const sentences = this.#told(screen);
     const result: Announcement = { code: '', words: sentences.join(' '), tone: this.many || this.lives ? '' : this.act === 'held' ? 'good' : TONES[screen.ending] };
-    return html`<div class="run ${this.task ? 'exercise' : ''} ${this.#isOf('lead') ? 'steered' : ''} ${isGuided ? 'guided' : ''}">
+    return html`<div class="run ${this.compact && !this.task ? 'compact' : ''} ${this.task ? 'exercise' : ''} ${this.#isOf('lead') ? 'steered' : ''} ${isGuided ? 'guided' : ''}">
         ${this.task || this.compact ? nothing : labHeading(words.title, words.setup, otherViews('walls', this.#link, this.way, text))}
         ${canMove ? raceTimeline(screen, words, isGuided) : nothing}
         <div class="board ${isTable ? 'beside' : ''}">
@@ -315,7 +318,7 @@ export class WallsLabElement extends LabShell {
     }
     if (this.lives !== undefined) return this.lives ? [words.livesTold(this.lives.count, screen.walls[0]?.of ?? 0), words.livesMean] : words.noLives;
     const { ending, hold } = screen;
-    const reason = hold ? words.reasons[hold.reason] : '';
+    const reason = hold ? (isRolledBack(screen) ? words.rolledBack : words.reasons[hold.reason]) : '';
     const free = ending === 'held' || ending === 'caught' ? words.free[ending](reason) : words.free[ending];
     if (this.act === 'free' && screen.next === 'consume') return [changeInQueue(screen, words) ? words.prompts.consume : words.prompts.change];
     if (screen.next === 'redrive') return [words.prompts.redrive, this.task ? '' : words.approves];
@@ -373,7 +376,7 @@ export class WallsLabElement extends LabShell {
     const slipped = screen.ending === 'slipped' && last?.lane === 'effect_unknown';
     const { many } = this;
     const condition = last ? `${words.lanes[last.lane]} · ` : '';
-    const sign = many ? words.manySign(many) : slipped ? words.twice : screen.hold ? `HELD · ${screen.hold.reason}` : condition + words.left(screen.left);
+    const sign = many ? words.manySign(many) : slipped ? words.twice : screen.hold ? `HELD · ${isRolledBack(screen) ? words.lanes.wrong_schema : screen.hold.reason}` : condition + words.left(screen.left);
     return html`<div class="picture" aria-hidden="true">
       <canvas></canvas>
       ${labels(screen, words, !many)}

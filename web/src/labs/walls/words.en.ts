@@ -9,7 +9,7 @@ const ages = ({ from, to }: RowView) => (to === null ? `${from}+` : to > from ? 
 export const words = {
   title: 'Time-of-check to time-of-use (TOCTOU)',
   setup: 'A message can pass its checks at redrive and become unsafe before a consumer processes it.',
-  legend: 'Each wall is a check. Green opening: the gates allow it. Red opening: a gate is skipped.',
+  legend: 'Each wall checks condition (across) and age (down). Green opening: allowed. Red opening: a gate is off.',
   predict: 'Optional: select where on wall 3 the message will arrive, two ticks older and with its effect unknown.',
   takeaway: {
     summary:
@@ -28,6 +28,7 @@ export const words = {
     passed: '✓ Redrive passed',
     unpaid: '✓ Not paid yet: redrive passed',
     unchanged: 'No new problem',
+    rolledBack: 'Consumer rolled back',
     paid: 'Customer may have paid',
     held: '✓ Rechecked and held',
     twice: '✕ No recheck: charged twice?',
@@ -36,14 +37,14 @@ export const words = {
   },
   prompts: {
     redrive: 'Select Redrive first.',
-    change: 'The redrive passed. Now change a condition while the message waits: select Wrong schema, for example.',
+    change: 'The redrive passed. Now change a condition while the message waits: select Roll back consumer, for example.',
     consume: 'Something changed after the redrive check. Select Consume to see whether a final gate catches it.',
     tooEarly: 'That is not a race. Undo, and make the change after the redrive.',
   },
   replay: 'Show the race',
   axes: { condition: 'Condition', state: 'Lifecycle state' },
   ttl: (ticks: number) => `TTL ${ticks}`,
-  walls: { receive: 'Receive', redrive: 'Redrive', consume: 'Consume' } satisfies Record<Checkpoint, string>,
+  walls: { receive: 'Receive', redrive: 'Redrive', consume: 'Final gates' } satisfies Record<Checkpoint, string>,
   wall: (number: number, name: string) => `${number} ${name}`,
   lanes: {
     body_changed: 'Body changed',
@@ -74,15 +75,15 @@ export const words = {
   /** What happened, and what it means. */
   acts: {
     passed: ['Time of check: the customer had not paid, so this payment message passed the redrive gates.', 'It now waits for a consumer.'],
-    moved: ['Meanwhile, another attempt at this charge timed out: the customer may have paid.', 'The redrive check is now stale.'],
+    moved: ['Another attempt at this charge timed out: the customer may have paid.', 'This consumer does not recheck: see the red opening.'],
     slipped: ['Time of use: the consumer trusted the stale check and may have charged twice.', 'This is a TOCTOU race.'],
     fixed: ['Rewound to just before consume.', 'The consumer now rechecks the side effect with a final gate, so the red opening is gone.'],
-    held: ['Fixed: the final gate held the message, so there is no second charge.', 'Recheck just before the side effect.'],
+    held: ['The final gate held the message.', 'A recheck narrows the race; only an atomic check and write closes it.'],
   } satisfies Record<Exclude<Act, 'free'>, [string, string]>,
   next: {
     passed: 'Wait in the queue',
     moved: 'Consume anyway',
-    slipped: 'Fix: add a recheck',
+    slipped: 'Add a recheck',
     fixed: 'Consume',
     held: 'Try it yourself',
   } satisfies Record<Exclude<Act, 'free'>, string>,
@@ -98,7 +99,7 @@ export const words = {
   freeMeans: {
     open: 'A condition moves the message sideways; age moves it down.',
     held: 'Its position shows its condition and age at that check.',
-    caught: 'This is why consume checks again.',
+    caught: 'This is why the final gates check again.',
     slipped: 'A final gate is off, and no later check can catch it.',
     done: 'In production, confirm the result downstream too.',
   },
@@ -113,11 +114,12 @@ export const words = {
     body_changed: 'the body changed',
     replay_limit: 'the redrive budget is used up',
   },
+  rolledBack: 'the consumer cannot read this message’s schema',
   twice: 'Charged twice?',
   left: (ticks: number) => (ticks > 0 ? `${ticks} ${ticks === 1 ? 'tick' : 'ticks'} left` : 'Expired'),
   guessed: { right: 'Your prediction was right.', wrong: 'You predicted the blue cell.' },
   world: 'Change a condition',
-  deeds: { body: 'Body changed', id: 'ID changed', schema: 'Wrong schema', effect: 'Effect unknown' } satisfies Record<Exclude<Deed, 'send' | 'tick'>, string>,
+  deeds: { body: 'Body changed', id: 'ID changed', schema: 'Roll back consumer', effect: 'Effect unknown' } satisfies Record<Exclude<Deed, 'send' | 'tick'>, string>,
   lives: 'Show where it can still succeed',
   livesTold: (count: number, of: number) => `It can still succeed from ${count} of ${of} combinations of condition and age (highlighted).`,
   livesMean: 'A condition can be fixed; age cannot.',
