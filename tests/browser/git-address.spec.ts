@@ -1,13 +1,14 @@
 // The package from a git address: what npm makes of the checkout is what the build has written into dist/package.
 //
-// Compiling the core takes minutes, and other tests do it. Here a program named cargo stands in for it, which only says that it was
-// called: the package that it would write is there.
+// A real install compiles the core from scratch, so that test is opt-in. The others test prepare.js under npm with the built package and
+// a stubbed cargo. The real build runs in `npm pack`, whose archive package.spec.ts installs.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { dist, expect, test } from './elsewhere.ts';
+import { expectPackageToRun, files } from './installed-package.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -20,14 +21,7 @@ const env = () => ({ ...process.env, PATH: `${place}/bin${delimiter}${process.en
 
 const npm = (cwd: string, ...words: string[]) => execFileSync('npm', [...words, '--offline', '--no-audit', '--no-fund'], { cwd, encoding: 'utf8', env: env(), stdio: ['ignore', 'pipe', 'pipe'] });
 
-/** The files of a folder with what is in them. */
-const files = (folder: string) =>
-  Object.fromEntries(
-    readdirSync(folder, { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map(({ parentPath, name }) => [`${parentPath}/${name}`.slice(folder.length + 1), readFileSync(`${parentPath}/${name}`, 'utf8')] as const)
-      .sort(),
-  );
+const modified = () => execFileSync('git', ['diff', '--name-only'], { cwd: checkout, encoding: 'utf8' });
 
 test.beforeAll(() => {
   place = mkdtempSync(`${tmpdir()}/dlq-lab-git-`);
@@ -51,7 +45,17 @@ test.beforeEach(() => rmSync(`${place}/calls`, { force: true }));
 
 test.afterAll(() => rmSync(place, { recursive: true, force: true }));
 
-test('npm builds it once, and installs the files of the package', () => {
+test('a cold install of the last commit runs the lifecycle lab and the CLI', async ({ page, elsewhere }) => {
+  test.skip(!process.env['DLQ_LAB_COLD_INSTALL'], 'compiles the core from scratch; set DLQ_LAB_COLD_INSTALL=1 to run it');
+  test.setTimeout(3_600_000);
+  const project = `${place}/cold`;
+  mkdirSync(project);
+  writeFileSync(`${project}/package.json`, '{ "name": "project", "private": true, "type": "module" }');
+  execFileSync('npm', ['install', '--no-audit', '--no-fund', `git+${pathToFileURL(root)}`], { cwd: project });
+  await expectPackageToRun(project, page, elsewhere);
+});
+
+test('npm builds it once, and installs the files of the package', async ({ page, elsewhere }) => {
   const project = `${place}/project`;
   mkdirSync(project);
   writeFileSync(`${project}/package.json`, '{ "name": "project", "private": true, "type": "module" }');
@@ -62,8 +66,7 @@ test('npm builds it once, and installs the files of the package', () => {
   expect(installed).toEqual(packed);
   // What only the checkout needs stands in its own.
   expect(JSON.parse(manifest as string)).toMatchObject({ ...JSON.parse(written as string), sideEffects: expect.arrayContaining(['./dlq-lab.js']) });
-  writeFileSync(`${project}/use.js`, `import { Lifecycle } from 'dlq-lab/engine'; console.log((await Lifecycle.load()).view().record.state);`);
-  expect(execFileSync('node', ['use.js'], { cwd: project, encoding: 'utf8' })).toBe('READY\n');
+  await expectPackageToRun(project, page, elsewhere);
   expect(execFileSync(`${project}/node_modules/.bin/dlq-lab`, ['--version'], { encoding: 'utf8' })).toMatch(/^dlq-lab \d/);
 });
 
@@ -75,6 +78,23 @@ test('who works on the lab installs its tools without a build, and packs it with
   expect(packed?.files.map(({ path }) => path).sort()).toEqual(Object.keys(files(`${dist}/package`)).sort());
   rmSync(`${checkout}/${packed?.filename}`);
   expect(readdirSync(checkout).filter((name) => name !== 'node_modules').sort()).toEqual(before);
+  expect(modified()).toBe('');
+});
+
+test('a linked checkout keeps its docs, and an interrupted pack loses neither the docs nor an edit', () => {
+  const prepare = (command: string, ...args: string[]) =>
+    spawnSync(process.execPath, ['web/package/prepare.js', ...args], { cwd: checkout, encoding: 'utf8', env: { ...env(), npm_command: command } });
+  const readme = `${checkout}/README.md`;
+  expect(prepare('link').status).toBe(0);
+  expect(modified()).toBe('');
+  expect([prepare('pack').status, prepare('pack').status]).toEqual([0, 0]);
+  expect(modified()).toContain('README.md');
+  writeFileSync(readme, 'An edit');
+  expect(prepare('pack', '--undo')).toMatchObject({ status: 1, stderr: expect.stringContaining('README.md changed during a pack') });
+  expect(readFileSync(readme, 'utf8')).toBe('An edit');
+  cpSync(`${checkout}/.pack-backup/original/README.md`, readme);
+  expect(prepare('pack', '--undo').status).toBe(0);
+  expect(modified()).toBe('');
 });
 
 test('without Rust it says what it needs', () => {

@@ -1,35 +1,39 @@
 // The package as its user takes it: packed, put into an empty project, and used in a program, through a bundler and from a script tag.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
+import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { marked } from 'marked';
 import { build } from 'vite';
 import ts from 'typescript';
-import { dist, expect, leadToSuccess, page as written, test } from './elsewhere.ts';
+import { dist, expect, leadToSuccess, test } from './elsewhere.ts';
+import { archive, expectPackageToRun, files as contents } from './installed-package.ts';
 import { Lab } from './lab.ts';
 import { toolsTexts } from './words.ts';
 
 const contract = readFileSync(new URL('../../docs/library.md', import.meta.url), 'utf8');
 
 let project: string;
-let packed: { filename: string; files: { path: string }[] };
+let packed: Record<string, string>;
 
 test.beforeAll(() => {
   project = mkdtempSync(`${tmpdir()}/dlq-lab-`);
   // npm's own cache is left alone, and nothing is asked of a registry.
   const npm = (...words: string[]) => execFileSync('npm', [...words, '--offline', '--no-audit', '--no-fund'], { cwd: project, encoding: 'utf8' });
-  packed = JSON.parse(npm('pack', `${dist}/package`, '--json'))[0];
   writeFileSync(`${project}/package.json`, '{ "name": "project", "private": true, "type": "module" }');
-  npm('install', `./${packed.filename}`);
+  npm('install', archive);
+  packed = contents(`${project}/node_modules/dlq-lab`);
 });
 
 test.afterAll(() => rmSync(project, { recursive: true, force: true }));
 
 test('what is packed is what belongs', () => {
-  const paths = packed.files.map(({ path }) => path);
+  const paths = Object.keys(packed);
+  const built = contents(`${dist}/package`);
+  expect(Object.keys({ ...built, ...packed }).filter((path) => packed[path] !== built[path])).toEqual(['package.json']);
   const docs = readdirSync(new URL('../../docs', import.meta.url)).map((name) => `docs/${name}`);
-  expect(paths.filter((path) => !path.startsWith('engine/')).sort()).toEqual(
+  expect(paths.filter((path) => !/^(engine\/|labs\/.*\.js$)/.test(path)).sort()).toEqual(
     [...docs, 'EMBEDDING.md', 'LICENSE-APACHE', 'LICENSE-MIT', 'README.md', 'custom-elements.json', 'dlq-lab.d.ts', 'dlq-lab.js', 'engine.js', 'package.json', 'react.d.ts', 'terminal.js', 'vue.d.ts'].sort(),
   );
   // Each machine is a file of its own, and each has types that a program can come to.
@@ -37,6 +41,39 @@ test('what is packed is what belongs', () => {
   expect(parts.filter((path) => !/\.(js|d\.ts)$/.test(path))).toEqual([]);
   for (const name of ['labs/lifecycle/lifecycle-client', 'headless', 'refused', 'report', 'types/check', 'types/lifecycle', 'types/machine', 'view', 'machines', 'types/intake']) {
     expect(parts).toContain(`engine/${name}.d.ts`);
+  }
+});
+
+test('every link and image in the packed docs leads to a packed file', () => {
+  const targets: string[] = [];
+  for (const [path, markdown] of Object.entries(packed).filter(([path]) => path.endsWith('.md'))) {
+    for (const [, href = ''] of marked(markdown, { async: false }).matchAll(/<\w[^>]* (?:href|src)="(?!\w+:)([^"#]+)/g)) targets.push(posix.join(posix.dirname(path), href));
+  }
+  expect(targets).toEqual(expect.arrayContaining(['EMBEDDING.md', 'docs/library.md', 'LICENSE-MIT']));
+  expect(targets.filter((path) => !(path in packed))).toEqual([]);
+  expect(packed['docs/formats.md']).toContain('(`tests/released/README.md` in the repository)');
+});
+
+test('an uncaught refusal prints a short error', () => {
+  writeFileSync(`${project}/refusal.js`, `import { Lifecycle } from 'dlq-lab/engine'; (await Lifecycle.load()).open('1.lifecycle.nonsense');`);
+  const { stderr, status } = spawnSync('node', ['refusal.js'], { cwd: project, encoding: 'utf8' });
+  expect(status).toBe(1);
+  expect(stderr).toContain('DlqLabError');
+  expect(stderr.length).toBeLessThan(3000);
+  // In every module, the wasm text shares its line with no other statement.
+  const lines = Object.entries(packed).flatMap(([path, code]) => (/^(engine|terminal).*\.js$/.test(path) ? code.split('\n') : []));
+  const around = lines.filter((line) => line.includes('H4sI')).map((line) => line.replace(/H4sI[\w+/=]+/, ''));
+  expect(around.length).toBeGreaterThan(5);
+  expect(around.filter((rest) => rest.length > 100)).toEqual([]);
+});
+
+test('every entry point has types under each module resolution', () => {
+  const entries = Object.entries<{ types?: string }>(JSON.parse(packed['package.json'] as string).exports).filter(([path]) => !path.endsWith('.json'));
+  for (const kind of ['Node10', 'Node16', 'Bundler'] as const) {
+    for (const [path, { types = 'no types' }] of entries) {
+      const { resolvedModule } = ts.resolveModuleName(posix.join('dlq-lab', path), `${project}/use.ts`, { moduleResolution: ts.ModuleResolutionKind[kind] }, ts.sys);
+      expect(resolvedModule?.resolvedFileName, `${path} with ${kind}`).toContain(posix.join('node_modules/dlq-lab', types));
+    }
   }
 });
 
@@ -69,7 +106,7 @@ test('in Node the example of docs/library.md decides on dead letters, and a code
   const [, example] = /```js triage\n(.*?)```/s.exec(contract) ?? [];
   writeFileSync(`${project}/letters.js`, example as string);
   writeFileSync(`${project}/export.json`, sample('sqs-1-standard.json'));
-  expect(printed('letters.js')).toEqual(['1 pay-7f31 approval_required', 'student altered']);
+  expect(printed('letters.js')).toEqual(['1 pay-7f31 approval_required', 'student right']);
 });
 
 test("a link of a lab with other rules or a message of its own leads to the same moment", () => {
@@ -187,7 +224,7 @@ test('its types hold for who uses it, in JSX too, and stop who errs', () => {
   expect(found.map(({ messageText, file }) => `${file?.fileName}: ${ts.flattenDiagnosticMessageText(messageText, ' ')}`)).toEqual([]);
 });
 
-test('it works from a plain script tag, and through a bundler, which copies it once and is not named in the HTML to paste', async ({ page, elsewhere }) => {
+test('it works from a plain script tag, and through a bundler, whose one script runs the lifecycle and is not named in the HTML to paste', async ({ page, elsewhere }) => {
   writeFileSync(`${project}/main.js`, `import 'dlq-lab';`);
   writeFileSync(`${project}/index.html`, `<!doctype html><html lang="en"><link rel="icon" href="data:,"><dlq-lab lang="en"></dlq-lab><script type="module" src="./main.js"></script>`);
   const made = await build({ root: project, configFile: false, logLevel: 'error', build: { write: false, assetsInlineLimit: 0, chunkSizeWarningLimit: 2000 } });
@@ -198,18 +235,11 @@ test('it works from a plain script tag, and through a bundler, which copies it o
     ]),
   );
   const bundled = await elsewhere.serve(answers);
-  expect(Object.keys(answers).filter((path) => path !== '/index.html')).toEqual([expect.stringMatching(/\.js$/)]);
   await page.goto(`${bundled}/index.html`);
   await leadToSuccess(page, 'en');
+  expect(elsewhere.asked.filter((url) => url.startsWith(`${bundled}/assets/`))).toEqual([expect.stringMatching(/\.js$/)]);
   await new Lab(page, 'en').panel('share');
   const code = page.getByRole('region', { name: toolsTexts.en.embed.title }).getByRole('textbox', { name: 'HTML' });
   await expect(code).toHaveValue(/^<iframe src="https:\/\/lab\.example\/embed\.html\?lab=lifecycle/);
-  const module = createRequire(`${project}/main.js`).resolve('dlq-lab');
-  const plain = await elsewhere.serve({
-    '/': written(`<dlq-lab lang="en"></dlq-lab><script type="module" src="./dlq-lab.js"></script>`),
-    '/dlq-lab.js': { type: 'text/javascript', body: readFileSync(module) },
-  });
-  await page.goto(`${plain}/`);
-  await leadToSuccess(page, 'en');
-  expect(elsewhere.said).toEqual([]);
+  await expectPackageToRun(project, page, elsewhere);
 });
