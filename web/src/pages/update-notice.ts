@@ -20,7 +20,7 @@ const styles = css`
   b { display: block; font-size: 1rem; }
   button { min-height: 44px; padding-inline: 0.9rem; font: inherit; color: inherit; background: none; border: 1px solid transparent; border-radius: 8px; cursor: pointer; }
   button:focus-visible { outline: 3px solid var(--focus); outline-offset: 2px; }
-  .primary { font-weight: 600; color: var(--card); background: var(--focus); }
+  .primary { font-weight: 600; color: var(--card); background: light-dark(#1e2a47, #dbe4f5); }
   @media print { section { display: none; } }
 `;
 

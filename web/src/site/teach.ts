@@ -11,6 +11,7 @@ import { levelsTexts } from '../text/levels.ts';
 import { overviewTexts } from '../text/overview.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf, stepName } from './course.ts';
+import type { LabName } from './structure.ts';
 
 const EMBED_KINDS = ['frame', 'element'] as const;
 const SCORM_VERSIONS = ['1.2', '2004'];
@@ -18,7 +19,7 @@ const SCORM_VERSIONS = ['1.2', '2004'];
 export interface TeachState {
   codes: string;
   rows?: Row[] | undefined;
-  lab: string;
+  lab: LabName;
   kind: (typeof EMBED_KINDS)[number];
   copied?: Copied;
 }

@@ -44,7 +44,7 @@ export const words = {
   scorm: {
     title: 'SCORM packages',
     lead: (sets: string[]) =>
-      `Upload a package to your learning management system (LMS). It reports a score for each of these sets: ${sets.join(', ')}.`,
+      `Upload a package to your learning management system (LMS). It reports a score for each of these sets: ${sets.join(' · ')}.`,
     download: (version: string) => `Download SCORM ${version}`,
   },
   offline: {

@@ -42,7 +42,7 @@ export const words: typeof en = {
   },
   scorm: {
     title: 'แพ็กเกจ SCORM',
-    lead: (sets) => `อัปโหลดแพ็กเกจเข้าระบบจัดการเรียนรู้ (LMS) เพื่อรับคะแนนแยกตามชุด ได้แก่ ${sets.join(', ')}`,
+    lead: (sets) => `อัปโหลดแพ็กเกจเข้าระบบจัดการเรียนรู้ (LMS) เพื่อรับคะแนนแยกตามชุด ได้แก่ ${sets.join(' · ')}`,
     download: (version) => `ดาวน์โหลด SCORM ${version}`,
   },
   offline: {
