@@ -1,14 +1,14 @@
 // Every compact lab fits one screen in a text column, whatever the height of the viewport.
 import type { Locator, Page } from '@playwright/test';
 import { order } from '../../web/src/site/structure.ts';
-import { expect, isReady, redriveGates, test } from './lab.ts';
+import { expect, hearsReady, isReady, redriveGates, test } from './lab.ts';
 
 const COLUMN_WIDTH = 624;
 const MAX_HEIGHT = 800;
 const FIRST_ACTIONS = 3;
 
 /** Exercises with a layout that the first of their set does not have. */
-const exercises = ['levels#way-back', 'schedule-levels#a-claim-that-holds'];
+const exercises = ['levels#two-gates', 'flow-levels#two-questions', 'schedule-levels#a-claim-that-holds'];
 
 /** Replaces the page's content with a compact lab, and waits until it is ready. */
 async function embed(page: Page, address: string): Promise<Locator> {
@@ -46,6 +46,7 @@ test('every compact lab fits one screen and has no site links', async ({ page })
   await page.emulateMedia({ reducedMotion: 'reduce' });
   // Anything that grows with the viewport exceeds the limit here.
   await page.setViewportSize({ width: 800, height: 2 * MAX_HEIGHT });
+  await page.addInitScript(hearsReady);
   await page.goto('./refund.html');
   await isReady(page);
   for (const address of [...order, ...exercises]) {
@@ -59,8 +60,11 @@ test('every compact lab fits one screen and has no site links', async ({ page })
     expect.soft(await lab.locator('a[href]:not([href^="https:"], [download])').count(), `site links in ${address}`).toBe(0);
   }
 
-  const lifecycle = await embed(page, 'lifecycle');
+  const lifecycle = await embed(page, 'lifecycle#1.lifecycle.c');
   await expect(lifecycle.locator('.gate b:visible')).toHaveCount(redriveGates.length);
   // Quarantined and Redrive budget have no input.
   await expect(lifecycle.locator('.gate:has(input:visible)')).toHaveCount(redriveGates.length - 2);
+  await lifecycle.locator('[data-action=hold]').click();
+  await expect(lifecycle.locator('.decision')).toBeVisible();
+  expect(await heightOf(lifecycle), 'lifecycle with its decision note').toBeLessThanOrEqual(MAX_HEIGHT);
 });

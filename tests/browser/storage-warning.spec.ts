@@ -1,22 +1,21 @@
 // An exercise warns when it cannot write to browser storage.
 import type { Page } from '@playwright/test';
 import { expectSolved, noteField, openNote, solveFirstContact, solvePassingFault } from './exercise.ts';
-import { expect, isReady, test } from './lab.ts';
+import { expect, hearsReady, isReady, test } from './lab.ts';
 import { levelsTexts } from './words.ts';
 
 const words = levelsTexts.en;
 
 /** Opens an exercise, then uses up the storage quota. */
 async function openAndFillStorage(page: Page, exercise: string): Promise<void> {
+  await page.addInitScript(hearsReady);
   await page.goto(`./levels.html?lang=en#${exercise}`);
   await isReady(page);
   await expect(page.getByRole('alert')).toHaveCount(0);
   await page.evaluate(() => {
-    let length = 0;
-    for (let step = 2 ** 23; step >= 1; step /= 2) {
+    for (let step = 2 ** 22; step >= 1; step /= 2) {
       try {
-        localStorage.setItem('filler', 'x'.repeat(length + step));
-        length += step;
+        localStorage.setItem(`filler-${step}`, 'x'.repeat(step));
       } catch {
         // Over the quota: continue with a smaller step.
       }
@@ -29,7 +28,7 @@ test('progress that does not fit is reported, and saved with the next write', as
   await solveFirstContact(page);
   await expect(page.getByRole('alert')).toHaveText(words.notKept);
   await expect(page.getByText(words.kept)).toHaveCount(0);
-  await page.evaluate(() => localStorage.removeItem('filler'));
+  await page.evaluate(() => localStorage.clear());
   await page.getByRole('button', { name: words.next, exact: true }).click();
   await solvePassingFault(page);
   await expect(page.getByRole('alert')).toHaveCount(0);

@@ -33,6 +33,10 @@ const own = css`
   legend {
     font-weight: 700;
   }
+  .compact .grid {
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr));
+    font-size: 0.875rem;
+  }
 `;
 
 export const styles = [base, controlStyles, levelStyles, own];

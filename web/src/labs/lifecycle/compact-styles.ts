@@ -99,5 +99,44 @@ export const compactStyles = css`
     .compact .columns .gate p {
       flex-basis: 5rem;
     }
+    .compact .columns :is(.stage, .dock) {
+      gap: 0.25rem;
+      padding-block: 0.3rem;
+    }
+    /* A prediction takes the place of the diagram until it is answered, and the decision note that of the gates. */
+    .compact .stage:has(.question) .figure {
+      display: none;
+    }
+    .compact .question {
+      gap: 0.2rem;
+      padding: 0.4rem;
+      font-size: 0.8rem;
+      line-height: 1.4;
+    }
+    .compact .question .buttons {
+      display: flex;
+      gap: 0.2rem;
+      align-items: stretch;
+    }
+    .compact .question button {
+      flex: 1 1 auto;
+      padding: 0.1rem 0.3rem;
+    }
+    .compact .option code {
+      display: block;
+      font-size: 0.75rem;
+    }
+    .compact .tally {
+      font-size: 0.75rem;
+      line-height: 1.2;
+    }
+    @media screen {
+      .tiled .card.decision {
+        box-sizing: border-box;
+        height: calc(3 * 6.4rem + 4px);
+        overflow: auto;
+        scroll-padding-block: 2rem;
+      }
+    }
   }
 `;
