@@ -34,6 +34,7 @@ test('one wall says yes and the next one no; from then on a learner is led from 
     await gate.click();
     await press(page, walls.wall(3, walls.walls.consume));
     await gate.click();
+    await expect(gate).not.toBeChecked();
     await press(page, wallsLevelsTexts.en.check.switch);
     await expectPassed(page, 'one-gate-out');
   });

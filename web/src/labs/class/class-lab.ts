@@ -108,12 +108,12 @@ export class ClassLabElement extends LabShell {
     const { text, engine, question, language, isAsked } = this;
     const words = this.#words;
     if (!engine) return html`<p class="card problem" role="alert">${words.broken}</p>`;
-    const pupil = html`<dlq-lab-pupil .text=${text} .language=${language} .question=${question} .engine=${engine} .isPreview=${!isAsked}></dlq-lab-pupil>`;
+    const share = html`<button data-action="share" @click=${this.share}>${text.actions.share}</button>`;
+    const pupil = html`<dlq-lab-pupil .text=${text} .language=${language} .question=${question} .engine=${engine} .isPreview=${!isAsked}>${isAsked && this.compact ? share : nothing}</dlq-lab-pupil>`;
     // Each question has its own answer code.
     if (isAsked) return keyed(question, pupil);
     const steps = [this.#choosing(), this.#sharing(), this.#collecting()];
     const { compact } = this;
-    const share = html`<button data-action="share" @click=${this.share}>${text.actions.share}</button>`;
     return html`<div class=${compact ? 'lab compact' : 'lab'}>
       ${compact ? html`<div class="buttons"><h2>${words.title}</h2>${share}</div>` : labHeading(words.title, words.lead, share)}
       <ol class="steps">${steps.map((step, at) => html`<li class="card"><h3>${at + 1}. ${words.steps[at]}</h3>${step}</li>`)}</ol>

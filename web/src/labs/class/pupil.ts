@@ -42,7 +42,7 @@ export class PupilElement extends LitElement {
     };
     return html`<div class="lab">
       <section class="lab">
-        ${labHeading(words.ask(this.text.moves[move]), words.predict(this.text.moves[move]))}
+        ${labHeading(words.ask(this.text.moves[move]), words.predict(this.text.moves[move]), html`<slot></slot>`)}
         ${this.code
           ? html`<div class="card answer" tabindex="-1" role="group" aria-label=${words.code}>
               <p class="code">${this.code}</p>

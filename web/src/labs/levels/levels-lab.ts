@@ -133,14 +133,15 @@ export class LevelsLabElement extends LevelsElement<Level> {
       go: (part: Part) => this.#write(part),
       leave: () => this.#lead(),
     };
-    const slotted = [
+    const prompts = [
       trace ? tracePanel(trace, level, (code) => this.#say(code), text, words) : nothing,
-      level.kind === 'rules'
-        ? [ruleSwitches(level.start?.rules ?? '', attempt.rules, ruling, text, words), counterexamples(grade, (link) => void this.#play(link), words, checkTexts[language])]
-        : nothing,
+      level.kind === 'rules' ? ruleSwitches(level.start?.rules ?? '', attempt.rules, ruling, text, words) : nothing,
     ];
+    const side = level.kind === 'rules' ? counterexamples(grade, (link) => void this.#play(link), words, checkTexts[language]) : nothing;
+    // The compact diagram is too narrow for a prompt, which goes above it.
     return html`<div class=${field ? 'beside' : ''}>
-      ${this.#lab(attempt, slotted)}
+      ${this.compact ? prompts : nothing}
+      ${this.#lab(attempt, [this.compact ? nothing : prompts, side])}
       ${field ? noteForm({ note, evidence, rubric: grade?.rubric ?? [], part: field }, writing, text, words) : nothing}
     </div>`;
   }

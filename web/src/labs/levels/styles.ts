@@ -69,6 +69,32 @@ const own = css`
       order: -1;
     }
   }
+  .compact .prompt {
+    margin-block-end: 0.3rem;
+    padding-block: 0.25rem;
+    font-size: 0.8rem;
+  }
+  .compact .counterexamples {
+    font-size: 0.85rem;
+  }
+  @container (590px <= width < 700px) {
+    .compact .switches fieldset {
+      flex-basis: auto;
+    }
+    .compact .beside {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+      gap: 0.4rem;
+      font-size: 0.85rem;
+    }
+    .compact .note-form .check {
+      margin-block: 0.25rem;
+    }
+    .compact .beside > * {
+      box-sizing: border-box;
+      max-height: 32rem;
+      overflow: auto;
+    }
+  }
 `;
 
 export const styles = [base, controlStyles, levelStyles, noteFormStyles, own];

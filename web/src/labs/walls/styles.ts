@@ -177,7 +177,7 @@ const own = css`
     height: clamp(18.5rem, 56cqi, 26rem);
   }
   :host([dense]) .run.exercise .picture {
-    height: 16.5rem;
+    height: 15.5rem;
   }
   @container (600px <= width < 800px) {
     :host([dense]) .race b {
@@ -194,11 +194,11 @@ const own = css`
       padding: 0.4rem;
     }
     :is(.compact, :host([dense]) .run) .scrolls {
-      max-height: 20rem;
+      max-height: 19rem;
       scroll-padding-block-start: 56px;
     }
     :host([dense]) .run.steered .scrolls {
-      max-height: 11.5rem;
+      max-height: 11rem;
     }
     .scrolls thead {
       position: sticky;

@@ -408,7 +408,11 @@ export class WallsLabElement extends LabShell {
     const letter = this.#letter(screen);
     const point: Cell = this.point?.[0] === this.shown ? this.point : letter?.cell[0] === this.shown ? letter.cell : [this.shown, 0, 0];
     const doing = {
-      switch: (gate: Gate) => void this.#show((engine) => engine.switch(wall.at, gate), 'free'),
+      switch: async (gate: Gate) => {
+        await this.#show((engine) => engine.switch(wall.at, gate), 'free');
+        // The table stays on the wall whose gate was switched.
+        this.shown = screen.walls.indexOf(wall);
+      },
       pick: (cell: Cell) => void this.#pick(cell),
       paint: (cells: number[]) => this.#paint(cells),
       point: (cell: Cell) => {
