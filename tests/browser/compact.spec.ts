@@ -7,8 +7,8 @@ const COLUMN_WIDTH = 624;
 const MAX_HEIGHT = 800;
 const FIRST_ACTIONS = 3;
 
-/** Exercises with a layout that the first of their set does not have. */
-const exercises = ['levels#two-gates', 'flow-levels#two-questions', 'schedule-levels#a-claim-that-holds'];
+/** The tour, and exercises with a layout that the first of their set does not have. */
+const otherLayouts = ['lifecycle#story', 'levels#two-gates', 'flow-levels#two-questions', 'schedule-levels#a-claim-that-holds'];
 
 /** Replaces the page's content with a compact lab, and waits until it is ready. */
 async function embed(page: Page, address: string): Promise<Locator> {
@@ -49,7 +49,7 @@ test('every compact lab fits one screen and has no site links', async ({ page })
   await page.addInitScript(hearsReady);
   await page.goto('./refund.html');
   await isReady(page);
-  for (const address of [...order, ...exercises]) {
+  for (const address of [...order, ...otherLayouts]) {
     const lab = await embed(page, address);
     const next = lab.locator('.control-bar .primary');
     expect.soft(await heightOf(lab), `${address} at its start`).toBeLessThanOrEqual(MAX_HEIGHT);

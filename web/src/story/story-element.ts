@@ -174,7 +174,7 @@ export class StoryElement extends LabShell {
     const setup = step === 'queued' ? words.intro : own.setup(original_operation_id);
     const refusal = screen.path.find(({ refused_by }) => refused_by);
     const path = screen.path.filter((transition) => transition !== refusal);
-    const controls = { actions: this.#actions(current, step, words), undo: { run: this.#undo, isEnabled: frames.length > 1 } };
+    const controls = { actions: this.#actions(current, step, words), undo: { run: this.#undo, isEnabled: frames.length > 1 }, share: { run: this.share } };
     return html`<div class="board" data-case=${current.name}>
       <div class="card stage">
         <div class="brief">
@@ -196,7 +196,7 @@ export class StoryElement extends LabShell {
     const parts =
       current && frame
         ? [labHeading(words.title, words.setup, html`<button class="link-button" @click=${leave.run}>${leave.label}</button>`), this.#board(current, frame, words), casePicker(overview)]
-        : [labHeading(words.title, words.ending), recap(overview), dock({ code: '', words: score(overview), tone: '' }, 0, { actions: [leave], reset: { run: this.#reset } }, this.text)];
-    return html`<section class="tour" aria-label=${words.title}>${parts}</section>`;
+        : [labHeading(words.title, words.ending), recap(overview), dock({ code: '', words: score(overview), tone: '' }, 0, { actions: [leave], reset: { run: this.#reset }, share: { run: this.share } }, this.text)];
+    return html`<section class="tour ${this.compact ? 'compact' : ''}" aria-label=${words.title}>${parts}</section>`;
   }
 }

@@ -195,6 +195,31 @@ const layout = css`
       min-height: calc(4.8em + 0.6rem);
     }
   }
+  .compact .lab-heading hgroup {
+    flex-basis: 12rem;
+  }
+  @container (590px <= width < 900px) {
+    .compact:has(.board) :is(.lab-heading p, .evidence h3) {
+      display: none;
+    }
+    .compact .stage {
+      gap: 0.2rem;
+      font-size: 0.85rem;
+    }
+    .compact .cases {
+      gap: 0.2rem;
+    }
+    .compact .figure {
+      max-width: 37.5rem;
+    }
+    .compact .evidence dl {
+      grid-template-columns: repeat(3, 1fr);
+      font-size: 0.78rem;
+    }
+    .compact .evidence div {
+      padding: 0.05rem 0.4rem;
+    }
+  }
 `;
 
 export const styles: CSSResult[] = [...shellStyles, viewLinkStyles, diagramStyles, layout];
