@@ -1,44 +1,28 @@
 // The second engine: a short walk through both pages in Firefox, driven over WebDriver BiDi, wherever one is installed.
 import { pathToFileURL } from 'node:url';
 import { test } from '@playwright/test';
-import puppeteer, { type Browser, type ElementHandle, type Page } from 'puppeteer-core';
+import type { ElementHandle, Page } from 'puppeteer-core';
 import { en } from '../../web/src/text/en.ts';
 import { dist } from './elsewhere.ts';
+import { type Firefox, launchFirefox, withoutFirefox } from './firefox.ts';
 import { expect } from './lab.ts';
 import { loseContext } from './lost-context.ts';
-import { hasScreen, screen } from './screen.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
 import { checkTexts, labWords, toolsTexts, wallsTexts } from './words.ts';
 
-const executablePath = process.env['FIREFOX'];
+test.skip(...withoutFirefox);
 
-test.skip(!executablePath && !process.env['CI'], 'no Firefox is installed');
-
-let browser: Browser;
-let shown: Awaited<ReturnType<typeof screen>> | undefined;
+let firefox: Firefox;
 
 test.beforeAll(async () => {
-  expect(executablePath, 'CI needs Firefox: install it, or set FIREFOX').toBeTruthy();
-  // Without a screen Firefox draws nothing in 3D.
-  shown = hasScreen ? await screen() : undefined;
-  browser = await puppeteer.launch({
-    browser: 'firefox',
-    headless: !shown,
-    env: { ...process.env, ...shown?.env },
-    ...(executablePath ? { executablePath } : {}),
-    extraPrefsFirefox: { 'intl.accept_languages': 'en', 'ui.prefersReducedMotion': 1 },
-    timeout: 120_000,
-  });
+  firefox = await launchFirefox();
 });
 
-test.afterAll(async () => {
-  await browser?.close();
-  shown?.close();
-});
+test.afterAll(() => firefox?.close());
 
 /** Opens an address, a page of the site where it is none, and collects all that it complains of. */
 async function open(path: string): Promise<{ page: Page; said: string[] }> {
-  const page = await browser.newPage();
+  const page = await firefox.browser.newPage();
   page.setDefaultTimeout(60_000);
   const said: string[] = [];
   page.on('console', (message) => said.push(`${message.type()}: ${message.text()}`));
