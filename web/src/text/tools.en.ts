@@ -190,14 +190,6 @@ export const words = {
     added: 'added',
     cut: (count: number) => `[${count} characters]`,
   },
-  lifecycleTakeaway: {
-    summary: 'A dead-letter queue stops a poison message from retrying forever. Redrive it only after fixing the cause and ruling out a duplicate side effect. Brokers do not run these gates: your redrive tool and consumer must.',
-    systems: {
-      SQS: 'Redrive policy with maxReceiveCount; DLQ redrive (StartMessageMoveTask)',
-      RabbitMQ: 'Dead letter exchange, with delivery-limit on quorum queues',
-      Kafka: 'Dead-letter topic, written by your consumer or by Kafka Connect',
-    },
-  },
   limits: {
     title: 'Limits of this lab',
     points: [

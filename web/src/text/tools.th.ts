@@ -190,14 +190,6 @@ export const words: ToolsWords = {
     added: 'เพิ่มมา',
     cut: (count: number) => `[${count} ตัวอักษร]`,
   },
-  lifecycleTakeaway: {
-    summary: 'dead-letter queue ช่วยไม่ให้ poison message ถูก retry ไม่รู้จบ ควร redrive เมื่อแก้ต้นเหตุแล้วและแน่ใจว่าจะไม่เกิด side effect ซ้ำเท่านั้น ตัว broker ไม่ได้ตรวจ gate เหล่านี้ให้ เครื่องมือ redrive และ consumer ของคุณต้องตรวจเอง',
-    systems: {
-      SQS: 'Redrive policy กับ maxReceiveCount และ DLQ redrive (StartMessageMoveTask)',
-      RabbitMQ: 'Dead letter exchange กับ delivery-limit ของ quorum queue',
-      Kafka: 'Dead-letter topic ที่ consumer หรือ Kafka Connect เป็นผู้เขียน',
-    },
-  },
   limits: {
     title: 'ข้อจำกัดของแล็บนี้',
     points: [

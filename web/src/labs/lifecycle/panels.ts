@@ -175,7 +175,7 @@ export function toolbar(context: PanelContext, isExercise: boolean, views: unkno
   ];
   return html`<div class="buttons toolbar" role="group" aria-label=${text.tabs.title}>${isExercise ? [toggle('record'), toggle('words')] : all()}</div>
     ${panel && panel !== 'note' ? html`<section class="card" aria-label=${text.tabs.names[panel]}>${panels[panel](context)}</section>` : nothing}
-    ${isExercise ? nothing : takeaway(text.lifecycleTakeaway, text)}`;
+    ${isExercise ? nothing : takeaway(context.words.takeaway, text)}`;
 }
 
 /** The decision note, which takes the place of the gate list. */

@@ -56,6 +56,14 @@ export const words = {
   stillHeld: 'Go back to try again with this change.',
   changedSince: 'Its input has changed since; go back to try again.',
   passedAltered: 'Every gate that is turned on passed.',
+  takeaway: {
+    summary: 'A dead-letter queue stops a poison message from retrying forever. Redrive it only after fixing the cause and ruling out a duplicate side effect. Brokers do not run these gates: your redrive tool and consumer must.',
+    systems: {
+      SQS: 'Redrive policy with maxReceiveCount; DLQ redrive (StartMessageMoveTask)',
+      RabbitMQ: 'Dead letter exchange, with delivery-limit on quorum queues',
+      Kafka: 'Dead-letter topic, written by your consumer or by Kafka Connect',
+    },
+  },
   guide: {
     title: 'Task',
     show: 'Show the task line',

@@ -56,6 +56,14 @@ export const words: LabWords = {
   stillHeld: 'กด "กลับไปลองใหม่" เพื่อใช้ค่านี้',
   changedSince: 'ตอนนี้แก้ค่าแล้ว กลับไปลองใหม่ได้',
   passedAltered: 'ผ่านทุก gate ที่ยังใช้ตรวจ',
+  takeaway: {
+    summary: 'dead-letter queue ช่วยไม่ให้ poison message ถูก retry ไม่รู้จบ ควร redrive เมื่อแก้ต้นเหตุแล้วและแน่ใจว่าจะไม่เกิด side effect ซ้ำเท่านั้น ตัว broker ไม่ได้ตรวจ gate เหล่านี้ให้ เครื่องมือ redrive และ consumer ของคุณต้องตรวจเอง',
+    systems: {
+      SQS: 'Redrive policy กับ maxReceiveCount และ DLQ redrive (StartMessageMoveTask)',
+      RabbitMQ: 'Dead letter exchange กับ delivery-limit ของ quorum queue',
+      Kafka: 'Dead-letter topic ที่ consumer หรือ Kafka Connect เป็นผู้เขียน',
+    },
+  },
   guide: {
     title: 'ภารกิจ',
     show: 'แสดงคำแนะนำทีละขั้น',
