@@ -55,18 +55,16 @@ test.describe('with motion', () => {
     const canvas = page.locator('canvas');
     await page.setViewportSize(screens[0]);
     await opened();
-    await test.step('task, picture, button and views are the first view, with both checks labelled', async () => {
+    await test.step('task, picture, button and views are the first view, with the axes and both checks labelled', async () => {
       for (const screen of screens) {
         await page.setViewportSize(screen);
         for (const part of [told(page), race(page), canvas, page.getByRole('button', { name: words.next.passed, exact: true }), page.getByRole('group', { name: words.view })]) {
           await expect(part).toBeInViewport({ ratio: 0.99 });
         }
-        for (const label of ['REDRIVEN', words.walls.redrive, words.walls.consume]) {
+        for (const label of [words.age, words.axes.condition, 'REDRIVEN', words.walls.redrive, words.walls.consume]) {
           await expect(page.locator('.words text', { hasText: new RegExp(label) })).toBeVisible();
         }
       }
-      // The overview names only the walls and the current state.
-      await expect(page.locator('.words text:not(.name, .now)[visibility=visible]')).toHaveCount(0);
     });
     // The letter flies, once.
     await next(page, 'passed');

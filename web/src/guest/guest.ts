@@ -17,9 +17,9 @@ resolveAddressesWith((link, lab) => {
 /** A host page's background may be any colour, whatever its `color-scheme` says, so the element paints its own. */
 const backdrop = css`
   :host {
-    box-sizing: border-box;
-    padding: 0.5rem;
     background: var(--page);
+    /* A margin in the same colour that takes no room from a narrow column. */
+    box-shadow: 0 0 0 0.5rem var(--page);
   }
 `;
 

@@ -19,7 +19,7 @@ export const words = {
     unknown: { title: 'Search incomplete', detail: (gates: string) => `${gates}.` },
   },
   takeaway: {
-    summary: 'A test covers the runs that you thought of. A model checker explores every run within its bounds and returns the shortest counterexample. It verifies the design, not your code.',
+    summary: 'A test covers the runs that you thought of. A model checker explores every run within its bounds and returns the shortest counterexample. It verifies the design, not your code, and this model assumes that the final gates and the side effect are one atomic step.',
     systems: { 'TLA+': 'TLC checks invariants and prints an error trace', Rust: 'Stateright checks models written as code', PostgreSQL: 'CHECK and UNIQUE constraints enforce invariants at run time' },
   },
   redriveGates: 'Redrive gates',
@@ -74,7 +74,7 @@ export const words = {
     success_is_supported: 'A redriven message succeeds only if the consumer supports its schema.',
     receive_budget: 'The receive count of a cycle never exceeds its limit.',
     receive_after_quarantine: 'A QUARANTINED, HELD or SUCCEEDED message is never received.',
-    unchanged: 'No action changes the body or creation time, or lowers the total receive count.',
+    unchanged: 'No receive, redrive or consume changes the body or creation time, or lowers the total receive count.',
     redrive_budget: 'Redrives never exceed the redrive budget.',
     refusal_is_held: 'A refusal ends in HELD and changes no counter.',
     redrive_from_quarantine: 'Only a message in the DLQ is redriven.',

@@ -18,7 +18,7 @@ export const words: CheckText = {
     unknown: { title: 'ตรวจไม่ครบ', detail: (gates: string) => gates },
   },
   takeaway: {
-    summary: 'test ครอบคลุมเฉพาะกรณีที่เรานึกถึง ส่วน model checker ตรวจทุกลำดับเหตุการณ์ภายในขอบเขตที่กำหนด แล้วแสดง counterexample ที่สั้นที่สุด สิ่งที่ตรวจคือการออกแบบ ไม่ใช่โค้ดจริงของคุณ',
+    summary: 'test ครอบคลุมเฉพาะกรณีที่เรานึกถึง ส่วน model checker ตรวจทุกลำดับเหตุการณ์ภายในขอบเขตที่กำหนด แล้วแสดง counterexample ที่สั้นที่สุด สิ่งที่ตรวจคือการออกแบบ ไม่ใช่โค้ดจริงของคุณ และ model นี้ถือว่าการตรวจ final gate กับ side effect เป็นขั้นเดียวกันแบบ atomic',
     systems: { 'TLA+': 'TLC ตรวจ invariant และแสดง error trace', Rust: 'Stateright ตรวจ model ที่เขียนเป็นโค้ด', PostgreSQL: 'CHECK และ UNIQUE constraint บังคับ invariant ขณะระบบทำงาน' },
   },
   redriveGates: 'Gate ก่อน redrive',
@@ -66,7 +66,7 @@ export const words: CheckText = {
   violated: 'ถูกละเมิด',
   unknown: 'ยังไม่ทราบ',
   invariant: {
-    success_is_approved: 'ข้อความที่ redrive จะสำเร็จได้ต่อเมื่อได้รับอนุมัติแล้ว',
+    success_is_approved: 'ข้อความที่ถูก redrive จะประมวลผลสำเร็จได้ต่อเมื่อได้รับอนุมัติแล้ว',
     success_is_known: 'ข้อความที่ redrive จะสำเร็จได้ต่อเมื่อยืนยันแล้วว่าครั้งก่อนไม่เกิด side effect',
     success_is_alive: 'ข้อความที่ redrive จะสำเร็จได้ต่อเมื่อยังไม่หมดอายุ (TTL)',
     success_is_intact: 'ข้อความที่ redrive จะสำเร็จได้ต่อเมื่อ operation ID และ body ยังเหมือนเดิม',

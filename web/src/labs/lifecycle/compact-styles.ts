@@ -42,7 +42,7 @@ export const compactStyles = css`
     /* Below the diagram, the title and the eight gates make a grid of three by three. */
     .tiled .gates {
       display: grid;
-      grid-template: repeat(3, minmax(6.4rem, auto)) / 1.2fr 1.1fr 1fr;
+      grid-template: repeat(3, minmax(6.4rem, auto)) / 1.1fr 1.15fr 1fr;
       gap: 1px;
       background: var(--line);
     }

@@ -31,6 +31,9 @@ export const counterStyles = css`
     white-space: nowrap;
     text-overflow: ellipsis;
   }
+  .duplicated div:last-child dd {
+    color: var(--held-ink);
+  }
   .narrow ~ .counters div:first-child {
     display: none;
   }
@@ -44,7 +47,7 @@ export function counters({ view: { record, policy }, charged }: LabScreen, { cou
     [names.redrives, names.of(record.redrives, policy.redrive_budget)],
     [words.charged, words.times(charged)],
   ];
-  return html`<dl class="counters" aria-label=${names.title}>
+  return html`<dl class="counters ${(charged ?? 0) > 1 ? 'duplicated' : ''}" aria-label=${names.title}>
     ${all.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}
   </dl>`;
 }

@@ -10,10 +10,10 @@ export const words = {
     wide: {
       main: 'Main queue',
       dlq: 'Dead-letter queue',
-      fails: 'receive fails',
+      fails: 'attempt fails',
       retries: 'fails again',
       exhausted: 'attempts exhausted',
-      succeeds: 'receive succeeds',
+      succeeds: 'attempt succeeds',
       recovers: 'retry succeeds',
       redrive: 'redrive: 8 gates',
       refused: 'a gate refuses',
@@ -70,7 +70,7 @@ export const words = {
     dismiss: 'Dismiss the task line',
     tasks: {
       receive: ['Step 1 of 5: watch it fail.', 'This message charges for a video review, but the consumer cannot read its schema (v2). Press Receive until it moves to the DLQ.'],
-      approve: ['Step 2 of 5: approve.', 'Hold leaves it in the DLQ. Redrive runs eight checks (gates), and one failure makes it HELD. Select Approved at gate 2.'],
+      approve: ['Step 2 of 5: approve.', 'Select Approved at gate 2. A redrive must pass eight checks (gates), or it is refused (HELD). Hold would just leave it in the DLQ.'],
       fix: ['Step 3 of 5: fix the cause.', 'At gate 3, select v2 to deploy a consumer that reads it. Then select Fixed to confirm that you verified the fix.'],
       redrive: ['Step 4 of 5: redrive.', 'All eight gates pass. Press Redrive to allow one more attempt.'],
       consume: ['Step 5 of 5: consume.', 'Nothing has been processed yet. Press Consume: the consumer takes the redriven message and repeats five of the checks first.'],

@@ -75,8 +75,8 @@ const SURFACES = { firstFloor: 0, lastFloor: 6, states: 12, names: 16, sign: 19 
 /** A wall's cells in the coordinates of its name: the measures of `crates/stage/src/plan.rs`, at 0.052 per unit. */
 const CELLS = { left: -5.8, top: 5.4, width: 230.8, height: 134.6 };
 
-/** The overview leaves the axes to the legend and the other views. */
-const OVERVIEW_LABELS = ['name', 'state'];
+/** The overview labels its axes at the middle wall, and leaves the names of the conditions to the other views. */
+const OVERVIEW_LABELS = ['name', 'state', 'age', 'across', 'along'];
 
 /** A horizontal label at a point of a surface. */
 function level(surface: DOMMatrix | undefined, x: number, y: number): DOMMatrix | undefined {
@@ -106,7 +106,7 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
   };
 
   const floor = (lane: number) => surface(SURFACES.firstFloor + lane) ?? surface(SURFACES.lastFloor + lane);
-  const wall = screen.walls.map((_, index) => surface(SURFACES.names + index)).find(Boolean);
+  const wall = view === 'way' ? surface(SURFACES.names + 1) : screen.walls.map((_, index) => surface(SURFACES.names + index)).find(Boolean);
   const onWall = (across: number, down: number) => level(wall, CELLS.left + across * CELLS.width, CELLS.top + down * CELLS.height);
   const middle = floor(2);
   const ages = [0.5, oldRow(screen) / 2 + 0.5, oldRow(screen) + 0.5].map((row) => row / screen.rows.length);
@@ -129,8 +129,9 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
     return view === 'wall' ? level(top, CELLS.left + CELLS.width / 2, -6) : level(top, 20, -20)?.translate(0, -14);
   });
   place('age', (index) => onWall(0, ages[index] ?? 0)?.translate(-2, 0));
-  place('along', () => (isNarrow ? undefined : state(2)?.translate(0, 24)));
+  place('along', () => (isNarrow ? undefined : state(2)?.translate(view === 'way' ? 84 : 0, view === 'way' ? 0 : 24)));
   place('across', () => {
+    if (view === 'way') return onWall(0.5, 1)?.translate(-24, 22);
     if (!middle) return onWall(0.5, 1.08)?.translate(0, 32);
     return level(floor(isBrief ? currentLane : lanes.length - 1), -10, -7)?.translate(-42, 20);
   });
@@ -138,6 +139,12 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
   // The scene's own envelope is too small on a phone and hidden behind the last wall, so a larger one covers it.
   const { e: left = 0, f: top = 0 } = surface(SURFACES.sign) ?? {};
   const message = picture.querySelector('.message');
-  message?.setAttribute('transform', `translate(${left} ${top}) scale(${isNarrow ? Math.min(1, height / 340) : Math.min(height / 290, width / 700)})`);
-  message?.setAttribute('visibility', (isNarrow || screen.way.at(-1)?.passed === screen.walls.length) && view === 'way' ? 'visible' : 'hidden');
+  message?.setAttribute(
+    'transform',
+    `translate(${left} ${top}) scale(${isNarrow ? Math.min(1, height / 340) : Math.min(height / 290, width / 700)})`,
+  );
+  message?.setAttribute(
+    'visibility',
+    (isNarrow || screen.way.at(-1)?.passed === screen.walls.length) && view === 'way' ? 'visible' : 'hidden',
+  );
 }

@@ -74,7 +74,8 @@ export function changeInQueue(screen: WallsScreen, words: WallsText): string | u
   const queued = sinceRedrive(screen).filter(({ passed }) => passed === QUEUED);
   const [first, last] = [queued[0], queued.at(-1)];
   if (!first || !last) return undefined;
-  if (last.lane !== first.lane && last.lane !== 'well') return last.lane === 'wrong_schema' ? words.race.rolledBack : words.lanes[last.lane];
+  if (last.lane !== first.lane && last.lane !== 'well')
+    return last.lane === 'wrong_schema' ? words.race.rolledBack : words.lanes[last.lane];
   return screen.rows[last.row]?.is_old && !screen.rows[first.row]?.is_old ? words.left(0) : undefined;
 }
 
