@@ -1,6 +1,6 @@
 // What the pages say of real brokers, where a wrong sentence would cost an engineer messages; each in both languages.
-import { lessons as lessonsEn } from '../../web/src/labs/flow/lessons.en.ts';
-import { lessons as lessonsTh } from '../../web/src/labs/flow/lessons.th.ts';
+import { lessons as lessonsEn } from '../../web/src/labs/flow/lessons/words.en.ts';
+import { lessons as lessonsTh } from '../../web/src/labs/flow/lessons/words.th.ts';
 import { type Language, languages, texts } from '../../web/src/text/language.ts';
 import { expect, speak, testOf } from './lab.ts';
 import { benchTexts, deliveryTexts, flowTexts } from './words.ts';

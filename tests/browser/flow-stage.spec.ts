@@ -5,7 +5,7 @@ import { type Scene, scenes } from '../../web/src/engine/types/flow.ts';
 import { expect, moving, speak, testOf } from './lab.ts';
 import { flowTexts } from './words.ts';
 import { scaleOf } from '../../web/src/labs/flow/lanes.ts';
-import { lessons } from '../../web/src/labs/flow/lessons.en.ts';
+import { lessons } from '../../web/src/labs/flow/lessons/words.en.ts';
 import { en } from '../../web/src/text/en.ts';
 
 const { actions } = en;

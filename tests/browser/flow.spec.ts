@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { type Scene, scenes } from '../../web/src/engine/types/flow.ts';
 import { about } from '../../web/src/labs/flow/figures.ts';
-import { lessons } from '../../web/src/labs/flow/lessons.en.ts';
+import { lessons } from '../../web/src/labs/flow/lessons/words.en.ts';
 import type { Language } from '../../web/src/text/language.ts';
 import { en } from '../../web/src/text/en.ts';
 import { expect, firsts, testOf, turnTo, whole } from './lab.ts';

@@ -2,7 +2,7 @@
   - group "Task":
     - paragraph: A gate refused, so the state is HELD. Make every red gate pass, then go back and try again. In production, it stays stored for review until its retention ends.
     - button "Dismiss the task line"
-  - 'img "State diagram. The message is HELD: refused by a gate."': "Main queue Dead-letter queue receive fails fails again attempts exhausted receive succeeds retry succeeds redrive: 8 gates a gate refuses consume: 5 final gates a gate refuses 1 2 3 4 × 6 7 8 1 2 3 4 5 READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD"
+  - 'img "State diagram. The message is HELD: refused by a gate."': "Main queue Dead-letter queue attempt fails fails again attempts exhausted attempt succeeds retry succeeds redrive: 8 gates a gate refuses consume: 5 final gates a gate refuses 1 2 3 4 × 6 7 8 1 2 3 4 5 READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD"
   - term: Operation ID
   - definition: /video-review-\d+/
   - term: Receives this cycle

@@ -14,4 +14,4 @@ export interface Lesson extends Takeaway {
 
 export type Lessons = Record<Scene, Lesson>;
 
-export const lessonTexts = byLanguage(import.meta.glob<Lessons>('./lessons.*.ts', { eager: true, import: 'lessons' }));
+export const lessonTexts = byLanguage(import.meta.glob<Lessons>('./lessons/words.*.ts', { eager: true, import: 'lessons' }));

@@ -1,5 +1,5 @@
 // The words of the flows in English.
-import { en as csvColumns } from './csv-columns.ts';
+import { csvColumns } from './csv-columns/words.en.ts';
 import type { InterventionRefusal } from './flow-answers.ts';
 import type { Cause, Choice, Gauge, InterventionName, Parameter, Series, SettingProblem, Stand, TwinName, Unit } from '../../engine/types/flow.ts';
 import type { Units } from './units.ts';

@@ -1,5 +1,5 @@
 // The words of the flows in Thai.
-import { th as csvColumns } from './csv-columns.ts';
+import { csvColumns } from './csv-columns/words.th.ts';
 import type { FlowText } from './texts.ts';
 
 export const words: FlowText = {

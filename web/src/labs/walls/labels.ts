@@ -63,7 +63,7 @@ export function labels(screen: WallsScreen, words: WallsText, hasMessage: boolea
     <text class="age">0 –</text>
     <text class="age axis">${words.age} ↓</text>
     <text class="age">${words.ttl(screen.rows[oldRow(screen)]?.from ?? 0)} –</text>
-    <text class="across axis">↑ ${words.axes.condition}</text>
+    <text class="across axis">↔ ${words.axes.condition}</text>
     <text class="along axis">${words.axes.state} →</text>
     ${hasMessage ? svg`<path class="message" d="M-19 -6h38v26h-38zl19 15 19-15" />` : nothing}
   </svg>`;

@@ -1,46 +1,5 @@
 // Column headings of the CSV downloads. Programs read them, so they stay as released when the labels on screen change.
-export const en = {
-  here: 'This world',
-  twins: {
-    queue: 'A queue instead',
-    idempotent: 'Idempotent consumer',
-    'eight-partitions': 'Eight partitions',
-    'at-most-once': 'Acknowledged first',
-    'effectively-once': 'Idempotent',
-    'in-place': 'Retried in place, without end',
-    'full-jitter': 'Full jitter',
-    'two-workers': 'Two workers',
-    'rush-alone': 'The rush alone',
-    even: 'Keys spread evenly',
-    'n-stays': 'N stays',
-    'three-hours': 'Three hours kept',
-    'without-ages': 'Everything is handled',
-    'sixteen-partitions': 'Sixteen partitions',
-    'above-hundred': 'Alert beyond 100',
-    'without-gates': 'All at once, no gates',
-    'at-a-rate': '20 a second',
-    canary: '50 first, then 20 a second',
-  },
-  worlds: {
-    'second-reader': ['A queue', 'A log'],
-    replay: ['Counts twice', 'Knows its ids'],
-    'idle-consumers': ['8 consumers, 4 partitions', '8 consumers, 8 partitions'],
-    guarantees: ['Work, then acknowledge', 'Acknowledge, then work', 'Knows its ids'],
-    poison: ['Try again until it works', 'Six tries, then DLQ'],
-    'retry-storm': ['All wait 8 seconds', 'Each waits its own time'],
-    'lag-in-time': ['2 workers', '20 workers'],
-    'lag-alert': ['Workers stop for 5 minutes', 'A rush only'],
-    'hot-key': ['One shop sends 40 %', 'All shops alike'],
-    'more-partitions': ['4, then 12 partitions', 'Always 4'],
-    retention: ['Kept for 1 hour', 'Kept for 3 hours'],
-    'useful-age': ['Does everything', 'Drops old codes'],
-    drain: ['16 workers, 4 partitions', '16 workers, 16 partitions'],
-    'run-book': ['Alarm above 100', 'Alarm at the first'],
-    redrive: ['All 10,000 at once', '20 a second'],
-  },
-};
-
-export const th = {
+export const csvColumns = {
   here: 'โลกนี้',
   twins: {
     queue: 'ใช้ queue แทน',

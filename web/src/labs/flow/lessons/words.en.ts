@@ -1,5 +1,5 @@
 // What each scene teaches, in English.
-import type { Lessons } from './lessons.ts';
+import type { Lessons } from '../lessons.ts';
 
 export const lessons: Lessons = {
   poison: {
