@@ -6,7 +6,7 @@ import { LifecycleEngine } from './lifecycle-client.ts';
 import type { LabScreen, Move, StateName } from '../../engine/view.ts';
 import { command } from '../../parts/keys.ts';
 import { segments } from '../../parts/segments.ts';
-import type { Controls, LabAction } from '../../shell/control-bar.ts';
+import type { Controls } from '../../shell/control-bar.ts';
 import { dock } from '../../shell/dock.ts';
 import { labHeading } from '../../shell/heading.ts';
 import { LabShell } from '../../shell/lab-shell.ts';
@@ -18,6 +18,7 @@ import { narrow, wide } from './diagram/geometry.ts';
 import { animateMessage } from './diagram/motion.ts';
 import { gateList } from './gate-list.ts';
 import { type Command, keyOf, keys } from './keys.ts';
+import { moveButtons } from './move-buttons.ts';
 import type { DialogName, PanelContext, PanelName } from './panels.ts';
 import { Replay } from './replay.ts';
 import { resultOf } from './result.ts';
@@ -239,23 +240,9 @@ export class LifecycleLabElement extends LabShell {
       return { play, step: control('forward', run.canRedo), ...standard };
     }
     if (this.allowed?.length === 0) return undefined;
-    if (screen.can_rewind) return { actions: [{ name: 'rewind', label: words.rewind, isPrimary: true, run: run.rewind }], ...standard };
-    // A whole cycle has a button only in exercises; elsewhere it has its key.
-    const moves = screen.view.moves.filter(({ name }) => this.allowed?.includes(name) ?? name !== 'receive_cycle');
-    const primary = moves.find(({ is_offered }) => is_offered)?.name;
-    // Redrive is not highlighted where it is the learner's choice, or while the task line asks for something else first.
-    const isOpen = screen.can_hold && (this.allowed?.includes('hold') || (this.#hasTasks && screen.task !== 'redrive'));
-    const actions = moves.map(
-      ({ name, is_offered, starts_here }): LabAction => ({
-        name,
-        label: text.moves[name],
-        isPrimary: name === primary && !isOpen,
-        // In a narrow bar, Redrive would appear under the finger that is tapping Receive.
-        ...control(name, this.allowed ? starts_here : is_offered && (name === primary || this.geometry === wide)),
-      }),
-    );
-    const hold = { name: 'hold', label: text.actions.hold, ...control('hold', screen.can_hold) };
-    if (this.#allows('hold')) actions.splice(moves.filter(({ name }) => name.startsWith('receive')).length, 0, hold);
+    const actions = screen.can_rewind
+      ? [{ name: 'rewind', label: words.rewind, isPrimary: true, run: run.rewind }]
+      : moveButtons({ screen, text, control, allowed: this.allowed, isGuided: this.#hasTasks, isNarrow: this.geometry === narrow });
     return { actions, ...standard };
   }
 
