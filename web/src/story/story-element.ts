@@ -120,6 +120,8 @@ export class StoryElement extends LabShell {
 
   /** Only the first choice in a case is scored. */
   #choose({ name }: Case, choice: Choice): void {
+    // Another tab may have answered since this one opened.
+    for (const [answered, saved] of savedAnswers()) this.#answers.set(answered, saved);
     if (!this.#answers.has(name)) this.#answers.set(name, choice);
     saveAnswers(this.#answers, cases.every((it) => this.#answers.has(it.name)));
     this.#show(choice);

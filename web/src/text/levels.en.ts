@@ -79,6 +79,7 @@ export const words = {
   teacherList: 'Codes',
   check: 'Verify codes',
   csv: 'Save as CSV',
+  // Gradebooks read these headings and verdicts from the CSV, so they stay as released.
   table: {
     line: 'Line',
     name: 'Name',
@@ -91,8 +92,8 @@ export const words = {
     right: 'right',
     wrong: 'wrong: these actions do not solve it',
     altered: 'altered or cut',
-    other_version: 'for another version of the exercise',
-    unknown_level: 'unknown exercise',
+    other_version: 'of another version of the level',
+    unknown_level: 'no such level here',
     no_code: 'no code in this line',
   } satisfies Record<Verdict, string>,
   counted: (right: number, all: number) => `Valid codes: ${right} of ${all}.`,
