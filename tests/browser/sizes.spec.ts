@@ -60,12 +60,13 @@ test('the first load of the main lab is at most 110 KB, a visit to a teaching pa
   const first = new Map([...all].slice(0, later));
   // All that the picture needs has been asked for by then.
   expect([...first.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
+  console.log(`first load ${sum(first.values())} bytes; whole visit ${sum(all.values())} bytes`);
   expect(sum(first.values())).toBeLessThanOrEqual(110_000);
   const ofPages = ([file]: [string, number]) => !file.endsWith('.html');
   for (const name of names.slice(1)) {
     const visit = await loaded(page, `./${name}.html?lang=en`, name);
     const own = [...visit].filter((file) => ofPages(file) && !all.has(file[0]));
-    console.log(name);
+    console.log(`${name}: whole visit ${sum(visit.values())} bytes`);
     console.table(Object.fromEntries(own));
     expect(own.some(([file]) => file.endsWith('.wasm')), name).toBe(true);
     expect(sum(visit.values()), name).toBeLessThanOrEqual(tools.some((tool) => tool === name) ? 500_000 : 220_000);
