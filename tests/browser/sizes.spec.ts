@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
-import { expect, type Page, type Response, test } from '@playwright/test';
+import { expect, type Page, type Request, test } from '@playwright/test';
 import { type LabName, names } from '../../web/src/labs.ts';
 import { tools } from '../../web/src/site/structure.ts';
 import { answers } from './lab.ts';
@@ -27,17 +27,17 @@ function sizeOf(file: string): number {
 /** The files of `dist/` that a page loads until it is ready, in order, with their compressed sizes. */
 async function loaded(page: Page, path: string, name: LabName): Promise<Map<string, number>> {
   const files = new Map<string, number>();
-  const hear = (response: Response) => {
-    const { pathname } = new URL(response.url());
+  const hear = (request: Request) => {
+    const { pathname } = new URL(request.url());
     const file = pathname === '/' ? '/index.html' : pathname;
     files.set(file, sizeOf(file));
   };
-  page.on('response', hear);
+  page.on('request', hear);
   await page.goto(path);
   await answers(page, name);
   // A worker asks for its module when it has started.
   await expect.poll(() => [...files.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
-  page.off('response', hear);
+  page.off('request', hear);
   return files;
 }
 
