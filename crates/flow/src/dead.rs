@@ -1,12 +1,12 @@
 //! The dead-letter queue: its messages, who looks at it, and the redrive.
 
-use crate::chance::MILLION;
 use crate::figures::Totals;
 use crate::intervention::Way;
 use crate::message::{Message, Slot, State};
 use crate::simulation::{Event, Simulation};
 use crate::world::{Kind, MILLI, SECOND};
 use lifecycle::{Evidence, Fact, Gate, GateSet, REDRIVE_GATES, StateName, walk};
+use machine::rng::MILLION;
 use std::collections::VecDeque;
 
 /// How far sending again is.

@@ -1,6 +1,6 @@
 //! The key of a message, and the partition of a key.
 
-use crate::chance::{MILLION, below, lower, mix, upper};
+use machine::rng::{MILLION, below, lower, mix, upper};
 
 /// How messages are spread over keys.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -100,7 +100,7 @@ pub fn moved(keys: u32, before: u32, after: u32) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::{Keys, Spread, moved};
-    use crate::chance::{Chance, Purpose};
+    use machine::rng::{Chance, Purpose};
 
     fn counts(spread: Spread) -> Vec<u32> {
         let (keys, chance) = (Keys::new(10, spread), Chance::new(5, Purpose::Key));

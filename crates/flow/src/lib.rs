@@ -47,8 +47,6 @@
 
 #![forbid(unsafe_code)]
 
-mod chance;
-mod calendar;
 mod histogram;
 mod keys;
 mod key_order;
@@ -79,8 +77,6 @@ mod view;
 mod compat;
 
 pub use alert::{Alarms, Measure};
-pub use calendar::{Calendar, Planned};
-pub use chance::{Chance, MILLION, Purpose, below, exponential, happens, up_to};
 pub use comparison::{Comparison, Gauge, calm_after, comparison, parting};
 pub use crossing::{CrossingView, HeldView};
 pub use figures::{COLUMNS, Figures, SERIES, Series, Totals};
@@ -90,6 +86,8 @@ pub use intervention::{Intervention, InterventionKind, Refusal, Way};
 pub use key_order::KeyOrder;
 pub use keys::{Keys, Spread, moved, partition};
 pub use link_codec::{Link, Session};
+pub use machine::event_queue::{Calendar, Planned};
+pub use machine::rng::{Chance, MILLION, Purpose, below, exponential, happens, up_to};
 pub use message::{Cause, Census};
 pub use plan::{Growth, MOST_GROWTH, YEARS, Year};
 pub use retry::{Jitter, Place, Retry};

@@ -1,7 +1,7 @@
 //! A plan for the number of partitions over the next years, from what one consumer can handle.
 
-use crate::chance::MILLION;
 use crate::settings::{Parameter, SettingFault, SettingProblem};
+use machine::rng::MILLION;
 use serde::Serialize;
 
 /// What is expected of the traffic and the consumer.

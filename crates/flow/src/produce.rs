@@ -1,12 +1,12 @@
 //! Producers, and the log's retention.
 
-use crate::chance::{exponential, happens, lower, upper};
 use crate::figures::bounded;
 use crate::keys::partition;
 use crate::message::{Cause, Message, Slot, State};
 use crate::settings::DAY;
 use crate::simulation::{Event, Simulation};
 use crate::world::{Broker, Kind};
+use machine::rng::{exponential, happens, lower, upper};
 
 impl Simulation {
     /// Plans the next message, at the rate of the present.
@@ -59,7 +59,7 @@ impl Simulation {
         };
         let nature =
             if world.poison > 0 || state == State::Dead { self.draws.nature.draw(number) } else { 0 };
-        let share = if state == State::Dead { crate::chance::MILLION - world.mended } else { world.poison };
+        let share = if state == State::Dead { machine::rng::MILLION - world.mended } else { world.poison };
         let is_doubtful = state == State::Dead && happens(world.doubtful, lower(nature));
         let place_in_key = self.order.number(key);
         Message {

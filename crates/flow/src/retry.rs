@@ -1,6 +1,6 @@
 //! How long a failed message waits before it is tried again.
 
-use crate::chance::up_to;
+use machine::rng::up_to;
 
 /// How much of a wait is left to chance.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

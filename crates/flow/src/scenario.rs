@@ -1,11 +1,11 @@
 //! The flow as a scenario: its scenes, what a person can do in them, and the worlds beside each other.
 
-use crate::chance::MILLION;
 use crate::flow::{Flow, Setting};
 use crate::intervention::{Intervention, InterventionKind, Refusal, Way};
 use crate::scene::{SCENES, Scene};
 use crate::settings::{Parameter, Settings};
 use machine::Scenario;
+use machine::rng::MILLION;
 
 /// A world that is run.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -299,7 +299,7 @@ impl Settings {
         }
         let kinds = [Parameter::CodeShare, Parameter::NoticeShare, Parameter::MoneyShare]
             .map(|parameter| self.get(parameter));
-        if kinds.iter().sum::<u32>() > crate::chance::MILLION {
+        if kinds.iter().sum::<u32>() > machine::rng::MILLION {
             return fault(SettingProblem::TooManyKinds, Parameter::MoneyShare);
         }
         if self.most_messages() > MAX_MESSAGES {

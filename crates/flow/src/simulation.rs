@@ -1,8 +1,6 @@
 //! A run: events happen in their order, and move each message on.
 
 use crate::alert::{Alarms, Measure};
-use crate::calendar::{Calendar, Planned};
-use crate::chance::{Chance, Purpose};
 use crate::dead::DeadLetters;
 use crate::figures::{Column, Figures};
 use crate::intervention::Intervention;
@@ -13,6 +11,8 @@ use crate::message::{Messages, Slot, State};
 use crate::settings::{SettingFault, Settings};
 use crate::workers::Worker;
 use crate::world::{Broker, World};
+use machine::event_queue::{Calendar, Planned};
+use machine::rng::{Chance, Purpose};
 use std::collections::VecDeque;
 
 /// Something planned: what, and of which worker, message or partition.

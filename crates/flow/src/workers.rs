@@ -1,11 +1,11 @@
 //! Workers: they receive, try, acknowledge, retry, die and come back.
 
-use crate::chance::{exponential, happens, lower, upper};
 use crate::figures::bounded;
 use crate::message::{Cause, Slot, State};
 use crate::retry::Place;
 use crate::simulation::{Event, Simulation};
 use crate::world::{Ack, Broker, MILLI, SECOND};
+use machine::rng::{exponential, happens, lower, upper};
 
 /// No partition: the message came from a queue.
 pub(crate) const NO_PARTITION: u32 = u32::MAX;

@@ -1,9 +1,9 @@
 //! The settings of a run as typed values, in microseconds.
 
-use crate::chance::MILLION;
 use crate::keys::Spread;
 use crate::retry::{Jitter, Place, Retry};
 use crate::settings::{Parameter, SettingFault, Settings};
+use machine::rng::MILLION;
 
 /// Microseconds of a millisecond.
 pub(crate) const MILLI: u64 = 1_000;
@@ -159,7 +159,7 @@ impl World {
 
     /// The kind of a message whose draw is `bits`, of the shares that were set; what is left is of no kind of its own.
     pub(crate) fn kind(&self, bits: u32) -> Kind {
-        let mut place = crate::chance::below(MILLION, bits);
+        let mut place = machine::rng::below(MILLION, bits);
         for (share, kind) in self.kinds.into_iter().zip([Kind::Code, Kind::Notice, Kind::Money]) {
             if place < share {
                 return kind;

@@ -55,6 +55,8 @@
 
 #![forbid(unsafe_code)]
 
+pub mod event_queue;
+pub mod rng;
 mod history;
 mod link;
 mod session;

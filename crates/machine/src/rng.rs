@@ -31,7 +31,7 @@ const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;
 /// The finalizer is that of `SplitMix64` (Steele, Lea and Flood, 2014), with the number as the generator's position.
 ///
 /// ```
-/// use flow::{Chance, Purpose};
+/// use machine::rng::{Chance, Purpose};
 /// let chance = Chance::new(7, Purpose::Failure);
 /// assert_eq!(chance.draw(3), Chance::new(7, Purpose::Failure).draw(3));
 /// assert_ne!(chance.draw(3), Chance::new(8, Purpose::Failure).draw(3));
@@ -53,8 +53,9 @@ impl Chance {
     }
 }
 
+/// The `SplitMix64` finalizer.
 #[inline]
-pub(crate) fn mix(mut bits: u64) -> u64 {
+pub fn mix(mut bits: u64) -> u64 {
     bits = (bits ^ bits >> 30).wrapping_mul(0xBF58_476D_1CE4_E5B9);
     bits = (bits ^ bits >> 27).wrapping_mul(0x94D0_49BB_1331_11EB);
     bits ^ bits >> 31
@@ -62,14 +63,14 @@ pub(crate) fn mix(mut bits: u64) -> u64 {
 
 /// The upper half of a draw.
 #[inline]
-pub(crate) fn upper(bits: u64) -> u32 {
+pub fn upper(bits: u64) -> u32 {
     (bits >> 32) as u32
 }
 
 /// The lower half of a draw.
 #[inline]
 #[expect(clippy::cast_possible_truncation, reason = "the lower half is what is asked for")]
-pub(crate) fn lower(bits: u64) -> u32 {
+pub fn lower(bits: u64) -> u32 {
     bits as u32
 }
 

@@ -12,9 +12,10 @@ pub struct Planned {
 }
 
 impl Planned {
+    /// Whether this event is due before `other`.
     #[inline]
     #[expect(clippy::needless_bitwise_bool, reason = "a branch here would be guessed wrong every other time")]
-    pub(crate) fn is_before(&self, other: &Planned) -> bool {
+    pub fn is_before(&self, other: &Planned) -> bool {
         (self.time < other.time) | ((self.time == other.time) & (self.sequence < other.sequence))
     }
 }
@@ -25,7 +26,7 @@ impl Planned {
 /// then goes down from the top once, instead of one going down and one going up.
 ///
 /// ```
-/// use flow::Calendar;
+/// use machine::event_queue::Calendar;
 /// let mut calendar = Calendar::default();
 /// calendar.plan(20, 1);
 /// calendar.plan(10, 2);
@@ -67,7 +68,7 @@ impl Calendar {
 
     /// An event with the next number, which whoever asked for it keeps beside the calendar.
     #[inline]
-    pub(crate) fn number(&mut self, time: u64, what: u32) -> Planned {
+    pub fn number(&mut self, time: u64, what: u32) -> Planned {
         let sequence = self.planned;
         self.planned += 1;
         Planned { time, sequence, what }
@@ -128,7 +129,7 @@ impl Calendar {
     }
 
     /// All that waits, in no order.
-    pub(crate) fn waiting(&self) -> impl Iterator<Item = u32> + '_ {
+    pub fn waiting(&self) -> impl Iterator<Item = u32> + '_ {
         self.heap.iter().skip(usize::from(self.is_hollow)).map(|event| event.what)
     }
 
