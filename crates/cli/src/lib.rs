@@ -40,12 +40,14 @@
 #![forbid(unsafe_code)]
 
 pub use canonical;
+pub use crontab;
 pub use delivery;
 pub use flow;
 pub use intake;
 pub use levels;
 pub use lifecycle;
 pub use machine;
+pub use report;
 pub use scanner;
 pub use schedule;
 pub use settings;

@@ -15,6 +15,10 @@
 
 #![forbid(unsafe_code)]
 
+mod input;
+
+pub use input::{Decoded, Encoding, Input, blank_fences, decode};
+
 use std::borrow::Cow;
 
 /// How far an opening bracket and the one that closes it lie apart, both kinds alike.

@@ -37,6 +37,6 @@ mod timeline;
 pub mod workflow;
 pub mod timers;
 pub mod clocks;
-pub mod crontab;
+pub use crontab;
 pub mod periodic;
 pub mod bulk;

@@ -1,6 +1,6 @@
 //! The workload: how many timers there can be, when each is due, and which workers die.
 
-use flow::{Chance, Purpose, below, happens};
+use machine::rng::{Chance, Purpose, below, happens};
 
 /// Binary digits of a timer's number.
 pub(super) const NUMBERS: u32 = 24;

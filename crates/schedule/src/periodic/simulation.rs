@@ -5,7 +5,8 @@ use super::intervention::{Fault, Intervention};
 use super::lease::Store;
 use super::settings::{Parameter, Settings};
 use super::slots::{Job, Task};
-use flow::{Calendar, Chance, Purpose};
+use machine::event_queue::Calendar;
+use machine::rng::{Chance, Purpose};
 
 /// What is to happen. At the same second it happens in this order: a replica that dies at noon does not begin what is due at
 /// noon, and what ends then is over.

@@ -3,7 +3,7 @@
 use super::day::{DAY, Day, Effect, Kind, Missed, Run, Why};
 use super::settings::Parameter;
 use super::simulation::{Active, Event, Simulation};
-use flow::{exponential, up_to};
+use machine::rng::{exponential, up_to};
 use std::collections::VecDeque;
 
 /// A slot that was due.

@@ -1,0 +1,154 @@
+//! What Debian's cron and cronie take of a line, and at which field they refuse it.
+//!
+//! Both descend from one program, and each reads a list in its own way: where one refuses a sign, the other skips it and
+//! starts the job at another time. What a line means is read elsewhere; this file only says who takes it.
+
+use super::entry::{NICKNAMES, variable};
+use super::fault::Field;
+use super::times::FIELDS;
+use serde::Serialize;
+
+/// The crons of most Linux machines.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum Cron {
+    /// Debian, Ubuntu, and images that are made of them.
+    Debian,
+    /// Red Hat, Fedora, SUSE, Arch and Amazon Linux.
+    Cronie,
+}
+
+/// Debian's cron refuses a command of this many bytes.
+const LONG_COMMAND: usize = 999;
+
+impl Cron {
+    /// Both of them.
+    pub const ALL: [Cron; 2] = [Cron::Debian, Cron::Cronie];
+
+    /// The field at which a line is refused that is neither blank nor a remark; none where it is taken.
+    pub(crate) fn refuses(self, line: &[u8], has_user: bool) -> Option<Field> {
+        if variable(line, 0..line.len()).is_some() {
+            return None;
+        }
+        Reader { cron: self, line, at: 0 }.entry(has_user).err()
+    }
+}
+
+/// A line, read sign by sign.
+struct Reader<'a> {
+    cron: Cron,
+    line: &'a [u8],
+    at: usize,
+}
+
+const fn is_blank(byte: u8) -> bool {
+    matches!(byte, b' ' | b'\t')
+}
+
+impl<'a> Reader<'a> {
+    /// The next sign; a newline at the end.
+    fn next(&self) -> u8 {
+        self.line.get(self.at).copied().unwrap_or(b'\n')
+    }
+
+    fn is_next(&mut self, sign: u8) -> bool {
+        let is_next = self.next() == sign && self.at < self.line.len();
+        self.at += usize::from(is_next);
+        is_next
+    }
+
+    fn skip(&mut self, is_skipped: impl Fn(u8) -> bool) -> &'a [u8] {
+        let rest = self.line.get(self.at..).unwrap_or_default();
+        let length = rest.iter().position(|byte| !is_skipped(*byte)).unwrap_or(rest.len());
+        self.at += length;
+        rest.get(..length).unwrap_or_default()
+    }
+
+    fn entry(mut self, has_user: bool) -> Result<(), Field> {
+        self.skip(is_blank);
+        // A dash keeps the job out of the log; Debian's cron does not know it.
+        if has_user && self.cron == Cron::Cronie {
+            self.is_next(b'-');
+        }
+        if self.next() == b'@' {
+            let name = self.skip(|byte| !is_blank(byte));
+            if !NICKNAMES.iter().any(|(nickname, _)| nickname.as_bytes() == name) {
+                return Err(Field::Nickname);
+            }
+            self.skip(is_blank);
+        } else {
+            FIELDS.into_iter().try_for_each(|field| self.list(field).ok_or(field))?;
+        }
+        let is_debian = self.cron == Cron::Debian;
+        let is_over = self.at == self.line.len();
+        if self.next() == b'*' || (is_over && (has_user || !is_debian)) {
+            return Err(if has_user && is_debian { Field::User } else { Field::Command });
+        }
+        if has_user {
+            self.skip(|byte| !is_blank(byte));
+            if self.at == self.line.len() {
+                // Debian's cron goes on into the next line for the end of the name.
+                return Err(if is_debian { Field::User } else { Field::Command });
+            }
+            self.at += 1;
+        }
+        if is_debian && self.line.len() - self.at >= LONG_COMMAND { Err(Field::Command) } else { Ok(()) }
+    }
+
+    fn list(&mut self, field: Field) -> Option<()> {
+        self.range(field)?;
+        while self.is_next(b',') {
+            self.range(field)?;
+        }
+        // What stands behind the last number that was understood is skipped.
+        self.skip(|byte| !is_blank(byte));
+        self.skip(is_blank);
+        Some(())
+    }
+
+    fn range(&mut self, field: Field) -> Option<()> {
+        let (low, high, _) = field.bounds();
+        let (low, high) = (u32::from(low), u32::from(high));
+        let is_debian = self.cron == Cron::Debian;
+        let (mut from, mut to) = (low, high);
+        if !self.is_next(b'*') {
+            from = self.number(field, b",-")?;
+            if !self.is_next(b'-') {
+                let is_step = is_debian && self.next() == b'/';
+                return (!is_step && (low..=high).contains(&from)).then_some(());
+            }
+            to = self.number(field, b"/,")?;
+        }
+        let step = if self.is_next(b'/') { self.number(Field::Second, b",")? } else { 1 };
+        if step == 0 {
+            return None;
+        }
+        if is_debian {
+            // A range that ends before it begins is taken, and never starts.
+            return ((low..=high).contains(&from) && (low..=high).contains(&to)).then_some(());
+        }
+        let last = to.checked_sub(from)? / step * step + from;
+        (from >= low && last <= high).then_some(())
+    }
+
+    /// A number or a name. Cronie also looks at what follows it.
+    fn number(&mut self, field: Field, ends: &[u8]) -> Option<u32> {
+        let is_debian = self.cron == Cron::Debian;
+        let mut word = self.skip(|byte| byte.is_ascii_digit() || (is_debian && byte.is_ascii_alphabetic()));
+        if word.is_empty() {
+            word = self.skip(|byte| byte.is_ascii_alphabetic());
+        }
+        let is_ended = self.at == self.line.len() || is_blank(self.next()) || ends.contains(&self.next());
+        if word.is_empty() || !(is_debian || is_ended) {
+            return None;
+        }
+        let (low, _, names) = field.bounds();
+        let mut all = names.as_bytes().chunks(3).zip(u32::from(low)..);
+        if let Some((_, number)) = all.find(|(name, _)| name.eq_ignore_ascii_case(word)) {
+            return Some(number);
+        }
+        let is_number = word.iter().all(u8::is_ascii_digit);
+        is_number.then(|| std::str::from_utf8(word).ok()?.parse().ok()).flatten()
+    }
+}

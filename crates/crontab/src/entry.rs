@@ -1,0 +1,255 @@
+//! One line of a crontab: a variable, or an entry with its command.
+
+use super::fault::{Fault, FaultCode, Field};
+use super::look_alike;
+use super::syntax::{Syntax, Year};
+use super::system::System;
+use super::times::{FIELDS, Times};
+use std::ops::Range;
+
+/// Nicknames, and the fields that they stand for; `@reboot` has none.
+pub(crate) const NICKNAMES: [(&str, Option<[&str; 5]>); 8] = [
+    ("@hourly", Some(["0", "*", "*", "*", "*"])),
+    ("@daily", Some(["0", "0", "*", "*", "*"])),
+    ("@midnight", Some(["0", "0", "*", "*", "*"])),
+    ("@weekly", Some(["0", "0", "*", "*", "0"])),
+    ("@monthly", Some(["0", "0", "1", "*", "*"])),
+    ("@yearly", Some(["0", "0", "1", "1", "*"])),
+    ("@annually", Some(["0", "0", "1", "1", "*"])),
+    ("@reboot", None),
+];
+
+/// A job as its line has it. Places are bytes of the whole crontab.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Entry {
+    pub(crate) line: u32,
+    /// None at `@reboot`.
+    pub(crate) times: Option<Times>,
+    /// Which of the crontab's named zones it is in, from 1; 0 is cron's own.
+    pub(crate) clock: usize,
+    /// The words of its schedule: one nickname, or the fields.
+    pub(crate) words: Vec<Range<usize>>,
+    /// Where its minute and its hour stand; none where a nickname does.
+    pub(crate) time: Option<[Range<usize>; 2]>,
+    /// Its first field is one of seconds.
+    pub(crate) has_seconds: bool,
+    /// What a nickname stands for.
+    pub(crate) meaning: Option<[&'static str; 5]>,
+    pub(crate) user: Option<Range<usize>>,
+    pub(crate) command: Range<usize>,
+}
+
+/// The next word from a place on; blanks are spaces and tabs alone.
+pub(crate) fn word(bytes: &[u8], from: usize, end: usize) -> Option<Range<usize>> {
+    let is_blank = |byte: &u8| matches!(byte, b' ' | b'\t');
+    let rest = bytes.get(from..end)?;
+    let start = from + rest.iter().position(|byte| !is_blank(byte))?;
+    let length = bytes.get(start..end)?.iter().position(is_blank);
+    Some(start..length.map_or(end, |length| start + length))
+}
+
+/// A field as text; what is not UTF-8 is no field either.
+pub(crate) fn text<'a>(bytes: &'a [u8], at: &Range<usize>) -> &'a str {
+    bytes.get(at.clone()).and_then(|bytes| std::str::from_utf8(bytes).ok()).unwrap_or("\u{fffd}")
+}
+
+/// Name and value of a line that sets a variable: a word, quoted or not, an equals sign, and a value, quoted or not. A
+/// value that is empty, or behind whose quotes something stands, makes the line no variable: cron then takes it for a job.
+pub(crate) fn variable(bytes: &[u8], line: Range<usize>) -> Option<(Range<usize>, Range<usize>)> {
+    let from = |at: usize| bytes.get(at..line.end).unwrap_or_default();
+    let skip = |at: usize| at + from(at).iter().take_while(|byte| is_space(**byte)).count();
+    let quoted = |at: usize| {
+        let quote = from(at).first().filter(|byte| matches!(byte, b'"' | b'\''))?;
+        Some(from(at + 1).iter().position(|byte| byte == quote).map(|length| at + 1..at + 1 + length))
+    };
+    let start = word(bytes, line.start, line.end)?.start;
+    let (name, after) = if let Some(name) = quoted(start) {
+        let name = name.filter(|name| !bytes.get(name.clone()).is_some_and(|name| name.contains(&b'=')))?;
+        (name.clone(), name.end + 1)
+    } else {
+        let end = start + from(start).iter().position(|byte| is_space(*byte) || *byte == b'=')?;
+        (start..end, end)
+    };
+    let equals = skip(after);
+    let value = skip(equals + usize::from(from(equals).first() == Some(&b'=')));
+    if from(equals).first() != Some(&b'=') || value >= line.end {
+        return None;
+    }
+    let value = match quoted(value) {
+        Some(value) => value.filter(|value| skip(value.end + 1) >= line.end)?,
+        None => value..value + from(value).trim_ascii_end().len(),
+    };
+    Some((name, value))
+}
+
+/// What C takes for a space.
+const fn is_space(byte: u8) -> bool {
+    matches!(byte, b' ' | 9..=13)
+}
+
+/// Whether a line was meant to set a variable: a name, and an equals sign behind it.
+fn names_variable(bytes: &[u8], line: &Range<usize>) -> bool {
+    let text = bytes.get(line.clone()).unwrap_or_default().trim_ascii_start();
+    let is_name = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
+    let length = text.iter().take_while(|byte| is_name(byte)).count();
+    let rest = text.get(length..).unwrap_or_default().trim_ascii_start();
+    text.first().is_some_and(|first| !first.is_ascii_digit()) && length > 0 && rest.starts_with(b"=")
+}
+
+/// From the first byte that is not blank to the last.
+pub(crate) fn trimmed(bytes: &[u8], from: usize, end: usize) -> Range<usize> {
+    let start = word(bytes, from, end).map_or(end, |first| first.start);
+    let length = bytes.get(start..end).map_or(0, |rest| rest.trim_ascii_end().len());
+    start..start + length
+}
+
+impl Entry {
+    /// Reads a line that is neither blank nor a remark nor a variable.
+    pub(crate) fn read(bytes: &[u8], line: Range<usize>, number: u32, has_user: bool) -> Result<Self, Fault> {
+        let fault = |at: usize, field, code| Fault {
+            line: number,
+            column: u32::try_from(at - line.start + 1).unwrap_or(u32::MAX),
+            field,
+            code,
+        };
+        if names_variable(bytes, &line) {
+            let value = bytes.get(line.clone()).unwrap_or_default();
+            let is_empty = value.trim_ascii_end().ends_with(b"=");
+            let code = if is_empty { FaultCode::EmptyValue } else { FaultCode::BadQuotes };
+            return Err(fault(
+                word(bytes, line.start, line.end).map_or(line.end, |it| it.start),
+                Field::Variable,
+                code,
+            ));
+        }
+        let mut words: Vec<Range<usize>> = Vec::new();
+        while words.len() < 6
+            && let Some(word) = word(bytes, words.last().map_or(line.start, |last| last.end), line.end)
+        {
+            words.push(word);
+        }
+        let Some(first) = words.first_mut() else {
+            return Err(fault(line.end, Field::Minute, FaultCode::Missing));
+        };
+        // In the system's crontab a dash before an entry keeps it out of the log.
+        if has_user && first.len() > 1 && bytes.get(first.start) == Some(&b'-') {
+            first.start += 1;
+        }
+        let first = first.clone();
+        let (times, meaning);
+        if bytes.get(first.start) == Some(&b'@') {
+            let name = text(bytes, &first);
+            let Some((_, fields)) = NICKNAMES.iter().find(|(nickname, _)| *nickname == name) else {
+                return Err(fault(first.start, Field::Nickname, FaultCode::Unreadable));
+            };
+            words.truncate(1);
+            meaning = *fields;
+            times = fields.and_then(|fields| Times::read(fields).ok());
+        } else {
+            let sixth = words.get(5).cloned();
+            words.truncate(5);
+            // What is missing is told after what is wrong.
+            let read = words.iter().map(|word| text(bytes, word)).chain(["*"; 5]);
+            let mut all = [""; 5];
+            all.iter_mut().zip(read).for_each(|(place, text)| *place = text);
+            let is_star = sixth.filter(|word| bytes.get(word.start) == Some(&b'*'));
+            if let Some(word) = is_star {
+                return Err(fault(word.start, Field::Command, FaultCode::SixFields));
+            }
+            times = Some(Times::read(all).map_err(|(at, code)| {
+                let field = FIELDS.get(at).unwrap_or(&Field::Minute);
+                let word = words.get(at).cloned().unwrap_or(line.end..line.end);
+                let cause = look_alike::cause(bytes, &line, &word).filter(|_| code == FaultCode::Unreadable);
+                fault(word.start, *field, cause.unwrap_or(code))
+            })?);
+            if let Some(field) = FIELDS.get(words.len()) {
+                return Err(fault(line.end, *field, FaultCode::Missing));
+            }
+            meaning = None;
+        }
+        let mut end = words.last().map_or(line.end, |last| last.end);
+        let mut user = None;
+        if has_user {
+            let name = word(bytes, end, line.end);
+            let name = name.ok_or_else(|| fault(line.end, Field::User, FaultCode::Missing))?;
+            end = name.end;
+            user = Some(name);
+        }
+        let command = trimmed(bytes, end, line.end);
+        if command.is_empty() {
+            return Err(fault(line.end, Field::Command, FaultCode::Missing));
+        }
+        let time = match (meaning, times, &words[..]) {
+            (None, Some(_), [minute, hour, ..]) => Some([minute.clone(), hour.clone()]),
+            _ => None,
+        };
+        Ok(Entry { line: number, times, clock: 0, words, time, has_seconds: false, meaning, user, command })
+    }
+
+    /// Reads the words of another scheduler's schedule; a fault comes with its place.
+    pub(crate) fn of_fields(
+        bytes: &[u8],
+        words: Vec<Range<usize>>,
+        end: usize,
+        syntax: Syntax,
+        system: System,
+        command: Range<usize>,
+    ) -> Result<Self, (usize, Field, FaultCode)> {
+        let texts: Vec<&str> = words.iter().map(|word| text(bytes, word)).collect();
+        let first = usize::from(syntax.has_seconds);
+        let mut entry = Entry {
+            line: 0,
+            times: None,
+            clock: 0,
+            words,
+            time: None,
+            has_seconds: syntax.has_seconds,
+            meaning: None,
+            user: None,
+            command,
+        };
+        let place = |entry: &Entry, at: usize| entry.words.get(at).map_or(end, |word| word.start);
+        if let Some(name) = texts.first().filter(|name| name.starts_with('@')) {
+            let known =
+                NICKNAMES.iter().find(|(nickname, _)| nickname == name).and_then(|(_, fields)| *fields);
+            let code = if *name == "@every" { FaultCode::Interval } else { FaultCode::Extension };
+            let Some(fields) = known.filter(|_| matches!(system, System::Kubernetes | System::Spring)) else {
+                return Err((place(&entry, 0), Field::Nickname, code));
+            };
+            let all: Vec<&str> = ["0"].into_iter().take(first).chain(fields).collect();
+            entry.meaning = Some(fields);
+            entry.times =
+                Some(syntax.read(&all).map_err(|(_, field, code)| (place(&entry, 0), field, code))?);
+            return Ok(entry);
+        }
+        entry.times =
+            Some(syntax.read(&texts).map_err(|(at, field, code)| (place(&entry, at), field, code))?);
+        if texts.len() < syntax.words() {
+            let field = texts.len().checked_sub(first).and_then(|at| FIELDS.get(at)).unwrap_or(&Field::Year);
+            return Err((end, *field, FaultCode::Missing));
+        }
+        if texts.len() > syntax.words() + usize::from(syntax.year == Year::Optional) {
+            return Err((place(&entry, syntax.words()), Field::Command, FaultCode::SixFields));
+        }
+        if let (Some(minute), Some(hour)) = (entry.words.get(first), entry.words.get(first + 1)) {
+            entry.time = Some([minute.clone(), hour.clone()]);
+        }
+        Ok(entry)
+    }
+
+    /// Its minute as it is written; none at `@reboot`.
+    pub(crate) fn minute<'a>(&self, bytes: &'a [u8]) -> Option<&'a str> {
+        match &self.time {
+            Some([minute, _]) => Some(text(bytes, minute)),
+            None => self.meaning.map(|[minute, ..]| minute),
+        }
+    }
+
+    /// Its hour, likewise.
+    pub(crate) fn hour<'a>(&self, bytes: &'a [u8]) -> Option<&'a str> {
+        match &self.time {
+            Some([_, hour]) => Some(text(bytes, hour)),
+            None => self.meaning.map(|[_, hour, ..]| hour),
+        }
+    }
+}

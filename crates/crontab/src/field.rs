@@ -1,0 +1,122 @@
+//! A field of an entry as a set of numbers: read by `croner`, and written again after a job was moved.
+
+use super::fault::{FaultCode, Field};
+use croner::CronComponent;
+use std::fmt::Write as _;
+
+/// A list of every minute has 169 characters.
+const LONGEST: usize = 400;
+
+const MONTHS: &str = "janfebmaraprmayjunjulaugsepoctnovdec";
+const WEEKDAYS: &str = "sunmontuewedthufrisat";
+
+impl Field {
+    /// The lowest and the highest number, and the names that begin at the lowest.
+    pub(crate) const fn bounds(self) -> (u16, u16, &'static str) {
+        match self {
+            Field::Hour => (0, 23, ""),
+            Field::DayOfMonth => (1, 31, ""),
+            Field::Month => (1, 12, MONTHS),
+            Field::DayOfWeek => (0, 7, WEEKDAYS),
+            _ => (0, 59, ""),
+        }
+    }
+
+    /// The numbers that a field names, as bits; Sunday is 0.
+    pub(crate) fn read(self, text: &str) -> Result<u64, FaultCode> {
+        if text.len() > LONGEST {
+            return Err(FaultCode::TooLong);
+        }
+        let (low, high, names) = self.bounds();
+        let plain = numbered(text, low, names)?;
+        let mut component = CronComponent::new(low, high, 0, 0);
+        component.parse(&plain).map_err(|_| reason(&plain, low, high))?;
+        let set = component.values().iter().fold(0, |set, value| set | 1 << value);
+        Ok(if self == Field::DayOfWeek { set & 0x7f | set >> 7 } else { set })
+    }
+
+    /// A set in the style of what stood there: listed where it was a list, else as a range or a step where it is one; and
+    /// with two digits where `05` stood.
+    pub(crate) fn write(self, set: u64, like: &str) -> String {
+        let is_list = !like.contains(['*', '-']);
+        let mut numbers = like.split([',', '-', '/']);
+        let width = if numbers.any(|number| number.len() == 2 && number.starts_with('0')) { 2 } else { 1 };
+        let (low, high, _) = self.bounds();
+        let values: Vec<u16> = (low..=high).filter(|value| set >> value & 1 == 1).collect();
+        let mut text = String::new();
+        if !is_list
+            && let [first, second, ..] = values[..]
+            && let Some(&last) = values.last()
+            && let step = second - first
+            && (step == 1 || like.contains('/'))
+            && values.windows(2).all(|pair| pair[1] - pair[0] == step)
+        {
+            let is_to_the_end = last + step > high;
+            // Writing to a text does not fail.
+            _ = match (step, is_to_the_end) {
+                (1, true) if first == low => write!(text, "*"),
+                (1, _) => write!(text, "{first:0width$}-{last:0width$}"),
+                (_, true) if first == low => write!(text, "*/{step}"),
+                (_, true) => write!(text, "{first:0width$}-{high}/{step}"),
+                _ => write!(text, "{first:0width$}-{last:0width$}/{step}"),
+            };
+            return text;
+        }
+        for value in values {
+            _ = write!(text, "{}{value:0width$}", if text.is_empty() { "" } else { "," });
+        }
+        text
+    }
+}
+
+/// The field with numbers for its names. Cron has no names after a slash, and none that touch a number.
+fn numbered(text: &str, low: u16, names: &str) -> Result<String, FaultCode> {
+    const MARKS: [char; 3] = [',', '-', '/'];
+    let mut plain = String::new();
+    for piece in text.split_inclusive(MARKS) {
+        let word = piece.strip_suffix(MARKS).unwrap_or(piece);
+        let is_number = word.bytes().all(|byte| byte.is_ascii_digit());
+        let mut all = names.as_bytes().chunks(3).zip(low..);
+        let number = all.find(|(name, _)| name.eq_ignore_ascii_case(word.as_bytes())).map(|(_, at)| at);
+        if is_number || word == "*" {
+            plain.push_str(word);
+        } else if let Some(number) = number
+            && !plain.ends_with('/')
+        {
+            _ = write!(plain, "{number}");
+        } else {
+            let is_extension = word.contains(['#', '?', '~'])
+                || word.bytes().all(|byte| byte.is_ascii_digit() || b"LWH".contains(&byte));
+            return Err(if is_extension { FaultCode::Extension } else { FaultCode::Unreadable });
+        }
+        plain.push_str(piece.get(word.len()..).unwrap_or_default());
+    }
+    Ok(plain)
+}
+
+/// Why croner refused a field that has nothing but numbers and marks.
+fn reason(plain: &str, low: u16, high: u16) -> FaultCode {
+    let number = |text: &str| text.parse::<u16>().ok();
+    for part in plain.split(',') {
+        let (range, step) = part.split_once('/').map_or((part, None), |(range, step)| (range, Some(step)));
+        let (from, to) = range.split_once('-').unwrap_or((range, range));
+        // A number of many digits is one that is too high.
+        let is_beyond = |text: &str| {
+            !text.is_empty()
+                && text.bytes().all(|byte| byte.is_ascii_digit())
+                && number(text).is_none_or(|it| it < low || it > high)
+        };
+        if is_beyond(from) || is_beyond(to) {
+            return FaultCode::OutOfRange;
+        }
+        if let (Some(from), Some(to)) = (number(from), number(to)) {
+            if from > to {
+                return FaultCode::Reversed;
+            }
+            if step.is_some() && !range.contains('-') {
+                return FaultCode::StepAlone;
+            }
+        }
+    }
+    FaultCode::Unreadable
+}

@@ -1,0 +1,201 @@
+//! Schedules as other schedulers write them: which fields there are, what their signs mean, and what a clock change does.
+
+use super::fault::{FaultCode, Field};
+use super::system::System;
+use super::times::{Change, Dates, Special, Times};
+
+/// How a scheduler reads the fields of a line.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is a habit of its own, and any of them may meet any other"
+)]
+pub(crate) struct Syntax {
+    pub(crate) has_seconds: bool,
+    /// Whether a year follows the weekday: never, where it is written, or always.
+    pub(crate) year: Year,
+    /// The number of Sunday.
+    sunday: u16,
+    /// A range may end before it begins.
+    wraps: bool,
+    /// Either of both fields for days is enough where both name some.
+    is_either_day: bool,
+    /// One of both fields for days must be `?`.
+    needs_mark: bool,
+    change: Change,
+}
+
+/// Whether there is a field for the year.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Year {
+    Never,
+    Optional,
+    Always,
+}
+
+impl Syntax {
+    /// The parts of a time in systemd's timers, read one by one.
+    pub(crate) const SYSTEMD: Syntax = Syntax {
+        has_seconds: false,
+        year: Year::Never,
+        sunday: 0,
+        wraps: true,
+        is_either_day: false,
+        needs_mark: false,
+        change: Change::Once,
+    };
+
+    /// None for cron, whose own rules are in [`Times::read`], and for systemd, which has no fields.
+    pub(crate) fn of(system: System) -> Option<Self> {
+        let java = Syntax {
+            has_seconds: true,
+            year: Year::Never,
+            sunday: 0,
+            wraps: false,
+            is_either_day: false,
+            needs_mark: false,
+            change: Change::Followed,
+        };
+        Some(match system {
+            System::Spring => java,
+            System::Quartz => Syntax {
+                year: Year::Optional,
+                sunday: 1,
+                wraps: true,
+                needs_mark: true,
+                change: Change::Once,
+                ..java
+            },
+            System::Eventbridge => Syntax {
+                has_seconds: false,
+                year: Year::Always,
+                sunday: 1,
+                needs_mark: true,
+                change: Change::Once,
+                ..java
+            },
+            System::Kubernetes => Syntax { has_seconds: false, is_either_day: true, ..java },
+            System::Github => {
+                Syntax { has_seconds: false, is_either_day: true, change: Change::Deferred, ..java }
+            }
+            // Jenkins looks at its clock every minute; both fields for days must fit.
+            System::Jenkins => Syntax { has_seconds: false, ..java },
+            System::Cron | System::Systemd => return None,
+        })
+    }
+
+    /// How many words the schedule has at least.
+    pub(crate) fn words(self) -> usize {
+        5 + usize::from(self.has_seconds) + usize::from(self.year == Year::Always)
+    }
+
+    /// Reads the words of a schedule; a fault comes with the place of its word.
+    pub(crate) fn read(self, words: &[&str]) -> Result<Times, (usize, Field, FaultCode)> {
+        let first = usize::from(self.has_seconds);
+        let word = |at: usize| words.get(at).copied().unwrap_or("*");
+        let set = |at: usize, field: Field| self.set(field, word(at)).map_err(|code| (at, field, code));
+        let seconds = if self.has_seconds { set(0, Field::Second)? } else { 1 };
+        let (minutes, hours) = (set(first, Field::Minute)?, set(first + 1, Field::Hour)?);
+        let (day, weekday) = (word(first + 2), word(first + 4));
+        let special = special_day(day).or_else(|| self.special_weekday(weekday));
+        let months = set(first + 3, Field::Month)?;
+        let days = if special_day(day).is_some() { u64::MAX } else { set(first + 2, Field::DayOfMonth)? };
+        let weekdays = if self.special_weekday(weekday).is_some() {
+            u64::MAX
+        } else {
+            set(first + 4, Field::DayOfWeek)?
+        };
+        if self.needs_mark && words.len() >= self.words() && (day == "?") == (weekday == "?") {
+            return Err((first + 4, Field::DayOfWeek, FaultCode::BothDays));
+        }
+        let years = match words.get(first + 5) {
+            Some(text) => years(text).ok_or((first + 5, Field::Year, FaultCode::Unreadable))?,
+            None => (0, i32::MAX),
+        };
+        let is_star = |text: &str| matches!(text, "*" | "?");
+        let is_either_day = self.is_either_day && !is_star(day) && !is_star(weekday);
+        let days = Dates { days, months, weekdays, is_either_day, special, years };
+        Ok(Times::of(seconds, minutes, hours, days, self.change))
+    }
+
+    /// The numbers of a field as bits; Sunday is 0.
+    pub(crate) fn set(self, field: Field, text: &str) -> Result<u64, FaultCode> {
+        let (mut low, mut high, names) = field.bounds();
+        if field == Field::DayOfWeek {
+            (low, high) = (self.sunday, if self.is_either_day { 6 } else { 7 });
+        }
+        let number = |text: &str| {
+            let mut all = names.as_bytes().chunks(3).zip(low..);
+            if let Some((_, number)) = all.find(|(name, _)| name.eq_ignore_ascii_case(text.as_bytes())) {
+                return Ok(number);
+            }
+            if text.is_empty() || !text.bytes().all(|byte| byte.is_ascii_digit()) {
+                let is_extension = text.contains(['L', 'W', 'H', '#', '?', '~']);
+                return Err(if is_extension { FaultCode::Extension } else { FaultCode::Unreadable });
+            }
+            text.parse().ok().filter(|it| (low..=high).contains(it)).ok_or(FaultCode::OutOfRange)
+        };
+        let mut set = 0_u64;
+        for part in text.split(',') {
+            let (range, step) =
+                part.split_once('/').map_or((part, None), |(range, step)| (range, Some(step)));
+            let (from, to) = match range.split_once('-') {
+                _ if matches!(range, "*" | "?") => (low, high),
+                Some((from, to)) => (number(from)?, number(to)?),
+                None if step.is_some() => (number(range)?, high),
+                None => (number(range)?, number(range)?),
+            };
+            if from > to && !self.wraps {
+                return Err(FaultCode::Reversed);
+            }
+            let step = step.map_or(Ok(1), |step| step.parse::<usize>().map_err(|_| FaultCode::Unreadable))?;
+            if step == 0 {
+                return Err(FaultCode::Unreadable);
+            }
+            let all = high - low + 1;
+            for by in (0..=(to + all - from) % all).step_by(step) {
+                set |= 1 << (low + (from - low + by) % all);
+            }
+        }
+        if field == Field::DayOfWeek {
+            set >>= self.sunday;
+            set = set & 0x7f | set >> 7;
+        }
+        Ok(set)
+    }
+
+    /// `6L` and `6#3`, by number or name; `L` alone is Saturday.
+    fn special_weekday(self, text: &str) -> Option<Special> {
+        let weekday = |text: &str| {
+            let set = self.set(Field::DayOfWeek, text).ok()?;
+            set.is_power_of_two().then(|| u8::try_from(set.trailing_zeros()).unwrap_or_default())
+        };
+        if let Some((day, which)) = text.split_once('#') {
+            return Some(Special::Nth(weekday(day)?, which.parse().ok().filter(|it| (1..=5).contains(it))?));
+        }
+        Some(Special::LastWeekday(weekday(text.strip_suffix('L')?)?))
+    }
+}
+
+/// `L`, `L-3`, `LW` and `15W`.
+fn special_day(text: &str) -> Option<Special> {
+    let number = |text: &str| text.parse::<u8>().ok().filter(|day| (1..=31).contains(day));
+    match text {
+        "L" => Some(Special::Last(0)),
+        "LW" | "WL" => Some(Special::LastWorkday),
+        _ => match text.strip_prefix("L-") {
+            Some(before) => Some(Special::Last(number(before)?)),
+            None => Some(Special::Workday(number(text.strip_suffix('W')?)?)),
+        },
+    }
+}
+
+/// A year, a range of them, or all.
+fn years(text: &str) -> Option<(i32, i32)> {
+    let year = |text: &str| text.parse().ok().filter(|year| (1970..=2199).contains(year));
+    match text.split_once('-') {
+        _ if text == "*" => Some((0, i32::MAX)),
+        Some((from, to)) => Some((year(from)?, year(to)?)),
+        None => Some((year(text)?, year(text)?)),
+    }
+}

@@ -1,0 +1,64 @@
+//! The output format, and the options that all reports share.
+
+use crate::text::truncate;
+use crate::{Color, Language, printable, redact};
+use serde::Deserialize;
+
+/// An output format. A tool that lacks one returns [`std::io::ErrorKind::Unsupported`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ReportFormat"))]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Format {
+    /// Plain text for a terminal.
+    #[default]
+    Text,
+    /// JSON.
+    Json,
+    /// CSV with a header row.
+    Csv,
+    /// A note for a ticket or pull request.
+    Markdown,
+    /// SARIF 2.1.0, for code scanning.
+    Sarif,
+}
+
+/// How a report is written.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ReportOptions"))]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Options {
+    /// The language of the sentences.
+    pub language: Language,
+    /// Whether personal data and secrets are hidden in text for people. On by default.
+    pub redact: bool,
+    /// Whether plain text has ANSI colors.
+    pub color: bool,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Options { language: Language::En, redact: true, color: false }
+    }
+}
+
+/// How many characters of a value a report shows.
+const MAX_SHOWN: usize = 300;
+
+/// How many are redacted first, so that truncation does not leave half a secret undetected.
+const MAX_SCANNED: usize = 4000;
+
+impl Options {
+    /// A user's value as people read it: redacted if enabled, truncated, and on one line without control characters.
+    pub fn display(&self, value: &str) -> String {
+        let value = truncate(value, MAX_SCANNED);
+        let value = if self.redact { redact(&value, self.language) } else { (*value).into() };
+        printable(&truncate(&value, MAX_SHOWN)).into_owned()
+    }
+
+    /// `text` in a color, if colors are enabled.
+    pub fn paint(&self, color: Color, text: &str) -> String {
+        if self.color { format!("\u{1b}[{}m{text}\u{1b}[0m", color as u8) } else { text.to_owned() }
+    }
+}

@@ -1,0 +1,140 @@
+//! Hides personal data and secrets, detected by pattern and check digit.
+
+use crate::{Catalog, Language};
+use regex_lite::Regex;
+use std::borrow::Cow;
+use std::sync::OnceLock;
+
+static MESSAGES: Catalog = Catalog::new(
+    include_str!("../messages/redaction.en.json"),
+    include_str!("../messages/redaction.th.json"),
+);
+
+struct Detector {
+    /// The key of the replacement text.
+    kind: &'static str,
+    /// A cheap test of the lowercased text, which spares most values the pattern.
+    may_match: fn(&str) -> bool,
+    /// Group 1 is hidden; the rest is context.
+    pattern: &'static str,
+    is_valid: fn(&str) -> bool,
+}
+
+const LONG_NUMBER: &str = r"(?:^|[^\w.-])(\d(?:[ -]?\d){12,18})(?:$|[^\w-])";
+
+/// Applied in order. No replacement matches a later pattern.
+const DETECTORS: [Detector; 9] = [
+    Detector {
+        kind: "secret",
+        may_match: |text| text.contains("://"),
+        pattern: r"://([^\s/:@]*:[^\s/@]+)@",
+        is_valid: |_| true,
+    },
+    Detector {
+        kind: "secret",
+        may_match: |text| contains_any(text, &["passw", "pwd", "secret", "token", "key", "sig"]),
+        pattern: r#"(?i)(?:password|passwd|pwd|secret|token|(?:api|access|private|secret)[-_]?key|signature|\bsig)["']?\s{0,3}[=:]\s{0,3}("[^"]*"?|'[^']*'?|[^\s,;&}"']+)"#,
+        is_valid: |_| true,
+    },
+    Detector {
+        kind: "secret",
+        may_match: |text| contains_any(text, &["bearer", "basic"]),
+        pattern: r"(?i)\b(?:bearer|basic)\s{1,3}([\w.~+/=-]{8,})",
+        is_valid: |_| true,
+    },
+    // JSON Web Tokens, and the keys of clouds, model providers, code hosts and chats.
+    Detector {
+        kind: "secret",
+        may_match: |text| {
+            contains_any(text, &["eyj", "akia", "asia", "k-", "k_", "gh", "_pat_", "xox", "aiza"])
+        },
+        pattern: r"\b(eyJ[\w-]+\.[\w-]+\.[\w-]*|A[KS]IA[A-Z0-9]{16}\b|(?:[spr]k[-_]|gh[opsu]_|github_pat_|xox[abeprs]-|AIza)[\w-]{16,})",
+        is_valid: |_| true,
+    },
+    // The ranges cover most scripts and leave out general punctuation.
+    Detector {
+        kind: "email",
+        may_match: |text| text.contains('@'),
+        pattern: r"([\w.%+\xc0-\u1fff\u3040-\ud7ff-]+@[\w\xc0-\u1fff\u3040-\ud7ff-]+(?:\.[\w\xc0-\u1fff\u3040-\ud7ff-]+)+)",
+        is_valid: |_| true,
+    },
+    Detector {
+        kind: "iban",
+        may_match: |text| digits(text).count() >= 8,
+        pattern: r"\b([A-Z]{2}\d{2}(?: ?[A-Z0-9]{4}){2,7}(?: ?[A-Z0-9]{1,3})?)\b",
+        is_valid: is_iban,
+    },
+    Detector {
+        kind: "card",
+        may_match: |text| has_number(text, 13),
+        pattern: LONG_NUMBER,
+        is_valid: is_card,
+    },
+    Detector {
+        kind: "national_id",
+        may_match: |text| has_number(text, 13),
+        pattern: LONG_NUMBER,
+        is_valid: is_thai_id,
+    },
+    Detector {
+        kind: "phone",
+        may_match: |text| has_number(text, 8),
+        pattern: r"(?:^|[^\w+-])(\+\d(?:[ -]?\d){7,14}|0[689]\d[ -]?\d{3}[ -]?\d{4})(?:$|[^\w-])",
+        is_valid: |_| true,
+    },
+];
+
+static COMPILED: [OnceLock<Regex>; DETECTORS.len()] = [const { OnceLock::new() }; DETECTORS.len()];
+
+/// Replaces secrets, email addresses, and card, bank account, Thai ID and phone numbers with a label. Names are not detected.
+pub fn redact(text: &str, language: Language) -> Cow<'_, str> {
+    let lowercase = text.to_ascii_lowercase();
+    let candidates = DETECTORS.iter().zip(&COMPILED).filter(|(detector, _)| (detector.may_match)(&lowercase));
+    candidates.fold(text.into(), |text, (detector, regex)| detector.apply(regex, text, language))
+}
+
+impl Detector {
+    fn apply<'a>(&self, regex: &OnceLock<Regex>, text: Cow<'a, str>, language: Language) -> Cow<'a, str> {
+        let regex = regex.get_or_init(|| Regex::new(self.pattern).expect("a test uses every pattern"));
+        let (mut redacted, mut copied, mut searched) = (String::new(), 0, 0);
+        // Resume after the group, not the match: one separator can be the context of two values.
+        while let Some(found) = regex.captures_at(&text, searched).and_then(|groups| groups.get(1)) {
+            searched = found.end();
+            if (self.is_valid)(found.as_str()) {
+                redacted.extend([&text[copied..found.start()], MESSAGES.get(language, self.kind)]);
+                copied = searched;
+            }
+        }
+        if copied == 0 { text } else { (redacted + &text[copied..]).into() }
+    }
+}
+
+fn contains_any(text: &str, needles: &[&str]) -> bool {
+    needles.iter().any(|needle| text.contains(needle))
+}
+
+fn has_number(text: &str, length: usize) -> bool {
+    text.split(|it| !matches!(it, '0'..='9' | ' ' | '-')).any(|run| run.len() >= length)
+}
+
+fn digits(text: &str) -> impl DoubleEndedIterator<Item = u32> {
+    text.chars().filter_map(|it| it.to_digit(10))
+}
+
+/// The Luhn check (ISO/IEC 7812-1).
+fn is_card(text: &str) -> bool {
+    let products = digits(text).rev().zip([1, 2].into_iter().cycle()).map(|(digit, weight)| digit * weight);
+    text.starts_with(['3', '4', '5', '6']) && products.map(|it| it / 10 + it % 10).sum::<u32>() % 10 == 0
+}
+
+/// The last of 13 digits checks the others, weighted from 13 down to 2.
+fn is_thai_id(text: &str) -> bool {
+    let sum: u32 = digits(text).zip((2..=13).rev()).map(|(digit, weight)| digit * weight).sum();
+    digits(text).skip(12).eq([(11 - sum % 11) % 10])
+}
+
+/// The modulo 97 check (ISO 13616).
+fn is_iban(text: &str) -> bool {
+    let values = text.chars().skip(4).chain(text.chars().take(4)).filter_map(|it| it.to_digit(36));
+    values.fold(0, |rest, value| (rest * if value < 10 { 10 } else { 100 } + value) % 97) == 1
+}

@@ -1,0 +1,185 @@
+//! A tool's input, and the decoder that turns its bytes into text.
+
+use std::borrow::Cow;
+use std::ops::Range;
+
+/// A file or pasted text.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Input<'a> {
+    /// The path shown in reports; empty for pasted text and standard input.
+    pub name: &'a str,
+    /// The contents, as saved.
+    pub bytes: &'a [u8],
+}
+
+impl<'a> Input<'a> {
+    /// Borrows a name and its contents.
+    pub fn new(name: &'a str, bytes: &'a [u8]) -> Self {
+        Input { name, bytes }
+    }
+}
+
+/// A character encoding that [`decode`] detects.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Encoding {
+    /// UTF-8, and the fallback for everything else.
+    Utf8,
+    /// UTF-16 little-endian, as Windows PowerShell writes it.
+    Utf16Le,
+    /// UTF-16 big-endian.
+    Utf16Be,
+}
+
+/// Decoded text, and how it was saved.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Decoded<'a> {
+    /// The text without its byte order mark. Line ends are unchanged, and valid UTF-8 is not copied.
+    pub text: Cow<'a, str>,
+    /// The detected encoding.
+    pub encoding: Encoding,
+    /// Whether the input began with a byte order mark.
+    pub has_bom: bool,
+    /// The input offset of the first invalid sequence. Each one is U+FFFD in `text`.
+    pub invalid_at: Option<usize>,
+}
+
+/// Decodes UTF-8 or UTF-16, with or without a byte order mark.
+pub fn decode(bytes: &[u8]) -> Decoded<'_> {
+    let (encoding, bom) = match bytes {
+        [0xef, 0xbb, 0xbf, ..] => (Encoding::Utf8, 3),
+        [0xff, 0xfe, ..] => (Encoding::Utf16Le, 2),
+        [0xfe, 0xff, ..] => (Encoding::Utf16Be, 2),
+        _ => (sniff(bytes), 0),
+    };
+    let bytes = &bytes[bom..];
+    let (text, invalid_at) = match encoding {
+        Encoding::Utf8 => match str::from_utf8(bytes) {
+            Ok(text) => (text.into(), None),
+            Err(error) => (String::from_utf8_lossy(bytes), Some(error.valid_up_to())),
+        },
+        Encoding::Utf16Le => utf16(bytes, u16::from_le_bytes),
+        Encoding::Utf16Be => utf16(bytes, u16::from_be_bytes),
+    };
+    Decoded { text, encoding, has_bom: bom > 0, invalid_at: invalid_at.map(|at| bom + at) }
+}
+
+/// Every supported format starts with ASCII, whose high byte is zero in UTF-16.
+fn sniff(bytes: &[u8]) -> Encoding {
+    let (pairs, _) = bytes[..bytes.len().min(4096)].as_chunks::<2>();
+    let zeros = |side: usize| pairs.iter().filter(|pair| pair[side] == 0).count();
+    let is_high = |side: usize| {
+        pairs[0][side] == 0 && zeros(side) > 8 * zeros(1 - side) && 8 * zeros(side) > pairs.len()
+    };
+    match pairs {
+        [_, _, ..] if is_high(1) => Encoding::Utf16Le,
+        [_, _, ..] if is_high(0) => Encoding::Utf16Be,
+        _ => Encoding::Utf8,
+    }
+}
+
+fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> (Cow<'static, str>, Option<usize>) {
+    let (pairs, odd_byte) = bytes.as_chunks::<2>();
+    let characters = char::decode_utf16(pairs.iter().copied().map(unit)).map(Result::ok);
+    let (mut text, mut offset, mut invalid_at) = (String::with_capacity(pairs.len()), 0, None);
+    for character in characters.chain(odd_byte.iter().map(|_| None)) {
+        if character.is_none() {
+            invalid_at.get_or_insert(offset);
+        }
+        let character = character.unwrap_or(char::REPLACEMENT_CHARACTER);
+        offset += 2 * character.len_utf16();
+        text.push(character);
+    }
+    (text.into(), invalid_at)
+}
+
+impl Decoded<'_> {
+    /// Encodes `text` as the input was encoded. Returns `None` if the input had invalid bytes, which would be lost.
+    pub fn encode(&self, text: &str) -> Option<Vec<u8>> {
+        let text = [if self.has_bom { "\u{feff}" } else { "" }, text].concat();
+        self.invalid_at.is_none().then(|| match self.encoding {
+            Encoding::Utf8 => text.into_bytes(),
+            Encoding::Utf16Le => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            Encoding::Utf16Be => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        })
+    }
+}
+
+/// If `text` starts with a Markdown code fence, replaces everything outside its code blocks with spaces.
+///
+/// Offsets and line numbers stay the same, so locations still refer to the text that the user sees.
+pub fn blank_fences(text: Cow<'_, str>) -> Cow<'_, str> {
+    let Some(fence) = ["```", "~~~"].into_iter().find(|fence| text.trim_start().starts_with(fence)) else {
+        return text;
+    };
+    let (mut result, mut is_inside) = (String::with_capacity(text.len()), false);
+    for line in text.split_inclusive(['\n', '\r']) {
+        let content = line.trim_end_matches(['\n', '\r']);
+        let code = code_in(content, fence, &mut is_inside);
+        result.extend(std::iter::repeat_n(' ', code.start));
+        result.push_str(&content[code.clone()]);
+        result.extend(std::iter::repeat_n(' ', content.len() - code.end));
+        result.push_str(&line[content.len()..]);
+    }
+    result.into()
+}
+
+/// The part of a line that is code. Chat clients allow code on the same line as a fence.
+fn code_in(line: &str, fence: &str, is_inside: &mut bool) -> Range<usize> {
+    let is_fence = |character| fence.starts_with(character);
+    let mut rest = line;
+    if !*is_inside {
+        *is_inside = line.trim_start().starts_with(fence);
+        rest = line.trim_start().trim_start_matches(is_fence);
+        let is_language = rest.trim().chars().all(|it| it.is_ascii_alphanumeric() || it == '-');
+        if !*is_inside || is_language {
+            return 0..0;
+        }
+    }
+    let start = line.len() - rest.len();
+    if rest.trim_end().ends_with(fence) {
+        *is_inside = false;
+        rest = rest.trim_end().trim_end_matches(is_fence);
+    }
+    start..start + rest.len()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{blank_fences, decode};
+
+    #[test]
+    fn every_encoding_round_trips() {
+        let text = "#งานรายวัน 🕑\r\n0 2 * * * backup\n";
+        for saved in [text.to_owned(), format!("\u{feff}{text}")] {
+            let wide = |unit: fn(u16) -> [u8; 2]| saved.encode_utf16().flat_map(unit).collect::<Vec<_>>();
+            for bytes in [saved.clone().into_bytes(), wide(u16::to_le_bytes), wide(u16::to_be_bytes)] {
+                let decoded = decode(&bytes);
+                assert_eq!(decoded.text, text);
+                assert_eq!(decoded.encode(text).unwrap(), bytes);
+            }
+        }
+    }
+
+    #[test]
+    fn invalid_bytes_are_located_and_never_written_back() {
+        for (bytes, offset) in [(&b"a\xe9"[..], 1), (b"\xff\xfea\0\0\xd8", 4), (b"\xff\xfea\0b", 4)] {
+            let decoded = decode(bytes);
+            assert_eq!((&*decoded.text, decoded.invalid_at), ("a\u{fffd}", Some(offset)));
+            assert_eq!(decoded.encode("a"), None);
+        }
+    }
+
+    #[test]
+    fn fences_are_blanked_in_place() {
+        for (text, code) in [
+            ("```json\r\n{}\r\n```\r\nand\n```\n[]", "       \r\n{}\r\n   \r\n   \n   \n[]"),
+            ("```{\"a\":1}```", "   {\"a\":1}   "),
+            ("a\n```\nb", "a\n```\nb"),
+        ] {
+            assert_eq!(blank_fences(text.into()), code);
+        }
+    }
+}

@@ -1,0 +1,11 @@
+// Runs the native `dlq-lab` that the native tests built.
+import { spawnSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+
+const program = fileURLToPath(new URL('../../target/debug/dlq-lab', import.meta.url));
+
+export function nativeCli(args: string[], options: { input?: string | Uint8Array; cwd?: string } = {}) {
+  const result = spawnSync(program, args, { ...options, encoding: 'utf8', maxBuffer: 1 << 28 });
+  if (result.error) throw new Error(`${result.error.message}. Run \`cargo build --package dlq-lab\`.`);
+  return result;
+}
