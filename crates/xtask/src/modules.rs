@@ -31,6 +31,9 @@ const SMALL: Optimisation = Optimisation {
     settings: &[
         "profile.release.package.intake.opt-level=\"z\"",
         "profile.release.package.settings.opt-level=\"z\"",
+        "profile.release.package.report.opt-level=\"z\"",
+        "profile.release.package.dlq-lab.opt-level=\"z\"",
+        "profile.release.package.clap_builder.opt-level=\"z\"",
         "profile.release.package.saphyr-parser.opt-level=\"z\"",
         "profile.release.package.regress.opt-level=\"z\"",
         "profile.release.package.bindings.opt-level=\"z\"",
@@ -50,7 +53,7 @@ const FAST: Optimisation = Optimisation {
         "profile.release.package.machine.opt-level=3",
         "profile.release.package.lifecycle.opt-level=3",
         "profile.release.package.flow.opt-level=3",
-        "profile.release.package.schedule.opt-level=3",
+        "profile.release.package.crontab.opt-level=3",
     ],
     inline_threshold: None,
     wasm_opt: &["-O3"],
@@ -127,6 +130,7 @@ fn unoptimised(name: &str, features: &[&str]) -> Outcome {
     let built = root().join("target");
     run(
         cargo(&["build", "--quiet", "--package", "bindings", "--example", name])
+            .args(["--target", WASM])
             .args(UNOPTIMISED)
             .args(features),
         COMPILER,
@@ -145,9 +149,9 @@ fn unoptimised(name: &str, features: &[&str]) -> Outcome {
     Ok(())
 }
 
-/// Wasm that is compiled in seconds: simulations are slower then.
-const UNOPTIMISED: [&str; 3] = [
-    "--target=wasm32-unknown-unknown",
+/// Compiles in seconds; simulations run slower.
+pub(crate) const UNOPTIMISED: [&str; 3] = [
+    "--config=profile.dev.package.crontab.opt-level=0",
     "--config=profile.dev.package.flow.opt-level=0",
     "--config=profile.dev.package.schedule.opt-level=0",
 ];
@@ -231,7 +235,10 @@ fn finish(aim: &Optimisation, built: &Path, name: &str) -> Outcome {
     let wasm = draft.join(format!("{name}_bg.wasm"));
     let wasm = wasm.to_string_lossy();
     let memory = ["--low-memory-unused", "--zero-filled-memory", &wasm, "-o", &wasm];
-    run(&mut wasm_opt(&[aim.wasm_opt, &memory].concat()), "Run `npm ci` and the command again.")?;
+    // The CLI's module is the largest, and no browser downloads it.
+    if name != "command" {
+        run(&mut wasm_opt(&[aim.wasm_opt, &memory].concat()), "Run `npm ci` and the command again.")?;
+    }
     put_in_place(&draft, &folder)?;
     stamp.remember();
     Ok(())

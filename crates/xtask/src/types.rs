@@ -2,7 +2,7 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, run};
-use crate::{parts, root};
+use crate::{modules, parts, root};
 use std::collections::BTreeMap;
 use std::io::Result;
 use std::path::Path;
@@ -45,12 +45,14 @@ fn fresh() -> Outcome<BTreeMap<String, String>> {
             "--quiet",
             "--package",
             "bindings",
+            "--no-default-features",
             "--features",
             "types",
             "--example",
             "types",
-            "--",
         ])
+        .args(modules::UNOPTIMISED)
+        .arg("--")
         .arg(&folder),
         "Mend what the compiler names above.",
     )?;
