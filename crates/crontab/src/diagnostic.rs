@@ -1,0 +1,101 @@
+//! Diagnostics: what is wrong with a schedule, and what the analysis could not apply.
+
+use crate::fault::{Fault, FaultCode, Field};
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::fmt::Display;
+
+/// How much a diagnostic matters, from least to most.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CronSeverity"))]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Severity {
+    /// The input is valid, and this explains the result.
+    Note,
+    /// The input is probably a mistake, or the result may differ from what the scheduler does.
+    Warning,
+    /// The scheduler rejects the input, or it could not be read.
+    Error,
+}
+
+/// A message about one location in a file. The `report` crate has a sentence for each code.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CronDiagnostic"))]
+#[non_exhaustive]
+pub struct Diagnostic {
+    /// A stable code, such as `out_of_range`. Later versions add codes.
+    pub code: &'static str,
+    /// How much it matters.
+    pub severity: Severity,
+    /// The line, from 1.
+    pub line: u32,
+    /// The column in bytes, from 1.
+    pub column: u32,
+    /// Values for the sentence. `field` is a field's ID, and `fix` is a suggested replacement.
+    pub arguments: BTreeMap<&'static str, String>,
+    /// Its equivalent among the released fault codes.
+    #[serde(skip)]
+    fault: Option<(Field, FaultCode)>,
+}
+
+impl Diagnostic {
+    pub(crate) fn new(severity: Severity, code: &'static str) -> Self {
+        Diagnostic { code, severity, line: 1, column: 1, arguments: BTreeMap::new(), fault: None }
+    }
+
+    pub(crate) fn error(code: &'static str) -> Self {
+        Diagnostic::new(Severity::Error, code)
+    }
+
+    pub(crate) fn warning(code: &'static str) -> Self {
+        Diagnostic::new(Severity::Warning, code)
+    }
+
+    pub(crate) fn note(code: &'static str) -> Self {
+        Diagnostic::new(Severity::Note, code)
+    }
+
+    /// An error in one field of an expression, with the field's range in cron.
+    pub(crate) fn invalid(field: Field, code: FaultCode, value: &str) -> Self {
+        let error = Diagnostic::error(code.id()).with_fault(field, code);
+        let error = error.with("field", field.id()).with("value", value);
+        let (min, max, _) = if field == Field::Year { (1970, 2199, "") } else { field.bounds() };
+        if code == FaultCode::OutOfRange { error.with("min", min).with("max", max) } else { error }
+    }
+
+    /// A valid schedule that has no time of day.
+    pub(crate) fn interval(value: &str) -> Self {
+        Diagnostic::warning("interval").with("value", value).with_fault(Field::Minute, FaultCode::Interval)
+    }
+
+    /// A setting that affects starts and that the analysis leaves out.
+    pub(crate) fn not_applied(setting: &str, value: &str) -> Self {
+        Diagnostic::warning("not_applied").with("setting", setting).with("value", value)
+    }
+
+    /// A setting whose value the scheduler rejects.
+    pub(crate) fn invalid_setting(setting: &str, value: &str) -> Self {
+        Diagnostic::error("invalid_setting").with("setting", setting).with("value", value)
+    }
+
+    pub(crate) fn with(mut self, name: &'static str, value: impl Display) -> Self {
+        self.arguments.insert(name, value.to_string());
+        self
+    }
+
+    pub(crate) fn on_line(self, line: u32) -> Self {
+        Diagnostic { line, ..self }
+    }
+
+    pub(crate) fn with_fault(self, field: Field, code: FaultCode) -> Self {
+        Diagnostic { fault: Some((field, code)), ..self }
+    }
+
+    /// The released form. An error without an equivalent becomes an unreadable line.
+    pub(crate) fn to_fault(&self) -> Option<Fault> {
+        let fallback = (self.severity == Severity::Error).then_some((Field::Minute, FaultCode::Unreadable));
+        let (field, code) = self.fault.or(fallback)?;
+        Some(Fault { line: self.line, column: self.column, field, code })
+    }
+}
