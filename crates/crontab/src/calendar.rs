@@ -158,6 +158,7 @@ impl Crontab {
                 meaning: None,
                 user: None,
                 command: command.unwrap_or(value.end..value.end),
+                ..Entry::default()
             });
         }
         self.bytes = bytes;

@@ -1,6 +1,7 @@
 //! One line of a crontab: a variable, or an entry with its command.
 
 use super::fault::{Fault, FaultCode, Field};
+use super::job::Policy;
 use super::look_alike;
 use super::syntax::{Syntax, Year};
 use super::system::System;
@@ -20,7 +21,7 @@ pub(crate) const NICKNAMES: [(&str, Option<[&str; 5]>); 8] = [
 ];
 
 /// A job as its line has it. Places are bytes of the whole crontab.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Entry {
     pub(crate) line: u32,
     /// None at `@reboot`.
@@ -37,6 +38,11 @@ pub(crate) struct Entry {
     pub(crate) meaning: Option<[&'static str; 5]>,
     pub(crate) user: Option<Range<usize>>,
     pub(crate) command: Range<usize>,
+    /// The job's name, where `command` does not locate it in the file.
+    pub(crate) name: Option<String>,
+    /// The schedule, where `words` do not locate it in the file. Such a job cannot be moved.
+    pub(crate) expression: Option<String>,
+    pub(crate) policy: Policy,
 }
 
 /// The next word from a place on; blanks are spaces and tabs alone.
@@ -183,7 +189,7 @@ impl Entry {
             (None, Some(_), [minute, hour, ..]) => Some([minute.clone(), hour.clone()]),
             _ => None,
         };
-        Ok(Entry { line: number, times, clock: 0, words, time, has_seconds: false, meaning, user, command })
+        Ok(Entry { line: number, times, words, time, meaning, user, command, ..Entry::default() })
     }
 
     /// Reads the words of another scheduler's schedule; a fault comes with its place.
@@ -207,6 +213,7 @@ impl Entry {
             meaning: None,
             user: None,
             command,
+            ..Entry::default()
         };
         let place = |entry: &Entry, at: usize| entry.words.get(at).map_or(end, |word| word.start);
         if let Some(name) = texts.first().filter(|name| name.starts_with('@')) {

@@ -31,6 +31,25 @@ pub enum Field {
     Year,
 }
 
+impl Field {
+    /// The stable ID, as in JSON.
+    pub fn id(self) -> &'static str {
+        match self {
+            Field::Second => "second",
+            Field::Minute => "minute",
+            Field::Hour => "hour",
+            Field::DayOfMonth => "day_of_month",
+            Field::Month => "month",
+            Field::DayOfWeek => "day_of_week",
+            Field::Nickname => "nickname",
+            Field::User => "user",
+            Field::Command => "command",
+            Field::Variable => "variable",
+            Field::Year => "year",
+        }
+    }
+}
+
 /// What is wrong with a field.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -70,6 +89,31 @@ pub enum FaultCode {
     NeedsQuotes,
     /// It starts at intervals, and at no time of the clock.
     Interval,
+}
+
+impl FaultCode {
+    /// The stable ID, as in JSON.
+    pub fn id(self) -> &'static str {
+        match self {
+            FaultCode::Missing => "missing",
+            FaultCode::Unreadable => "unreadable",
+            FaultCode::OutOfRange => "out_of_range",
+            FaultCode::Reversed => "reversed",
+            FaultCode::StepAlone => "step_alone",
+            FaultCode::Extension => "extension",
+            FaultCode::TooLong => "too_long",
+            FaultCode::SixFields => "six_fields",
+            FaultCode::LookAlike => "look_alike",
+            FaultCode::Quoted => "quoted",
+            FaultCode::Separated => "separated",
+            FaultCode::EmptyValue => "empty_value",
+            FaultCode::BadQuotes => "bad_quotes",
+            FaultCode::JobInValue => "job_in_value",
+            FaultCode::BothDays => "both_days",
+            FaultCode::NeedsQuotes => "needs_quotes",
+            FaultCode::Interval => "interval",
+        }
+    }
 }
 
 /// A line that cron would not start as it was meant.
@@ -127,3 +171,11 @@ impl Refusal {
         }
     }
 }
+
+impl std::fmt::Display for Refusal {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str(&self.code().replace('_', " "))
+    }
+}
+
+impl std::error::Error for Refusal {}

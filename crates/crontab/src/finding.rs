@@ -78,6 +78,32 @@ pub enum FindingCode {
     BlankInCommand,
 }
 
+impl FindingCode {
+    /// The stable ID, as in JSON.
+    pub fn id(self) -> &'static str {
+        match self {
+            FindingCode::WideText => "wide_text",
+            FindingCode::OneLine => "one_line",
+            FindingCode::ByteOrderMark => "byte_order_mark",
+            FindingCode::NoNewline => "no_newline",
+            FindingCode::CarriageReturn => "carriage_return",
+            FindingCode::ReturnAlone => "return_alone",
+            FindingCode::UserColumn => "user_column",
+            FindingCode::NoUser => "no_user",
+            FindingCode::FieldAsCommand => "field_as_command",
+            FindingCode::Percent => "percent",
+            FindingCode::LongCommand => "long_command",
+            FindingCode::Dash => "dash",
+            FindingCode::CronZone => "cron_zone",
+            FindingCode::CommandZone => "command_zone",
+            FindingCode::NotExpanded => "not_expanded",
+            FindingCode::RemarkInValue => "remark_in_value",
+            FindingCode::EitherDay => "either_day",
+            FindingCode::BlankInCommand => "blank_in_command",
+        }
+    }
+}
+
 /// A finding, and the lines that it is about.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]

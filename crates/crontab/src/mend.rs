@@ -29,6 +29,21 @@ pub enum MendCode {
     Remark,
 }
 
+impl MendCode {
+    /// The stable ID, as in JSON.
+    pub fn id(self) -> &'static str {
+        match self {
+            MendCode::Encoding => "encoding",
+            MendCode::LineEnds => "line_ends",
+            MendCode::Newline => "newline",
+            MendCode::EmptyValue => "empty_value",
+            MendCode::LookAlike => "look_alike",
+            MendCode::Dash => "dash",
+            MendCode::Remark => "remark",
+        }
+    }
+}
+
 /// What was mended, and in which lines.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]

@@ -27,6 +27,22 @@ pub enum System {
     Jenkins,
 }
 
+impl System {
+    /// The stable ID, as in JSON.
+    pub fn id(self) -> &'static str {
+        match self {
+            System::Cron => "cron",
+            System::Kubernetes => "kubernetes",
+            System::Github => "github",
+            System::Systemd => "systemd",
+            System::Eventbridge => "eventbridge",
+            System::Quartz => "quartz",
+            System::Spring => "spring",
+            System::Jenkins => "jenkins",
+        }
+    }
+}
+
 /// The first words of a line; commands are longer.
 fn words(line: &[u8]) -> Vec<&str> {
     let mut words: Vec<&str> = Vec::new();

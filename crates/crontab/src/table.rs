@@ -1,9 +1,11 @@
 //! A whole crontab, or another scheduler's file: every line in order, what would be started, and the faults.
 
 use super::cron::Cron;
+use super::diagnostic::Diagnostic;
 use super::encoding::Decoded;
 use super::entry::{Entry, NICKNAMES, text, trimmed, variable, word};
 use super::fault::{Fault, FaultCode, Field, Refusal};
+use super::readers::ReadOptions;
 use super::syntax::{Syntax, Year};
 use super::system::{System, enclosed, is_year};
 use super::times::Times;
@@ -50,6 +52,9 @@ pub struct Crontab {
     /// The cron that runs it, where somebody said so.
     pub(crate) cron: Option<Cron>,
     pub(crate) system: System,
+    /// One of [`crate::SYSTEMS`], or `unknown`.
+    pub(crate) system_id: &'static str,
+    pub(crate) diagnostics: Vec<Diagnostic>,
     pub(crate) lines: u32,
     pub(crate) entries: Vec<Entry>,
     pub(crate) faults: Vec<Fault>,
@@ -66,6 +71,11 @@ impl Crontab {
     ///
     /// [`Refusal::TooLong`] and [`Refusal::TooManyLines`]; a line that is wrong is a fault of its own.
     pub fn read(bytes: &[u8], has_user: bool) -> Result<Self, Refusal> {
+        Crontab::parse(bytes, &ReadOptions { has_user, ..ReadOptions::default() })
+    }
+
+    pub(crate) fn parse(bytes: &[u8], options: &ReadOptions) -> Result<Self, Refusal> {
+        let has_user = options.has_user;
         if bytes.len() > MOST_BYTES {
             return Err(Refusal::TooLong);
         }
@@ -83,6 +93,8 @@ impl Crontab {
         }
         let mut crontab = Crontab {
             system: System::of(&bytes),
+            system_id: System::of(&bytes).id(),
+            diagnostics: Vec::new(),
             bytes,
             saved,
             has_user,
@@ -243,8 +255,16 @@ impl Crontab {
         String::from_utf8_lossy(self.bytes.get(at).unwrap_or_default()).into_owned()
     }
 
+    /// The name or command of an entry.
+    pub(crate) fn name(&self, entry: &Entry) -> String {
+        entry.name.clone().unwrap_or_else(|| self.lossy(entry.command.clone()))
+    }
+
     /// The schedule of an entry as it stands.
     pub(crate) fn schedule(&self, entry: &Entry) -> String {
+        if let Some(expression) = &entry.expression {
+            return expression.clone();
+        }
         entry.words.iter().map(|word| text(&self.bytes, word)).collect::<Vec<_>>().join(" ")
     }
 
