@@ -15,7 +15,6 @@
 
 #![forbid(unsafe_code)]
 
-mod calendar;
 mod cron;
 mod date;
 mod descent;

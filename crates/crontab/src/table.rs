@@ -107,7 +107,14 @@ impl Crontab {
         };
         match crontab.system {
             System::Kubernetes | System::Github => crontab.read_manifest(&lines),
-            System::Systemd => crontab.read_timers(&lines),
+            System::Systemd => {
+                let text = String::from_utf8_lossy(&crontab.bytes);
+                let mut out = crate::readers::Output::new(&text);
+                crate::readers::systemd::read(&text, &mut out);
+                crontab.faults = out.diagnostics.iter().filter_map(Diagnostic::to_fault).collect();
+                (crontab.entries, crontab.diagnostics, crontab.zones) =
+                    (out.entries, out.diagnostics, out.zones);
+            }
             System::Cron | System::Eventbridge | System::Quartz | System::Spring | System::Jenkins => {
                 // The times of an EventBridge rule are UTC.
                 let mut clock = if crontab.system == System::Eventbridge { crontab.clock("UTC") } else { 0 };

@@ -3,6 +3,7 @@
 use super::date::{DAY, Date};
 use super::fault::{FaultCode, Field};
 use super::zone::{Kind, Stretch};
+use std::collections::BTreeSet;
 
 /// What becomes of starts when a clock is changed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -42,6 +43,8 @@ pub(crate) enum Special {
     LastWeekday(u8),
     /// The weekday, and which of the month.
     Nth(u8, u8),
+    /// A set of days counted from the end of the month: bit 1 is the last day.
+    FromEnd(u64),
 }
 
 /// The sets of an entry's fields; bit *n* is the number *n*.
@@ -53,16 +56,18 @@ pub(crate) struct Times {
     pub(crate) seconds: u64,
     pub(crate) minutes: u64,
     pub(crate) hours: u64,
-    days: u64,
-    months: u64,
-    weekdays: u64,
+    pub(crate) days: u64,
+    pub(crate) months: u64,
+    pub(crate) weekdays: u64,
     /// Neither field for days begins with a star: one of them is enough.
-    is_either_day: bool,
+    pub(crate) is_either_day: bool,
     pub(crate) change: Change,
     /// Dates that other schedulers know, in place of a set.
-    special: Option<Special>,
+    pub(crate) special: Option<Special>,
     /// The first and the last year.
-    years: (i32, i32),
+    pub(crate) years: (i32, i32),
+    /// The years between those two without a start; bit *n* is the first year plus *n*.
+    skipped_years: [u64; 4],
 }
 
 /// The days of an entry as another scheduler reads them.
@@ -76,7 +81,7 @@ pub(crate) struct Dates {
     pub(crate) years: (i32, i32),
 }
 
-const EVERY_YEAR: (i32, i32) = (0, i32::MAX);
+pub(crate) const EVERY_YEAR: (i32, i32) = (0, i32::MAX);
 
 /// The fields that every entry has.
 pub(crate) const FIELDS: [Field; 5] =
@@ -103,6 +108,7 @@ impl Special {
             }
             Special::LastWeekday(weekday) => date.weekday == weekday && date.day + 7 > last,
             Special::Nth(weekday, which) => date.weekday == weekday && (date.day - 1) / 7 + 1 == which,
+            Special::FromEnd(days) => days >> (last + 1 - date.day) & 1 == 1,
         }
     }
 }
@@ -128,13 +134,45 @@ impl Times {
             change: if is_star_minute || is_star_hour { Change::Starred } else { Change::Mended },
             special: None,
             years: EVERY_YEAR,
+            skipped_years: [0; 4],
         })
     }
 
     /// What another scheduler reads.
     pub(crate) fn of(seconds: u64, minutes: u64, hours: u64, days: Dates, change: Change) -> Self {
         let Dates { days, months, weekdays, is_either_day, special, years } = days;
-        Times { seconds, minutes, hours, days, months, weekdays, is_either_day, change, special, years }
+        Times {
+            seconds,
+            minutes,
+            hours,
+            days,
+            months,
+            weekdays,
+            is_either_day,
+            change,
+            special,
+            years,
+            skipped_years: [0; 4],
+        }
+    }
+
+    /// Restricts the schedule to these years, which are less than 256 years apart.
+    pub(crate) fn in_years(self, years: impl Iterator<Item = i32>) -> Self {
+        let years: BTreeSet<i32> = years.collect();
+        let (first, last) = (years.first().map_or(1, |year| *year), years.last().map_or(0, |year| *year));
+        let mut skipped_years = [0; 4];
+        for (bit, year) in (0..256).zip(first..=last) {
+            skipped_years[bit / 64] |= u64::from(!years.contains(&year)) << (bit % 64);
+        }
+        Times { years: (first, last), skipped_years, ..self }
+    }
+
+    /// Whether the year field matches.
+    pub(crate) fn has_year(&self, year: i32) -> bool {
+        let is_skipped =
+            |bit: usize| self.skipped_years.get(bit / 64).is_some_and(|set| set >> (bit % 64) & 1 == 1);
+        (self.years.0..=self.years.1).contains(&year)
+            && !usize::try_from(year - self.years.0).is_ok_and(is_skipped)
     }
 
     /// The same days at another time. Cron tells by a star in one of both fields whether a job follows the clock.
@@ -159,9 +197,9 @@ impl Times {
     }
 
     /// Whether it starts on this day at all.
-    fn is_on(&self, date: Date) -> bool {
+    pub(crate) fn is_on(&self, date: Date) -> bool {
         let has = |set: u64, number: u8| set >> number & 1 == 1;
-        if !has(self.months, date.month) || !(self.years.0..=self.years.1).contains(&date.year) {
+        if !has(self.months, date.month) || !self.has_year(date.year) {
             return false;
         }
         let (day, weekday) = (has(self.days, date.day), has(self.weekdays, date.weekday));
@@ -185,7 +223,7 @@ impl Times {
     }
 
     /// Whether it starts on every day.
-    fn is_daily(&self) -> bool {
+    pub(crate) fn is_daily(&self) -> bool {
         let (days, weekdays) = (self.days == 0xffff_fffe, self.weekdays == 0x7f);
         let is_plain = self.special.is_none() && self.years == EVERY_YEAR;
         is_plain

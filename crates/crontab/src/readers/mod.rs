@@ -1,5 +1,7 @@
 //! One reader per scheduler, and the output that they share.
 
+pub(crate) mod systemd;
+
 use crate::cron::Cron;
 use crate::diagnostic::Diagnostic;
 use crate::entry::Entry;
