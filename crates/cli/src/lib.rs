@@ -53,3 +53,4 @@ pub use schedule;
 pub use settings;
 
 pub mod command;
+pub mod host;

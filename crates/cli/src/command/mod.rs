@@ -1,107 +1,82 @@
-//! The command `dlq-lab`: from the words behind it to a text and an exit status.
+//! The `dlq-lab` command. [`execute`] is its entry point.
 //!
-//! It opens no file and asks no clock: [`Around`] is what the program around it hands over.
+//! To add a subcommand, write its module and its two files in `messages/`, and list it in `SUBCOMMANDS`.
 
-#![expect(
-    clippy::format_push_string,
-    reason = "it prints once, and `write!` would have an error that cannot be"
-)]
-
-mod letters;
-mod crontab;
-mod note;
-mod options;
-mod settings;
-mod table;
+mod arguments;
+mod compat;
+mod context;
+mod error;
+mod excerpt;
+mod flag;
+mod parser;
 mod time;
+
+mod config;
+mod cron;
+mod triage;
+
+mod note;
+
+mod table;
 mod words;
 
-use options::{Fault, Given};
-use std::fmt;
-use words::Words;
+pub use compat::{Around, Output, Read, Zones, run};
 
-/// Reads a file, or standard input where none is named; else says why not.
-pub type Read<'a> = dyn FnMut(Option<&str>) -> Result<Vec<u8>, String> + 'a;
+use crate::host::Host;
+use arguments::Arguments;
+use context::Context;
+use error::Error;
+use parser::Request;
+use report::{Catalog, Format};
 
-/// The offsets of a time zone between two seconds since 1970, as [`schedule::crontab::Zone`] has them; the machine's own has no name.
-/// `None` where there is no such zone.
-pub type Zones<'a> = dyn Fn(&str, i64, i64) -> Option<Vec<(i64, i32)>> + 'a;
+/// The messages that all subcommands share.
+static MESSAGES: Catalog =
+    Catalog::new(include_str!("../../messages/cli.en.json"), include_str!("../../messages/cli.th.json"));
 
-/// What the program around the command hands over.
-pub struct Around<'a> {
-    /// The present moment: microseconds since 1970-01-01T00:00:00Z.
-    pub now: i64,
-    /// Whether the text goes to a terminal that shows colours.
-    pub is_colored: bool,
-    /// The files.
-    pub read: &'a mut Read<'a>,
-    /// The time zones.
-    pub zone: &'a Zones<'a>,
-    /// Is told how far a long work is.
-    pub tell: &'a mut dyn FnMut(&str),
+static SUBCOMMANDS: &[&Subcommand] = &[&triage::COMMAND, &config::COMMAND, &cron::COMMAND];
+
+/// The definition of a subcommand.
+struct Subcommand {
+    name: &'static str,
+    aliases: &'static [&'static str],
+    /// Has the keys `about`, `description`, `after_help`, `options.FLAG`, `headings.NAME` and `errors.CODE`.
+    messages: Catalog,
+    /// The values of `--format`.
+    formats: &'static [Format],
+    /// Its own flags, built with the functions in [`flag`].
+    flags: fn() -> Vec<clap::Arg>,
+    run: fn(&mut Arguments, &Context<'_>) -> Result<Status, Error>,
 }
 
-impl fmt::Debug for Around<'_> {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.debug_struct("Around").field("now", &self.now).finish_non_exhaustive()
+/// The exit status.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Status {
+    Success = 0,
+    /// A message is held, or there is a finding.
+    Findings = 1,
+    /// The arguments or the input could not be read, or the output could not be written.
+    Error = 2,
+}
+
+impl Status {
+    fn findings_if(has_findings: bool) -> Self {
+        if has_findings { Status::Findings } else { Status::Success }
     }
 }
 
-/// What the command has to say.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Output {
-    /// For standard output: text, or the exact bytes of a body.
-    pub text: Vec<u8>,
-    /// For standard error.
-    pub complaint: String,
-    /// 0: nothing is held, faulty or found. 1: something is. 2: nothing was read.
-    pub status: u8,
-}
-
-impl Output {
-    fn said(text: String, status: u8) -> Self {
-        Output { text: text.into_bytes(), complaint: String::new(), status }
-    }
-}
-
-/// The whole command. `arguments` are the words behind its name.
-///
-/// ```
-/// use dlq_lab::command::{Around, run};
-/// let export = br#"{"Messages":[{"MessageId":"m-1","Body":"{\"operation_id\":\"pay-1\"}"}]}"#;
-/// let mut around = Around {
-///     now: 1_773_489_600_000_000,
-///     is_colored: false,
-///     read: &mut |_| Ok(export.to_vec()),
-///     zone: &|_, _, _| None,
-///     tell: &mut |_| (),
-/// };
-/// let output = run(&["letters", "--operation", "body.operation_id"].map(str::to_owned), &mut around);
-/// assert!(String::from_utf8(output.text).unwrap().contains("HOLD"));
-/// assert_eq!(output.status, 1);
-/// ```
-pub fn run(arguments: &[String], around: &mut Around<'_>) -> Output {
-    let words = Words::of(options::language(arguments));
-    let done = match arguments.first().map(String::as_str) {
-        Some("letters") => {
-            Given::of(&arguments[1..], letters::OPTIONS).and_then(|given| letters::run(given, &words, around))
+/// Runs the command and returns its exit status. `arguments` excludes the program's name.
+pub fn execute(arguments: &[String], host: &dyn Host) -> u8 {
+    let mut context = Context::new(host, parser::language(arguments));
+    let result = parser::parse(arguments, context.options.language).and_then(|request| match request {
+        Request::Print(text) => context.print(|out| out.write_all(&text)).map(|()| Status::Success),
+        Request::Run(mut arguments) => {
+            context.configure(&arguments);
+            (arguments.command.run)(&mut arguments, &context)
         }
-        Some("crontab") => Given::of(&arguments[1..], crontab::OPTIONS)
-            .and_then(|given| crontab::run(&given, &words, around)),
-        Some("settings") => Given::of(&arguments[1..], settings::OPTIONS)
-            .and_then(|given| settings::run(&given, &words, around)),
-        Some("--version" | "-V") => Ok(Output::said(format!("dlq-lab {}\n", env!("CARGO_PKG_VERSION")), 0)),
-        Some("--help" | "-h" | "help") => Ok(Output::said(words.own.help.clone(), 0)),
-        // `--lang th --help`, or nothing at all.
-        _ if arguments.iter().any(|it| it == "--help" || it == "-h") => {
-            Ok(Output::said(words.own.help.clone(), 0))
-        }
-        None => Err(Fault::new("no_command", "")),
-        Some(other) => Err(Fault::new("no_such_command", other)),
-    };
-    done.unwrap_or_else(|fault| Output {
-        complaint: format!("dlq-lab: {}\n", words.fault(&fault)),
-        status: 2,
-        ..Output::default()
-    })
+    });
+    host.progress(None);
+    result.unwrap_or_else(|error| {
+        context.report(&error);
+        Status::Error
+    }) as u8
 }

@@ -1,7 +1,7 @@
 //! The decision note of a letter as Markdown. Of a body it has the operation id and the hash, and of an error only its class.
 
-use super::letters::Judged;
 use super::time::written;
+use super::triage::Judged;
 use super::words::{Words, code_of};
 use intake::{Basis, Format};
 

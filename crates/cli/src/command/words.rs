@@ -1,6 +1,7 @@
 //! The words of the command in each language.
 
-use super::options::Fault;
+#![allow(dead_code)]
+
 use intake::{BodyEncoding, Question};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -129,11 +130,11 @@ impl Words {
     pub(super) fn about(&self, name: &str, what: impl fmt::Display) -> String {
         self.said(name).replace("{}", &what.to_string())
     }
+}
 
-    /// What is wrong and what to do, behind its code.
-    pub(super) fn fault(&self, fault: &Fault) -> String {
-        let sentence = self.own.faults.get(fault.code).map_or("{}", String::as_str);
-        format!("{}: {}", fault.code, sentence.replace("{}", &fault.what))
+impl super::Output {
+    pub(super) fn said(text: String, status: u8) -> Self {
+        Self { text: text.into_bytes(), complaint: String::new(), status }
     }
 }
 

@@ -1,9 +1,8 @@
 //! `dlq-lab letters`: the decision on each dead letter of an export.
 
-use super::options::{Fault, Given, Takes};
 use super::table::{colored, columns, csv, plain};
 use super::words::{Words, code_of, encoding, named};
-use super::{Around, Output, note, time};
+use super::{Arguments, Context, Error, Output, Status, Subcommand, flag, note, time};
 use intake::{
     Absence, Beside, Content, Decision, Format, Inquiry, Ledger, LedgerMatches, Policy, Question, Reading,
     Record, Said, Standing, Statement, decide, inquire, read, resend, siblings,
@@ -11,32 +10,46 @@ use intake::{
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-pub(super) const OPTIONS: &[(&str, Takes)] = &[
-    ("operation", Takes::Value),
-    ("ttl", Takes::Value),
-    ("budget", Takes::Value),
-    ("supports", Takes::Value),
-    ("retention", Takes::Value),
-    ("dedupe", Takes::Value),
-    ("ledger", Takes::Value),
-    ("now", Takes::Value),
-    ("who", Takes::Value),
-    ("source", Takes::Value),
-    ("dead", Takes::YesOrNo),
-    ("approved", Takes::YesOrNo),
-    ("fixed", Takes::YesOrNo),
-    ("schema-supported", Takes::YesOrNo),
-    ("effect-known", Takes::YesOrNo),
-    ("redrives", Takes::Value),
-    ("created", Takes::Value),
-    ("original", Takes::Value),
-    ("encoding", Takes::Value),
-    ("terms", Takes::Value),
-    ("letter", Takes::Value),
-    ("system", Takes::Value),
-    ("command", Takes::Nothing),
-    ("body", Takes::Nothing),
-];
+pub(super) static COMMAND: Subcommand = Subcommand {
+    name: "triage",
+    aliases: &["letters"],
+    messages: report::Catalog::new(
+        include_str!("../../messages/triage.en.json"),
+        include_str!("../../messages/triage.th.json"),
+    ),
+    formats: &[report::Format::Text, report::Format::Json, report::Format::Csv, report::Format::Markdown],
+    flags,
+    run,
+};
+
+fn flags() -> Vec<clap::Arg> {
+    vec![
+        flag::value("operation", "PATH").help_heading("policy"),
+        flag::value("ttl", "TIME").help_heading("policy"),
+        flag::value("budget", "NUMBER").help_heading("policy"),
+        flag::value("supports", "SCHEMA").help_heading("policy"),
+        flag::value("retention", "TIME").help_heading("policy"),
+        flag::value("dedupe", "TIME").help_heading("policy"),
+        flag::value("ledger", "FILE").help_heading("policy"),
+        flag::value("now", "TIMESTAMP").help_heading("policy"),
+        flag::value("who", "NAME").help_heading("statements"),
+        flag::value("source", "TEXT").help_heading("statements"),
+        flag::yes_no("dead").help_heading("statements"),
+        flag::yes_no("approved").help_heading("statements"),
+        flag::yes_no("fixed").help_heading("statements"),
+        flag::yes_no("schema-supported").help_heading("statements"),
+        flag::yes_no("effect-known").help_heading("statements"),
+        flag::value("redrives", "NUMBER").help_heading("statements"),
+        flag::value("created", "TIMESTAMP").help_heading("statements"),
+        flag::value("original", "HASH").help_heading("statements"),
+        flag::value("encoding", "text|base64").help_heading("statements"),
+        flag::value("terms", "FILE").help_heading("input"),
+        flag::value("letter", "NUMBER").help_heading("input"),
+        flag::value("system", "CODE").help_heading("input"),
+        flag::switch("command").help_heading("output"),
+        flag::switch("body").help_heading("output"),
+    ]
+}
 
 /// What a person states, as options name it.
 const STATED: [&str; 9] = [
@@ -65,29 +78,36 @@ pub(super) struct Judged<'a> {
     inquiry: Inquiry,
 }
 
-pub(super) fn run(mut given: Given, words: &Words, around: &mut Around<'_>) -> Result<Output, Fault> {
-    if given.has("help") {
-        return Ok(Output::said(words.own.letters.clone(), 0));
-    }
-    with_terms(&mut given, around)?;
-    let policy = policy(&given, around.now)?;
-    let statement = statement(&given, policy.now)?;
-    let ledger = match given.get("ledger") {
+fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
+    let output = output(
+        arguments,
+        &Words::of((context.options.language == report::Language::Th).then_some("th")),
+        context,
+    )?;
+    context.eprint(&output.complaint);
+    context.print(|out| out.write_all(&output.text))?;
+    Ok(Status::findings_if(output.status == 1))
+}
+
+fn output(arguments: &mut Arguments, words: &Words, context: &Context<'_>) -> Result<Output, Error> {
+    with_terms(arguments, context)?;
+    let policy = policy(&arguments, context.host.now())?;
+    let statement = statement(&arguments, policy.now)?;
+    let ledger = match arguments.get("ledger") {
         None => Ledger::default(),
-        Some(file) => ledger((around.read)(Some(file)).map_err(|why| Fault::new("cannot_read", why))?)?,
+        Some(file) => ledger(context.read_file(file)?.bytes)?,
     };
-    let wanted: Option<Format> = given.read("system", "no_such_system", named)?;
-    let only = given.number("letter", 1..=u32::MAX)?;
-    let bytes = (around.read)(given.file.as_deref().filter(|it| *it != "-"));
-    let bytes = bytes.map_err(|why| Fault::new("cannot_read", why))?;
+    let wanted: Option<Format> = arguments.parse("system", "no_such_system", named)?;
+    let only = arguments.number("letter", 1..=u32::MAX)?;
+    let bytes = context.read_inputs(arguments)?.swap_remove(0).bytes;
     if bytes.len() >= LONG {
-        (around.tell)(&words.about("reading", bytes.len() >> 20));
+        context.host.progress(Some(&words.about("reading", bytes.len() >> 20)));
     }
     let mut reading = read(&bytes, wanted);
     drop(bytes);
     if let Some(refusal) = reading.refusal {
         let why = format!("{} ({})", words.code("refusal", refusal.code), code_of(refusal.code));
-        return Err(Fault::new("refused", why));
+        return Err(Error::new("refused", why));
     }
     let printed = statement.body_encoding.as_ref().map(|said| said.value);
     reading.records.iter_mut().for_each(|record| record.answer(printed));
@@ -96,35 +116,35 @@ pub(super) fn run(mut given: Given, words: &Words, around: &mut Around<'_>) -> R
     for (record, beside) in reading.records.iter().zip(beside) {
         letters.push(judged(record, &policy, &statement, &ledger, beside));
         if letters.len() % MANY == 0 {
-            (around.tell)(&words.about("deciding", letters.len()));
+            context.host.progress(Some(&words.about("deciding", letters.len())));
         }
     }
     if let Some(only) = only {
         letters.retain(|letter| letter.record.place.number == only);
         if letters.is_empty() {
-            return Err(Fault::new("no_such_letter", only.to_string()));
+            return Err(Error::new("no_such_letter", only.to_string()));
         }
     }
-    if given.has("body") {
+    if arguments.has("body") {
         return body(&letters, words);
     }
-    let matches = given.has("ledger").then(|| ledger.matches(&reading.records, &policy));
+    let matches = arguments.has("ledger").then(|| ledger.matches(&reading.records, &policy));
     // Formats with no place for this line get it on standard error.
     let mut report = matches
         .map(|it| words.about("ledger", it.matched).replace("{entries}", &it.entries.to_string()) + "\n");
-    let text = if given.has("command") {
+    let text = if arguments.has("command") {
         sending(&letters, words)?
-    } else if given.has("json") {
+    } else if arguments.format() == report::Format::Json {
         report = None;
         json(&reading, &letters, matches)
-    } else if given.has("csv") {
+    } else if arguments.format() == report::Format::Csv {
         table(&letters, words)
-    } else if given.has("markdown") {
+    } else if arguments.format() == report::Format::Markdown {
         let notes = letters.iter().map(|letter| note::of(letter, policy.now, words));
         notes.collect::<Vec<_>>().join("\n")
     } else {
         let report = report.take().map(|line| format!("\n{line}")).unwrap_or_default();
-        shown(&reading, &letters, words, around.is_colored) + &report
+        shown(&reading, &letters, words, context.options.color) + &report
     };
     let is_held =
         letters.iter().any(|letter| letter.decision.stopped.is_some()) || !reading.broken.is_empty();
@@ -144,19 +164,19 @@ fn judged<'a>(
 }
 
 /// A file as text; what is none in it decides nothing here.
-fn text(around: &mut Around<'_>, file: Option<&str>) -> Result<String, Fault> {
-    let bytes = (around.read)(file).map_err(|why| Fault::new("cannot_read", why))?;
+fn text(context: &Context<'_>, file: &str) -> Result<String, Error> {
+    let bytes = context.read_file(file)?.bytes;
     let text = String::from_utf8_lossy(&bytes);
     Ok(text.trim_start_matches('\u{feff}').to_owned())
 }
 
 /// Adds what a file of terms says; an option behind the command goes before it.
-fn with_terms(given: &mut Given, around: &mut Around<'_>) -> Result<(), Fault> {
-    let Some(file) = given.get("terms").map(str::to_owned) else { return Ok(()) };
-    let bad = |error: &dyn ToString| Fault::new("bad_terms", error.to_string());
+fn with_terms(arguments: &mut Arguments, context: &Context<'_>) -> Result<(), Error> {
+    let Some(file) = arguments.get("terms").map(str::to_owned) else { return Ok(()) };
+    let bad = |error: &dyn ToString| Error::new("bad_terms", error.to_string());
     let terms: BTreeMap<String, serde_json::Value> =
-        serde_json::from_str(&text(around, Some(&file))?).map_err(|error| bad(&error))?;
-    let mut told = Given::default();
+        serde_json::from_str(&text(context, &file)?).map_err(|error| bad(&error))?;
+    let mut told = Vec::new();
     for (name, value) in terms {
         let name = name.replace('_', "-");
         let values = if let serde_json::Value::Array(values) = value { values } else { vec![value] };
@@ -168,50 +188,49 @@ fn with_terms(given: &mut Given, around: &mut Around<'_>) -> Result<(), Fault> {
                 serde_json::Value::Number(number) => number.to_string(),
                 other => return Err(bad(&format!("{name}: {other}"))),
             };
-            told.push(&name, value, OPTIONS)?;
+            told.push((name.clone(), value));
         }
     }
-    given.complete(told);
-    Ok(())
+    arguments.add_defaults(told)
 }
 
-fn policy(given: &Given, now: i64) -> Result<Policy, Fault> {
-    let duration = |name| given.read(name, "not_a_duration", time::duration);
+fn policy(arguments: &Arguments, now: i64) -> Result<Policy, Error> {
+    let duration = |name| arguments.parse(name, "not_a_duration", time::duration);
     Ok(Policy {
-        now: given.read("now", "not_a_moment", time::moment)?.unwrap_or(now),
+        now: arguments.parse("now", "not_a_moment", time::moment)?.unwrap_or(now),
         ttl_seconds: duration("ttl")?,
-        redrive_budget: given.number("budget", 0..=u32::MAX)?,
-        supported: given
+        redrive_budget: arguments.number("budget", 0..=u32::MAX)?,
+        supported: arguments
             .all("supports")
             .flat_map(|it| it.split(','))
             .map(|it| it.trim().to_owned())
             .collect(),
         dedupe_seconds: duration("dedupe")?,
         retention_seconds: duration("retention")?,
-        operation: given.get("operation").map(str::to_owned),
+        operation: arguments.get("operation").map(str::to_owned),
     })
 }
 
-fn statement(given: &Given, when: i64) -> Result<Statement, Fault> {
-    let (who, source) = match (given.get("who"), given.get("source")) {
+fn statement(arguments: &Arguments, when: i64) -> Result<Statement, Error> {
+    let (who, source) = match (arguments.get("who"), arguments.get("source")) {
         (Some(who), Some(source)) if !who.trim().is_empty() && !source.trim().is_empty() => (who, source),
-        _ => match STATED.iter().find(|name| given.has(name)) {
+        _ => match STATED.iter().find(|name| arguments.has(name)) {
             None => return Ok(Statement::default()),
-            Some(name) => return Err(Fault::new("needs_who", format!("--{name}"))),
+            Some(name) => return Err(Error::new("needs_who", format!("--{name}"))),
         },
     };
-    let yes = |name| given.get(name).map(|it| said(it == "yes", who, source, when));
-    let created = given.read("created", "not_a_moment", time::moment)?;
-    let printed = given.read("encoding", "not_an_encoding", encoding)?;
+    let yes = |name| arguments.get(name).map(|it| said(it == "yes", who, source, when));
+    let created = arguments.parse("created", "not_a_moment", time::moment)?;
+    let printed = arguments.parse("encoding", "not_an_encoding", encoding)?;
     Ok(Statement {
         dead: yes("dead"),
         approved: yes("approved"),
         fixed: yes("fixed"),
         schema_supported: yes("schema-supported"),
         effect_known: yes("effect-known"),
-        redrives: given.number("redrives", 0..=u32::MAX)?.map(|it| said(it, who, source, when)),
+        redrives: arguments.number("redrives", 0..=u32::MAX)?.map(|it| said(it, who, source, when)),
         created: created.map(|it| said(it, who, source, when)),
-        original_sha256: given.get("original").map(|it| said(it.to_owned(), who, source, when)),
+        original_sha256: arguments.get("original").map(|it| said(it.to_owned(), who, source, when)),
         body_encoding: printed.map(|it| said(it, who, source, when)),
         ..Statement::default()
     })
@@ -221,17 +240,17 @@ fn said<T>(value: T, who: &str, source: &str, when: i64) -> Said<T> {
     Said { value, who: who.to_owned(), source: source.to_owned(), when }
 }
 
-fn ledger(bytes: Vec<u8>) -> Result<Ledger, Fault> {
+fn ledger(bytes: Vec<u8>) -> Result<Ledger, Error> {
     let has_content = !matches!(bytes[..], [] | [0xef, 0xbb, 0xbf] | [0xff, 0xfe] | [0xfe, 0xff]);
     let text = intake::text_of(bytes);
     // A workbook or damaged UTF-16 decodes to nothing, and must not pass as an empty ledger.
     if has_content && text.is_empty() {
-        return Err(Fault::new("bad_ledger", "1"));
+        return Err(Error::new("bad_ledger", "1"));
     }
     let (ledger, bad) = Ledger::read(&text);
     match bad.first() {
         None => Ok(ledger),
-        Some(bad) => Err(Fault::new("bad_ledger", bad.line.to_string())),
+        Some(bad) => Err(Error::new("bad_ledger", bad.line.to_string())),
     }
 }
 
@@ -363,30 +382,30 @@ fn json(reading: &Reading, letters: &[Judged<'_>], ledger: Option<LedgerMatches>
 }
 
 /// The only letter there is, or that was named.
-fn one<'a, 'b>(letters: &'a [Judged<'b>]) -> Result<&'a Judged<'b>, Fault> {
+fn one<'a, 'b>(letters: &'a [Judged<'b>]) -> Result<&'a Judged<'b>, Error> {
     match letters {
         [letter] => Ok(letter),
-        _ => Err(Fault::new("needs_letter", letters.len().to_string())),
+        _ => Err(Error::new("needs_letter", letters.len().to_string())),
     }
 }
 
-fn body(letters: &[Judged<'_>], words: &Words) -> Result<Output, Fault> {
+fn body(letters: &[Judged<'_>], words: &Words) -> Result<Output, Error> {
     let Judged { record, decision, .. } = one(letters)?;
     let why = match &record.body {
         Content::Absent(absence) => Some(words.code("absent", *absence as Absence)),
         Content::Body(_) => record.to_send().and_then(|body| body.loss).map(|loss| words.code("loss", loss)),
     };
     if let Some(why) = why {
-        return Err(Fault::new("no_body", why));
+        return Err(Error::new("no_body", why));
     }
     let text = record.to_send().map(|body| body.bytes.clone()).unwrap_or_default();
     Ok(Output { text, complaint: String::new(), status: u8::from(decision.stopped.is_some()) })
 }
 
-fn sending(letters: &[Judged<'_>], words: &Words) -> Result<String, Fault> {
+fn sending(letters: &[Judged<'_>], words: &Words) -> Result<String, Error> {
     let Judged { record, decision, .. } = one(letters)?;
     let again = resend(record, decision, FILE);
-    let again = again.map_err(|reason| Fault::new("no_resend", words.code("no_command", reason)))?;
+    let again = again.map_err(|reason| Error::new("no_resend", words.code("no_command", reason)))?;
     let comment = if again.console == intake::Console::Javascript { "//" } else { "#" };
     let mut text = String::new();
     if again.command.contains(FILE) {

@@ -1,46 +1,70 @@
 //! `dlq-lab settings`: every way in which the settings of a queue and its reader lose, double or block a message.
 
-use super::options::{Fault, Given, Takes};
 use super::table::{colored, columns, csv, plain};
 use super::time::length;
 use super::words::{Words, code_of};
-use super::{Around, Output};
+use super::{Arguments, Context, Error, Output, Status, Subcommand, flag};
 use settings::{Answers, Bounds, Code, Finding, Format, Harm, Hearing, Kind, Question, Report, judge};
 
-pub(super) const OPTIONS: &[(&str, Takes)] =
-    &[("answer", Takes::Value), ("unread", Takes::Value), ("look", Takes::Value), ("busy", Takes::Value)];
+pub(super) static COMMAND: Subcommand = Subcommand {
+    name: "config",
+    aliases: &["settings"],
+    messages: report::Catalog::new(
+        include_str!("../../messages/config.en.json"),
+        include_str!("../../messages/config.th.json"),
+    ),
+    formats: &[report::Format::Text, report::Format::Json, report::Format::Csv, report::Format::Markdown],
+    flags,
+    run,
+};
 
-pub(super) fn run(given: &Given, words: &Words, around: &mut Around<'_>) -> Result<Output, Fault> {
-    if given.has("help") {
-        return Ok(Output::said(words.own.settings.clone(), 0));
-    }
-    let (answers, bounds) = (answers(given)?, bounds(given)?);
-    let bytes = (around.read)(given.file.as_deref().filter(|it| *it != "-"));
-    let bytes = bytes.map_err(|why| Fault::new("cannot_read", why))?;
+fn flags() -> Vec<clap::Arg> {
+    vec![
+        flag::value("answer", "ID=VALUE").help_heading("assumptions"),
+        flag::value("unread", "TIME").help_heading("assumptions"),
+        flag::value("look", "TIME").help_heading("assumptions"),
+        flag::value("busy", "TIME").help_heading("assumptions"),
+    ]
+}
+
+fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
+    let output = output(
+        arguments,
+        &Words::of((context.options.language == report::Language::Th).then_some("th")),
+        context,
+    )?;
+    context.eprint(&output.complaint);
+    context.print(|out| out.write_all(&output.text))?;
+    Ok(Status::findings_if(output.status == 1))
+}
+
+fn output(arguments: &mut Arguments, words: &Words, context: &Context<'_>) -> Result<Output, Error> {
+    let (answers, bounds) = (answers(arguments)?, bounds(arguments)?);
+    let bytes = context.read_inputs(arguments)?.swap_remove(0).bytes;
     let report = judge(&bytes, &answers, bounds).map_err(|refusal| {
         let sentence = words.setting("refusals", refusal.code);
         let place = words.about("line", refusal.line);
-        Fault::new(
+        Error::new(
             "refused",
             format!("{sentence} ({}, {place}: {})", code_of(refusal.code), plain(&refusal.excerpt)),
         )
     })?;
-    let text = if given.has("json") {
+    let text = if arguments.format() == report::Format::Json {
         serde_json::to_string_pretty(&report).map_or_else(|error| error.to_string(), |it| it + "\n")
-    } else if given.has("csv") {
+    } else if arguments.format() == report::Format::Csv {
         csv(&rows(&report, words))
-    } else if given.has("markdown") {
+    } else if arguments.format() == report::Format::Markdown {
         markdown(&report, words)
     } else {
-        shown(&report, words, around.is_colored)
+        shown(&report, words, context.options.color)
     };
     Ok(Output::said(text, u8::from(report.hearings.iter().any(|it| !it.findings.is_empty()))))
 }
 
 /// What the file does not say, as `ID=yes`, `ID=no`, `ID=900` or `ID=15m`.
-fn answers(given: &Given) -> Result<Answers, Fault> {
+fn answers(arguments: &Arguments) -> Result<Answers, Error> {
     let mut answers = Answers::default();
-    for answer in given.all("answer") {
+    for answer in arguments.all("answer") {
         let known = answer.rsplit_once('=').and_then(|(id, value)| {
             let value = match value {
                 "yes" => 1,
@@ -49,16 +73,16 @@ fn answers(given: &Given) -> Result<Answers, Fault> {
             };
             Some((id, value))
         });
-        let (id, value) = known.ok_or_else(|| Fault::new("bad_answer", answer))?;
+        let (id, value) = known.ok_or_else(|| Error::new("bad_answer", answer))?;
         answers.give(id, value);
     }
     Ok(answers)
 }
 
-fn bounds(given: &Given) -> Result<Bounds, Fault> {
+fn bounds(arguments: &Arguments) -> Result<Bounds, Error> {
     let default = Bounds::default();
     let bound = |name, default| {
-        let seconds = given.read(name, "not_a_duration", super::time::duration)?;
+        let seconds = arguments.parse(name, "not_a_duration", super::time::duration)?;
         Ok(seconds.map_or(default, |it| i64::from(it) * 1_000))
     };
     Ok(Bounds {

@@ -1,10 +1,9 @@
 //! `dlq-lab crontab`: which jobs meet in a week, which lines are faulty, and the crontab with its jobs moved apart.
 
-use super::options::{Fault, Given, Takes};
 use super::table::{colored, columns, csv, plain};
 use super::time::{DAY, day};
 use super::words::{Words, code_of};
-use super::{Around, Output};
+use super::{Arguments, Context, Error, Output, Status, Subcommand, flag};
 use schedule::crontab::{
     Clocks, Crontab, CrontabView, Date, Demand, Extent, Peak, Refusal, Spread, Terms, Week, WeekView, Zone,
 };
@@ -13,16 +12,30 @@ use serde::Serialize;
 /// Lines that a finding names one by one.
 const MOST_LINES: usize = 5;
 
-pub(super) const OPTIONS: &[(&str, Takes)] = &[
-    ("user", Takes::Nothing),
-    ("zone", Takes::Value),
-    ("week", Takes::Value),
-    ("takes", Takes::Value),
-    ("pinned", Takes::Value),
-    ("bound", Takes::Value),
-    ("spread", Takes::Nothing),
-    ("max-shift", Takes::Value),
-];
+pub(super) static COMMAND: Subcommand = Subcommand {
+    name: "cron",
+    aliases: &["crontab"],
+    messages: report::Catalog::new(
+        include_str!("../../messages/cron.en.json"),
+        include_str!("../../messages/cron.th.json"),
+    ),
+    formats: &[report::Format::Text, report::Format::Json, report::Format::Csv, report::Format::Markdown],
+    flags,
+    run,
+};
+
+fn flags() -> Vec<clap::Arg> {
+    vec![
+        flag::switch("user").help_heading("schedule"),
+        flag::value("zone", "NAME").help_heading("schedule"),
+        flag::value("week", "DATE").help_heading("schedule"),
+        flag::value("takes", "LINE=MINUTES").help_heading("schedule"),
+        flag::value("pinned", "LINE").help_heading("schedule"),
+        flag::value("bound", "NUMBER").help_heading("schedule"),
+        flag::switch("spread").help_heading("schedule"),
+        flag::value("max-shift", "MINUTES").help_heading("schedule"),
+    ]
+}
 
 /// What was found, for a program.
 #[derive(Serialize)]
@@ -34,24 +47,31 @@ struct Found<'a> {
     spread: Option<&'a Spread>,
 }
 
-pub(super) fn run(given: &Given, words: &Words, around: &mut Around<'_>) -> Result<Output, Fault> {
-    if given.has("help") {
-        return Ok(Output::said(words.own.crontab.clone(), 0));
-    }
-    let demands = demands(given)?;
-    let bound = given.number("bound", 0..=u32::MAX)?;
-    let max_shift = given.number("max-shift", 0..=u32::MAX)?;
-    let asked = given.read("week", "not_a_day", day)?;
-    let bytes = (around.read)(given.file.as_deref().filter(|it| *it != "-"));
-    let bytes = bytes.map_err(|why| Fault::new("cannot_read", why))?;
+fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
+    let output = output(
+        arguments,
+        &Words::of((context.options.language == report::Language::Th).then_some("th")),
+        context,
+    )?;
+    context.eprint(&output.complaint);
+    context.print(|out| out.write_all(&output.text))?;
+    Ok(Status::findings_if(output.status == 1))
+}
+
+fn output(arguments: &mut Arguments, words: &Words, context: &Context<'_>) -> Result<Output, Error> {
+    let demands = demands(arguments)?;
+    let bound = arguments.number("bound", 0..=u32::MAX)?;
+    let max_shift = arguments.number("max-shift", 0..=u32::MAX)?;
+    let asked = arguments.parse("week", "not_a_day", day)?;
+    let bytes = context.read_inputs(arguments)?.swap_remove(0).bytes;
     let refused = |refusal: Refusal| {
         let sentence = words.own.refusals.get(refusal.code()).map_or("", String::as_str);
-        Fault::new("refused", format!("{sentence} ({})", refusal.code()))
+        Error::new("refused", format!("{sentence} ({})", refusal.code()))
     };
-    let crontab = Crontab::read(&bytes, given.has("user")).map_err(refused)?;
+    let crontab = Crontab::read(&bytes, arguments.has("user")).map_err(refused)?;
     let view = crontab.view();
-    let clocks = |first_day: i32| clocks(given, &view, first_day, around);
-    let today = i32::try_from(around.now.div_euclid(1_000_000 * DAY)).unwrap_or_default();
+    let clocks = |first_day: i32| clocks(arguments, &view, first_day, context);
+    let today = i32::try_from(context.host.now().div_euclid(1_000_000 * DAY)).unwrap_or_default();
     let first_day = asked.unwrap_or(today);
     // Day 0 was a Thursday; a week begins on Monday.
     let first_day = first_day - (first_day + 3).rem_euclid(7);
@@ -59,39 +79,39 @@ pub(super) fn run(given: &Given, words: &Words, around: &mut Around<'_>) -> Resu
     let week = crontab.week(first_day, &clocks, &demands).map_err(refused)?;
     let terms =
         Terms { bound: bound.unwrap_or(1), max_shift: max_shift.unwrap_or(Terms::default().max_shift) };
-    let spread = if given.has("spread") { Some(week.spread(&terms).map_err(refused)?) } else { None };
+    let spread = if arguments.has("spread") { Some(week.spread(&terms).map_err(refused)?) } else { None };
     let shown = week.view(bound.unwrap_or(u32::MAX));
     let is_above = spread.as_ref().map_or(shown.above > 0, |spread| !spread.is_reached);
     let status = u8::from(is_above || !view.faults.is_empty() || !view.findings.is_empty());
     let found = Found { crontab: &view, first_day: date(first_day), week: &shown, spread: spread.as_ref() };
-    if given.has("json") {
+    if arguments.format() == report::Format::Json {
         let text =
             serde_json::to_string_pretty(&found).map_or_else(|error| error.to_string(), |it| it + "\n");
         return Ok(Output::said(text, status));
     }
-    if given.has("csv") {
+    if arguments.format() == report::Format::Csv {
         return Ok(Output::said(csv(&rows(&view, &week, words)), status));
     }
-    if given.has("markdown") {
+    if arguments.format() == report::Format::Markdown {
         return Ok(Output::said(markdown(&rows(&view, &week, words), &found, words), status));
     }
     if let Some(spread) = spread {
         // The crontab alone goes to standard output, so that it can be installed as it is.
         return Ok(Output { complaint: moves(&spread, words), text: spread.bytes, status });
     }
-    Ok(Output::said(text(&found, words, around.is_colored), status))
+    Ok(Output::said(text(&found, words, context.options.color), status))
 }
 
 /// How long jobs run, and which of them stay.
-fn demands(given: &Given) -> Result<Vec<Demand>, Fault> {
-    let bad = |it: &str| Fault::new("bad_takes", it);
+fn demands(arguments: &Arguments) -> Result<Vec<Demand>, Error> {
+    let bad = |it: &str| Error::new("bad_takes", it);
     let mut demands = Vec::new();
-    for takes in given.all("takes") {
+    for takes in arguments.all("takes") {
         let (line, minutes) = takes.split_once('=').ok_or_else(|| bad(takes))?;
         let (line, minutes) = line.parse().ok().zip(minutes.parse().ok()).ok_or_else(|| bad(takes))?;
         demands.push(Demand { line, minutes, ..Demand::default() });
     }
-    for pinned in given.all("pinned") {
+    for pinned in arguments.all("pinned") {
         let line = pinned.parse().map_err(|_| bad(pinned))?;
         match demands.iter_mut().find(|demand| demand.line == line) {
             Some(demand) => demand.is_pinned = true,
@@ -102,11 +122,16 @@ fn demands(given: &Given) -> Result<Vec<Demand>, Fault> {
 }
 
 /// The clocks of two weeks around the one that is looked at.
-fn clocks(given: &Given, view: &CrontabView, first_day: i32, around: &Around<'_>) -> Result<Clocks, Fault> {
+fn clocks(
+    arguments: &Arguments,
+    view: &CrontabView,
+    first_day: i32,
+    context: &Context<'_>,
+) -> Result<Clocks, Error> {
     let (from, to) = ((i64::from(first_day) - 7) * DAY, (i64::from(first_day) + 14) * DAY);
-    let zone = |name: &str| (around.zone)(name, from, to).map(|offsets| Zone { offsets });
-    let home = match given.get("zone") {
-        Some(name) => zone(name).ok_or_else(|| Fault::new("no_such_zone", name))?,
+    let zone = |name: &str| context.host.zone_offsets(name, from, to).map(|offsets| Zone { offsets });
+    let home = match arguments.get("zone") {
+        Some(name) => zone(name).ok_or_else(|| Error::new("no_such_zone", name))?,
         None => zone("").unwrap_or_default(),
     };
     let others = view.zones.iter().filter_map(|name| Some((name.clone(), zone(name)?)));

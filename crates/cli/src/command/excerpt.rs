@@ -1,0 +1,84 @@
+//! The source line under a diagnostic: redacted, shortened and free of control characters.
+
+use super::context::STDIN;
+use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
+use report::{Options, printable, redact};
+use scanner::{Input, decode};
+use std::ops::Range;
+
+/// Characters shown on each side of the position.
+const MAX_SHOWN: usize = 60;
+
+/// Characters redacted on each side, so that shortening does not leave half a secret undetected.
+const MAX_SCANNED: usize = 4000;
+
+#[derive(Debug)]
+pub(super) struct Excerpt {
+    path: String,
+    line: Option<u32>,
+    column: Option<u32>,
+    /// The part of the line around the position.
+    text: String,
+    /// The position, as a byte offset in `text`.
+    offset: usize,
+}
+
+impl Excerpt {
+    pub(super) fn new(input: Input<'_>, line: Option<u32>, column: Option<u32>) -> Self {
+        let line = line.filter(|line| *line > 0);
+        let column = line.and(column).filter(|column| *column > 0);
+        let source = line.map(|_| decode(input.bytes).text).unwrap_or_default();
+        let text = line.and_then(|line| source.lines().nth(line as usize - 1)).unwrap_or_default();
+        let offset = match column {
+            Some(column) => byte_offset(text, column as usize - 1),
+            None => text.len() - text.trim_start().len(),
+        };
+        let kept = window(text, offset, MAX_SCANNED);
+        let path = if input.name.is_empty() { STDIN.into() } else { printable(input.name).into_owned() };
+        Excerpt { path, line, column, offset: offset - kept.start, text: text[kept].to_owned() }
+    }
+
+    pub(super) fn render(&self, options: Options, color: bool) -> String {
+        // annotate-snippets would derive the column from the shortened text, so the location is written here.
+        let numbers = [self.line, self.column].into_iter().flatten();
+        let location = numbers.fold(self.path.clone(), |location, number| format!("{location}:{number}"));
+        let Some(line) = self.line.filter(|_| !self.text.trim().is_empty()) else {
+            return format!(" --> {location}");
+        };
+        let (text, span) = self.visible(options);
+        let snippet =
+            Snippet::source(&text).line_start(line as usize).annotation(AnnotationKind::Primary.span(span));
+        let renderer = if color { Renderer::styled() } else { Renderer::plain() };
+        let snippet =
+            renderer.term_width(8 * MAX_SHOWN).render(&[Group::with_level(Level::ERROR).element(snippet)]);
+        format!("{}--> {location}\n{snippet}", " ".repeat(line.to_string().len()))
+    }
+
+    /// The text to show, and the span to underline.
+    fn visible(&self, options: Options) -> (String, Range<usize>) {
+        let clean = |text: &str| {
+            let text = if options.redact { redact(text, options.language) } else { text.into() };
+            printable(&text.replace('\t', " ")).into_owned()
+        };
+        // The line is redacted whole, because the position may be inside a secret.
+        let (text, prefix) = (clean(&self.text), clean(&self.text[..self.offset]));
+        let offset =
+            text.chars().zip(prefix.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum();
+        let shown = window(&text, offset, MAX_SHOWN);
+        let ellipsis = |is_cut: bool| if is_cut { "…" } else { "" };
+        let before = [ellipsis(shown.start > 0), &text[shown.start..offset]].concat();
+        let after = &text[offset..shown.end];
+        let length = if self.column.is_some() { byte_offset(after, 1) } else { after.trim_end().len() };
+        ([&before, after, ellipsis(shown.end < text.len())].concat(), before.len()..before.len() + length)
+    }
+}
+
+fn byte_offset(text: &str, characters: usize) -> usize {
+    text.char_indices().nth(characters).map_or(text.len(), |(offset, _)| offset)
+}
+
+/// The byte range of up to `radius` characters on each side of `offset`.
+fn window(text: &str, offset: usize, radius: usize) -> Range<usize> {
+    let start = text[..offset].char_indices().nth_back(radius - 1).map_or(0, |(start, _)| start);
+    start..offset + byte_offset(&text[offset..], radius)
+}
