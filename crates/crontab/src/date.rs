@@ -1,5 +1,6 @@
 //! A day of the calendar, from its number.
 
+use jiff::{SignedDuration, civil};
 use serde::Serialize;
 
 /// Minutes of a day on the clock.
@@ -24,32 +25,39 @@ pub struct Date {
     pub weekday: u8,
 }
 
+const EPOCH: civil::Date = civil::date(1970, 1, 1);
+
+/// The calendar repeats every 400 years, weekdays included.
+const CYCLE_YEARS: i32 = 400;
+const CYCLE_DAYS: i32 = 146_097;
+
+/// The date of a day counted from 1970-01-01.
+pub(crate) fn civil_date(day: i32) -> civil::Date {
+    EPOCH.saturating_add(SignedDuration::from_hours(24 * i64::from(day)))
+}
+
+/// The Monday of a date's week, counted from 1970-01-01.
+pub(crate) fn monday(date: civil::Date) -> i32 {
+    let day = i32::try_from(date.duration_since(EPOCH).as_hours() / 24).unwrap_or(i32::MAX);
+    day - i32::from(date.weekday().to_monday_zero_offset())
+}
+
 impl Date {
     /// The day of this number, counted from 1970-01-01, which is 0.
     pub fn of(number: i32) -> Self {
-        let number = i64::from(number);
-        // Years that begin in March have their leap day at the end, and 400 of them always the same length.
-        let days = number + 719_468;
-        let (era, day) = (days.div_euclid(146_097), days.rem_euclid(146_097));
-        let year = (day - day / 1_460 + day / 36_524 - day / 146_096) / 365;
-        let day = day - (365 * year + year / 4 - year / 100);
-        let month = (5 * day + 2) / 153;
-        let small = |number: i64| u8::try_from(number).unwrap_or_default();
+        // Whole cycles are added separately, because jiff ends at the year 9999.
+        let date = civil_date(number % CYCLE_DAYS);
         Date {
-            year: i32::try_from(year + era * 400 + i64::from(month > 9)).unwrap_or_default(),
-            month: small((month + 2) % 12 + 1),
-            day: small(day - (153 * month + 2) / 5 + 1),
-            weekday: small((number + 4).rem_euclid(7)),
+            year: i32::from(date.year()) + number / CYCLE_DAYS * CYCLE_YEARS,
+            month: date.month().unsigned_abs(),
+            day: date.day().unsigned_abs(),
+            weekday: date.weekday().to_sunday_zero_offset().unsigned_abs(),
         }
     }
 
     /// How many days its month has.
     pub(crate) fn month_length(self) -> u8 {
-        let is_leap = self.year % 4 == 0 && (self.year % 100 != 0 || self.year % 400 == 0);
-        match self.month {
-            2 => 28 + u8::from(is_leap),
-            4 | 6 | 9 | 11 => 30,
-            _ => 31,
-        }
+        let year = i16::try_from(self.year % CYCLE_YEARS).unwrap_or_default();
+        civil::Date::new(year, self.month.cast_signed(), 1).map_or(0, |it| it.days_in_month().unsigned_abs())
     }
 }

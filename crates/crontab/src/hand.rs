@@ -3,7 +3,9 @@
 
 use super::fault::Refusal;
 use super::order::{Order, Pair, Spot, parted};
-use super::spread::{Mover, Reason, Spread, Way};
+use super::runs::Groups;
+use super::slot::{Slot, slots};
+use super::spread::{Mover, Reason, Rewrite, Spread, Way};
 use super::table::Crontab;
 use super::times::Times;
 use super::week::{Job, Week, add, remove};
@@ -107,6 +109,7 @@ pub struct Grip {
     first_day: i32,
     bounds: (i64, i64),
     clocks: Vec<Vec<Stretch>>,
+    groups: Groups,
     /// The load of all other jobs.
     rest: Vec<u64>,
     spots: Vec<(u32, Spot, i32)>,
@@ -126,40 +129,48 @@ impl Crontab {
     /// assert_eq!((held.load, &*held.schedule), (1, "45 2 * * *"));
     /// ```
     pub fn held(&self, grip: &Grip, by: i32, day: u32, bound: u32) -> Held {
+        grip.preview(std::slice::from_ref(self), by, day, bound)
+    }
+}
+
+impl Grip {
+    /// The week of these files with the job moved by some minutes.
+    pub(crate) fn preview(&self, crontabs: &[Crontab], by: i32, day: u32, bound: u32) -> Held {
         let mut week = Week {
-            crontab: self,
-            first_day: grip.first_day,
-            bounds: grip.bounds,
-            clocks: grip.clocks.clone(),
-            jobs: grip.job.iter().cloned().collect(),
+            crontabs,
+            slots: slots(crontabs),
+            groups: self.groups.clone(),
+            first_day: self.first_day,
+            bounds: self.bounds,
+            clocks: self.clocks.clone(),
+            jobs: self.job.iter().cloned().collect(),
             unplaced: Vec::new(),
-            load: grip.rest.clone(),
+            load: self.rest.clone(),
         };
-        if let Some(job) = &grip.job {
+        if let Some(job) = &self.job {
             add(&mut week.load, &job.taken, job.demand.weight);
         }
-        let wanted = if grip.obstacle.is_none() { by } else { 0 };
-        let Moved { week, ways } = week.moved(&[Shift { line: grip.line, by: wanted }]);
+        let wanted = if self.obstacle.is_none() { by } else { 0 };
+        let Moved { week, ways } = week.moved(&[Shift { line: self.line, by: wanted }]);
         let way = ways.first();
-        let entry = self.entries.iter().find(|entry| entry.line == grip.line);
-        let schedule = match (way, entry) {
-            (Some((mover, way)), Some(entry)) if way.by != 0 => {
-                self.schedule_with(entry, &week.places(mover, way))
+        let schedule = match (way, week.slot(self.line)) {
+            (Some((mover, way)), Some(slot)) if way.by != 0 => {
+                slot.crontab.schedule_with(slot.entry, &Week::places(mover, way))
             }
-            (_, Some(entry)) => self.schedule(entry),
+            (_, Some(slot)) => slot.crontab.schedule(slot.entry),
             _ => String::new(),
         };
         let by = way.map_or(0, |(_, way)| way.by);
-        let mut spots = grip.spots.clone();
-        spots.iter_mut().filter(|(line, ..)| *line == grip.line).for_each(|spot| spot.2 = by);
-        let stopped = || grip.job.as_ref().and_then(|job| job.times.nearest(wanted).2);
+        let mut spots = self.spots.clone();
+        spots.iter_mut().filter(|(line, ..)| *line == self.line).for_each(|spot| spot.2 = by);
+        let stopped = || self.job.as_ref().and_then(|job| job.times.nearest(wanted).2);
         let peak = week.peak_in(day..=day);
         Held {
             by,
             schedule,
-            obstacle: grip.obstacle.or_else(stopped),
-            runs: week.runs(grip.line),
-            parted: parted(&spots, &grip.order, Some(grip.line)).0,
+            obstacle: self.obstacle.or_else(stopped),
+            runs: week.runs(self.line),
+            parted: parted(&spots, &self.order, Some(self.line)).0,
             minute: peak.minute,
             load: peak.load,
             above: week.above(bound),
@@ -205,6 +216,10 @@ struct Moved<'a> {
 }
 
 impl<'a> Week<'a> {
+    pub(crate) fn slot(&self, key: u32) -> Option<Slot<'a>> {
+        self.slots.iter().find(|slot| slot.key == key).copied()
+    }
+
     fn moved(&self, shifts: &[Shift]) -> Moved<'a> {
         let shifts: BTreeMap<u32, i32> = shifts.iter().map(|shift| (shift.line, shift.by)).collect();
         let mut after = Moved { week: self.clone(), ways: Vec::new() };
@@ -215,7 +230,7 @@ impl<'a> Week<'a> {
             };
             let (by, sets, _) = job.times.nearest(by);
             let (way, times) = mover.way(by, sets);
-            let taken = self.taken(mover.entry, &times, job.demand);
+            let taken = self.taken(mover.slot, &times, job.demand);
             remove(&mut after.week.load, &job.taken, job.demand.weight);
             add(&mut after.week.load, &taken, job.demand.weight);
             *new = Job { times, taken, ..*new };
@@ -226,12 +241,13 @@ impl<'a> Week<'a> {
 
     /// Why the job of a line stays, whoever moves it.
     fn rooted(&self, line: u32) -> Result<Option<Obstacle>, Refusal> {
-        let Some(entry) = self.crontab.entries.iter().find(|entry| entry.line == line) else {
-            let is_fault = self.crontab.faults.iter().any(|fault| fault.line == line);
+        let Some(Slot { entry, .. }) = self.slot(line) else {
+            let is_fault =
+                self.crontabs.iter().take(1).flat_map(|it| &it.faults).any(|fault| fault.line == line);
             return if is_fault { Ok(Some(Obstacle::Ignored)) } else { Err(Refusal::NoSuchEntry) };
         };
         let Some(times) = entry.times else { return Ok(Some(Obstacle::Reboot)) };
-        if times.is_never() {
+        if times.is_never() || entry.policy.is_suspended {
             return Ok(Some(Obstacle::Never));
         }
         let Some(job) = self.jobs.iter().find(|job| job.demand.line == line) else {
@@ -243,7 +259,7 @@ impl<'a> Week<'a> {
         }))
     }
 
-    fn spots(&self, ways: &[(Mover, Way)]) -> Vec<(u32, Spot, i32)> {
+    pub(crate) fn spots(&self, ways: &[(Mover, Way)]) -> Vec<(u32, Spot, i32)> {
         let moves: BTreeMap<u32, i32> = ways.iter().map(|(mover, way)| (mover.demand.line, way.by)).collect();
         let spot = |job: &Job| {
             let line = job.demand.line;
@@ -273,6 +289,7 @@ impl<'a> Week<'a> {
             first_day: self.first_day,
             bounds: self.bounds,
             clocks: week.clocks,
+            groups: week.groups,
             rest: week.load,
             spots: self.spots(&ways),
             order: order.clone(),
@@ -283,7 +300,11 @@ impl<'a> Week<'a> {
     pub fn lanes(&self, lines: &[u32]) -> Vec<Lane> {
         let lane = |line: &u32| {
             let obstacle = self.rooted(*line).ok()?;
-            Some(Lane { line: *line, text: self.crontab.text(*line), bars: self.runs(*line), obstacle })
+            let text = match self.slot(*line) {
+                Some(slot) => slot.crontab.text(slot.entry.line),
+                None => self.crontabs.first()?.text(*line),
+            };
+            Some(Lane { line: *line, text, bars: self.runs(*line), obstacle })
         };
         lines.iter().filter_map(lane).collect()
     }
@@ -299,16 +320,19 @@ impl<'a> Week<'a> {
     /// assert_eq!(moved.bytes, b"00 02 * * * settle\n05 03 * * * backup\n");
     /// ```
     pub fn by_hand(&self, shifts: &[Shift], bound: u32, order: &Order) -> Spread {
+        self.shift_files(shifts, bound, order).single()
+    }
+
+    /// Applies manual moves to all files.
+    pub(crate) fn shift_files(&self, shifts: &[Shift], bound: u32, order: &Order) -> Rewrite {
         let Moved { week, ways } = self.moved(shifts);
         let (swapped, swaps) = parted(&self.spots(&ways), order, None);
         let after = week.peak().load;
-        Spread {
-            before: self.peak().load,
-            after,
-            is_reached: after <= bound,
-            swapped,
-            swaps,
-            ..self.written(ways.iter().map(|(mover, way)| (mover, way)))
+        let Rewrite { spread, files } = self.written(ways.iter().map(|(mover, way)| (mover, way)));
+        let before = self.peak().load;
+        Rewrite {
+            spread: Spread { before, after, is_reached: after <= bound, swapped, swaps, ..spread },
+            files,
         }
     }
 

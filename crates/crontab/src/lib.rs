@@ -15,6 +15,15 @@
 
 #![forbid(unsafe_code)]
 
+mod analysis;
+mod analyze;
+mod error;
+mod options;
+mod plan;
+mod recurrence;
+mod runs;
+mod slot;
+mod upcoming;
 mod cron;
 mod date;
 mod descent;
@@ -42,19 +51,26 @@ mod view;
 mod week;
 mod zone;
 
+pub use analysis::{Analysis, ClockChange, File, Job, Proposal};
+pub use analyze::analyze;
 pub use cron::Cron;
 pub use date::Date;
 pub use diagnostic::{Diagnostic, Severity};
+pub use error::Error;
 pub use fault::{Fault, FaultCode, Field, Refusal};
 pub use finding::{Acceptance, Extent, Finding, FindingCode};
 pub use hand::{Grip, Held, Lane, Obstacle, Run, Shift};
 pub use job::ConcurrencyPolicy;
 pub use mend::{Mend, MendCode};
+pub use options::{JobOptions, Options};
 pub use order::{After, Order, Pair};
 pub use readers::SYSTEMS;
+pub use recurrence::{Recurrence, RelativeDay};
+pub use scanner::Input;
 pub use spread::{Move, Reason, Spread, Stay, Terms};
 pub use system::System;
 pub use table::{Crontab, Variable};
+pub use upcoming::RunTime;
 pub use view::{CrontabView, DayView, EntryView, WeekView};
 pub use week::{Demand, Meeting, Peak, Starts, Touched, Week};
-pub use zone::{Clocks, Zone};
+pub use zone::{Clocks, Zone, ZoneLookup};

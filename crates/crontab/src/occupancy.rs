@@ -1,5 +1,7 @@
 //! The minutes that a job takes, as stretches of equal load.
 
+use std::ops::Range;
+
 /// Minutes that follow each other and carry the same load of one job; counted from the first of the week.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Taken {
@@ -15,19 +17,19 @@ impl Taken {
     }
 }
 
-/// What a job takes that starts at these minutes, in order, and runs so long; cut to the week's first minute and its end.
-pub(crate) fn taken(starts: &[i64], minutes: i64, each: u32, week: (i64, i64)) -> Vec<Taken> {
+/// What a job takes whose runs start and end in order; cut to the week's first minute and its end.
+pub(crate) fn taken(started: &[Range<i64>], each: u32, week: (i64, i64)) -> Vec<Taken> {
     let mut all: Vec<Taken> = Vec::new();
     let (mut begun, mut ended, mut at) = (0, 0, week.0);
     while at < week.1 {
-        while starts.get(begun).is_some_and(|start| *start <= at) {
+        while started.get(begun).is_some_and(|run| run.start <= at) {
             begun += 1;
         }
-        while starts.get(ended).is_some_and(|start| start + minutes <= at) {
+        while started.get(ended).is_some_and(|run| run.end <= at) {
             ended += 1;
         }
-        let end = starts.get(ended).map_or(week.1, |start| start + minutes);
-        let next = starts.get(begun).map_or(end, |start| *start.min(&end)).min(week.1);
+        let end = started.get(ended).map_or(week.1, |run| run.end);
+        let next = started.get(begun).map_or(end, |run| run.start.min(end)).min(week.1);
         let place = |at: i64| u16::try_from(at - week.0).unwrap_or_default();
         let runs = u32::try_from(begun - ended).unwrap_or(u32::MAX).saturating_mul(each);
         match all.last_mut() {

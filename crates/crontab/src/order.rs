@@ -51,14 +51,13 @@ const HOURS: u32 = 0xff_ffff;
 const FAR: u32 = 12;
 
 impl Spot {
-    /// None where it starts several times an hour.
+    /// None where it is suspended or starts several times an hour.
     pub(crate) fn of(week: &Week, job: &Job) -> Option<Self> {
         let times = job.times;
-        if times.minutes.count_ones() != 1 {
+        if times.minutes.count_ones() != 1 || week.slots[job.slot].entry.policy.is_suspended {
             return None;
         }
-        let entry = week.crontab.entries.get(job.entry)?;
-        let minute = i64::from(times.minutes.trailing_zeros()) + week.ahead(entry);
+        let minute = i64::from(times.minutes.trailing_zeros()) + week.ahead(week.slots[job.slot]);
         let hours = u32::try_from(times.hours).ok()?;
         let turn = u32::try_from(minute.div_euclid(60).rem_euclid(24)).ok()?;
         Some(Spot {
@@ -94,7 +93,7 @@ impl Spot {
     }
 
     /// The minutes from the nearest start of this job to one of another, before or after it.
-    fn nearest(&self, other: &Spot) -> Option<i32> {
+    pub(crate) fn nearest(&self, other: &Spot) -> Option<i32> {
         if self.is_hourly() && other.is_hourly() {
             return Some((other.minute - self.minute + 29).rem_euclid(60) - 29);
         }

@@ -1,11 +1,11 @@
 //! Spreading: shifts jobs as little as possible until no minute is above a bound, and writes the crontab again.
 
-use super::entry::Entry;
 use super::fault::{Field, Refusal};
 use super::mend::Mend;
 use super::occupancy::Taken;
 use super::order::{Order, Pair, Spot, Ties, changed};
 use super::search::Search;
+use super::slot::Slot;
 use super::times::Times;
 use super::week::{Demand, Job, Week, remove, small};
 use serde::Serialize;
@@ -23,6 +23,25 @@ pub struct Terms {
 impl Default for Terms {
     fn default() -> Self {
         Terms { bound: 1, max_shift: 59 }
+    }
+}
+
+impl Terms {
+    pub(crate) fn check(self) -> Result<(), Refusal> {
+        if self.bound >= 1 && self.max_shift <= 720 { Ok(()) } else { Err(Refusal::TermsOutOfRange) }
+    }
+}
+
+/// Moves, and the text of each file after them.
+pub(crate) struct Rewrite {
+    pub(crate) spread: Spread,
+    pub(crate) files: Vec<Vec<u8>>,
+}
+
+impl Rewrite {
+    /// The result for a week of one file.
+    pub(crate) fn single(mut self) -> Spread {
+        Spread { bytes: self.files.pop().unwrap_or_default(), ..self.spread }
     }
 }
 
@@ -104,7 +123,7 @@ pub(crate) struct Way {
 /// A job that may be moved, with as many of its ways as were asked for, the nearest first.
 #[derive(Clone, Debug)]
 pub(crate) struct Mover<'a> {
-    pub(crate) entry: &'a Entry,
+    pub(crate) slot: Slot<'a>,
     /// Its minute and hour as they are written.
     fields: [&'a str; 2],
     pub(crate) times: Times,
@@ -122,8 +141,9 @@ impl<'a> Mover<'a> {
         let demand = Demand { line: self.demand.line, ..other.demand };
         let is_free = !self.is_named && !other.is_named;
         is_free
-            && (self.fields, self.times, self.demand, self.entry.clock)
-                == (other.fields, other.times, demand, other.entry.clock)
+            && self.slot.entry.policy == other.slot.entry.policy
+            && (self.fields, self.times, self.demand, self.slot.clock)
+                == (other.fields, other.times, demand, other.slot.clock)
     }
 
     /// What finding a way costs, in minutes that are looked at: every start of the week is counted anew.
@@ -142,7 +162,7 @@ impl<'a> Mover<'a> {
                 continue;
             }
             let (way, times) = self.way(by, sets);
-            let taken = week.taken(self.entry, &times, self.demand);
+            let taken = week.taken(self.slot, &times, self.demand);
             self.ways.push(Way { taken, ..way });
             return true;
         }
@@ -201,8 +221,13 @@ impl<'a> Week<'a> {
     ///
     /// [`Refusal::TermsOutOfRange`], [`Refusal::NoOrder`], [`Refusal::OrderOutOfReach`].
     pub fn spread_in_order(&self, terms: &Terms, order: &Order) -> Result<Spread, Refusal> {
-        let most = i32::try_from(terms.max_shift).ok().filter(|most| *most <= 720);
-        let (Some(most), 1..) = (most, terms.bound) else { return Err(Refusal::TermsOutOfRange) };
+        self.spread_files(*terms, order).map(Rewrite::single)
+    }
+
+    /// Spreads the jobs of all files.
+    pub(crate) fn spread_files(&self, terms: Terms, order: &Order) -> Result<Rewrite, Refusal> {
+        terms.check()?;
+        let most = terms.max_shift.cast_signed();
         let (mut movers, mut stays, mut still) = (Vec::new(), Vec::new(), self.load.clone());
         let (mut spots, mut still_spots) = (Vec::new(), Vec::new());
         for job in &self.jobs {
@@ -245,7 +270,7 @@ impl<'a> Week<'a> {
             is_reached: found.peak <= u64::from(terms.bound),
             is_proven: found.is_proven,
             stays,
-            ..written
+            ..written.spread
         };
         let by = |line: u32| spread.moves.iter().find(|it| it.line == line).map_or(0, |it| it.by);
         let all: Vec<(u32, Spot, i32)> = spots
@@ -254,7 +279,7 @@ impl<'a> Week<'a> {
             .filter_map(|(line, spot)| Some((line, spot?, by(line))))
             .collect();
         (spread.swapped, spread.swaps) = changed(&all);
-        Ok(spread)
+        Ok(Rewrite { spread, files: written.files })
     }
 
     /// A job that may be moved; the reason where none of its places is another.
@@ -262,22 +287,21 @@ impl<'a> Week<'a> {
         if job.demand.is_pinned {
             return Err(Reason::Pinned);
         }
-        let crontab = self.crontab;
-        let entry = crontab.entries.get(job.entry).ok_or(Reason::Minute)?;
+        let slot @ Slot { crontab, entry, .. } = *self.slots.get(job.slot).ok_or(Reason::Minute)?;
         let fields = entry.minute(&crontab.bytes).zip(entry.hour(&crontab.bytes));
         let (minute, hour) = fields.filter(|(minute, _)| is_movable(minute)).ok_or(Reason::Minute)?;
         let (times, demand) = (job.times, job.demand);
-        Ok(Mover { entry, fields: [minute, hour], times, is_named: false, demand, ways: Vec::new(), next: 0 })
+        Ok(Mover { slot, fields: [minute, hour], times, is_named: false, demand, ways: Vec::new(), next: 0 })
     }
 
     /// The places of a text that change where jobs go these ways, in order of the jobs, and how far they go.
-    pub(crate) fn places(&self, mover: &Mover, way: &Way) -> Vec<(Range<usize>, String)> {
+    pub(crate) fn places(mover: &Mover, way: &Way) -> Vec<(Range<usize>, String)> {
         let [minute, hour] = &way.fields;
-        let entry = mover.entry;
+        let Slot { crontab, entry, .. } = mover.slot;
         let mut written = match (&entry.time, entry.meaning, entry.words.first()) {
             (Some(places), ..) => {
                 let written = [minute, hour].into_iter().enumerate();
-                written.flat_map(|(column, text)| self.crontab.in_column(places, column, text)).collect()
+                written.flat_map(|(column, text)| crontab.in_column(places, column, text)).collect()
             }
             (None, Some([_, _, day, month, weekday]), Some(word)) => {
                 let second = if entry.has_seconds { "0 " } else { "" };
@@ -291,20 +315,26 @@ impl<'a> Week<'a> {
     }
 
     /// The crontab again, with jobs at other places, in the order of its lines.
-    pub(crate) fn written<'b>(&self, ways: impl Iterator<Item = (&'b Mover<'a>, &'b Way)>) -> Spread
+    pub(crate) fn written<'b>(&self, ways: impl Iterator<Item = (&'b Mover<'a>, &'b Way)>) -> Rewrite
     where
         'a: 'b,
     {
-        let (mut moves, mut places) = (Vec::new(), Vec::new());
+        let (mut moves, mut places) = (Vec::new(), vec![Vec::new(); self.crontabs.len()]);
         for (mover, way) in ways.filter(|(_, way)| way.by != 0) {
-            let written = self.places(mover, way);
-            let entry = mover.entry;
-            let (from, to) = (self.crontab.schedule(entry), self.crontab.schedule_with(entry, &written));
-            moves.push(Move { line: entry.line, from, to, by: way.by });
-            places.extend(written);
+            let written = Week::places(mover, way);
+            let Slot { crontab, entry, .. } = mover.slot;
+            let (from, to) = (crontab.schedule(entry), crontab.schedule_with(entry, &written));
+            moves.push(Move { line: mover.slot.key, from, to, by: way.by });
+            places[mover.slot.file].extend(written);
         }
-        let (bytes, mends) = self.crontab.mended_text(&self.crontab.replaced(&places));
-        Spread {
+        let (mut files, mut mends) = (Vec::new(), Vec::new());
+        for (crontab, mut places) in self.crontabs.iter().zip(places) {
+            places.sort_by_key(|(place, _)| place.start);
+            let (bytes, fixes) = crontab.mended_text(&crontab.replaced(&places));
+            files.push(bytes);
+            mends.extend(fixes);
+        }
+        let spread = Spread {
             before: 0,
             after: 0,
             is_reached: false,
@@ -315,7 +345,8 @@ impl<'a> Week<'a> {
             swapped: Vec::new(),
             swaps: 0,
             mends,
-            bytes,
-        }
+            bytes: Vec::new(),
+        };
+        Rewrite { spread, files }
     }
 }

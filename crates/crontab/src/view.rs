@@ -97,7 +97,7 @@ impl Crontab {
             is_never: entry.times.is_some_and(Times::is_never),
             zone: entry.clock.checked_sub(1).and_then(|clock| self.zones.get(clock)).cloned(),
             user: entry.user.clone().map(|at| self.lossy(at)),
-            command: self.lossy(entry.command.clone()),
+            command: self.name(entry),
         };
         CrontabView {
             lines: self.lines,

@@ -1,9 +1,10 @@
 //! The load of a week by minute: each job's part, the overlaps, and the jobs that a clock change affects.
 
 use super::date::DAY;
-use super::entry::Entry;
 use super::fault::Refusal;
 use super::occupancy::{Taken, taken};
+use super::runs::{Groups, Runs, due};
+use super::slot::{Slot, slots, zone_names};
 use super::table::Crontab;
 use super::times::{Outcome, Times};
 use super::zone::{Clocks, Kind, Stretch};
@@ -81,8 +82,8 @@ pub struct Starts {
 /// A job with what it takes in the week.
 #[derive(Clone, Debug)]
 pub(crate) struct Job {
-    /// Its place among the entries.
-    pub(crate) entry: usize,
+    /// Its index in [`Week::slots`].
+    pub(crate) slot: usize,
     pub(crate) times: Times,
     pub(crate) demand: Demand,
     pub(crate) taken: Vec<Taken>,
@@ -94,7 +95,9 @@ pub(crate) struct Job {
 /// clock, a minute that it shows twice has the higher load of the two.
 #[derive(Clone, Debug)]
 pub struct Week<'a> {
-    pub(crate) crontab: &'a Crontab,
+    pub(crate) crontabs: &'a [Crontab],
+    pub(crate) slots: Vec<Slot<'a>>,
+    pub(crate) groups: Groups,
     pub(crate) first_day: i32,
     /// The first minute of UTC, and the first after it.
     pub(crate) bounds: (i64, i64),
@@ -114,17 +117,39 @@ impl Crontab {
     ///
     /// [`Refusal::DayOutOfRange`], [`Refusal::BadZone`], [`Refusal::DemandOutOfRange`], [`Refusal::NoSuchEntry`].
     pub fn week(&self, first_day: i32, clocks: &Clocks, demands: &[Demand]) -> Result<Week<'_>, Refusal> {
-        if !(0..193_600).contains(&first_day) {
+        Week::new(std::slice::from_ref(self), first_day, clocks, demands)
+    }
+}
+
+/// The days on which a week can begin: 1970 to 2500.
+pub(crate) const FIRST_DAYS: std::ops::Range<i32> = 0..193_600;
+
+impl Demand {
+    pub(crate) fn is_valid(self) -> bool {
+        (1..=1_440).contains(&self.minutes) && (1..=1_000).contains(&self.weight)
+    }
+}
+
+impl<'a> Week<'a> {
+    /// The combined week of several files, in which every `line` is a [`Slot::key`].
+    pub(crate) fn new(
+        crontabs: &'a [Crontab],
+        first_day: i32,
+        clocks: &Clocks,
+        demands: &[Demand],
+    ) -> Result<Self, Refusal> {
+        let slots = slots(crontabs);
+        if !FIRST_DAYS.contains(&first_day) {
             return Err(Refusal::DayOutOfRange);
         }
         for zone in clocks.others.iter().map(|(_, zone)| zone).chain([&clocks.home]) {
             zone.check()?;
         }
         for demand in demands {
-            if !(1..=1_440).contains(&demand.minutes) || !(1..=1_000).contains(&demand.weight) {
+            if !demand.is_valid() {
                 return Err(Refusal::DemandOutOfRange);
             }
-            if !self.entries.iter().any(|entry| entry.line == demand.line) {
+            if !slots.iter().any(|slot| slot.key == demand.line) {
                 return Err(Refusal::NoSuchEntry);
             }
         }
@@ -132,13 +157,15 @@ impl Crontab {
         let bounds = (clocks.home.first_at(wall), clocks.home.first_at(wall + 7 * DAY));
         // What was started on the day before may still run; another day, so that no clock change lies at the edge.
         let from = bounds.0 - 2 * DAY;
-        let named = self.zones.iter().map(|name| {
+        let named = zone_names(crontabs).into_iter().map(|name| {
             let zone = clocks.others.iter().find(|(other, _)| other == name);
             zone.map_or(Vec::new(), |(_, zone)| zone.stretches(from, bounds.1, false))
         });
         let home = clocks.home.stretches(from, bounds.1, true);
         let mut week = Week {
-            crontab: self,
+            crontabs,
+            slots: slots.clone(),
+            groups: Groups::default(),
             first_day,
             bounds,
             clocks: std::iter::once(home).chain(named).collect(),
@@ -146,17 +173,18 @@ impl Crontab {
             unplaced: Vec::new(),
             load: vec![0; usize::try_from(bounds.1 - bounds.0).unwrap_or_default()],
         };
-        for (at, entry) in self.entries.iter().enumerate() {
-            let Some(times) = entry.times else { continue };
-            if week.clock(entry).is_empty() {
-                week.unplaced.push(entry.line);
+        week.groups = Groups::new(&slots, &week.clocks);
+        for (at, slot) in slots.into_iter().enumerate() {
+            let Some(times) = slot.entry.times else { continue };
+            if week.clock(slot).is_empty() {
+                week.unplaced.push(slot.key);
                 continue;
             }
-            let demand = demands.iter().rfind(|demand| demand.line == entry.line);
-            let demand = demand.copied().unwrap_or(Demand { line: entry.line, ..Demand::default() });
-            let taken = week.taken(entry, &times, demand);
+            let demand = demands.iter().rfind(|demand| demand.line == slot.key);
+            let demand = demand.copied().unwrap_or(Demand { line: slot.key, ..Demand::default() });
+            let taken = week.taken(slot, &times, demand);
             add(&mut week.load, &taken, demand.weight);
-            week.jobs.push(Job { entry: at, times, demand, taken });
+            week.jobs.push(Job { slot: at, times, demand, taken });
         }
         Ok(week)
     }
@@ -184,53 +212,39 @@ pub(crate) fn small(load: u64) -> u32 {
 }
 
 impl Week<'_> {
-    fn clock(&self, entry: &Entry) -> &[Stretch] {
-        self.clocks.get(entry.clock).map_or(&[], Vec::as_slice)
+    fn clock(&self, slot: Slot) -> &[Stretch] {
+        self.clocks.get(slot.clock).map_or(&[], Vec::as_slice)
     }
 
     /// By how many minutes the machine's clock is ahead of the one that an entry is started by, as the week begins.
-    pub(crate) fn ahead(&self, entry: &Entry) -> i64 {
+    pub(crate) fn ahead(&self, slot: Slot) -> i64 {
         let clock = |clock: &[Stretch]| {
             let now = clock.iter().rfind(|it| it.kind != Kind::Skipped && it.at <= self.bounds.0);
             now.map_or(0, |it| it.wall - it.at)
         };
-        clock(self.clocks.first().map_or(&[], Vec::as_slice)) - clock(self.clock(entry))
+        clock(self.clocks.first().map_or(&[], Vec::as_slice)) - clock(self.clock(slot))
     }
 
     /// What an entry takes when it starts at these times.
-    pub(crate) fn taken(&self, entry: &Entry, times: &Times, demand: Demand) -> Vec<Taken> {
-        let starts = self.started(entry, times);
-        taken(&starts, i64::from(demand.minutes), times.seconds.count_ones(), self.bounds)
+    pub(crate) fn taken(&self, slot: Slot, times: &Times, demand: Demand) -> Vec<Taken> {
+        let runs = self.executed(slot, times, demand);
+        taken(&runs.started, runs.load, self.bounds)
     }
 
-    /// The minutes of UTC at which cron starts an entry, from two days before the week on.
-    fn started(&self, entry: &Entry, times: &Times) -> Vec<i64> {
-        let mut starts = Vec::new();
-        for stretch in self.clock(entry) {
-            let outcome = times.outcome(stretch);
-            if outcome == Outcome::LeftOut {
-                continue;
-            }
-            for start in times.between(stretch.wall, stretch.wall + stretch.minutes) {
-                let later = if outcome == Outcome::Together { 0 } else { start - stretch.wall };
-                starts.push(stretch.at + later);
-            }
-        }
-        starts
+    /// A job's runs under its policy, from two days before the week on.
+    pub(crate) fn executed(&self, slot: Slot, times: &Times, demand: Demand) -> Runs {
+        let due = due(times, slot.entry.policy, self.clock(slot));
+        Runs::new(slot, &due, times.seconds.count_ones(), demand.minutes, &self.groups, self.bounds.0)
     }
 
     /// How often each job starts, in the order of the lines.
     pub fn starts(&self) -> Vec<Starts> {
         let starts = |job: &Job| {
-            let entry = self.crontab.entries.get(job.entry)?;
-            let mut starts = self.started(entry, &job.times);
-            starts.retain(|start| *start >= self.bounds.0);
-            let first = starts.first().and_then(|start| usize::try_from(start - self.bounds.0).ok());
-            let count = u32::try_from(starts.len()).unwrap_or(u32::MAX);
-            let count = count.saturating_mul(job.times.seconds.count_ones());
-            Some(Starts { line: entry.line, count, first: first.map(|at| self.minute(at)) })
+            let runs = self.executed(self.slots[job.slot], &job.times, job.demand);
+            let first = runs.started.iter().find_map(|run| usize::try_from(run.start - self.bounds.0).ok());
+            Starts { line: job.demand.line, count: runs.count, first: first.map(|at| self.minute(at)) }
         };
-        self.jobs.iter().filter_map(starts).collect()
+        self.jobs.iter().map(starts).collect()
     }
 
     /// The load of each minute on the clock: 10,080, from midnight of the first day; 0 where the clock jumps over it.
@@ -283,9 +297,9 @@ impl Week<'_> {
     /// Whom a clock change touches.
     pub fn touched(&self) -> Vec<Touched> {
         let touched = |job: &Job| {
-            let entry = self.crontab.entries.get(job.entry)?;
-            let mut touched = Touched { line: entry.line, skipped: 0, moved: 0, twice: 0 };
-            for it in self.clock(entry) {
+            let slot = self.slots[job.slot];
+            let mut touched = Touched { line: slot.key, skipped: 0, moved: 0, twice: 0 };
+            for it in self.clock(slot) {
                 let outcome = job.times.outcome(it);
                 let keeps_rhythm = match it.kind {
                     Kind::Plain => true,
@@ -293,7 +307,12 @@ impl Week<'_> {
                     Kind::Repeated => outcome == Outcome::Started,
                 };
                 let is_steady = keeps_rhythm && job.times.is_hourly() && it.minutes % 60 == 0;
-                if it.kind == Kind::Plain || is_steady || !(self.bounds.0..self.bounds.1).contains(&it.at) {
+                let is_active = slot.entry.policy.is_active(it.at * 60);
+                if it.kind == Kind::Plain
+                    || is_steady
+                    || !is_active
+                    || !(self.bounds.0..self.bounds.1).contains(&it.at)
+                {
                     continue;
                 }
                 let starts = job.times.between(it.wall, it.wall + it.minutes).len();

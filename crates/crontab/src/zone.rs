@@ -1,6 +1,8 @@
 //! A time zone as its offsets, and what cron does on the days of a clock change.
 
 use super::fault::Refusal;
+use jiff::{Timestamp, civil, tz::Offset};
+use std::ops::Range;
 
 /// A zone's offsets from UTC, which the page takes from the browser: there is no database of zones in here.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -56,7 +58,40 @@ const EVER: i64 = i64::MAX / 4;
 /// Cron makes up for changes of less than three hours; longer ones are a clock that was set.
 const MENDED: i64 = 180;
 
+/// The host's time zone database.
+///
+/// Takes an IANA name and two Unix times in seconds, and returns [`Zone::offsets`] for that period, or `None` if there is no
+/// such zone. `UTC` needs no lookup.
+pub type ZoneLookup<'a> = &'a dyn Fn(&str, i64, i64) -> Option<Vec<(i64, i32)>>;
+
 impl Zone {
+    /// Asks the host for a zone between two Unix times.
+    pub(crate) fn find(lookup: ZoneLookup<'_>, name: &str, from: i64, to: i64) -> Option<Zone> {
+        if name == "UTC" {
+            return Some(Zone::default());
+        }
+        let zone = Zone { offsets: lookup(name, from, to)? };
+        zone.check().is_ok().then_some(zone)
+    }
+
+    /// The offset from UTC at a Unix time, in seconds.
+    pub(crate) fn offset_at(&self, second: i64) -> i32 {
+        let current = self.offsets.iter().rfind(|(from, _)| *from <= second);
+        current.or(self.offsets.first()).map_or(0, |(_, offset)| *offset)
+    }
+
+    /// The local date at a Unix time.
+    pub(crate) fn date_at(&self, second: i64) -> Option<civil::Date> {
+        let offset = Offset::from_seconds(self.offset_at(second)).ok()?;
+        Some(offset.to_datetime(Timestamp::from_second(second).ok()?).date())
+    }
+
+    /// The first change of offset within a period of Unix time.
+    pub(crate) fn first_change(&self, period: &Range<i64>) -> Option<i64> {
+        let changes = self.offsets.windows(2).filter(|pair| pair[0].1 != pair[1].1);
+        changes.map(|pair| pair[1].0).find(|second| period.contains(second))
+    }
+
     pub(crate) fn check(&self) -> Result<(), Refusal> {
         let is_ordered = self.offsets.windows(2).all(|pair| pair[0].0 < pair[1].0);
         let is_near = self.offsets.iter().all(|(_, offset)| (-86_400..=86_400).contains(offset));

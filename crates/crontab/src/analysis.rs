@@ -1,0 +1,193 @@
+//! The result of an analysis.
+
+use crate::plan::Plan;
+use crate::{
+    Acceptance, Clocks, ConcurrencyPolicy, Crontab, CrontabView, Diagnostic, Error, Grip, Held, Lane, Mend,
+    Pair, Recurrence, RunTime, Severity, Spread, Week, WeekView,
+};
+use serde::Serialize;
+
+/// The jobs of all inputs, and their combined load in one week.
+///
+/// Wherever [`WeekView`], [`Lane`], [`Spread`] and [`Pair`] identify a job by line, the number is its [`Job::key`].
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CronAnalysis"))]
+pub struct Analysis {
+    /// The machine's time zone, which the week uses.
+    pub zone: String,
+    /// The week's Monday, in days from 1970-01-01.
+    pub first_day: i32,
+    /// The selected day, from 0 (Monday) to 6.
+    pub day: u32,
+    /// The load limit in effect.
+    pub max_load: Option<u32>,
+    /// One entry per input.
+    pub files: Vec<File>,
+    /// Every job, in input order.
+    pub jobs: Vec<Job>,
+    /// The load per minute, and its peaks.
+    pub week: WeekView,
+    /// Chart rows: the jobs at the selected day's peak, then others while there is room.
+    pub lanes: Vec<Lane>,
+    /// The first clock change within 400 days after the week.
+    pub clock_change: Option<ClockChange>,
+    /// Declared dependencies where `second` starts before `first` has finished.
+    pub unmet_dependencies: Vec<Pair>,
+    /// The result of spreading, or of manual moves.
+    pub proposal: Option<Proposal>,
+    /// The options that a lenient analysis skipped.
+    pub option_errors: Vec<Error>,
+    #[serde(skip)]
+    pub(crate) crontabs: Vec<Crontab>,
+    #[serde(skip)]
+    pub(crate) clocks: Clocks,
+    #[serde(skip)]
+    pub(crate) plan: Plan,
+}
+
+/// One input.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CronFile"))]
+#[non_exhaustive]
+pub struct File {
+    /// The input's name.
+    pub name: String,
+    /// One of [`SYSTEMS`](crate::SYSTEMS), or `unknown`.
+    pub system: &'static str,
+    /// Errors, warnings and notes, in line order.
+    pub diagnostics: Vec<Diagnostic>,
+    /// How much of a crontab each cron implementation runs.
+    pub crons: Vec<Acceptance>,
+    /// The changes that make cron accept the file.
+    pub fixes: Vec<Mend>,
+    /// The file with `fixes` applied, if there are any.
+    #[serde(skip)]
+    pub fixed: Option<Vec<u8>>,
+    /// The decoded text that lines and columns refer to.
+    #[serde(skip)]
+    pub text: String,
+}
+
+/// One schedule and what it starts.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CronJob"))]
+#[non_exhaustive]
+pub struct Job {
+    /// An ID that survives edits to other lines: `2 backup` is the second job with the command `backup`.
+    pub id: String,
+    /// A number that is unique in this analysis: the line, counted through all files. Further jobs on one line are numbered
+    /// after their file's last line.
+    pub key: u32,
+    /// The index in [`Analysis::files`].
+    pub file: usize,
+    /// The line, from 1.
+    pub line: u32,
+    /// The schedule as written.
+    pub schedule: String,
+    /// The command, or the job's name.
+    pub command: String,
+    /// The user that it runs as.
+    pub user: Option<String>,
+    /// Its own time zone.
+    pub zone: Option<String>,
+    /// Whether it is suspended or disabled.
+    pub suspended: bool,
+    /// Whether no date matches, as with 30 February.
+    pub impossible: bool,
+    /// What happens when its runs would overlap.
+    pub concurrency: ConcurrencyPolicy,
+    /// Each start may be up to this many seconds later than shown.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub max_delay_seconds: u64,
+    /// The duration of a run.
+    pub minutes: u32,
+    /// Starts in the week; unknown for `@reboot` and for an unknown zone.
+    pub starts: Option<u32>,
+    /// Starts in the week that are skipped because the job is still running.
+    pub skipped: u32,
+    /// Runs in the week that the next start cancels.
+    pub replaced: u32,
+    /// Up to five scheduled starts, before the concurrency policy applies.
+    pub next_runs: Vec<RunTime>,
+    /// What the schedule means; `None` for `@reboot`.
+    #[serde(skip)]
+    pub recurrence: Option<Recurrence>,
+}
+
+/// A change of a zone's UTC offset.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct ClockChange {
+    /// Unix time.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub second: i64,
+    /// The zone that changes.
+    pub zone: String,
+    /// The Monday of that week, as `YYYY-MM-DD`.
+    pub week: String,
+}
+
+/// New start times, and their effect.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Proposal {
+    /// The moves. Its `bytes` are empty: use `files`.
+    pub spread: Spread,
+    /// The load of the rewritten files.
+    pub week: WeekView,
+    /// The chart rows after the moves.
+    pub lanes: Vec<Lane>,
+    /// Each input, rewritten.
+    #[serde(skip)]
+    pub files: Vec<Vec<u8>>,
+}
+
+impl Analysis {
+    /// The job with this [`Job::key`].
+    pub fn job(&self, key: u32) -> Option<&Job> {
+        self.jobs.iter().find(|job| job.key == key)
+    }
+
+    /// Whether there is an error or a warning, or the load limit or a dependency is violated after any proposed moves.
+    pub fn has_problems(&self) -> bool {
+        let is_violated = match &self.proposal {
+            Some(Proposal { spread, .. }) => {
+                let is_declared = |pair: &Pair| {
+                    self.plan.order.after.iter().any(|it| (it.after, it.line) == (pair.first, pair.second))
+                };
+                !spread.is_reached || spread.swapped.iter().any(is_declared)
+            }
+            None => self.week.above > 0 || !self.unmet_dependencies.is_empty(),
+        };
+        is_violated
+            || self.files.iter().flat_map(|file| &file.diagnostics).any(|it| it.severity > Severity::Note)
+    }
+
+    /// Whether every input is something other than a schedule file. The diagnostics say what it is.
+    pub fn is_unrecognized(&self) -> bool {
+        let is_refusal =
+            |it: &Diagnostic| matches!(it.code, "no_schedule" | "unrecognized_format" | "unsupported_format");
+        self.jobs.is_empty() && self.files.iter().all(|file| file.diagnostics.iter().any(is_refusal))
+    }
+
+    /// Each input as [`Crontab::view`] returns it.
+    pub fn views(&self) -> impl Iterator<Item = CrontabView> {
+        self.crontabs.iter().map(Crontab::view)
+    }
+
+    /// Prepares to drag a job, with the other manual moves applied.
+    ///
+    /// # Errors
+    /// `no_such_entry` if no job or lane has this key.
+    pub fn grip(&self, key: u32) -> Result<Grip, Error> {
+        let week = Week::new(&self.crontabs, self.first_day, &self.clocks, &self.plan.demands)?;
+        Ok(week.take(&self.plan.shifts, key, &self.plan.order)?)
+    }
+
+    /// The week with the dragged job moved by some minutes. Fast enough to call on every pointer event.
+    pub fn held(&self, grip: &Grip, by: i32) -> Held {
+        grip.preview(&self.crontabs, by, self.day, self.plan.terms.bound)
+    }
+}

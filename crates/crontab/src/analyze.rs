@@ -1,0 +1,262 @@
+//! The entry point: reads the inputs, computes their week and proposes moves.
+
+use crate::date::{DAY, civil_date, monday};
+use crate::plan::Plan;
+use crate::readers::ReadOptions;
+use crate::slot::{Slot, slots, zone_names};
+use crate::spread::Rewrite;
+use crate::times::Times;
+use crate::upcoming::{DAY_SECONDS, Upcoming};
+use crate::week::FIRST_DAYS;
+use crate::{
+    Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, File, Job, MendCode, Options, Peak, Proposal,
+    Recurrence, Refusal, SYSTEMS, Week, Zone, ZoneLookup,
+};
+use scanner::Input;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Chart rows for jobs, and for invalid lines.
+const MAX_LANES: usize = 8;
+const MAX_INVALID_LANES: usize = 2;
+
+/// How far after the week a clock change is looked for.
+const LOOKAHEAD_SECONDS: i64 = 400 * DAY_SECONDS;
+
+/// Analyzes the schedules of all inputs as one workload.
+///
+/// ```
+/// use crontab::{Input, Options, analyze};
+/// let input = Input::new("crontab", b"0 2 * * * settle\n0 2 * * * backup\n");
+/// let mut options = Options::default();
+/// options.week = Some("2026-06-03".into());
+/// let utc_only = |_: &str, _, _| None;
+/// assert_eq!(analyze(&[input], &options, &utc_only)?.week.peak.load, 2);
+/// # Ok::<(), crontab::Error>(())
+/// ```
+///
+/// # Errors
+/// When all inputs are blank, one is too large, or an option is invalid. A mistake within a file is a [`Diagnostic`].
+pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -> Result<Analysis, Error> {
+    let crontabs = read(inputs, options)?;
+    let zone = options.zone.as_deref().unwrap_or("UTC");
+    let first_day = first_day(options, zone, zones)?;
+    let clocks = clocks(&crontabs, first_day, zone, zones)?;
+    let from = if options.week.is_some() {
+        clocks.home.first_at(i64::from(first_day) * DAY) * 60
+    } else {
+        options.now
+    };
+
+    let slots = slots(&crontabs);
+    let mut files: Vec<_> =
+        inputs.iter().zip(&crontabs).map(|(input, crontab)| file(input.name, crontab, options)).collect();
+    let mut jobs = jobs(&slots, Upcoming::new(zones, zone, from));
+    let mut plan = Plan::new(options, &files, &jobs, &slots);
+    let week = Week::new(&crontabs, first_day, &clocks, &plan.demands)?;
+    let unmet_dependencies = plan.check_dependencies(&week, &files, &jobs);
+    count_runs(&week, &mut jobs);
+    report_unknown_zones(&week, &mut files);
+
+    let view = week.view(plan.max_load.unwrap_or(u32::MAX));
+    let day = options.day.unwrap_or(view.peak.minute / 1_440);
+    let selected =
+        view.days.get(day as usize).ok_or_else(|| Error::new("invalid_day").with_value(&day.to_string()))?;
+    let lane_keys = lane_keys(&week, &selected.peak);
+    let proposal = propose(&week, &plan, options, &clocks, &lane_keys);
+    let mut option_errors = plan.errors.clone();
+    let proposal = proposal.unwrap_or_else(|refusal| {
+        option_errors.push(refusal.into());
+        None
+    });
+    if !options.lenient && !option_errors.is_empty() {
+        return Err(option_errors.swap_remove(0));
+    }
+    Ok(Analysis {
+        zone: zone.to_owned(),
+        first_day,
+        day,
+        max_load: plan.max_load,
+        files,
+        jobs,
+        lanes: week.lanes(&lane_keys),
+        clock_change: clock_change(&clocks, zone, week.bounds.1 * 60),
+        week: view,
+        unmet_dependencies,
+        proposal,
+        option_errors,
+        crontabs,
+        clocks,
+        plan,
+    })
+}
+
+fn read_options(options: &Options) -> ReadOptions<'_> {
+    ReadOptions {
+        system: options.system.as_deref(),
+        has_user: options.has_user,
+        is_snippet: options.typed,
+        cron: options.cron(),
+    }
+}
+
+fn read(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, Error> {
+    if let Some(system) = options.system.as_deref().filter(|system| !SYSTEMS.contains(system)) {
+        return Err(Error::new("unknown_system").with_value(system));
+    }
+    let parse = |input: &Input<'_>| {
+        Crontab::parse(input.bytes, &read_options(options))
+            .map_err(|refusal| Error::from(refusal).at(input.name, None))
+    };
+    let crontabs = inputs.iter().map(parse).collect::<Result<Vec<_>, _>>()?;
+    if crontabs.iter().all(|crontab| crontab.bytes.trim_ascii().is_empty()) {
+        return Err(Error::new("empty").at(inputs.first().map_or("", |input| input.name), None));
+    }
+    Ok(crontabs)
+}
+
+fn home_zone(zones: ZoneLookup<'_>, name: &str, from: i64, to: i64) -> Result<Zone, Error> {
+    Zone::find(zones, name, from, to).ok_or_else(|| Error::new("unknown_zone").with_value(name))
+}
+
+fn first_day(options: &Options, zone: &str, zones: ZoneLookup<'_>) -> Result<i32, Error> {
+    let now = options.now;
+    let date = match &options.week {
+        Some(text) => Some(text.parse().map_err(|_| Error::new("invalid_date").with_value(text))?),
+        None if (0..i64::from(FIRST_DAYS.end) * DAY_SECONDS).contains(&now) => {
+            home_zone(zones, zone, now, now + 1)?.date_at(now)
+        }
+        None => None,
+    };
+    date.map(monday).filter(|day| FIRST_DAYS.contains(day)).ok_or_else(|| Refusal::DayOutOfRange.into())
+}
+
+fn clocks(crontabs: &[Crontab], first_day: i32, zone: &str, zones: ZoneLookup<'_>) -> Result<Clocks, Error> {
+    let start = i64::from(first_day) * DAY_SECONDS;
+    let (from, to) = (start - 7 * DAY_SECONDS, start + 14 * DAY_SECONDS + LOOKAHEAD_SECONDS);
+    let find = |name: &str| Some((name.to_owned(), Zone::find(zones, name, from, to)?));
+    Ok(Clocks {
+        home: home_zone(zones, zone, from, to)?,
+        others: zone_names(crontabs).into_iter().filter_map(find).collect(),
+    })
+}
+
+fn clock_change(clocks: &Clocks, home: &str, from: i64) -> Option<ClockChange> {
+    let others = clocks.others.iter().map(|(name, zone)| (name.as_str(), zone));
+    let (second, zone) = std::iter::once((home, &clocks.home))
+        .chain(others)
+        .filter_map(|(name, zone)| Some((zone.first_change(&(from..from + LOOKAHEAD_SECONDS))?, name)))
+        .min_by_key(|(second, _)| *second)?;
+    let week = civil_date(monday(clocks.home.date_at(second)?)).to_string();
+    Some(ClockChange { second, zone: zone.to_owned(), week })
+}
+
+fn file(name: &str, crontab: &Crontab, options: &Options) -> File {
+    let (fixed, mut fixes) = crontab.mended();
+    fixes.retain(|fix| !options.typed || fix.code != MendCode::Newline);
+    File {
+        name: name.to_owned(),
+        system: crontab.system_id,
+        diagnostics: crontab.diagnostics.clone(),
+        crons: crontab.acceptances(),
+        fixed: (!fixes.is_empty()).then_some(fixed),
+        fixes,
+        text: String::from_utf8_lossy(&crontab.bytes).into_owned(),
+    }
+}
+
+fn jobs<'a>(slots: &[Slot<'a>], mut upcoming: Upcoming<'a>) -> Vec<Job> {
+    let mut seen = BTreeMap::new();
+    let job = |slot: &Slot<'a>| {
+        let Slot { key, file, crontab, entry, .. } = *slot;
+        let command = crontab.name(entry);
+        let occurrence = seen.entry(command.clone()).and_modify(|count| *count += 1).or_insert(1_u32);
+        Job {
+            id: format!("{occurrence} {command}"),
+            key,
+            file,
+            line: entry.line,
+            schedule: crontab.schedule(entry),
+            command,
+            user: entry.user.clone().map(|range| crontab.lossy(range)),
+            zone: slot.zone().map(str::to_owned),
+            suspended: entry.policy.is_suspended,
+            impossible: entry.times.is_some_and(Times::is_never),
+            concurrency: entry.policy.concurrency,
+            max_delay_seconds: entry.policy.uncertainty_seconds,
+            minutes: 1,
+            starts: None,
+            skipped: 0,
+            replaced: 0,
+            next_runs: upcoming.runs(*slot),
+            recurrence: entry.times.as_ref().map(Recurrence::new),
+        }
+    };
+    slots.iter().map(job).collect()
+}
+
+fn count_runs(week: &Week, jobs: &mut [Job]) {
+    for placed in &week.jobs {
+        let runs = week.executed(week.slots[placed.slot], &placed.times, placed.demand);
+        let job = &mut jobs[placed.slot];
+        job.minutes = placed.demand.minutes;
+        (job.starts, job.skipped, job.replaced) = (Some(runs.count), runs.skipped, runs.replaced);
+    }
+}
+
+fn report_unknown_zones(week: &Week, files: &mut [File]) {
+    for slot in week.unplaced.iter().filter_map(|key| week.slot(*key)) {
+        let error = Diagnostic::error("unknown_zone").with("zone", slot.zone().unwrap_or_default());
+        files[slot.file].diagnostics.push(error.on_line(slot.entry.line));
+    }
+    for file in files {
+        file.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
+    }
+}
+
+fn lane_keys(week: &Week, peak: &Peak) -> Vec<u32> {
+    let mut seen = BTreeSet::new();
+    let jobs = peak.jobs.iter().map(|job| job.line).chain(week.slots.iter().map(|slot| slot.key));
+    let mut keys: Vec<_> = jobs.filter(|key| seen.insert(*key)).take(MAX_LANES).collect();
+    if let [crontab] = week.crontabs
+        && crontab.system_id == "cron"
+    {
+        let lines = crontab.faults.iter().map(|fault| fault.line);
+        keys.extend(
+            lines.filter(|line| week.slot(*line).is_none() && seen.insert(*line)).take(MAX_INVALID_LANES),
+        );
+    }
+    keys
+}
+
+fn propose(
+    week: &Week,
+    plan: &Plan,
+    options: &Options,
+    clocks: &Clocks,
+    lane_keys: &[u32],
+) -> Result<Option<Proposal>, Refusal> {
+    // A proposal that ignored a limit or a dependency would be unsafe to install.
+    let is_blocked =
+        plan.errors.iter().any(|error| !options.lenient || error.code() != Refusal::DemandOutOfRange.code());
+    if is_blocked || (!options.spread && plan.shifts.is_empty()) {
+        return Ok(None);
+    }
+    let Rewrite { mut spread, files } = if options.spread {
+        week.spread_files(plan.terms, &plan.order)?
+    } else {
+        week.shift_files(&plan.shifts, plan.terms.bound, &plan.order)
+    };
+    // Measure the files that the user gets: their fixes can add or remove jobs.
+    let crontabs = files
+        .iter()
+        .map(|bytes| Crontab::parse(bytes, &read_options(options)))
+        .collect::<Result<Vec<_>, _>>()?;
+    let keys: BTreeSet<_> = slots(&crontabs).iter().map(|slot| slot.key).collect();
+    let demands: Vec<_> = plan.demands.iter().copied().filter(|demand| keys.contains(&demand.line)).collect();
+    let after = Week::new(&crontabs, week.first_day, clocks, &demands)?;
+    let view = after.view(plan.terms.bound);
+    spread.is_proven &= spread.after == view.peak.load;
+    spread.after = view.peak.load;
+    spread.is_reached = view.above == 0;
+    Ok(Some(Proposal { spread, week: view, lanes: after.lanes(lane_keys), files }))
+}
