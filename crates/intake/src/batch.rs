@@ -1,8 +1,8 @@
 //! Many records at once: grouped by what stops each, with the one question that the most of them wait for.
 
 use crate::decide::Why;
+use crate::message::Message;
 use crate::question::{Inquiry, Light, Question, Standing};
-use crate::record::Record;
 use crate::sort::{groups, sorted};
 use lifecycle::Gate;
 use serde::Serialize;
@@ -53,7 +53,7 @@ fn count(of: usize) -> u32 {
 
 impl Batch {
     /// Groups records by their inquiries, which stand in the same order.
-    pub fn of(records: &[Record], inquiries: &[Inquiry]) -> Batch {
+    pub(crate) fn of_messages(records: &[Message], inquiries: &[Inquiry]) -> Batch {
         let key = |at: usize| {
             let Inquiry { standing, gate, why, .. } = &inquiries[at];
             (*standing, gate.map(|gate| gate as u8), why.map(|why| why as u8))
@@ -136,7 +136,7 @@ fn lights(inquiries: &[Inquiry], asked: Option<&Inquiry>) -> Vec<Light> {
     (0..gates).map(light).collect()
 }
 
-fn schemas(records: &[Record]) -> Vec<(String, u32)> {
+fn schemas(records: &[Message]) -> Vec<(String, u32)> {
     let names: Vec<&str> =
         records.iter().filter_map(|record| Some(record.schemas.first()?.value.as_str())).collect();
     let equal = groups(names.len(), &|a, b| names[a].cmp(names[b]));

@@ -11,18 +11,16 @@
 use crate::json::Node;
 use base64ct::{Base64, Encoding as _};
 use scanner::Text;
-use serde::{Deserialize, Serialize};
+use serde::ser::SerializeStruct as _;
+use serde::{Deserialize, Serialize, Serializer};
 use sha2::{Digest as _, Sha256};
-use std::fmt::Write as _;
 
 /// A body's bytes, and how far they are those that were sent.
 ///
 /// The bytes are not serialised: a page asks for them by themselves.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Body {
     /// The bytes after [`Body::layers`] were taken off.
-    #[serde(skip)]
     pub bytes: Vec<u8>,
     /// The path of the field that holds them.
     pub path: String,
@@ -40,10 +38,8 @@ pub struct Body {
     pub loss: Option<Loss>,
     /// How the tool printed it, as a person says; absent where nobody was asked, or has answered.
     pub encoding: Option<BodyEncoding>,
-    /// SHA-256 of the bytes in 64 hexadecimal digits; only when they are exact and complete.
-    pub sha256: Option<String>,
-    /// SHA-256 of the characters in the paste, where those are all there is; it is *not* the hash of what was sent.
-    pub span_sha256: Option<String>,
+    /// Whether the bytes are a JSON value copied from the export.
+    pub(crate) is_span: bool,
 }
 
 /// One layer of transport.
@@ -144,7 +140,7 @@ pub enum DigestVerdict {
 impl Body {
     /// Bytes that are what was sent.
     pub(crate) fn exact(bytes: Vec<u8>, layers: Vec<Layer>) -> Self {
-        let mut body = Body {
+        Body {
             length: u64::try_from(bytes.len()).unwrap_or(u64::MAX),
             bytes,
             path: String::new(),
@@ -154,17 +150,14 @@ impl Body {
             is_complete: true,
             loss: None,
             encoding: None,
-            sha256: None,
-            span_sha256: None,
-        };
-        body.sha256 = Some(body.hash());
-        body
+            is_span: false,
+        }
     }
 
     /// The characters of a JSON value inside the export.
     pub(crate) fn span(node: Node<'_>, loss: Loss) -> Self {
         let mut body = Body::exact(node.span().as_bytes().to_vec(), vec![Layer::JsonSpan]);
-        body.span_sha256 = body.sha256.take();
+        body.is_span = true;
         body.lose(loss);
         body
     }
@@ -227,7 +220,6 @@ impl Body {
         }
         // A person can answer this one, but not mend another beside it.
         self.loss = self.loss.filter(|it| *it != Loss::TextOrBase64).or(Some(loss));
-        self.sha256 = None;
     }
 
     /// The bytes as text, when they are UTF-8.
@@ -245,13 +237,6 @@ impl Body {
     /// What the bytes hold as base64, when a person says that they are it; `None` when they are none.
     ///
     /// Nothing here says so by looks: text can be base64 by accident.
-    ///
-    /// ```
-    /// let reading = intake::read(br#"{"MessageId":"m","Body":"cGFy"}"#, None);
-    /// let body = reading.records[0].body().unwrap();
-    /// assert_eq!(body.text(), Some("cGFy"));
-    /// assert_eq!(body.as_base64().unwrap().text(), Some("par"));
-    /// ```
     pub fn as_base64(&self) -> Option<Body> {
         let mut body = self.decoded_from_base64()?;
         if let Some(loss) = self.loss {
@@ -277,8 +262,35 @@ impl Body {
         Body { encoding: Some(encoding), ..exact.unwrap_or_else(|| self.clone()) }
     }
 
+    /// The SHA-256 in hexadecimal, computed on each call; `None` unless the bytes are exact and complete.
+    pub fn digest(&self) -> Option<String> {
+        (self.is_exact && self.is_complete).then(|| self.hash())
+    }
+
+    /// The SHA-256 of the export's own JSON text, if that is all there is. It is not the hash of what was sent.
+    pub fn span_digest(&self) -> Option<String> {
+        self.is_span.then(|| self.hash())
+    }
+
     fn hash(&self) -> String {
         hexadecimal(&Sha256::digest(&self.bytes))
+    }
+}
+
+impl Serialize for Body {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut body = serializer.serialize_struct("Body", 10)?;
+        body.serialize_field("path", &self.path)?;
+        body.serialize_field("length", &self.length)?;
+        body.serialize_field("layers", &self.layers)?;
+        body.serialize_field("content_type", &self.content_type)?;
+        body.serialize_field("is_exact", &self.is_exact)?;
+        body.serialize_field("is_complete", &self.is_complete)?;
+        body.serialize_field("loss", &self.loss)?;
+        body.serialize_field("encoding", &self.encoding)?;
+        body.serialize_field("sha256", &self.digest())?;
+        body.serialize_field("span_sha256", &self.span_digest())?;
+        body.end()
     }
 }
 
@@ -318,8 +330,11 @@ pub(crate) fn standard_base64(text: &str) -> Option<Vec<u8>> {
 }
 
 pub(crate) fn hexadecimal(bytes: &[u8]) -> String {
-    bytes.iter().fold(String::with_capacity(bytes.len() * 2), |mut text, byte| {
-        write!(text, "{byte:02x}").expect("a string takes every write");
-        text
-    })
+    let digit = |nibble: u8| char::from(b"0123456789abcdef"[usize::from(nibble)]);
+    let mut text = String::with_capacity(bytes.len() * 2);
+    for byte in bytes {
+        text.push(digit(byte >> 4));
+        text.push(digit(byte & 15));
+    }
+    text
 }

@@ -3,10 +3,10 @@
 //! Some APIs have no error flag, so a result counts as a success unless it is flagged or worded as an error.
 
 use crate::json::{Node, Object};
+use crate::message::Message;
 use crate::origin::Part;
-use crate::record::Record;
-use crate::sort::groups;
 use crate::veto::Veto;
+use std::collections::BTreeMap;
 
 /// How frameworks tell the model that a person refused a call.
 const REJECTIONS: [&str; 5] =
@@ -77,23 +77,27 @@ pub(crate) fn comparable(arguments: &[u8]) -> Vec<u8> {
     canonical::canonical_json(arguments).map_or_else(|_| arguments.to_vec(), Vec::from)
 }
 
-/// Holds every call for which a call of the same tool with the same arguments succeeded.
-pub(crate) fn hold_duplicates(records: &mut [Record]) {
-    if !records.iter().any(|it| it.vetoed(Veto::Succeeded).is_some()) {
-        return;
-    }
-    let key = |record: &Record| {
-        let tool = record.source.iter().find(|it| it.part == Part::Function)?;
-        Some((tool.value.clone(), comparable(&record.body()?.bytes)))
-    };
-    let keys: Vec<_> = records.iter().map(key).collect();
-    for group in groups(keys.len(), &|a, b| keys[a].cmp(&keys[b])) {
-        let succeeded = |at: &usize| keys[*at].is_some() && records[*at].vetoed(Veto::Succeeded).is_some();
-        let Some(success) = group.iter().copied().rfind(succeeded) else { continue };
-        for at in group.into_iter().filter(|at| *at != success) {
-            let veto = if at < success { Veto::LaterCallSucceeded } else { Veto::EarlierCallSucceeded };
-            let path = records[at].body().map(|body| body.path.clone());
-            records[at].veto(veto, path);
+/// The veto, by message number, of every call for which another with the same tool and arguments succeeded.
+pub(crate) fn duplicates(messages: impl Iterator<Item = Message>) -> BTreeMap<u32, Veto> {
+    let mut groups: BTreeMap<_, (Vec<u32>, Option<u32>)> = BTreeMap::new();
+    for message in messages {
+        let tool = message.source.iter().find(|it| it.part == Part::Function);
+        let Some((tool, body)) = tool.zip(message.body()) else { continue };
+        let (calls, last_success) = groups.entry((tool.value.clone(), comparable(&body.bytes))).or_default();
+        calls.push(message.place.number);
+        if message.vetoed(Veto::Succeeded).is_some() {
+            *last_success = Some(message.place.number);
         }
     }
+    let mut vetoes = BTreeMap::new();
+    for (calls, last_success) in groups.into_values() {
+        let Some(success) = last_success else { continue };
+        for call in calls.into_iter().filter(|call| *call != success) {
+            vetoes.insert(
+                call,
+                if call < success { Veto::LaterCallSucceeded } else { Veto::EarlierCallSucceeded },
+            );
+        }
+    }
+    vetoes
 }

@@ -10,18 +10,18 @@
 //! proves the original bytes.
 
 use crate::body::{Body, DigestVerdict, Loss};
-use crate::format::{Format, Nature};
+use crate::format::{Nature, System};
 use crate::found::FoundIn;
 use crate::inside::scalar_at;
 use crate::ledger::Ledger;
+use crate::message::{Absence, Content, Message};
 use crate::operation::{Candidate, Doubt};
 use crate::policy::{Hazard, Obstacle, Policy, Said, Statement};
-use crate::record::{Absence, Content, Record};
 use crate::redrives::Sign;
 use crate::siblings::{Beside, Sibling};
 use crate::time::{Time, Trap};
 use crate::veto::Veto;
-use crate::warning::Caution;
+use crate::warning::WarningCode;
 use canonical::BodyHash;
 use lifecycle::{Evidence, Fact, Gate, GateSet, REDRIVE_GATES, StateName, Verdict, walk};
 use serde::Serialize;
@@ -216,7 +216,7 @@ impl Grounds {
 }
 
 /// The operation id at the chosen path; none when no path is chosen, or nothing stands there.
-pub(crate) fn operation_of(record: &Record, policy: &Policy) -> Option<Candidate> {
+pub(crate) fn operation_of(record: &Message, policy: &Policy) -> Option<Candidate> {
     let path = policy.operation.as_deref()?;
     let mut there = record.operations.iter().filter(|candidate| candidate.path == path);
     if let Some(candidate) = there.next() {
@@ -234,17 +234,9 @@ pub(crate) fn operation_of(record: &Record, policy: &Policy) -> Option<Candidate
 ///
 /// Nothing is assumed: what neither the export shows nor a person states is unknown, and does not pass. It does *not* look at
 /// the meaning of the body, and a pass is *not* proof that a redrive is safe. Where a person said how the body was printed, the record
-/// is one that has this answer ([`Record::answer`]).
-///
-/// ```
-/// use intake::{Beside, Ledger, Policy, Statement, decide, read};
-/// let reading = read(br#"{"Messages":[{"MessageId":"m-1","Body":"{}"}]}"#, None);
-/// let decision =
-///     decide(&reading.records[0], &Policy::default(), &Statement::default(), &Ledger::default(), Beside::default());
-/// assert_eq!(decision.reason, Some("not_quarantined"));
-/// ```
-pub fn decide(
-    record: &Record,
+/// is one that has this answer ([`Message::answer`]).
+pub(crate) fn decide(
+    record: &Message,
     policy: &Policy,
     said: &Statement,
     ledger: &Ledger,
@@ -334,7 +326,7 @@ pub fn decide(
 }
 
 /// When the broker deletes it: as the export says, or from the queue's retention where the system's rule is known.
-fn deletion(record: &Record, policy: &Policy) -> Option<Deletion> {
+fn deletion(record: &Message, policy: &Policy) -> Option<Deletion> {
     let of = |at: i64, path: &str| Deletion { at, is_past: at <= policy.now, path: path.to_owned() };
     if let Some(shown) = &record.clocks.broker_deletes {
         return Some(of(shown.micros_since_epoch, &shown.source));
@@ -345,7 +337,7 @@ fn deletion(record: &Record, policy: &Policy) -> Option<Deletion> {
 }
 
 /// Gate 2: a rejection in the export outweighs a stated approval.
-fn approval(record: &Record, said: &Statement) -> (Fact<bool>, Grounds) {
+fn approval(record: &Message, said: &Statement) -> (Fact<bool>, Grounds) {
     match record.vetoed(Veto::Rejected) {
         Some(path) => (Fact::Known(false), Grounds::shown(Why::NotApproved, path)),
         None => given(said.approved.as_ref(), [Why::Approved, Why::NotApproved, Why::ApprovalUnknown]),
@@ -353,7 +345,7 @@ fn approval(record: &Record, said: &Statement) -> (Fact<bool>, Grounds) {
 }
 
 /// Gate 4: what a person says of the effect; what speaks against it goes before what speaks for it.
-fn effect(record: &Record, said: &Statement) -> (Fact<bool>, Grounds) {
+fn effect(record: &Message, said: &Statement) -> (Fact<bool>, Grounds) {
     for (veto, why) in [
         (Veto::Succeeded, Why::HasResult),
         (Veto::LaterCallSucceeded, Why::LaterOneDone),
@@ -366,8 +358,8 @@ fn effect(record: &Record, said: &Statement) -> (Fact<bool>, Grounds) {
     let Some(hazard) = &said.hazard else {
         let known = said.effect_known.as_ref();
         let of_a_call = record.warnings.iter().find_map(|it| match it.code {
-            Caution::NoResult => Some(Grounds::shown(Why::NoResult, it.path.as_str())),
-            Caution::HasResult => Some(Grounds::shown(Why::HasResult, it.path.as_str())),
+            WarningCode::NO_RESULT => Some(Grounds::shown(Why::NoResult, it.path.as_str())),
+            WarningCode::HAS_RESULT => Some(Grounds::shown(Why::HasResult, it.path.as_str())),
             _ => None,
         });
         if let Some(grounds) = of_a_call.filter(|_| known.is_none()) {
@@ -396,7 +388,7 @@ fn given(said: Option<&Said<bool>>, [yes, no, unknown]: [Why; 3]) -> (Fact<bool>
 }
 
 /// Gate 1: whether it lies among the dead letters.
-fn dead(record: &Record, said: &Statement) -> (Fact<StateName>, Grounds) {
+fn dead(record: &Message, said: &Statement) -> (Fact<StateName>, Grounds) {
     match record.nature {
         Nature::Pointer => return (Fact::Unknown, Grounds::unknown(Why::OnlyAPointer)),
         Nature::Related => return (Fact::Unknown, Grounds::unknown(Why::NoMessage)),
@@ -418,7 +410,7 @@ fn dead(record: &Record, said: &Statement) -> (Fact<StateName>, Grounds) {
 }
 
 /// Whether the consumer supports the schema, and what that would be held with; absent when nobody says so.
-fn support(record: &Record, policy: &Policy, said: &Statement) -> Option<(bool, Grounds)> {
+fn support(record: &Message, policy: &Policy, said: &Statement) -> Option<(bool, Grounds)> {
     // Only a schema that can be looked up in a list is; a person's word fills what is left.
     match (record.schemas.first().filter(|_| !policy.supported.is_empty()), &said.schema_supported) {
         (Some(schema), _) => {
@@ -433,13 +425,13 @@ fn support(record: &Record, policy: &Policy, said: &Statement) -> Option<(bool, 
 }
 
 /// Whether somebody says if the consumer supports the schema.
-pub(crate) fn is_support_known(record: &Record, policy: &Policy, said: &Statement) -> bool {
+pub(crate) fn is_support_known(record: &Message, policy: &Policy, said: &Statement) -> bool {
     support(record, policy, said).is_some()
 }
 
 /// Gate 3: the cause is fixed, the consumer supports the schema, and the destination takes the redrive for one.
 fn remediation(
-    record: &Record,
+    record: &Message,
     policy: &Policy,
     said: &Statement,
     last_sent: Option<i64>,
@@ -498,7 +490,7 @@ impl Creation<'_> {
 
 /// The earlier of what the export shows and what a person states: a field may have been set anew on the way, and nobody makes a
 /// message younger by a word.
-fn created<'a>(record: &'a Record, said: &'a Statement) -> Option<Creation<'a>> {
+fn created<'a>(record: &'a Message, said: &'a Statement) -> Option<Creation<'a>> {
     let shown = record.clocks.created.as_ref().map(Creation::Shown);
     let stated = said.created.as_ref().map(Creation::Stated);
     // A stated creation time cannot be later than any timestamp of the message.
@@ -512,7 +504,7 @@ fn created<'a>(record: &'a Record, said: &'a Statement) -> Option<Creation<'a>> 
 
 /// Gate 5: age and time to live in microseconds.
 fn age(
-    record: &Record,
+    record: &Message,
     policy: &Policy,
     said: &Statement,
     was_sent_again: bool,
@@ -536,7 +528,7 @@ fn age(
     // Such a clock begins anew with each redrive: what it shows is the least that the age can be.
     let is_set_on_sending = |time: &Time| {
         time.trap == Some(Trap::AcceptedByTheBroker)
-            || matches!(record.format, Format::Kafka | Format::EventBridge)
+            || matches!(record.system, System::KAFKA | System::EVENTBRIDGE)
     };
     let is_anew = was_sent_again
         && said.created.as_ref().is_none_or(|it| it.value > created.at().saturating_add(CLOCKS_DIFFER))
@@ -562,8 +554,8 @@ fn age(
 }
 
 /// The path of a time in the body that is not later than `limit`, and contradicts the broker's timestamp or a stated creation time.
-fn older_inside<'a>(record: &'a Record, said: &Statement, limit: i64) -> Option<&'a str> {
-    let is_resent = record.warnings.iter().any(|it| it.code == Caution::SentAfterATimeInTheBody);
+fn older_inside<'a>(record: &'a Message, said: &Statement, limit: i64) -> Option<&'a str> {
+    let is_resent = record.warnings.iter().any(|it| it.code == WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY);
     let (at, path) = record.body_time.as_ref().filter(|_| is_resent || said.created.is_some())?;
     (*at <= limit).then_some(path.as_str())
 }
@@ -598,7 +590,7 @@ fn identity(operation: Option<&Candidate>, policy: &Policy, said: &Statement) ->
 }
 
 /// Gate 7: the body is the original one, byte for byte, or as JSON where its canonical hash was approved.
-fn body(record: &Record, said: &Statement, was_sent_again: bool) -> (Fact<bool>, Grounds) {
+fn body(record: &Message, said: &Statement, was_sent_again: bool) -> (Fact<bool>, Grounds) {
     let body = match &record.body {
         Content::Body(body) => body,
         Content::Absent(Absence::Tombstone) => {
@@ -664,10 +656,10 @@ fn canonical_hash(body: &Body) -> Option<String> {
 }
 
 /// Holds a body against the hash of the original's bytes.
-fn compared(record: &Record, body: &Body, original: &str) -> (Fact<bool>, Why) {
+fn compared(record: &Message, body: &Body, original: &str) -> (Fact<bool>, Why) {
     let is = |hash: Option<&str>| hash == Some(original);
-    let envelope = record.envelope.as_ref().and_then(|envelope| envelope.sha256.as_deref());
-    if is(body.sha256.as_deref()) || is(envelope) {
+    let envelope = record.envelope.as_ref().and_then(Body::digest);
+    if is(body.digest().as_deref()) || is(envelope.as_deref()) {
         return (Fact::Known(true), Why::BodyIsTheOriginal);
     }
     if !body.is_exact {
@@ -688,7 +680,12 @@ fn compared(record: &Record, body: &Body, original: &str) -> (Fact<bool>, Why) {
 }
 
 /// Gate 8: redrives so far; a sign of one that the ledger does not know makes it unknown, unless a person says whose it is.
-fn redrives(record: &Record, policy: &Policy, said: &Statement, ledger: Option<u32>) -> (Fact<u32>, Grounds) {
+fn redrives(
+    record: &Message,
+    policy: &Policy,
+    said: &Statement,
+    ledger: Option<u32>,
+) -> (Fact<u32>, Grounds) {
     let known = record.redrives.known.and_then(|known| u32::try_from(known).ok());
     let counted = said.redrives.as_ref().map(|said| said.value).max(ledger).max(known);
     let Some(redrives) = counted else {

@@ -5,9 +5,7 @@
 
 use crate::decide::Decision;
 use crate::json::Node;
-use crate::paste::decode;
-use crate::record::Record;
-use crate::sort::sorted;
+use crate::message::Message;
 use lifecycle::Gate;
 use scanner::unescape;
 use serde::Serialize;
@@ -54,28 +52,8 @@ pub struct Piece {
     pub holds: Option<bool>,
 }
 
-/// The text of a paste as its places count it.
-pub fn text_of(bytes: Vec<u8>) -> String {
-    match String::from_utf8(bytes) {
-        Ok(text) if !text.starts_with('\u{feff}') => text,
-        Ok(text) => text.trim_start_matches('\u{feff}').to_owned(),
-        Err(error) => {
-            decode(error.as_bytes()).map_or_else(|_| String::new(), |decoded| decoded.text.into_owned())
-        }
-    }
-}
-
 /// Where in `text` that stands which was read of a record; in order, and none within another.
-///
-/// ```
-/// use intake::{Beside, Ledger, Policy, Statement, decide, passages, read};
-/// let text = r#"{"Messages":[{"MessageId":"m-1","Body":"{\"operation_id\":\"pay-1\"}"}]}"#;
-/// let record = &read(text.as_bytes(), None).records[0];
-/// let decision = decide(record, &Policy::default(), &Statement::default(), &Ledger::default(), Beside::default());
-/// let found: Vec<_> = passages(text, record, &decision).into_iter().map(|mark| &text[mark.range]).collect();
-/// assert_eq!(found, ["m-1", "pay-1"]);
-/// ```
-pub fn passages(text: &str, record: &Record, decision: &Decision) -> Vec<Passage> {
+pub(crate) fn passages(text: &str, record: &Message, decision: &Decision) -> Vec<Passage> {
     let Some((from, span)) = span(text, record) else { return Vec::new() };
     let Some(node) = Some(span).filter(|span| span.len() <= LARGEST).and_then(Node::of) else {
         return Vec::new();
@@ -102,12 +80,12 @@ pub fn passages(text: &str, record: &Record, decision: &Decision) -> Vec<Passage
             holds: gate.and_then(|judged| judged.holds),
         });
     }
-    let order = sorted(found.len(), &|a, b| found[a].range.start.cmp(&found[b].range.start));
-    order.into_iter().map(|at| found[at].clone()).collect()
+    found.sort_by_key(|passage| passage.range.start);
+    found
 }
 
 /// The text around a record in pieces, so that a screen can mark what was read. Long stretches lose their middle.
-pub fn excerpt(text: &str, record: &Record, decision: &Decision) -> Vec<Piece> {
+pub(crate) fn excerpt(text: &str, record: &Message, decision: &Decision) -> Vec<Piece> {
     let Some((from, span)) = span(text, record) else { return Vec::new() };
     let is_whole = text.len() <= WHOLE && !record.is_shown_alone;
     let (mut at, end) = if is_whole { (0, text.len()) } else { (from, from + span.len()) };
@@ -153,14 +131,14 @@ fn plain(text: &str, pieces: &mut Vec<Piece>) {
 }
 
 /// The record's own characters, and where they begin.
-fn span<'a>(text: &'a str, record: &Record) -> Option<(usize, &'a str)> {
+fn span<'a>(text: &'a str, record: &Message) -> Option<(usize, &'a str)> {
     let from = usize::try_from(record.place.offset).ok()?;
     let length = usize::try_from(record.place.length).ok()?;
     Some((from, text.get(from..from.checked_add(length)?)?))
 }
 
 /// The paths of all that was read, the weightiest first: of two that lie within one another the first is marked.
-fn read_paths<'a>(record: &'a Record, decision: &'a Decision) -> Vec<&'a str> {
+fn read_paths<'a>(record: &'a Message, decision: &'a Decision) -> Vec<&'a str> {
     let clocks = &record.clocks;
     let times = [
         &clocks.created,

@@ -1,76 +1,112 @@
-//! Which of its system's forms a record has, and what kind of thing it is.
+//! The system that wrote a message, the variant of its export, and the kind of record.
 
-pub use crate::families::Format;
-use serde::Serialize;
+use crate::families::{FAMILIES, Family};
+use crate::id::open_ids;
+use serde::{Deserialize, Deserializer, Serialize, de};
 
-/// Which of a system's forms a record has.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(rename_all = "snake_case")]
-pub enum Variant {
-    /// The system has one form only, or its plain one.
-    Plain,
-    /// SQS, a standard queue.
-    Standard,
-    /// SQS, a queue that keeps order.
-    Fifo,
-    /// SNS in the body of SQS; EventBridge and Lambda likewise.
-    InSqs,
-    /// In RabbitMQ.
-    InRabbitmq,
-    /// In Redis.
-    InRedis,
-    /// Rebus in RabbitMQ.
-    Rebus,
-    /// A report of `EasyNetQ` in RabbitMQ, with the message inside.
-    #[serde(rename = "easynetq")]
-    EasyNetQ,
-    /// Kafka Connect's error headers.
-    Connect,
-    /// Spring Kafka's dead-letter headers.
-    SpringKafka,
-    /// Spring Cloud Stream's headers.
-    SpringCloudStream,
-    /// The dead-letter headers of Quarkus.
-    Quarkus,
-    /// The error headers of Kafka Streams.
-    Streams,
-    /// Kafka's own dead-letter headers, for the consumers of a share group.
-    ShareGroup,
-    /// Service Bus as its software kit peeks.
-    SdkPeek,
-    /// Service Bus Explorer's export.
-    ServiceBusExplorer,
-    /// Pub/Sub, pulled.
-    Pull,
-    /// Pub/Sub, pushed.
-    Push,
-    /// A task as its monitor shows it.
-    Monitor,
-    /// A task as a program of Go prints it.
-    TaskInfo,
-    /// A job hash as Redis holds it.
-    RedisHash,
-    /// A job as the board's interface answers.
-    BoardApi,
-    /// Wrapped by Rails' ActiveJob.
-    ActiveJob,
-    /// Lambda, one failed asynchronous invocation.
-    Invocation,
-    /// Lambda, a batch of stream records.
-    StreamBatch,
-    /// Lines of header names and values.
-    HeaderText,
-    /// NATS, an advisory that a message is given up.
-    Advisory,
-    /// NATS, a stored message.
-    StoredMessage,
-    /// Temporal, an event of a workflow's history.
-    HistoryEvent,
-    /// Temporal, a task of the server's own queue.
-    ServerTask,
-    /// ActiveMQ Artemis.
-    Artemis,
+open_ids! {
+    /// A broker or framework. For a format nested in a transport, such as Celery in SQS, it is the inner one.
+    System {
+        ACTIVEMQ = "activemq",
+        ANTHROPIC = "anthropic",
+        ASYNQ = "asynq",
+        AZURE_SERVICE_BUS = "azure_service_bus",
+        AZURE_STORAGE_QUEUE = "azure_storage_queue",
+        BULLMQ = "bullmq",
+        CELERY = "celery",
+        CLOUDEVENTS = "cloudevents",
+        DELAYED_JOB = "delayed_job",
+        DRAMATIQ = "dramatiq",
+        EVENT_GRID = "event_grid",
+        EVENTBRIDGE = "eventbridge",
+        GOOD_JOB = "good_job",
+        HANGFIRE = "hangfire",
+        IBM_MQ = "ibm_mq",
+        KAFKA = "kafka",
+        LAMBDA = "lambda",
+        LANGGRAPH = "langgraph",
+        LARAVEL = "laravel",
+        MASSTRANSIT = "masstransit",
+        MCP = "mcp",
+        NATS = "nats",
+        NSERVICEBUS = "nservicebus",
+        OBAN = "oban",
+        OPENAI = "openai",
+        OPENAI_AGENTS = "openai_agents",
+        PUBSUB = "pubsub",
+        PULSAR = "pulsar",
+        RABBITMQ = "rabbitmq",
+        REDIS_STREAM = "redis_stream",
+        RESQUE = "resque",
+        RIVER = "river",
+        RQ = "rq",
+        SIDEKIQ = "sidekiq",
+        SNS = "sns",
+        SOLID_QUEUE = "solid_queue",
+        SQS = "sqs",
+        SYMFONY = "symfony",
+        TEMPORAL = "temporal",
+    }
+}
+
+impl System {
+    /// Every supported system, in detection order.
+    pub fn all() -> impl Iterator<Item = Self> {
+        FAMILIES.iter().map(|family| family.system)
+    }
+
+    /// The display name, such as "Amazon SQS".
+    pub fn name(self) -> &'static str {
+        self.family().name
+    }
+
+    pub(crate) fn family(self) -> &'static Family {
+        FAMILIES.iter().find(|family| family.system == self).expect("every system has a reader")
+    }
+}
+
+impl<'de> Deserialize<'de> for System {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let id = String::deserialize(deserializer)?;
+        System::from_id(&id).ok_or_else(|| de::Error::custom(format_args!("unknown system `{id}`")))
+    }
+}
+
+open_ids! {
+    /// The queue type, transport or export tool within a system.
+    VariantId {
+        PLAIN = "plain",
+        STANDARD = "standard",
+        FIFO = "fifo",
+        IN_SQS = "in_sqs",
+        IN_RABBITMQ = "in_rabbitmq",
+        IN_REDIS = "in_redis",
+        REBUS = "rebus",
+        EASYNETQ = "easynetq",
+        CONNECT = "connect",
+        SPRING_KAFKA = "spring_kafka",
+        SPRING_CLOUD_STREAM = "spring_cloud_stream",
+        QUARKUS = "quarkus",
+        STREAMS = "streams",
+        SHARE_GROUP = "share_group",
+        SDK_PEEK = "sdk_peek",
+        SERVICE_BUS_EXPLORER = "service_bus_explorer",
+        PULL = "pull",
+        PUSH = "push",
+        MONITOR = "monitor",
+        TASK_INFO = "task_info",
+        REDIS_HASH = "redis_hash",
+        BOARD_API = "board_api",
+        ACTIVE_JOB = "active_job",
+        INVOCATION = "invocation",
+        STREAM_BATCH = "stream_batch",
+        HEADER_TEXT = "header_text",
+        ADVISORY = "advisory",
+        STORED_MESSAGE = "stored_message",
+        HISTORY_EVENT = "history_event",
+        SERVER_TASK = "server_task",
+        ARTEMIS = "artemis",
+    }
 }
 
 /// What kind of thing a record is.

@@ -3,11 +3,11 @@
 //! One pass over the characters without recursion, so that neither size nor depth of a body costs more than its length.
 
 use crate::body::{Body, Loss};
-use crate::json::Node;
-use crate::record::MIN_PLAUSIBLE_TIME;
-use crate::sort::{groups, sorted};
+use crate::json::{Node, duplicates};
+use crate::message::Content;
+use crate::message::MIN_PLAUSIBLE_TIME;
 use crate::time::read_time;
-use crate::{Candidate, Caution, Content, Doubt, Format, Found, FoundIn, Record, Schema};
+use crate::{Candidate, Doubt, Found, FoundIn, Message, Schema, System, WarningCode};
 use scanner::{Parts, Scanner, unescape};
 use std::borrow::Cow;
 
@@ -44,9 +44,6 @@ const TIMES: [&str; 9] = [
 /// The longest name of a member that is looked at.
 const LONGEST_NAME: usize = 24;
 
-/// The most names of one object that are compared each with each; more are sorted.
-const FEW_NAMES: usize = 12;
-
 /// How deep a name may lie to be offered; a person can still choose a deeper one by its path.
 const DEEPEST: usize = 4;
 
@@ -69,35 +66,35 @@ const FEW: usize = 4;
 const A_MINUTE: i64 = 60_000_000;
 
 /// Adds to a record what its body says.
-pub(crate) fn look(record: &mut Record) {
+pub(crate) fn look(record: &mut Message) {
     let Content::Body(body) = &record.body else { return };
-    let Some(text) = body.text() else { return record.warn(Caution::BodyIsNotUtf8, "body") };
+    let Some(text) = body.text() else { return record.warn(WarningCode::BODY_IS_NOT_UTF8, "body") };
     let has_replacements = text.contains('\u{fffd}');
     let is_half_a_pair = body.loss == Some(Loss::LoneSurrogate);
     let inside = Inside::of(text);
     if is_half_a_pair {
-        record.warn(Caution::LoneSurrogate, "body");
+        record.warn(WarningCode::LONE_SURROGATE, "body");
     } else if has_replacements {
-        record.warn(Caution::ReplacementCharacters, "body");
+        record.warn(WarningCode::REPLACEMENT_CHARACTERS, "body");
     }
     for path in inside.doubled {
-        record.warn(Caution::DuplicateMember, path);
+        record.warn(WarningCode::DUPLICATE_MEMBER, path);
     }
-    let likelier = |list: &[(usize, usize, Found)]| -> Vec<Found> {
-        let places = sorted(list.len(), &|a, b| (list[a].0, list[a].1).cmp(&(list[b].0, list[b].1)));
-        places.into_iter().map(|at| list[at].2.clone()).collect()
+    let likelier = |mut list: Vec<(usize, usize, Found)>| {
+        list.sort_by_key(|(first, second, _)| (*first, *second));
+        list.into_iter().map(|(.., found)| found)
     };
-    let candidates = likelier(&inside.operations).into_iter().map(|found| Candidate {
+    let candidates = likelier(inside.operations).map(|found| Candidate {
         value: found.value,
         path: found.path,
         found_in: FoundIn::Body,
         warning: None,
     });
     record.operations.splice(0..0, candidates);
-    let schemas = likelier(&inside.schemas).into_iter().map(|found| Schema::of(found, FoundIn::Body));
+    let schemas = likelier(inside.schemas).map(|found| Schema::of(found, FoundIn::Body));
     record.schemas.splice(0..0, schemas);
     let created = record.clocks.created.as_ref();
-    if let Some(created) = created.filter(|_| record.format == Format::Sqs)
+    if let Some(created) = created.filter(|_| record.system == System::SQS)
         && let Some((_, path)) = inside
             .times
             .iter()
@@ -105,7 +102,7 @@ pub(crate) fn look(record: &mut Record) {
             .filter(|(at, _)| at + A_MINUTE < created.micros_since_epoch)
     {
         let path = path.clone();
-        record.warn(Caution::SentAfterATimeInTheBody, path);
+        record.warn(WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY, path);
     }
     record.body_time = inside.times.into_iter().filter(|(at, _)| *at >= MIN_PLAUSIBLE_TIME).min();
 }
@@ -121,13 +118,7 @@ pub(crate) fn is_body(text: &str) -> bool {
 }
 
 /// The scalar at a path inside a JSON body, such as `detail.operation_id` or `[1].id`.
-///
-/// ```
-/// let reading = intake::read(br#"{"MessageId":"m","Body":"{\"order\":{\"lines\":[{\"no\":7}]}}"}"#, Some(intake::Format::Sqs));
-/// let body = reading.records[0].body().unwrap();
-/// assert_eq!(intake::scalar_at(body, "order.lines[0].no").as_deref(), Some("7"));
-/// ```
-pub fn scalar_at(body: &Body, path: &str) -> Option<String> {
+pub(crate) fn scalar_at(body: &Body, path: &str) -> Option<String> {
     let mut node = Node::of(body.text()?)?;
     let mut rest = path;
     while !rest.is_empty() {
@@ -173,7 +164,7 @@ impl Plain {
 }
 
 /// What a header or attribute that a program set says of the operation, the schema and the trace.
-pub(crate) fn look_at_header(record: &mut Record, name: &str, found: Found) {
+pub(crate) fn look_at_header(record: &mut Message, name: &str, found: Found) {
     // RabbitMQ's management interface was seen to print a null as this word.
     if found.value.is_empty() || found.value == "undefined" || name.len() > 64 {
         return;
@@ -290,17 +281,10 @@ impl<'a> Parts<'a> for Pass<'a> {
     fn close(&mut self) {
         let Some(level) = self.levels.pop_if(|_| !self.is_over) else { return };
         let names = &self.names[level.names_before..];
-        if names.len() > FEW_NAMES || (1..names.len()).any(|at| names[..at].contains(&names[at])) {
-            for group in groups(names.len(), &|a, b| names[a].cmp(&names[b])) {
-                let name = &names[group[0]];
-                if group.len() > 1
-                    && self.inside.doubled.len() < MOST
-                    && self.is_near()
-                    && name.len() <= LONGEST
-                {
-                    let path = format!("{}.{name}", self.path());
-                    self.inside.doubled.push(path);
-                }
+        for name in duplicates(names, |name| name) {
+            if self.inside.doubled.len() < MOST && self.is_near() && name.len() <= LONGEST {
+                let path = format!("{}.{name}", self.path());
+                self.inside.doubled.push(path);
             }
         }
         self.names.truncate(level.names_before);
@@ -334,7 +318,8 @@ impl Pass<'_> {
     }
 
     fn path(&self) -> String {
-        let mut path = "body".to_owned();
+        let mut path = String::with_capacity(24);
+        path.push_str("body");
         for level in &self.levels {
             if level.is_object {
                 path.push('.');

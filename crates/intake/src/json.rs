@@ -2,7 +2,6 @@
 //!
 //! It keeps duplicate names, and does not recurse, so no depth of a paste can use up the stack.
 
-use crate::sort::groups;
 use scanner::{Mistake, Scanner, Text, plain, unescape};
 use std::borrow::Cow;
 
@@ -173,7 +172,7 @@ impl<'a> Object<'a> {
     fn begun(scanner: &mut Scanner<'a>, path: String) -> Result<Self, Mistake> {
         scanner.peek();
         let from = scanner.at();
-        let mut members = Vec::new();
+        let mut members = Vec::with_capacity(8);
         scanner.expect(b'{')?;
         let mut is_last = scanner.take(b'}');
         while !is_last {
@@ -215,7 +214,13 @@ impl<'a> Object<'a> {
         // A name with a dot of its own would make the path ambiguous.
         match (self.path.as_str(), name.contains('.')) {
             ("", _) => name.to_owned(),
-            (path, false) => format!("{path}.{name}"),
+            (path, false) => {
+                let mut joined = String::with_capacity(path.len() + 1 + name.len());
+                joined.push_str(path);
+                joined.push('.');
+                joined.push_str(name);
+                joined
+            }
             (path, true) => format!("{path}['{name}']"),
         }
     }
@@ -251,15 +256,26 @@ impl<'a> Object<'a> {
 
     /// The value of a scalar that is not empty.
     pub(crate) fn value(&self, name: &str) -> Option<Cow<'a, str>> {
-        self.scalar(name).map(|scalar| scalar.value).filter(|value| !value.is_empty())
+        self.get(name)?.scalar().filter(|value| !value.is_empty())
     }
 
     /// The names that stand more than once, each once.
     pub(crate) fn repeated(&self) -> Vec<&str> {
-        let name = |at: usize| self.members[at].0.as_ref();
-        let equal = groups(self.members.len(), &|a, b| name(a).cmp(name(b)));
-        equal.into_iter().filter(|group| group.len() > 1).map(|group| name(group[0])).collect()
+        duplicates(&self.members, |(name, _)| name)
     }
+}
+
+/// The names that occur more than once, sorted.
+pub(crate) fn duplicates<'a, T>(items: &'a [T], name: impl Fn(&'a T) -> &'a str) -> Vec<&'a str> {
+    /// Up to this many names, comparing all pairs is cheaper than sorting.
+    const MAX_PAIRWISE: usize = 12;
+    let is_repeat = |at: usize| items[..at].iter().any(|earlier| name(earlier) == name(&items[at]));
+    if items.len() <= MAX_PAIRWISE && !(1..items.len()).any(is_repeat) {
+        return Vec::new();
+    }
+    let mut names: Vec<_> = items.iter().map(name).collect();
+    names.sort_unstable();
+    names.chunk_by(PartialEq::eq).filter_map(|equal| equal.get(1).copied()).collect()
 }
 
 #[cfg(test)]

@@ -4,8 +4,8 @@
 
 use crate::decide::operation_of;
 use crate::ledger_line::LineParser;
+use crate::message::Message;
 use crate::policy::Policy;
-use crate::record::Record;
 use crate::sort::groups;
 use serde::Serialize;
 
@@ -103,7 +103,7 @@ impl Ledger {
     }
 
     /// Counts the entries that name an operation of these records. No match often means a wrong file or a wrong operation ID path.
-    pub fn matches(&self, records: &[Record], policy: &Policy) -> LedgerMatches {
+    pub(crate) fn match_messages(&self, records: &[Message], policy: &Policy) -> LedgerMatches {
         let mut is_exported = vec![false; self.operations.len()];
         for at in records.iter().filter_map(|record| self.position(&operation_of(record, policy)?.value)) {
             is_exported[at] = true;

@@ -29,6 +29,7 @@
 
 #![forbid(unsafe_code)]
 
+mod id;
 mod json;
 mod time;
 mod format;
@@ -42,18 +43,21 @@ mod redrives;
 mod failure;
 mod origin;
 mod warning;
-mod record;
+pub mod message;
 mod veto;
 mod call_outcome;
 mod inside;
 mod look;
 mod literal;
-mod refusal;
+mod read_error;
+mod source;
 mod paste;
 mod redis_reply;
 mod recognize;
 mod families;
 mod reading;
+mod index;
+mod export;
 mod policy;
 mod ledger;
 mod ledger_line;
@@ -64,34 +68,34 @@ mod batch;
 mod excerpt;
 mod crowd;
 mod resend;
+mod compat;
 
 pub use attempts::{Count, Meaning};
 pub use batch::{Batch, Group};
-pub use body::{Algorithm, Body, BodyEncoding, Digest, DigestVerdict, Layer, Loss};
+pub use body::{Algorithm, BodyEncoding, Digest, DigestVerdict, Layer, Loss};
+pub use compat::*;
 pub use crowd::crowd;
-pub use decide::{Basis, Decision, Deletion, Judged, Why, Word, decide};
-pub use excerpt::{Passage, Piece, excerpt, passages, text_of};
+pub use decide::{Basis, Decision, Deletion, Judged, Why, Word};
+pub use excerpt::{Passage, Piece};
+pub use export::{Export, ExportSummary, Messages};
 pub use failure::{Failure, Teller};
-pub use families::kafka::KafkaText;
-pub use format::{Format, Nature, Variant};
+pub use format::{Nature, System, VariantId};
 pub use found::{Found, FoundIn};
-pub use inside::scalar_at;
 pub use ledger::{BadLine, Entry, Ledger, LedgerMatches};
-pub use look::Look;
-pub use operation::{Candidate, Doubt, operation_paths};
+pub use message::{Absence, Clocks, Message, Place};
+pub use operation::{Candidate, Doubt};
 pub use origin::{Origin, Part};
 pub use policy::{Hazard, Obstacle, Policy, Said, Statement};
-pub use question::{Inquiry, Light, Question, Standing, inquire};
-pub use reading::{Broken, Encoding, Flaw, Form, Reading, read, read_and_keep};
-pub use recognize::{Because, Mark, Recognition};
-pub use record::{Absence, Clocks, Content, Place, Record};
+pub use question::{Inquiry, Light, Question, Standing};
+pub use read_error::{ReadError, ReadErrorCode};
+pub use reading::{Broken, Encoding, Flaw, Form};
+pub use recognize::{Detection, DetectionReason, Mark};
 pub use redrives::{RedriveSign, Redrives, Sign};
-pub use refusal::{Refusal, RefusalCode};
-pub use resend::{Caveat, Console, NoCommand, Resend, resend};
+pub use resend::{Caveat, Console, NoCommand, Resend};
 pub use schema::Schema;
-pub use siblings::{Beside, Sibling, siblings};
+pub use siblings::{Beside, Sibling};
 pub use time::{Time, Trap, Unit, read_time};
-pub use warning::{Caution, Warning};
+pub use warning::{MessageWarning, WarningCode};
 
 /// A sign of an earlier redrive.
 #[deprecated(note = "it is `RedriveSign`: evidence is what gates judge")]

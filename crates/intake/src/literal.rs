@@ -1,7 +1,8 @@
 //! Values as Python, Ruby, JavaScript and Elixir print them, put as JSON: their texts are escaped, so that no byte of a body is lost.
 
+use crate::ReadErrorCode;
 use crate::json::write_string;
-use crate::look::{Look, value};
+use crate::look::value;
 use crate::paste::{self, Piece};
 use crate::reading::{Flaw, Form};
 use std::borrow::Cow;
@@ -10,8 +11,11 @@ use std::borrow::Cow;
 pub(crate) fn pieces(text: &str) -> Option<(Form, Vec<Piece<'_>>)> {
     let start = text.len() - text.trim_start().len();
     match value(text)? {
-        Look::SidekiqEntry => Some((Form::TextLines, entries(text)?)),
-        Look::PythonValue | Look::RubyValue | Look::JavascriptValue | Look::ElixirValue => {
+        ReadErrorCode::SIDEKIQ_ENTRY => Some((Form::TextLines, entries(text)?)),
+        ReadErrorCode::PYTHON_VALUE
+        | ReadErrorCode::RUBY_VALUE
+        | ReadErrorCode::JAVASCRIPT_VALUE
+        | ReadErrorCode::ELIXIR_VALUE => {
             let json = json(&text[start..])?;
             let (form, pieces) = paste::split_json(&json);
             // Where a record stands in the paste is known of the whole value only.

@@ -1,19 +1,23 @@
-//! The paste: its encoding, and the spans of its records; a broken one costs only itself.
+//! The paste: the spans of its records; a broken one costs only itself.
 //!
 //! Behind a broken record the text is read again. After eight times its length the rest is given up, so that the time stays linear.
 
 use crate::families::{FAMILIES, celery::tasks_of, kafka, lambda_event, rabbitmq_page, redis_stream};
 use crate::json::{Node, Object};
 use crate::literal;
-use crate::reading::{Encoding, Flaw, Form};
+use crate::reading::{Flaw, Form};
 use crate::redis_reply;
-use crate::refusal::{Refusal, RefusalCode};
-use scanner::Mistake;
+use crate::source::skip_comments;
+use scanner::{Mistake, Scanner};
 use std::borrow::Cow;
+use std::collections::VecDeque;
 
 /// Members that hold a list of records, where the answer to one request is pasted whole.
 const LISTS: [&str; 8] =
     ["Messages", "receivedMessages", "messages", "Records", "jobs", "items", "records", "value"];
+
+/// Those of them that no record has as its first member, so that the list can be read before the end of the response is known.
+const RESPONSE_LISTS: [&str; 3] = ["Messages", "receivedMessages", "Records"];
 
 /// How often the text may be read again behind a broken record: it keeps the work within a small multiple of the length.
 const READ_AGAIN: usize = 8;
@@ -37,173 +41,197 @@ impl<'a> Piece<'a> {
     }
 }
 
-/// A paste that is decoded.
-#[derive(Debug)]
-pub(crate) struct Decoded<'a> {
-    pub(crate) text: Cow<'a, str>,
-    pub(crate) encoding: Encoding,
-    /// Where it is not UTF-8, in bytes from its start; those bytes became U+FFFD.
-    pub(crate) damage: Option<usize>,
-}
-
-/// The text of a paste, and how it was written.
-pub(crate) fn decode(bytes: &[u8]) -> Result<Decoded<'_>, Refusal> {
-    // kcat prints bytes as they are: those of one record must not cost the others.
-    let utf8 = |rest, encoding| match std::str::from_utf8(rest) {
-        Ok(text) => Decoded { text: Cow::Borrowed(text), encoding, damage: None },
-        Err(error) => Decoded {
-            text: String::from_utf8_lossy(rest),
-            encoding,
-            damage: Some(bytes.len() - rest.len() + error.valid_up_to()),
-        },
-    };
-    let wide = |text, encoding| Decoded { text: Cow::Owned(text), encoding, damage: None };
-    match bytes {
-        [] => Err(Refusal::at(0, RefusalCode::Empty)),
-        [0xef, 0xbb, 0xbf, rest @ ..] => Ok(utf8(rest, Encoding::Utf8WithMark)),
-        [0xff, 0xfe, rest @ ..] => {
-            utf16(rest, u16::from_le_bytes).map(|text| wide(text, Encoding::Utf16LittleEndian))
-        }
-        [0xfe, 0xff, rest @ ..] => {
-            utf16(rest, u16::from_be_bytes).map(|text| wide(text, Encoding::Utf16BigEndian))
-        }
-        [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] | [b'G', b'I', b'F', b'8', ..] => {
-            Err(Refusal::at(0, RefusalCode::Picture))
-        }
-        [b'P', b'K', 3, 4, ..] | [0x1f, 0x8b, ..] => Err(Refusal::at(0, RefusalCode::Archive)),
-        _ => Ok(utf8(bytes, Encoding::Utf8)),
-    }
-}
-
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, Refusal> {
-    let refuse = |units: usize| Refusal::at(2 + 2 * units, RefusalCode::NotUtf16);
-    let (pairs, rest) = bytes.as_chunks::<2>();
-    let mut text = String::with_capacity(bytes.len());
-    let mut units = 0;
-    for character in char::decode_utf16(pairs.iter().map(|pair| unit(*pair))) {
-        let character = character.map_err(|_| refuse(units))?;
-        units += character.len_utf16();
-        text.push(character);
-    }
-    if rest.is_empty() { Ok(text) } else { Err(refuse(pairs.len())) }
-}
-
-/// The spans of all records.
-pub(crate) fn split(text: &str) -> (Form, Vec<Piece<'_>>) {
+/// The records of a tool's text output; `None` if the text is to be read as JSON.
+pub(crate) fn split_text(text: &str) -> Option<(Form, Vec<Piece<'_>>)> {
     let start = text.trim_start();
-    let offset = text.len() - start.len();
     if let Some(records) = kafka::records(text) {
-        return (Form::TextLines, records.into_iter().map(|(at, it)| Piece::of(it, at, None)).collect());
+        return Some((
+            Form::TextLines,
+            records.into_iter().map(|(at, it)| Piece::of(it, at, None)).collect(),
+        ));
     }
-    if crate::families::nservicebus::is_header_text(start) {
-        return (Form::TextHeaders, vec![Piece::of(start, offset, None)]);
+    if !start.starts_with(['{', '[']) && crate::families::nservicebus::is_header_text(start) {
+        return Some((Form::TextHeaders, vec![Piece::of(start, text.len() - start.len(), None)]));
     }
-    let own = FAMILIES.iter().filter_map(|(_, family)| family.pieces);
-    if let Some(pieces) =
-        own.chain([redis_reply::pieces, rabbitmq_page::pieces]).find_map(|pieces| pieces(text))
-    {
-        return (Form::TextLines, pieces);
-    }
-    literal::pieces(text).unwrap_or_else(|| split_json(text))
+    let own = FAMILIES.iter().filter_map(|family| family.pieces);
+    let lines = own.chain([redis_reply::pieces, rabbitmq_page::pieces]).find_map(|pieces| pieces(text));
+    lines.map(|pieces| (Form::TextLines, pieces)).or_else(|| literal::pieces(text))
 }
 
 /// The spans of all records of a text that is JSON.
 pub(crate) fn split_json(text: &str) -> (Form, Vec<Piece<'_>>) {
-    Splitter {
-        text,
-        at: 0,
-        pieces: Vec::new(),
-        form: None,
-        head: None,
-        again: text.len().saturating_mul(READ_AGAIN),
-        flaws: 0,
+    let mut splitter = Splitter::new(text);
+    let pieces = splitter.by_ref().map(|(piece, _)| piece).collect();
+    (splitter.form(), pieces)
+}
+
+/// The piece for one JSON value. `redis-cli --json` prints a job as a string.
+pub(crate) fn json_piece(node: Node<'_>, offset: usize) -> Piece<'_> {
+    if let Some(text) = node.text().filter(|text| text.value.starts_with('{')) {
+        return Piece {
+            is_damaged: text.is_lossy,
+            ..redis_reply::piece(text.value, offset, node.span().len())
+        };
     }
-    .all()
+    let is_record = node.is_object() || redis_stream::is_entry(node);
+    Piece::of(node.span(), offset, (!is_record).then_some(Flaw::NotAnObject))
 }
 
 /// The most broken pieces that are told one by one; what lies behind them is one more.
 const MOST_BROKEN: usize = 100_000;
 
-struct Splitter<'a> {
+/// A piece, with its members if finding its end has already parsed them.
+pub(crate) type Scanned<'a> = (Piece<'a>, Option<Object<'a>>);
+
+/// Yields the records of a JSON text one at a time.
+#[derive(Debug)]
+pub(crate) struct Splitter<'a> {
     text: &'a str,
     at: usize,
-    pieces: Vec<Piece<'a>>,
+    state: State,
+    /// Values that were found together and are not yet yielded.
+    pending: VecDeque<Node<'a>>,
     form: Option<Form>,
-    /// How the last whole record begins.
-    head: Option<&'a str>,
+    /// The number of top-level values so far.
+    values: usize,
+    has_multiline_piece: bool,
+    /// The last well-formed object. Reading resumes at a record that starts like it.
+    previous: &'a str,
     again: usize,
     /// How many pieces are no record.
     flaws: usize,
 }
 
-impl<'a> Splitter<'a> {
-    fn all(mut self) -> (Form, Vec<Piece<'a>>) {
-        let mut values = 0;
-        while self.skip_space() {
-            let from = self.at;
-            values += 1;
-            // The members of an object are kept from the pass that finds its end.
-            let read = if self.rest().starts_with('{') {
-                self.first(Object::first).map(|object| self.answer(&object))
+#[derive(Clone, Copy, Debug)]
+enum State {
+    TopLevel,
+    /// In a list that may be malformed or truncated.
+    List,
+    /// In a list inside a well-formed object that ends at `end`.
+    Wrapped {
+        end: usize,
+    },
+}
+
+impl<'a> Iterator for Splitter<'a> {
+    type Item = Scanned<'a>;
+
+    fn next(&mut self) -> Option<Scanned<'a>> {
+        loop {
+            let scanned = if let Some(node) = self.pending.pop_front() {
+                Some(self.piece(node))
+            } else if !self.skip_separators() {
+                return None;
+            } else if let State::TopLevel = self.state {
+                self.top_level()
             } else {
-                self.value().map(|node| self.whole(node))
+                self.element()
             };
-            if let Err(flaw) = read {
-                self.broken(from, flaw);
-            }
-            // A text of numbers would be as many pieces, each of more memory than itself.
-            if self.flaws > MOST_BROKEN {
-                self.flawed(self.at, self.text.len(), Flaw::NotAnObject);
-                break;
-            }
-            // A line that ends in a comma was cut out of a list.
-            if self.rest().starts_with(',') {
-                self.at += 1;
+            if let Some((piece, _)) = &scanned {
+                let span = &self.text[piece.offset..][..piece.length];
+                self.flaws += usize::from(piece.flaw.is_some());
+                self.has_multiline_piece = self.has_multiline_piece || span.contains('\n');
+                if piece.flaw.is_none() && span.starts_with('{') {
+                    self.previous = span;
+                }
+                return scanned;
             }
         }
-        let form = match self.form {
-            Some(form) if values == 1 => form,
-            _ if values == 1 => Form::JsonObject,
-            _ if self.is_one_a_line() => Form::JsonLines,
-            _ => Form::JsonConcatenated,
-        };
-        (form, self.pieces)
+    }
+}
+
+impl<'a> Splitter<'a> {
+    pub(crate) fn new(text: &'a str) -> Self {
+        Splitter {
+            text,
+            at: 0,
+            state: State::TopLevel,
+            pending: VecDeque::new(),
+            form: None,
+            values: 0,
+            has_multiline_piece: false,
+            previous: "",
+            again: text.len().saturating_mul(READ_AGAIN),
+            flaws: 0,
+        }
+    }
+
+    /// The layout of what has been read so far.
+    pub(crate) fn form(&self) -> Form {
+        match self.values {
+            1 => self.form.unwrap_or(Form::JsonObject),
+            _ if self.has_multiline_piece => Form::JsonConcatenated,
+            _ => Form::JsonLines,
+        }
+    }
+
+    /// Skips a value that belongs to the previous record, such as a Sidekiq score.
+    pub(crate) fn skip_value(&mut self) {
+        let flaws = self.flaws;
+        self.next();
+        self.flaws = flaws;
     }
 
     fn rest(&self) -> &'a str {
         &self.text[self.at..]
     }
 
-    fn skip_space(&mut self) -> bool {
-        self.at = self.text.len() - self.rest().trim_start().len();
-        self.at < self.text.len()
+    /// Skips white space, commas, comments and Markdown fences. Returns whether any text is left.
+    fn skip_separators(&mut self) -> bool {
+        loop {
+            let rest = skip_comments(self.rest()).trim_start();
+            self.at = self.text.len() - rest.len();
+            let after = match rest.as_bytes() {
+                [b',', ..] if self.values > 0 => &rest[1..],
+                [b'`', b'`', b'`', ..] | [b'~', b'~', b'~', ..] => {
+                    rest.trim_start_matches(['`', '~']).trim_start_matches(char::is_alphanumeric)
+                }
+                _ => return !rest.is_empty(),
+            };
+            self.at = self.text.len() - after.len();
+        }
     }
 
-    fn is_one_a_line(&self) -> bool {
-        self.pieces.iter().all(|piece| !self.text[piece.offset..][..piece.length].contains('\n'))
-    }
-
-    fn push(&mut self, node: Node<'a>) {
-        let offset = node.offset_in(self.text);
-        // `redis-cli --json` gives a job as a string, and one with its score as a pair.
-        if let Some([job, score]) = node.items().as_deref()
-            && let (true, Some(_)) = (job.span().starts_with("\"{"), score.scalar())
+    /// Reads a top-level value; `None` if it is a container, whose records follow.
+    fn top_level(&mut self) -> Option<Scanned<'a>> {
+        let (from, rest) = (self.at, self.rest());
+        self.values += 1;
+        if self.flaws > MOST_BROKEN {
+            return Some(self.flawed(from, self.text.len(), Flaw::NotAnObject));
+        }
+        if let Some((form, start)) = list_start(rest, &RESPONSE_LISTS)
+            && rest[start..].trim_start().starts_with('{')
         {
-            self.push(*job);
-            self.push(*score);
-            return;
+            self.enter(form, from + start, State::List);
+            return None;
         }
-        if let Some(text) = node.text().filter(|text| text.value.starts_with('{')) {
-            let mut piece = redis_reply::piece(text.value, offset, node.span().len());
-            piece.is_damaged = text.is_lossy;
-            self.pieces.push(piece);
-            return;
+        let read = if rest.starts_with('{') {
+            self.first(Object::first).map(|object| self.answer(object))
+        } else {
+            self.value().map(|node| self.whole(node))
+        };
+        read.unwrap_or_else(|flaw| self.broken(from, flaw))
+    }
+
+    fn enter(&mut self, form: Form, at: usize, state: State) {
+        (self.form, self.at, self.state) = (Some(form), at, state);
+    }
+
+    fn piece(&mut self, mut node: Node<'a>) -> Scanned<'a> {
+        // `redis-cli --json` gives a job with its score as a pair.
+        if let Some(&[job, score]) = node.items().as_deref()
+            && job.span().starts_with("\"{")
+            && score.scalar().is_some()
+        {
+            self.pending.push_front(score);
+            node = job;
         }
-        let is_record = node.is_object() || redis_stream::is_entry(node);
-        let flaw = (!is_record).then_some(Flaw::NotAnObject);
-        self.flaws += usize::from(flaw.is_some());
-        self.head = head(node.span()).or(self.head);
-        self.pieces.push(Piece::of(node.span(), offset, flaw));
+        (json_piece(node, node.offset_in(self.text)), None)
+    }
+
+    fn record(&self, object: Object<'a>) -> Scanned<'a> {
+        let node = object.node();
+        (Piece::of(node.span(), node.offset_in(self.text), None), Some(object))
     }
 
     /// One JSON value from here; afterwards `at` is behind it.
@@ -224,91 +252,95 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    fn whole(&mut self, node: Node<'a>) {
-        if redis_stream::is_entry(node) {
-            return self.push(node);
+    fn whole(&mut self, node: Node<'a>) -> Option<Scanned<'a>> {
+        if !node.span().starts_with('[') || redis_stream::is_entry(node) {
+            return Some(self.piece(node));
         }
-        if let Some(items) = node.items() {
-            self.form = Some(Form::JsonArray);
-            for item in items {
-                self.push(item);
-            }
-            return;
-        }
-        self.push(node);
+        self.enter(Form::JsonArray, node.offset_in(self.text) + 1, State::List);
+        None
     }
 
     /// An object: a record, or the answer to one request with its list of records.
-    fn answer(&mut self, object: &Object<'a>) {
-        let items = list_of(object).or_else(|| jobs_of(object)).or_else(|| tasks_of(object));
-        if items.is_some() {
+    fn answer(&mut self, object: Object<'a>) -> Option<Scanned<'a>> {
+        if let Some(list) = list_of(&object) {
+            self.enter(Form::JsonWrapped, list.offset_in(self.text) + 1, State::Wrapped { end: self.at });
+        } else if let Some(items) = jobs_of(&object).or_else(|| tasks_of(&object)) {
             self.form = Some(Form::JsonWrapped);
+            self.pending = items.into();
+        } else {
+            return Some(self.record(object));
         }
-        for item in items.unwrap_or_else(|| vec![object.node()]) {
-            self.push(item);
-        }
+        None
     }
 
     /// A value that is broken somewhere: a list loses the broken elements only, anything else ends at its line.
-    fn broken(&mut self, from: usize, flaw: Flaw) {
+    fn broken(&mut self, from: usize, flaw: Flaw) -> Option<Scanned<'a>> {
         let rest = &self.text[from..];
-        if let Some((form, start)) = list_start(rest) {
-            self.form = Some(form);
-            self.at = from + start;
-            self.elements();
-            return;
+        if let Some((form, start)) = list_start(rest, &LISTS) {
+            self.enter(form, from + start, State::List);
+            return None;
         }
         // A line of a log that is the event of a function.
         let line = rest.lines().next().unwrap_or_default();
         if let Some(start) = line.find(lambda_event::START).filter(|start| *start > 0) {
             self.at = from + start;
-            return;
+            return None;
         }
         let next = if self.again == 0 { None } else { next_value_at_a_line_start(rest) };
-        self.flawed(from, from + next.unwrap_or(rest.len()), flaw);
+        Some(self.flawed(from, from + next.unwrap_or(rest.len()), flaw))
     }
 
-    fn flawed(&mut self, from: usize, to: usize, flaw: Flaw) {
+    fn flawed(&mut self, from: usize, to: usize, flaw: Flaw) -> Scanned<'a> {
         let text = self.text[from..to].trim_end_matches(|it: char| it.is_whitespace() || it == ',');
-        self.pieces.push(Piece::of(text, from, Some(flaw)));
-        self.flaws += 1;
         self.at = to;
+        (Piece::of(text, from, Some(flaw)), None)
     }
 
-    /// The elements of a list that is broken somewhere; `at` is behind its bracket.
-    fn elements(&mut self) {
-        loop {
-            self.at = self.text.len()
-                - self.rest().trim_start_matches(|it: char| it.is_whitespace() || it == ',').len();
-            let from = self.at;
-            match self.rest().chars().next() {
-                None => return,
-                Some(']') => {
-                    self.at += 1;
-                    // What closes the answer around the list.
-                    self.skip_space();
-                    if self.rest().starts_with('}') {
-                        self.at += 1;
-                    }
-                    return;
-                }
-                Some(_) => {}
+    /// Reads a list element; `None` at the end of the list.
+    fn element(&mut self) -> Option<Scanned<'a>> {
+        let from = self.at;
+        let read = match self.text.as_bytes()[from] {
+            b']' => {
+                self.leave_list();
+                return None;
             }
-            match self.value() {
-                Ok(node) => self.push(node),
-                Err(flaw) => {
-                    let length = self.text.len() - from;
-                    let end = if self.again == 0 { length } else { self.element_end(from) };
-                    self.flawed(from, from + end, flaw);
-                }
+            b'{' => self.first(Object::first).map(|object| self.record(object)),
+            _ => self.value().map(|node| self.piece(node)),
+        };
+        Some(read.unwrap_or_else(|flaw| {
+            let end = if self.again == 0 { self.text.len() } else { from + self.element_end(from) };
+            self.flawed(from, end, flaw)
+        }))
+    }
+
+    /// Moves past the closing bracket and the rest of the response, or into the response's next list of records.
+    fn leave_list(&mut self) {
+        if let State::Wrapped { end } = std::mem::replace(&mut self.state, State::TopLevel) {
+            self.at = end;
+            return;
+        }
+        self.at += 1;
+        let mut scanner = Scanner::of(self.rest());
+        while self.form == Some(Form::JsonWrapped) && scanner.take(b',') {
+            let name = scanner.name();
+            if name.is_ok_and(|name| RESPONSE_LISTS.contains(&name)) && scanner.take(b'[') {
+                return self.enter(Form::JsonWrapped, self.at + scanner.at(), State::List);
             }
+            if name.is_err() || self.again == 0 || scanner.value().is_err() {
+                self.again = self.again.saturating_sub(scanner.at());
+                return;
+            }
+        }
+        if scanner.take(b'}') {
+            self.at += scanner.at();
         }
     }
 
     /// How long a broken element is: to the next that begins as others do, or to the bracket that closes it.
     fn element_end(&mut self, from: usize) -> usize {
         let rest = &self.text[from..];
-        let next = self.head.or_else(|| head(rest)).and_then(|head| Some(rest.get(1..)?.find(head)? + 1));
+        let next =
+            head(self.previous).or_else(|| head(rest)).and_then(|head| Some(rest.get(1..)?.find(head)? + 1));
         let closed = balanced(&rest[..next.unwrap_or(rest.len())]);
         self.again = self.again.saturating_sub(2 * next.unwrap_or(rest.len()));
         closed.or(next).unwrap_or(rest.len())
@@ -331,10 +363,11 @@ fn head(text: &str) -> Option<&str> {
 }
 
 /// The first list of records that an answer to one request holds.
-fn list_of<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
-    let items =
-        LISTS.iter().find_map(|name| object.get(name)?.items()).filter(|_| !kafka::is_record(object))?;
-    (items.is_empty() || items.iter().any(|item| item.is_object())).then_some(items)
+fn list_of<'a>(object: &Object<'a>) -> Option<Node<'a>> {
+    let list = LISTS.iter().find_map(|name| object.get(name).filter(|node| node.span().starts_with('[')))?;
+    let has_records = list.span()[1..].trim_start().starts_with(['{', ']'])
+        || list.items()?.iter().any(|item| item.is_object());
+    (has_records && !kafka::is_record(object)).then_some(list)
 }
 
 /// What bull-board answers: each queue with its jobs, or one job beside its status.
@@ -355,7 +388,7 @@ fn jobs_of<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
 }
 
 /// Where the first element of a list begins, told from the start of a text that may be broken later.
-fn list_start(text: &str) -> Option<(Form, usize)> {
+fn list_start(text: &str, names: &[&str]) -> Option<(Form, usize)> {
     if text.starts_with('[') {
         return Some((Form::JsonArray, 1));
     }
@@ -365,7 +398,9 @@ fn list_start(text: &str) -> Option<(Form, usize)> {
     };
     let mut at = after(text, '{')?;
     at += after(&text[at..], '"')?;
-    let name = LISTS.iter().find(|name| text[at..].starts_with(&format!("{name}\"")))?;
+    let name = names
+        .iter()
+        .find(|name| text[at..].strip_prefix(**name).is_some_and(|rest| rest.starts_with('"')))?;
     at += name.len() + 1;
     at += after(&text[at..], ':')?;
     at += after(&text[at..], '[')?;

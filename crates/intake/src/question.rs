@@ -5,8 +5,8 @@
 
 use crate::decide::{Decision, Judged, Why, is_support_known};
 use crate::format::Nature;
+use crate::message::Message;
 use crate::policy::{Policy, Statement};
-use crate::record::Record;
 use lifecycle::Gate;
 use serde::Serialize;
 
@@ -104,16 +104,7 @@ pub struct Inquiry {
 /// Says which question about a record is next, and how many can still change its decision.
 ///
 /// `decision` is that of the same record on the same terms.
-///
-/// ```
-/// use intake::{Beside, Ledger, Policy, Question, Statement, decide, inquire, read};
-/// let reading = read(br#"{"Messages":[{"MessageId":"m-1","Body":"{}"}]}"#, None);
-/// let (policy, said) = (Policy::default(), Statement::default());
-/// let decision = decide(&reading.records[0], &policy, &said, &Ledger::default(), Beside::default());
-/// let inquiry = inquire(&reading.records[0], &policy, &said, &decision);
-/// assert_eq!(inquiry.next, Some(Question::Dead));
-/// ```
-pub fn inquire(record: &Record, policy: &Policy, said: &Statement, decision: &Decision) -> Inquiry {
+pub(crate) fn inquire(record: &Message, policy: &Policy, said: &Statement, decision: &Decision) -> Inquiry {
     let mut open = Vec::new();
     let mut asked = None;
     let mut settled = None;
@@ -164,7 +155,7 @@ pub fn inquire(record: &Record, policy: &Policy, said: &Statement, decision: &De
 /// Adds the facts that an unknown gate lacks; none where no person can state them.
 fn missing(
     judged: &Judged,
-    record: &Record,
+    record: &Message,
     policy: &Policy,
     said: &Statement,
     questions: &mut Vec<Question>,

@@ -1,10 +1,11 @@
 //! Which system wrote a record, told by its content in a fixed order, and by which field it was told.
 
 use crate::families::{FAMILIES, Family};
-use crate::format::Format;
+use crate::format::System;
 use crate::json::Object;
 use scanner::Text;
 use serde::Serialize;
+use std::borrow::Cow;
 
 /// One record as it stands in the paste.
 #[derive(Clone, Debug)]
@@ -29,26 +30,6 @@ impl<'a> Carried<'a> {
     }
 }
 
-/// Which system a record is of, and by what it was told.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Recognition {
-    /// The system.
-    pub format: Format,
-    /// By what it was told.
-    pub because: Because,
-}
-
-/// By what a system was told.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Because {
-    /// Which kind of mark.
-    pub mark: Mark,
-    /// The path of the field, or the name or the start of a line.
-    pub path: String,
-}
-
 /// Which kind of mark told a system.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -66,34 +47,56 @@ pub enum Mark {
     Wanted,
 }
 
-impl Because {
-    pub(crate) fn fields(path: &str) -> Self {
-        Because { mark: Mark::Fields, path: path.to_owned() }
+/// The system that a message was detected as.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Detection {
+    /// The system.
+    #[serde(rename = "format")]
+    pub system: System,
+    /// What identified it.
+    #[serde(rename = "because")]
+    pub reason: DetectionReason,
+}
+
+/// The part of a message that identifies its system.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct DetectionReason {
+    /// The kind of evidence.
+    pub mark: Mark,
+    /// A field path, a header name or the start of a line.
+    pub path: Cow<'static, str>,
+}
+
+impl DetectionReason {
+    pub(crate) fn fields(path: impl Into<Cow<'static, str>>) -> Self {
+        DetectionReason { mark: Mark::Fields, path: path.into() }
     }
 
-    pub(crate) fn header(path: impl Into<String>) -> Self {
-        Because { mark: Mark::Header, path: path.into() }
+    pub(crate) fn header(path: impl Into<Cow<'static, str>>) -> Self {
+        DetectionReason { mark: Mark::Header, path: path.into() }
     }
 
-    pub(crate) fn value(path: &str) -> Self {
-        Because { mark: Mark::Value, path: path.to_owned() }
+    pub(crate) fn value(path: impl Into<Cow<'static, str>>) -> Self {
+        DetectionReason { mark: Mark::Value, path: path.into() }
     }
 
-    pub(crate) fn line(path: &str) -> Self {
-        Because { mark: Mark::LineStart, path: path.to_owned() }
+    pub(crate) fn line(path: impl Into<Cow<'static, str>>) -> Self {
+        DetectionReason { mark: Mark::LineStart, path: path.into() }
     }
 }
 
-/// The first family of the table that knows the record, or the wanted one.
-pub(crate) fn recognize(item: &Item<'_>, wanted: Option<Format>) -> Option<(Recognition, &'static Family)> {
-    if let Some(format) = wanted {
-        let family = format.family();
-        let because =
-            (family.recognizes)(item).unwrap_or(Because { mark: Mark::Wanted, path: String::new() });
-        return Some((Recognition { format, because }, family));
-    }
-    FAMILIES.iter().find_map(|(format, family)| {
-        let because = (family.recognizes)(item)?;
-        Some((Recognition { format: *format, because }, family))
-    })
+/// The reader of the selected system, or else the first that recognizes the record.
+pub(crate) fn recognize(item: &Item<'_>, selected: Option<System>) -> Option<(Detection, &'static Family)> {
+    let (reason, family) = match selected.map(System::family) {
+        Some(family) => {
+            let fallback = DetectionReason { mark: Mark::Wanted, path: "".into() };
+            ((family.recognizes)(item).unwrap_or(fallback), family)
+        }
+        None => FAMILIES.iter().find_map(|family| Some(((family.recognizes)(item)?, family)))?,
+    };
+    Some((Detection { system: family.system, reason }, family))
 }

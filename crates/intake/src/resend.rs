@@ -6,9 +6,9 @@
 
 use crate::decide::Decision;
 use crate::families::Again;
+use crate::message::Message;
 use crate::origin::Part;
-use crate::record::Record;
-use crate::warning::Caution;
+use crate::warning::WarningCode;
 use lifecycle::Gate;
 use serde::Serialize;
 
@@ -110,25 +110,11 @@ pub enum NoCommand {
 ///
 /// # Errors
 /// Says why there is no command.
-///
-/// ```
-/// use intake::{Decision, read, resend};
-/// let reading = read(br#"{"jid":"b4a5","class":"Charge","args":[],"queue":"q","error_class":"E","failed_at":1773489600}"#, None);
-/// # let decision = Decision {
-/// #     gates: vec![], stopped: None, reason: None, operation: None, age_seconds: None, redrives: None,
-/// #     redrives_after: None, redrive_budget: None, deletion: None, waiting: 0,
-/// # };
-/// let resend = resend(&reading.records[0], &decision, "body.bin").unwrap();
-/// assert_eq!(resend.command, "require 'sidekiq/api'\nSidekiq::DeadSet.new.find_job('b4a5').retry");
-/// ```
-///
-/// # Upgrading
-/// In release `3fad54b` this returned an `Option`; append `.ok()`.
-pub fn resend(record: &Record, decision: &Decision, file: &str) -> Result<Resend, NoCommand> {
+pub(crate) fn resend(record: &Message, decision: &Decision, file: &str) -> Result<Resend, NoCommand> {
     if decision.stopped.is_some() {
         return Err(NoCommand::Held);
     }
-    match record.format.family().again {
+    match record.system.family().again {
         Again::NoTool => Err(NoCommand::NoTool),
         Again::Bytes { command, takes_along } => {
             let id = decision.gates.iter().find(|judged| judged.gate == Gate::Identity);
@@ -160,15 +146,15 @@ pub(crate) fn row_id(id: &str) -> Result<&str, NoCommand> {
     (is_plain && !id.is_empty() && !id.starts_with('-')).then_some(id).ok_or(NoCommand::UnsafeName)
 }
 
-fn id_of(record: &Record) -> Result<&str, NoCommand> {
+fn id_of(record: &Message) -> Result<&str, NoCommand> {
     let id = record.broker_id.as_ref().ok_or(NoCommand::NameMissing)?;
     // A joined row can have two `id` columns, and either could be the other table's.
     let is_ambiguous =
-        record.warnings.iter().any(|it| it.code == Caution::DuplicateMember && it.path == id.path);
+        record.warnings.iter().any(|it| it.code == WarningCode::DUPLICATE_MEMBER && it.path == id.path);
     if is_ambiguous { Err(NoCommand::NameMissing) } else { Ok(&id.value) }
 }
 
-pub(crate) fn part(record: &Record, part: Part) -> Option<&str> {
+pub(crate) fn part(record: &Message, part: Part) -> Option<&str> {
     record.source.iter().find(|origin| origin.part == part).map(|origin| origin.value.as_str())
 }
 

@@ -4,10 +4,10 @@
 //! operation at another consumer is another delivery.
 
 use crate::decide::operation_of;
+use crate::message::Message;
 use crate::operation::Doubt;
 use crate::origin::Part;
 use crate::policy::Policy;
-use crate::record::Record;
 use crate::sort::{groups, sorted};
 use crate::veto::Veto;
 use serde::Serialize;
@@ -36,14 +36,14 @@ pub struct Beside {
 }
 
 /// How each record stands to the others, in their order. The same operation at two consumers is two deliveries.
-pub fn siblings(records: &[Record], policy: &Policy) -> Vec<Beside> {
+pub(crate) fn siblings(records: &[Message], policy: &Policy) -> Vec<Beside> {
     let others = of_one_operation(records, policy).into_iter().zip(waiting(records));
     others.map(|(sibling, waiting)| Beside { sibling, waiting }).collect()
 }
 
 /// Of each record, how many with the same ordering key at the same consumer were created after it; where a time is not known,
 /// the place in the paste tells.
-fn waiting(records: &[Record]) -> Vec<u32> {
+fn waiting(records: &[Message]) -> Vec<u32> {
     let keys: Vec<_> = records
         .iter()
         .map(|record| Some((consumers(record), record.ordering_key.as_ref()?.value.as_str())))
@@ -69,7 +69,7 @@ fn shared<K: Ord>(keys: &[Option<K>]) -> impl Iterator<Item = Vec<usize>> {
     groups.into_iter().filter(|group| group.len() > 1 && keys[group[0]].is_some())
 }
 
-fn of_one_operation(records: &[Record], policy: &Policy) -> Vec<Sibling> {
+fn of_one_operation(records: &[Message], policy: &Policy) -> Vec<Sibling> {
     let keys: Vec<_> = records.iter().map(|record| key(record, policy)).collect();
     let bytes = |at: usize| records[at].body().map(|body| body.bytes.as_slice());
     // If a copy has finished or is still live, the dead one is the duplicate, whatever their order.
@@ -102,18 +102,18 @@ fn of_one_operation(records: &[Record], policy: &Policy) -> Vec<Sibling> {
 }
 
 /// What a job is, where its id does not say so: its kind, who consumes it, and its body.
-fn job<'a>(record: &'a Record, policy: &Policy) -> Option<(Option<&'a str>, String, &'a [u8])> {
+fn job<'a>(record: &'a Message, policy: &Policy) -> Option<(Option<&'a str>, String, &'a [u8])> {
     operation_of(record, policy).filter(|it| it.warning == Some(Doubt::NamesOneJob))?;
     let kind = record.schemas.first().map(|schema| schema.value.as_str());
     Some((kind, consumers(record), record.body()?.bytes.as_slice()))
 }
 
 /// The operation, and who consumes it.
-fn key(record: &Record, policy: &Policy) -> Option<(String, String)> {
+fn key(record: &Message, policy: &Policy) -> Option<(String, String)> {
     Some((operation_of(record, policy)?.value, consumers(record)))
 }
 
-fn consumers(record: &Record) -> String {
+fn consumers(record: &Message) -> String {
     let consumers = record.source.iter().filter(|origin| {
         matches!(
             origin.part,

@@ -1,8 +1,9 @@
 //! Points in time as exports write them: digits since 1970 of a guessed unit, RFC 3339, NServiceBus; integers only.
-//!
-//! A crate of calendars would round fractions or take a machine's zone; the four forms here need none of that.
 
+use jiff::fmt::temporal::Pieces;
+use jiff::tz::Offset;
 use serde::Serialize;
+use std::borrow::Cow;
 
 /// The last microsecond that a screen's own numbers hold exactly; in the year 2255.
 const LAST: i64 = (1 << 53) - 1;
@@ -126,86 +127,36 @@ fn nanoseconds(fraction: &str) -> Option<i64> {
 }
 
 fn date(text: &str) -> Option<(i64, Unit)> {
-    let bytes = text.as_bytes();
-    let shaped = text.len() >= 19
-        && text.is_ascii()
-        && (bytes[4], bytes[7], bytes[13], bytes[16]) == (b'-', b'-', b':', b':')
-        && matches!(bytes[10], b'T' | b't' | b' ');
-    if !shaped {
-        return None;
-    }
-    let part = |from: usize, to: usize| digits(&text[from..to]);
-    let (year, month, day) = (part(0, 4)?, part(5, 7)?, part(8, 10)?);
-    let (hour, minute, second) = (part(11, 13)?, part(14, 16)?, part(17, 19)?);
-    // A leap second is the first moment of the next minute, as clocks without them count.
-    if !(1..=12).contains(&month)
-        || !(1..=days_in(year, month)).contains(&day)
-        || hour > 23
-        || minute > 59
-        || second > 60
-    {
-        return None;
-    }
-    let rest = &text[19..];
-    let mark = rest.chars().next().filter(|mark| ['.', ',', ':'].contains(mark));
-    let (fraction, zone) = if mark.is_some() {
-        let end = rest[1..].find(|it: char| !it.is_ascii_digit()).map_or(rest.len(), |at| at + 1);
-        (&rest[1..end], &rest[end..])
+    // jiff also accepts a date alone or a time without seconds, which are too coarse to be evidence.
+    let (civil, rest) = text.split_at_checked("2026-03-14T12:00:00".len())?;
+    let (_, second) =
+        civil.rsplit_once(':').filter(|(minute, _)| minute.len() == "2026-03-14T12:00".len())?;
+    let (fraction, zone) =
+        rest.split_at(rest.find(|it| !matches!(it, '0'..='9' | '.' | ',' | ':')).unwrap_or(rest.len()));
+    // Vendor spellings: a colon before the fraction, more than nine digits, a space before the zone, and "UTC".
+    let (unit, zone) = match (fraction.starts_with(':'), zone.trim_start()) {
+        (true, "Z") => (Unit::NServiceBus, "Z"),
+        (true, _) => return None,
+        (false, "") => (Unit::DateWithoutZone, ""),
+        (false, "UTC") => (Unit::Rfc3339, "Z"),
+        (false, zone) => (Unit::Rfc3339, zone),
+    };
+    let fraction = fraction.get(..".123456789".len()).unwrap_or(fraction);
+    let standard = if unit != Unit::NServiceBus && fraction.len() + zone.len() == rest.len() {
+        Cow::Borrowed(text)
     } else {
-        ("0", rest)
+        Cow::Owned([civil, &fraction.replace(':', "."), zone].concat())
     };
-    let zone = zone.trim_start();
-    let unit = match (mark, zone) {
-        (Some(':'), "Z") => Unit::NServiceBus,
-        (Some(':'), _) => return None,
-        (_, "") => Unit::DateWithoutZone,
-        _ => Unit::Rfc3339,
+    let parsed = Pieces::parse(standard.as_bytes()).ok()?;
+    let offset = if zone.is_empty() {
+        Offset::UTC
+    } else {
+        parsed.to_numeric_offset().filter(|offset| offset.seconds().abs() < 24 * 3_600)?
     };
-    let seconds =
-        (days_since_epoch(year, month, day) * 24 + hour) * 3_600 + minute * 60 + second - offset(zone)?;
-    Some((seconds * 1_000_000 + nanoseconds(fraction)? / 1_000, unit))
-}
-
-/// Seconds east of Greenwich.
-fn offset(zone: &str) -> Option<i64> {
-    if matches!(zone, "" | "Z" | "z" | "UTC" | "+00") {
-        return Some(0);
-    }
-    let (sign, rest) = match zone.split_at(1) {
-        ("+", rest) => (1, rest),
-        ("-", rest) => (-1, rest),
-        _ => return None,
-    };
-    let (hours, minutes) = match rest.len() {
-        5 => rest.split_once(':')?,
-        4 => rest.split_at(2),
-        2 => (rest, "00"),
-        _ => return None,
-    };
-    let (hours, minutes) = (digits(hours)?, digits(minutes)?);
-    (hours < 24 && minutes < 60).then_some(sign * (hours * 3_600 + minutes * 60))
-}
-
-fn is_leap(year: i64) -> bool {
-    year % 4 == 0 && (year % 100 != 0 || year % 400 == 0)
-}
-
-fn days_in(year: i64, month: i64) -> i64 {
-    match month {
-        2 if is_leap(year) => 29,
-        2 => 28,
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
-    }
-}
-
-fn days_since_epoch(year: i64, month: i64, day: i64) -> i64 {
-    // Years are counted from March, so that a leap day is a year's last.
-    let year = if month <= 2 { year - 1 } else { year };
-    let era = year.div_euclid(400);
-    let of_era = year.rem_euclid(400);
-    let of_year = (153 * ((month + 9) % 12) + 2) / 5 + day - 1;
-    era * 146_097 + of_era * 365 + of_era / 4 - of_era / 100 + of_year - 719_468
+    let timestamp = offset.to_timestamp(parsed.date().to_datetime(parsed.time()?)).ok()?;
+    // jiff clamps a leap second to :59; Unix time counts it as the start of the next minute.
+    let leap = if second == "60" { 1_000_000 } else { 0 };
+    Some((timestamp.as_microsecond() + leap, unit))
 }
 
 #[cfg(test)]
@@ -228,6 +179,11 @@ mod tests {
             ("2026-03-14T06:30:00-0530", now, Unit::Rfc3339),
             ("2026-03-14 12:00:00.5", now + 500_000, Unit::DateWithoutZone),
             ("2026-03-14 12:00:00:799804 Z", now + 799_804, Unit::NServiceBus),
+            ("2026-03-14 12:00:00 UTC", now, Unit::Rfc3339),
+            ("2026-03-14 19:00:00 +0700", now, Unit::Rfc3339),
+            ("2026-03-14 19:00:00+07", now, Unit::Rfc3339),
+            ("2026-03-14t12:00:00,000001999999z", now + 1, Unit::Rfc3339),
+            ("2026-03-14T11:59:60Z", now, Unit::Rfc3339),
             ("1970-01-01T00:00:00Z", 0, Unit::Rfc3339),
             ("2000-02-29T00:00:00Z", 951_782_400_000_000, Unit::Rfc3339),
         ] {

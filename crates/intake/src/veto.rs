@@ -1,7 +1,7 @@
 //! Evidence in an export that holds a message whatever an operator states.
 
 use crate::found::Found;
-use crate::record::Record;
+use crate::message::Message;
 
 /// What the export shows against a redrive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -18,7 +18,7 @@ pub(crate) enum Veto {
     EarlierCallSucceeded,
 }
 
-impl Record {
+impl Message {
     /// Records a veto if there is a field that shows it.
     pub(crate) fn veto(&mut self, veto: Veto, path: Option<String>) {
         self.vetoes.extend(path.map(|path| (veto, path)));

@@ -1,7 +1,6 @@
 //! What can be seen without running the lab: formatting, lints, tidy rules, types, released interfaces.
 
 use crate::failure::Outcome;
-use crate::files::files;
 use crate::process::{cargo, npm_tool, run};
 use crate::setup::{self, WASM};
 use crate::{api, in_turn, modules, parts, tidy, types};
@@ -15,14 +14,7 @@ pub(crate) fn check() -> Outcome {
 
 fn format() -> Outcome {
     parts::begin("formatting");
-    // A macro names the modules of this folder, and `cargo fmt` does not look into macros.
-    let folder = "crates/intake/src/families";
-    let files = files()?;
-    let unseen = files.iter().filter(|file| file.starts_with(folder) && file.ends_with(".rs"));
-    run(
-        cargo(&["fmt", "--all", "--check", "--"]).args(unseen),
-        &format!("Run `cargo fmt --all -- {folder}/*.rs`."),
-    )
+    run(&mut cargo(&["fmt", "--all", "--check"]), "Run `cargo fmt --all`.")
 }
 
 fn biome() -> Outcome {

@@ -1,14 +1,14 @@
 //! What Rails' `ActiveJob` writes of a job, in whichever queue it lies.
 
 use crate::json::Object;
-use crate::{Caution, Count, Doubt, FoundIn, Meaning, Part, Record};
+use crate::{Count, Doubt, FoundIn, Meaning, Message, Part, WarningCode};
 
 /// Whether an object is a job that `ActiveJob` has written.
 pub(super) fn is_job(object: &Object<'_>) -> bool {
     object.has("job_class") && object.has("job_id")
 }
 
-pub(super) fn read(job: &Object<'_>, record: &mut Record) {
+pub(super) fn read(job: &Object<'_>, record: &mut Message) {
     record.operation(job.found("job_id"), FoundIn::Header, Some(Doubt::NamesOneJob));
     record.schema(job.found("job_class"), FoundIn::Header);
     record.origin(Part::Worker, job.found("job_class"));
@@ -21,7 +21,7 @@ pub(super) fn read(job: &Object<'_>, record: &mut Record) {
             meaning: Meaning::RunsAtLeast,
             of: None,
         }),
-        Err(_) => record.warn(Caution::NotACount, before.path),
+        Err(_) => record.warn(WarningCode::NOT_A_COUNT, before.path),
     }
 }
 

@@ -4,15 +4,21 @@ use super::{Again, Family};
 use crate::body::{Body, Layer, Loss};
 use crate::inside::look_at_header;
 use crate::json::{Node, Object, write_string};
+use crate::message::Content;
 use crate::paste::Piece;
-use crate::recognize::{Because, Item};
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Time, Trap, Unit};
-use crate::{Absence, Content, Doubt, Format, Found, FoundIn, Part, Place, Record, Teller, Variant};
+use crate::{Absence, Doubt, Found, FoundIn, Message, Part, Place, System, Teller, VariantId};
 use std::borrow::Cow;
 
-system!(210, ActiveMq, "Apache ActiveMQ", "ActiveMQ, Classic or Artemis.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: Some(pieces) };
+pub(super) const FAMILY: Family = Family {
+    system: System::ACTIVEMQ,
+    name: "Apache ActiveMQ",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: Some(pieces),
+};
 
 /// How `activemq browse` begins the line of a field: its place in the message, before its name.
 const FIELDS: [&str; 3] = ["JMS_HEADER_FIELD:", "JMS_CUSTOM_FIELD:", "JMS_BODY_FIELD:"];
@@ -87,18 +93,18 @@ fn piece<'t>(message: &[(&Field<'_>, &str)], text: &'t str) -> Piece<'t> {
     Piece { text: Cow::Owned(json), offset, length: end - offset, flaw: None, is_damaged: false }
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if item.has_all(&["JMSMessageID", "JMSDestination"]) {
-        return Some(Because::fields("JMSMessageID"));
+        return Some(DetectionReason::fields("JMSMessageID"));
     }
-    item.has_all(&["messageID", "address", "durable"]).then(|| Because::fields("messageID"))
+    item.has_all(&["messageID", "address", "durable"]).then(|| DetectionReason::fields("messageID"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let is_classic = object.has("JMSMessageID");
-    let variant = if is_classic { Variant::Plain } else { Variant::Artemis };
-    let mut record = Record::new(place, Format::ActiveMq, variant);
+    let variant = if is_classic { VariantId::PLAIN } else { VariantId::ARTEMIS };
+    let mut record = Message::new(place, System::ACTIVEMQ, variant);
     record.body = body(object);
     record.broker_id = object.found(if is_classic { "JMSMessageID" } else { "messageID" });
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
@@ -137,7 +143,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 }
 
 /// Zero says that it never expires.
-fn expiry(object: &Object<'_>, name: &str, record: &mut Record) -> Option<Time> {
+fn expiry(object: &Object<'_>, name: &str, record: &mut Message) -> Option<Time> {
     // A table of numbers writes it as 0.0.
     let is_set = object.value(name).is_some_and(|it| !it.trim_end_matches(['0', '.']).is_empty());
     is_set.then(|| record.time(object, name, Some(Unit::EpochMilliseconds), None)).flatten()

@@ -4,13 +4,19 @@ use super::tool_calls::{self, Call, Turn};
 use super::{Again, Family};
 use crate::body::{Body, Loss};
 use crate::json::Object;
-use crate::recognize::{Because, Item};
-use crate::{Content, Format, Place, Record};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
+use crate::{Message, Place, System};
 use std::borrow::Cow;
 
-system!(241, Anthropic, "Anthropic", "A tool call of an Anthropic model.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::ANTHROPIC,
+    name: "Anthropic",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 /// What a block says of a call. Tools that the server runs have a word before these.
 pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> {
@@ -23,15 +29,15 @@ pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> 
     Some((id, Turn::Result(object.node())))
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let is_call = matches!(turn(item.json()?), Some((_, Turn::Call(_))));
-    is_call.then(|| Because::value("type"))
+    is_call.then(|| DetectionReason::value("type"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     recognizes(item)?;
     let body = Body::span(object.get("input")?, Loss::KeptAsData).at("input");
     let (id, tool) = (object.found("id"), object.found("name"));
-    Some(tool_calls::record(object, place, Format::Anthropic, id, tool, Content::Body(body)))
+    Some(tool_calls::record(object, place, System::ANTHROPIC, id, tool, Content::Body(body)))
 }

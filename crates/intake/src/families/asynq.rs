@@ -3,21 +3,19 @@
 use super::{Again, Family, content, look_at_headers};
 use crate::body::{Body, Layer, Loss};
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::resend::{part, quoted};
 use crate::time::{Time, Unit};
 use crate::veto::Veto;
-use crate::{
-    Console, Content, Doubt, Format, FoundIn, Meaning, NoCommand, Part, Place, Record, Teller, Variant,
-};
+use crate::{Console, Doubt, FoundIn, Meaning, Message, NoCommand, Part, Place, System, Teller, VariantId};
 
-system!(190, Asynq, "Asynq", "An Asynq task.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::Job(again), pieces: None };
+pub(super) const FAMILY: Family =
+    Family { system: System::ASYNQ, name: "Asynq", recognizes, read, again: Again::Job(again), pieces: None };
 
 /// The names of one way to print a task.
 struct Names {
-    variant: Variant,
+    variant: VariantId,
     id: &'static str,
     queue: &'static str,
     kind: &'static str,
@@ -31,7 +29,7 @@ struct Names {
 }
 
 const PRINTED: Names = Names {
-    variant: Variant::TaskInfo,
+    variant: VariantId::TASK_INFO,
     id: "ID",
     queue: "Queue",
     kind: "Type",
@@ -44,10 +42,10 @@ const PRINTED: Names = Names {
     state: "State",
 };
 
-const STORED: Names = Names { variant: Variant::Plain, limit: "Retry", error: "ErrorMsg", ..PRINTED };
+const STORED: Names = Names { variant: VariantId::PLAIN, limit: "Retry", error: "ErrorMsg", ..PRINTED };
 
 const SHOWN: Names = Names {
-    variant: Variant::Monitor,
+    variant: VariantId::MONITOR,
     id: "id",
     queue: "queue",
     kind: "type",
@@ -71,19 +69,19 @@ fn names(object: &Object<'_>) -> Option<&'static Names> {
         .or_else(|| (object.has("ErrorMsg") && object.has("Retried")).then_some(&STORED))
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    names(item.json()?).map(|names| Because::fields(names.retried))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    names(item.json()?).map(|names| DetectionReason::fields(names.retried))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let names = names(object)?;
-    let mut record = Record::new(place, Format::Asynq, names.variant);
+    let mut record = Message::new(place, System::ASYNQ, names.variant);
     if !object.has(names.payload) {
         return None;
     }
     record.body = match object.get(names.payload) {
-        Some(node) if names.variant == Variant::Monitor => {
+        Some(node) if names.variant == VariantId::MONITOR => {
             let mut body = Body::string_or(node, Loss::ParsedByTheTool).at(names.payload);
             match body.text() {
                 Some(text) if text == NO_TEXT || text.contains('\u{fffd}') => body.lose(Loss::ShownAsText),
@@ -123,7 +121,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 }
 
 /// Seconds since 1970 or a date; zero, and the first day of Go's calendar, are none.
-fn time(object: &Object<'_>, name: &str, record: &mut Record) -> Option<Time> {
+fn time(object: &Object<'_>, name: &str, record: &mut Message) -> Option<Time> {
     let text = object.value(name)?;
     let is_set = text != "0" && text != "-" && !text.starts_with("0001-01-01T");
     let unit = if text.contains('T') { Unit::Rfc3339 } else { Unit::EpochSeconds };
@@ -131,7 +129,7 @@ fn time(object: &Object<'_>, name: &str, record: &mut Record) -> Option<Time> {
 }
 
 /// Tries the task again where it lies.
-fn again(record: &Record, id: &str) -> Result<(Console, String), NoCommand> {
+fn again(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let queue = part(record, Part::Queue).ok_or(NoCommand::NameMissing)?;
     let (queue, task) = quoted(queue).zip(quoted(id)).ok_or(NoCommand::UnsafeName)?;
     Ok((Console::Shell, format!("asynq task run --queue={queue} --id={task}")))

@@ -4,26 +4,32 @@ use super::{Again, Family, look_at_headers};
 use crate::body::{Body, Loss};
 use crate::inside::look_at_header;
 use crate::json::{Node, Object};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Trap, Unit};
-use crate::{Caution, Content, Doubt, Format, Found, FoundIn, Meaning, Part, Place, Record, Teller, Variant};
+use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
 
-system!(180, AzureServiceBus, "Azure Service Bus", "Azure Service Bus.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::AZURE_SERVICE_BUS,
+    name: "Azure Service Bus",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 /// Event Grid's dead letters have a reason of the same name.
 fn is_event(object: &Object<'_>) -> bool {
     object.has("eventType") && object.has("eventTime") || object.has("lastDeliveryOutcome")
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if is_event(item.json()?) {
         return None;
     }
     for name in ["deadLetterReason", "deadLetterErrorDescription"] {
         if item.has_all(&[name]) {
-            return Some(Because::fields(name));
+            return Some(DetectionReason::fields(name));
         }
     }
     let object = item.json()?;
@@ -31,7 +37,7 @@ fn recognizes(item: &Item<'_>) -> Option<Because> {
         properties(object).is_some() && (object.has("enqueuedTimeUtc") || object.has("sequenceNumber"));
     let is_peeked = item.has_all(&["enqueuedTimeUtc", "deliveryCount"]);
     (is_explorer || is_peeked)
-        .then(|| Because::fields(if is_explorer { "properties" } else { "enqueuedTimeUtc" }))
+        .then(|| DetectionReason::fields(if is_explorer { "properties" } else { "enqueuedTimeUtc" }))
 }
 
 /// Service Bus Explorer's list of application properties.
@@ -45,7 +51,7 @@ fn properties<'a>(object: &Object<'a>) -> Option<Vec<Object<'a>>> {
     properties.iter().all(|it| it.has("key")).then_some(properties)
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json().filter(|object| !is_event(object))?;
     if !["body", "enqueuedTimeUtc", "deadLetterReason", "deadLetterErrorDescription"]
         .iter()
@@ -54,8 +60,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
         return None;
     }
     let properties = properties(object);
-    let variant = if properties.is_some() { Variant::ServiceBusExplorer } else { Variant::SdkPeek };
-    let mut record = Record::new(place, Format::AzureServiceBus, variant);
+    let variant = if properties.is_some() { VariantId::SERVICE_BUS_EXPLORER } else { VariantId::SDK_PEEK };
+    let mut record = Message::new(place, System::AZURE_SERVICE_BUS, variant);
     if let Some(node) = object.get("body") {
         let content_type = object.found("contentType").map(|it| it.value);
         record.body = Content::Body(body(node, variant).at("body").typed(content_type));
@@ -96,13 +102,13 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     if let Some(annotations) = object.object("messageAnnotations") {
         look_at_headers(&mut record, &annotations);
     }
-    if variant == Variant::ServiceBusExplorer {
+    if variant == VariantId::SERVICE_BUS_EXPLORER {
         record.lose_replaced();
     }
     Some(record)
 }
 
-fn application_property(name: &str, found: Found, record: &mut Record) {
+fn application_property(name: &str, found: Found, record: &mut Message) {
     let field = match name {
         "DeadLetterReason" => &mut record.failure.class,
         "DeadLetterErrorDescription" => &mut record.failure.message,
@@ -110,16 +116,16 @@ fn application_property(name: &str, found: Found, record: &mut Record) {
     };
     let path = found.path.clone();
     field.get_or_insert(found);
-    record.warn(Caution::DeadLetterPropertiesTravel, path);
+    record.warn(WarningCode::DEAD_LETTER_PROPERTIES_TRAVEL, path);
 }
 
 /// The kit hands out parsed JSON, so that even a string may have been one within the body.
-fn body(node: Node<'_>, variant: Variant) -> Body {
+fn body(node: Node<'_>, variant: VariantId) -> Body {
     if let Some(body) = Body::buffer(node) {
         return body;
     }
     let mut body = Body::string_or(node, Loss::ParsedByTheTool);
-    if variant == Variant::SdkPeek {
+    if variant == VariantId::SDK_PEEK {
         body.lose(Loss::ParsedByTheTool);
     }
     body

@@ -3,13 +3,19 @@
 use super::{Again, Family};
 use crate::body::{Body, Loss};
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::Trap;
-use crate::{Caution, Content, Doubt, Format, FoundIn, Meaning, Place, Record, Variant};
+use crate::{Doubt, FoundIn, Meaning, Message, Place, System, VariantId, WarningCode};
 
-system!(290, AzureStorageQueue, "Azure Storage queue", "A message of an Azure Storage queue.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::AZURE_STORAGE_QUEUE,
+    name: "Azure Storage queue",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 /// The same field in the kits of JavaScript and .NET, of Python, and of the command line.
 const TEXTS: [&str; 2] = ["messageText", "content"];
@@ -21,17 +27,17 @@ fn first<'n>(object: &Object<'_>, names: &[&'n str]) -> Option<&'n str> {
     names.iter().copied().find(|name| object.has_in_any_case(name))
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let object = item.json()?;
     let has = |names: &[&str]| first(object, names).is_some();
     let is_message = has(&COUNTS) && has(&INSERTED) && has(&TEXTS);
-    is_message.then(|| Because::fields(first(object, &COUNTS).unwrap_or_default()))
+    is_message.then(|| DetectionReason::fields(first(object, &COUNTS).unwrap_or_default()))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = &item.json()?.clone().ignoring_case();
     let text = first(object, &TEXTS)?;
-    let mut record = Record::new(place, Format::AzureStorageQueue, Variant::Plain);
+    let mut record = Message::new(place, System::AZURE_STORAGE_QUEUE, VariantId::PLAIN);
     let body = Body::string_or(object.get(text)?, Loss::ParsedByTheTool);
     record.body = Content::Body(body.at(object.path_of(text)));
     record.broker_id = object.found("messageId").or_else(|| object.found("id"));
@@ -46,6 +52,6 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     if let Some(count) = first(object, &COUNTS) {
         record.count(object, count, Meaning::DeliveriesByTheDeadLetterQueue);
     }
-    record.warn(Caution::ReasonMissing, "");
+    record.warn(WarningCode::REASON_MISSING, "");
     Some(record)
 }

@@ -3,39 +3,46 @@
 use super::{Again, Family};
 use crate::body::{Body, Loss};
 use crate::json::{Node, Object};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::resend::quoted_in_a_program;
 use crate::time::Unit;
 use crate::veto::Veto;
 use crate::{
-    Caution, Clocks, Console, Content, Doubt, Format, Found, FoundIn, Meaning, NoCommand, Part, Place,
-    Record, Sign, Teller, Variant,
+    Clocks, Console, Doubt, Found, FoundIn, Meaning, Message, NoCommand, Part, Place, Sign, System, Teller,
+    VariantId, WarningCode,
 };
 
-system!(130, BullMq, "BullMQ", "A BullMQ job.");
+pub(super) const FAMILY: Family = Family {
+    system: System::BULLMQ,
+    name: "BullMQ",
+    recognizes,
+    read,
+    again: Again::Job(again),
+    pieces: None,
+};
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::Job(again), pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let counts = ["atm", "attemptsMade", "attempts"];
     if item.has_all(&["failedReason"]) && counts.iter().any(|name| item.has_all(&[name])) {
-        return Some(Because::fields("failedReason"));
+        return Some(DetectionReason::fields("failedReason"));
     }
-    item.has_all(&["failed_reason", "attempts_made", "added_at_ms"]).then(|| Because::fields("failed_reason"))
+    item.has_all(&["failed_reason", "attempts_made", "added_at_ms"])
+        .then(|| DetectionReason::fields("failed_reason"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let is_row = object.has("failed_reason");
     let name = |in_redis: &'static str, in_a_row: &'static str| if is_row { in_a_row } else { in_redis };
     let reason = name("failedReason", "failed_reason");
     let data = object.raw("data").filter(|_| object.has(reason))?;
     let variant = match (is_row, data.is_string()) {
-        (true, _) => Variant::Plain,
-        (false, true) => Variant::RedisHash,
-        (false, false) => Variant::BoardApi,
+        (true, _) => VariantId::PLAIN,
+        (false, true) => VariantId::REDIS_HASH,
+        (false, false) => VariantId::BOARD_API,
     };
-    let mut record = Record::new(place, Format::BullMq, variant);
+    let mut record = Message::new(place, System::BULLMQ, variant);
     let body = if is_row {
         Body::span(data, Loss::KeptAsData)
     } else {
@@ -81,7 +88,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
         let options = text.as_deref().map_or_else(|| options.object("opts"), |text| Object::of(text, "opts"));
         match options {
             Some(options) => read_options(&options, &mut record),
-            None => record.warn(Caution::UnexpectedShape, "opts"),
+            None => record.warn(WarningCode::UNEXPECTED_SHAPE, "opts"),
         }
     }
     let limit = record.attempts.iter().find(|it| it.meaning == Meaning::Limit).map(|it| it.value.max(1));
@@ -99,7 +106,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     Some(record)
 }
 
-fn read_options(options: &Object<'_>, record: &mut Record) {
+fn read_options(options: &Object<'_>, record: &mut Message) {
     record.count(options, "attempts", Meaning::Limit);
     let Some(telemetry) = options.found("tm") else { return };
     let trace = Object::of(&telemetry.value, telemetry.path.as_str()).and_then(|it| it.found("traceparent"));
@@ -124,7 +131,7 @@ fn stack(object: &Object<'_>) -> Option<Found> {
 }
 
 /// Tries the job again where it lies.
-fn again(record: &Record, id: &str) -> Result<(Console, String), NoCommand> {
+fn again(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let job = quoted_in_a_program(id).ok_or(NoCommand::UnsafeName)?;
     // Each queue numbers its jobs from 1, so on the wrong `queue` the same ID names another job.
     let guard = record.clocks.created.as_ref().map_or_else(String::new, |created| {

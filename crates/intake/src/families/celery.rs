@@ -3,37 +3,37 @@
 use super::{Again, Family, content, look_at_headers, rabbitmq, sqs};
 use crate::body::{Body, Layer, Loss, standard_base64};
 use crate::json::{Node, Object};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Trap, Unit};
 use crate::{
-    Absence, Caution, Content, Doubt, Format, FoundIn, Meaning, Nature, Part, Place, Record, Teller, Variant,
+    Absence, Doubt, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId, WarningCode,
 };
 use std::borrow::Cow;
 
-system!(70, Celery, "Celery", "A Celery task, in Redis or RabbitMQ.");
+pub(super) const FAMILY: Family =
+    Family { system: System::CELERY, name: "Celery", recognizes, read, again: Again::NoTool, pieces: None };
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if let Some(headers) = rabbitmq::carries(item).and_then(rabbitmq::headers) {
-        return is_task(&headers).then(|| Because::header("properties.headers.task"));
+        return is_task(&headers).then(|| DetectionReason::header("properties.headers.task"));
     }
     if let Some(carried) = item.carried() {
         let is_here = match (plain(&carried.text.value)?, &carried.object) {
             (Cow::Borrowed(_), object) => object.as_ref().is_some_and(is_envelope),
             (Cow::Owned(text), _) => is_envelope(&Object::of(&text, "Body")?),
         };
-        return is_here.then(|| Because::fields("Body.headers"));
+        return is_here.then(|| DetectionReason::fields("Body.headers"));
     }
     let object = item.json()?;
     if is_told(object) {
-        return Some(Because::fields("uuid"));
+        return Some(DetectionReason::fields("uuid"));
     }
     let has_encoding = object.object("properties").is_some_and(|it| it.has("body_encoding"));
     if object.has("body") && has_encoding {
-        return Some(Because::fields("properties.body_encoding"));
+        return Some(DetectionReason::fields("properties.body_encoding"));
     }
-    is_envelope(object).then(|| Because::header("headers.task"))
+    is_envelope(object).then(|| DetectionReason::header("headers.task"))
 }
 
 fn is_task(headers: &Object<'_>) -> bool {
@@ -67,17 +67,17 @@ pub(crate) fn tasks_of<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
     is_of_tasks.then(|| object.members().map(|(_, task)| task).collect())
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if let Some(headers) = rabbitmq::carries(item).and_then(rabbitmq::headers) {
-        let mut record = Record::new(place, Format::Celery, Variant::InRabbitmq);
+        let mut record = Message::new(place, System::CELERY, VariantId::IN_RABBITMQ);
         rabbitmq::carry(object, &mut record)?;
         task(&headers, &mut record);
         return Some(record);
     }
     if sqs::carries(item).is_some() {
         let wire = sqs::wire_body(item)?;
-        let mut record = Record::new(place, Format::Celery, Variant::InSqs);
+        let mut record = Message::new(place, System::CELERY, VariantId::IN_SQS);
         sqs::carry(object, &wire, &mut record, Meaning::ReceivesAcrossQueues);
         sqs::originate(object, &mut record);
         let text = plain(wire.text()?)?;
@@ -91,14 +91,14 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
         return Some(record);
     }
     if is_told(object) {
-        return Some(told(object, Record::new(place, Format::Celery, Variant::Monitor)));
+        return Some(told(object, Message::new(place, System::CELERY, VariantId::MONITOR)));
     }
-    let mut record = Record::new(place, Format::Celery, Variant::InRedis);
+    let mut record = Message::new(place, System::CELERY, VariantId::IN_REDIS);
     envelope(object, &mut record, &[])?;
     Some(record)
 }
 
-fn envelope(object: &Object<'_>, record: &mut Record, layers: &[Layer]) -> Option<()> {
+fn envelope(object: &Object<'_>, record: &mut Message, layers: &[Layer]) -> Option<()> {
     let node = object.get("body")?;
     let properties = object.object("properties");
     let encoding = properties.as_ref().and_then(|it| it.value("body_encoding"));
@@ -125,10 +125,10 @@ fn envelope(object: &Object<'_>, record: &mut Record, layers: &[Layer]) -> Optio
     Some(())
 }
 
-fn told(object: &Object<'_>, mut record: Record) -> Record {
+fn told(object: &Object<'_>, mut record: Message) -> Message {
     record.nature = Nature::Pointer;
     record.body = Content::Absent(Absence::PointerOnly);
-    record.warn(Caution::PointerOnly, "args");
+    record.warn(WarningCode::POINTER_ONLY, "args");
     record.broker_id = object.found("uuid");
     record.operation(object.found("uuid"), FoundIn::Header, Some(Doubt::NamesOneJob));
     record.schema(object.found("name"), FoundIn::Header);
@@ -147,13 +147,13 @@ fn told(object: &Object<'_>, mut record: Record) -> Record {
 }
 
 /// Each retry is a new message: what is told of its sending is no proof of youth.
-fn retries(object: &Object<'_>, record: &mut Record) {
+fn retries(object: &Object<'_>, record: &mut Message) {
     if record.count(object, "retries", Meaning::Retries) != Some(0) {
         record.clocks.created = None;
     }
 }
 
-fn task(headers: &Object<'_>, record: &mut Record) {
+fn task(headers: &Object<'_>, record: &mut Message) {
     look_at_headers(record, headers);
     record.operation(headers.found("id"), FoundIn::Header, Some(Doubt::NamesOneJob));
     record.schema(headers.found("task"), FoundIn::Header);
@@ -164,6 +164,6 @@ fn task(headers: &Object<'_>, record: &mut Record) {
         record.expires_at = record.time(headers, "expires", None, None);
     }
     if record.failure.message.is_none() {
-        record.warn(Caution::ReasonMissing, headers.path_of("task"));
+        record.warn(WarningCode::REASON_MISSING, headers.path_of("task"));
     }
 }

@@ -3,30 +3,36 @@
 use super::{Again, Family, content};
 use crate::body::{Body, Loss};
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Trap, Unit};
-use crate::{Absence, Content, Doubt, Format, FoundIn, Part, Place, Record, Variant};
+use crate::{Absence, Doubt, FoundIn, Message, Part, Place, System, VariantId};
 
-system!(150, CloudEvents, "CloudEvents", "A CloudEvent in structured JSON.");
+pub(super) const FAMILY: Family = Family {
+    system: System::CLOUDEVENTS,
+    name: "CloudEvents",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    item.has_all(&["specversion"]).then(|| Because::fields("specversion"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.has_all(&["specversion"]).then(|| DetectionReason::fields("specversion"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if !(object.has("id") && object.has("source")) {
         return None;
     }
-    let mut record = Record::new(place, Format::CloudEvents, Variant::Plain);
+    let mut record = Message::new(place, System::CLOUDEVENTS, VariantId::PLAIN);
     event(object, &mut record);
     Some(record)
 }
 
 /// What the attributes of an event say.
-pub(super) fn event(object: &Object<'_>, record: &mut Record) {
+pub(super) fn event(object: &Object<'_>, record: &mut Message) {
     record.body = data(object);
     // Two events are one when both the source and the id are equal.
     record.operation(object.found("id"), FoundIn::Header, Some(Doubt::UniqueWithinTheSource));

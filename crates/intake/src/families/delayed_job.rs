@@ -2,16 +2,22 @@
 
 use super::{Again, Family};
 use crate::body::{Body, Loss};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::veto::Veto;
-use crate::{Content, Doubt, Format, Found, FoundIn, Meaning, Part, Place, Record, Teller, Variant};
+use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId};
 
-system!(260, DelayedJob, "delayed_job", "A job of `delayed_job`.");
+pub(super) const FAMILY: Family = Family {
+    system: System::DELAYED_JOB,
+    name: "delayed_job",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    item.has_all(&["handler", "run_at", "attempts"]).then(|| Because::fields("handler"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.has_all(&["handler", "run_at", "attempts"]).then(|| DetectionReason::fields("handler"))
 }
 
 /// What `ActiveJob` tries again is a new row; it counts in what it hands over, which is YAML.
@@ -21,9 +27,9 @@ fn is_first_row(handler: &str) -> bool {
     !is_wrapped || lines.find_map(|line| line.strip_prefix("  executions: ")).is_none_or(|it| it == "0")
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Record::new(place, Format::DelayedJob, Variant::Plain);
+    let mut record = Message::new(place, System::DELAYED_JOB, VariantId::PLAIN);
     record.body = Content::Body(Body::string_or(object.get("handler")?, Loss::ParsedByTheTool).at("handler"));
     record.broker_id = object.found("id");
     record.operation(object.found("id"), FoundIn::Broker, Some(Doubt::NamesOneJob));

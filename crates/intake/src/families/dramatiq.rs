@@ -2,21 +2,28 @@
 
 use super::{Again, Family};
 use crate::body::{Body, Loss};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::Unit;
-use crate::{Content, Doubt, Format, Found, FoundIn, Meaning, Part, Place, Record, Teller, Variant};
+use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId};
 
-system!(240, Dramatiq, "Dramatiq", "A Dramatiq message.");
+pub(super) const FAMILY: Family = Family {
+    system: System::DRAMATIQ,
+    name: "Dramatiq",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    item.has_all(&["actor_name", "message_id", "message_timestamp"]).then(|| Because::fields("actor_name"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.has_all(&["actor_name", "message_id", "message_timestamp"])
+        .then(|| DetectionReason::fields("actor_name"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Record::new(place, Format::Dramatiq, Variant::Plain);
+    let mut record = Message::new(place, System::DRAMATIQ, VariantId::PLAIN);
     object.get("actor_name")?;
     record.body = Content::Body(Body::span(object.node(), Loss::PastedSpan).at("body"));
     record.broker_id = object.found("message_id");

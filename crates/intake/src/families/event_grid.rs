@@ -3,13 +3,19 @@
 use super::{Again, Family, cloudevents};
 use crate::body::{Body, Loss};
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Trap, Unit};
-use crate::{Caution, Content, Doubt, Format, FoundIn, Meaning, Part, Place, Record, Teller, Variant};
+use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
 
-system!(10, EventGrid, "Azure Event Grid", "An event that Azure Event Grid could not deliver.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::EVENT_GRID,
+    name: "Azure Event Grid",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 /// How a schema names what is said of the delivery.
 struct Names {
@@ -46,18 +52,18 @@ const NAMESPACE: Names = Names {
     ..CLOUD_EVENT
 };
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let is_of = |names: &&Names| item.has_all(&[names.outcome, names.attempts]);
     if let Some(names) = [&OWN, &CLOUD_EVENT].into_iter().find(is_of) {
-        return Some(Because::fields(names.outcome));
+        return Some(DetectionReason::fields(names.outcome));
     }
     let properties = item.json()?.object("deadLetterProperties")?;
-    properties.has(NAMESPACE.reason).then(|| Because::fields("deadLetterProperties"))
+    properties.has(NAMESPACE.reason).then(|| DetectionReason::fields("deadLetterProperties"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Record::new(place, Format::EventGrid, Variant::Plain);
+    let mut record = Message::new(place, System::EVENT_GRID, VariantId::PLAIN);
     if object.has(OWN.attempts) {
         event(object, &mut record);
         delivery(object, &OWN, &mut record);
@@ -71,7 +77,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     Some(record)
 }
 
-fn event(object: &Object<'_>, record: &mut Record) {
+fn event(object: &Object<'_>, record: &mut Message) {
     if let Some(node) = object.get("data") {
         record.body = Content::Body(Body::span(node, Loss::ParsedByTheTool).at("data"));
     }
@@ -83,7 +89,7 @@ fn event(object: &Object<'_>, record: &mut Record) {
     record.origin(Part::Topic, object.found("topic"));
 }
 
-fn delivery(object: &Object<'_>, names: &Names, record: &mut Record) {
+fn delivery(object: &Object<'_>, names: &Names, record: &mut Message) {
     let unit = Some(Unit::Rfc3339);
     if record.clocks.created.is_none() {
         record.clocks.created = record.time(object, names.published, unit, Some(Trap::AcceptedByTheBroker));
@@ -97,6 +103,6 @@ fn delivery(object: &Object<'_>, names: &Names, record: &mut Record) {
     // Who did not answer in time, or did not say that it was done, may have done it.
     let is_open = |outcome: &str| outcome == "TimedOut" || outcome.contains("not acknowledged");
     if record.failure.class.as_ref().is_some_and(|it| is_open(&it.value)) {
-        record.warn(Caution::ConsumerMayHaveRun, object.path_of(names.outcome));
+        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, object.path_of(names.outcome));
     }
 }

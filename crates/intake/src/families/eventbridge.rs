@@ -3,27 +3,33 @@
 use super::{Again, Family, sqs};
 use crate::body::Loss;
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Trap, Unit};
-use crate::{Caution, Content, Doubt, Format, FoundIn, Meaning, Part, Place, Record, Sign, Teller, Variant};
+use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, VariantId, WarningCode};
 
-system!(30, EventBridge, "Amazon EventBridge", "An event that Amazon EventBridge could not deliver, in SQS.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::EVENTBRIDGE,
+    name: "Amazon EventBridge",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 /// Errors before the target could be called at all.
 const NOT_REACHED: [&str; 2] = ["NO_PERMISSIONS", "NO_RESOURCE"];
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let attributes = sqs::carries(item)?.object("MessageAttributes")?;
     let name = ["RULE_ARN", "TARGET_ARN", "SCHEDULE_ARN"].into_iter().find(|name| attributes.has(name))?;
-    Some(Because::header(attributes.path_of(name)))
+    Some(DetectionReason::header(attributes.path_of(name)))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let mut wire = sqs::wire_body(item)?;
-    let mut record = Record::new(place, Format::EventBridge, Variant::InSqs);
+    let mut record = Message::new(place, System::EVENTBRIDGE, VariantId::IN_SQS);
     sqs::carry(object, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
     record.clocks.dead_lettered = sqs::sent(object, &mut record);
     let attribute = |name: &str| sqs::attribute(object, name);
@@ -40,9 +46,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     let code = record.failure.class.clone();
     match code {
         Some(code) if retries == Some(0) && NOT_REACHED.contains(&code.value.as_str()) => {
-            record.warn(Caution::ConsumerNotReached, code.path);
+            record.warn(WarningCode::CONSUMER_NOT_REACHED, code.path);
         }
-        Some(code) => record.warn(Caution::ConsumerMayHaveRun, code.path),
+        Some(code) => record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, code.path),
         None => {}
     }
     if attribute("IS_PAYLOAD_TRUNCATED").is_some_and(|it| it.value.eq_ignore_ascii_case("true")) {

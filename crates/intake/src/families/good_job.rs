@@ -2,26 +2,27 @@
 
 use super::{Again, Family, active_job, look_in_column};
 use crate::body::{Body, Loss};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::veto::Veto;
-use crate::{Console, Content, Format, Found, Meaning, Part, Place, Record, Teller, Variant};
-
-system!(270, GoodJob, "GoodJob", "A GoodJob job.");
+use crate::{Console, Found, Meaning, Message, Part, Place, System, Teller, VariantId};
 
 pub(super) const FAMILY: Family = Family {
+    system: System::GOOD_JOB,
+    name: "GoodJob",
     recognizes,
     read,
     again: Again::Row(Console::Ruby, ["GoodJob::Job.find('", "').retry_job"]),
     pieces: None,
 };
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    item.has_all(&["serialized_params", "finished_at"]).then(|| Because::fields("serialized_params"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.has_all(&["serialized_params", "finished_at"]).then(|| DetectionReason::fields("serialized_params"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Record::new(place, Format::GoodJob, Variant::Plain);
+    let mut record = Message::new(place, System::GOOD_JOB, VariantId::PLAIN);
     let mut body =
         Body::string_or(object.get("serialized_params")?, Loss::KeptAsData).at("serialized_params");
     body.lose(Loss::KeptAsData);

@@ -2,23 +2,29 @@
 
 use super::{Again, Family, look_in_column};
 use crate::body::{Body, Loss};
-use crate::recognize::{Because, Item};
-use crate::{Content, Doubt, Format, FoundIn, Part, Place, Record, Teller, Variant};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
+use crate::{Doubt, FoundIn, Message, Part, Place, System, Teller, VariantId};
 
-system!(220, Hangfire, "Hangfire", "A Hangfire job.");
+pub(super) const FAMILY: Family = Family {
+    system: System::HANGFIRE,
+    name: "Hangfire",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     // PostgreSQL has the same columns in small letters.
     let object = item.json()?;
     let is_job = object.has_in_any_case("InvocationData") && object.has_in_any_case("Arguments");
-    is_job.then(|| Because::fields("InvocationData"))
+    is_job.then(|| DetectionReason::fields("InvocationData"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = &item.json()?.clone().ignoring_case();
-    let mut record = Record::new(place, Format::Hangfire, Variant::Plain);
+    let mut record = Message::new(place, System::HANGFIRE, VariantId::PLAIN);
     let body = Body::string_or(object.get("Arguments")?, Loss::ParsedByTheTool);
     record.body = Content::Body(body.at(object.path_of("Arguments")));
     record.broker_id = object.found("Id");

@@ -3,17 +3,23 @@
 use super::{Again, Family};
 use crate::body::{Body, Layer, Loss};
 use crate::json::Scalar;
+use crate::message::Content;
 use crate::paste::Piece;
-use crate::recognize::{Because, Item};
+use crate::recognize::{DetectionReason, Item};
 use crate::time::Unit;
 use crate::{
-    Absence, Caution, Content, Doubt, Format, Found, FoundIn, Meaning, Part, Place, Record, Teller, Variant,
+    Absence, Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode,
 };
 use std::borrow::Cow;
 
-system!(330, IbmMq, "IBM MQ", "A message of IBM MQ.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: Some(pieces) };
+pub(super) const FAMILY: Family = Family {
+    system: System::IBM_MQ,
+    name: "IBM MQ",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: Some(pieces),
+};
 
 /// What `amqsbcg` writes before each message.
 const BROWSED: &str = "****Message descriptor****";
@@ -69,26 +75,26 @@ fn unloaded_starts(text: &str) -> Vec<usize> {
     starts
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let Item::Text(text) = item else { return None };
-    [BROWSED, "A "].into_iter().find(|start| text.starts_with(start)).map(Because::line)
+    [BROWSED, "A "].into_iter().find(|start| text.starts_with(start)).map(DetectionReason::line)
 }
 
 /// A message of either text.
 #[derive(Default)]
-struct Message<'t> {
+struct Dump<'t> {
     fields: Vec<(&'static str, &'t str)>,
     data: Vec<u8>,
     loss: Option<Loss>,
 }
 
-impl<'t> Message<'t> {
+impl<'t> Dump<'t> {
     fn of(text: &'t str) -> Self {
-        if text.starts_with(BROWSED) { Message::browsed(text) } else { Message::unloaded(text) }
+        if text.starts_with(BROWSED) { Dump::browsed(text) } else { Dump::unloaded(text) }
     }
 
     fn unloaded(text: &'t str) -> Self {
-        let mut message = Message::default();
+        let mut message = Dump::default();
         let mut is_text = false;
         for line in text.lines() {
             let (kind, rest) = line.split_at_checked(1).unwrap_or_default();
@@ -138,7 +144,7 @@ impl<'t> Message<'t> {
     }
 
     fn browsed(text: &'t str) -> Self {
-        let mut message = Message::default();
+        let mut message = Dump::default();
         let mut is_data = false;
         let mut declared = None;
         for line in text.lines().skip(1).map(str::trim) {
@@ -229,12 +235,12 @@ fn time(date: &Found, time: &str) -> Option<Scalar<'static>> {
     Some(Scalar { value: Cow::Owned(value), path, is_string: true })
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     recognizes(item)?;
     let Item::Text(text) = item else { return None };
-    let mut message = Message::of(text);
+    let mut message = Dump::of(text);
     message.field("Format").or_else(|| message.field("MsgId"))?;
-    let mut record = Record::new(place, Format::IbmMq, Variant::Plain);
+    let mut record = Message::new(place, System::IBM_MQ, VariantId::PLAIN);
     record.broker_id = message.field("MsgId");
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
     record.operation(message.field("CorrelId"), FoundIn::Header, Some(Doubt::MayBeShared));
@@ -251,7 +257,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     }
     if !(data.len() >= HEADER && data.starts_with(b"DLH ") && number(&data, 4) == Some(1)) {
         // On z/OS it is written in EBCDIC.
-        record.warn(Caution::HeaderNotReadable, "MQDLH");
+        record.warn(WarningCode::HEADER_NOT_READABLE, "MQDLH");
         record.body = Content::Absent(Absence::NotInTheExport);
         return Some(record);
     }
@@ -263,7 +269,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 /// Why a message was put aside, where it was to go, and when.
 ///
 /// The descriptor's own time is not read: each program that puts the message again may set it anew, so it proves no youth.
-fn header(data: &[u8], record: &mut Record) {
+fn header(data: &[u8], record: &mut Message) {
     let text = |from: usize, length: usize, name: &str| {
         let text = std::str::from_utf8(&data[from..from + length]).ok()?.trim_end_matches([' ', '\0']);
         (!text.is_empty()).then(|| Found { value: text.to_owned(), path: format!("MQDLH.{name}") })
@@ -279,7 +285,7 @@ fn header(data: &[u8], record: &mut Record) {
     record.clocks.dead_lettered = put.and_then(|put| record.time_of(&put, Some(Unit::Rfc3339), None));
 }
 
-fn take_body(data: Vec<u8>, loss: Option<Loss>, layers: &[Layer], record: &mut Record) {
+fn take_body(data: Vec<u8>, loss: Option<Loss>, layers: &[Layer], record: &mut Message) {
     let body = |data: Vec<u8>, layers: &[Layer]| {
         let mut body = Body::exact(data, layers.to_vec()).at("data");
         if let Some(loss) = loss {

@@ -3,20 +3,21 @@
 use super::{Again, Family, sqs};
 use crate::body::{Body, Loss};
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Trap, Unit};
 use crate::{
-    Absence, Caution, Content, Doubt, Format, FoundIn, Meaning, Nature, Part, Place, Record, Teller, Variant,
+    Absence, Doubt, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId, WarningCode,
 };
 
-system!(
-    50,
-    Lambda,
-    "AWS Lambda",
-    "The record of an AWS Lambda failure destination, by itself or in an SQS body."
-);
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::LAMBDA,
+    name: "AWS Lambda",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 const BATCHES: [&str; 5] =
     ["KinesisBatchInfo", "DDBStreamBatchInfo", "KafkaBatchInfo", "MSKBatchInfo", "BatchInfo"];
@@ -30,26 +31,26 @@ fn is_function_queue(object: &Object<'_>) -> bool {
     object.object("MessageAttributes").is_some_and(|it| it.has("RequestID") && it.has("ErrorCode"))
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if item.json().is_some_and(is_destination) {
-        return Some(Because::fields("requestContext.condition"));
+        return Some(DetectionReason::fields("requestContext.condition"));
     }
     let object = sqs::carries(item)?;
     if is_function_queue(object) {
-        return Some(Because::header("MessageAttributes.ErrorCode"));
+        return Some(DetectionReason::header("MessageAttributes.ErrorCode"));
     }
-    is_destination(item.inner()?).then(|| Because::fields("Body.requestContext.condition"))
+    is_destination(item.inner()?).then(|| DetectionReason::fields("Body.requestContext.condition"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if is_destination(object) {
-        let mut record = Record::new(place, Format::Lambda, Variant::Invocation);
+        let mut record = Message::new(place, System::LAMBDA, VariantId::INVOCATION);
         destination(object, &mut record);
         return Some(record);
     }
     let wire = sqs::wire_body(item)?;
-    let mut record = Record::new(place, Format::Lambda, Variant::InSqs);
+    let mut record = Message::new(place, System::LAMBDA, VariantId::IN_SQS);
     sqs::carry(object, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
     record.clocks.dead_lettered = sqs::sent(object, &mut record);
     if is_function_queue(object) {
@@ -68,7 +69,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     Some(record)
 }
 
-fn destination(object: &Object<'_>, record: &mut Record) {
+fn destination(object: &Object<'_>, record: &mut Message) {
     if let Some(context) = object.object("requestContext") {
         record.broker_id = context.found("requestId");
         record.operation(context.found("requestId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
@@ -91,7 +92,7 @@ fn destination(object: &Object<'_>, record: &mut Record) {
         record.failure.told_by = Some(Teller::Consumer);
     }
     if response.is_some_and(|it| it.has("functionError")) {
-        record.warn(Caution::ConsumerMayHaveRun, object.path_of("responseContext.functionError"));
+        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, object.path_of("responseContext.functionError"));
     }
     if let Some(payload) = object.raw("requestPayload") {
         let body = Body::span(payload, Loss::ParsedByTheTool).at(object.path_of("requestPayload"));
@@ -99,10 +100,10 @@ fn destination(object: &Object<'_>, record: &mut Record) {
     }
     if let Some((name, batch)) = BATCHES.iter().find_map(|name| Some((*name, object.object(name)?))) {
         record.variant =
-            if record.variant == Variant::Invocation { Variant::StreamBatch } else { record.variant };
+            if record.variant == VariantId::INVOCATION { VariantId::STREAM_BATCH } else { record.variant };
         record.nature = Nature::Pointer;
         record.body = Content::Absent(Absence::PointerOnly);
-        record.warn(Caution::PointerOnly, object.path_of(name));
+        record.warn(WarningCode::POINTER_ONLY, object.path_of(name));
         record.count(&batch, "batchSize", Meaning::BatchSize);
         let trap = Some(Trap::AcceptedByTheBroker);
         record.clocks.created =

@@ -1,7 +1,7 @@
 //! Messages of SQS as a Lambda function is given them, and logs them: the same fields in small letters.
 
 use crate::json::Object;
-use crate::{Part, Record};
+use crate::{Message, Part};
 
 /// What begins the event; in a log it stands behind a time and the id of the request.
 pub(crate) const START: &str = "{\"Records\":";
@@ -13,7 +13,7 @@ pub(crate) fn spelled(object: Object<'_>) -> Object<'_> {
 }
 
 /// Adds the queue that the function read; whether that is the source or the dead-letter queue is not said.
-pub(crate) fn add_queue(object: &Object<'_>, record: &mut Record) {
+pub(crate) fn add_queue(object: &Object<'_>, record: &mut Message) {
     if object.has("eventSource") {
         record.origin(Part::Endpoint, object.found("eventSourceARN"));
     }

@@ -5,14 +5,20 @@ use super::{Again, Family};
 use crate::body::{Body, Loss};
 use crate::call_outcome;
 use crate::json::{Node, Object};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::veto::Veto;
-use crate::{Caution, Content, Doubt, Format, FoundIn, Nature, Part, Place, Record, Teller, Variant};
+use crate::{Doubt, FoundIn, Message, Nature, Part, Place, System, Teller, VariantId, WarningCode};
 use std::collections::BTreeSet;
 
-system!(244, LangGraph, "LangGraph", "The state of a LangGraph thread, or a tool call that waits in it.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::LANGGRAPH,
+    name: "LangGraph",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 /// The member of a call that names the thread.
 const THREAD: &str = "thread_id";
@@ -99,14 +105,14 @@ pub(super) fn requests<'a>(object: &Object<'a>) -> Option<Vec<Call<'a>>> {
     Some(calls)
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if is_state(item.json()?) {
-        return Some(Because::fields("next"));
+        return Some(DetectionReason::fields("next"));
     }
-    item.has_all(&["name", QUESTION]).then(|| Because::fields("action_requests"))
+    item.has_all(&["name", QUESTION]).then(|| DetectionReason::fields("action_requests"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     recognizes(item)?;
     if is_state(object) {
@@ -116,7 +122,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     let name = if object.has("args") { "args" } else { "arguments" };
     let body = Body::span(object.get(name)?, Loss::KeptAsData).at(name);
     let tool = object.found("name");
-    let mut record = tool_calls::record(object, place, Format::LangGraph, None, tool, Content::Body(body));
+    let mut record = tool_calls::record(object, place, System::LANGGRAPH, None, tool, Content::Body(body));
     record.broker_id = object.found(QUESTION);
     record.operation(object.found(QUESTION), FoundIn::Broker, Some(Doubt::NamesOneJob));
     record.operation(object.found(THREAD), FoundIn::Broker, Some(Doubt::MayBeShared));
@@ -127,8 +133,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 }
 
 /// A thread in which no call waits: it tells of work, and is no call that could be made again.
-fn state(object: &Object<'_>, place: Place) -> Record {
-    let mut record = Record::new(place, Format::LangGraph, Variant::Plain);
+fn state(object: &Object<'_>, place: Place) -> Message {
+    let mut record = Message::new(place, System::LANGGRAPH, VariantId::PLAIN);
     record.nature = Nature::Related;
     record.is_shown_alone = true;
     record.clocks.created = record.time(object, "created_at", None, None);
@@ -141,7 +147,7 @@ fn state(object: &Object<'_>, place: Place) -> Record {
         let task = task.object(format!("tasks[{at}]"));
         let Some(error) = task.as_ref().and_then(|it| it.found("error")) else { continue };
         record.origin(Part::Worker, task.and_then(|it| it.found("name")));
-        record.warn(Caution::ConsumerMayHaveRun, error.path.as_str());
+        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, error.path.as_str());
         record.failure.message.get_or_insert(error);
         record.failure.told_by = Some(Teller::Consumer);
     }

@@ -3,16 +3,17 @@
 use super::{Again, Family};
 use crate::body::{Body, Loss};
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::Trap;
 use crate::{
-    Caution, Console, Content, Count, Doubt, Format, Found, FoundIn, Meaning, Part, Place, Record, Teller,
-    Variant,
+    Console, Count, Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId,
+    WarningCode,
 };
 
-system!(200, Laravel, "Laravel", "A failed job of Laravel.");
-
 pub(super) const FAMILY: Family = Family {
+    system: System::LARAVEL,
+    name: "Laravel",
     recognizes,
     read,
     // It puts the job back into its queue, with a new count, and deletes the row.
@@ -27,14 +28,14 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let has_all = item.has_all(&["connection", "queue", "payload", "exception", "failed_at"]);
-    has_all.then(|| Because::fields("connection"))
+    has_all.then(|| DetectionReason::fields("connection"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Record::new(place, Format::Laravel, Variant::Plain);
+    let mut record = Message::new(place, System::LARAVEL, VariantId::PLAIN);
     let body = Body::string_or(object.get("payload")?, Loss::ParsedByTheTool).at("payload");
     record.broker_id = object.found("uuid").or_else(|| object.found("id"));
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::NamesOneJob));
@@ -61,7 +62,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
                     meaning: Meaning::AttemptsMade,
                     of: None,
                 }),
-                Err(_) => record.warn(Caution::NotACount, before.path),
+                Err(_) => record.warn(WarningCode::NOT_A_COUNT, before.path),
             }
         }
     }
@@ -71,7 +72,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 
 /// What PHP prints of an exception: `Class: message in FILE:LINE`, then its stack. Says whether the job was given up before its
 /// last try began: then an earlier one ended without a word, and may have done its work.
-fn failure(object: &Object<'_>, record: &mut Record) -> bool {
+fn failure(object: &Object<'_>, record: &mut Message) -> bool {
     let Some(exception) = object.found("exception") else { return false };
     let Found { value, path } = &exception;
     let first = value.lines().next().unwrap_or_default();
@@ -79,7 +80,7 @@ fn failure(object: &Object<'_>, record: &mut Record) -> bool {
     let of = |value: &str| Found { value: value.to_owned(), path: path.clone() };
     let is_given_up = class.ends_with("MaxAttemptsExceededException");
     if is_given_up || class.ends_with("TimeoutExceededException") {
-        record.warn(Caution::ConsumerMayHaveRun, path.as_str());
+        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, path.as_str());
     }
     record.failure.class = Some(of(class));
     record.failure.message = (!message.is_empty()).then(|| of(message));

@@ -2,36 +2,42 @@
 
 use super::{Again, Family, look_at_headers, rabbitmq, sqs};
 use crate::json::{Node, Object, Scalar};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Time, Trap, Unit};
 use crate::{
-    Caution, Content, Doubt, Format, Found, FoundIn, Meaning, Part, Place, Record, Sign, Teller, Variant,
+    Doubt, Found, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, VariantId, WarningCode,
 };
 
-system!(60, MassTransit, "MassTransit", "A MassTransit message in RabbitMQ.");
+pub(super) const FAMILY: Family = Family {
+    system: System::MASSTRANSIT,
+    name: "MassTransit",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if let Some(object) = rabbitmq::carries(item) {
         let properties = object.object("properties")?;
         let headers = properties.object("headers");
         let header = headers.as_ref().and_then(|headers| Some((headers, fault(headers)?)));
         // Where the broker put it aside, only the type of its content tells.
         let is_typed = |name: &&str| properties.value(name).is_some_and(|it| it.contains("masstransit"));
-        return header.map(|(headers, name)| Because::header(headers.path_of(name))).or_else(|| {
+        return header.map(|(headers, name)| DetectionReason::header(headers.path_of(name))).or_else(|| {
             let name = ["content_type", "contentType"].into_iter().find(is_typed)?;
-            Some(Because::value(&properties.path_of(name)))
+            Some(DetectionReason::value(properties.path_of(name)))
         });
     }
     let object = sqs::carries(item)?;
     let attributes = object.object("MessageAttributes");
     if let Some(name) = attributes.as_ref().and_then(fault) {
-        return Some(Because::header(object.path_of("MessageAttributes") + "." + name));
+        return Some(DetectionReason::header(object.path_of("MessageAttributes") + "." + name));
     }
     let kinds = item.inner()?.get("messageType")?.items()?;
     let kind = kinds.first()?.text()?;
-    kind.value.starts_with("urn:message:").then(|| Because::fields("Body.messageType"))
+    kind.value.starts_with("urn:message:").then(|| DetectionReason::fields("Body.messageType"))
 }
 
 /// The name of a header that is set where a message fails.
@@ -39,10 +45,10 @@ fn fault<'o>(headers: &'o Object<'_>) -> Option<&'o str> {
     headers.members().map(|(name, _)| name).find(|name| name.starts_with("MT-"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if let Some(object) = rabbitmq::carries(item) {
-        let mut record = Record::new(place, Format::MassTransit, Variant::InRabbitmq);
+        let mut record = Message::new(place, System::MASSTRANSIT, VariantId::IN_RABBITMQ);
         rabbitmq::carry(object, &mut record)?;
         let headers = rabbitmq::headers(object);
         if let Some(headers) = &headers {
@@ -54,7 +60,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
         return Some(record);
     }
     let wire = sqs::wire_body(item)?;
-    let mut record = Record::new(place, Format::MassTransit, Variant::InSqs);
+    let mut record = Message::new(place, System::MASSTRANSIT, VariantId::IN_SQS);
     sqs::carry(object, &wire, &mut record, Meaning::ReceivesAcrossQueues);
     sqs::originate(object, &mut record);
     record.body = Content::Body(wire);
@@ -64,7 +70,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 }
 
 /// What the headers of a failure say.
-fn faults(found: &dyn Fn(&str) -> Option<Found>, record: &mut Record) {
+fn faults(found: &dyn Fn(&str) -> Option<Found>, record: &mut Message) {
     record.failure.condition = found("MT-Reason").or(record.failure.condition.take());
     record.failure.class = found("MT-Fault-ExceptionType");
     record.failure.message = found("MT-Fault-Message");
@@ -92,14 +98,14 @@ fn faults(found: &dyn Fn(&str) -> Option<Found>, record: &mut Record) {
     record.origin(Part::Worker, found("MT-Fault-ConsumerType"));
 }
 
-fn skipped(object: &Object<'_>, record: &mut Record) {
+fn skipped(object: &Object<'_>, record: &mut Message) {
     let is_skipped = object.value("exchange").is_some_and(|it| it.ends_with("_skipped"));
     if is_skipped || record.failure.condition.as_ref().is_some_and(|it| it.value == "dead-letter") {
-        record.warn(Caution::NoConsumerForTheKind, "exchange");
+        record.warn(WarningCode::NO_CONSUMER_FOR_THE_KIND, "exchange");
     }
 }
 
-fn enveloped(record: &mut Record) {
+fn enveloped(record: &mut Message) {
     if let Some(envelope) = Envelope::of(record) {
         record.clocks.created = envelope.sent.or(record.clocks.created.take());
         record.expires_at = envelope.expires;
@@ -119,7 +125,7 @@ struct Envelope {
 }
 
 impl Envelope {
-    fn of(record: &mut Record) -> Option<Self> {
+    fn of(record: &mut Message) -> Option<Self> {
         let text = record.body()?.text()?.to_owned();
         let envelope = Object::of(&text, "body")?;
         let unit = Some(Unit::Rfc3339);

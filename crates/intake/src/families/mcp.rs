@@ -4,15 +4,15 @@ use super::tool_calls::{self, Call, TIME, Turn};
 use super::{Again, Family};
 use crate::body::{Body, Loss};
 use crate::json::{Object, write_string};
+use crate::message::Content;
 use crate::paste::Piece;
-use crate::recognize::{Because, Item};
+use crate::recognize::{DetectionReason, Item};
 use crate::time::read_time;
-use crate::{Absence, Content, Format, Place, Record};
+use crate::{Absence, Message, Place, System};
 use std::borrow::Cow;
 
-system!(243, Mcp, "MCP", "A tool call in a log of the Model Context Protocol.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: Some(pieces) };
+pub(super) const FAMILY: Family =
+    Family { system: System::MCP, name: "MCP", recognizes, read, again: Again::NoTool, pieces: Some(pieces) };
 
 const CALL: &str = "tools/call";
 
@@ -36,19 +36,19 @@ pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> 
     Some((object.value("id").filter(|_| is_answer && has_answer)?, Turn::Result(object.node())))
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let is_call = matches!(turn(item.json()?), Some((_, Turn::Call(_))));
-    is_call.then(|| Because::value("method"))
+    is_call.then(|| DetectionReason::value("method"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     recognizes(item)?;
     let params = object.object("params")?;
     let body = params.get("arguments").map_or(Content::Absent(Absence::NotInTheExport), |node| {
         Content::Body(Body::span(node, Loss::PastedSpan).at(params.path_of("arguments")))
     });
-    Some(tool_calls::record(object, place, Format::Mcp, object.found("id"), params.found("name"), body))
+    Some(tool_calls::record(object, place, System::MCP, object.found("id"), params.found("name"), body))
 }
 
 /// The messages in the lines of a log, each with the time of its line; `None` when the text has no call in such lines.

@@ -1,59 +1,110 @@
-//! The systems: one file for each, which says all that is known of it. No list names them.
+//! The systems: one file for each, which says all that is known of it.
 
 use crate::body::{Body, Loss};
 use crate::inside::look_at_header;
 use crate::json::{Node, Object};
+use crate::message::Content;
 use crate::paste::Piece;
-use crate::recognize::{Because, Carried, Item};
-use crate::{Absence, Caution, Console, Content, Found, NoCommand, Place, Record, Resend};
-use serde::{Deserialize, Serialize};
+use crate::recognize::{Carried, DetectionReason, Item};
+use crate::{Absence, Console, Found, Message, NoCommand, Place, Resend, System, WarningCode};
 
 mod active_job;
+mod activemq;
+mod anthropic;
+mod asynq;
+mod azure_service_bus;
+mod azure_storage_queue;
+mod bullmq;
+pub(crate) mod celery;
+mod cloudevents;
+mod delayed_job;
+mod dramatiq;
+mod event_grid;
+mod eventbridge;
+mod good_job;
+mod hangfire;
+mod ibm_mq;
+pub(crate) mod kafka;
+mod lambda;
 pub(crate) mod lambda_event;
+mod langgraph;
+mod laravel;
+mod masstransit;
+mod mcp;
+mod nats;
+pub(crate) mod nservicebus;
+mod oban;
+mod openai;
+mod openai_agents;
+mod pubsub;
+mod pulsar;
+mod rabbitmq;
 pub(crate) mod rabbitmq_page;
+pub(crate) mod redis_stream;
+mod resque;
+mod river;
+mod rq;
+pub(crate) mod sidekiq;
+mod sns;
+mod solid_queue;
+pub(crate) mod sqs;
+mod symfony;
+mod temporal;
 pub(crate) mod tool_calls;
 
-/// What a file says of its system: its place in the order of recognition, its variant of [`Format`], what it calls itself, and what it
-/// is. The name of the file is its code in JSON. `build.rs` makes `each_system!` from these lines.
-///
-/// The first system that knows a record reads it, so that what lies inside another has a lower place than what carries it.
-macro_rules! system {
-    ($place:literal, $format:ident, $name:literal, $is:literal) => {
-        pub(super) const NAME: &str = $name;
-    };
-}
-
-/// Makes of each system its module, its variant of [`Format`] and its row of [`FAMILIES`].
-macro_rules! table {
-    ($($file:ident $code:tt $format:ident, $name:tt, $is:tt;)+) => {
-        $(pub(crate) mod $file;)+
-
-        /// A system that wrote the record; where one lies inside another, the inner one.
-        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-        #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-        pub enum Format {
-            $(#[doc = $is] #[serde(rename = $code)] $format,)+
-        }
-
-        pub(crate) const FAMILIES: &[(Format, Family)] = &[$((Format::$format, $file::FAMILY),)+];
-
-        impl Format {
-            /// Every system, with its code in JSON and what it calls itself.
-            pub const ALL: &[(Format, &str, &str)] = &[$((Format::$format, $code, $file::NAME),)+];
-        }
-    };
-}
-
-include!(concat!(env!("OUT_DIR"), "/systems.rs"));
-each_system!(table);
+/// The readers in detection order. The first match wins, so a nested format comes before its transport.
+pub(crate) static FAMILIES: [Family; System::ALL.len()] = [
+    event_grid::FAMILY,
+    nservicebus::FAMILY,
+    eventbridge::FAMILY,
+    sns::FAMILY,
+    lambda::FAMILY,
+    masstransit::FAMILY,
+    celery::FAMILY,
+    sqs::FAMILY,
+    rabbitmq::FAMILY,
+    kafka::FAMILY,
+    pubsub::FAMILY,
+    sidekiq::FAMILY,
+    bullmq::FAMILY,
+    oban::FAMILY,
+    cloudevents::FAMILY,
+    nats::FAMILY,
+    temporal::FAMILY,
+    azure_service_bus::FAMILY,
+    asynq::FAMILY,
+    laravel::FAMILY,
+    activemq::FAMILY,
+    hangfire::FAMILY,
+    rq::FAMILY,
+    dramatiq::FAMILY,
+    openai_agents::FAMILY,
+    anthropic::FAMILY,
+    openai::FAMILY,
+    mcp::FAMILY,
+    langgraph::FAMILY,
+    resque::FAMILY,
+    delayed_job::FAMILY,
+    good_job::FAMILY,
+    solid_queue::FAMILY,
+    azure_storage_queue::FAMILY,
+    symfony::FAMILY,
+    pulsar::FAMILY,
+    redis_stream::FAMILY,
+    ibm_mq::FAMILY,
+    river::FAMILY,
+];
 
 /// A system: how its records are known, read and sent again.
 #[derive(Debug)]
 pub(crate) struct Family {
+    pub(crate) system: System,
+    /// The display name.
+    pub(crate) name: &'static str,
     /// Whether a record is of this system, and what tells it.
-    pub(crate) recognizes: fn(&Item<'_>) -> Option<Because>,
+    pub(crate) recognizes: fn(&Item<'_>) -> Option<DetectionReason>,
     /// The record; `None` when it lacks what makes it one of this system.
-    pub(crate) read: fn(&Item<'_>, Place) -> Option<Record>,
+    pub(crate) read: fn(&Item<'_>, Place) -> Option<Message>,
     pub(crate) again: Again,
     /// The records of a text in a form of its own; `None` where its tools print JSON.
     pub(crate) pieces: Option<Pieces>,
@@ -73,21 +124,14 @@ pub(crate) enum Again {
     /// From a file that has the exact bytes.
     Bytes {
         /// The command, from the record and the name of the file.
-        command: fn(&Record, &str) -> Result<Resend, NoCommand>,
+        command: fn(&Message, &str) -> Result<Resend, NoCommand>,
         /// How the paths begin of what it takes along, or a person fills in.
         takes_along: &'static [&'static str],
     },
     /// A job in its store, from the record and its id.
-    Job(fn(&Record, &str) -> Result<Command, NoCommand>),
+    Job(fn(&Message, &str) -> Result<Command, NoCommand>),
     /// A row of a database: what stands before and behind its id.
     Row(Console, [&'static str; 2]),
-}
-
-impl Format {
-    pub(crate) fn family(self) -> &'static Family {
-        // The table has the order of the variants.
-        &FAMILIES[self as usize].1
-    }
 }
 
 impl<'a> Item<'a> {
@@ -118,7 +162,7 @@ impl<'a> Item<'a> {
 }
 
 /// Tells of members of the record itself that stand twice; a doubled body is not exact.
-pub(crate) fn warn_of_repeated(object: &Object<'_>, record: &mut Record) {
+pub(crate) fn warn_of_repeated(object: &Object<'_>, record: &mut Message) {
     for name in object.repeated() {
         let path = object.path_of(name);
         if let Content::Body(body) = &mut record.body
@@ -131,12 +175,12 @@ pub(crate) fn warn_of_repeated(object: &Object<'_>, record: &mut Record) {
         {
             envelope.lose(Loss::DuplicateMember);
         }
-        record.warn(Caution::DuplicateMember, path);
+        record.warn(WarningCode::DUPLICATE_MEMBER, path);
     }
 }
 
 /// Every scalar of an object of headers that a program sets.
-fn look_at_headers(record: &mut Record, headers: &Object<'_>) {
+fn look_at_headers(record: &mut Message, headers: &Object<'_>) {
     for (name, node) in headers.members() {
         if let Some(value) = node.scalar() {
             look_at_header(record, name, Found { value: value.into_owned(), path: headers.path_of(name) });

@@ -4,17 +4,18 @@ use super::{Again, Family, content};
 use crate::body::{Body, Layer, standard_base64};
 use crate::inside::look_at_header;
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::resend::{Caveat, NoCommand, Resend, part, quoted};
 use crate::time::{Time, Trap, Unit};
 use crate::{
-    Absence, Caution, Content, Doubt, Format, Found, FoundIn, Meaning, Nature, Part, Place, Record, Teller,
-    Variant,
+    Absence, Doubt, Found, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId,
+    WarningCode,
 };
 
-system!(160, Nats, "NATS JetStream", "NATS JetStream.");
-
 pub(super) const FAMILY: Family = Family {
+    system: System::NATS,
+    name: "NATS JetStream",
     recognizes,
     read,
     again: Again::Bytes { command: resend, takes_along: &["body", "subject", "message.subject"] },
@@ -29,27 +30,27 @@ const ENDS: [&str; 2] = [".max_deliver", ".terminated"];
 /// What the server adds when a stream takes a message from another one, or publishes it again.
 const COPIED: [&str; 2] = ["Nats-Stream-Source", "Nats-Time-Stamp"];
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let object = item.json()?;
     if object.value("type").is_some_and(|it| it.starts_with(TYPE)) {
-        return Some(Because::value("type"));
+        return Some(DetectionReason::value("type"));
     }
     let is_stored = item.has_all(&["subject", "seq", "time"]) && (object.has("data") || object.has("hdrs"));
-    is_stored.then(|| Because::fields("seq"))
+    is_stored.then(|| DetectionReason::fields("seq"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if let Some(message) = object.object("message").filter(|message| message.has("seq")) {
-        return Some(stored(&message, Record::new(place, Format::Nats, Variant::StoredMessage)));
+        return Some(stored(&message, Message::new(place, System::NATS, VariantId::STORED_MESSAGE)));
     }
     if object.has("seq") {
-        return Some(stored(object, Record::new(place, Format::Nats, Variant::StoredMessage)));
+        return Some(stored(object, Message::new(place, System::NATS, VariantId::STORED_MESSAGE)));
     }
     if !object.has("stream") {
         return None;
     }
-    let mut record = Record::new(place, Format::Nats, Variant::Advisory);
+    let mut record = Message::new(place, System::NATS, VariantId::ADVISORY);
     record.nature = Nature::Pointer;
     record.body = Content::Absent(Absence::PointerOnly);
     record.broker_id = object.found("id");
@@ -65,14 +66,14 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.failure.told_by = Some(Teller::Broker);
     record.failure.condition = object.found("type");
     if record.failure.message.is_none() {
-        record.warn(Caution::ReasonMissing, "reason");
+        record.warn(WarningCode::REASON_MISSING, "reason");
     }
-    record.warn(Caution::PointerOnly, "stream_seq");
-    record.warn(Caution::JoinByStreamAndSequence, "stream_seq");
+    record.warn(WarningCode::POINTER_ONLY, "stream_seq");
+    record.warn(WarningCode::JOIN_BY_STREAM_AND_SEQUENCE, "stream_seq");
     Some(record)
 }
 
-fn stored(message: &Object<'_>, mut record: Record) -> Record {
+fn stored(message: &Object<'_>, mut record: Message) -> Message {
     // Go leaves out what is empty.
     record.body = match message.get("data") {
         Some(node) => content(Body::base64(node).map(|body| body.at(message.path_of("data")))),
@@ -83,13 +84,13 @@ fn stored(message: &Object<'_>, mut record: Record) -> Record {
     record.origin(Part::Topic, message.found("subject"));
     record.origin(Part::Offset, message.found("seq"));
     record.broker_id = message.found("seq");
-    record.warn(Caution::JoinByStreamAndSequence, message.path_of("seq"));
-    record.warn(Caution::ReasonMissing, "");
+    record.warn(WarningCode::JOIN_BY_STREAM_AND_SEQUENCE, message.path_of("seq"));
+    record.warn(WarningCode::REASON_MISSING, "");
     let path = message.path_of("hdrs");
     if let Some(block) = message.value("hdrs") {
         match standard_base64(&block).and_then(|bytes| String::from_utf8(bytes).ok()) {
             Some(block) => headers(&block, &path, &mut record),
-            None => record.warn(Caution::HeaderNotReadable, path),
+            None => record.warn(WarningCode::HEADER_NOT_READABLE, path),
         }
     }
     record.operation(message.found("subject"), FoundIn::Header, Some(Doubt::MayBeShared));
@@ -97,7 +98,7 @@ fn stored(message: &Object<'_>, mut record: Record) -> Record {
 }
 
 /// Lines of `Name: value` behind the line of the version.
-fn headers(block: &str, path: &str, record: &mut Record) {
+fn headers(block: &str, path: &str, record: &mut Message) {
     for line in block.lines().skip(1) {
         let Some((name, value)) = line.split_once(':') else { continue };
         let found = Found { value: value.trim().to_owned(), path: format!("{path}.{name}") };
@@ -116,7 +117,7 @@ fn headers(block: &str, path: &str, record: &mut Record) {
 
 /// Waits until a stream has stored it, and sends the bytes as they are: without the option the tool fills in what stands in double
 /// braces.
-fn resend(record: &Record, file: &str) -> Result<Resend, NoCommand> {
+fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
     let subject = part(record, Part::Topic).ok_or(NoCommand::NameMissing)?;
     let (subject, file) = quoted(subject).zip(quoted(file)).ok_or(NoCommand::UnsafeName)?;
     let command = format!("nats pub {subject} -J --no-templates --force-stdin < {file}");

@@ -4,17 +4,23 @@ use super::{Again, Family, content, rabbitmq, sqs};
 use crate::body::{Body, Layer, Loss};
 use crate::inside::look_at_header;
 use crate::json::{Object, Scalar};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Trap, Unit};
 use crate::{
-    Absence, Caution, Content, Doubt, Format, Found, FoundIn, Meaning, Nature, Part, Place, Record, Schema,
-    Sign, Teller, Variant,
+    Absence, Doubt, Found, FoundIn, Meaning, Message, Nature, Part, Place, Schema, Sign, System, Teller,
+    VariantId, WarningCode,
 };
 use std::borrow::Cow;
 
-system!(20, NServiceBus, "NServiceBus", "An NServiceBus message, in SQS, RabbitMQ or as text.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::NSERVICEBUS,
+    name: "NServiceBus",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 const PREFIX: &str = "NServiceBus.";
 
@@ -33,43 +39,43 @@ fn is_envelope(object: &Object<'_>) -> bool {
     has_headers && (object.has("Body") || object.has("S3BodyKey"))
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if let Item::Text(text) = item {
-        return is_header_text(text).then(|| Because::line(PREFIX));
+        return is_header_text(text).then(|| DetectionReason::line(PREFIX));
     }
     if item.json().is_some_and(is_envelope) {
-        return Some(Because::fields("Headers"));
+        return Some(DetectionReason::fields("Headers"));
     }
     if let Some(headers) = rabbitmq::carries(item).and_then(rabbitmq::headers) {
         let (name, _) = headers.members().find(|(name, _)| name.starts_with(PREFIX))?;
-        return Some(Because::header(headers.path_of(name)));
+        return Some(DetectionReason::header(headers.path_of(name)));
     }
     let object = sqs::carries(item)?;
     if sqs::attribute(object, "NServiceBus.AmazonSQS.Headers").is_some() {
-        return Some(Because::header("MessageAttributes['NServiceBus.AmazonSQS.Headers']"));
+        return Some(DetectionReason::header("MessageAttributes['NServiceBus.AmazonSQS.Headers']"));
     }
-    is_envelope(item.inner()?).then(|| Because::fields("Body.Headers"))
+    is_envelope(item.inner()?).then(|| DetectionReason::fields("Body.Headers"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
-    let record = |variant| Record::new(place, Format::NServiceBus, variant);
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
+    let record = |variant| Message::new(place, System::NSERVICEBUS, variant);
     let object = match item {
-        Item::Text(text) => return text_record(text, record(Variant::HeaderText)),
+        Item::Text(text) => return text_record(text, record(VariantId::HEADER_TEXT)),
         Item::Json(object, _) => object,
     };
     if is_envelope(object) {
-        let mut record = record(Variant::Plain);
+        let mut record = record(VariantId::PLAIN);
         envelope(object, &mut record, &[]);
         return Some(record);
     }
     if let Some(headers) = rabbitmq::headers(object) {
-        let mut record = record(Variant::InRabbitmq);
+        let mut record = record(VariantId::IN_RABBITMQ);
         rabbitmq::carry(object, &mut record)?;
         read_headers(&Headers::of(&headers), &mut record);
         return Some(record);
     }
     let wire = sqs::wire_body(item)?;
-    let mut record = record(Variant::InSqs);
+    let mut record = record(VariantId::IN_SQS);
     sqs::carry(object, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
     record.clocks.dead_lettered = sqs::sent(object, &mut record);
     if let Some(headers) = sqs::attribute(object, "NServiceBus.AmazonSQS.Headers") {
@@ -88,7 +94,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 }
 
 /// Headers and a body in base64, or a key to where a large body lies.
-fn envelope(object: &Object<'_>, record: &mut Record, layers: &[Layer]) {
+fn envelope(object: &Object<'_>, record: &mut Message, layers: &[Layer]) {
     let body = object.get("Body").filter(|node| node.text().is_none_or(|text| !text.value.is_empty()));
     match (body, object.found("S3BodyKey")) {
         (Some(node), _) => {
@@ -98,7 +104,7 @@ fn envelope(object: &Object<'_>, record: &mut Record, layers: &[Layer]) {
         (None, Some(key)) => {
             record.nature = Nature::Pointer;
             record.body = Content::Absent(Absence::PointerOnly);
-            record.warn(Caution::PointerOnly, key.path);
+            record.warn(WarningCode::POINTER_ONLY, key.path);
         }
         (None, None) => {
             let empty = Body::exact(Vec::new(), vec![Layer::Base64]);
@@ -112,7 +118,7 @@ fn envelope(object: &Object<'_>, record: &mut Record, layers: &[Layer]) {
 
 /// Lines of names and values, an empty line, the body; a line that is no header continues the value before it, and so does an empty one
 /// within the words of an exception.
-fn text_record(text: &str, mut record: Record) -> Option<Record> {
+fn text_record(text: &str, mut record: Message) -> Option<Message> {
     let mut headers: Vec<(Cow<'_, str>, Scalar<'_>)> = Vec::new();
     let mut rest = text;
     let last_header = text.rfind("\nNServiceBus.").unwrap_or(0);
@@ -175,7 +181,7 @@ impl<'a> Headers<'a> {
     }
 }
 
-fn read_headers(headers: &Headers<'_>, record: &mut Record) {
+fn read_headers(headers: &Headers<'_>, record: &mut Message) {
     let declared = Some(Unit::NServiceBus);
     record.clocks.created = headers
         .scalar("NServiceBus.TimeSent")

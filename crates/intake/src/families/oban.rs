@@ -3,23 +3,23 @@
 use super::{Again, Family, look_at_headers};
 use crate::body::{Body, Loss};
 use crate::json::{Node, Object};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::{
-    Caution, Console, Content, Count, Doubt, Format, Found, FoundIn, Meaning, NoCommand, Part, Place, Record,
-    Teller, Variant,
+    Console, Count, Doubt, Found, FoundIn, Meaning, Message, NoCommand, Part, Place, System, Teller,
+    VariantId, WarningCode,
 };
 
-system!(140, Oban, "Oban", "An Oban job.");
+pub(super) const FAMILY: Family =
+    Family { system: System::OBAN, name: "Oban", recognizes, read, again: Again::Job(again), pieces: None };
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::Job(again), pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    item.has_all(&["worker", "max_attempts", "errors"]).then(|| Because::fields("max_attempts"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.has_all(&["worker", "max_attempts", "errors"]).then(|| DetectionReason::fields("max_attempts"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Record::new(place, Format::Oban, Variant::Plain);
+    let mut record = Message::new(place, System::OBAN, VariantId::PLAIN);
     let mut body = Body::string_or(object.get("args")?, Loss::KeptAsData).at("args");
     body.lose(Loss::KeptAsData);
     record.body = Content::Body(body);
@@ -39,7 +39,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.put_aside = record.clocks.dead_lettered.as_ref().map(|time| time.source.clone());
     record.count(object, "attempt", Meaning::AttemptsMade);
     record.count(object, "max_attempts", Meaning::Limit);
-    record.warn(Caution::CompareTheLimit, "max_attempts");
+    record.warn(WarningCode::COMPARE_THE_LIMIT, "max_attempts");
     record.origin(Part::Queue, object.found("queue"));
     record.schema(object.found("worker"), FoundIn::Header);
     record.origin(Part::Worker, object.found("worker"));
@@ -63,7 +63,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 const TRACEBACK: &str = "Traceback (most recent call last):\n";
 
 /// The last error; Elixir prints the exception's name in brackets before its words, Python the words behind the stack.
-fn failure(last: Option<&Object<'_>>, record: &mut Record) {
+fn failure(last: Option<&Object<'_>>, record: &mut Message) {
     let Some(error) = last.and_then(|it| it.found("error")) else { return };
     record.failure.told_by = Some(Teller::Consumer);
     let found = |value: &str| Some(Found { value: value.to_owned(), path: error.path.clone() });
@@ -85,7 +85,7 @@ fn failure(last: Option<&Object<'_>>, record: &mut Record) {
 }
 
 /// Tries the job again where it lies.
-fn again(_: &Record, id: &str) -> Result<(Console, String), NoCommand> {
+fn again(_: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let is_number = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_digit());
     // `retry_job` returns `:ok` for a missing job, and would run a completed one again.
     let guard = format!("%{{state: \"discarded\"}} = Oban.Repo.get(Oban.config(), Oban.Job, {id})");

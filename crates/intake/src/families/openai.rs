@@ -4,13 +4,13 @@ use super::tool_calls::{self, Call, Turn};
 use super::{Again, Family};
 use crate::body::{Body, Loss};
 use crate::json::Object;
-use crate::recognize::{Because, Item};
-use crate::{Content, Format, Place, Record};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
+use crate::{Message, Place, System};
 use std::borrow::Cow;
 
-system!(242, OpenAi, "OpenAI", "A tool call of an OpenAI model.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family =
+    Family { system: System::OPENAI, name: "OpenAI", recognizes, read, again: Again::NoTool, pieces: None };
 
 /// What names a call in the two interfaces, and in the agents' kit for JavaScript.
 const IDS: [&str; 3] = ["call_id", "callId", "id"];
@@ -44,18 +44,20 @@ pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> 
     }
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let object = item.json()?;
     let is_call = matches!(turn(object), Some((_, Turn::Call(_))));
-    is_call.then(|| if object.has("type") { Because::value("type") } else { Because::fields("function") })
+    is_call.then(|| {
+        if object.has("type") { DetectionReason::value("type") } else { DetectionReason::fields("function") }
+    })
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
-    record(item, place, Format::OpenAi)
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
+    record(item, place, System::OPENAI)
 }
 
 /// A call, for the agents' kit, too.
-pub(super) fn record(item: &Item<'_>, place: Place, format: Format) -> Option<Record> {
+pub(super) fn record(item: &Item<'_>, place: Place, system: System) -> Option<Message> {
     let object = item.json()?;
     recognizes(item)?;
     let function = object.object("function");
@@ -63,5 +65,5 @@ pub(super) fn record(item: &Item<'_>, place: Place, format: Format) -> Option<Re
     let name = first(call, &ARGUMENTS)?;
     let body = Body::string_or(call.get(name)?, Loss::KeptAsData).at(call.path_of(name));
     let (id, tool) = (object.found(first(object, &IDS)?), call.found("name"));
-    Some(tool_calls::record(object, place, format, id, tool, Content::Body(body)))
+    Some(tool_calls::record(object, place, system, id, tool, Content::Body(body)))
 }

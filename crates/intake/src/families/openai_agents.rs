@@ -3,15 +3,20 @@
 use super::tool_calls::{Call, RESULT};
 use super::{Again, Family, openai};
 use crate::json::{Node, Object};
-use crate::recognize::{Because, Item};
+use crate::recognize::{DetectionReason, Item};
 use crate::veto::Veto;
-use crate::{Caution, Format, Place, Record};
+use crate::{Message, Place, System, WarningCode};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-system!(240, OpenAiAgents, "OpenAI Agents", "A tool call in a saved run of OpenAI's agents' kit.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::OPENAI_AGENTS,
+    name: "OpenAI Agents",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 /// Where a run keeps approvals and progress, beside what belongs to the program.
 pub(super) const CONTEXT: &str = "context";
@@ -95,16 +100,16 @@ impl Rejections {
     }
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    item.has_all(&["type", APPROVED]).then(|| Because::fields("$schemaVersion"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.has_all(&["type", APPROVED]).then(|| DetectionReason::fields("$schemaVersion"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     recognizes(item)?;
-    let mut record = openai::record(item, place, Format::OpenAiAgents)?;
+    let mut record = openai::record(item, place, System::OPENAI_AGENTS)?;
     if object.get(APPROVED).is_some() {
-        record.warn(Caution::ApprovedByName, APPROVED);
+        record.warn(WarningCode::APPROVED_BY_NAME, APPROVED);
     }
     record.veto(Veto::Rejected, object.found(REJECTED).map(|it| it.path));
     if let Some(progress) = object.object(PROGRESS) {
@@ -113,7 +118,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
             record.not_dead(progress.found("completed"));
         }
         if is("executed") && !is("completed") {
-            record.warn(Caution::ConsumerMayHaveRun, progress.path_of("completed"));
+            record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, progress.path_of("completed"));
         }
     }
     Some(record)

@@ -3,18 +3,24 @@
 use super::{Again, Family, content, look_at_headers};
 use crate::body::{Body, Layer};
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Trap, Unit};
-use crate::{Caution, Content, Doubt, Format, FoundIn, Meaning, Part, Place, Record, Teller, Variant};
+use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
 
-system!(110, PubSub, "Google Cloud Pub/Sub", "Google Cloud Pub/Sub.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::PUBSUB,
+    name: "Google Cloud Pub/Sub",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 /// What the service adds when it forwards a message to the dead-letter topic.
 const DEAD: &str = "CloudPubSubDeadLetterSource";
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let object = item.json()?;
     let message = object.object("message")?;
     let has_id = message.has("messageId") || message.has("message_id");
@@ -23,7 +29,7 @@ fn recognizes(item: &Item<'_>) -> Option<Because> {
         || message.has("publishTime")
         || message.has("publish_time")
         || message.has("attributes");
-    (has_id && is_known).then(|| Because::fields("message.messageId"))
+    (has_id && is_known).then(|| DetectionReason::fields("message.messageId"))
 }
 
 /// The member under either of its two spellings.
@@ -31,11 +37,11 @@ fn name<'n>(message: &Object<'_>, camel: &'n str, snake: &'n str) -> &'n str {
     if message.has(camel) { camel } else { snake }
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let message = object.object("message")?;
-    let variant = if object.has("ackId") { Variant::Pull } else { Variant::Push };
-    let mut record = Record::new(place, Format::PubSub, variant);
+    let variant = if object.has("ackId") { VariantId::PULL } else { VariantId::PUSH };
+    let mut record = Message::new(place, System::PUBSUB, variant);
     // Protobuf's JSON leaves out what is empty.
     record.body = match message.get("data") {
         Some(node) => content(Body::any_base64(node).map(|body| body.at("message.data"))),
@@ -68,7 +74,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
         record.failure.message = source.found(&named("DeliveryErrorMessage"));
         record.failure.told_by = record.failure.message.is_some().then_some(Teller::Transport);
         if record.failure.message.is_none() {
-            record.warn(Caution::ReasonMissing, source.path_of(&named("DeliveryErrorMessage")));
+            record.warn(WarningCode::REASON_MISSING, source.path_of(&named("DeliveryErrorMessage")));
         }
     } else {
         record.clocks.created =

@@ -4,15 +4,21 @@ use super::{Again, Family};
 use crate::body::{Body, Layer, Loss};
 use crate::inside::look_at_header;
 use crate::json::{Node, Scalar};
+use crate::message::Content;
 use crate::paste::Piece;
-use crate::recognize::{Because, Item};
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Trap, Unit};
-use crate::{Content, Doubt, Format, Found, FoundIn, Meaning, Part, Place, Record, Variant};
+use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, VariantId};
 use std::borrow::Cow;
 
-system!(310, Pulsar, "Apache Pulsar", "Apache Pulsar.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: Some(pieces) };
+pub(super) const FAMILY: Family = Family {
+    system: System::PULSAR,
+    name: "Apache Pulsar",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: Some(pieces),
+};
 
 /// The line before each message.
 const BOUNDARY: &str = "----- got message -----";
@@ -41,8 +47,8 @@ fn pieces(text: &str) -> Option<Vec<Piece<'_>>> {
     )
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    matches!(item, Item::Text(text) if text.starts_with(BOUNDARY)).then(|| Because::line(BOUNDARY))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    matches!(item, Item::Text(text) if text.starts_with(BOUNDARY)).then(|| DetectionReason::line(BOUNDARY))
 }
 
 /// A time in brackets behind its name.
@@ -50,13 +56,13 @@ fn time<'t>(times: &'t str, name: &str) -> Option<&'t str> {
     times.split_once(name)?.1.strip_prefix(":[")?.split(']').next()
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let Item::Text(text) = item else { return None };
     // A key or a property may hold a bracket of its own: what stands between them is looked for.
     let (head, content) = text.strip_prefix(BOUNDARY)?.split_once("], content:")?;
     let (head, properties) = head.split_once("], properties:[")?;
     let (times, key) = head.split_once("key:[")?;
-    let mut record = Record::new(place, Format::Pulsar, Variant::Plain);
+    let mut record = Message::new(place, System::PULSAR, VariantId::PLAIN);
     let mut body = Body::exact(content.as_bytes().to_vec(), vec![Layer::TextLine]).at("content");
     // Further lines may be those of the client's log, and a record with a schema is printed anew.
     if content.contains('\n') || (content.starts_with('{') && Node::of(content).is_none()) {

@@ -3,14 +3,16 @@
 use super::{Again, Family, content, look_at_headers};
 use crate::body::{Body, Layer, Loss};
 use crate::json::{Node, Object, write_string};
-use crate::recognize::{Because, Item};
+use crate::recognize::{DetectionReason, Item};
 use crate::resend::{Caveat, NoCommand, Resend, part, quoted};
 use crate::time::{Trap, Unit};
-use crate::{Caution, Doubt, Format, Found, FoundIn, Meaning, Part, Place, Record, Sign, Teller, Variant};
-
-system!(90, RabbitMq, "RabbitMQ", "RabbitMQ's management interface.");
+use crate::{
+    Doubt, Found, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, VariantId, WarningCode,
+};
 
 pub(super) const FAMILY: Family = Family {
+    system: System::RABBITMQ,
+    name: "RabbitMQ",
     recognizes,
     read,
     again: Again::Bytes { command: resend, takes_along: &["body", "properties"] },
@@ -50,9 +52,9 @@ const LEFT_BEHIND: [&str; 12] = [
     "BCC",
 ];
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let object = carries(item)?;
-    Some(Because::fields(if is_of_a_client(object) { "fields" } else { "payload_encoding" }))
+    Some(DetectionReason::fields(if is_of_a_client(object) { "fields" } else { "payload_encoding" }))
 }
 
 /// The record's object, when it is a message of RabbitMQ.
@@ -73,9 +75,9 @@ pub(super) fn headers<'a>(object: &Object<'a>) -> Option<Object<'a>> {
     object.object("properties")?.object("headers")
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = carries(item)?;
-    let mut record = Record::new(place, Format::RabbitMq, Variant::Plain);
+    let mut record = Message::new(place, System::RABBITMQ, VariantId::PLAIN);
     carry(object, &mut record)?;
     if let Some(headers) = headers(object) {
         look_at_headers(&mut record, &headers);
@@ -87,7 +89,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 }
 
 /// What every message in RabbitMQ has, its body included.
-pub(super) fn carry(object: &Object<'_>, record: &mut Record) -> Option<()> {
+pub(super) fn carry(object: &Object<'_>, record: &mut Message) -> Option<()> {
     let properties = object.object("properties");
     let name = |(name, printed): (&'static str, &'static str)| {
         if properties.as_ref().is_some_and(|it| it.has(printed)) { printed } else { name }
@@ -162,17 +164,17 @@ fn along(properties: &Object<'_>) -> Option<String> {
 }
 
 /// Compares the length with `payload_bytes`, which tells the size before the request's `truncate` cut it.
-fn measured(mut body: Body, object: &Object<'_>, record: &mut Record) -> Body {
+fn measured(mut body: Body, object: &Object<'_>, record: &mut Message) -> Body {
     let declared: Option<u64> = object.value("payload_bytes").and_then(|it| it.parse().ok());
     if let Some(declared) = declared.filter(|declared| *declared != body.length) {
         body.lose(if declared > body.length { Loss::Truncated } else { Loss::LengthDiffers });
-        record.warn(Caution::LengthIsNotTheDeclaredOne, "payload_bytes");
+        record.warn(WarningCode::LENGTH_IS_NOT_THE_DECLARED_ONE, "payload_bytes");
     }
     body
 }
 
 /// `x-death` has an entry for each queue and reason, the newest first; an entry's time is that of its first death.
-fn deaths(headers: &Object<'_>, record: &mut Record) {
+fn deaths(headers: &Object<'_>, record: &mut Message) {
     let path = headers.path_of("x-death");
     let entries = headers.get("x-death").and_then(Node::items).unwrap_or_default();
     let entries: Vec<Object<'_>> = entries
@@ -201,7 +203,7 @@ fn deaths(headers: &Object<'_>, record: &mut Record) {
         record.sign(Sign::MovedByAShovel, headers.path_of(name), text);
     }
     if let Some(newest) = entries.first() {
-        record.warn(Caution::CountRestartsOnRepublish, path);
+        record.warn(WarningCode::COUNT_RESTARTS_ON_REPUBLISH, path);
         let is_only = newest.value("count").as_deref() == Some("1");
         let trap = (!is_only).then_some(Trap::FirstOfItsKind);
         // A client of Node prints `{"!":"timestamp","value":…}`.
@@ -219,7 +221,7 @@ fn deaths(headers: &Object<'_>, record: &mut Record) {
 }
 
 /// Counts of the deliveries and of the deaths.
-fn counts(headers: &Object<'_>, deaths: &[Object<'_>], record: &mut Record) {
+fn counts(headers: &Object<'_>, deaths: &[Object<'_>], record: &mut Message) {
     // Up to version 3 the dead-letter queue counts from 0; since version 4 it goes on from the count of the queue before it.
     let is_dead = headers.has("x-death");
     let meaning = if is_dead { Meaning::DeliveriesWithLooks } else { Meaning::Deliveries };
@@ -240,12 +242,12 @@ fn counts(headers: &Object<'_>, deaths: &[Object<'_>], record: &mut Record) {
     let at_a_limit = deaths.first().and_then(|it| it.value("reason")).as_deref() == Some("delivery_limit");
     let least = if at_a_limit { 1 } else { DEFAULT_DELIVERY_LIMIT };
     if is_dead && deliveries.is_some_and(|count| count >= least) {
-        record.warn(Caution::NextLookMayDelete, headers.path_of("x-delivery-count"));
+        record.warn(WarningCode::NEXT_LOOK_MAY_DELETE, headers.path_of("x-delivery-count"));
     }
 }
 
 /// What Spring's recoverer adds when it publishes the message anew.
-fn republished(headers: &Object<'_>, record: &mut Record) {
+fn republished(headers: &Object<'_>, record: &mut Message) {
     let message = headers.found("x-exception-message");
     if message.is_some() || headers.has("x-exception-stacktrace") {
         record.put_aside = Some(headers.path_of("x-exception-message"));
@@ -257,11 +259,11 @@ fn republished(headers: &Object<'_>, record: &mut Record) {
     }
 }
 
-fn rebus(headers: &Object<'_>, record: &mut Record) {
+fn rebus(headers: &Object<'_>, record: &mut Message) {
     if !headers.members().any(|(name, _)| name.starts_with("rbs2-")) {
         return;
     }
-    record.variant = Variant::Rebus;
+    record.variant = VariantId::REBUS;
     record.operation(headers.found("rbs2-msg-id"), FoundIn::Header, None);
     record.operation(headers.found("rbs2-corr-id"), FoundIn::Header, Some(Doubt::MayBeShared));
     record.schema(headers.found("rbs2-msg-type"), FoundIn::Header);
@@ -279,7 +281,7 @@ fn rebus(headers: &Object<'_>, record: &mut Record) {
 
 /// `EasyNetQ` puts a report into its error queue: the message lies inside, and so do its own properties. What stands around the report
 /// is the report's own.
-fn easynetq(record: &mut Record) {
+fn easynetq(record: &mut Message) {
     let Some(text) = record.body().and_then(Body::text) else { return };
     // Most bodies are looked at no further than this.
     if !text.contains("\"BasicProperties\"") {
@@ -291,7 +293,7 @@ fn easynetq(record: &mut Record) {
     else {
         return;
     };
-    record.variant = Variant::EasyNetQ;
+    record.variant = VariantId::EASYNETQ;
     let layers = [Layer::JsonString, Layer::HeadersEnvelope];
     let mut body =
         Body::string_or(message, Loss::ParsedByTheTool).with_layers(&layers).at(report.path_of("Message"));
@@ -321,13 +323,13 @@ fn easynetq(record: &mut Record) {
         record.operation(properties.found("CorrelationId"), FoundIn::Header, Some(Doubt::MayBeShared));
         record.schema(properties.found("Type"), FoundIn::Header);
     }
-    record.body = crate::Content::Body(body);
+    record.body = crate::message::Content::Body(body);
 }
 
 /// To the queue whose consumer failed, and to no other: its exchange may have led to consumers that did their part. Through the
 /// interface that takes bytes: a shell's own substitution would drop line ends. The message is written by hand, for `jq` rounds
 /// large numbers among the headers.
-fn resend(record: &Record, file: &str) -> Result<Resend, NoCommand> {
+fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
     let queue = part(record, Part::Queue).ok_or(NoCommand::NameMissing)?;
     if record.failure.condition.as_ref().is_some_and(|reason| reason.value == "expired") {
         return Err(NoCommand::ConsumerUnknown);
@@ -345,7 +347,7 @@ fn resend(record: &Record, file: &str) -> Result<Resend, NoCommand> {
     let command = format!(
         "payload=$(base64 < {file}) &&\n{{ printf %s {message}\n  printf %s \"$payload\" | tr -d '\\n'\n  printf %s '\"}}'; }} |\n  curl -fsS -u \"$RABBITMQ_USER\" -H 'content-type: application/json' --data-binary @- \"$MANAGEMENT_URL/api/exchanges/$(printf %s \"$VHOST\" | sed 's|/|%2F|g')/amq.default/publish\" |\n  jq -es '.[0].routed == true'"
     );
-    let is_in_danger = record.warnings.iter().any(|it| it.code == Caution::NextLookMayDelete);
+    let is_in_danger = record.warnings.iter().any(|it| it.code == WarningCode::NEXT_LOOK_MAY_DELETE);
     let copy = if is_in_danger { Caveat::NextLookMayDelete } else { Caveat::CopyNotMove };
     let caveats = [Caveat::HeadersAsShown, copy, Caveat::OrderIsLost, Caveat::CountOfTries];
     Ok(Resend::shell(command, &caveats))

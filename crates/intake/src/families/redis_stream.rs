@@ -4,16 +4,22 @@ use super::{Again, Family};
 use crate::body::{Body, Loss};
 use crate::inside::look_at_header;
 use crate::json::{Node, Scalar, write_string};
+use crate::message::Content;
 use crate::paste::Piece;
-use crate::recognize::{Because, Item};
+use crate::recognize::{DetectionReason, Item};
 use crate::redis_reply::unquote;
 use crate::time::{Trap, Unit};
-use crate::{Caution, Content, Doubt, Format, Found, FoundIn, Place, Record, Variant};
+use crate::{Doubt, Found, FoundIn, Message, Place, System, VariantId, WarningCode};
 use std::borrow::Cow;
 
-system!(320, RedisStream, "Redis stream", "An entry of a Redis stream.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::REDIS_STREAM,
+    name: "Redis stream",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
 /// Whether a list is an entry: its id, which is a time and a number, and its names and values.
 pub(crate) fn is_entry(node: Node<'_>) -> bool {
@@ -82,15 +88,15 @@ pub(crate) fn numbered(text: &str) -> Option<Vec<Piece<'_>>> {
     is_stream.then_some(entries)
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let Item::Text(text) = item else { return None };
-    (text.starts_with('[') && is_entry(Node::of(text)?)).then(|| Because::fields("id"))
+    (text.starts_with('[') && is_entry(Node::of(text)?)).then(|| DetectionReason::fields("id"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let Item::Text(text) = item else { return None };
     let (id, fields) = entry(Node::of(text)?)?;
-    let mut record = Record::new(place, Format::RedisStream, Variant::Plain);
+    let mut record = Message::new(place, System::REDIS_STREAM, VariantId::PLAIN);
     let values = fields.items()?;
     let pairs = values.as_chunks::<2>().0;
     // With several fields the message is all of them.
@@ -110,6 +116,6 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.clocks.dead_lettered = record.time_of(&time, unit, Some(Trap::PublishedAgain));
     record.broker_id = Some(Found { value: id.into_owned(), path: "id".to_owned() });
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
-    record.warn(Caution::ReasonMissing, "");
+    record.warn(WarningCode::REASON_MISSING, "");
     Some(record)
 }

@@ -3,30 +3,30 @@
 use super::{Again, Family, active_job};
 use crate::body::{Body, Loss};
 use crate::json::{Node, Scalar};
-use crate::recognize::{Because, Item};
-use crate::{Caution, Content, Format, Found, FoundIn, Part, Place, Record, Sign, Teller, Variant};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
+use crate::{Found, FoundIn, Message, Part, Place, Sign, System, Teller, VariantId, WarningCode};
 use std::borrow::Cow;
 
-system!(250, Resque, "Resque", "A failed job of Resque.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family =
+    Family { system: System::RESQUE, name: "Resque", recognizes, read, again: Again::NoTool, pieces: None };
 
 const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    item.has_all(&["payload", "exception", "worker", "failed_at"]).then(|| Because::fields("worker"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.has_all(&["payload", "exception", "worker", "failed_at"]).then(|| DetectionReason::fields("worker"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let payload = object.object("payload")?;
-    let mut record = Record::new(place, Format::Resque, Variant::Plain);
+    let mut record = Message::new(place, System::RESQUE, VariantId::PLAIN);
     let arguments = payload.get("args")?;
     record.body = Content::Body(Body::span(arguments, Loss::KeptAsData).at("payload.args"));
     let wrapped = arguments.items().and_then(|items| items.first()?.object("payload.args[0]"));
     if let Some(job) = wrapped.filter(active_job::is_job) {
-        record.variant = Variant::ActiveJob;
+        record.variant = VariantId::ACTIVE_JOB;
         active_job::read(&job, &mut record);
     } else {
         record.schema(payload.found("class"), FoundIn::Header);
@@ -51,7 +51,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.failure.stack = Some(stack).filter(|stack| !stack.value.is_empty());
     // The worker was killed while the job ran.
     if record.failure.class.as_ref().is_some_and(|class| class.value.ends_with("DirtyExit")) {
-        record.warn(Caution::ConsumerMayHaveRun, "exception");
+        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, "exception");
     }
     Some(record)
 }

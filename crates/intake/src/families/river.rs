@@ -3,20 +3,20 @@
 use super::{Again, Family, look_at_headers};
 use crate::body::{Body, Loss};
 use crate::json::Node;
-use crate::recognize::{Because, Item};
-use crate::{Caution, Content, Doubt, Format, FoundIn, Meaning, Part, Place, Record, Teller, Variant};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
+use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
 
-system!(340, River, "River", "A River job.");
+pub(super) const FAMILY: Family =
+    Family { system: System::RIVER, name: "River", recognizes, read, again: Again::NoTool, pieces: None };
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    item.has_all(&["kind", "max_attempts", "finalized_at"]).then(|| Because::fields("finalized_at"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.has_all(&["kind", "max_attempts", "finalized_at"]).then(|| DetectionReason::fields("finalized_at"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Record::new(place, Format::River, Variant::Plain);
+    let mut record = Message::new(place, System::RIVER, VariantId::PLAIN);
     record.body = Content::Body(Body::span(object.get("args")?, Loss::KeptAsData).at("args"));
     record.broker_id = object.found("id");
     record.operation(object.found("id"), FoundIn::Broker, Some(Doubt::NamesOneJob));
@@ -29,7 +29,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.put_aside = death.map(|time| time.source.clone());
     record.count(object, "attempt", Meaning::AttemptsMade);
     record.count(object, "max_attempts", Meaning::Limit);
-    record.warn(Caution::CompareTheLimit, "max_attempts");
+    record.warn(WarningCode::COMPARE_THE_LIMIT, "max_attempts");
     record.origin(Part::Queue, object.found("queue"));
     record.schema(object.found("kind"), FoundIn::Header);
     record.origin(Part::Worker, object.found("kind"));

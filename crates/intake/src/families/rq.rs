@@ -2,21 +2,21 @@
 
 use super::{Again, Family};
 use crate::body::{Body, Loss};
-use crate::recognize::{Because, Item};
-use crate::{Content, Format, FoundIn, Part, Place, Record, Variant};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
+use crate::{FoundIn, Message, Part, Place, System, VariantId};
 
-system!(230, Rq, "RQ", "An RQ job.");
+pub(super) const FAMILY: Family =
+    Family { system: System::RQ, name: "RQ", recognizes, read, again: Again::NoTool, pieces: None };
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    item.has_all(&["data", "origin", "description", "enqueued_at"]).then(|| Because::fields("origin"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.has_all(&["data", "origin", "description", "enqueued_at"]).then(|| DetectionReason::fields("origin"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     object.get("origin")?;
-    let mut record = Record::new(place, Format::Rq, Variant::RedisHash);
+    let mut record = Message::new(place, System::RQ, VariantId::REDIS_HASH);
     let mut body = Body::string_or(object.get("data")?, Loss::ShownAsText).at("data");
     body.lose(Loss::ShownAsText);
     record.body = Content::Body(body);

@@ -3,21 +3,27 @@
 use super::{Again, Family, active_job};
 use crate::body::{Body, Loss};
 use crate::json::{Node, Object};
-use crate::recognize::{Because, Item};
-use crate::record::LARGEST;
+use crate::message::Content;
+use crate::message::LARGEST;
+use crate::recognize::{DetectionReason, Item};
 use crate::resend::quoted_in_a_program;
 use crate::time::{Time, read_time};
 use crate::{
-    Caution, Console, Content, Count, Doubt, Format, FoundIn, Meaning, Nature, NoCommand, Part, Place,
-    Record, Teller, Variant,
+    Console, Count, Doubt, FoundIn, Meaning, Message, Nature, NoCommand, Part, Place, System, Teller,
+    VariantId, WarningCode,
 };
 
-system!(120, Sidekiq, "Sidekiq", "A Sidekiq job.");
+pub(super) const FAMILY: Family = Family {
+    system: System::SIDEKIQ,
+    name: "Sidekiq",
+    recognizes,
+    read,
+    again: Again::Job(again),
+    pieces: None,
+};
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::Job(again), pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    item.json().filter(|object| is_job(object)).map(|_| Because::fields("jid"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.json().filter(|object| is_job(object)).map(|_| DetectionReason::fields("jid"))
 }
 
 /// A job of Faktory has a `jid`, too, and a `jobtype` where this system has a class.
@@ -37,15 +43,15 @@ fn is_first_job(object: &Object<'_>) -> bool {
     job.is_none_or(|job| !job.has("executions") || active_job::is_first_run(&job))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json().filter(|object| is_job(object))?;
     let is_wrapped = object.has("wrapped");
-    let variant = if is_wrapped { Variant::ActiveJob } else { Variant::Plain };
-    let mut record = Record::new(place, Format::Sidekiq, variant);
+    let variant = if is_wrapped { VariantId::ACTIVE_JOB } else { VariantId::PLAIN };
+    let mut record = Message::new(place, System::SIDEKIQ, variant);
     record.body = Content::Body(Body::span(object.get("args")?, Loss::KeptAsData).at("args"));
     if is_log(object) {
         record.nature = Nature::Related;
-        record.warn(Caution::LineOfALog, "jid");
+        record.warn(WarningCode::LINE_OF_A_LOG, "jid");
     }
     record.broker_id = object.found("jid");
     record.operation(object.found("jid"), FoundIn::Header, Some(Doubt::NamesOneJob));
@@ -67,9 +73,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
                 meaning: Meaning::RunsAtLeast,
                 of: None,
             }),
-            None => record.warn(Caution::NotACount, retries.path.as_str()),
+            None => record.warn(WarningCode::NOT_A_COUNT, retries.path.as_str()),
         }
-        record.warn(Caution::ManualRetriesAreInvisible, retries.path);
+        record.warn(WarningCode::MANUAL_RETRIES_ARE_INVISIBLE, retries.path);
     }
     if object.value("retry").is_some_and(|it| it.bytes().all(|byte| byte.is_ascii_digit())) {
         record.count(object, "retry", Meaning::Limit);
@@ -80,14 +86,14 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     record.failure.message = object.found("error_message");
     record.failure.told_by = Some(Teller::Consumer);
     if object.get("error_backtrace").is_some_and(Node::is_string) {
-        record.warn(Caution::StackIsCompressed, "error_backtrace");
+        record.warn(WarningCode::STACK_IS_COMPRESSED, "error_backtrace");
     }
     Some(record)
 }
 
 /// Takes a number behind a job as its score in the sorted set, which is the time of its death.
-pub(crate) fn take_score(record: &mut Record, text: &str) -> bool {
-    let is_free = record.format == Format::Sidekiq && record.clocks.dead_lettered.is_none();
+pub(crate) fn take_score(record: &mut Message, text: &str) -> bool {
+    let is_free = record.system == System::SIDEKIQ && record.clocks.dead_lettered.is_none();
     let score = is_free.then(|| read_time(text)).flatten();
     if let Some((micros_since_epoch, unit)) = score {
         let source = "score".to_owned();
@@ -97,7 +103,7 @@ pub(crate) fn take_score(record: &mut Record, text: &str) -> bool {
 }
 
 /// Tries the job again where it lies.
-fn again(_: &Record, id: &str) -> Result<(Console, String), NoCommand> {
+fn again(_: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let job = quoted_in_a_program(id).ok_or(NoCommand::UnsafeName)?;
     // Without its page, a program has not loaded what knows the dead set.
     Ok((Console::Ruby, format!("require 'sidekiq/api'\nSidekiq::DeadSet.new.find_job({job}).retry")))

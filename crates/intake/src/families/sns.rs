@@ -4,37 +4,37 @@ use super::{Again, Family, sqs};
 use crate::body::{Body, Layer, Loss};
 use crate::inside::look_at_header;
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::Unit;
-use crate::{Content, Doubt, Format, FoundIn, Meaning, Part, Place, Record, Variant};
+use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, VariantId};
 
-system!(40, Sns, "Amazon SNS", "An Amazon SNS notification, by itself or in an SQS body.");
-
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
+pub(super) const FAMILY: Family =
+    Family { system: System::SNS, name: "Amazon SNS", recognizes, read, again: Again::NoTool, pieces: None };
 
 fn is_envelope(object: &Object<'_>) -> bool {
     object.value("Type").as_deref() == Some("Notification") && object.has("TopicArn") && object.has("Message")
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if item.json().is_some_and(is_envelope) {
-        return Some(Because::value("Type"));
+        return Some(DetectionReason::value("Type"));
     }
-    is_envelope(item.inner()?).then(|| Because::value("Body.Type"))
+    is_envelope(item.inner()?).then(|| DetectionReason::value("Body.Type"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if is_envelope(object) {
-        let mut record = Record::new(place, Format::Sns, Variant::Plain);
+        let mut record = Message::new(place, System::SNS, VariantId::PLAIN);
         envelope(object, &mut record, &[Layer::SnsEnvelope])?;
         return Some(record);
     }
     let wire = sqs::wire_body(item)?;
-    let mut record = Record::new(place, Format::Sns, sqs::variant(object));
+    let mut record = Message::new(place, System::SNS, sqs::variant(object));
     sqs::carry(object, &wire, &mut record, Meaning::ReceivesAcrossQueues);
     let sent = sqs::sent(object, &mut record);
-    record.clocks.dead_lettered = sent.filter(|_| record.variant == Variant::Fifo);
+    record.clocks.dead_lettered = sent.filter(|_| record.variant == VariantId::FIFO);
     sqs::source(object, &mut record);
     envelope(&Object::of(wire.text()?, "Body")?, &mut record, &[Layer::JsonString, Layer::SnsEnvelope])?;
     record.operation(object.found("MessageId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
@@ -42,7 +42,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     Some(record)
 }
 
-fn envelope(envelope: &Object<'_>, record: &mut Record, layers: &[Layer]) -> Option<()> {
+fn envelope(envelope: &Object<'_>, record: &mut Message, layers: &[Layer]) -> Option<()> {
     let body = Body::string_or(envelope.get("Message")?, Loss::ParsedByTheTool);
     record.body = Content::Body(body.with_layers(layers).at(envelope.path_of("Message")));
     sqs::point(record);

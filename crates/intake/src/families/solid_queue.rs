@@ -3,22 +3,28 @@
 use super::{Again, Family, active_job, look_in_column};
 use crate::body::{Body, Loss};
 use crate::json::Object;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::resend::{quoted_in_a_program, row_id};
 use crate::veto::Veto;
 use crate::{
-    Absence, Caution, Console, Content, Format, Nature, NoCommand, Part, Place, Record, Teller, Variant,
+    Absence, Console, Message, Nature, NoCommand, Part, Place, System, Teller, VariantId, WarningCode,
 };
 
-system!(280, SolidQueue, "Solid Queue", "A Solid Queue job.");
+pub(super) const FAMILY: Family = Family {
+    system: System::SOLID_QUEUE,
+    name: "Solid Queue",
+    recognizes,
+    read,
+    again: Again::Job(again),
+    pieces: None,
+};
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::Job(again), pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if item.has_all(&["class_name", "arguments", "active_job_id"]) {
-        return Some(Because::fields("active_job_id"));
+        return Some(DetectionReason::fields("active_job_id"));
     }
-    item.json().is_some_and(is_execution).then(|| Because::fields("job_id"))
+    item.json().is_some_and(is_execution).then(|| DetectionReason::fields("job_id"))
 }
 
 /// A failed execution names its job and says why it failed.
@@ -30,9 +36,9 @@ fn is_execution(object: &Object<'_>) -> bool {
     is_known
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Record::new(place, Format::SolidQueue, Variant::Plain);
+    let mut record = Message::new(place, System::SOLID_QUEUE, VariantId::PLAIN);
     look_in_column(object, "error", &mut |error| {
         record.put_aside = Some("error".to_owned());
         record.failure.class = error.found("exception_class");
@@ -42,7 +48,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     let Some(arguments) = object.get("arguments") else {
         record.nature = Nature::Pointer;
         record.body = Content::Absent(Absence::PointerOnly);
-        record.warn(Caution::PointerOnly, "job_id");
+        record.warn(WarningCode::POINTER_ONLY, "job_id");
         record.broker_id = object.found("job_id");
         record.clocks.dead_lettered = record.time(object, "created_at", None, None);
         return record.broker_id.is_some().then_some(record);
@@ -67,7 +73,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 }
 
 /// Retries the failed execution. A bare `id` column is first checked against the job's Active Job ID.
-fn again(record: &Record, id: &str) -> Result<(Console, String), NoCommand> {
+fn again(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let id = row_id(id)?;
     let retry = format!("SolidQueue::FailedExecution.find_by!(job_id: '{id}').retry");
     let Some(active_job_id) = &record.along else { return Ok((Console::Ruby, retry)) };

@@ -4,17 +4,18 @@ use super::{Again, Family};
 use crate::body::{Body, Digest, Loss};
 use crate::inside::look_at_header;
 use crate::json::{Node, Object, write_string};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::resend::{Caveat, NoCommand, Resend, quoted};
 use crate::time::{Trap, Unit};
 use crate::{
-    Absence, Caution, Content, Doubt, Format, Found, FoundIn, Meaning, Nature, Part, Place, Record, Variant,
+    Absence, Doubt, Found, FoundIn, Meaning, Message, Nature, Part, Place, System, VariantId, WarningCode,
 };
 use scanner::Text;
 
-system!(80, Sqs, "Amazon SQS", "Amazon SQS, as `receive-message` answers.");
-
 pub(super) const FAMILY: Family = Family {
+    system: System::SQS,
+    name: "Amazon SQS",
     recognizes,
     read,
     again: Again::Bytes {
@@ -27,8 +28,8 @@ pub(super) const FAMILY: Family = Family {
 /// What else is there when `Body` is that of SQS.
 const MARKS: [&str; 5] = ["ReceiptHandle", "MD5OfBody", "MessageId", "Attributes", "MessageAttributes"];
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
-    carries(item).map(|_| Because::fields("Body"))
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    carries(item).map(|_| DetectionReason::fields("Body"))
 }
 
 /// The record's object, when it is one of SQS.
@@ -60,29 +61,29 @@ pub(super) fn attribute(object: &Object<'_>, name: &str) -> Option<Found> {
     object.object("MessageAttributes")?.object(name)?.found("StringValue")
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Record::new(place, Format::Sqs, variant(object));
+    let mut record = Message::new(place, System::SQS, variant(object));
     let wire = wire_body(item)?;
     carry(object, &wire, &mut record, Meaning::ReceivesAcrossQueues);
     record.body = Content::Body(wire);
     point(&mut record);
     originate(object, &mut record);
-    record.warn(Caution::ReasonMissing, "");
+    record.warn(WarningCode::REASON_MISSING, "");
     Some(record)
 }
 
 /// Where it came from, when, and the name that the service gave it.
-pub(super) fn originate(object: &Object<'_>, record: &mut Record) {
+pub(super) fn originate(object: &Object<'_>, record: &mut Message) {
     let sent = sent(object, record);
-    let is_anew = variant(object) == Variant::Fifo;
+    let is_anew = variant(object) == VariantId::FIFO;
     *(if is_anew { &mut record.clocks.dead_lettered } else { &mut record.clocks.created }) = sent;
     source(object, record);
     record.operation(object.found("MessageId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
 }
 
 /// Amazon's clients put a large message into S3, and in its place a list of their class and of where it lies.
-pub(super) fn point(record: &mut Record) {
+pub(super) fn point(record: &mut Message) {
     let Some(body) = record.body() else { return };
     let text = body.text().filter(|text| text.len() < 4096 && text.contains("S3Pointer\""));
     let class = text.and_then(Node::of).and_then(Node::items).and_then(|items| items.first()?.text());
@@ -90,16 +91,16 @@ pub(super) fn point(record: &mut Record) {
         let path = body.path.clone();
         record.nature = Nature::Pointer;
         record.body = Content::Absent(Absence::PointerOnly);
-        record.warn(Caution::PointerOnly, path);
+        record.warn(WarningCode::POINTER_ONLY, path);
     }
 }
 
 /// Whether the queue keeps order.
-pub(super) fn variant(object: &Object<'_>) -> Variant {
+pub(super) fn variant(object: &Object<'_>) -> VariantId {
     if object.object("Attributes").as_ref().is_some_and(keeps_order) {
-        Variant::Fifo
+        VariantId::FIFO
     } else {
-        Variant::Standard
+        VariantId::STANDARD
     }
 }
 
@@ -112,17 +113,17 @@ fn keeps_order(attributes: &Object<'_>) -> bool {
 
 /// When the message was sent; a queue that keeps order sets it anew on the move, every queue when it is sent again. Either way the
 /// deletion counts from it.
-pub(super) fn sent(object: &Object<'_>, record: &mut Record) -> Option<crate::time::Time> {
+pub(super) fn sent(object: &Object<'_>, record: &mut Message) -> Option<crate::time::Time> {
     let attributes = object.object("Attributes")?;
     let trap = if keeps_order(&attributes) { Trap::ResetOnTheMove } else { Trap::AcceptedByTheBroker };
     record.kept_since = record.time(&attributes, "SentTimestamp", Some(Unit::EpochMilliseconds), Some(trap));
     record.kept_since.clone()
 }
 
-pub(super) fn source(object: &Object<'_>, record: &mut Record) {
+pub(super) fn source(object: &Object<'_>, record: &mut Message) {
     let Some(attributes) = object.object("Attributes") else { return };
     match attributes.found("DeadLetterQueueSourceArn") {
-        None => record.warn(Caution::SourceMissing, attributes.path_of("DeadLetterQueueSourceArn")),
+        None => record.warn(WarningCode::SOURCE_MISSING, attributes.path_of("DeadLetterQueueSourceArn")),
         Some(found) => {
             record.put_aside = Some(found.path.clone());
             record.origin(Part::Queue, Some(found));
@@ -131,7 +132,7 @@ pub(super) fn source(object: &Object<'_>, record: &mut Record) {
 }
 
 /// What every message in SQS has, whatever its body is.
-pub(super) fn carry(object: &Object<'_>, wire: &Body, record: &mut Record, receives: Meaning) {
+pub(super) fn carry(object: &Object<'_>, wire: &Body, record: &mut Message, receives: Meaning) {
     record.broker_id = object.found("MessageId");
     if let Some(declared) = object.found("MD5OfBody") {
         record.declared_digest = Some(Digest::md5(declared.value, declared.path, Some(wire)));
@@ -139,7 +140,7 @@ pub(super) fn carry(object: &Object<'_>, wire: &Body, record: &mut Record, recei
     let (attributes, own) = (object.object("Attributes"), object.object("MessageAttributes"));
     record.along = along(attributes.as_ref(), own.as_ref());
     match attributes {
-        None => record.warn(Caution::AttributesMissing, object.path_of("Attributes")),
+        None => record.warn(WarningCode::ATTRIBUTES_MISSING, object.path_of("Attributes")),
         Some(attributes) => {
             record.count(&attributes, "ApproximateReceiveCount", receives);
             // In a standard queue a group is a tenant that gets its fair part, and is not kept in order.
@@ -190,8 +191,8 @@ fn along(attributes: Option<&Object<'_>>, own: Option<&Object<'_>>) -> Option<St
 
 /// By way of a file in JSON: the tool reads a body from a plain file as text and changes its line ends, and in place of a value that
 /// looks like an address it sends what lies there.
-fn resend(record: &Record, file: &str) -> Result<Resend, NoCommand> {
-    let is_fifo = record.variant == Variant::Fifo;
+fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
+    let is_fifo = record.variant == VariantId::FIFO;
     if is_fifo && record.ordering_key.is_none() {
         return Err(NoCommand::NameMissing);
     }

@@ -3,14 +3,13 @@
 use super::{Again, Family, look_in_column};
 use crate::body::{Body, Loss};
 use crate::json::{Node, Object};
-use crate::recognize::{Because, Item};
-use crate::{
-    Caution, Console, Content, Doubt, Format, FoundIn, Meaning, Part, Place, Record, Teller, Variant,
-};
-
-system!(300, Symfony, "Symfony Messenger", "A message of Symfony Messenger.");
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
+use crate::{Console, Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
 
 pub(super) const FAMILY: Family = Family {
+    system: System::SYMFONY,
+    name: "Symfony Messenger",
     recognizes,
     read,
     // It handles the message at once, in the command itself.
@@ -21,14 +20,14 @@ pub(super) const FAMILY: Family = Family {
 /// The queue of failed messages that Symfony's own settings name.
 const FAILED: &str = "failed";
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let names = ["body", "headers", "queue_name", "available_at"];
-    item.has_all(&names).then(|| Because::fields("available_at"))
+    item.has_all(&names).then(|| DetectionReason::fields("available_at"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Record::new(place, Format::Symfony, Variant::Plain);
+    let mut record = Message::new(place, System::SYMFONY, VariantId::PLAIN);
     record.body = Content::Body(Body::string_or(object.get("body")?, Loss::ParsedByTheTool).at("body"));
     record.broker_id = object.found("id");
     record.operation(object.found("id"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
@@ -52,13 +51,13 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     }
     if record.failure.message.is_none() {
         // The other way of writing a message keeps it in the body, as PHP writes objects.
-        record.warn(Caution::ReasonMissing, "headers");
+        record.warn(WarningCode::REASON_MISSING, "headers");
     }
     Some(record)
 }
 
 /// A header `X-Message-Stamp-…` has a list of stamps of one class as JSON; the last is the newest.
-fn stamp(name: &str, node: Node<'_>, path: &str, record: &mut Record) {
+fn stamp(name: &str, node: Node<'_>, path: &str, record: &mut Message) {
     let Some(text) = node.text().map(|text| text.value) else { return };
     let last = || -> Option<Object<'_>> { Node::of(&text)?.items()?.last()?.object(path) };
     match name.rsplit('\\').next() {

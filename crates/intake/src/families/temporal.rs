@@ -3,32 +3,38 @@
 use super::{Again, Family, content};
 use crate::body::{Body, Loss};
 use crate::json::{Node, Object};
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::time::{Trap, Unit};
 use crate::{
-    Absence, Caution, Content, Format, FoundIn, Meaning, Nature, Part, Place, Record, Teller, Variant,
+    Absence, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId, WarningCode,
 };
 use std::borrow::Cow;
 
-system!(170, Temporal, "Temporal", "A Temporal history event or server task.");
+pub(super) const FAMILY: Family = Family {
+    system: System::TEMPORAL,
+    name: "Temporal",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
 
-pub(super) const FAMILY: Family = Family { recognizes, read, again: Again::NoTool, pieces: None };
-
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let object = item.json()?;
     if history(object).is_some() {
-        return Some(Because::fields("events"));
+        return Some(DetectionReason::fields("events"));
     }
     if object.value("eventType").is_some_and(|it| it.starts_with("EVENT_TYPE_")) {
-        return Some(Because::value("eventType"));
+        return Some(DetectionReason::value("eventType"));
     }
-    item.has_all(&["message_id", "shard_id"]).then(|| Because::fields("shard_id"))
+    item.has_all(&["message_id", "shard_id"]).then(|| DetectionReason::fields("shard_id"))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if let Some(events) = history(object) {
-        let mut record = Record::new(place, Format::Temporal, Variant::HistoryEvent);
+        let mut record = Message::new(place, System::TEMPORAL, VariantId::HISTORY_EVENT);
         record.nature = Nature::Related;
         failure(&events, &mut record);
         return Some(record);
@@ -37,8 +43,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
     if !is_event && !object.has("message_id") {
         return None;
     }
-    let variant = if is_event { Variant::HistoryEvent } else { Variant::ServerTask };
-    let mut record = Record::new(place, Format::Temporal, variant);
+    let variant = if is_event { VariantId::HISTORY_EVENT } else { VariantId::SERVER_TASK };
+    let mut record = Message::new(place, System::TEMPORAL, variant);
     record.nature = Nature::Related;
     record.body = Content::Absent(Absence::PointerOnly);
     if is_event {
@@ -57,7 +63,7 @@ fn history<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
 }
 
 /// Looks from the end for what failed: an activity with its call, else the workflow with its own.
-fn failure(events: &[Node<'_>], record: &mut Record) {
+fn failure(events: &[Node<'_>], record: &mut Message) {
     let at = |index: usize| events[index].object(format!("events[{index}]"));
     let find = |ends: &[&str]| {
         let is_one = |event: &Object<'_>| {
@@ -77,7 +83,7 @@ fn failure(events: &[Node<'_>], record: &mut Record) {
         record.origin(Part::Workflow, start.found("workflowId"));
         record.origin(Part::Run, start.found("originalExecutionRunId"));
     }
-    let Some(failed) = failed else { return record.warn(Caution::ReasonMissing, "events") };
+    let Some(failed) = failed else { return record.warn(WarningCode::REASON_MISSING, "events") };
     event(&failed, record);
     let id = |name: &str| attributes(&failed)?.value(name).map(Cow::into_owned);
     // An activity names the event that ordered it; a workflow begins with the first one.
@@ -129,7 +135,7 @@ fn attributes<'a>(event: &Object<'a>) -> Option<Object<'a>> {
     node.object(event.path_of(name))
 }
 
-fn event(object: &Object<'_>, record: &mut Record) {
+fn event(object: &Object<'_>, record: &mut Message) {
     record.broker_id = object.found("eventId");
     record.origin(Part::Event, object.found("eventId"));
     record.clocks.last_attempt =
@@ -140,7 +146,8 @@ fn event(object: &Object<'_>, record: &mut Record) {
     if object.value("eventType").is_some_and(|it| it.ends_with("_TIMED_OUT")) {
         // Only what waited too long for a worker never began.
         let is_begun = timeout.as_ref().is_none_or(|it| !it.value.ends_with("SCHEDULE_TO_START"));
-        let caution = if is_begun { Caution::ConsumerMayHaveRun } else { Caution::ConsumerNotReached };
+        let caution =
+            if is_begun { WarningCode::CONSUMER_MAY_HAVE_RUN } else { WarningCode::CONSUMER_NOT_REACHED };
         record.warn(caution, object.path_of("eventType"));
     }
     record.origin(Part::Event, attributes.found("scheduledEventId"));
@@ -154,15 +161,15 @@ fn event(object: &Object<'_>, record: &mut Record) {
     let Some(info) = failure.object("applicationFailureInfo") else { return };
     record.failure.class = info.found("type");
     if info.value("nonRetryable").as_deref() == Some("true") {
-        record.warn(Caution::NotRetryable, info.path_of("nonRetryable"));
+        record.warn(WarningCode::NOT_RETRYABLE, info.path_of("nonRetryable"));
     }
 }
 
-fn task(object: &Object<'_>, record: &mut Record) {
+fn task(object: &Object<'_>, record: &mut Message) {
     record.broker_id = object.found("message_id");
     record.origin(Part::Shard, object.found("shard_id"));
-    record.warn(Caution::ActsOnARange, "message_id");
-    record.warn(Caution::ReasonMissing, "");
+    record.warn(WarningCode::ACTS_ON_A_RANGE, "message_id");
+    record.warn(WarningCode::REASON_MISSING, "");
     let Some(payload) = object.object("payload") else { return };
     record.operation(payload.found("workflowId"), FoundIn::Header, None);
     record.origin(Part::Workflow, payload.found("workflowId"));

@@ -10,12 +10,12 @@
 use super::{anthropic, lambda_event, langgraph, mcp, openai, openai_agents, sqs};
 use crate::call_outcome;
 use crate::json::{Node, Object, write_string};
+use crate::message::Content;
 use crate::paste::Piece;
 use crate::recognize::{Carried, Item, recognize};
-use crate::sort::{groups, sorted};
 use crate::time::read_time;
 use crate::veto::Veto;
-use crate::{Caution, Content, Doubt, Format, Found, FoundIn, Part, Place, Record, Teller, Variant};
+use crate::{Doubt, Found, FoundIn, Message, Part, Place, System, Teller, VariantId, WarningCode};
 use std::borrow::Cow;
 
 /// The member that has the result; null where the paste has none.
@@ -28,8 +28,8 @@ pub(super) const CANCELLED: &str = "cancelled";
 pub(super) const TIME: &str = "timestamp";
 
 /// The systems that are read here.
-const SYSTEMS: [Format; 5] =
-    [Format::Anthropic, Format::OpenAi, Format::OpenAiAgents, Format::LangGraph, Format::Mcp];
+const SYSTEMS: [System; 5] =
+    [System::ANTHROPIC, System::OPENAI, System::OPENAI_AGENTS, System::LANGGRAPH, System::MCP];
 
 /// Names of the time of a message.
 const TIMES: [&str; 4] = [TIME, "created_at", "created", "start_time"];
@@ -91,13 +91,13 @@ struct Told<'a> {
     piece: usize,
 }
 
-/// The pieces of a paste with each tool call as one of them, its result inside; a paste without calls stays as it is.
-pub(crate) fn paired(pieces: Vec<Piece<'_>>) -> Vec<Piece<'_>> {
-    // Exports of queues are told by their first record, so that they are not searched.
-    let first = pieces.iter().find(|piece| piece.flaw.is_none());
-    if first.is_none_or(|first| !first.text.starts_with('{') || is_of_a_queue(&first.text)) {
-        return pieces;
-    }
+/// Whether to search an export for tool calls, judging by its first well-formed record.
+pub(crate) fn may_have_calls(first: &Piece<'_>) -> bool {
+    first.text.starts_with('{') && !is_of_a_queue(&first.text)
+}
+
+/// One piece per tool call, with its result inside, among the other records; `None` if there is no call.
+pub(crate) fn paired<'a>(pieces: &[Piece<'a>]) -> Option<Vec<Piece<'a>>> {
     let mut search = Search::default();
     let mut stays = vec![false; pieces.len()];
     for (at, piece) in pieces.iter().enumerate() {
@@ -109,13 +109,13 @@ pub(crate) fn paired(pieces: Vec<Piece<'_>>) -> Vec<Piece<'_>> {
     }
     let calls = search.calls();
     if calls.is_empty() {
-        return pieces;
+        return None;
     }
     let mut found: Vec<Piece<'_>> =
         calls.into_iter().map(|(at, call)| piece_of(&pieces[at], &call)).collect();
-    found.extend(pieces.into_iter().zip(stays).filter(|(_, stays)| *stays).map(|(piece, _)| piece));
-    let order = sorted(found.len(), &|a, b| found[a].offset.cmp(&found[b].offset));
-    order.into_iter().map(|at| found[at].clone()).collect()
+    found.extend(pieces.iter().zip(stays).filter(|(_, stays)| *stays).map(|(piece, _)| piece.clone()));
+    found.sort_by_key(|piece| piece.offset);
+    Some(found)
 }
 
 /// Whether a system that is none of these knows the record.
@@ -123,7 +123,7 @@ fn is_of_a_queue(text: &str) -> bool {
     let Some(object) = Object::of(text, "").map(lambda_event::spelled) else { return false };
     let carried = sqs::wire_text(&object);
     let item = Item::Json(object, carried.as_ref().map(Carried::of));
-    recognize(&item, None).is_some_and(|(known, _)| !SYSTEMS.contains(&known.format))
+    recognize(&item, None).is_some_and(|(known, _)| !SYSTEMS.contains(&known.system))
 }
 
 /// A call as a record of its own: its members, and what was added to them.
@@ -218,10 +218,13 @@ impl<'a> Search<'a> {
     fn calls(self) -> Vec<(usize, Call<'a>)> {
         let Search { mut told, .. } = self;
         let mut kept = vec![false; told.len()];
-        for group in groups(told.len(), &|a, b| told[a].id.cmp(&told[b].id)) {
+        let mut order: Vec<usize> = (0..told.len()).collect();
+        order.sort_by_key(|at| &told[*at].id);
+        let groups: Vec<_> = order.chunk_by(|a, b| told[*a].id == told[*b].id).collect();
+        for group in groups {
             // What waits for a person has no id, and no result yet.
             if told[group[0]].id.is_empty() {
-                for at in group {
+                for &at in group {
                     kept[at] = true;
                 }
                 continue;
@@ -230,7 +233,7 @@ impl<'a> Search<'a> {
             let mut open: Vec<usize> = Vec::new();
             let mut calls: Vec<usize> = Vec::new();
             let mut progress = None;
-            for at in group {
+            for &at in group {
                 match told[at].turn.clone() {
                     Turn::Progress(node) => progress = Some(node),
                     Turn::Request => open.push(at),
@@ -301,12 +304,12 @@ pub(super) fn shared<'a>(name: &'static str, node: Option<Node<'a>>) -> Option<(
 pub(super) fn record(
     object: &Object<'_>,
     place: Place,
-    format: Format,
+    system: System,
     id: Option<Found>,
     tool: Option<Found>,
     arguments: Content,
-) -> Record {
-    let mut record = Record::new(place, format, Variant::Plain);
+) -> Message {
+    let mut record = Message::new(place, system, VariantId::PLAIN);
     record.is_shown_alone = true;
     record.operation(id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
     record.broker_id = id;
@@ -318,8 +321,8 @@ pub(super) fn record(
     match object.raw(RESULT) {
         // It was not searched for.
         None => {}
-        Some(result) if result.is_null() => record.warn(Caution::NoResult, called),
-        Some(_) => record.warn(Caution::HasResult, RESULT),
+        Some(result) if result.is_null() => record.warn(WarningCode::NO_RESULT, called),
+        Some(_) => record.warn(WarningCode::HAS_RESULT, RESULT),
     }
     if let Some(result) = object.object(RESULT) {
         record.failure.message = failure(&result);

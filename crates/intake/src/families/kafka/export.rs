@@ -4,8 +4,9 @@ use super::header::{headers, is_decimal};
 use super::{Headers, Key, Shown, Stamp};
 use crate::body::{Body, Loss, standard_base64};
 use crate::json::{Node, Object};
+use crate::message::Content;
 use crate::time::Unit;
-use crate::{Absence, Caution, Content, Found, Part, Record};
+use crate::{Absence, Found, Message, Part, WarningCode};
 
 /// Which tool wrote the export.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,7 +61,7 @@ pub(crate) fn is_record(object: &Object<'_>) -> bool {
     Tool::of(object).is_some()
 }
 
-pub(super) fn read<'a>(object: &Object<'a>, record: &mut Record) -> Option<Shown<'a>> {
+pub(super) fn read<'a>(object: &Object<'a>, record: &mut Message) -> Option<Shown<'a>> {
     let (tool, _) = Tool::of(object)?;
     let (time, partition, offset) = match tool {
         Tool::RedpandaConsole => ("timestamp", "partitionID", "offset"),
@@ -81,7 +82,7 @@ pub(super) fn read<'a>(object: &Object<'a>, record: &mut Record) -> Option<Shown
     record.body = value(tool, object, record);
     record.is_key_in_question = tool == Tool::RestProxy && object.get("key").is_some_and(Node::is_string);
     if tool == Tool::KafkaUi {
-        record.warn(Caution::HeadersWereMerged, "Headers");
+        record.warn(WarningCode::HEADERS_WERE_MERGED, "Headers");
     }
     Some(Shown {
         headers: headers(tool, object).map_or(Headers::NotShown, Headers::All),
@@ -155,7 +156,7 @@ pub(super) fn is_maybe_base64(text: &str) -> bool {
 }
 
 /// The value; null is a deletion and not an empty body.
-fn value(tool: Tool, object: &Object<'_>, record: &mut Record) -> Content {
+fn value(tool: Tool, object: &Object<'_>, record: &mut Message) -> Content {
     let name = match tool {
         Tool::Kcat | Tool::Kaf => "payload",
         Tool::KafkaUi => "Value",
@@ -187,12 +188,12 @@ fn value(tool: Tool, object: &Object<'_>, record: &mut Record) -> Content {
         body.lose(Loss::Truncated);
     }
     if tool == Tool::Kaf {
-        record.warn(Caution::OneRowForEach, name);
+        record.warn(WarningCode::ONE_ROW_FOR_EACH, name);
     }
     Content::Body(body)
 }
 
-fn redpanda_value(value: &Object<'_>, record: &mut Record) -> Content {
+fn redpanda_value(value: &Object<'_>, record: &mut Message) -> Content {
     if value.value("isPayloadNull").as_deref() == Some("true") {
         return Content::Absent(Absence::Tombstone);
     }
@@ -214,7 +215,7 @@ fn redpanda_value(value: &Object<'_>, record: &mut Record) -> Content {
     };
     if size.is_some_and(|size| size != body.length) {
         body.lose(Loss::LengthDiffers);
-        record.warn(Caution::LengthIsNotTheDeclaredOne, value.path_of("size"));
+        record.warn(WarningCode::LENGTH_IS_NOT_THE_DECLARED_ONE, value.path_of("size"));
     }
     Content::Body(body)
 }

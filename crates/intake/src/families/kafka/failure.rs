@@ -3,27 +3,27 @@
 use super::header::{Header, first, found, number};
 use crate::json::Scalar;
 use crate::time::{Trap, Unit};
-use crate::{Caution, Found, Meaning, Part, Record, Sign, Teller, Variant};
+use crate::{Found, Meaning, Message, Part, Sign, Teller, VariantId, WarningCode};
 
 /// What Spring's recoverer, its retry topics and the stream binder put before the same names.
 const SPRINGS: [&str; 3] = ["kafka_dlt-", "kafka_", "x-"];
 
-pub(super) fn read(headers: &[Header<'_>], record: &mut Record) {
+pub(super) fn read(headers: &[Header<'_>], record: &mut Message) {
     match record.variant {
-        Variant::Connect => written_as_text("__connect.errors.", headers, record),
-        Variant::Streams => written_as_text("__streams.errors.", headers, record),
-        Variant::ShareGroup => written_as_text("__dlq.errors.", headers, record),
+        VariantId::CONNECT => written_as_text("__connect.errors.", headers, record),
+        VariantId::STREAMS => written_as_text("__streams.errors.", headers, record),
+        VariantId::SHARE_GROUP => written_as_text("__dlq.errors.", headers, record),
         // A program's own header may begin so, too; but Quarkus always names the place.
-        Variant::Quarkus if first(headers, "dead-letter-", "offset").is_some() => {
+        VariantId::QUARKUS if first(headers, "dead-letter-", "offset").is_some() => {
             written_as_text("dead-letter-", headers, record);
         }
-        Variant::SpringKafka | Variant::SpringCloudStream => spring(headers, record),
+        VariantId::SPRING_KAFKA | VariantId::SPRING_CLOUD_STREAM => spring(headers, record),
         _ => {}
     }
 }
 
 /// Connect, Streams, Quarkus and the broker write every value as text, numbers too.
-fn written_as_text(start: &str, headers: &[Header<'_>], record: &mut Record) {
+fn written_as_text(start: &str, headers: &[Header<'_>], record: &mut Message) {
     let found = |name: &str| found(headers, start, name);
     for (part, name) in [
         (Part::Topic, "topic"),
@@ -41,7 +41,7 @@ fn written_as_text(start: &str, headers: &[Header<'_>], record: &mut Record) {
     record.failure.message =
         found("exception.message").or_else(|| found("message")).or_else(|| found("reason"));
     record.failure.stack = found("exception.stacktrace").or_else(|| found("stacktrace"));
-    let is_broker = record.variant == Variant::ShareGroup;
+    let is_broker = record.variant == VariantId::SHARE_GROUP;
     record.failure.told_by = Some(if is_broker { Teller::Broker } else { Teller::Consumer });
     if let Some(Found { value, path }) = found("delivery.count") {
         let count = Scalar { value: value.into(), path, is_string: true };
@@ -50,7 +50,7 @@ fn written_as_text(start: &str, headers: &[Header<'_>], record: &mut Record) {
     look_for_repeated(start, "topic", headers, record);
 }
 
-fn spring(headers: &[Header<'_>], record: &mut Record) {
+fn spring(headers: &[Header<'_>], record: &mut Message) {
     let told = |name: &str| SPRINGS.iter().find_map(|start| found(headers, start, name));
     let numbered = |name: &str| SPRINGS.iter().find_map(|start| first(headers, start, name));
     // A key that could not be read has names of its own.
@@ -84,7 +84,7 @@ fn spring(headers: &[Header<'_>], record: &mut Record) {
         let ended = next.value.parse::<u64>().map_or(0, |next| next.saturating_sub(1));
         next.value = ended.to_string().into();
         record.count_of(&next, Meaning::AttemptsMade, None);
-        record.warn(Caution::CountTravelsWithTheMessage, next.path);
+        record.warn(WarningCode::COUNT_TRAVELS_WITH_THE_MESSAGE, next.path);
     }
     let deliveries = first(headers, "kafka_", "deliveryAttempt").and_then(|header| number(header, 4, record));
     if let Some(deliveries) = deliveries {
@@ -96,7 +96,7 @@ fn spring(headers: &[Header<'_>], record: &mut Record) {
 }
 
 /// A header that names the original place stands once for each time that the record was put aside.
-fn look_for_repeated(start: &str, end: &str, headers: &[Header<'_>], record: &mut Record) {
+fn look_for_repeated(start: &str, end: &str, headers: &[Header<'_>], record: &mut Message) {
     let places = headers.iter().filter(|header| header.name.strip_prefix(start) == Some(end));
     for again in places.skip(1) {
         if let Some(text) = again.text() {

@@ -7,8 +7,9 @@ use super::header::{Header, Value, is_decimal, variant};
 use super::{Headers, Key, Shown, Stamp};
 use crate::body::{Body, Layer, Loss};
 use crate::json::{Node, Scalar};
+use crate::message::Content;
 use crate::time::Unit;
-use crate::{Caution, Content, Found, Part, Record, Variant};
+use crate::{Found, Message, Part, VariantId, WarningCode};
 use std::borrow::Cow;
 
 /// What the tool says about a record, in its order: a number stands behind a colon.
@@ -33,7 +34,7 @@ pub(super) fn start(text: &str) -> Option<&'static str> {
         return Some(about);
     }
     let is_header =
-        text.starts_with(NO_HEADERS) || variant(text) != Variant::Plain && starts_header(text, ':');
+        text.starts_with(NO_HEADERS) || variant(text) != VariantId::PLAIN && starts_header(text, ':');
     is_header.then_some("headers")
 }
 
@@ -77,7 +78,7 @@ pub(super) fn is_count(line: &str) -> bool {
 }
 
 /// The record; `None` where another separator than the tab stands between its fields.
-pub(super) fn read<'a>(text: &'a str, record: &mut Record) -> Option<Shown<'a>> {
+pub(super) fn read<'a>(text: &'a str, record: &mut Message) -> Option<Shown<'a>> {
     let mut rest = text.trim_start();
     start(rest)?;
     let mut stamp = None;
@@ -108,7 +109,7 @@ pub(super) fn read<'a>(text: &'a str, record: &mut Record) -> Option<Shown<'a>> 
         body.lose(Loss::ShownAsText);
     }
     if !is_apart {
-        record.warn(Caution::FieldsNotApart, "value");
+        record.warn(WarningCode::FIELDS_NOT_APART, "value");
     }
     record.body = Content::Body(body);
     Some(Shown { headers, key: key.map_or(Key::None, |key| key_of(key, is_apart)), stamp })
@@ -171,7 +172,7 @@ fn commas(text: &str, mark: char) -> impl Iterator<Item = usize> {
 }
 
 fn starts_header(text: &str, mark: char) -> bool {
-    (variant(text) != Variant::Plain || OTHER_HEADERS.iter().any(|known| text.starts_with(known)))
+    (variant(text) != VariantId::PLAIN || OTHER_HEADERS.iter().any(|known| text.starts_with(known)))
         && is_header_name(text, mark)
 }
 

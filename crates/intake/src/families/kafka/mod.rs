@@ -2,10 +2,11 @@
 
 use super::{Again, Family};
 use crate::inside::look_at_header;
-use crate::recognize::{Because, Item};
+use crate::message::Content;
+use crate::recognize::{DetectionReason, Item};
 use crate::{
-    Absence, Caution, Content, Doubt, Format, Found, FoundIn, Nature, NoCommand, Part, Place, Record, Time,
-    Trap, Variant,
+    Absence, Doubt, Found, FoundIn, Message, Nature, NoCommand, Part, Place, System, Time, Trap, VariantId,
+    WarningCode,
 };
 use export::Tool;
 use header::{Header, is_dead_letter, variant};
@@ -19,16 +20,11 @@ mod resend;
 
 pub(crate) use export::is_record;
 pub(crate) use line::records;
-pub use refusal::KafkaText;
-
-system!(
-    100,
-    Kafka,
-    "Apache Kafka",
-    "A Kafka record: put aside by Connect, Spring, Streams, a share group or a program, as any of its tools shows it."
-);
+pub(crate) use refusal::unsupported_output;
 
 pub(super) const FAMILY: Family = Family {
+    system: System::KAFKA,
+    name: "Apache Kafka",
     recognizes,
     read,
     again: Again::Bytes { command: resend::resend, takes_along: &[""] },
@@ -66,19 +62,22 @@ struct Stamp {
     is_of_the_producer: bool,
 }
 
-fn recognizes(item: &Item<'_>) -> Option<Because> {
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let object = match item {
-        Item::Text(text) => return line::start(text.trim_start()).map(Because::line),
+        Item::Text(text) => return line::start(text.trim_start()).map(DetectionReason::line),
         Item::Json(object, _) => object,
     };
     let (tool, mark) = Tool::of(object)?;
     let headers = header::headers(tool, object).unwrap_or_default();
-    let telling = headers.into_iter().find(|header| variant(&header.name) != Variant::Plain);
-    Some(telling.map_or_else(|| Because::fields(mark), |header| Because::header(header.name)))
+    let telling = headers.into_iter().find(|header| variant(&header.name) != VariantId::PLAIN);
+    Some(telling.map_or_else(
+        || DetectionReason::fields(mark),
+        |header| DetectionReason::header(header.name.into_owned()),
+    ))
 }
 
-fn read(item: &Item<'_>, place: Place) -> Option<Record> {
-    let mut record = Record::new(place, Format::Kafka, Variant::Plain);
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
+    let mut record = Message::new(place, System::KAFKA, VariantId::PLAIN);
     let Shown { headers, key, stamp } = match item {
         Item::Text(text) => line::read(text, &mut record)?,
         Item::Json(object, _) => export::read(object, &mut record)?,
@@ -95,10 +94,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
         Headers::InText(headers) => (headers, false),
         Headers::NotShown => (Vec::new(), false),
     };
-    let telling = headers.iter().map(|header| variant(&header.name)).find(|it| *it != Variant::Plain);
-    record.variant = telling.unwrap_or(Variant::Plain);
+    let telling = headers.iter().map(|header| variant(&header.name)).find(|it| *it != VariantId::PLAIN);
+    record.variant = telling.unwrap_or(VariantId::PLAIN);
     failure::read(&headers, &mut record);
-    if record.variant == Variant::ShareGroup && obstacle.is_none() && record.ordering_key.is_none() {
+    if record.variant == VariantId::SHARE_GROUP && obstacle.is_none() && record.ordering_key.is_none() {
         look_for_a_pointer(&mut record);
     }
     stamp_with(stamp, &mut record);
@@ -108,12 +107,12 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
         .any(|header| ["retry_topic-", "delayed-retry-"].iter().any(|it| header.name.starts_with(it)));
     let failed = record.failure.class.as_ref().or(record.failure.message.as_ref());
     record.put_aside = failed.filter(|_| !is_retried).map(|found| found.path.clone());
-    if record.variant == Variant::Plain {
-        record.warn(Caution::ReasonMissing, "headers");
-        record.warn(Caution::SourceMissing, "headers");
+    if record.variant == VariantId::PLAIN {
+        record.warn(WarningCode::REASON_MISSING, "headers");
+        record.warn(WarningCode::SOURCE_MISSING, "headers");
     }
     // A share group copies the key and the value at most.
-    let mut along = (are_apart && record.variant != Variant::ShareGroup).then(String::new);
+    let mut along = (are_apart && record.variant != VariantId::SHARE_GROUP).then(String::new);
     for header in headers.into_iter().filter(|header| !is_dead_letter(&header.name)) {
         if let Some(text) = header.text() {
             let found = Found { value: text.to_owned(), path: header.path.clone() };
@@ -132,7 +131,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Record> {
 }
 
 /// A share group writes neither key nor value by default: what looks like a deletion then says only where the record lies.
-fn look_for_a_pointer(record: &mut Record) {
+fn look_for_a_pointer(record: &mut Message) {
     let is_null = match &record.body {
         Content::Absent(_) => true,
         Content::Body(body) => !body.is_exact && body.bytes == b"null",
@@ -140,16 +139,16 @@ fn look_for_a_pointer(record: &mut Record) {
     if is_null {
         record.nature = Nature::Pointer;
         record.body = Content::Absent(Absence::PointerOnly);
-        record.warn(Caution::PointerOnly, "headers");
+        record.warn(WarningCode::POINTER_ONLY, "headers");
     }
 }
 
 /// Connect and Streams hand the time of the original on; the others write the record with a time of its own.
-fn stamp_with(stamp: Option<Stamp>, record: &mut Record) {
+fn stamp_with(stamp: Option<Stamp>, record: &mut Message) {
     let Some(Stamp { mut time, is_of_the_producer }) = stamp else { return };
     // Whoever set it: the topic's retention counts from there.
     record.kept_since = Some(time.clone());
-    if is_of_the_producer && matches!(record.variant, Variant::Connect | Variant::Streams) {
+    if is_of_the_producer && matches!(record.variant, VariantId::CONNECT | VariantId::STREAMS) {
         record.clocks.created = Some(time);
     } else {
         time.trap.get_or_insert(Trap::WrittenToTheDeadLetterTopic);
@@ -158,7 +157,7 @@ fn stamp_with(stamp: Option<Stamp>, record: &mut Record) {
 }
 
 /// The part of the record's origin, where a header tells it.
-fn part(record: &Record, part: Part) -> Option<(&str, &str)> {
+fn part(record: &Message, part: Part) -> Option<(&str, &str)> {
     let origin = record.source.iter().find(|origin| origin.part == part)?;
     Some((&origin.value, &origin.path))
 }

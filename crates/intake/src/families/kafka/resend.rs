@@ -2,10 +2,10 @@
 
 use super::part;
 use crate::resend::{Caveat, NoCommand, Resend, quoted};
-use crate::{Caution, Part, Record};
+use crate::{Message, Part, WarningCode};
 
 /// Why kcat could not send the record, whatever its key and headers are.
-pub(super) fn obstacle(record: &Record) -> Option<NoCommand> {
+pub(super) fn obstacle(record: &Message) -> Option<NoCommand> {
     if part(record, Part::Topic).is_none() {
         return Some(NoCommand::NameMissing);
     }
@@ -13,7 +13,7 @@ pub(super) fn obstacle(record: &Record) -> Option<NoCommand> {
 }
 
 /// The command; `file` is the name under which the exact bytes were saved.
-pub(super) fn resend(record: &Record, file: &str) -> Result<Resend, NoCommand> {
+pub(super) fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
     if let Some(reason) = record.no_command {
         return Err(reason);
     }
@@ -23,8 +23,9 @@ pub(super) fn resend(record: &Record, file: &str) -> Result<Resend, NoCommand> {
     command += &word(topic)?;
     // kcat would choose another partition for a key than a producer in Java: its order would be lost for good.
     let is_sure = |(number, path): &(&str, &str)| {
-        let guess =
-            |warning: &crate::Warning| warning.code == Caution::BinaryHeaderIsAGuess && warning.path == *path;
+        let guess = |warning: &crate::MessageWarning| {
+            warning.code == WarningCode::BINARY_HEADER_IS_A_GUESS && warning.path == *path
+        };
         number.bytes().all(|byte| byte.is_ascii_digit()) && !record.warnings.iter().any(guess)
     };
     if let Some((number, _)) = part(record, Part::Partition).filter(is_sure) {

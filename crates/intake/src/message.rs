@@ -7,9 +7,9 @@
 //! no such field, and a person says where the message was read.
 
 use crate::attempts::{Count, Meaning};
-use crate::body::{Body, BodyEncoding, Digest, Loss, standard_base64};
+use crate::body::{BodyEncoding, Digest, Loss, standard_base64};
 use crate::failure::Failure;
-use crate::format::{Format, Nature, Variant};
+use crate::format::{Nature, System, VariantId};
 use crate::found::{Found, FoundIn};
 use crate::inside;
 use crate::json::{Object, Scalar};
@@ -20,8 +20,12 @@ use crate::resend::NoCommand;
 use crate::schema::Schema;
 use crate::time::{Time, Trap, Unit, read_time};
 use crate::veto::Veto;
-use crate::warning::{Caution, Warning};
+use crate::warning::{MessageWarning, WarningCode};
+use crate::{Decision, Passage, Piece, Resend};
 use serde::Serialize;
+use std::ops::Range;
+
+pub use crate::body::Body;
 
 /// The most warnings of one kind that a record has; a paste could make it repeat one without end.
 const MOST_ALIKE: usize = 16;
@@ -41,13 +45,14 @@ pub(crate) const MIN_PLAUSIBLE_TIME: i64 = 946_684_800_000_000;
 /// never zero.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Record {
+pub struct Message {
     /// Where it stands in the paste.
     pub place: Place,
     /// The system that wrote it.
-    pub format: Format,
+    #[serde(rename = "format")]
+    pub system: System,
     /// Which of the system's forms it has.
-    pub variant: Variant,
+    pub variant: VariantId,
     /// What kind of thing it is.
     pub nature: Nature,
     /// What the business operation may be called; the person chooses a path once for each source.
@@ -57,8 +62,10 @@ pub struct Record {
     /// The kind of message, with its version where one is told.
     pub schemas: Vec<Schema>,
     /// The body, or why there is none.
+    #[cfg_attr(feature = "types", ts(as = "crate::Content"))]
     pub body: Content,
     /// What a redrive must send, where that is more than the body.
+    #[cfg_attr(feature = "types", ts(as = "Option<crate::Body>"))]
     pub envelope: Option<Body>,
     /// A digest of the envelope's or else the body's bytes that the export declares.
     pub declared_digest: Option<Digest>,
@@ -81,7 +88,7 @@ pub struct Record {
     /// When its producer said that it would be of no more use.
     pub expires_at: Option<Time>,
     /// What a person must know before trusting a field.
-    pub warnings: Vec<Warning>,
+    pub warnings: Vec<MessageWarning>,
     /// From when its queue counts how long it is kept.
     #[serde(skip)]
     pub(crate) kept_since: Option<Time>,
@@ -93,7 +100,7 @@ pub struct Record {
     pub(crate) is_key_in_question: bool,
     /// What an answer of a person replaced.
     #[serde(skip)]
-    as_read: Option<Box<AsRead>>,
+    pub(crate) as_read: Option<Box<AsRead>>,
     /// Properties or attributes as the command of its system takes them along; `None` where it cannot.
     #[serde(skip)]
     pub(crate) along: Option<String>,
@@ -113,13 +120,13 @@ pub struct Record {
 
 /// What a record was before a person said how its tool printed it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-struct AsRead {
+pub(crate) struct AsRead {
     body: Body,
     key: Option<Found>,
     body_time: Option<(i64, String)>,
     operations: Vec<Candidate>,
     schemas: Vec<Schema>,
-    warnings: Vec<Warning>,
+    warnings: Vec<MessageWarning>,
 }
 
 /// Where a record stands in the paste.
@@ -138,8 +145,8 @@ pub struct Place {
 
 /// The body, or why there is none.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
+#[non_exhaustive]
 pub enum Content {
     /// It is here, maybe of no bytes.
     Body(Body),
@@ -176,11 +183,18 @@ pub struct Clocks {
     pub broker_deletes: Option<Time>,
 }
 
-impl Record {
-    pub(crate) fn new(place: Place, format: Format, variant: Variant) -> Self {
-        Record {
+impl Place {
+    pub(crate) fn range(self) -> Option<Range<usize>> {
+        let start = usize::try_from(self.offset).ok()?;
+        Some(start..start.checked_add(usize::try_from(self.length).ok()?)?)
+    }
+}
+
+impl Message {
+    pub(crate) fn new(place: Place, system: System, variant: VariantId) -> Self {
+        Message {
             place,
-            format,
+            system,
             variant,
             nature: Nature::Message,
             operations: Vec::new(),
@@ -228,19 +242,6 @@ impl Record {
     ///
     /// It does nothing where the tool says itself how it prints. What is said to be base64 and is none stays as it is, and the body
     /// keeps its loss.
-    ///
-    /// ```
-    /// use intake::{BodyEncoding, read};
-    /// let mut reading = read(br#"{"topic":"t","key":"ay0x","value":"eyJpZCI6N30=","partition":0,"offset":5}"#, None);
-    /// let record = &mut reading.records[0];
-    /// assert_eq!(record.body().unwrap().sha256, None);
-    /// record.answer(Some(BodyEncoding::Base64));
-    /// assert_eq!(record.body().unwrap().text(), Some(r#"{"id":7}"#));
-    /// assert_eq!(record.ordering_key.as_ref().unwrap().value, "k-1");
-    /// assert_eq!(record.operations[0].path, "body.id");
-    /// record.answer(None);
-    /// assert_eq!(record.body().unwrap().text(), Some("eyJpZCI6N30="));
-    /// ```
     pub fn answer(&mut self, encoding: Option<BodyEncoding>) {
         if let Some(as_read) = self.as_read.take() {
             let AsRead { body, key, body_time, operations, schemas, warnings } = *as_read;
@@ -272,6 +273,24 @@ impl Record {
         }
     }
 
+    /// The command that redrives the message. `file` is where its exact bytes were saved.
+    ///
+    /// # Errors
+    /// A gate holds the message, or no command can send it unchanged.
+    pub fn resend(&self, decision: &Decision, file: &str) -> Result<Resend, NoCommand> {
+        crate::resend::resend(self, decision, file)
+    }
+
+    /// The ranges of the export's `text` that fields were read from, in order and without overlap.
+    pub fn passages(&self, text: &str, decision: &Decision) -> Vec<Passage> {
+        crate::excerpt::passages(text, self, decision)
+    }
+
+    /// The message's source text, split for highlighting. Long stretches are shortened.
+    pub fn excerpt(&self, text: &str, decision: &Decision) -> Vec<Piece> {
+        crate::excerpt::excerpt(text, self, decision)
+    }
+
     /// A key that is no base64, or holds no text, stays as it is shown.
     fn decode_key(&mut self) {
         let Some(key) = self.ordering_key.as_mut().filter(|_| self.is_key_in_question) else { return };
@@ -284,8 +303,8 @@ impl Record {
         key.value = text;
     }
 
-    pub(crate) fn warn(&mut self, code: Caution, path: impl Into<String>) {
-        let warning = Warning { code, path: path.into() };
+    pub(crate) fn warn(&mut self, code: WarningCode, path: impl Into<String>) {
+        let warning = MessageWarning { code, path: path.into() };
         let mut alike = self.warnings.iter().filter(|it| it.code == code);
         if alike.clone().count() < MOST_ALIKE && !alike.any(|it| *it == warning) {
             self.warnings.push(warning);
@@ -315,7 +334,7 @@ impl Record {
     ) -> Option<Time> {
         let scalar = object.scalar(name).filter(|scalar| !scalar.value.is_empty());
         if scalar.is_none() && object.get(name).is_some() {
-            self.warn(Caution::NotATime, object.path_of(name));
+            self.warn(WarningCode::NOT_A_TIME, object.path_of(name));
         }
         self.time_of(&scalar?, unit, trap)
     }
@@ -327,12 +346,12 @@ impl Record {
         trap: Option<Trap>,
     ) -> Option<Time> {
         let Some((micros_since_epoch, unit)) = read_time(&scalar.value) else {
-            self.warn(Caution::NotATime, scalar.path.as_str());
+            self.warn(WarningCode::NOT_A_TIME, scalar.path.as_str());
             return None;
         };
         let trap = match (declared, unit) {
             (Some(declared), unit) if declared != unit && (declared.is_epoch() || unit.is_epoch()) => {
-                self.warn(Caution::UnitIsNotTheDeclaredOne, scalar.path.as_str());
+                self.warn(WarningCode::UNIT_IS_NOT_THE_DECLARED_ONE, scalar.path.as_str());
                 Some(Trap::UnitIsNotTheDeclaredOne)
             }
             (_, Unit::DateWithoutZone) => trap.or(Some(Trap::NoZone)),
@@ -360,7 +379,7 @@ impl Record {
         let value = scalar.value.parse().ok().filter(|value| *value <= LARGEST);
         match value {
             Some(value) => self.attempts.push(Count { path: scalar.path.clone(), value, meaning, of }),
-            None => self.warn(Caution::NotACount, scalar.path.as_str()),
+            None => self.warn(WarningCode::NOT_A_COUNT, scalar.path.as_str()),
         }
         value
     }
@@ -385,12 +404,13 @@ impl Record {
 
     /// A name that the broker gives anew does so wherever it stands.
     pub(crate) fn share_doubts(&mut self) {
-        let changes = |it: &&Candidate| it.warning == Some(Doubt::ChangesOnRedrive);
-        let changing: Vec<String> =
-            self.operations.iter().filter(changes).map(|it| it.value.clone()).collect();
-        for candidate in &mut self.operations {
-            if candidate.warning.is_none() && changing.contains(&candidate.value) {
-                candidate.warning = Some(Doubt::ChangesOnRedrive);
+        let changes = Some(Doubt::ChangesOnRedrive);
+        for index in 0..self.operations.len() {
+            let Candidate { value, warning, .. } = &self.operations[index];
+            if warning.is_none()
+                && self.operations.iter().any(|it| it.warning == changes && it.value == *value)
+            {
+                self.operations[index].warning = changes;
             }
         }
     }

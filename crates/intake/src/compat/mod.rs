@@ -1,0 +1,42 @@
+//! Released types and functions, as adapters. Their enums are frozen: add to the open IDs instead.
+
+mod body;
+mod decision;
+mod format;
+mod reading;
+mod record;
+mod refusal;
+mod warning;
+
+pub use body::{Body, Content, scalar_at};
+pub use decision::{decide, inquire, siblings};
+pub use format::{Format, Variant};
+pub use reading::{Because, Reading, Recognition, read, read_and_keep, text_of};
+pub use record::{Record, excerpt, operation_paths, passages, resend};
+pub use refusal::{KafkaText, Look, Refusal, RefusalCode};
+pub use warning::{Caution, Warning};
+
+/// Converts between a frozen enum and the open ID that replaces it.
+macro_rules! map_ids {
+    ($frozen:ident <=> $open:ident: $($variant:ident = $constant:ident,)+) => {
+        impl $frozen {
+            /// `None` for an ID that the enum lacks.
+            pub(super) fn released(id: $open) -> Option<Self> {
+                match id {
+                    $($open::$constant => Some(Self::$variant),)+
+                    _ => None,
+                }
+            }
+        }
+
+        impl From<$frozen> for $open {
+            fn from(value: $frozen) -> Self {
+                match value {
+                    $($frozen::$variant => Self::$constant,)+
+                }
+            }
+        }
+    };
+}
+
+use map_ids;

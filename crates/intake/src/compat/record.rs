@@ -1,0 +1,234 @@
+//! The released form of a message, and the functions that take it.
+
+use super::{Body, Caution, Content, Format, Variant, Warning};
+use crate::message::AsRead;
+use crate::veto::Veto;
+use crate::{
+    BodyEncoding, Candidate, Clocks, Count, Decision, Digest, Failure, Found, Message, MessageWarning,
+    Nature, NoCommand, Origin, Passage, Piece, Place, Redrives, Resend, Schema, Time,
+};
+use serde::Serialize;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// One dead letter as evidence.
+///
+/// It states what the paste says and where. It does *not* decide anything, and a fact that the paste does not hold is absent,
+/// never zero.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Record {
+    /// Where it stands in the paste.
+    pub place: Place,
+    /// The system that wrote it.
+    pub format: Format,
+    /// Which of the system's forms it has.
+    pub variant: Variant,
+    /// What kind of thing it is.
+    pub nature: Nature,
+    /// What the business operation may be called; the person chooses a path once for each source.
+    pub operations: Vec<Candidate>,
+    /// The broker's own id of the message.
+    pub broker_id: Option<Found>,
+    /// The kind of message, with its version where one is told.
+    pub schemas: Vec<Schema>,
+    /// The body, or why there is none.
+    pub body: Content,
+    /// What a redrive must send, where that is more than the body.
+    pub envelope: Option<Body>,
+    /// A digest of the envelope's or else the body's bytes that the export declares.
+    pub declared_digest: Option<Digest>,
+    /// The path of the field that shows that it was put aside; absent where a message that is still live looks the same.
+    pub put_aside: Option<String>,
+    /// Four different times, never one.
+    pub clocks: Clocks,
+    /// What the export counts, each with its meaning; none of it is a number of redrives.
+    pub attempts: Vec<Count>,
+    /// What is known of earlier redrives.
+    pub redrives: Redrives,
+    /// Why it failed, as the export says.
+    pub failure: Failure,
+    /// Where it came from.
+    pub source: Vec<Origin>,
+    /// What keeps it in order with others: a group, a session, a key.
+    pub ordering_key: Option<Found>,
+    /// A trace that it belongs to.
+    pub trace_id: Option<Found>,
+    /// When its producer said that it would be of no more use.
+    pub expires_at: Option<Time>,
+    /// What a person must know before trusting a field.
+    pub warnings: Vec<Warning>,
+    #[serde(skip)]
+    kept_since: Option<Time>,
+    #[serde(skip)]
+    is_shown_alone: bool,
+    #[serde(skip)]
+    is_key_in_question: bool,
+    #[serde(skip)]
+    as_read: Option<Box<AsRead>>,
+    #[serde(skip)]
+    along: Option<String>,
+    #[serde(skip)]
+    no_command: Option<NoCommand>,
+    #[serde(skip)]
+    vetoes: Vec<(Veto, String)>,
+    #[serde(skip)]
+    earliest_time: Option<Time>,
+    #[serde(skip)]
+    body_time: Option<(i64, String)>,
+}
+
+/// Builds a `Record` from a `Message` or the reverse, moving the fields that they share.
+macro_rules! convert {
+    ($from:ident => $to:ident { $($converted:tt)+ }) => {
+        $to {
+            $($converted)+,
+            body: $from.body.into(),
+            envelope: $from.envelope.map(Into::into),
+            place: $from.place,
+            nature: $from.nature,
+            operations: $from.operations,
+            broker_id: $from.broker_id,
+            schemas: $from.schemas,
+            declared_digest: $from.declared_digest,
+            put_aside: $from.put_aside,
+            clocks: $from.clocks,
+            attempts: $from.attempts,
+            redrives: $from.redrives,
+            failure: $from.failure,
+            source: $from.source,
+            ordering_key: $from.ordering_key,
+            trace_id: $from.trace_id,
+            expires_at: $from.expires_at,
+            kept_since: $from.kept_since,
+            is_shown_alone: $from.is_shown_alone,
+            is_key_in_question: $from.is_key_in_question,
+            as_read: $from.as_read,
+            along: $from.along,
+            no_command: $from.no_command,
+            vetoes: $from.vetoes,
+            earliest_time: $from.earliest_time,
+            body_time: $from.body_time,
+        }
+    };
+}
+
+impl From<&Record> for Message {
+    fn from(record: &Record) -> Self {
+        let record = record.clone();
+        let warning = |Warning { code, path }| MessageWarning { code: code.into(), path };
+        let warnings = record.warnings.into_iter().map(warning).collect();
+        convert!(record => Message { system: record.format.into(), variant: record.variant.into(), warnings })
+    }
+}
+
+impl Record {
+    /// Converts a message; `None` if [`Format`] lacks its system. Later warnings are omitted, and a later variant becomes `Plain`.
+    pub fn from_message(message: Message) -> Option<Self> {
+        let format = Format::released(message.system)?;
+        let variant = Variant::released(message.variant).unwrap_or(Variant::Plain);
+        let warning = |MessageWarning { code, path }| Some(Warning { code: Caution::released(code)?, path });
+        let warnings = message.warnings.into_iter().filter_map(warning).collect();
+        Some(convert!(message => Record { format, variant, warnings }))
+    }
+
+    /// The body, when there is one.
+    pub fn body(&self) -> Option<&Body> {
+        match &self.body {
+            Content::Body(body) => Some(body),
+            Content::Absent(_) => None,
+        }
+    }
+
+    /// The bytes that a redrive must send: the envelope, or else the body.
+    pub fn to_send(&self) -> Option<&Body> {
+        self.envelope.as_ref().or(self.body())
+    }
+
+    /// Gives the record the body and the key that it has when its tool printed them so, or again those that were read.
+    ///
+    /// It does nothing where the tool says itself how it prints. What is said to be base64 and is none stays as it is, and the body
+    /// keeps its loss.
+    ///
+    /// ```
+    /// use intake::{BodyEncoding, read};
+    /// let mut reading = read(br#"{"topic":"t","key":"ay0x","value":"eyJpZCI6N30=","partition":0,"offset":5}"#, None);
+    /// let record = &mut reading.records[0];
+    /// assert_eq!(record.body().unwrap().sha256, None);
+    /// record.answer(Some(BodyEncoding::Base64));
+    /// assert_eq!(record.body().unwrap().text(), Some(r#"{"id":7}"#));
+    /// assert_eq!(record.ordering_key.as_ref().unwrap().value, "k-1");
+    /// assert_eq!(record.operations[0].path, "body.id");
+    /// record.answer(None);
+    /// assert_eq!(record.body().unwrap().text(), Some("eyJpZCI6N30="));
+    /// ```
+    pub fn answer(&mut self, encoding: Option<BodyEncoding>) {
+        if self.as_read.is_none() && encoding.is_none() {
+            return;
+        }
+        let mut message = Message::from(&*self);
+        message.answer(encoding);
+        if let Some(record) = Record::from_message(message) {
+            *self = record;
+        }
+    }
+}
+
+/// The command that sends a record again, or why there is none: one that cannot keep what it promises is not given. `file` is the
+/// name under which the exact bytes were saved.
+///
+/// # Errors
+/// Says why there is no command.
+///
+/// ```
+/// use intake::{Decision, read, resend};
+/// let reading = read(br#"{"jid":"b4a5","class":"Charge","args":[],"queue":"q","error_class":"E","failed_at":1773489600}"#, None);
+/// # let decision = Decision {
+/// #     gates: vec![], stopped: None, reason: None, operation: None, age_seconds: None, redrives: None,
+/// #     redrives_after: None, redrive_budget: None, deletion: None, waiting: 0,
+/// # };
+/// let resend = resend(&reading.records[0], &decision, "body.bin").unwrap();
+/// assert_eq!(resend.command, "require 'sidekiq/api'\nSidekiq::DeadSet.new.find_job('b4a5').retry");
+/// ```
+///
+/// # Upgrading
+/// In release `3fad54b` this returned an `Option`; append `.ok()`.
+pub fn resend(record: &Record, decision: &Decision, file: &str) -> Result<Resend, NoCommand> {
+    Message::from(record).resend(decision, file)
+}
+
+/// Where in `text` that stands which was read of a record; in order, and none within another.
+///
+/// ```
+/// use intake::{Beside, Ledger, Policy, Statement, decide, passages, read};
+/// let text = r#"{"Messages":[{"MessageId":"m-1","Body":"{\"operation_id\":\"pay-1\"}"}]}"#;
+/// let record = &read(text.as_bytes(), None).records[0];
+/// let decision = decide(record, &Policy::default(), &Statement::default(), &Ledger::default(), Beside::default());
+/// let found: Vec<_> = passages(text, record, &decision).into_iter().map(|mark| &text[mark.range]).collect();
+/// assert_eq!(found, ["m-1", "pay-1"]);
+/// ```
+pub fn passages(text: &str, record: &Record, decision: &Decision) -> Vec<Passage> {
+    Message::from(record).passages(text, decision)
+}
+
+/// [`Message::excerpt`] for a record.
+pub fn excerpt(text: &str, record: &Record, decision: &Decision) -> Vec<Piece> {
+    Message::from(record).excerpt(text, decision)
+}
+
+/// The paths at which records may have their operation's name, with how many have one there; the commonest first.
+///
+/// ```
+/// let reading = intake::read(br#"[{"MessageId":"a","Body":"{\"id\":1}"},{"MessageId":"b","Body":"x"}]"#, None);
+/// let paths = intake::operation_paths(&reading.records);
+/// assert_eq!(paths, [("MessageId".to_owned(), 2), ("body.id".to_owned(), 1)]);
+/// ```
+pub fn operation_paths(records: &[Record]) -> Vec<(String, usize)> {
+    let mut counts = BTreeMap::new();
+    for candidate in records.iter().flat_map(|record| &record.operations) {
+        *counts.entry(&candidate.path).or_insert(0) += 1;
+    }
+    let mut paths: Vec<_> = counts.into_iter().map(|(path, count)| (path.clone(), count)).collect();
+    paths.sort_by_key(|(_, count)| Reverse(*count));
+    paths
+}

@@ -1,0 +1,112 @@
+//! An export's decoded text, and the comments and Markdown fences around its records.
+
+use crate::{Encoding, ReadError, ReadErrorCode};
+use scanner::Decoded;
+use std::borrow::Cow;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Source<'a> {
+    pub(crate) text: Cow<'a, str>,
+    pub(crate) encoding: Encoding,
+    /// The input offset of the first invalid UTF-8. kcat prints raw bytes, so this only affects the records that have them.
+    pub(crate) invalid_at: Option<usize>,
+    is_fenced: bool,
+}
+
+impl<'a> Source<'a> {
+    pub(crate) fn decode(bytes: &'a [u8]) -> Result<Self, ReadError> {
+        let decoded = match bytes {
+            [] => Err(ReadErrorCode::EMPTY),
+            [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] | [b'G', b'I', b'F', b'8', ..] => {
+                Err(ReadErrorCode::PICTURE)
+            }
+            [b'P', b'K', 3, 4, ..] | [0x1f, 0x8b, ..] => Err(ReadErrorCode::ARCHIVE),
+            _ => Ok(scanner::decode(bytes)),
+        }
+        .map_err(ReadError::new)?;
+        if let Some(offset) = decoded.invalid_at
+            && decoded.encoding != scanner::Encoding::Utf8
+        {
+            return Err(ReadError::encoding(ReadErrorCode::NOT_UTF16, &decoded.text, offset));
+        }
+        Ok(Source {
+            encoding: encoding(&decoded),
+            text: decoded.text,
+            invalid_at: decoded.invalid_at,
+            is_fenced: false,
+        })
+    }
+
+    /// Decodes without copying plain UTF-8.
+    pub(crate) fn from_vec(bytes: Vec<u8>) -> Result<Source<'static>, ReadError> {
+        /// Enough of the input to detect its encoding.
+        const HEAD: usize = 4096;
+        let is_utf8 =
+            Source::decode(&bytes[..bytes.len().min(HEAD)]).is_ok_and(|head| head.encoding == Encoding::Utf8);
+        match String::from_utf8(bytes) {
+            Ok(text) if is_utf8 => {
+                Ok(Source { text: text.into(), encoding: Encoding::Utf8, invalid_at: None, is_fenced: false })
+            }
+            Ok(text) => Source::decode(text.as_bytes()).map(Source::into_owned),
+            Err(error) => Source::decode(error.as_bytes()).map(Source::into_owned),
+        }
+    }
+
+    pub(crate) fn into_owned(self) -> Source<'static> {
+        Source { text: Cow::Owned(self.text.into_owned()), ..self }
+    }
+
+    /// Converts CR-only line ends and blanks Markdown fences. No offset changes.
+    pub(crate) fn normalize(&mut self) {
+        if !self.text.contains('\n') && self.text.contains('\r') {
+            self.text = self.text.replace('\r', "\n").into();
+        }
+        // A record outside the code blocks must not vanish with the prose. The JSON splitter then skips the fences itself.
+        let is_lost = |(before, after): (&str, &str)| {
+            before.trim_start().starts_with(['{', '[']) && after.trim().is_empty()
+        };
+        if let Cow::Owned(blanked) = scanner::blank_fences(Cow::Borrowed(&self.text))
+            && !self.text.lines().zip(blanked.lines()).any(is_lost)
+        {
+            self.text = blanked.into();
+            self.is_fenced = true;
+        }
+    }
+
+    /// The text without leading comments and enclosing fences, and its offset.
+    pub(crate) fn content(&self) -> (usize, &str) {
+        let rest = skip_comments(if self.is_fenced { self.text.trim_start() } else { &self.text });
+        (self.text.len() - rest.len(), self.trim_fence(rest))
+    }
+
+    /// Removes a blanked closing fence, which a text format would take for part of a body.
+    pub(crate) fn trim_fence<'t>(&self, text: &'t str) -> &'t str {
+        if !self.is_fenced {
+            return text;
+        }
+        let end = text.trim_end().len();
+        &text[..end + text[end..].find(['\r', '\n']).unwrap_or(text.len() - end)]
+    }
+}
+
+pub(crate) fn encoding(decoded: &Decoded<'_>) -> Encoding {
+    match decoded.encoding {
+        scanner::Encoding::Utf16Le => Encoding::Utf16LittleEndian,
+        scanner::Encoding::Utf16Be => Encoding::Utf16BigEndian,
+        _ if decoded.has_bom => Encoding::Utf8WithMark,
+        _ => Encoding::Utf8,
+    }
+}
+
+/// The text after any leading `#` and `//` lines. `#<` starts a Ruby object, not a comment.
+pub(crate) fn skip_comments(mut text: &str) -> &str {
+    loop {
+        let line = text.trim_start();
+        match line.as_bytes() {
+            [b'#', ..] | [b'/', b'/', ..] if !line.starts_with("#<") => {
+                text = line.split_once('\n').map_or("", |(_, rest)| rest)
+            }
+            _ => return text,
+        }
+    }
+}
