@@ -15,7 +15,7 @@ pub(crate) fn bench() -> Outcome {
 /// Runs every benchmark once at a tiny size. It reuses what `test` compiled, so the times mean nothing. Stateright is left out: it
 /// enables features of serde, and every crate would be compiled again.
 pub(crate) fn smoke() -> Outcome {
-    let mut native = native_tests(setup::find_postgres().as_deref());
+    let mut native = native_tests(setup::find_postgres().as_deref(), setup::has_systemd());
     run_all(native.args(["--bench", "speed", "--", "--smoke"]), "smoke")
 }
 

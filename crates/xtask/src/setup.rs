@@ -106,6 +106,19 @@ pub(crate) fn find_postgres() -> Option<PathBuf> {
     [configured, on_path, debian].into_iter().flatten().find(has_server)
 }
 
+/// Whether `systemd-analyze` is available. Only CI installs it, because Debian's package is a whole init system.
+pub(crate) fn systemd() -> bool {
+    if process::is_ci() && !has_systemd() && can_install() {
+        install(&["systemd", "tzdata"]);
+    }
+    has_systemd()
+}
+
+/// Whether `systemd-analyze` and the time zone database that it reads are installed.
+pub(crate) fn has_systemd() -> bool {
+    find("systemd-analyze").is_some() && Path::new("/usr/share/zoneinfo/Europe/Berlin").is_file()
+}
+
 /// Whether [`install`] can work here.
 pub(crate) fn can_install() -> bool {
     find("apt-get").is_some() && program("id", &["-u"]).output().is_ok_and(|id| id.stdout == b"0\n")

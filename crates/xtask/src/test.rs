@@ -24,10 +24,12 @@ pub(crate) fn test(again: bool) -> Outcome {
     setup::npm_packages()?;
     let browsers = browsers()?;
     let postgres = setup::postgres();
+    let has_systemd = setup::systemd();
     let skipped = skipped(
         is_ci(),
         &[
             (POSTGRES, postgres.is_some()),
+            (SYSTEMD, has_systemd),
             (FIREFOX, browsers.firefox.is_some()),
             (WEBKIT, browsers.webkit.is_some()),
         ],
@@ -40,7 +42,7 @@ pub(crate) fn test(again: bool) -> Outcome {
         let stamp = Stamp::of_checkout(kind, reads, &[])?.made_with(&[&programs, &skipped, &cold_install]);
         run_kind(kind, &build::with_environment(stamp), again || is_ci(), tests)
     };
-    unless_passed("native tests", of_the_core, &|| native(postgres.as_deref()))?;
+    unless_passed("native tests", of_the_core, &|| native(postgres.as_deref(), has_systemd))?;
     // Its modules hold most of what the wasm tests are compiled from.
     build::archive_and_site()?;
     unless_passed("wasm tests in Node", of_the_core, &wasm_in_node)?;
@@ -80,6 +82,8 @@ const POSTGRES: Prerequisite = Prerequisite {
     name: "PostgreSQL",
     install: "Install `postgresql`, or set POSTGRES_BIN to the folder that contains `initdb`.",
 };
+const SYSTEMD: Prerequisite =
+    Prerequisite { name: "systemd-analyze", install: "Install `systemd` and `tzdata`." };
 const FIREFOX: Prerequisite =
     Prerequisite { name: "Firefox", install: "Install `firefox-esr`, or set FIREFOX to the executable." };
 const WEBKIT: Prerequisite =
@@ -157,16 +161,19 @@ fn page(browsers: &Browsers, filter: &[&str]) -> Outcome {
 const NATIVE: &[&str] =
     &["--workspace", "--exclude=bindings", "--exclude=glue", "--exclude=wasm-tests", "--exclude=xtask"];
 
-fn native(postgres: Option<&Path>) -> Outcome {
+fn native(postgres: Option<&Path>, has_systemd: bool) -> Outcome {
     run(&mut cargo(&["test", "--quiet", "--package", "xtask"]), READ)?;
-    run(&mut native_tests(postgres), READ)
+    run(&mut native_tests(postgres, has_systemd), READ)
 }
 
-/// `cargo test` for the core. Without a `PostgreSQL` folder, the tests that need one are reported as ignored.
-pub(crate) fn native_tests(postgres: Option<&Path>) -> Command {
+/// `cargo test` for the core. Tests that need a missing program are reported as ignored.
+pub(crate) fn native_tests(postgres: Option<&Path>, has_systemd: bool) -> Command {
     let mut command = cargo(&[&["test", "--quiet"], NATIVE].concat());
     if let Some(folder) = postgres {
         command.arg("--features=conformance/postgres").env("POSTGRES_BIN", folder);
+    }
+    if has_systemd {
+        command.arg("--features=crontab/systemd-oracle");
     }
     command
 }
@@ -210,17 +217,17 @@ pub(crate) fn playwright(browsers: &Browsers, arguments: &[&str]) -> Outcome<Com
 
 #[cfg(test)]
 mod tests {
-    use super::{FIREFOX, Failure, POSTGRES, Path, Stamp, WEBKIT, native_tests, run_kind, skipped};
+    use super::{FIREFOX, Failure, POSTGRES, Path, SYSTEMD, Stamp, WEBKIT, native_tests, run_kind, skipped};
 
     #[test]
     fn a_missing_program_fails_ci_and_is_reported_as_skipped_elsewhere() {
         let without = |name: &str| {
-            [POSTGRES, FIREFOX, WEBKIT].map(|it| {
+            [POSTGRES, SYSTEMD, FIREFOX, WEBKIT].map(|it| {
                 let found = it.name != name;
                 (it, found)
             })
         };
-        for name in ["PostgreSQL", "Firefox", "WebKit"] {
+        for name in ["PostgreSQL", "systemd-analyze", "Firefox", "WebKit"] {
             let failure = skipped(true, &without(name)).unwrap_err().to_string();
             assert!(failure.contains(&format!("{name} was not found")), "{failure}");
             let report = skipped(false, &without(name)).unwrap();
@@ -243,7 +250,14 @@ mod tests {
     #[test]
     fn the_postgres_tests_are_enabled_exactly_when_it_is_installed() {
         let enables =
-            |folder| native_tests(folder).get_args().any(|it| it == "--features=conformance/postgres");
+            |folder| native_tests(folder, false).get_args().any(|it| it == "--features=conformance/postgres");
         assert_eq!([Some(Path::new("bin")), None].map(enables), [true, false]);
+    }
+
+    #[test]
+    fn the_systemd_comparison_is_enabled_exactly_when_it_is_installed() {
+        let enables =
+            |found| native_tests(None, found).get_args().any(|it| it == "--features=crontab/systemd-oracle");
+        assert_eq!([true, false].map(enables), [true, false]);
     }
 }
