@@ -1,11 +1,11 @@
 //! Many records at once: grouped by what stops each, with the one question that the most of them wait for.
 
-use crate::decide::Why;
-use crate::message::Message;
+use crate::Why;
 use crate::question::{Inquiry, Light, Question, Standing};
-use crate::sort::{groups, sorted};
 use lifecycle::Gate;
 use serde::Serialize;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 /// All records of a paste by what stops them.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -52,22 +52,21 @@ fn count(of: usize) -> u32 {
 }
 
 impl Batch {
-    /// Groups records by their inquiries, which stand in the same order.
-    pub(crate) fn of_messages(records: &[Message], inquiries: &[Inquiry]) -> Batch {
-        let key = |at: usize| {
-            let Inquiry { standing, gate, why, .. } = &inquiries[at];
-            (*standing, gate.map(|gate| gate as u8), why.map(|why| why as u8))
-        };
-        let alike = groups(inquiries.len(), &|a, b| key(a).cmp(&key(b)));
-        let order = sorted(alike.len(), &|a, b| {
-            let standing = |at: usize| inquiries[alike[at][0]].standing;
-            standing(a).cmp(&standing(b)).then(alike[b].len().cmp(&alike[a].len()))
-        });
+    /// Groups messages by their inquiries.
+    pub(crate) fn new<'a>(inquiries: &[Inquiry], schemas: impl Iterator<Item = &'a str>) -> Batch {
+        let mut alike: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+        for (at, Inquiry { standing, gate, why, .. }) in inquiries.iter().enumerate() {
+            alike
+                .entry((*standing, gate.map(|gate| gate as u8), why.map(|why| why as u8)))
+                .or_default()
+                .push(at);
+        }
+        let mut alike: Vec<_> = alike.into_values().collect();
+        alike.sort_by_key(|members| (inquiries[members[0]].standing, Reverse(members.len())));
         let mut group_of = vec![0; inquiries.len()];
-        let mut found = Vec::with_capacity(order.len());
-        for (place, at) in (0..).zip(order) {
-            let members = &alike[at];
-            for member in members {
+        let mut found = Vec::with_capacity(alike.len());
+        for (place, members) in (0..).zip(alike) {
+            for member in &members {
                 group_of[*member] = place;
             }
             let Inquiry { standing, gate, why, .. } = inquiries[members[0]];
@@ -96,23 +95,15 @@ impl Batch {
             standing,
             may_go,
             lights: lights(inquiries, asked),
-            schemas: schemas(records),
+            schemas: most_common(schemas).into_iter().map(|(name, count)| (name.to_owned(), count)).collect(),
         }
     }
 }
 
 /// The question that comes next for the most records; of equal ones the first by its gate.
 fn most_waited_for(inquiries: &[Inquiry]) -> (Option<Question>, u32) {
-    let next: Vec<Question> =
-        inquiries.iter().filter_map(|inquiry| inquiry.next).filter(|next| next.is_shared()).collect();
-    let equal = groups(next.len(), &|a, b| next[a].cmp(&next[b]));
-    let mut most: (Option<Question>, u32) = (None, 0);
-    for group in equal {
-        if count(group.len()) > most.1 {
-            most = (Some(next[group[0]]), count(group.len()));
-        }
-    }
-    most
+    let next = inquiries.iter().filter_map(|inquiry| inquiry.next).filter(|next| next.is_shared());
+    most_common(next).first().map_or((None, 0), |(question, count)| (Some(*question), *count))
 }
 
 /// How the gates stand for all records that may still go; where none may, which gates stop them.
@@ -136,10 +127,13 @@ fn lights(inquiries: &[Inquiry], asked: Option<&Inquiry>) -> Vec<Light> {
     (0..gates).map(light).collect()
 }
 
-fn schemas(records: &[Message]) -> Vec<(String, u32)> {
-    let names: Vec<&str> =
-        records.iter().filter_map(|record| Some(record.schemas.first()?.value.as_str())).collect();
-    let equal = groups(names.len(), &|a, b| names[a].cmp(names[b]));
-    let commonest = sorted(equal.len(), &|a, b| equal[b].len().cmp(&equal[a].len()));
-    commonest.into_iter().map(|at| (names[equal[at][0]].to_owned(), count(equal[at].len()))).collect()
+/// The distinct values with their counts, the most common first.
+fn most_common<T: Ord>(values: impl Iterator<Item = T>) -> Vec<(T, u32)> {
+    let mut counts = BTreeMap::new();
+    for value in values {
+        *counts.entry(value).or_default() += 1;
+    }
+    let mut counts = Vec::from_iter(counts);
+    counts.sort_by_key(|(_, count)| Reverse(*count));
+    counts
 }

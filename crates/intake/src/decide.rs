@@ -10,7 +10,7 @@
 //! proves the original bytes.
 
 use crate::body::{Body, DigestVerdict, Loss};
-use crate::format::{Nature, System};
+use crate::format::Nature;
 use crate::found::FoundIn;
 use crate::inside::scalar_at;
 use crate::ledger::Ledger;
@@ -18,45 +18,18 @@ use crate::message::{Absence, Content, Message};
 use crate::operation::{Candidate, Doubt};
 use crate::policy::{Hazard, Obstacle, Policy, Said, Statement};
 use crate::redrives::Sign;
-use crate::siblings::{Beside, Sibling};
+use crate::siblings::BatchContext;
 use crate::time::{Time, Trap};
 use crate::veto::Veto;
-use crate::warning::WarningCode;
+use crate::{GateResult, Reason, System, Verdict, WarningCode};
 use canonical::BodyHash;
-use lifecycle::{Evidence, Fact, Gate, GateSet, REDRIVE_GATES, StateName, Verdict, walk};
+use lifecycle::{Evidence, Fact, Gate, GateSet, REDRIVE_GATES, StateName, walk};
 use serde::Serialize;
 
 const MICROS: i64 = 1_000_000;
 
 /// How far the clocks of two machines may lie apart, in microseconds; a creation further ahead is none.
 const CLOCKS_DIFFER: i64 = 300 * MICROS;
-
-/// The decision on a record.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Decision {
-    /// The eight gates, in order.
-    pub gates: Vec<Judged>,
-    /// The first that does not pass; absent when all do.
-    pub stopped: Option<Gate>,
-    /// The code that the record is held with.
-    #[cfg_attr(feature = "types", ts(as = "Option<lifecycle::HoldReason>"))]
-    pub reason: Option<&'static str>,
-    /// The operation, where its path is chosen.
-    pub operation: Option<String>,
-    /// Age in seconds, where the creation is known; negative when it lies ahead.
-    pub age_seconds: Option<i64>,
-    /// Redrives so far, where they are known.
-    pub redrives: Option<u32>,
-    /// Redrives after this one; only when every gate passes.
-    pub redrives_after: Option<u32>,
-    /// Redrives allowed, where that is said.
-    pub redrive_budget: Option<u32>,
-    /// When the broker deletes it, where that is known.
-    pub deletion: Option<Deletion>,
-    /// How many records of the paste have its ordering key and come after it: they wait while it is held.
-    pub waiting: u32,
-}
 
 /// When the broker deletes a dead letter.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -68,26 +41,6 @@ pub struct Deletion {
     pub is_past: bool,
     /// The field that it is counted from.
     pub path: String,
-}
-
-/// A gate, what became of it, and what it stands on.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Judged {
-    /// Which.
-    pub gate: Gate,
-    /// What became of it.
-    pub verdict: Verdict,
-    /// Whether its condition is known to hold, or not to; absent when unknown.
-    pub holds: Option<bool>,
-    /// What its fact stands on.
-    pub basis: Basis,
-    /// Why.
-    pub why: Why,
-    /// The field that shows it, where one does.
-    pub path: Option<String>,
-    /// Who states it and from what, where a person does.
-    pub said: Option<Word>,
 }
 
 /// Who states a fact, and from what.
@@ -115,110 +68,38 @@ pub enum Basis {
     Unknown,
 }
 
-/// Why a gate's fact is what it is.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(rename_all = "snake_case")]
-#[expect(missing_docs, reason = "each is a sentence of the page")]
-pub enum Why {
-    DeadLettered,
-    NotSaidToBeDead,
-    NotDead,
-    OnlyAPointer,
-    NoMessage,
-    Approved,
-    NotApproved,
-    ApprovalUnknown,
-    FixedAndSupported,
-    NotFixed,
-    FixUnknown,
-    SchemaUnknown,
-    SupportUnknown,
-    SchemaNotSupported,
-    LockHeld,
-    CycleDropped,
-    CountNotReset,
-    RouteNotProven,
-    MovesOthersToo,
-    WithinDedupeWindow,
-    EffectKnown,
-    EffectNotKnown,
-    EffectUnknown,
-    SecondCopy,
-    PartlyDone,
-    LaterOneDone,
-    MayHaveRun,
-    NoResult,
-    HasResult,
-    Young,
-    YoungButLapsed,
-    YoungSinceSentAgain,
-    OlderByItsBody,
-    TooOld,
-    ProducerExpired,
-    CreationUnknown,
-    CreationAhead,
-    TtlUnknown,
-    IdStays,
-    IdIsTheOriginal,
-    IdIsAnother,
-    IdChangesOnRedrive,
-    IdNotThere,
-    IdNotChosen,
-    IdStandsTwice,
-    BodyHasTheDigest,
-    BodyIsTheOriginal,
-    CanonicalIsTheOriginal,
-    BodyIsAnother,
-    OnlyLineEndsDiffer,
-    SameJsonOtherBytes,
-    CanonicalIsAnother,
-    NoCanonicalText,
-    DigestDiffers,
-    BodyCut,
-    BytesLost,
-    KeptAsData,
-    TextOrBase64,
-    NotBase64,
-    Tombstone,
-    NoBody,
-    TwoBodies,
-    OriginalUnknown,
-    BudgetLeft,
-    BudgetUsedUp,
-    RedrivesUnknown,
-    LedgerBelowTheEvidence,
-    BudgetUnknown,
-}
-
-/// A fact with what it stands on.
-#[derive(Clone)]
-struct Grounds {
+/// The evidence for one gate.
+#[derive(Clone, Copy)]
+struct Grounds<'a> {
     basis: Basis,
-    why: Why,
-    path: Option<String>,
-    said: Option<Word>,
+    why: Reason,
+    path: Option<&'a str>,
+    /// A statement's author, source and time.
+    said: Option<(&'a str, &'a str, i64)>,
 }
 
-impl Grounds {
-    fn shown(why: Why, path: impl Into<String>) -> Self {
-        Grounds { basis: Basis::Shown, why, path: Some(path.into()), said: None }
+impl<'a> Grounds<'a> {
+    fn shown(why: Reason, path: &'a str) -> Self {
+        Grounds { basis: Basis::Shown, why, path: Some(path), said: None }
     }
 
-    fn unknown(why: Why) -> Self {
+    fn unknown(why: Reason) -> Self {
         Grounds { basis: Basis::Unknown, why, path: None, said: None }
     }
 
-    fn given<T>(why: Why, said: &Said<T>) -> Self {
-        let word = Word { who: said.who.clone(), source: said.source.clone(), when: said.when };
-        Grounds { basis: Basis::Given, why, path: None, said: Some(word) }
+    fn given<T>(why: Reason, said: &'a Said<T>) -> Self {
+        Grounds { basis: Basis::Given, why, path: None, said: Some((&said.who, &said.source, said.when)) }
+    }
+
+    fn of_unknown(self) -> Self {
+        Grounds { basis: Basis::Unknown, ..self }
     }
 }
 
 /// The operation id at the chosen path; none when no path is chosen, or nothing stands there.
-pub(crate) fn operation_of(record: &Message, policy: &Policy) -> Option<Candidate> {
+pub(crate) fn operation_of(message: &Message, policy: &Policy) -> Option<Candidate> {
     let path = policy.operation.as_deref()?;
-    let mut there = record.operations.iter().filter(|candidate| candidate.path == path);
+    let mut there = message.operations.iter().filter(|candidate| candidate.path == path);
     if let Some(candidate) = there.next() {
         let is_one = there.all(|other| other.value == candidate.value);
         let warning = if is_one { candidate.warning } else { Some(Doubt::StandsTwice) };
@@ -226,51 +107,45 @@ pub(crate) fn operation_of(record: &Message, policy: &Policy) -> Option<Candidat
     }
     let inside =
         path.strip_prefix("body.").or_else(|| path.strip_prefix("body").filter(|it| it.starts_with('[')))?;
-    let value = scalar_at(record.body()?, inside).filter(|value| !value.is_empty())?;
+    let value = scalar_at(message.body()?, inside).filter(|value| !value.is_empty())?;
     Some(Candidate { value, path: path.to_owned(), found_in: FoundIn::Body, warning: None })
 }
 
-/// Judges a record by the gates of a redrive, in their order: the first that is not known to hold stops it.
+/// Evaluates the redrive gates in order. The first that is not known to pass stops the message.
 ///
-/// Nothing is assumed: what neither the export shows nor a person states is unknown, and does not pass. It does *not* look at
-/// the meaning of the body, and a pass is *not* proof that a redrive is safe. Where a person said how the body was printed, the record
-/// is one that has this answer ([`Message::answer`]).
-pub(crate) fn decide(
-    record: &Message,
+/// A stated body encoding must already be applied ([`Message::answer`]).
+pub(crate) fn evaluate(
+    message: &Message,
     policy: &Policy,
     said: &Statement,
-    ledger: &Ledger,
-    beside: Beside,
-) -> Decision {
-    let Beside { sibling, waiting } = beside;
-    let operation = operation_of(record, policy);
-    let entry = operation.as_ref().and_then(|operation| ledger.of(&operation.value));
+    ledger: Option<&Ledger>,
+    context: BatchContext,
+) -> Verdict {
+    let BatchContext { sibling, waiting } = context;
+    let operation = operation_of(message, policy);
+    let entry = operation.as_ref().and_then(|operation| ledger?.of(&operation.value));
     // The later of the two: nobody ends a window by a word.
     let last_sent = said.last_sent.as_ref().map(|said| said.value).max(entry.and_then(|entry| entry.last));
-    let (redrives, budget_grounds) = redrives(record, policy, said, entry.map(|entry| entry.redrives));
-    let (state, state_grounds) = dead(record, said);
-    let (approved, approval_grounds) = approval(record, said);
-    let (fixed, supported, remediation_grounds) = remediation(record, policy, said, last_sent);
-    let (effect_known, effect_grounds) = match sibling {
-        Sibling::SecondCopy => {
-            (Fact::Known(false), Grounds::shown(Why::SecondCopy, operation_path(operation.as_ref())))
-        }
-        _ => effect(record, said),
+    let (redrives, budget_grounds) = redrives(message, policy, said, entry.map(|entry| entry.redrives));
+    let (state, state_grounds) = dead(message, said);
+    let (approved, approval_grounds) = approval(message, said);
+    let (fixed, supported, remediation_grounds) = remediation(message, policy, said, last_sent);
+    let duplicate = |gate| {
+        Some((Fact::Known(false), Grounds::shown(sibling.fails(gate)?, operation_path(operation.as_ref()))))
     };
+    let (effect_known, effect_grounds) =
+        duplicate(Gate::KnownEffect).unwrap_or_else(|| effect(message, said));
     let was_sent_again = matches!(redrives, Fact::Known(1..));
-    let (age, ttl, age_grounds) = age(record, policy, said, was_sent_again);
-    let (redrives, budget_grounds) = if ledger.is_incomplete && budget_grounds.why != Why::BudgetUsedUp {
-        (Fact::Unknown, Grounds::shown(Why::RedrivesUnknown, "ledger").of_unknown())
-    } else {
-        (redrives, budget_grounds)
-    };
+    let (age, ttl, age_grounds) = age(message, policy, said, was_sent_again);
+    let (redrives, budget_grounds) =
+        if ledger.is_some_and(|it| it.is_incomplete) && budget_grounds.why != Reason::BudgetUsedUp {
+            (Fact::Unknown, Grounds::shown(Reason::LedgerUnreadable, "ledger").of_unknown())
+        } else {
+            (redrives, budget_grounds)
+        };
     let (intact_id, id_grounds) = identity(operation.as_ref(), policy, said);
-    let (intact_body, body_grounds) = match sibling {
-        Sibling::OtherBody => {
-            (Fact::Known(false), Grounds::shown(Why::TwoBodies, operation_path(operation.as_ref())))
-        }
-        _ => body(record, said, was_sent_again),
-    };
+    let (intact_body, body_grounds) =
+        duplicate(Gate::Body).unwrap_or_else(|| body(message, said, was_sent_again));
     let evidence = Evidence {
         state,
         approved,
@@ -298,79 +173,91 @@ pub(crate) fn decide(
         Gate::RedriveBudget => &budget_grounds,
     };
     let mut gates = Vec::with_capacity(REDRIVE_GATES.len());
-    let stopped = walk(&REDRIVE_GATES, GateSet::NONE, &evidence, |gate, verdict| {
-        let holds = match gate.holds(&evidence) {
+    let stopped = walk(&REDRIVE_GATES, GateSet::NONE, &evidence, |gate, status| {
+        let passes = match gate.holds(&evidence) {
             Fact::Known(holds) => Some(holds),
             Fact::Unknown => None,
         };
-        let Grounds { basis, why, path, said } = grounds(gate).clone();
-        gates.push(Judged { gate, verdict, holds, basis, why, path, said });
+        let Grounds { basis, why, path, said } = *grounds(gate);
+        let author =
+            said.map(|(who, source, when)| Word { who: who.to_owned(), source: source.to_owned(), when });
+        gates.push(GateResult {
+            gate,
+            status,
+            passes,
+            basis,
+            reason: why,
+            path: path.map(str::to_owned),
+            author,
+        });
     });
-    let created = created(record, said);
+    let created = created(message, said);
     let known = match redrives {
         Fact::Known(redrives) => Some(redrives),
         Fact::Unknown => None,
     };
-    Decision {
+    Verdict {
         gates,
         stopped,
-        reason: stopped.map(|gate| gate.reason().code()),
+        hold_code: stopped.map(|gate| gate.reason().code()),
         operation: operation.map(|operation| operation.value),
         age_seconds: created.map(|created| (policy.now.saturating_sub(created.at())).div_euclid(MICROS)),
         redrives: known,
         redrives_after: known.filter(|_| stopped.is_none()).map(|redrives| redrives.saturating_add(1)),
         redrive_budget: policy.redrive_budget,
-        deletion: deletion(record, policy),
+        deletion: deletion(message, policy),
         waiting,
     }
 }
 
 /// When the broker deletes it: as the export says, or from the queue's retention where the system's rule is known.
-fn deletion(record: &Message, policy: &Policy) -> Option<Deletion> {
+fn deletion(message: &Message, policy: &Policy) -> Option<Deletion> {
     let of = |at: i64, path: &str| Deletion { at, is_past: at <= policy.now, path: path.to_owned() };
-    if let Some(shown) = &record.clocks.broker_deletes {
+    if let Some(shown) = &message.clocks.broker_deletes {
         return Some(of(shown.micros_since_epoch, &shown.source));
     }
     let retention = i64::from(policy.retention_seconds?) * MICROS;
-    let sent = record.kept_since.as_ref()?;
+    let sent = message.kept_since.as_ref()?;
     Some(of(sent.micros_since_epoch.saturating_add(retention), &sent.source))
 }
 
 /// Gate 2: a rejection in the export outweighs a stated approval.
-fn approval(record: &Message, said: &Statement) -> (Fact<bool>, Grounds) {
-    match record.vetoed(Veto::Rejected) {
-        Some(path) => (Fact::Known(false), Grounds::shown(Why::NotApproved, path)),
-        None => given(said.approved.as_ref(), [Why::Approved, Why::NotApproved, Why::ApprovalUnknown]),
+fn approval<'a>(message: &'a Message, said: &'a Statement) -> (Fact<bool>, Grounds<'a>) {
+    match message.vetoed(Veto::Rejected) {
+        Some(path) => (Fact::Known(false), Grounds::shown(Reason::NotApproved, path)),
+        None => {
+            given(said.approved.as_ref(), [Reason::Approved, Reason::NotApproved, Reason::ApprovalUnknown])
+        }
     }
 }
 
 /// Gate 4: what a person says of the effect; what speaks against it goes before what speaks for it.
-fn effect(record: &Message, said: &Statement) -> (Fact<bool>, Grounds) {
+fn effect<'a>(message: &'a Message, said: &'a Statement) -> (Fact<bool>, Grounds<'a>) {
     for (veto, why) in [
-        (Veto::Succeeded, Why::HasResult),
-        (Veto::LaterCallSucceeded, Why::LaterOneDone),
-        (Veto::EarlierCallSucceeded, Why::SecondCopy),
+        (Veto::Succeeded, Reason::HasResult),
+        (Veto::LaterCallSucceeded, Reason::LaterOneDone),
+        (Veto::EarlierCallSucceeded, Reason::SecondCopy),
     ] {
-        if let Some(path) = record.vetoed(veto) {
+        if let Some(path) = message.vetoed(veto) {
             return (Fact::Known(false), Grounds::shown(why, path));
         }
     }
     let Some(hazard) = &said.hazard else {
         let known = said.effect_known.as_ref();
-        let of_a_call = record.warnings.iter().find_map(|it| match it.code {
-            WarningCode::NO_RESULT => Some(Grounds::shown(Why::NoResult, it.path.as_str())),
-            WarningCode::HAS_RESULT => Some(Grounds::shown(Why::HasResult, it.path.as_str())),
+        let of_a_call = message.warnings.iter().find_map(|it| match it.code {
+            WarningCode::NO_RESULT => Some(Grounds::shown(Reason::NoResult, it.path.as_str())),
+            WarningCode::HAS_RESULT => Some(Grounds::shown(Reason::HasResult, it.path.as_str())),
             _ => None,
         });
         if let Some(grounds) = of_a_call.filter(|_| known.is_none()) {
             return (Fact::Unknown, grounds.of_unknown());
         }
-        return given(known, [Why::EffectKnown, Why::EffectNotKnown, Why::EffectUnknown]);
+        return given(known, [Reason::EffectKnown, Reason::EffectNotKnown, Reason::EffectUnknown]);
     };
     let why = match hazard.value {
-        Hazard::PartlyDone => Why::PartlyDone,
-        Hazard::LaterOneDone => Why::LaterOneDone,
-        Hazard::MayHaveRun => Why::MayHaveRun,
+        Hazard::PartlyDone => Reason::PartlyDone,
+        Hazard::LaterOneDone => Reason::LaterOneDone,
+        Hazard::MayHaveRun => Reason::MayHaveRun,
     };
     (Fact::Known(false), Grounds::given(why, hazard))
 }
@@ -380,7 +267,7 @@ fn operation_path(operation: Option<&Candidate>) -> &str {
 }
 
 /// A person's yes or no; `[yes, no, unknown]`.
-fn given(said: Option<&Said<bool>>, [yes, no, unknown]: [Why; 3]) -> (Fact<bool>, Grounds) {
+fn given(said: Option<&Said<bool>>, [yes, no, unknown]: [Reason; 3]) -> (Fact<bool>, Grounds<'_>) {
     match said {
         None => (Fact::Unknown, Grounds::unknown(unknown)),
         Some(said) => (Fact::Known(said.value), Grounds::given(if said.value { yes } else { no }, said)),
@@ -388,79 +275,81 @@ fn given(said: Option<&Said<bool>>, [yes, no, unknown]: [Why; 3]) -> (Fact<bool>
 }
 
 /// Gate 1: whether it lies among the dead letters.
-fn dead(record: &Message, said: &Statement) -> (Fact<StateName>, Grounds) {
-    match record.nature {
-        Nature::Pointer => return (Fact::Unknown, Grounds::unknown(Why::OnlyAPointer)),
-        Nature::Related => return (Fact::Unknown, Grounds::unknown(Why::NoMessage)),
+fn dead<'a>(message: &'a Message, said: &'a Statement) -> (Fact<StateName>, Grounds<'a>) {
+    match message.nature {
+        Nature::Pointer => return (Fact::Unknown, Grounds::unknown(Reason::OnlyAPointer)),
+        Nature::Related => return (Fact::Unknown, Grounds::unknown(Reason::NoMessage)),
         Nature::Message => {}
     }
-    if let Some(path) = record.vetoed(Veto::NotDead) {
-        return (Fact::Known(StateName::Ready), Grounds::shown(Why::NotDead, path));
+    if let Some(path) = message.vetoed(Veto::NotDead) {
+        return (Fact::Known(StateName::Ready), Grounds::shown(Reason::NotDead, path));
     }
     if let Some(dead) = &said.dead {
         // Whatever it is instead: not put aside.
         let state = if dead.value { StateName::Quarantined } else { StateName::Ready };
-        let why = if dead.value { Why::DeadLettered } else { Why::NotDead };
+        let why = if dead.value { Reason::DeadLettered } else { Reason::NotDead };
         return (Fact::Known(state), Grounds::given(why, dead));
     }
-    match &record.put_aside {
-        Some(path) => (Fact::Known(StateName::Quarantined), Grounds::shown(Why::DeadLettered, path.as_str())),
-        None => (Fact::Unknown, Grounds::unknown(Why::NotSaidToBeDead)),
+    match &message.put_aside {
+        Some(path) => {
+            (Fact::Known(StateName::Quarantined), Grounds::shown(Reason::DeadLettered, path.as_str()))
+        }
+        None => (Fact::Unknown, Grounds::unknown(Reason::NotSaidToBeDead)),
     }
 }
 
 /// Whether the consumer supports the schema, and what that would be held with; absent when nobody says so.
-fn support(record: &Message, policy: &Policy, said: &Statement) -> Option<(bool, Grounds)> {
+fn support<'a>(message: &'a Message, policy: &Policy, said: &'a Statement) -> Option<(bool, Grounds<'a>)> {
     // Only a schema that can be looked up in a list is; a person's word fills what is left.
-    match (record.schemas.first().filter(|_| !policy.supported.is_empty()), &said.schema_supported) {
+    match (message.schemas.first().filter(|_| !policy.supported.is_empty()), &said.schema_supported) {
         (Some(schema), _) => {
             let is_listed =
                 |listed: &String| *listed == schema.value || Some(listed) == schema.version.as_ref();
             let path = schema.path.as_str();
-            Some((policy.supported.iter().any(is_listed), Grounds::shown(Why::SchemaNotSupported, path)))
+            Some((policy.supported.iter().any(is_listed), Grounds::shown(Reason::SchemaNotSupported, path)))
         }
-        (None, Some(stated)) => Some((stated.value, Grounds::given(Why::SchemaNotSupported, stated))),
+        (None, Some(stated)) => Some((stated.value, Grounds::given(Reason::SchemaNotSupported, stated))),
         (None, None) => None,
     }
 }
 
 /// Whether somebody says if the consumer supports the schema.
-pub(crate) fn is_support_known(record: &Message, policy: &Policy, said: &Statement) -> bool {
-    support(record, policy, said).is_some()
+pub(crate) fn is_support_known(message: &Message, policy: &Policy, said: &Statement) -> bool {
+    support(message, policy, said).is_some()
 }
 
 /// Gate 3: the cause is fixed, the consumer supports the schema, and the destination takes the redrive for one.
-fn remediation(
-    record: &Message,
+fn remediation<'a>(
+    message: &'a Message,
     policy: &Policy,
-    said: &Statement,
+    said: &'a Statement,
     last_sent: Option<i64>,
-) -> (Fact<bool>, Fact<bool>, Grounds) {
-    let schema = record.schemas.first();
-    let support = support(record, policy, said);
+) -> (Fact<bool>, Fact<bool>, Grounds<'a>) {
+    let schema = message.schemas.first();
+    let support = support(message, policy, said);
     let supported = support.as_ref().map_or(Fact::Unknown, |(value, _)| Fact::Known(*value));
     if let Some(obstacle) = &said.obstacle {
         let why = match obstacle.value {
-            Obstacle::LockHeld => Why::LockHeld,
-            Obstacle::CycleDropped => Why::CycleDropped,
-            Obstacle::CountNotReset => Why::CountNotReset,
-            Obstacle::RouteNotProven => Why::RouteNotProven,
-            Obstacle::MovesOthersToo => Why::MovesOthersToo,
+            Obstacle::LockHeld => Reason::LockHeld,
+            Obstacle::CycleDropped => Reason::CycleDropped,
+            Obstacle::CountNotReset => Reason::CountNotReset,
+            Obstacle::RouteNotProven => Reason::RouteNotProven,
+            Obstacle::MovesOthersToo => Reason::MovesOthersToo,
         };
         return (Fact::Known(false), supported, Grounds::given(why, obstacle));
     }
     if let (Some(window), Some(sent)) = (policy.dedupe_seconds, last_sent)
         && policy.now.saturating_sub(sent) < i64::from(window) * MICROS
     {
-        return (Fact::Known(false), supported, Grounds::unknown(Why::WithinDedupeWindow));
+        return (Fact::Known(false), supported, Grounds::unknown(Reason::WithinDedupeWindow));
     }
     let grounds = match (&said.fixed, support) {
-        (Some(fixed), _) if !fixed.value => Grounds::given(Why::NotFixed, fixed),
+        (Some(fixed), _) if !fixed.value => Grounds::given(Reason::NotFixed, fixed),
         (_, Some((false, grounds))) => grounds,
-        (None, _) => Grounds::unknown(Why::FixUnknown),
-        (Some(_), None) if schema.is_none() => Grounds::unknown(Why::SchemaUnknown),
-        (Some(_), None) => Grounds::unknown(Why::SupportUnknown),
-        (Some(fixed), Some(_)) => Grounds::given(Why::FixedAndSupported, fixed),
+        (None, _) => Grounds::unknown(Reason::FixUnknown),
+        (Some(_), None) if schema.is_none() => Grounds::unknown(Reason::SchemaUnknown),
+        (Some(_), None) => Grounds::unknown(Reason::SupportUnknown),
+        (Some(fixed), Some(_)) => Grounds::given(Reason::FixedAndSupported, fixed),
     };
     let fixed = said.fixed.as_ref().map_or(Fact::Unknown, |fixed| Fact::Known(fixed.value));
     (fixed, supported, grounds)
@@ -472,7 +361,7 @@ enum Creation<'a> {
     Stated(&'a Said<i64>),
 }
 
-impl Creation<'_> {
+impl<'a> Creation<'a> {
     fn at(&self) -> i64 {
         match self {
             Creation::Shown(time) => time.micros_since_epoch,
@@ -480,7 +369,7 @@ impl Creation<'_> {
         }
     }
 
-    fn grounds(&self, why: Why) -> Grounds {
+    fn grounds(&self, why: Reason) -> Grounds<'a> {
         match self {
             Creation::Shown(time) => Grounds::shown(why, time.source.as_str()),
             Creation::Stated(said) => Grounds::given(why, said),
@@ -490,138 +379,142 @@ impl Creation<'_> {
 
 /// The earlier of what the export shows and what a person states: a field may have been set anew on the way, and nobody makes a
 /// message younger by a word.
-fn created<'a>(record: &'a Message, said: &'a Statement) -> Option<Creation<'a>> {
-    let shown = record.clocks.created.as_ref().map(Creation::Shown);
+fn created<'a>(message: &'a Message, said: &'a Statement) -> Option<Creation<'a>> {
+    let shown = message.clocks.created.as_ref().map(Creation::Shown);
     let stated = said.created.as_ref().map(Creation::Stated);
     // A stated creation time cannot be later than any timestamp of the message.
-    let bounds = [&record.earliest_time, &record.clocks.last_attempt];
+    let bounds = [&message.earliest_time, &message.clocks.last_attempt];
     let bounds = bounds.into_iter().flatten().filter(|_| said.created.is_some()).map(Creation::Shown);
     let known = shown.into_iter().chain(stated).chain(bounds).min_by_key(Creation::at)?;
     // It was there before it was put aside.
-    let aside = record.clocks.dead_lettered.as_ref().map(Creation::Shown);
+    let aside = message.clocks.dead_lettered.as_ref().map(Creation::Shown);
     Some(aside.filter(|aside| aside.at() < known.at()).unwrap_or(known))
 }
 
 /// Gate 5: age and time to live in microseconds.
-fn age(
-    record: &Message,
+fn age<'a>(
+    message: &'a Message,
     policy: &Policy,
-    said: &Statement,
+    said: &'a Statement,
     was_sent_again: bool,
-) -> (Fact<i64>, Fact<i64>, Grounds) {
+) -> (Fact<i64>, Fact<i64>, Grounds<'a>) {
     let ttl = policy.ttl_seconds.map_or(Fact::Unknown, |ttl| Fact::Known(i64::from(ttl) * MICROS));
     // The producer's own limit holds, whatever the policy says; but where a queue does not look at it among the dead letters, it
     // may be the queue's own setting: there the age decides.
-    let lapsed = record.expires_at.as_ref().filter(|it| it.micros_since_epoch <= policy.now);
+    let lapsed = message.expires_at.as_ref().filter(|it| it.micros_since_epoch <= policy.now);
     let is_watched = |it: &&Time| it.trap != Some(Trap::NotObservedInTheDeadLetterQueue);
     if let Some(expires) = lapsed.filter(is_watched) {
-        let grounds = Grounds::shown(Why::ProducerExpired, expires.source.as_str());
+        let grounds = Grounds::shown(Reason::ProducerExpired, expires.source.as_str());
         return (Fact::Known(policy.now.saturating_sub(expires.micros_since_epoch)), Fact::Known(0), grounds);
     }
-    let Some(created) = created(record, said) else {
-        return (Fact::Unknown, ttl, Grounds::unknown(Why::CreationUnknown));
+    let Some(created) = created(message, said) else {
+        return (Fact::Unknown, ttl, Grounds::unknown(Reason::CreationUnknown));
     };
     let age = policy.now.saturating_sub(created.at());
     if age < -CLOCKS_DIFFER {
-        return (Fact::Unknown, ttl, created.grounds(Why::CreationAhead).of_unknown());
+        return (Fact::Unknown, ttl, created.grounds(Reason::CreationAhead).of_unknown());
     }
     // Such a clock begins anew with each redrive: what it shows is the least that the age can be.
     let is_set_on_sending = |time: &Time| {
         time.trap == Some(Trap::AcceptedByTheBroker)
-            || matches!(record.system, System::KAFKA | System::EVENTBRIDGE)
+            || [System::KAFKA, System::EVENTBRIDGE].contains(&message.system)
     };
     let is_anew = was_sent_again
         && said.created.as_ref().is_none_or(|it| it.value > created.at().saturating_add(CLOCKS_DIFFER))
         && matches!(&created, Creation::Shown(time) if is_set_on_sending(time));
     if is_anew && matches!(ttl, Fact::Known(ttl) if age < ttl) {
-        return (Fact::Unknown, ttl, created.grounds(Why::YoungSinceSentAgain).of_unknown());
+        return (Fact::Unknown, ttl, created.grounds(Reason::YoungSinceSentAgain).of_unknown());
     }
     if let Fact::Known(ttl) = ttl
         && age < ttl
-        && let Some(path) = older_inside(record, said, policy.now.saturating_sub(ttl))
+        && let Some(path) = older_inside(message, said, policy.now.saturating_sub(ttl))
     {
-        return (Fact::Unknown, Fact::Known(ttl), Grounds::shown(Why::OlderByItsBody, path).of_unknown());
+        return (Fact::Unknown, Fact::Known(ttl), Grounds::shown(Reason::OlderByItsBody, path).of_unknown());
     }
     let grounds = match ttl {
-        Fact::Unknown => Grounds::unknown(Why::TtlUnknown),
+        Fact::Unknown => Grounds::unknown(Reason::TtlUnknown),
         Fact::Known(ttl) => match (age < ttl, lapsed) {
-            (false, _) => created.grounds(Why::TooOld),
-            (true, None) => created.grounds(Why::Young),
-            (true, Some(lapsed)) => Grounds::shown(Why::YoungButLapsed, lapsed.source.as_str()),
+            (false, _) => created.grounds(Reason::TooOld),
+            (true, None) => created.grounds(Reason::Young),
+            (true, Some(lapsed)) => Grounds::shown(Reason::YoungButLapsed, lapsed.source.as_str()),
         },
     };
     (Fact::Known(age), ttl, grounds)
 }
 
 /// The path of a time in the body that is not later than `limit`, and contradicts the broker's timestamp or a stated creation time.
-fn older_inside<'a>(record: &'a Message, said: &Statement, limit: i64) -> Option<&'a str> {
-    let is_resent = record.warnings.iter().any(|it| it.code == WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY);
-    let (at, path) = record.body_time.as_ref().filter(|_| is_resent || said.created.is_some())?;
+fn older_inside<'a>(message: &'a Message, said: &Statement, limit: i64) -> Option<&'a str> {
+    let is_resent = message.warnings.iter().any(|it| it.code == WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY);
+    let (at, path) = message.body_time.as_ref().filter(|_| is_resent || said.created.is_some())?;
     (*at <= limit).then_some(path.as_str())
 }
 
 /// Gate 6: the operation id is the original one, and stays so.
-fn identity(operation: Option<&Candidate>, policy: &Policy, said: &Statement) -> (Fact<bool>, Grounds) {
+fn identity<'a>(
+    operation: Option<&Candidate>,
+    policy: &'a Policy,
+    said: &'a Statement,
+) -> (Fact<bool>, Grounds<'a>) {
     let Some(path) = &policy.operation else {
-        return (Fact::Unknown, Grounds::unknown(Why::IdNotChosen));
+        return (Fact::Unknown, Grounds::unknown(Reason::IdNotChosen));
     };
     let Some(operation) = operation else {
-        return (Fact::Known(false), Grounds::shown(Why::IdNotThere, path.as_str()));
+        return (Fact::Known(false), Grounds::shown(Reason::IdNotThere, path.as_str()));
     };
     let changes = matches!(
         operation.warning,
         Some(Doubt::ChangesOnRedrive | Doubt::ChangesOnEdit | Doubt::ReplacedOnTheMove)
     );
     if changes {
-        return (Fact::Known(false), Grounds::shown(Why::IdChangesOnRedrive, path.as_str()));
+        return (Fact::Known(false), Grounds::shown(Reason::IdChangesOnRedrive, path.as_str()));
     }
     if operation.warning == Some(Doubt::StandsTwice) {
-        return (Fact::Unknown, Grounds::shown(Why::IdStandsTwice, path.as_str()).of_unknown());
+        return (Fact::Unknown, Grounds::shown(Reason::IdStandsTwice, path.as_str()).of_unknown());
     }
     match &said.original_id {
-        None => (Fact::Known(true), Grounds::shown(Why::IdStays, path.as_str())),
+        None => (Fact::Known(true), Grounds::shown(Reason::IdStays, path.as_str())),
         Some(original) => {
             let is_original = original.value == operation.value;
-            let why = if is_original { Why::IdIsTheOriginal } else { Why::IdIsAnother };
-            let grounds = Grounds { path: Some(path.clone()), ..Grounds::given(why, original) };
+            let why = if is_original { Reason::IdIsTheOriginal } else { Reason::IdIsAnother };
+            let grounds = Grounds { path: Some(path), ..Grounds::given(why, original) };
             (Fact::Known(is_original), grounds)
         }
     }
 }
 
 /// Gate 7: the body is the original one, byte for byte, or as JSON where its canonical hash was approved.
-fn body(record: &Message, said: &Statement, was_sent_again: bool) -> (Fact<bool>, Grounds) {
-    let body = match &record.body {
+fn body<'a>(message: &'a Message, said: &'a Statement, was_sent_again: bool) -> (Fact<bool>, Grounds<'a>) {
+    let body = match &message.body {
         Content::Body(body) => body,
         Content::Absent(Absence::Tombstone) => {
-            return (Fact::Unknown, Grounds::unknown(Why::Tombstone));
+            return (Fact::Unknown, Grounds::unknown(Reason::Tombstone));
         }
-        Content::Absent(_) => return (Fact::Unknown, Grounds::unknown(Why::NoBody)),
+        Content::Absent(_) => return (Fact::Unknown, Grounds::unknown(Reason::NoBody)),
     };
     let path = body.path.as_str();
     if !body.is_complete || body.loss == Some(Loss::LengthDiffers) {
-        return (Fact::Known(false), Grounds::shown(Why::BodyCut, path));
+        return (Fact::Known(false), Grounds::shown(Reason::BodyCut, path));
     }
-    let digest = record.declared_digest.as_ref();
+    let digest = message.declared_digest.as_ref();
     if let Some(digest) = digest.filter(|digest| digest.verdict == DigestVerdict::DoesNotMatch) {
-        return (Fact::Known(false), Grounds::shown(Why::DigestDiffers, digest.path.as_str()));
+        return (Fact::Known(false), Grounds::shown(Reason::DigestDiffers, digest.path.as_str()));
     }
     // The person's answer cannot be: what is no base64 has no other bytes by it.
     if let Some(encoding) = said.body_encoding.as_ref().filter(|_| body.encoding.is_some() && !body.is_exact)
     {
-        return (Fact::Unknown, Grounds::given(Why::NotBase64, encoding));
+        return (Fact::Unknown, Grounds::given(Reason::NotBase64, encoding));
     }
     if let Some(original) = &said.original_sha256 {
-        let (is_original, why) = compared(record, body, &original.value.trim().to_ascii_lowercase());
+        let (is_original, why) = compared(message, body, &original.value.trim().to_ascii_lowercase());
         return (is_original, Grounds::given(why, original));
     }
     if let Some(original) = &said.original_canonical {
         let (is_original, why) = match canonical_hash(body) {
-            None => (Fact::Unknown, Why::NoCanonicalText),
+            None => (Fact::Unknown, Reason::NoCanonicalText),
             Some(hash) if hash == original.value.trim().to_ascii_lowercase() => {
-                (Fact::Known(true), Why::CanonicalIsTheOriginal)
+                (Fact::Known(true), Reason::CanonicalIsTheOriginal)
             }
-            Some(_) => (Fact::Known(false), Why::CanonicalIsAnother),
+            Some(_) => (Fact::Known(false), Reason::CanonicalIsAnother),
         };
         return (is_original, Grounds::given(why, original));
     }
@@ -630,23 +523,17 @@ fn body(record: &Message, said: &Statement, was_sent_again: bool) -> (Fact<bool>
     }
     // The broker's digest is of what was sent last: of the original only where nothing was sent again.
     match digest.filter(|digest| !was_sent_again && digest.verdict == DigestVerdict::Matches) {
-        Some(digest) => (Fact::Known(true), Grounds::shown(Why::BodyHasTheDigest, digest.path.as_str())),
-        None => (Fact::Unknown, Grounds::unknown(Why::OriginalUnknown)),
-    }
-}
-
-impl Grounds {
-    fn of_unknown(self) -> Self {
-        Grounds { basis: Basis::Unknown, ..self }
+        Some(digest) => (Fact::Known(true), Grounds::shown(Reason::BodyHasTheDigest, digest.path.as_str())),
+        None => (Fact::Unknown, Grounds::unknown(Reason::OriginalUnknown)),
     }
 }
 
 /// Why the bytes of a body that is not exact are not known.
-fn lost(body: &Body) -> Why {
+fn lost(body: &Body) -> Reason {
     match body.loss {
-        Some(Loss::TextOrBase64) => Why::TextOrBase64,
-        Some(Loss::KeptAsData) => Why::KeptAsData,
-        _ => Why::BytesLost,
+        Some(Loss::TextOrBase64) => Reason::TextOrBase64,
+        Some(Loss::KeptAsData) => Reason::KeptAsData,
+        _ => Reason::BytesLost,
     }
 }
 
@@ -656,11 +543,11 @@ fn canonical_hash(body: &Body) -> Option<String> {
 }
 
 /// Holds a body against the hash of the original's bytes.
-fn compared(record: &Message, body: &Body, original: &str) -> (Fact<bool>, Why) {
+fn compared(message: &Message, body: &Body, original: &str) -> (Fact<bool>, Reason) {
     let is = |hash: Option<&str>| hash == Some(original);
-    let envelope = record.envelope.as_ref().and_then(Body::digest);
+    let envelope = message.envelope.as_ref().and_then(Body::digest);
     if is(body.digest().as_deref()) || is(envelope.as_deref()) {
-        return (Fact::Known(true), Why::BodyIsTheOriginal);
+        return (Fact::Known(true), Reason::BodyIsTheOriginal);
     }
     if !body.is_exact {
         return (Fact::Unknown, lost(body));
@@ -670,40 +557,40 @@ fn compared(record: &Message, body: &Body, original: &str) -> (Fact<bool>, Why) 
         .flatten()
         .any(|hash| hash == original)
     {
-        Why::OnlyLineEndsDiffer
+        Reason::OnlyLineEndsDiffer
     } else if is(canonical_hash(body).as_deref()) {
-        Why::SameJsonOtherBytes
+        Reason::SameJsonOtherBytes
     } else {
-        Why::BodyIsAnother
+        Reason::BodyIsAnother
     };
     (Fact::Known(false), why)
 }
 
 /// Gate 8: redrives so far; a sign of one that the ledger does not know makes it unknown, unless a person says whose it is.
-fn redrives(
-    record: &Message,
+fn redrives<'a>(
+    message: &'a Message,
     policy: &Policy,
-    said: &Statement,
+    said: &'a Statement,
     ledger: Option<u32>,
-) -> (Fact<u32>, Grounds) {
-    let known = record.redrives.known.and_then(|known| u32::try_from(known).ok());
+) -> (Fact<u32>, Grounds<'a>) {
+    let known = message.redrives.known.and_then(|known| u32::try_from(known).ok());
     let counted = said.redrives.as_ref().map(|said| said.value).max(ledger).max(known);
     let Some(redrives) = counted else {
-        return (Fact::Unknown, Grounds::unknown(Why::RedrivesUnknown));
+        return (Fact::Unknown, Grounds::unknown(Reason::RedrivesUnknown));
     };
     let is_answered = |sign: Sign| sign.may_be_a_retry() && said.redrives.is_some();
-    let mut open = record.redrives.evidence.iter().filter(|it| !is_answered(it.sign));
+    let mut open = message.redrives.evidence.iter().filter(|it| !is_answered(it.sign));
     if let Some(sign) = open.next().filter(|_| redrives == 0) {
-        let grounds = Grounds::shown(Why::LedgerBelowTheEvidence, sign.path.as_str()).of_unknown();
+        let grounds = Grounds::shown(Reason::LedgerBelowTheEvidence, sign.path.as_str()).of_unknown();
         return (Fact::Unknown, grounds);
     }
     let why = match policy.redrive_budget {
-        None => Why::BudgetUnknown,
-        Some(budget) if redrives < budget => Why::BudgetLeft,
-        Some(_) => Why::BudgetUsedUp,
+        None => Reason::BudgetUnknown,
+        Some(budget) if redrives < budget => Reason::BudgetLeft,
+        Some(_) => Reason::BudgetUsedUp,
     };
     let grounds = match &said.redrives {
-        _ if why == Why::BudgetUnknown => Grounds::unknown(why),
+        _ if why == Reason::BudgetUnknown => Grounds::unknown(why),
         Some(said) => Grounds::given(why, said),
         // A person pasted it: no export holds one.
         None => Grounds { basis: Basis::Given, ..Grounds::shown(why, "ledger") },

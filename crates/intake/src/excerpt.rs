@@ -3,7 +3,7 @@
 //! A place is known where the paste is JSON: a path leads to it, also through JSON within a string. Elsewhere nothing is marked,
 //! because a text that only looks like a value may be another one.
 
-use crate::decide::Decision;
+use crate::Decision;
 use crate::json::Node;
 use crate::message::Message;
 use lifecycle::Gate;

@@ -2,12 +2,10 @@
 //!
 //! It counts redrives, never attempts.
 
-use crate::decide::operation_of;
+use crate::error::{Error, ErrorKind, Location};
 use crate::ledger_line::LineParser;
-use crate::message::Message;
-use crate::policy::Policy;
-use crate::sort::groups;
-use serde::Serialize;
+use scanner::Input;
+use serde::{Deserialize, Deserializer, Serialize};
 
 /// What a ledger says of one operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -85,16 +83,27 @@ impl Ledger {
                 None => bad.push(BadLine { line: number }),
             }
         }
-        let operations = groups(entries.len(), &|a, b| entries[a].0.cmp(&entries[b].0));
-        let operations = operations.into_iter().map(|group| {
-            let (operation, first) = &entries[group[0]];
-            let known = group.iter().fold(*first, |known, at| {
-                let (_, entry) = &entries[*at];
-                Entry { redrives: known.redrives.max(entry.redrives), last: known.last.max(entry.last) }
+        entries.sort_unstable_by(|a, b| a.0.cmp(&b.0));
+        let operations = entries.chunk_by(|a, b| a.0 == b.0).map(|group| {
+            let (operation, first) = &group[0];
+            let known = group.iter().fold(*first, |known, (_, entry)| Entry {
+                redrives: known.redrives.max(entry.redrives),
+                last: known.last.max(entry.last),
             });
             (operation.clone(), known)
         });
         (Ledger { operations: operations.collect(), lines, is_incomplete: !bad.is_empty() }, bad)
+    }
+
+    /// Decodes and reads a ledger file, in the format of [`Ledger::read`].
+    ///
+    /// # Errors
+    /// At the first unreadable line.
+    pub fn parse(input: Input<'_>) -> Result<Self, Error> {
+        let (ledger, bad) = Ledger::read(&scanner::decode(input.bytes).text);
+        bad.first().map_or(Ok(ledger), |BadLine { line }| {
+            Err(Error::new(ErrorKind::Ledger, line.to_string()).at(Location::new(input.name, Some(*line))))
+        })
     }
 
     /// What it says of an operation.
@@ -102,10 +111,10 @@ impl Ledger {
         self.operations.get(self.position(operation)?).map(|(_, entry)| *entry)
     }
 
-    /// Counts the entries that name an operation of these records. No match often means a wrong file or a wrong operation ID path.
-    pub(crate) fn match_messages(&self, records: &[Message], policy: &Policy) -> LedgerMatches {
+    /// Counts the entries that name one of these operations.
+    pub(crate) fn count_matches(&self, operations: impl Iterator<Item = impl AsRef<str>>) -> LedgerMatches {
         let mut is_exported = vec![false; self.operations.len()];
-        for at in records.iter().filter_map(|record| self.position(&operation_of(record, policy)?.value)) {
+        for at in operations.filter_map(|operation| self.position(operation.as_ref())) {
             is_exported[at] = true;
         }
         let mut counts = LedgerMatches { entries: 0, matched: 0 };
@@ -119,5 +128,12 @@ impl Ledger {
 
     fn position(&self, operation: &str) -> Option<usize> {
         self.operations.binary_search_by(|(known, _)| known.as_str().cmp(operation)).ok()
+    }
+}
+
+impl<'de> Deserialize<'de> for Ledger {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Ledger::parse(Input::new("", String::deserialize(deserializer)?.as_bytes()))
+            .map_err(serde::de::Error::custom)
     }
 }

@@ -1,19 +1,10 @@
-//! Real dead letters: from the bytes of an export to evidence, a decision, and the command that sends a message again.
+//! Dead-letter triage: from the bytes of an export to evidence, a verdict and a redrive command.
 //!
-//! [`read`] recognises the system that wrote a paste, and reads each [`Record`] with the field that states each fact. [`decide()`]
-//! asks the gates of `lifecycle`, over those facts and over what a person states ([`Policy`], [`Statement`], [`Ledger`]).
-//! [`inquire()`] says which question is next, [`Batch`] groups many records by what stops them, and [`resend()`] gives a command when
-//! every gate passes.
+//! [`analyze()`] is the entry point. It detects the system, reads each [`Message`], and evaluates the gates of `lifecycle` over the
+//! export's evidence and the user's [`Options`]. The `report` crate formats the resulting [`Analysis`]. To read messages without
+//! deciding, use [`Export`].
 //!
-//! ```
-//! use intake::{Beside, Format, Ledger, Policy, Statement, decide, read};
-//! let reading = read(br#"{"Messages":[{"MessageId":"m-1","Body":"{\"operation_id\":\"pay-1\"}"}]}"#, None);
-//! let record = &reading.records[0];
-//! assert_eq!((record.format, record.operations[0].path.as_str()), (Format::Sqs, "body.operation_id"));
-//! // Nothing shows that it lies in a dead-letter queue, and nobody says so: the first gate stops it.
-//! let decision = decide(record, &Policy::default(), &Statement::default(), &Ledger::default(), Beside::default());
-//! assert_eq!(decision.reason, Some("not_quarantined"));
-//! ```
+//! [`read`], [`decide()`] and the other functions on [`Record`] are adapters for earlier releases.
 //!
 //! # Decisions
 //!
@@ -34,7 +25,6 @@ mod json;
 mod time;
 mod format;
 mod found;
-mod sort;
 mod body;
 mod operation;
 mod schema;
@@ -58,24 +48,34 @@ mod families;
 mod reading;
 mod index;
 mod export;
+mod error;
+mod intern;
 mod policy;
+mod terms;
+mod options;
+mod reason;
+mod verdict;
 mod ledger;
 mod ledger_line;
 mod siblings;
 mod decide;
 mod question;
 mod batch;
+mod row;
+mod analyze;
 mod excerpt;
 mod crowd;
 mod resend;
 mod compat;
 
+pub use analyze::{Analysis, Detail, Source, Unreadable, analyze, analyze_with_progress};
 pub use attempts::{Count, Meaning};
 pub use batch::{Batch, Group};
 pub use body::{Algorithm, BodyEncoding, Digest, DigestVerdict, Layer, Loss};
 pub use compat::*;
 pub use crowd::crowd;
-pub use decide::{Basis, Decision, Deletion, Judged, Why, Word};
+pub use decide::{Basis, Deletion, Word};
+pub use error::Error;
 pub use excerpt::{Passage, Piece};
 pub use export::{Export, ExportSummary, Messages};
 pub use failure::{Failure, Teller};
@@ -84,17 +84,23 @@ pub use found::{Found, FoundIn};
 pub use ledger::{BadLine, Entry, Ledger, LedgerMatches};
 pub use message::{Absence, Clocks, Message, Place};
 pub use operation::{Candidate, Doubt};
+pub use options::Options;
 pub use origin::{Origin, Part};
 pub use policy::{Hazard, Obstacle, Policy, Said, Statement};
 pub use question::{Inquiry, Light, Question, Standing};
 pub use read_error::{ReadError, ReadErrorCode};
 pub use reading::{Broken, Encoding, Flaw, Form};
+pub use reason::{Reason, Why};
 pub use recognize::{Detection, DetectionReason, Mark};
 pub use redrives::{RedriveSign, Redrives, Sign};
 pub use resend::{Caveat, Console, NoCommand, Resend};
+pub use row::Row;
+pub use scanner::Input;
 pub use schema::Schema;
-pub use siblings::{Beside, Sibling};
+pub use siblings::{BatchContext as Beside, Sibling};
+pub use terms::Terms;
 pub use time::{Time, Trap, Unit, read_time};
+pub use verdict::{GateResult, Verdict};
 pub use warning::{MessageWarning, WarningCode};
 
 /// A sign of an earlier redrive.

@@ -1,12 +1,10 @@
 //! What is still asked of a person about a record: one question at a time, and only those that can change its decision.
 //!
-//! A question is a fact that a gate lacks. None is dropped, merged or assumed: `decide` alone says REDRIVE, and it needs them all.
+//! A question is a fact that a gate lacks. None is dropped, merged or assumed: `evaluate` alone says REDRIVE, and it needs them all.
 //! Once a gate is known not to hold, no answer to another one changes the decision, so nothing more is asked.
 
-use crate::decide::{Decision, Judged, Why, is_support_known};
-use crate::format::Nature;
-use crate::message::Message;
-use crate::policy::{Policy, Statement};
+use crate::decide::is_support_known;
+use crate::{Message, Nature, Policy, Reason, Statement, Why};
 use lifecycle::Gate;
 use serde::Serialize;
 
@@ -101,98 +99,111 @@ pub struct Inquiry {
     pub open: Vec<Question>,
 }
 
-/// Says which question about a record is next, and how many can still change its decision.
-///
-/// `decision` is that of the same record on the same terms.
-pub(crate) fn inquire(record: &Message, policy: &Policy, said: &Statement, decision: &Decision) -> Inquiry {
-    let mut open = Vec::new();
-    let mut asked = None;
-    let mut settled = None;
-    for judged in &decision.gates {
-        if judged.holds == Some(true) {
-            continue;
+impl Inquiry {
+    /// Finds the next question, and how many can still change the verdict.
+    pub(crate) fn from_gates(gates: impl Iterator<Item = (Gate, GateState)> + Clone) -> Self {
+        let mut blocking = gates.clone().filter(|(_, state)| state.passes != Some(true));
+        let mut open: Vec<Question> =
+            blocking.clone().flat_map(|(_, state)| state.questions).flatten().collect();
+        // An unknown gate that no answer can open also settles the hold; only another export could change it.
+        let settled = blocking.clone().find(|(_, state)| state.questions == [None; 2]);
+        let deciding = settled.or_else(|| blocking.next());
+        let count = u32::try_from(open.len()).unwrap_or(u32::MAX);
+        let (standing, left, moot) = match (settled, deciding) {
+            (Some(_), _) => (Standing::Hold, 0, count),
+            (None, Some(_)) => (Standing::Open, count, 0),
+            (None, None) => (Standing::Redrive, 0, 0),
+        };
+        if settled.is_some() {
+            open.clear();
         }
-        let before = open.len();
-        if judged.holds.is_none() {
-            missing(judged, record, policy, said, &mut open);
+        let (gate, why) = deciding.map(|(gate, state)| (gate, state.reason.into())).unzip();
+        let lights = gates.map(|(it, state)| match (state.passes, standing, gate == Some(it)) {
+            (Some(true), ..) => Light::Passed,
+            (Some(false), ..) | (None, Standing::Hold, true) => Light::Stopped,
+            (None, Standing::Hold, false) => Light::Moot,
+            (None, _, true) => Light::Asked,
+            (None, _, false) => Light::Open,
+        });
+        Inquiry {
+            standing,
+            next: open.first().copied(),
+            left,
+            moot,
+            gate,
+            why,
+            lights: lights.collect(),
+            open,
         }
-        // What no answer can open is settled, too: another export may show it.
-        let place = if open.len() == before { &mut settled } else { &mut asked };
-        place.get_or_insert(judged);
-    }
-    let count = u32::try_from(open.len()).unwrap_or(u32::MAX);
-    let standing = match (settled, asked) {
-        (Some(_), _) => Standing::Hold,
-        (None, Some(_)) => Standing::Open,
-        (None, None) => Standing::Redrive,
-    };
-    let at = settled.or(asked);
-    let light = |judged: &Judged| match (judged.holds, standing) {
-        (Some(true), _) => Light::Passed,
-        (_, Standing::Hold) if at.is_some_and(|at| at.gate == judged.gate) => Light::Stopped,
-        (Some(false), _) => Light::Stopped,
-        (None, Standing::Hold) => Light::Moot,
-        (None, _) if at.is_some_and(|at| at.gate == judged.gate) => Light::Asked,
-        (None, _) => Light::Open,
-    };
-    let lights = decision.gates.iter().map(light).collect();
-    let (left, moot) = if settled.is_some() { (0, count) } else { (count, 0) };
-    if settled.is_some() {
-        open.clear();
-    }
-    Inquiry {
-        standing,
-        next: open.first().copied(),
-        left,
-        moot,
-        gate: at.map(|at| at.gate),
-        why: at.map(|at| at.why),
-        lights,
-        open,
     }
 }
 
-/// Adds the facts that an unknown gate lacks; none where no person can state them.
+/// A gate's result without its evidence, which many messages can share.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct GateState {
+    pub(crate) passes: Option<bool>,
+    pub(crate) reason: Reason,
+    questions: [Option<Question>; 2],
+}
+
+impl GateState {
+    pub(crate) fn new(
+        gate: Gate,
+        passes: Option<bool>,
+        reason: Reason,
+        message: &Message,
+        policy: &Policy,
+        said: &Statement,
+    ) -> Self {
+        let questions =
+            if passes.is_none() { missing(gate, reason, message, policy, said) } else { [None; 2] };
+        GateState { passes, reason, questions }
+    }
+
+    pub(crate) fn failed(reason: Reason) -> Self {
+        GateState { passes: Some(false), reason, questions: [None; 2] }
+    }
+}
+
+/// The facts that an unknown gate lacks and that a person can state.
 fn missing(
-    judged: &Judged,
-    record: &Message,
+    gate: Gate,
+    reason: Reason,
+    message: &Message,
     policy: &Policy,
     said: &Statement,
-    questions: &mut Vec<Question>,
-) {
-    let mut ask = |question: Question, is_missing: bool| {
-        if is_missing {
-            questions.push(question);
-        }
-    };
-    let why = judged.why;
-    match judged.gate {
-        Gate::Quarantined => ask(Question::Dead, record.nature == Nature::Message),
-        Gate::Approval => ask(Question::Approval, true),
-        Gate::Remediation | Gate::Schema => {
-            ask(Question::Fix, said.fixed.is_none());
-            ask(Question::Schema, !is_support_known(record, policy, said));
-        }
-        Gate::KnownEffect => ask(Question::Effect, true),
-        Gate::Age => {
-            let is_creation =
-                matches!(why, Why::CreationUnknown | Why::CreationAhead | Why::YoungSinceSentAgain);
-            ask(Question::Creation, is_creation);
-            ask(Question::TimeToLive, policy.ttl_seconds.is_none());
-        }
-        Gate::Identity => ask(Question::Operation, true),
+) -> [Option<Question>; 2] {
+    match gate {
+        Gate::Quarantined => [(message.nature == Nature::Message).then_some(Question::Dead), None],
+        Gate::Approval => [Some(Question::Approval), None],
+        Gate::Remediation | Gate::Schema => [
+            said.fixed.is_none().then_some(Question::Fix),
+            (!is_support_known(message, policy, said)).then_some(Question::Schema),
+        ],
+        Gate::KnownEffect => [Some(Question::Effect), None],
+        Gate::Age => [
+            matches!(reason, Reason::CreationUnknown | Reason::CreationAhead | Reason::YoungSinceSentAgain)
+                .then_some(Question::Creation),
+            policy.ttl_seconds.is_none().then_some(Question::TimeToLive),
+        ],
+        Gate::Identity => [Some(Question::Operation), None],
         Gate::Body => {
-            let is_encoding = matches!(why, Why::TextOrBase64 | Why::NotBase64);
+            let is_encoding = matches!(reason, Reason::TextOrBase64 | Reason::NotBase64);
             let is_stated = said.original_sha256.is_some() || said.original_canonical.is_some();
-            ask(Question::Encoding, is_encoding);
-            // A deletion and a body that the export lacks have no bytes that a hash could be of.
-            let has_bytes = !matches!(why, Why::Tombstone | Why::NoBody);
-            ask(Question::Original, has_bytes && !(is_encoding && is_stated));
+            // A tombstone and a missing body have no bytes to hash.
+            let has_bytes = !matches!(reason, Reason::Tombstone | Reason::NoBody);
+            [
+                is_encoding.then_some(Question::Encoding),
+                (has_bytes && !(is_encoding && is_stated)).then_some(Question::Original),
+            ]
         }
-        Gate::RedriveBudget => {
-            let is_unknown = matches!(why, Why::RedrivesUnknown | Why::LedgerBelowTheEvidence);
-            ask(Question::Redrives, is_unknown);
-            ask(Question::RedriveBudget, policy.redrive_budget.is_none());
-        }
+        Gate::RedriveBudget => [
+            matches!(
+                reason,
+                Reason::RedrivesUnknown | Reason::LedgerBelowTheEvidence | Reason::LedgerUnreadable
+            )
+            .then_some(Question::Redrives),
+            policy.redrive_budget.is_none().then_some(Question::RedriveBudget),
+        ],
     }
 }

@@ -4,7 +4,7 @@
 //! reason instead ([`NoCommand`]). Each value from the paste is quoted for its console; a value with a control character is in no
 //! command.
 
-use crate::decide::Decision;
+use crate::Decision;
 use crate::families::Again;
 use crate::message::Message;
 use crate::origin::Part;

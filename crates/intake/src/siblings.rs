@@ -1,125 +1,164 @@
-//! Records of one paste that are one operation: which of them may be sent at all.
+//! Compares messages with each other, to find duplicates of an operation and messages that share an ordering key.
 //!
-//! At most one record per operation can pass. Of identical copies the first may pass; if their bytes differ, all are held. The same
+//! At most one message per operation can pass. Of identical copies the first may pass; if their bodies differ, all are held. The same
 //! operation at another consumer is another delivery.
 
-use crate::decide::operation_of;
-use crate::message::Message;
-use crate::operation::Doubt;
-use crate::origin::Part;
-use crate::policy::Policy;
-use crate::sort::{groups, sorted};
+use crate::call_outcome::comparable;
+use crate::intern::Interner;
 use crate::veto::Veto;
+use crate::{Candidate, Doubt, Message, Part, Reason};
+use lifecycle::Gate;
 use serde::Serialize;
+use sha2::{Digest as _, Sha256};
+use std::sync::Arc;
 
-/// How a record stands to the others of its operation in the same paste.
+/// How a message relates to the others with its operation ID.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Sibling {
-    /// There is no other, or it is the first of equal ones.
+    /// There is no other, or it is the first of identical copies.
     #[default]
     Alone,
-    /// An earlier record is the same operation with the same bytes, or an equal job under another id.
+    /// An earlier message has the same operation ID and body, or is an identical job with another ID.
     SecondCopy,
-    /// Another record is the same operation with other bytes.
+    /// Another message has the same operation ID and a different body.
     OtherBody,
 }
 
-/// How a record stands to the others of its paste.
+impl Sibling {
+    /// Why this relation fails `gate`, if it does.
+    pub(crate) fn fails(self, gate: Gate) -> Option<Reason> {
+        match (self, gate) {
+            (Sibling::SecondCopy, Gate::KnownEffect) => Some(Reason::SecondCopy),
+            (Sibling::OtherBody, Gate::Body) => Some(Reason::TwoBodies),
+            _ => None,
+        }
+    }
+}
+
+/// How a message relates to the others in its batch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Beside {
-    /// To those of its operation.
+pub struct BatchContext {
+    /// Its relation to those with the same operation ID.
     pub sibling: Sibling,
-    /// How many have its ordering key and come after it.
+    /// How many later messages have the same ordering key.
     pub waiting: u32,
 }
 
-/// How each record stands to the others, in their order. The same operation at two consumers is two deliveries.
-pub(crate) fn siblings(records: &[Message], policy: &Policy) -> Vec<Beside> {
-    let others = of_one_operation(records, policy).into_iter().zip(waiting(records));
-    others.map(|(sibling, waiting)| Beside { sibling, waiting }).collect()
+/// The fields by which messages are compared.
+#[derive(Clone, Debug)]
+pub(crate) struct Fingerprint {
+    pub(crate) operation: Option<Box<str>>,
+    pub(crate) schema: Option<Arc<str>>,
+    /// The SHA-256 of the body as exported, whether or not those are the original bytes.
+    pub(crate) body: Option<[u8; 32]>,
+    pub(crate) created: Option<i64>,
+    consumer: Arc<str>,
+    ordering_key: Option<Box<str>>,
+    /// Whether the operation ID identifies only this copy of a job.
+    is_job_id: bool,
+    is_live: bool,
+    call: Option<Box<ToolCall>>,
 }
 
-/// Of each record, how many with the same ordering key at the same consumer were created after it; where a time is not known,
-/// the place in the paste tells.
-fn waiting(records: &[Message]) -> Vec<u32> {
-    let keys: Vec<_> = records
-        .iter()
-        .map(|record| Some((consumers(record), record.ordering_key.as_ref()?.value.as_str())))
-        .collect();
-    let created = |at: usize| records[at].clocks.created.as_ref().map(|time| time.micros_since_epoch);
-    let mut found = vec![0; records.len()];
-    for group in shared(&keys) {
-        // Times are compared only where every record of the key has one.
-        let are_timed = group.iter().all(|at| created(*at).is_some());
-        let later = sorted(group.len(), &|a, b| {
-            if are_timed { created(group[a]).cmp(&created(group[b])) } else { a.cmp(&b) }
+/// A tool call. The reader holds repeats of a successful call within an export; this finds them across exports.
+#[derive(Clone, Debug)]
+struct ToolCall {
+    tool: Arc<str>,
+    arguments: [u8; 32],
+    succeeded: bool,
+}
+
+impl ToolCall {
+    fn new(message: &Message, strings: &mut Interner<str>) -> Option<Self> {
+        let is_held =
+            message.vetoed(Veto::LaterCallSucceeded).or(message.vetoed(Veto::EarlierCallSucceeded)).is_some();
+        let tool = message.source.iter().find(|origin| origin.part == Part::Function).filter(|_| !is_held)?;
+        Some(ToolCall {
+            tool: strings.intern(&tool.value),
+            arguments: Sha256::digest(comparable(&message.body()?.bytes)).into(),
+            succeeded: message.vetoed(Veto::Succeeded).is_some(),
+        })
+    }
+}
+
+impl Fingerprint {
+    pub(crate) fn new(message: &Message, operation: Option<Candidate>, strings: &mut Interner<str>) -> Self {
+        let consumers = message.source.iter().filter(|origin| {
+            matches!(
+                origin.part,
+                Part::Queue
+                    | Part::Group
+                    | Part::Subscription
+                    | Part::Endpoint
+                    | Part::Function
+                    | Part::Target
+            )
         });
-        for (behind, at) in (0..).zip(later.iter().rev()) {
-            found[group[*at]] = behind;
+        let consumers: Vec<&str> = consumers.map(|origin| origin.value.as_str()).collect();
+        Fingerprint {
+            is_job_id: operation.as_ref().is_some_and(|it| it.warning == Some(Doubt::NamesOneJob)),
+            operation: operation.map(|it| it.value.into()),
+            schema: message.schemas.first().map(|schema| strings.intern(&schema.value)),
+            body: message.body().map(|body| Sha256::digest(&body.bytes).into()),
+            created: message.clocks.created.as_ref().map(|time| time.micros_since_epoch),
+            consumer: strings.intern(&consumers.join("\n")),
+            ordering_key: message.ordering_key.as_ref().map(|key| key.value.as_str().into()),
+            is_live: message.vetoed(Veto::NotDead).is_some(),
+            call: ToolCall::new(message, strings).map(Box::new),
         }
     }
-    found
 }
 
-/// The places of those that share a key which is known.
-fn shared<K: Ord>(keys: &[Option<K>]) -> impl Iterator<Item = Vec<usize>> {
-    let groups = groups(keys.len(), &|a, b| keys[a].cmp(&keys[b]));
-    groups.into_iter().filter(|group| group.len() > 1 && keys[group[0]].is_some())
-}
-
-fn of_one_operation(records: &[Message], policy: &Policy) -> Vec<Sibling> {
-    let keys: Vec<_> = records.iter().map(|record| key(record, policy)).collect();
-    let bytes = |at: usize| records[at].body().map(|body| body.bytes.as_slice());
+/// The context of each message, in order.
+pub(crate) fn compare(messages: &[&Fingerprint]) -> Vec<BatchContext> {
+    let mut contexts = vec![BatchContext::default(); messages.len()];
     // If a copy has finished or is still live, the dead one is the duplicate, whatever their order.
-    let original = |group: &[usize]| {
-        group.iter().copied().find(|at| records[*at].vetoed(Veto::NotDead).is_some()).unwrap_or(group[0])
-    };
-    let mut found = vec![Sibling::Alone; records.len()];
-    for group in shared(&keys) {
-        let is_one = group.iter().all(|&at| bytes(at) == bytes(group[0]));
+    let original =
+        |group: &[usize]| group.iter().copied().find(|at| messages[*at].is_live).unwrap_or(group[0]);
+    let operations = groups(messages, |it| Some((it.operation.as_deref()?, &*it.consumer)));
+    // A job ID does not distinguish identical jobs, so those are grouped by content.
+    let jobs =
+        groups(messages, |it| Some((it.body.as_ref().filter(|_| it.is_job_id)?, &it.schema, &it.consumer)));
+    for group in operations.into_iter().chain(jobs) {
+        let bodies_differ = group.iter().any(|at| messages[*at].body != messages[group[0]].body);
         let original = original(&group);
         for at in group {
-            found[at] = match (is_one, at == original) {
-                (false, _) => Sibling::OtherBody,
-                (true, true) => Sibling::Alone,
-                (true, false) => Sibling::SecondCopy,
-            };
-        }
-    }
-    // An id that names one job only does not tell equal jobs from one another: at most one of them may go.
-    let jobs: Vec<_> = records.iter().map(|record| job(record, policy)).collect();
-    for group in shared(&jobs) {
-        let original = original(&group);
-        for at in group.into_iter().filter(|at| *at != original) {
-            if found[at] == Sibling::Alone {
-                found[at] = Sibling::SecondCopy;
+            if bodies_differ {
+                contexts[at].sibling = Sibling::OtherBody;
+            } else if at != original && contexts[at].sibling == Sibling::Alone {
+                contexts[at].sibling = Sibling::SecondCopy;
             }
         }
     }
-    found
+    let succeeded = |at: usize| messages[at].call.as_ref().is_some_and(|call| call.succeeded);
+    let calls = groups(messages, |it| it.call.as_ref().map(|call| (&call.arguments, &call.tool)));
+    for at in calls.into_iter().filter(|group| group.iter().copied().any(succeeded)).flatten() {
+        if !succeeded(at) && contexts[at].sibling == Sibling::Alone {
+            contexts[at].sibling = Sibling::SecondCopy;
+        }
+    }
+    for mut group in groups(messages, |it| Some((it.ordering_key.as_deref()?, &*it.consumer))) {
+        // Without a creation time for each, the order of the export decides.
+        if group.iter().all(|at| messages[*at].created.is_some()) {
+            group.sort_unstable_by_key(|at| (messages[*at].created, *at));
+        }
+        for (waiting, at) in (0..).zip(group.into_iter().rev()) {
+            contexts[at].waiting = waiting;
+        }
+    }
+    contexts
 }
 
-/// What a job is, where its id does not say so: its kind, who consumes it, and its body.
-fn job<'a>(record: &'a Message, policy: &Policy) -> Option<(Option<&'a str>, String, &'a [u8])> {
-    operation_of(record, policy).filter(|it| it.warning == Some(Doubt::NamesOneJob))?;
-    let kind = record.schemas.first().map(|schema| schema.value.as_str());
-    Some((kind, consumers(record), record.body()?.bytes.as_slice()))
-}
-
-/// The operation, and who consumes it.
-fn key(record: &Message, policy: &Policy) -> Option<(String, String)> {
-    Some((operation_of(record, policy)?.value, consumers(record)))
-}
-
-fn consumers(record: &Message) -> String {
-    let consumers = record.source.iter().filter(|origin| {
-        matches!(
-            origin.part,
-            Part::Queue | Part::Group | Part::Subscription | Part::Endpoint | Part::Function | Part::Target
-        )
-    });
-    let consumers: Vec<&str> = consumers.map(|origin| origin.value.as_str()).collect();
-    consumers.join("\n")
+/// The ascending indexes of each set of two or more messages that have the same key.
+fn groups<'a, K: Ord>(
+    messages: &[&'a Fingerprint],
+    key: impl Fn(&'a Fingerprint) -> Option<K>,
+) -> Vec<Vec<usize>> {
+    let mut keyed: Vec<(K, usize)> =
+        messages.iter().enumerate().filter_map(|(at, it)| Some((key(it)?, at))).collect();
+    keyed.sort_unstable();
+    let shared = keyed.chunk_by(|a, b| a.0 == b.0).filter(|group| group.len() > 1);
+    shared.map(|group| group.iter().map(|(_, at)| *at).collect()).collect()
 }

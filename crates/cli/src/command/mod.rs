@@ -15,7 +15,6 @@ mod config;
 mod cron;
 mod triage;
 
-mod note;
 
 mod table;
 mod words;

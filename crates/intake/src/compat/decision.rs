@@ -1,20 +1,98 @@
-//! The released decision functions, which take records.
+//! The decision functions on [`Record`], as adapters. A later [`Reason`](crate::Reason) becomes the closest [`Why`].
 
-use crate::{Batch, Beside, Decision, Inquiry, Ledger, LedgerMatches, Message, Policy, Record, Statement};
+use crate::decide::{evaluate, operation_of};
+use crate::intern::Interner;
+use crate::question::GateState;
+use crate::siblings::{Fingerprint, compare};
+use crate::{
+    Basis, Batch, Beside, Deletion, Inquiry, Ledger, LedgerMatches, Message, Policy, Record, Statement,
+    Verdict, Why, Word,
+};
+use lifecycle::Gate;
+use serde::Serialize;
 
-/// Judges a record by the gates of a redrive, in their order: the first that is not known to hold stops it.
+/// The decision on a record.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Decision {
+    /// The eight gates, in order.
+    pub gates: Vec<Judged>,
+    /// The first that does not pass; absent when all do.
+    pub stopped: Option<Gate>,
+    /// The code that the record is held with.
+    #[cfg_attr(feature = "types", ts(as = "Option<lifecycle::HoldReason>"))]
+    pub reason: Option<&'static str>,
+    /// The operation, where its path is chosen.
+    pub operation: Option<String>,
+    /// Age in seconds, where the creation is known; negative when it lies ahead.
+    pub age_seconds: Option<i64>,
+    /// Redrives so far, where they are known.
+    pub redrives: Option<u32>,
+    /// Redrives after this one; only when every gate passes.
+    pub redrives_after: Option<u32>,
+    /// Redrives allowed, where that is said.
+    pub redrive_budget: Option<u32>,
+    /// When the broker deletes it, where that is known.
+    pub deletion: Option<Deletion>,
+    /// How many records of the paste have its ordering key and come after it: they wait while it is held.
+    pub waiting: u32,
+}
+
+/// A gate, what became of it, and what it stands on.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Judged {
+    /// Which.
+    pub gate: Gate,
+    /// What became of it.
+    pub verdict: lifecycle::Verdict,
+    /// Whether its condition is known to hold, or not to; absent when unknown.
+    pub holds: Option<bool>,
+    /// What its fact stands on.
+    pub basis: Basis,
+    /// Why.
+    pub why: Why,
+    /// The field that shows it, where one does.
+    pub path: Option<String>,
+    /// Who states it and from what, where a person does.
+    pub said: Option<Word>,
+}
+
+impl From<&Verdict> for Decision {
+    fn from(verdict: &Verdict) -> Self {
+        verdict.clone().into()
+    }
+}
+
+impl From<Verdict> for Decision {
+    fn from(verdict: Verdict) -> Self {
+        let gates = verdict.gates.into_iter().map(|it| Judged {
+            gate: it.gate,
+            verdict: it.status,
+            holds: it.passes,
+            basis: it.basis,
+            why: it.reason.into(),
+            path: it.path,
+            said: it.author,
+        });
+        Decision {
+            gates: gates.collect(),
+            stopped: verdict.stopped,
+            reason: verdict.hold_code,
+            operation: verdict.operation,
+            age_seconds: verdict.age_seconds,
+            redrives: verdict.redrives,
+            redrives_after: verdict.redrives_after,
+            redrive_budget: verdict.redrive_budget,
+            deletion: verdict.deletion,
+            waiting: verdict.waiting,
+        }
+    }
+}
+
+/// Evaluates the redrive gates for one record. Apply a stated body encoding first, with [`Record::answer`].
 ///
-/// Nothing is assumed: what neither the export shows nor a person states is unknown, and does not pass. It does *not* look at
-/// the meaning of the body, and a pass is *not* proof that a redrive is safe. Where a person said how the body was printed, the record
-/// is one that has this answer ([`Record::answer`]).
-///
-/// ```
-/// use intake::{Beside, Ledger, Policy, Statement, decide, read};
-/// let reading = read(br#"{"Messages":[{"MessageId":"m-1","Body":"{}"}]}"#, None);
-/// let decision =
-///     decide(&reading.records[0], &Policy::default(), &Statement::default(), &Ledger::default(), Beside::default());
-/// assert_eq!(decision.reason, Some("not_quarantined"));
-/// ```
+/// New code should use [`analyze`](crate::analyze()).
 pub fn decide(
     record: &Record,
     policy: &Policy,
@@ -22,44 +100,41 @@ pub fn decide(
     ledger: &Ledger,
     beside: Beside,
 ) -> Decision {
-    crate::decide::decide(&record.into(), policy, said, ledger, beside)
+    evaluate(&Message::from(record), policy, said, Some(ledger), beside).into()
 }
 
-/// Says which question about a record is next, and how many can still change its decision.
-///
-/// `decision` is that of the same record on the same terms.
-///
-/// ```
-/// use intake::{Beside, Ledger, Policy, Question, Statement, decide, inquire, read};
-/// let reading = read(br#"{"Messages":[{"MessageId":"m-1","Body":"{}"}]}"#, None);
-/// let (policy, said) = (Policy::default(), Statement::default());
-/// let decision = decide(&reading.records[0], &policy, &said, &Ledger::default(), Beside::default());
-/// let inquiry = inquire(&reading.records[0], &policy, &said, &decision);
-/// assert_eq!(inquiry.next, Some(Question::Dead));
-/// ```
+/// The questions that can still change `decision`, which must come from the same record, policy and statements.
 pub fn inquire(record: &Record, policy: &Policy, said: &Statement, decision: &Decision) -> Inquiry {
-    crate::question::inquire(&record.into(), policy, said, decision)
+    let message = Message::from(record);
+    let state =
+        |it: &Judged| (it.gate, GateState::new(it.gate, it.holds, it.why.into(), &message, policy, said));
+    Inquiry::from_gates(decision.gates.iter().map(state))
 }
 
-/// Relates each record to the others of its operation and ordering key.
+/// How each record relates to the others, in order. The same operation at two consumers is two deliveries.
 pub fn siblings(records: &[Record], policy: &Policy) -> Vec<Beside> {
-    crate::siblings::siblings(&messages(records), policy)
+    let mut strings = Interner::default();
+    let fingerprint =
+        |message: Message| Fingerprint::new(&message, operation_of(&message, policy), &mut strings);
+    let fingerprints: Vec<_> = records.iter().map(Message::from).map(fingerprint).collect();
+    compare(&Vec::from_iter(&fingerprints))
 }
 
 impl Batch {
     /// Groups records by their inquiries, which are in the same order.
     pub fn of(records: &[Record], inquiries: &[Inquiry]) -> Batch {
-        Batch::of_messages(&messages(records), inquiries)
+        Batch::new(
+            inquiries,
+            records.iter().filter_map(|record| Some(record.schemas.first()?.value.as_str())),
+        )
     }
 }
 
 impl Ledger {
-    /// Counts the entries that name an operation of these records.
+    /// Counts the entries that name an operation of these records. No match often means a wrong file or a wrong operation ID path.
     pub fn matches(&self, records: &[Record], policy: &Policy) -> LedgerMatches {
-        self.match_messages(&messages(records), policy)
+        self.count_matches(
+            records.iter().filter_map(|record| Some(operation_of(&Message::from(record), policy)?.value)),
+        )
     }
-}
-
-fn messages(records: &[Record]) -> Vec<Message> {
-    records.iter().map(Message::from).collect()
 }

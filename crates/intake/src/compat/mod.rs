@@ -9,7 +9,7 @@ mod refusal;
 mod warning;
 
 pub use body::{Body, Content, scalar_at};
-pub use decision::{decide, inquire, siblings};
+pub use decision::{Decision, Judged, decide, inquire, siblings};
 pub use format::{Format, Variant};
 pub use reading::{Because, Reading, Recognition, read, read_and_keep, text_of};
 pub use record::{Record, excerpt, operation_paths, passages, resend};

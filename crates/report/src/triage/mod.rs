@@ -1,1 +1,124 @@
-//! Reports of dead-letter triage.
+//! Reports of dead-letter triage. Every format includes the warnings and the unreadable records.
+
+mod command;
+mod csv;
+mod json;
+mod note;
+mod text;
+
+pub use command::{Unavailable, body, command};
+
+use crate::{Catalog, Format, Language, Options, printable};
+use intake::{Analysis, Detail, Error, Row, System};
+use lifecycle::Gate;
+use serde::Serialize;
+use serde_json::Value;
+use std::fmt::Display;
+use std::io::{self, Write};
+
+static MESSAGES: Catalog = Catalog::new(
+    include_str!("../../messages/triage.en.json"),
+    include_str!("../../messages/triage.th.json"),
+);
+
+/// Streams a report on the selected messages. Text and CSV use only the rows; JSON and Markdown reread each message.
+///
+/// # Errors
+/// When `output` fails, or the format is SARIF.
+pub fn write(
+    analysis: &Analysis<'_>,
+    format: Format,
+    options: &Options,
+    output: &mut dyn Write,
+) -> io::Result<()> {
+    let report = Report { analysis, options };
+    match format {
+        Format::Text => text::write(&report, output),
+        Format::Json => json::write(&report, output),
+        Format::Csv => csv::write(&report, output),
+        Format::Markdown => note::write(&report, output),
+        Format::Sarif => Err(io::ErrorKind::Unsupported.into()),
+    }
+}
+
+/// The sentence for a code of a kind such as `why`, `caution` or `refusal`.
+pub fn sentence(kind: &str, code: &str, language: Language) -> Option<&'static str> {
+    MESSAGES.find(language, &format!("{kind}.{code}"))
+}
+
+/// What is wrong and what to do, without the location.
+pub fn error(error: &Error, language: Language) -> String {
+    if let Some(refusal) = error.refusal() {
+        let code = refusal.code.as_str();
+        return format!("{} ({code})", lookup("refusal", code, language));
+    }
+    let systems = System::all().map(System::as_str).collect::<Vec<_>>().join(", ");
+    let key = format!("error.{}", error.code());
+    MESSAGES.format(language, &key, &[("detail", &printable(error.detail())), ("systems", &systems)])
+}
+
+/// How many ledger entries matched; `None` without a ledger.
+pub fn ledger_summary(analysis: &Analysis<'_>, language: Language) -> Option<String> {
+    let counts = analysis.ledger_matches()?;
+    Some(MESSAGES.format(
+        language,
+        "report.ledger",
+        &[("matched", &counts.matched), ("entries", &counts.entries)],
+    ))
+}
+
+fn lookup(kind: &str, code: impl Serialize, language: Language) -> String {
+    MESSAGES.get(language, &format!("{kind}.{}", id(code))).to_owned()
+}
+
+/// The name that a code has in JSON.
+fn id(code: impl Serialize) -> String {
+    match serde_json::to_value(code) {
+        Ok(Value::String(id)) => id,
+        _ => String::new(),
+    }
+}
+
+/// `REDRIVE`, or `HOLD:` and the hold code.
+fn decision(stopped: Option<Gate>) -> String {
+    stopped.map_or_else(|| "REDRIVE".to_owned(), |gate| format!("HOLD:{}", gate.reason().code()))
+}
+
+/// What every format is written from.
+struct Report<'a> {
+    analysis: &'a Analysis<'a>,
+    options: &'a Options,
+}
+
+impl Report<'_> {
+    fn rows(&self) -> &[Row] {
+        &self.analysis.rows()[self.analysis.selection()]
+    }
+
+    fn details(&self) -> impl Iterator<Item = io::Result<Detail>> {
+        self.analysis
+            .selection()
+            .map(|index| self.analysis.message(index).ok_or(io::ErrorKind::InvalidData.into()))
+    }
+
+    fn file(&self, input: usize) -> &str {
+        &self.analysis.sources()[input].name
+    }
+
+    /// `line 7`, or `FILE:7` if there are several inputs.
+    fn location(&self, input: usize, line: u32) -> String {
+        if self.analysis.sources().len() > 1 {
+            format!("{}:{line}", printable(self.file(input)))
+        } else {
+            self.format("report.line", &[("line", &line)])
+        }
+    }
+
+    fn lookup(&self, kind: &str, code: impl Serialize) -> String {
+        lookup(kind, code, self.options.language)
+    }
+
+    fn format(&self, key: &str, arguments: &[(&str, &dyn Display)]) -> String {
+        MESSAGES.format(self.options.language, key, arguments)
+    }
+}

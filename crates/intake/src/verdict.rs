@@ -1,0 +1,56 @@
+//! The result of evaluating the redrive gates for one message.
+
+use crate::{Basis, Deletion, Reason, Word};
+use lifecycle::Gate;
+use serde::Serialize;
+
+/// Whether a message can be redriven, and the evidence at each gate.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// The gates, in evaluation order.
+    pub gates: Vec<GateResult>,
+    /// The first gate that does not pass; `None` if the message can be redriven.
+    pub stopped: Option<Gate>,
+    /// That gate's hold code, such as `approval_required`.
+    #[serde(rename = "reason")]
+    pub hold_code: Option<&'static str>,
+    /// The operation ID, if its path is set and has a value.
+    pub operation: Option<String>,
+    /// The age in seconds, if the creation time is known; negative if that is in the future.
+    pub age_seconds: Option<i64>,
+    /// The number of earlier redrives, if known.
+    pub redrives: Option<u32>,
+    /// The number including this redrive, if every gate passes.
+    pub redrives_after: Option<u32>,
+    /// The number of redrives allowed, if set.
+    pub redrive_budget: Option<u32>,
+    /// When the broker deletes the message, if known.
+    pub deletion: Option<Deletion>,
+    /// How many later messages have the same ordering key.
+    pub waiting: u32,
+}
+
+/// One gate's result and its evidence.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct GateResult {
+    /// The gate that was evaluated.
+    pub gate: Gate,
+    /// Whether it passed, stopped the message or was not reached.
+    #[serde(rename = "verdict")]
+    pub status: lifecycle::Verdict,
+    /// Whether its condition is met, even if it was not reached; `None` if unknown.
+    #[serde(rename = "holds")]
+    pub passes: Option<bool>,
+    /// Where the evidence comes from.
+    pub basis: Basis,
+    /// Why the condition is met, not met or unknown.
+    #[serde(rename = "why")]
+    pub reason: Reason,
+    /// The field that has the evidence, if any.
+    pub path: Option<String>,
+    /// Who made the statement, if the evidence is one.
+    #[serde(rename = "said")]
+    pub author: Option<Word>,
+}

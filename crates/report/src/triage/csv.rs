@@ -1,0 +1,74 @@
+//! The triage report as CSV: one row per message, then one per unreadable record.
+
+use super::{Report, decision, id};
+use crate::CsvWriter;
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+
+const HEADER: [&str; 12] = [
+    "number",
+    "line",
+    "format",
+    "operation_id",
+    "decision",
+    "gate",
+    "why",
+    "sha256",
+    "redrives",
+    "reason",
+    "warnings",
+    "file",
+];
+
+pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
+    let mut csv = CsvWriter::new(output);
+    csv.row(HEADER)?;
+    // A reason belongs to one gate, so its cells are translated once.
+    let mut translated = BTreeMap::new();
+    for row in report.rows() {
+        let (gate, reason) = row.stopped().unzip();
+        let [decision, gate, why] = &*translated.entry(reason).or_insert_with(|| {
+            [
+                decision(gate),
+                gate.map(|gate| report.lookup("gate", gate)).unwrap_or_default(),
+                reason.map(|reason| report.lookup("why", reason)).unwrap_or_default(),
+            ]
+        });
+        let mut warnings: Vec<&str> = row.warnings().map(|(code, _)| code).collect();
+        warnings.sort_unstable();
+        warnings.dedup();
+        csv.row([
+            row.place().number.to_string().as_str(),
+            &row.place().line.to_string(),
+            row.system().as_str(),
+            row.operation().unwrap_or_default(),
+            decision,
+            gate,
+            why,
+            &row.sha256().unwrap_or_default(),
+            &row.redrives().map(|count| count.to_string()).unwrap_or_default(),
+            reason.map_or("", intake::Reason::id),
+            &warnings.join(" "),
+            report.file(row.input()),
+        ])?;
+    }
+    for record in report.analysis.unreadable() {
+        let [number, line] = [record.place.number, record.place.line].map(|it| it.to_string());
+        let (why, reason) = (report.lookup("flaw", record.flaw), id(record.flaw));
+        csv.row([
+            number.as_str(),
+            &line,
+            "",
+            "",
+            "HOLD:unreadable",
+            "",
+            &why,
+            "",
+            "",
+            &reason,
+            "",
+            report.file(record.input),
+        ])?;
+    }
+    csv.finish()
+}

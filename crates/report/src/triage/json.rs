@@ -1,0 +1,76 @@
+//! The triage report as JSON, streamed one message at a time.
+
+use super::command::BODY_FILE;
+use super::{Report, decision};
+use crate::write_json;
+use intake::{
+    Decision, Detail, Detection, Flaw, Inquiry, LedgerMatches, Message, NoCommand, Place, Resend, Verdict,
+};
+use serde::ser::{Error as _, SerializeSeq as _};
+use serde::{Serialize, Serializer};
+use std::io::{self, Write};
+
+#[derive(Serialize)]
+struct Document<'a> {
+    recognition: Option<&'a Detection>,
+    broken: Vec<Unreadable<'a>>,
+    letters: Entries<'a>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ledger: Option<LedgerMatches>,
+    decided_at: i64,
+}
+
+#[derive(Serialize)]
+struct Unreadable<'a> {
+    place: Place,
+    flaw: Flaw,
+    file: &'a str,
+}
+
+#[derive(Serialize)]
+struct Entry<'a> {
+    decided: String,
+    decision: Verdict,
+    inquiry: Inquiry,
+    command: Option<Resend>,
+    no_command: Option<NoCommand>,
+    record: Message,
+    file: &'a str,
+}
+
+struct Entries<'a>(&'a Report<'a>);
+
+impl Serialize for Entries<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut entries = serializer.serialize_seq(None)?;
+        for detail in self.0.details() {
+            let Detail { input, message, verdict, inquiry, .. } = detail.map_err(S::Error::custom)?;
+            let command = message.resend(&Decision::from(&verdict), BODY_FILE);
+            entries.serialize_element(&Entry {
+                decided: decision(verdict.stopped),
+                decision: verdict,
+                inquiry,
+                no_command: command.as_ref().err().copied(),
+                command: command.ok(),
+                record: message,
+                file: self.0.file(input),
+            })?;
+        }
+        entries.end()
+    }
+}
+
+pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
+    let analysis = report.analysis;
+    let unreadable = analysis.unreadable().iter();
+    let document = Document {
+        recognition: analysis.summary().map(|summary| &summary.detection),
+        broken: unreadable
+            .map(|it| Unreadable { place: it.place, flaw: it.flaw, file: report.file(it.input) })
+            .collect(),
+        letters: Entries(report),
+        ledger: analysis.ledger_matches(),
+        decided_at: analysis.now(),
+    };
+    write_json(&document, true, output)
+}

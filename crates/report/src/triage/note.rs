@@ -1,0 +1,130 @@
+//! The decision note for a ticket, in Markdown. Of a body it contains only the operation ID and the hash.
+
+use super::{Report, id, ledger_summary};
+use crate::markdown;
+use intake::message::Body;
+use intake::{Detail, GateResult};
+use jiff::Timestamp;
+use std::io::{self, Write};
+
+pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
+    for (index, detail) in report.details().enumerate() {
+        let detail = detail?;
+        if index > 0 {
+            writeln!(output)?;
+        }
+        match detail.verdict.hold_code {
+            Some(code) => writeln!(output, "# HOLD: {code}\n")?,
+            None => writeln!(output, "# REDRIVE\n")?,
+        }
+        for (label, value) in fields(report, &detail) {
+            if let Some(value) = value {
+                writeln!(output, "- **{}**: {value}", report.lookup("note", label))?;
+            }
+        }
+        writeln!(output)?;
+        for (number, result) in (1..).zip(&detail.verdict.gates) {
+            writeln!(output, "{number}. {}", gate(report, result))?;
+        }
+    }
+    if !report.analysis.unreadable().is_empty() {
+        writeln!(output, "\n# {}\n", report.lookup("report", "unreadable"))?;
+    }
+    for record in report.analysis.unreadable() {
+        writeln!(
+            output,
+            "- {}: {}",
+            location(report, record.input, record.place.line),
+            report.lookup("flaw", record.flaw)
+        )?;
+    }
+    if let Some(ledger) = ledger_summary(report.analysis, report.options.language) {
+        writeln!(output, "\n{ledger}")?;
+    }
+    Ok(())
+}
+
+/// Each field's label and value; `None` if it does not apply.
+fn fields(
+    report: &Report<'_>,
+    Detail { input, message, verdict, .. }: &Detail,
+) -> Vec<(&'static str, Option<String>)> {
+    let or_unknown = |value: Option<String>| value.or_else(|| Some(report.lookup("note", "unknown")));
+    let list = |items: Vec<String>| or_unknown((!items.is_empty()).then(|| items.join("; ")));
+    let number = report.format("report.message", &[("number", &message.place.number)]);
+    let location = location(report, *input, message.place.line);
+    let created = message.clocks.created.as_ref().map(|time| {
+        let caveat = time.trap.map(|trap| format!(", {}", report.lookup("trap", trap))).unwrap_or_default();
+        format!("{} ({}{caveat})", timestamp(time.micros_since_epoch), quote(report, &time.source))
+    });
+    let deletion = verdict.deletion.as_ref();
+    let attempts =
+        message.attempts.iter().map(|it| format!("{} ({})", it.value, report.lookup("meaning", it.meaning)));
+    let failure = [&message.failure.class, &message.failure.condition, &message.failure.message];
+    let source = message
+        .source
+        .iter()
+        .map(|it| format!("{} {}", report.lookup("part", it.part), quote(report, &it.value)));
+    let mut fields = vec![
+        ("system", Some(format!("{}, {number}, {location}", message.system.name()))),
+        ("now", Some(timestamp(report.analysis.now()))),
+        ("operation", or_unknown(verdict.operation.as_deref().map(|id| quote(report, id)))),
+        ("hash", or_unknown(message.body().and_then(Body::digest).as_deref().map(markdown::code))),
+        ("created", or_unknown(created)),
+        ("age", verdict.age_seconds.filter(|age| *age >= 0).map(|age| duration(report, age))),
+        ("redrives", or_unknown(verdict.redrives.map(|it| it.to_string()))),
+        ("redrives_after", verdict.redrives_after.map(|it| it.to_string())),
+        ("budget", or_unknown(verdict.redrive_budget.map(|it| it.to_string()))),
+        ("deletes", deletion.filter(|it| !it.is_past).map(|it| timestamp(it.at))),
+        ("deleted", deletion.filter(|it| it.is_past).map(|it| timestamp(it.at))),
+        ("waiting", (verdict.waiting > 0).then(|| verdict.waiting.to_string())),
+        ("attempts", list(attempts.collect())),
+        ("failure", list(failure.into_iter().flatten().map(|it| quote(report, &it.value)).collect())),
+        ("source", list(source.collect())),
+    ];
+    for warning in &message.warnings {
+        let path = if warning.path.is_empty() {
+            String::new()
+        } else {
+            format!(" ({})", quote(report, &warning.path))
+        };
+        fields.push(("warning", Some(report.lookup("caution", warning.code) + &path)));
+    }
+    fields
+}
+
+fn gate(report: &Report<'_>, result: &GateResult) -> String {
+    let mut evidence = vec![report.lookup("basis", result.basis)];
+    evidence.extend(result.path.as_deref().map(|path| quote(report, path)));
+    // The note exists to record who decided, so the author is not redacted. A source can be a URL with a token.
+    evidence.extend(result.author.iter().flat_map(|it| [markdown::code(&it.who), quote(report, &it.source)]));
+    format!(
+        "**{}** ({}), {}: {} ({})",
+        report.lookup("gate", result.gate),
+        id(result.gate),
+        report.lookup("verdict", result.status),
+        report.lookup("why", result.reason),
+        evidence.join(", ")
+    )
+}
+
+fn quote(report: &Report<'_>, value: &str) -> String {
+    markdown::code(&report.options.display(value))
+}
+
+fn location(report: &Report<'_>, input: usize, line: u32) -> String {
+    let location = report.location(input, line);
+    if report.analysis.sources().len() > 1 { markdown::code(&location) } else { location }
+}
+
+fn timestamp(micros: i64) -> String {
+    Timestamp::from_microsecond(micros).map_or_else(|_| format!("{micros} µs"), |time| format!("{time:.0}"))
+}
+
+fn duration(report: &Report<'_>, seconds: i64) -> String {
+    let (days, hours, minutes) = (seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60);
+    report.format(
+        "note.duration",
+        &[("days", &days), ("hours", &hours), ("minutes", &minutes), ("seconds", &(seconds % 60))],
+    )
+}
