@@ -92,6 +92,9 @@ impl Diagnostic {
         Diagnostic { fault: Some((field, code)), ..self }
     }
 
+/// Marks a schedule that is not counted, which the released API can only express as a fault.
+pub(crate) fn unread(self) -> Self { self.with_fault(Field::Minute, FaultCode::Unreadable) }
+
     /// The released form. An error without an equivalent becomes an unreadable line.
     pub(crate) fn to_fault(&self) -> Option<Fault> {
         let fallback = (self.severity == Severity::Error).then_some((Field::Minute, FaultCode::Unreadable));

@@ -12,46 +12,26 @@ pub(crate) struct Decoded {
     pub(crate) is_one_line: bool,
 }
 
-/// From how many bytes on a file without a mark is taken for UTF-16: fewer may be anything.
-const ENOUGH: usize = 16;
-
 impl Decoded {
-    pub(crate) fn of(bytes: &[u8]) -> Self {
-        let (first, second): (Vec<u8>, Vec<u8>) =
-            bytes.chunks_exact(2).map(|pair| (pair[0], pair[1])).unzip();
-        // Schedules have digits and stars: in UTF-16 every other byte of them is 0.
-        let is_empty =
-            |half: &[u8]| half.iter().map(|byte| usize::from(*byte == 0)).sum::<usize>() * 4 > half.len() * 3;
-        let is_full = |half: &[u8]| !half.contains(&0);
-        let is_long = bytes.len() >= ENOUGH && bytes.len().is_multiple_of(2);
-        let is_little = bytes.starts_with(&[0xff, 0xfe]) || (is_long && is_empty(&second) && is_full(&first));
-        let is_big = bytes.starts_with(&[0xfe, 0xff]) || (is_long && is_empty(&first) && is_full(&second));
-        let mut decoded = Decoded { is_wide: is_little || is_big, ..Decoded::default() };
-        if decoded.is_wide {
-            let join = |(first, second): (u8, u8)| {
-                if is_little {
-                    u16::from_le_bytes([first, second])
-                } else {
-                    u16::from_be_bytes([first, second])
-                }
-            };
-            let units = first.into_iter().zip(second).map(join);
-            let text: String =
-                char::decode_utf16(units).map(|it| it.unwrap_or(char::REPLACEMENT_CHARACTER)).collect();
-            decoded.bytes = text.into_bytes();
-        } else {
-            decoded.bytes = bytes.to_vec();
-        }
-        if decoded.bytes.starts_with("\u{feff}".as_bytes()) {
-            decoded.has_mark = true;
-            decoded.bytes.drain(..3);
-        }
+pub(crate) fn of(bytes: &[u8]) -> Self {
+let input = scanner::decode(bytes);
+let is_wide = input.encoding != scanner::Encoding::Utf8;
+// Commands in a legacy encoding must be written back unchanged.
+let bytes = if input.invalid_at.is_some() && !is_wide {
+bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes).to_vec()
+} else { scanner::blank_fences(input.text).into_owned().into_bytes() };
+let mut decoded = Decoded { bytes, has_mark: input.has_bom, is_wide, is_one_line: false };
         if !decoded.bytes.contains(&b'\n') && decoded.bytes.trim_ascii_end().contains(&b'\r') {
             decoded.is_one_line = true;
             decoded.bytes.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
         }
         decoded
     }
+
+/// The text with one substitute character per invalid byte, so that offsets match `bytes`.
+pub(crate) fn text(&self) -> String {
+self.bytes.utf8_chunks().flat_map(|chunk| chunk.valid().chars().chain(chunk.invalid().iter().map(|_| '\u{1a}'))).collect()
+}
 
     /// Nothing of the file is text for a cron.
     pub(crate) fn is_unreadable(&self) -> bool {

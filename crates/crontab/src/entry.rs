@@ -3,8 +3,6 @@
 use super::fault::{Fault, FaultCode, Field};
 use super::job::Policy;
 use super::look_alike;
-use super::syntax::{Syntax, Year};
-use super::system::System;
 use super::times::{FIELDS, Times};
 use std::ops::Range;
 
@@ -44,6 +42,10 @@ pub(crate) struct Entry {
     pub(crate) expression: Option<String>,
     pub(crate) policy: Policy,
 }
+
+/// What a line has besides its schedule.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Layout { Expression, Command, UserAndCommand }
 
 /// The next word from a place on; blanks are spaces and tabs alone.
 pub(crate) fn word(bytes: &[u8], from: usize, end: usize) -> Option<Range<usize>> {
@@ -111,7 +113,8 @@ pub(crate) fn trimmed(bytes: &[u8], from: usize, end: usize) -> Range<usize> {
 
 impl Entry {
     /// Reads a line that is neither blank nor a remark nor a variable.
-    pub(crate) fn read(bytes: &[u8], line: Range<usize>, number: u32, has_user: bool) -> Result<Self, Fault> {
+    pub(crate) fn read(bytes: &[u8], line: Range<usize>, number: u32, layout: Layout) -> Result<Self, Fault> {
+let has_user = layout == Layout::UserAndCommand;
         let fault = |at: usize, field, code| Fault {
             line: number,
             column: u32::try_from(at - line.start + 1).unwrap_or(u32::MAX),
@@ -182,7 +185,7 @@ impl Entry {
             user = Some(name);
         }
         let command = trimmed(bytes, end, line.end);
-        if command.is_empty() {
+        if command.is_empty() && layout != Layout::Expression {
             return Err(fault(line.end, Field::Command, FaultCode::Missing));
         }
         let time = match (meaning, times, &words[..]) {
@@ -190,58 +193,6 @@ impl Entry {
             _ => None,
         };
         Ok(Entry { line: number, times, words, time, meaning, user, command, ..Entry::default() })
-    }
-
-    /// Reads the words of another scheduler's schedule; a fault comes with its place.
-    pub(crate) fn of_fields(
-        bytes: &[u8],
-        words: Vec<Range<usize>>,
-        end: usize,
-        syntax: Syntax,
-        system: System,
-        command: Range<usize>,
-    ) -> Result<Self, (usize, Field, FaultCode)> {
-        let texts: Vec<&str> = words.iter().map(|word| text(bytes, word)).collect();
-        let first = usize::from(syntax.has_seconds);
-        let mut entry = Entry {
-            line: 0,
-            times: None,
-            clock: 0,
-            words,
-            time: None,
-            has_seconds: syntax.has_seconds,
-            meaning: None,
-            user: None,
-            command,
-            ..Entry::default()
-        };
-        let place = |entry: &Entry, at: usize| entry.words.get(at).map_or(end, |word| word.start);
-        if let Some(name) = texts.first().filter(|name| name.starts_with('@')) {
-            let known =
-                NICKNAMES.iter().find(|(nickname, _)| nickname == name).and_then(|(_, fields)| *fields);
-            let code = if *name == "@every" { FaultCode::Interval } else { FaultCode::Extension };
-            let Some(fields) = known.filter(|_| matches!(system, System::Kubernetes | System::Spring)) else {
-                return Err((place(&entry, 0), Field::Nickname, code));
-            };
-            let all: Vec<&str> = ["0"].into_iter().take(first).chain(fields).collect();
-            entry.meaning = Some(fields);
-            entry.times =
-                Some(syntax.read(&all).map_err(|(_, field, code)| (place(&entry, 0), field, code))?);
-            return Ok(entry);
-        }
-        entry.times =
-            Some(syntax.read(&texts).map_err(|(at, field, code)| (place(&entry, at), field, code))?);
-        if texts.len() < syntax.words() {
-            let field = texts.len().checked_sub(first).and_then(|at| FIELDS.get(at)).unwrap_or(&Field::Year);
-            return Err((end, *field, FaultCode::Missing));
-        }
-        if texts.len() > syntax.words() + usize::from(syntax.year == Year::Optional) {
-            return Err((place(&entry, syntax.words()), Field::Command, FaultCode::SixFields));
-        }
-        if let (Some(minute), Some(hour)) = (entry.words.get(first), entry.words.get(first + 1)) {
-            entry.time = Some([minute.clone(), hour.clone()]);
-        }
-        Ok(entry)
     }
 
     /// Its minute as it is written; none at `@reboot`.

@@ -1,10 +1,10 @@
 //! What each cron does with a whole crontab, and what a line does that nobody meant.
 
 use super::cron::Cron;
+use super::diagnostic::{Diagnostic, Severity};
 use super::entry::{Entry, text, word};
 use super::fault::Field;
 use super::look_alike;
-use super::system::System;
 use super::table::Crontab;
 use serde::Serialize;
 
@@ -183,12 +183,12 @@ impl Crontab {
     }
 
     fn lacks_newline(&self) -> bool {
-        !self.bytes.is_empty() && !self.bytes.ends_with(b"\n")
+        !self.is_snippet && !self.bytes.is_empty() && !self.bytes.ends_with(b"\n")
     }
 
     /// What each cron does with the crontab as it was pasted; nothing where it is another scheduler's.
     pub fn acceptances(&self) -> Vec<Acceptance> {
-        if self.system != System::Cron {
+        if !self.is_crontab {
             return Vec::new();
         }
         Cron::ALL.map(|cron| self.acceptance(cron)).into()
@@ -222,7 +222,7 @@ impl Crontab {
 
     /// What it does that nobody meant, in the order of the codes.
     pub fn findings(&self) -> Vec<Finding> {
-        if self.system != System::Cron {
+        if !self.is_crontab {
             return Vec::new();
         }
         let mut found: Vec<(FindingCode, u32)> = Vec::new();
@@ -261,6 +261,33 @@ impl Crontab {
         }
         findings
     }
+
+/// The findings, and what the selected cron does with rejected lines. Without a selection, both crons are covered.
+pub(crate) fn file_diagnostics(&self) -> Vec<Diagnostic> {
+let mut diagnostics = Vec::new();
+for Finding { code, mut lines } in self.findings() {
+let severity = match code {
+FindingCode::CronZone | FindingCode::Dash | FindingCode::LongCommand if self.cron == Some(Cron::Cronie) => Severity::Note,
+FindingCode::WideText | FindingCode::OneLine | FindingCode::ByteOrderMark | FindingCode::NoNewline | FindingCode::ReturnAlone => Severity::Error,
+_ => Severity::Warning,
+};
+// One change fixes these for the whole file.
+if matches!(code, FindingCode::CarriageReturn | FindingCode::ReturnAlone | FindingCode::UserColumn) { lines.truncate(1); }
+diagnostics.extend(lines.into_iter().map(|line| Diagnostic::new(severity, code.id()).on_line(line)));
+}
+// The error in a single typed line affects no other job.
+if self.is_snippet && self.entries.is_empty() && self.faults.len() == 1 { return diagnostics; }
+for acceptance in self.acceptances().iter().filter(|it| self.cron.is_none_or(|cron| cron == it.cron)) {
+let diagnostic = match acceptance.extent {
+Extent::All => continue,
+Extent::Rest => Diagnostic::error("lines_ignored"),
+Extent::Nothing => Diagnostic::error("file_ignored"),
+};
+let name = if acceptance.cron == Cron::Debian { "Debian cron" } else { "cronie" };
+diagnostics.push(diagnostic.with("cron", name).on_line(acceptance.refused.first().copied().unwrap_or(1)));
+}
+diagnostics
+}
 
     /// What one job does.
     fn look(&self, entry: &Entry, has_users: bool, mut found: impl FnMut(FindingCode)) {

@@ -36,7 +36,6 @@ mod finding;
 mod hand;
 mod job;
 mod look_alike;
-mod manifest;
 mod mend;
 mod occupancy;
 mod order;

@@ -4,7 +4,6 @@ use super::cron::Cron;
 use super::fault::{Fault, FaultCode};
 use super::finding::is_data;
 use super::look_alike;
-use super::system::System;
 use super::table::Crontab;
 use serde::Serialize;
 
@@ -63,7 +62,7 @@ impl Crontab {
 
     /// The same of its text after some places were written anew.
     pub(crate) fn mended_text(&self, text: &[u8]) -> (Vec<u8>, Vec<Mend>) {
-        if self.system != System::Cron {
+        if !self.is_crontab {
             return (text.to_vec(), Vec::new());
         }
         let mut mends: Vec<(MendCode, u32)> = Vec::new();
@@ -89,7 +88,7 @@ impl Crontab {
                 None => bytes.extend_from_slice(line),
             }
             bytes.push(b'\n');
-            if raw.len() == whole.len() {
+            if raw.len() == whole.len() && !self.is_snippet {
                 mends.push((MendCode::Newline, number));
             }
         }

@@ -1,8 +1,9 @@
 //! Schedules as other schedulers write them: which fields there are, what their signs mean, and what a clock change does.
 
+use super::diagnostic::Diagnostic;
 use super::fault::{FaultCode, Field};
 use super::system::System;
-use super::times::{Change, Dates, Special, Times};
+use super::times::{Change, Dates, FIELDS, Special, Times};
 
 /// How a scheduler reads the fields of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -11,6 +12,7 @@ use super::times::{Change, Dates, Special, Times};
     reason = "each is a habit of its own, and any of them may meet any other"
 )]
 pub(crate) struct Syntax {
+system: System,
     pub(crate) has_seconds: bool,
     /// Whether a year follows the weekday: never, where it is written, or always.
     pub(crate) year: Year,
@@ -34,20 +36,10 @@ pub(crate) enum Year {
 }
 
 impl Syntax {
-    /// The parts of a time in systemd's timers, read one by one.
-    pub(crate) const SYSTEMD: Syntax = Syntax {
-        has_seconds: false,
-        year: Year::Never,
-        sunday: 0,
-        wraps: true,
-        is_either_day: false,
-        needs_mark: false,
-        change: Change::Once,
-    };
-
     /// None for cron, whose own rules are in [`Times::read`], and for systemd, which has no fields.
     pub(crate) fn of(system: System) -> Option<Self> {
         let java = Syntax {
+system,
             has_seconds: true,
             year: Year::Never,
             sunday: 0,
@@ -69,6 +61,7 @@ impl Syntax {
             System::Eventbridge => Syntax {
                 has_seconds: false,
                 year: Year::Always,
+wraps: true,
                 sunday: 1,
                 needs_mark: true,
                 change: Change::Once,
@@ -89,18 +82,48 @@ impl Syntax {
         5 + usize::from(self.has_seconds) + usize::from(self.year == Year::Always)
     }
 
-    /// Reads the words of a schedule; a fault comes with the place of its word.
-    pub(crate) fn read(self, words: &[&str]) -> Result<Times, (usize, Field, FaultCode)> {
+/// Parses the fields of an expression. An error comes with the index of its field.
+pub(crate) fn parse(self, fields: &[&str]) -> Result<Times, (usize, Diagnostic)> {
+let (count, required) = (fields.len(), self.words());
+if count < required || count > required + usize::from(self.year == Year::Optional) {
+let missing = FIELDS.get(count.saturating_sub(self.has_seconds.into())).unwrap_or(&Field::Year);
+let (field, code) = if count < required { (*missing, FaultCode::Missing) } else { (Field::Command, FaultCode::SixFields) };
+let error = Diagnostic::error("field_count").with("system", self.system.id()).with_fault(field, code);
+return Err((count.min(required), error.with("expected", required).with("count", count)));
+}
+self.read(fields).map_err(|(index, field, code)| {
+let value = fields.get(index).copied().unwrap_or_default();
+let is_day = matches!(field, Field::DayOfMonth | Field::DayOfWeek);
+let is_unsupported = (field == Field::Year && value.contains([',', '/'])) || (code == FaultCode::Extension && is_day && self.has_special_days());
+let diagnostic = if is_unsupported {
+Diagnostic::warning("unsupported_field").with("value", value).with_fault(field, code)
+} else if (field, code) == (Field::DayOfWeek, FaultCode::OutOfRange) {
+Diagnostic::invalid(field, code, value).with("min", self.sunday).with("max", self.last_weekday())
+} else { Diagnostic::invalid(field, code, value) };
+(index, diagnostic)
+})
+}
+
+/// Whether the day fields accept `L`, `W` and `#`.
+fn has_special_days(self) -> bool { matches!(self.system, System::Spring | System::Quartz | System::Eventbridge) }
+
+fn last_weekday(self) -> u16 { if self.is_either_day { 6 } else { 7 } }
+
+fn read(self, words: &[&str]) -> Result<Times, (usize, Field, FaultCode)> {
         let first = usize::from(self.has_seconds);
         let word = |at: usize| words.get(at).copied().unwrap_or("*");
         let set = |at: usize, field: Field| self.set(field, word(at)).map_err(|code| (at, field, code));
         let seconds = if self.has_seconds { set(0, Field::Second)? } else { 1 };
         let (minutes, hours) = (set(first, Field::Minute)?, set(first + 1, Field::Hour)?);
         let (day, weekday) = (word(first + 2), word(first + 4));
-        let special = special_day(day).or_else(|| self.special_weekday(weekday));
+        let by_day = special_day(day).filter(|_| self.has_special_days());
+let by_weekday = self.special_weekday(weekday).filter(|_| self.has_special_days() && by_day.is_none());
+let special = by_day.or(by_weekday);
         let months = set(first + 3, Field::Month)?;
-        let days = if special_day(day).is_some() { u64::MAX } else { set(first + 2, Field::DayOfMonth)? };
-        let weekdays = if self.special_weekday(weekday).is_some() {
+        let days = if by_day.is_some() { u64::MAX } else { set(first + 2, Field::DayOfMonth)? };
+        let weekdays = if weekday == "L" && self.needs_mark {
+// Alone, `L` is Saturday.
+1 << 6 } else if by_weekday.is_some() {
             u64::MAX
         } else {
             set(first + 4, Field::DayOfWeek)?
@@ -109,25 +132,29 @@ impl Syntax {
             return Err((first + 4, Field::DayOfWeek, FaultCode::BothDays));
         }
         let years = match words.get(first + 5) {
-            Some(text) => years(text).ok_or((first + 5, Field::Year, FaultCode::Unreadable))?,
+            Some(text) => years(text).ok_or((first + 5, Field::Year, FaultCode::OutOfRange))?,
             None => (0, i32::MAX),
         };
-        let is_star = |text: &str| matches!(text, "*" | "?");
+        let is_star = |text: &str| text.split(',').any(|part| matches!(part, "*" | "?" | "*/1"));
         let is_either_day = self.is_either_day && !is_star(day) && !is_star(weekday);
         let days = Dates { days, months, weekdays, is_either_day, special, years };
         Ok(Times::of(seconds, minutes, hours, days, self.change))
     }
 
     /// The numbers of a field as bits; Sunday is 0.
-    pub(crate) fn set(self, field: Field, text: &str) -> Result<u64, FaultCode> {
+    fn set(self, field: Field, text: &str) -> Result<u64, FaultCode> {
         let (mut low, mut high, names) = field.bounds();
         if field == Field::DayOfWeek {
-            (low, high) = (self.sunday, if self.is_either_day { 6 } else { 7 });
+            (low, high) = (self.sunday, self.last_weekday());
         }
+// Spring's week runs from Monday, 1, to Sunday, 7. Sunday is 0 at the start of a range.
+let starts_on_monday = self.system == System::Spring && field == Field::DayOfWeek;
+let allows_mark = self.system == System::Kubernetes || (self.has_special_days() && matches!(field, Field::DayOfMonth | Field::DayOfWeek));
         let number = |text: &str| {
             let mut all = names.as_bytes().chunks(3).zip(low..);
-            if let Some((_, number)) = all.find(|(name, _)| name.eq_ignore_ascii_case(text.as_bytes())) {
-                return Ok(number);
+if let Some((_, number)) = all.find(|(name, _)| name.eq_ignore_ascii_case(text.as_bytes())) {
+if self.system == System::Jenkins { return Err(FaultCode::Extension); }
+return Ok(if starts_on_monday && number == 0 { 7 } else { number });
             }
             if text.is_empty() || !text.bytes().all(|byte| byte.is_ascii_digit()) {
                 let is_extension = text.contains(['L', 'W', 'H', '#', '?', '~']);
@@ -140,7 +167,9 @@ impl Syntax {
             let (range, step) =
                 part.split_once('/').map_or((part, None), |(range, step)| (range, Some(step)));
             let (from, to) = match range.split_once('-') {
-                _ if matches!(range, "*" | "?") => (low, high),
+                _ if range == "*" || (range == "?" && allows_mark) => (low + u16::from(starts_on_monday), high),
+Some((from, to)) if starts_on_monday => (number(from)? % 7, number(to)?),
+None if step.is_some() && self.system == System::Jenkins => return number(range).and(Err(FaultCode::StepAlone)),
                 Some((from, to)) => (number(from)?, number(to)?),
                 None if step.is_some() => (number(range)?, high),
                 None => (number(range)?, number(range)?),
@@ -164,7 +193,7 @@ impl Syntax {
         Ok(set)
     }
 
-    /// `6L` and `6#3`, by number or name; `L` alone is Saturday.
+    /// `6L` and `6#3`, by number or name.
     fn special_weekday(self, text: &str) -> Option<Special> {
         let weekday = |text: &str| {
             let set = self.set(Field::DayOfWeek, text).ok()?;

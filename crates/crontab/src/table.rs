@@ -3,12 +3,10 @@
 use super::cron::Cron;
 use super::diagnostic::Diagnostic;
 use super::encoding::Decoded;
-use super::entry::{Entry, NICKNAMES, text, trimmed, variable, word};
-use super::fault::{Fault, FaultCode, Field, Refusal};
-use super::readers::ReadOptions;
-use super::syntax::{Syntax, Year};
-use super::system::{System, enclosed, is_year};
-use super::times::Times;
+use super::entry::{Entry, text};
+use super::fault::{Fault, Refusal};
+use super::readers::{self, ReadOptions};
+use super::system::System;
 use serde::Serialize;
 use std::ops::Range;
 
@@ -49,6 +47,10 @@ pub struct Crontab {
     /// How it was saved; its bytes are above.
     pub(crate) saved: Decoded,
     pub(crate) has_user: bool,
+/// The text was typed or pasted, so it needs no final newline.
+pub(crate) is_snippet: bool,
+/// The file is one that cron would install, not bare expressions or another format.
+pub(crate) is_crontab: bool,
     /// The cron that runs it, where somebody said so.
     pub(crate) cron: Option<Cron>,
     pub(crate) system: System,
@@ -71,58 +73,48 @@ impl Crontab {
     ///
     /// [`Refusal::TooLong`] and [`Refusal::TooManyLines`]; a line that is wrong is a fault of its own.
     pub fn read(bytes: &[u8], has_user: bool) -> Result<Self, Refusal> {
-        Crontab::parse(bytes, &ReadOptions { has_user, ..ReadOptions::default() })
-    }
+let options = ReadOptions { has_user, ..ReadOptions::default() };
+let crontab = Crontab::parse(bytes, &options)?;
+// `System` has no variant for unrecognized text, so that is a crontab with invalid lines.
+if crontab.diagnostics.iter().any(|diagnostic| diagnostic.code == "unrecognized_format") {
+return Crontab::parse(bytes, &ReadOptions { system: Some("cron"), ..options });
+}
+Ok(crontab)
+}
 
-    pub(crate) fn parse(bytes: &[u8], options: &ReadOptions) -> Result<Self, Refusal> {
-        let has_user = options.has_user;
-        if bytes.len() > MOST_BYTES {
-            return Err(Refusal::TooLong);
-        }
-        let mut saved = Decoded::of(bytes);
-        let bytes = std::mem::take(&mut saved.bytes);
-        let mut lines = Vec::new();
-        let mut start = 0;
-        for line in bytes.split_inclusive(|byte| *byte == b'\n') {
-            if lines.len() == MOST_LINES {
-                return Err(Refusal::TooManyLines);
-            }
-            let text = line.strip_suffix(b"\n").unwrap_or(line);
-            lines.push(start..start + text.strip_suffix(b"\r").unwrap_or(text).len());
-            start += line.len();
-        }
-        let mut crontab = Crontab {
-            system: System::of(&bytes),
-            system_id: System::of(&bytes).id(),
-            diagnostics: Vec::new(),
-            bytes,
-            saved,
-            has_user,
-            cron: None,
-            lines: u32::try_from(lines.len()).unwrap_or(u32::MAX),
-            entries: Vec::new(),
-            faults: Vec::new(),
-            variables: Vec::new(),
-            zones: Vec::new(),
-        };
-        match crontab.system {
-            System::Kubernetes | System::Github => crontab.read_manifest(&lines),
-            System::Systemd => {
-                let text = String::from_utf8_lossy(&crontab.bytes);
-                let mut out = crate::readers::Output::new(&text);
-                crate::readers::systemd::read(&text, &mut out);
-                crontab.faults = out.diagnostics.iter().filter_map(Diagnostic::to_fault).collect();
-                (crontab.entries, crontab.diagnostics, crontab.zones) =
-                    (out.entries, out.diagnostics, out.zones);
-            }
-            System::Cron | System::Eventbridge | System::Quartz | System::Spring | System::Jenkins => {
-                // The times of an EventBridge rule are UTC.
-                let mut clock = if crontab.system == System::Eventbridge { crontab.clock("UTC") } else { 0 };
-                (1..).zip(lines).for_each(|(number, line)| crontab.line(line, number, &mut clock));
-            }
-        }
-        Ok(crontab)
-    }
+/// Decodes a file, detects its format and reads its jobs.
+pub(crate) fn parse(bytes: &[u8], options: &ReadOptions) -> Result<Self, Refusal> {
+if bytes.len() > MOST_BYTES { return Err(Refusal::TooLong); }
+let mut saved = Decoded::of(bytes);
+let text = saved.text();
+let lines = text.lines().count();
+if lines > MOST_LINES { return Err(Refusal::TooManyLines); }
+let output = readers::read(&text, options);
+let mut crontab = Crontab {
+bytes: std::mem::take(&mut saved.bytes),
+saved,
+has_user: options.has_user,
+is_snippet: options.is_snippet,
+is_crontab: output.system == Some(System::Cron) && !readers::is_bare(&text),
+cron: None,
+system: output.system.unwrap_or(System::Cron),
+system_id: output.system.map_or("unknown", System::id),
+lines: u32::try_from(lines).unwrap_or(u32::MAX),
+entries: output.entries,
+faults: output.diagnostics.iter().filter_map(Diagnostic::to_fault).collect(),
+diagnostics: output.diagnostics,
+variables: output.variables,
+zones: output.zones,
+};
+if let Some(cron) = options.cron { crontab = crontab.on(cron); }
+if output.system == Some(System::Cron) && !crontab.is_crontab && !options.is_snippet {
+crontab.diagnostics.push(Diagnostic::note("no_command"));
+}
+crontab.diagnostics.extend(crontab.file_diagnostics());
+crontab.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
+crontab.diagnostics.dedup();
+Ok(crontab)
+}
 
     /// The same crontab as one cron runs it. Debian's does not know `CRON_TZ`: every job is started by the machine's clock.
     #[must_use]
@@ -142,110 +134,7 @@ impl Crontab {
         String::from_utf8_lossy(text.unwrap_or_default()).into_owned()
     }
 
-    fn line(&mut self, line: Range<usize>, number: u32, clock: &mut usize) {
-        let first = word(&self.bytes, line.start, line.end).and_then(|first| self.bytes.get(first.start));
-        if matches!(first, None | Some(b'#')) {
-            return;
-        }
-        if let Some((name, value)) = variable(&self.bytes, line.clone()).filter(|_| self.has_variables()) {
-            let [name, text] = [name, value.clone()].map(|at| self.lossy(at));
-            // Jenkins has its zone in the first line. Cron's `TZ` is for the commands alone.
-            if name == if self.system == System::Jenkins { "TZ" } else { "CRON_TZ" } {
-                // What names no zone is UTC for the C library.
-                *clock = self.clock(if text.contains([' ', '\t']) { "UTC" } else { &text });
-            }
-            if holds_job(&text) {
-                let column = u32::try_from(value.start - line.start + 1).unwrap_or(u32::MAX);
-                self.faults.push(Fault {
-                    line: number,
-                    column,
-                    field: Field::Variable,
-                    code: FaultCode::JobInValue,
-                });
-            } else {
-                self.variables.push(Variable { line: number, name, value: text });
-            }
-            return;
-        }
-        // Around a schedule in a line of code stand lines that are no jobs.
-        let starts_schedule = |byte: &u8| byte.is_ascii_digit() || b"*?H".contains(byte);
-        let is_nickname = |line: &[u8]| {
-            let line = line.trim_ascii_start();
-            line.starts_with(b"@every") || NICKNAMES.iter().any(|(name, _)| line.starts_with(name.as_bytes()))
-        };
-        let is_code = |line: &[u8]| System::of_code(line).is_some();
-        if self.system != System::Cron
-            && !first.is_some_and(starts_schedule)
-            && !self.bytes.get(line.clone()).is_some_and(|line| is_code(line) || is_nickname(line))
-        {
-            return;
-        }
-        let read = match Syntax::of(self.system) {
-            Some(syntax) => self.foreign(line, number, syntax),
-            None => Entry::read(&self.bytes, line, number, self.has_user),
-        };
-        match read {
-            Ok(entry) => self.entries.push(Entry { clock: *clock, ..entry }),
-            Err(fault) => self.faults.push(fault),
-        }
-    }
-
-    fn has_variables(&self) -> bool {
-        matches!(self.system, System::Cron | System::Jenkins)
-    }
-
-    /// A line of another scheduler: a schedule and a name behind it, or a schedule within a line of code.
-    fn foreign(&self, line: Range<usize>, number: u32, syntax: Syntax) -> Result<Entry, Fault> {
-        let all = text(&self.bytes, &line);
-        if let Some(at) = all.find("rate(").or_else(|| all.find("(fixed")) {
-            let column = u32::try_from(at + 1).unwrap_or(u32::MAX);
-            return Err(Fault { line: number, column, field: Field::Minute, code: FaultCode::Interval });
-        }
-        let within = enclosed(all, self.system).map(|place| line.start + place.start..line.start + place.end);
-        let read = if let Some(place) = within {
-            let rest = trimmed(&self.bytes, place.end + 1, line.end);
-            // What names it stands behind the schedule; else the line speaks for itself.
-            let has_name =
-                self.bytes.get(rest.clone()).unwrap_or_default().iter().any(u8::is_ascii_alphanumeric);
-            let command = if has_name { rest } else { trimmed(&self.bytes, line.start, line.end) };
-            Entry::of_words(&self.bytes, place, syntax, self.system, command)
-        } else {
-            let mut words: Vec<Range<usize>> = Vec::new();
-            let most = syntax.words() + usize::from(syntax.year == Year::Optional);
-            while words.len() < most
-                && let Some(word) =
-                    word(&self.bytes, words.last().map_or(line.start, |last| last.end), line.end)
-            {
-                if words.len() == syntax.words() && !is_year(text(&self.bytes, &word)) {
-                    break;
-                }
-                words.push(word);
-                if self
-                    .bytes
-                    .get(line.start..line.end)
-                    .is_some_and(|line| line.trim_ascii_start().starts_with(b"@"))
-                {
-                    break;
-                }
-            }
-            let command = trimmed(&self.bytes, words.last().map_or(line.end, |last| last.end), line.end);
-            Entry::of_fields(&self.bytes, words, line.end, syntax, self.system, command)
-        };
-        let entry = read.map_err(|(place, field, code)| Fault {
-            line: number,
-            column: u32::try_from(place - line.start + 1).unwrap_or(u32::MAX),
-            field,
-            code,
-        })?;
-        Ok(Entry { line: number, ..entry })
-    }
-
-    /// The number of a named zone, from 1; an empty name is cron's own.
-    pub(crate) fn clock(&mut self, name: &str) -> usize {
-        Crontab::clock_of(&mut self.zones, name)
-    }
-
-    /// The same, where the crontab is being read.
+/// The number of a named zone, from 1; an empty name is the host's.
     pub(crate) fn clock_of(zones: &mut Vec<String>, name: &str) -> usize {
         if name.is_empty() {
             return 0;
@@ -325,12 +214,3 @@ impl Crontab {
     }
 }
 
-/// Whether a value has a schedule and a command behind its first word: `TZ=Asia/Tokyo 30 4 * * * job`.
-fn holds_job(value: &str) -> bool {
-    let words: Vec<&str> = value.split_whitespace().skip(1).take(6).collect();
-    match words[..] {
-        [minute, hour, day, month, weekday, _] => Times::read([minute, hour, day, month, weekday]).is_ok(),
-        [name, _, ..] => NICKNAMES.iter().any(|(nickname, _)| *nickname == name),
-        _ => false,
-    }
-}

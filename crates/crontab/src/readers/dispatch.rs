@@ -1,0 +1,96 @@
+//! Sends a file to the readers for its format, and reports the schedules that none of them read.
+
+use super::detect::{self, Format};
+use super::settings::Settings;
+use super::tokens::{self, Token};
+use super::tree::Node;
+use super::{Output, ReadOptions, cron, eventbridge, github, jenkins, kubernetes, list, spring, systemd, terraform, yaml};
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::system::System;
+
+pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
+    let mut out = Output::new(text);
+    let chosen = options.system.and_then(System::from_id);
+    out.system = chosen;
+    match (chosen, detect::format(text)) {
+        (Some(System::Systemd), _) | (None, Format::Systemd) => {
+            out.system = Some(System::Systemd);
+            systemd::read(text, &mut out);
+        }
+        (Some(System::Cron), _) | (_, Format::Lines | Format::Systemd) => read_lines(text, options, &mut out),
+        (_, Format::Unsupported(name)) => out.report(0, Diagnostic::error("unsupported_format").with("value", name)),
+        (_, Format::Yaml) => read_yaml(text, &mut out),
+        (_, Format::Other) => {
+            read_code(text, &mut out);
+            if out.claimed.is_empty() && out.system == chosen && detect::resembles_lines(text) {
+                read_lines(text, options, &mut out);
+            } else if out.system.is_none() {
+                out.report(0, Diagnostic::error("unrecognized_format"));
+            }
+        }
+    }
+    let is_explained = |it: &Diagnostic| it.severity == Severity::Error || it.code == "suspended" || it.to_fault().is_some();
+    if out.entries.is_empty() && !out.diagnostics.iter().any(is_explained) {
+        out.report_once(0, Diagnostic::warning("no_schedule"));
+    }
+    // Edits are written back in this order.
+    out.entries.sort_by_key(|entry| (entry.line, entry.words.first().map(|word| word.start)));
+    out
+}
+
+fn read_lines(text: &str, options: &ReadOptions, out: &mut Output) {
+    let system = *out.system.get_or_insert_with(|| detect::dialect(text));
+    if options.system.is_none() && matches!(system, System::Spring | System::Quartz | System::Kubernetes) {
+        out.assume(0, system);
+    }
+    if system == System::Cron { cron::read(text, options.has_user, out); } else { list::read(text, system, out); }
+}
+
+fn read_tree(root: &Node, out: &mut Output) {
+    root.walk(&mut |path| {
+        github::visit(path, out);
+        eventbridge::visit(path, out);
+        if matches!(out.system, None | Some(System::Kubernetes)) || root.get("kind").is_some() || root.get("resource").is_some() {
+            kubernetes::visit(path, out);
+        }
+    });
+}
+
+fn read_yaml(text: &str, out: &mut Output) {
+    let mut values = Vec::new();
+    for document in yaml::parse(text, out) {
+        read_tree(&document, out);
+        document.walk(&mut |path| values.extend(path.last().map(|(_, node)| (*node).clone())));
+    }
+    read_remaining(&values, out);
+}
+
+fn read_code(text: &str, out: &mut Output) {
+    let tokens = tokens::tokenize(text);
+    spring::read(&tokens, out);
+    if let Some(root) = terraform::parse(&tokens) {
+        read_tree(&root, out);
+    }
+    if out.claimed.is_empty() {
+        jenkins::read(&tokens, out);
+    }
+    read_remaining(&tokens.iter().filter_map(Token::string).collect::<Vec<_>>(), out);
+}
+
+/// Handles values that look like a schedule in a place that no reader knows.
+fn read_remaining(values: &[Node], out: &mut Output) {
+    let is_unread_file = out.claimed.is_empty();
+    let (claimed, referenced) = (out.claimed.clone(), out.referenced.clone());
+    for node in values.iter().filter(|node| !claimed.contains(&node.offset) && !referenced.contains(&node.text)) {
+        let is_schedule = |line: &&str| {
+            detect::is_expression(line) || eventbridge::call(line).is_some() || line.starts_with("OnCalendar=")
+                || (line.contains(" * ") && detect::starts_with_schedule(line))
+        };
+        if is_unread_file && eventbridge::call(&node.text).is_some() {
+            out.report(node.offset, Diagnostic::warning("expression_in_code"));
+            eventbridge::read_schedule(node, Settings::default(), out);
+        } else if let Some(line) = node.text.lines().map(str::trim).filter(|line| !line.starts_with('#')).find(is_schedule) {
+            out.report(node.offset, Diagnostic::warning("unread_schedule").with("value", line));
+        }
+    }
+}

@@ -1,0 +1,113 @@
+//! Reads EventBridge rules and schedules from CloudFormation, SAM, Serverless, Terraform and AWS CLI output.
+
+use super::settings::{Scope, Settings, boolean};
+use super::tree::{self, Kind, Node, Path};
+use super::{Output, expression};
+use crate::diagnostic::Diagnostic;
+use crate::job::Policy;
+use crate::system::System;
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+
+/// The function and argument of `cron(…)`, `rate(…)` or `at(…)`.
+pub(super) fn call(text: &str) -> Option<(&str, &str)> {
+    let (function, argument) = text.strip_suffix(')')?.split_once('(')?;
+    let is_schedule = argument.trim_start().starts_with(|it: char| it.is_ascii_digit() || "*?${".contains(it));
+    (is_schedule && matches!(function, "cron" | "rate" | "at")).then_some((function, argument))
+}
+
+pub(super) fn visit(path: &Path, out: &mut Output) {
+    let [.., (key, map)] = path else { return };
+    let is_within = |keys: &[&str]| path.iter().any(|(key, _)| keys.iter().any(|it| tree::is_key(key, it)));
+    // These sections define values for resources to refer to.
+    let definitions = ["Parameters", "Mappings", "Outputs", "Metadata", "custom", "params", "variable", "locals"];
+    if path.get(1).is_some_and(|(key, _)| definitions.contains(key)) || is_within(&["environment", "input", "tags"]) {
+        return;
+    }
+    let is_schedule = |node: &&Node| {
+        let is_event = is_within(&["events"]) && !matches!(node.kind, Kind::Map(_));
+        is_event || node.items().iter().any(|item| call(&item.text).is_some())
+    };
+    let short = || map.get(if *key == "schedule" { "rate" } else { "schedule" }).filter(is_schedule);
+    let Some(schedule) = map.get("scheduleexpression").or_else(short) else { return };
+    let scope = Scope { root: path[0].1, map };
+    let zone = ["scheduleexpressiontimezone", "scheduletimezone", "timezone"].iter().find_map(|key| scope.text(key, out));
+    let settings = Settings { name: tree::name(path), zone, policy: policy(scope, schedule.offset, out) };
+    for (_, map) in path {
+        Scope { map, ..scope }.skip(&["condition", "count", "foreach"], out);
+    }
+    scope.skip(&["scheduleoffset", "starttime", "endtime", "startwindow", "startwindowminutes", "dynamic"], out);
+    for item in schedule.items() {
+        let node = scope.resolve(item, out);
+        if node.literal().is_some_and(|text| call(text).is_none()) {
+            out.claim(&node, System::Eventbridge);
+            out.report(node.offset, Diagnostic::error("aws_expression").with("value", &node.text));
+        } else {
+            read_schedule(&node, settings.clone(), out);
+        }
+    }
+}
+
+fn policy(scope: Scope, offset: usize, out: &mut Output) -> Policy {
+    let state = scope.read("state", out, |text| match text {
+        "ENABLED" | "ENABLED_WITH_ALL_CLOUDTRAIL_MANAGEMENT_EVENTS" => Some(true),
+        "DISABLED" => Some(false),
+        _ => boolean(text),
+    });
+    let switches = [state, scope.read("enabled", out, boolean), scope.read("isenabled", out, boolean)];
+    let mut policy = Policy { is_suspended: switches.contains(&Some(false)), ..Policy::default() };
+    let window = Scope { map: scope.map.get("flexibletimewindow").unwrap_or(scope.map), ..scope };
+    if window.map.children().is_empty() {
+        scope.skip(&["flexibletimewindow"], out);
+    }
+    let minutes = |text: &str| text.parse::<u64>().ok().filter(|minutes| (1..=1440).contains(minutes));
+    if window.text("mode", out).as_deref() != Some("OFF")
+        && let Some(minutes) = window.read("maximumwindowinminutes", out, minutes)
+    {
+        policy.uncertainty_seconds = minutes * 60;
+        out.report(offset, Diagnostic::note("flexible_window").with("value", minutes));
+    }
+    for (key, note, bound) in [
+        ("startdate", Diagnostic::note("start_date"), &mut policy.not_before),
+        ("enddate", Diagnostic::note("end_date"), &mut policy.not_after),
+    ] {
+        match scope.text(key, out).map(|text| text.parse::<Timestamp>()) {
+            Some(Ok(time)) => {
+                *bound = Some(time.as_second());
+                out.report(offset, note.with("value", time));
+            }
+            Some(Err(_)) => scope.skip(&[key], out),
+            None => {}
+        }
+    }
+    policy
+}
+
+/// Reads `cron(…)`, `rate(…)`, `at(…)` or six bare fields.
+pub(super) fn read_schedule(node: &Node, mut settings: Settings, out: &mut Output) {
+    let system = System::Eventbridge;
+    out.claim(node, system);
+    settings.zone.get_or_insert_with(|| "UTC".to_owned());
+    match node.literal().and_then(call) {
+        None => _ = expression::read(node, system, &settings, out),
+        Some(("cron", _)) => _ = expression::read(&node.slice("cron(".len()..node.text.len() - 1), system, &settings, out),
+        Some(("rate", _)) if settings.policy.is_suspended => out.report(node.offset, Diagnostic::note("suspended")),
+        Some(("rate", rate)) if is_rate(rate) => out.report(node.offset, Diagnostic::interval(&node.text)),
+        Some((function, argument)) => match argument.parse::<DateTime>() {
+            Ok(at) if function == "at" => {
+                // A one-time schedule ignores its start and end dates.
+                (settings.policy.not_before, settings.policy.not_after) = (None, None);
+                let cron = format!("{} {} {} {} ? {}", at.minute(), at.hour(), at.day(), at.month(), at.year());
+                expression::read_as(node, &cron, system, &settings, out);
+            }
+            _ => out.report(node.offset, Diagnostic::error("aws_expression").with("value", &node.text)),
+        },
+    }
+}
+
+fn is_rate(rate: &str) -> bool {
+    rate.split_once(' ').is_some_and(|(count, unit)| {
+        count.parse::<u32>().is_ok_and(|count| count > 0)
+            && matches!(unit.strip_suffix('s').unwrap_or(unit), "minute" | "hour" | "day")
+    })
+}

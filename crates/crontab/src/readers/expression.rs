@@ -1,0 +1,76 @@
+//! Turns one cron expression of a scheduler into a job or a diagnostic.
+
+use super::settings::Settings;
+use super::tree::{Kind, Node};
+use super::{Output, yaml};
+use crate::diagnostic::Diagnostic;
+use crate::entry::{Entry, NICKNAMES, word};
+use crate::fault::{FaultCode, Field};
+use crate::syntax::Syntax;
+use crate::system::System;
+use crate::times::Times;
+use std::ops::Range;
+
+pub(super) fn words(text: &str) -> impl Iterator<Item = Range<usize>> {
+    let next = |from| word(text.as_bytes(), from, text.len());
+    std::iter::successors(next(0), move |last| next(last.end))
+}
+
+/// Adds the job that `node` schedules and returns its times, or reports why it cannot.
+pub(super) fn read(node: &Node, system: System, settings: &Settings, out: &mut Output) -> Option<Times> {
+    read_as(node, &node.text, system, settings, out)
+}
+
+/// Like [`read`], for a schedule that is equivalent to the cron expression `text`.
+pub(super) fn read_as(node: &Node, text: &str, system: System, settings: &Settings, out: &mut Output) -> Option<Times> {
+    out.claim(node, system);
+    let spans: Vec<_> = words(text).collect();
+    let fields: Vec<_> = spans.iter().map(|span| &text[span.clone()]).collect();
+    let is_editable = matches!(node.kind, Kind::Editable) && text == node.text;
+    let parsed = match node.kind {
+        Kind::Editable | Kind::Literal | Kind::Null => parse(&fields, system, Syntax::of(system)?),
+        Kind::Unquoted => Err((0, yaml::needs_quotes(node))),
+        _ => Err((0, Diagnostic::warning("unresolved").with("value", text).unread())),
+    };
+    let mut entry = match parsed {
+        Ok(entry) => Entry { name: Some(settings.name.clone()), policy: settings.policy, ..entry },
+        Err((index, diagnostic)) => {
+            let column = spans.get(index).map_or(text.len(), |span| span.start);
+            out.report(node.offset + if is_editable { column } else { 0 }, diagnostic);
+            return None;
+        }
+    };
+    if is_editable {
+        entry.words = spans.iter().map(|span| node.offset + span.start..node.offset + span.end).collect();
+        entry.time = entry.words[usize::from(entry.has_seconds)..].first_chunk().cloned();
+    } else {
+        (entry.expression, entry.meaning) = (Some(node.text.trim().to_owned()), None);
+    }
+    let times = entry.times;
+    if settings.policy.is_suspended {
+        out.report(node.offset, Diagnostic::note("suspended"));
+    } else if entry.times.is_some_and(|times| times.is_either_day()) {
+        out.report(node.offset, Diagnostic::warning("either_day"));
+    }
+    out.job(node.offset, settings.zone.as_deref(), entry);
+    times
+}
+
+/// An error comes with the index of its field.
+fn parse(fields: &[&str], system: System, syntax: Syntax) -> Result<Entry, (usize, Diagnostic)> {
+    let (times, meaning) = match fields {
+        ["@every", _] if system == System::Kubernetes => {
+            return Err((0, Diagnostic::interval(&fields.join(" ")).with_fault(Field::Nickname, FaultCode::Interval)));
+        }
+        [name] if name.starts_with('@') => {
+            let meaning = NICKNAMES.iter().find(|(known, _)| known == name).and_then(|(_, fields)| *fields);
+            let meaning = meaning
+                .filter(|_| matches!(system, System::Kubernetes | System::Spring))
+                .ok_or_else(|| (0, Diagnostic::invalid(Field::Nickname, FaultCode::Extension, name)))?;
+            let fields: Vec<_> = syntax.has_seconds.then_some("0").into_iter().chain(meaning).collect();
+            (syntax.parse(&fields)?, Some(meaning))
+        }
+        _ => (syntax.parse(fields)?, None),
+    };
+    Ok(Entry { times: Some(times), meaning, has_seconds: syntax.has_seconds, ..Entry::default() })
+}

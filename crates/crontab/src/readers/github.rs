@@ -1,0 +1,78 @@
+//! Reads the `on.schedule` triggers of GitHub Actions workflows.
+
+use super::settings::{Scope, Settings, boolean};
+use super::tree::{Kind, Node, Path};
+use super::{Output, expression};
+use crate::diagnostic::Diagnostic;
+use crate::job::ConcurrencyPolicy;
+use crate::system::System;
+
+const MIN_INTERVAL_MINUTES: u32 = 5;
+
+pub(super) fn visit(path: &Path, out: &mut Output) {
+    let [(_, root)] = path else { return };
+    let is_workflow = root.get("on").is_some();
+    if is_workflow {
+        out.system.get_or_insert(System::Github);
+    }
+    // A pasted fragment may start at `schedule:` or at `- cron:`.
+    let triggers = root.get("on").unwrap_or(root);
+    let schedule = triggers.get("schedule").unwrap_or(triggers);
+    let is_list = matches!(schedule.kind, Kind::List(_));
+    if is_workflow && !is_list && triggers.get("schedule").is_some() {
+        out.claim(schedule, System::Github);
+        out.report(schedule.offset, Diagnostic::error("schedule_list"));
+    }
+    let has_cron = |item: &&Node| item.get("cron").is_some_and(|cron| cron.children().is_empty());
+    let items: Vec<_> = schedule.items().into_iter().filter(has_cron).collect();
+    if !is_list || items.is_empty() {
+        return;
+    }
+    let name = root.get("name").map(|name| name.text.clone()).unwrap_or_default();
+    let mut settings = Settings { name, ..Settings::default() };
+    if let Some(policy) = concurrency(root, out) {
+        (settings.policy.concurrency, settings.policy.group) = (policy, Some(root.offset));
+    }
+    for (_, job) in root.get("jobs").map_or(&[][..], Node::children) {
+        for (key, value) in ["if", "concurrency"].iter().filter_map(|key| job.member(key)) {
+            out.report_once(value.offset, Diagnostic::note("job_condition").with("setting", key));
+        }
+    }
+    for map in items {
+        settings.zone = Scope { root, map }.text("timezone", out);
+        if let Some(cron) = map.get("cron") {
+            read_schedule(cron, settings.clone(), out);
+        }
+    }
+}
+
+pub(super) fn read_schedule(node: &Node, mut settings: Settings, out: &mut Output) {
+    settings.zone.get_or_insert_with(|| "UTC".to_owned());
+    let Some(times) = expression::read(node, System::Github, &settings, out) else { return };
+    out.report_once(node.offset, Diagnostic::note("best_effort"));
+    let has_adjacent_hours = times.hours & (times.hours >> 1 | times.hours << 23) != 0;
+    let minutes = u128::from(times.minutes);
+    let minutes = if has_adjacent_hours { minutes | minutes << 60 } else { minutes };
+    if (1..MIN_INTERVAL_MINUTES).any(|gap| minutes & minutes >> gap != 0) {
+        out.report(node.offset, Diagnostic::warning("minimum_interval").with("min", MIN_INTERVAL_MINUTES));
+    }
+}
+
+fn concurrency(root: &Node, out: &mut Output) -> Option<ConcurrencyPolicy> {
+    let map = root.get("concurrency")?;
+    let group = &map.get("group").unwrap_or(map).text;
+    // Runs share a group only if its name is the same for every scheduled run.
+    let is_constant = |part: &str| {
+        let context = part.split("}}").next().unwrap_or_default().trim().strip_prefix("github.");
+        matches!(context, Some("workflow" | "ref" | "ref_name" | "repository" | "event_name"))
+    };
+    if !group.split("${{").skip(1).all(is_constant) {
+        out.report(map.offset, Diagnostic::not_applied("concurrency", group));
+        return None;
+    }
+    if (Scope { root, map }).read("cancelinprogress", out, boolean) == Some(true) {
+        return Some(ConcurrencyPolicy::Replace);
+    }
+    out.report(map.offset, Diagnostic::note("queued_run"));
+    Some(ConcurrencyPolicy::Forbid)
+}

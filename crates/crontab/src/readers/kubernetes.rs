@@ -1,0 +1,102 @@
+//! Reads Kubernetes `CronJob` objects, and fragments or Helm values that have the same keys.
+
+use super::settings::{Scope, Settings, boolean};
+use super::tree::{self, Kind, Node, Path};
+use super::{Output, detect, expression};
+use crate::diagnostic::Diagnostic;
+use crate::job::ConcurrencyPolicy;
+use crate::system::System;
+
+const SPEC_KEYS: [&str; 5] = ["schedule", "timeZone", "suspend", "concurrencyPolicy", "startingDeadlineSeconds"];
+
+pub(super) fn visit(path: &Path, out: &mut Output) {
+    let [ancestors @ .., (key, map)] = path else { return };
+    let scope = Scope { root: path[0].1, map };
+    let is_cron_job = |node: &Node| node.get("kind").is_some_and(|kind| kind.text == "CronJob");
+    if is_cron_job(map) && map.get("metadata").is_some() {
+        scope.skip(&["timezone", "suspend", "concurrencypolicy"], out);
+        if map.get("spec").and_then(|spec| spec.get("schedule")).is_none() {
+            out.system.get_or_insert(System::Kubernetes);
+            out.report(map.offset, Diagnostic::warning("missing_schedule").unread());
+        }
+    }
+    let Some(schedule) = map.get("schedule") else { return };
+    let is_manifest = *key == "spec" && ancestors.last().is_some_and(|(_, parent)| is_cron_job(parent));
+    let is_known = is_manifest || map.get("jobtemplate").is_some();
+    if !is_known {
+        let is_foreign = path.iter().any(|(key, node)| *key == "resource" || is_cron_job(node));
+        if is_foreign || !detect::is_expression(&schedule.text) {
+            return;
+        }
+        out.assume(schedule.offset, System::Kubernetes);
+    }
+    let spec = if is_manifest { without_misspelled_keys(map, out) } else { (*map).clone() };
+    let scope = Scope { map: &spec, ..scope };
+    let mut settings = Settings { name: tree::name(path), zone: scope.text("timezone", out), ..Settings::default() };
+    settings.policy.is_suspended = scope.read("suspend", out, boolean) == Some(true);
+    settings.policy.concurrency = scope.read("concurrencypolicy", out, concurrency).unwrap_or_default();
+    for (_, map) in path {
+        let scope = Scope { map, ..scope };
+        scope.skip(&["count", "foreach", "when"], out);
+        if !is_known {
+            for (key, stops) in [("enabled", false), ("disabled", true), ("paused", true)] {
+                settings.policy.is_suspended |= scope.read(key, out, boolean) == Some(stops);
+            }
+        }
+    }
+    if let Some(seconds) = scope.read("startingdeadlineseconds", out, |text| text.parse::<u64>().ok()) {
+        let diagnostic = if seconds < 10 { Diagnostic::warning("short_deadline") } else { Diagnostic::note("starting_deadline") };
+        let offset = spec.get("startingdeadlineseconds").unwrap_or(schedule).offset;
+        out.report(offset, diagnostic.with("value", seconds));
+    }
+    if let Some(map) = spec.get("jobtemplate").and_then(|template| template.get("spec")) {
+        Scope { map, ..scope }.skip(&["suspend", "timezone", "concurrencypolicy"], out);
+    }
+    read_schedule(&scope.resolve(schedule, out), settings, out);
+}
+
+/// Reads an expression that may start with `CRON_TZ=` or `TZ=`.
+pub(super) fn read_schedule(schedule: &Node, mut settings: Settings, out: &mut Output) {
+    out.claim(schedule, System::Kubernetes);
+    let mut node = schedule.clone();
+    if let Some((prefix, _)) = schedule.literal().and_then(|text| text.split_once(' '))
+        && let Some(("TZ" | "CRON_TZ", zone)) = prefix.split_once('=')
+    {
+        out.report(schedule.offset, Diagnostic::warning("zone_in_schedule").with("zone", zone));
+        settings.zone = Some(zone.to_owned());
+        node = schedule.slice(prefix.len() + 1..schedule.text.len());
+    }
+    if node.text.contains('\n') && node.literal().is_some() {
+        node = Node::new(node.offset, &node.text.replace('\n', " "), Kind::Literal);
+    }
+    if expression::read(&node, System::Kubernetes, &settings, out).is_some() && settings.zone.is_none() {
+        out.report_once(schedule.offset, Diagnostic::note("controller_zone"));
+    }
+}
+
+/// The API server rejects or drops a key such as `timezone`, so it must not take effect here.
+fn without_misspelled_keys(spec: &Node, out: &mut Output) -> Node {
+    let mut members = spec.children().to_vec();
+    members.retain(|(key, value)| {
+        let is_other = ["jobTemplate", "successfulJobsHistoryLimit", "failedJobsHistoryLimit"].contains(&key.as_str());
+        if is_other || SPEC_KEYS.contains(&key.as_str()) {
+            return true;
+        }
+        let diagnostic = match SPEC_KEYS.iter().find(|known| tree::is_key(key, &known.to_ascii_lowercase())) {
+            Some(known) => Diagnostic::error("unknown_key").with("fix", known),
+            None => Diagnostic::warning("unknown_key"),
+        };
+        out.report(value.offset, diagnostic.with("setting", key));
+        false
+    });
+    Node::map(spec.offset, members)
+}
+
+fn concurrency(text: &str) -> Option<ConcurrencyPolicy> {
+    match text {
+        "Allow" | "" => Some(ConcurrencyPolicy::Allow),
+        "Forbid" => Some(ConcurrencyPolicy::Forbid),
+        "Replace" => Some(ConcurrencyPolicy::Replace),
+        _ => None,
+    }
+}

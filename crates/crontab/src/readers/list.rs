@@ -1,0 +1,42 @@
+//! Reads one expression per line, optionally followed by a name. Quartz schedules are read in this form.
+
+use super::settings::Settings;
+use super::tree::{Kind, Node};
+use super::{Output, content_lines, detect, eventbridge, expression, github, jenkins, kubernetes};
+use crate::syntax::Syntax;
+use crate::system::System;
+use crate::table::Variable;
+
+pub(super) fn read(text: &str, system: System, out: &mut Output) {
+    let mut zone = None;
+    for (offset, line) in content_lines(text) {
+        if let Some(name) = line.strip_prefix("TZ=").filter(|_| system == System::Jenkins) {
+            out.variables.push(Variable { line: out.locate(offset).0, name: "TZ".to_owned(), value: name.to_owned() });
+            zone = Some(name.to_owned());
+            continue;
+        }
+        let (schedule, name) = line.split_at(expression_length(line, system));
+        let node = Node::new(offset, schedule, Kind::Editable);
+        let settings = Settings { name: name.trim().to_owned(), zone: zone.clone(), ..Settings::default() };
+        match system {
+            System::Eventbridge => eventbridge::read_schedule(&node, settings, out),
+            System::Github => github::read_schedule(&node, settings, out),
+            System::Jenkins => jenkins::read_schedule(&node, settings, out),
+            System::Kubernetes => kubernetes::read_schedule(&node, settings, out),
+            _ => _ = expression::read(&node, system, &settings, out),
+        }
+    }
+}
+
+fn expression_length(line: &str, system: System) -> usize {
+    if let Some(call) = detect::leading_call(line) {
+        return call.len();
+    }
+    let required = match line.strip_prefix('@') {
+        Some(name) => 1 + usize::from(name.starts_with("every")),
+        None => Syntax::of(system).map_or(5, Syntax::words),
+    };
+    // A surplus field belongs to the expression, where it is reported, and not to the name.
+    let fields = expression::words(line).enumerate().take_while(|(index, word)| *index < required || detect::is_field(&line[word.clone()]));
+    fields.last().map_or(0, |(_, word)| word.end)
+}
