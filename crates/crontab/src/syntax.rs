@@ -3,7 +3,8 @@
 use super::diagnostic::Diagnostic;
 use super::fault::{FaultCode, Field};
 use super::system::System;
-use super::times::{Change, Dates, FIELDS, Special, Times};
+use super::times::{Change, Dates, EVERY_YEAR, FIELDS, Special, Times};
+use std::collections::BTreeSet;
 
 /// How a scheduler reads the fields of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -94,7 +95,7 @@ return Err((count.min(required), error.with("expected", required).with("count", 
 self.read(fields).map_err(|(index, field, code)| {
 let value = fields.get(index).copied().unwrap_or_default();
 let is_day = matches!(field, Field::DayOfMonth | Field::DayOfWeek);
-let is_unsupported = (field == Field::Year && value.contains([',', '/'])) || (code == FaultCode::Extension && is_day && self.has_special_days());
+let is_unsupported = code == FaultCode::Extension && is_day && self.has_special_days();
 let diagnostic = if is_unsupported {
 Diagnostic::warning("unsupported_field").with("value", value).with_fault(field, code)
 } else if (field, code) == (Field::DayOfWeek, FaultCode::OutOfRange) {
@@ -131,14 +132,11 @@ let special = by_day.or(by_weekday);
         if self.needs_mark && words.len() >= self.words() && (day == "?") == (weekday == "?") {
             return Err((first + 4, Field::DayOfWeek, FaultCode::BothDays));
         }
-        let years = match words.get(first + 5) {
-            Some(text) => years(text).ok_or((first + 5, Field::Year, FaultCode::OutOfRange))?,
-            None => (0, i32::MAX),
-        };
         let is_star = |text: &str| text.split(',').any(|part| matches!(part, "*" | "?" | "*/1"));
         let is_either_day = self.is_either_day && !is_star(day) && !is_star(weekday);
-        let days = Dates { days, months, weekdays, is_either_day, special, years };
-        Ok(Times::of(seconds, minutes, hours, days, self.change))
+        let days = Dates { days, months, weekdays, is_either_day, special, years: EVERY_YEAR };
+        let times = Times::of(seconds, minutes, hours, days, self.change);
+match word(first + 5) { "*" => Ok(times), text => Ok(times.in_years(years(text).ok_or((first + 5, Field::Year, FaultCode::OutOfRange))?)), }
     }
 
     /// The numbers of a field as bits; Sunday is 0.
@@ -219,12 +217,21 @@ fn special_day(text: &str) -> Option<Special> {
     }
 }
 
-/// A year, a range of them, or all.
-fn years(text: &str) -> Option<(i32, i32)> {
-    let year = |text: &str| text.parse().ok().filter(|year| (1970..=2199).contains(year));
-    match text.split_once('-') {
-        _ if text == "*" => Some((0, i32::MAX)),
-        Some((from, to)) => Some((year(from)?, year(to)?)),
-        None => Some((year(text)?, year(text)?)),
-    }
+/// The years of a list of numbers, ranges and steps.
+fn years(text: &str) -> Option<BTreeSet<i32>> {
+const FIRST: i32 = 1970;
+const LAST: i32 = 2199;
+let year = |text: &str| text.parse().ok().filter(|year| (FIRST..=LAST).contains(year));
+let mut years = BTreeSet::new();
+for part in text.split(',') {
+let (range, step) = part.split_once('/').unwrap_or((part, "1"));
+let (from, to) = match range.split_once('-') {
+_ if range == "*" => (FIRST, LAST),
+Some((from, to)) => (year(from)?, year(to)?),
+None if range == part => (year(range)?, year(range)?),
+None => (year(range)?, LAST),
+};
+years.extend((from..=to).step_by(step.parse().ok().filter(|step| *step > 0 && from <= to)?));
+}
+Some(years)
 }

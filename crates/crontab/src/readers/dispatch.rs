@@ -87,7 +87,7 @@ fn read_remaining(values: &[Node], out: &mut Output) {
                 || (line.contains(" * ") && detect::starts_with_schedule(line))
         };
         if is_unread_file && eventbridge::call(&node.text).is_some() {
-            out.report(node.offset, Diagnostic::warning("expression_in_code"));
+            out.report(node.offset, Diagnostic::note("expression_in_code"));
             eventbridge::read_schedule(node, Settings::default(), out);
         } else if let Some(line) = node.text.lines().map(str::trim).filter(|line| !line.starts_with('#')).find(is_schedule) {
             out.report(node.offset, Diagnostic::warning("unread_schedule").with("value", line));

@@ -50,7 +50,7 @@ pub(super) fn read_as(node: &Node, text: &str, system: System, settings: &Settin
     if settings.policy.is_suspended {
         out.report(node.offset, Diagnostic::note("suspended"));
     } else if entry.times.is_some_and(|times| times.is_either_day()) {
-        out.report(node.offset, Diagnostic::warning("either_day"));
+        out.report(node.offset, Diagnostic::note("either_day"));
     }
     out.job(node.offset, settings.zone.as_deref(), entry);
     times

@@ -114,7 +114,7 @@ pub(super) fn read_schedule(node: &Node, mut settings: Settings, out: &mut Outpu
     let diagnostic = if delay < 1440 {
         Diagnostic::note("hashed_time").with("from", clock(first)).with("to", clock(first + delay))
     } else {
-        Diagnostic::warning("hashed_day")
+        Diagnostic::note("hashed_day")
     };
     out.report(node.offset, diagnostic);
 }

@@ -73,7 +73,7 @@ impl Scope<'_> {
 
 /// Replaces a reference with its default, and reports that a deployment can override it.
 pub(super) fn default_value(reference: &Node, value: &str, out: &mut Output) -> Node {
-    let warning = Diagnostic::warning("default_value").with("setting", &reference.text).with("value", value);
-    out.report(reference.offset, warning);
+    let note = Diagnostic::note("default_value").with("setting", &reference.text).with("value", value);
+    out.report(reference.offset, note);
     Node::new(reference.offset, value, Kind::Literal)
 }
