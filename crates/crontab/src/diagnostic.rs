@@ -92,8 +92,10 @@ impl Diagnostic {
         Diagnostic { fault: Some((field, code)), ..self }
     }
 
-/// Marks a schedule that is not counted, which the released API can only express as a fault.
-pub(crate) fn unread(self) -> Self { self.with_fault(Field::Minute, FaultCode::Unreadable) }
+    /// Marks a schedule that is not counted, which the released API can only express as a fault.
+    pub(crate) fn unread(self) -> Self {
+        self.with_fault(Field::Minute, FaultCode::Unreadable)
+    }
 
     /// The released form. An error without an equivalent becomes an unreadable line.
     pub(crate) fn to_fault(&self) -> Option<Fault> {

@@ -13,14 +13,16 @@ pub(crate) struct Decoded {
 }
 
 impl Decoded {
-pub(crate) fn of(bytes: &[u8]) -> Self {
-let input = scanner::decode(bytes);
-let is_wide = input.encoding != scanner::Encoding::Utf8;
-// Commands in a legacy encoding must be written back unchanged.
-let bytes = if input.invalid_at.is_some() && !is_wide {
-bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes).to_vec()
-} else { scanner::blank_fences(input.text).into_owned().into_bytes() };
-let mut decoded = Decoded { bytes, has_mark: input.has_bom, is_wide, is_one_line: false };
+    pub(crate) fn of(bytes: &[u8]) -> Self {
+        let input = scanner::decode(bytes);
+        let is_wide = input.encoding != scanner::Encoding::Utf8;
+        // Commands in a legacy encoding must be written back unchanged.
+        let bytes = if input.invalid_at.is_some() && !is_wide {
+            bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes).to_vec()
+        } else {
+            scanner::blank_fences(input.text).into_owned().into_bytes()
+        };
+        let mut decoded = Decoded { bytes, has_mark: input.has_bom, is_wide, is_one_line: false };
         if !decoded.bytes.contains(&b'\n') && decoded.bytes.trim_ascii_end().contains(&b'\r') {
             decoded.is_one_line = true;
             decoded.bytes.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
@@ -28,10 +30,13 @@ let mut decoded = Decoded { bytes, has_mark: input.has_bom, is_wide, is_one_line
         decoded
     }
 
-/// The text with one substitute character per invalid byte, so that offsets match `bytes`.
-pub(crate) fn text(&self) -> String {
-self.bytes.utf8_chunks().flat_map(|chunk| chunk.valid().chars().chain(chunk.invalid().iter().map(|_| '\u{1a}'))).collect()
-}
+    /// The text with one substitute character per invalid byte, so that offsets match `bytes`.
+    pub(crate) fn text(&self) -> String {
+        self.bytes
+            .utf8_chunks()
+            .flat_map(|chunk| chunk.valid().chars().chain(chunk.invalid().iter().map(|_| '\u{1a}')))
+            .collect()
+    }
 
     /// Nothing of the file is text for a cron.
     pub(crate) fn is_unreadable(&self) -> bool {

@@ -45,7 +45,11 @@ pub(crate) struct Entry {
 
 /// What a line has besides its schedule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Layout { Expression, Command, UserAndCommand }
+pub(crate) enum Layout {
+    Expression,
+    Command,
+    UserAndCommand,
+}
 
 /// The next word from a place on; blanks are spaces and tabs alone.
 pub(crate) fn word(bytes: &[u8], from: usize, end: usize) -> Option<Range<usize>> {
@@ -114,7 +118,7 @@ pub(crate) fn trimmed(bytes: &[u8], from: usize, end: usize) -> Range<usize> {
 impl Entry {
     /// Reads a line that is neither blank nor a remark nor a variable.
     pub(crate) fn read(bytes: &[u8], line: Range<usize>, number: u32, layout: Layout) -> Result<Self, Fault> {
-let has_user = layout == Layout::UserAndCommand;
+        let has_user = layout == Layout::UserAndCommand;
         let fault = |at: usize, field, code| Fault {
             line: number,
             column: u32::try_from(at - line.start + 1).unwrap_or(u32::MAX),

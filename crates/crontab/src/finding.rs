@@ -262,32 +262,51 @@ impl Crontab {
         findings
     }
 
-/// The findings, and what the selected cron does with rejected lines. Without a selection, both crons are covered.
-pub(crate) fn file_diagnostics(&self) -> Vec<Diagnostic> {
-let mut diagnostics = Vec::new();
-for Finding { code, mut lines } in self.findings() {
-let severity = match code {
-FindingCode::CronZone | FindingCode::Dash | FindingCode::LongCommand if self.cron == Some(Cron::Cronie) => Severity::Note,
-FindingCode::WideText | FindingCode::OneLine | FindingCode::ByteOrderMark | FindingCode::NoNewline | FindingCode::ReturnAlone => Severity::Error,
-_ => Severity::Warning,
-};
-// One change fixes these for the whole file.
-if matches!(code, FindingCode::CarriageReturn | FindingCode::ReturnAlone | FindingCode::UserColumn) { lines.truncate(1); }
-diagnostics.extend(lines.into_iter().map(|line| Diagnostic::new(severity, code.id()).on_line(line)));
-}
-// The error in a single typed line affects no other job.
-if self.is_snippet && self.entries.is_empty() && self.faults.len() == 1 { return diagnostics; }
-for acceptance in self.acceptances().iter().filter(|it| self.cron.is_none_or(|cron| cron == it.cron)) {
-let diagnostic = match acceptance.extent {
-Extent::All => continue,
-Extent::Rest => Diagnostic::error("lines_ignored"),
-Extent::Nothing => Diagnostic::error("file_ignored"),
-};
-let name = if acceptance.cron == Cron::Debian { "Debian cron" } else { "cronie" };
-diagnostics.push(diagnostic.with("cron", name).on_line(acceptance.refused.first().copied().unwrap_or(1)));
-}
-diagnostics
-}
+    /// The findings, and what the selected cron does with rejected lines. Without a selection, both crons are covered.
+    pub(crate) fn file_diagnostics(&self) -> Vec<Diagnostic> {
+        let mut diagnostics = Vec::new();
+        for Finding { code, mut lines } in self.findings() {
+            let severity = match code {
+                FindingCode::CronZone | FindingCode::Dash | FindingCode::LongCommand
+                    if self.cron == Some(Cron::Cronie) =>
+                {
+                    Severity::Note
+                }
+                FindingCode::WideText
+                | FindingCode::OneLine
+                | FindingCode::ByteOrderMark
+                | FindingCode::NoNewline
+                | FindingCode::ReturnAlone => Severity::Error,
+                _ => Severity::Warning,
+            };
+            // One change fixes these for the whole file.
+            if matches!(
+                code,
+                FindingCode::CarriageReturn | FindingCode::ReturnAlone | FindingCode::UserColumn
+            ) {
+                lines.truncate(1);
+            }
+            diagnostics
+                .extend(lines.into_iter().map(|line| Diagnostic::new(severity, code.id()).on_line(line)));
+        }
+        // The error in a single typed line affects no other job.
+        if self.is_snippet && self.entries.is_empty() && self.faults.len() == 1 {
+            return diagnostics;
+        }
+        for acceptance in self.acceptances().iter().filter(|it| self.cron.is_none_or(|cron| cron == it.cron))
+        {
+            let diagnostic = match acceptance.extent {
+                Extent::All => continue,
+                Extent::Rest => Diagnostic::error("lines_ignored"),
+                Extent::Nothing => Diagnostic::error("file_ignored"),
+            };
+            let name = if acceptance.cron == Cron::Debian { "Debian cron" } else { "cronie" };
+            diagnostics.push(
+                diagnostic.with("cron", name).on_line(acceptance.refused.first().copied().unwrap_or(1)),
+            );
+        }
+        diagnostics
+    }
 
     /// What one job does.
     fn look(&self, entry: &Entry, has_users: bool, mut found: impl FnMut(FindingCode)) {

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
     reason = "each is a habit of its own, and any of them may meet any other"
 )]
 pub(crate) struct Syntax {
-system: System,
+    system: System,
     pub(crate) has_seconds: bool,
     /// Whether a year follows the weekday: never, where it is written, or always.
     pub(crate) year: Year,
@@ -40,7 +40,7 @@ impl Syntax {
     /// None for cron, whose own rules are in [`Times::read`], and for systemd, which has no fields.
     pub(crate) fn of(system: System) -> Option<Self> {
         let java = Syntax {
-system,
+            system,
             has_seconds: true,
             year: Year::Never,
             sunday: 0,
@@ -62,7 +62,7 @@ system,
             System::Eventbridge => Syntax {
                 has_seconds: false,
                 year: Year::Always,
-wraps: true,
+                wraps: true,
                 sunday: 1,
                 needs_mark: true,
                 change: Change::Once,
@@ -83,34 +83,47 @@ wraps: true,
         5 + usize::from(self.has_seconds) + usize::from(self.year == Year::Always)
     }
 
-/// Parses the fields of an expression. An error comes with the index of its field.
-pub(crate) fn parse(self, fields: &[&str]) -> Result<Times, (usize, Diagnostic)> {
-let (count, required) = (fields.len(), self.words());
-if count < required || count > required + usize::from(self.year == Year::Optional) {
-let missing = FIELDS.get(count.saturating_sub(self.has_seconds.into())).unwrap_or(&Field::Year);
-let (field, code) = if count < required { (*missing, FaultCode::Missing) } else { (Field::Command, FaultCode::SixFields) };
-let error = Diagnostic::error("field_count").with("system", self.system.id()).with_fault(field, code);
-return Err((count.min(required), error.with("expected", required).with("count", count)));
-}
-self.read(fields).map_err(|(index, field, code)| {
-let value = fields.get(index).copied().unwrap_or_default();
-let is_day = matches!(field, Field::DayOfMonth | Field::DayOfWeek);
-let is_unsupported = code == FaultCode::Extension && is_day && self.has_special_days();
-let diagnostic = if is_unsupported {
-Diagnostic::warning("unsupported_field").with("value", value).with_fault(field, code)
-} else if (field, code) == (Field::DayOfWeek, FaultCode::OutOfRange) {
-Diagnostic::invalid(field, code, value).with("min", self.sunday).with("max", self.last_weekday())
-} else { Diagnostic::invalid(field, code, value) };
-(index, diagnostic)
-})
-}
+    /// Parses the fields of an expression. An error comes with the index of its field.
+    pub(crate) fn parse(self, fields: &[&str]) -> Result<Times, (usize, Diagnostic)> {
+        let (count, required) = (fields.len(), self.words());
+        if count < required || count > required + usize::from(self.year == Year::Optional) {
+            let missing = FIELDS.get(count.saturating_sub(self.has_seconds.into())).unwrap_or(&Field::Year);
+            let (field, code) = if count < required {
+                (*missing, FaultCode::Missing)
+            } else {
+                (Field::Command, FaultCode::SixFields)
+            };
+            let error =
+                Diagnostic::error("field_count").with("system", self.system.id()).with_fault(field, code);
+            return Err((count.min(required), error.with("expected", required).with("count", count)));
+        }
+        self.read(fields).map_err(|(index, field, code)| {
+            let value = fields.get(index).copied().unwrap_or_default();
+            let is_day = matches!(field, Field::DayOfMonth | Field::DayOfWeek);
+            let is_unsupported = code == FaultCode::Extension && is_day && self.has_special_days();
+            let diagnostic = if is_unsupported {
+                Diagnostic::warning("unsupported_field").with("value", value).with_fault(field, code)
+            } else if (field, code) == (Field::DayOfWeek, FaultCode::OutOfRange) {
+                Diagnostic::invalid(field, code, value)
+                    .with("min", self.sunday)
+                    .with("max", self.last_weekday())
+            } else {
+                Diagnostic::invalid(field, code, value)
+            };
+            (index, diagnostic)
+        })
+    }
 
-/// Whether the day fields accept `L`, `W` and `#`.
-fn has_special_days(self) -> bool { matches!(self.system, System::Spring | System::Quartz | System::Eventbridge) }
+    /// Whether the day fields accept `L`, `W` and `#`.
+    fn has_special_days(self) -> bool {
+        matches!(self.system, System::Spring | System::Quartz | System::Eventbridge)
+    }
 
-fn last_weekday(self) -> u16 { if self.is_either_day { 6 } else { 7 } }
+    fn last_weekday(self) -> u16 {
+        if self.is_either_day { 6 } else { 7 }
+    }
 
-fn read(self, words: &[&str]) -> Result<Times, (usize, Field, FaultCode)> {
+    fn read(self, words: &[&str]) -> Result<Times, (usize, Field, FaultCode)> {
         let first = usize::from(self.has_seconds);
         let word = |at: usize| words.get(at).copied().unwrap_or("*");
         let set = |at: usize, field: Field| self.set(field, word(at)).map_err(|code| (at, field, code));
@@ -118,13 +131,15 @@ fn read(self, words: &[&str]) -> Result<Times, (usize, Field, FaultCode)> {
         let (minutes, hours) = (set(first, Field::Minute)?, set(first + 1, Field::Hour)?);
         let (day, weekday) = (word(first + 2), word(first + 4));
         let by_day = special_day(day).filter(|_| self.has_special_days());
-let by_weekday = self.special_weekday(weekday).filter(|_| self.has_special_days() && by_day.is_none());
-let special = by_day.or(by_weekday);
+        let by_weekday =
+            self.special_weekday(weekday).filter(|_| self.has_special_days() && by_day.is_none());
+        let special = by_day.or(by_weekday);
         let months = set(first + 3, Field::Month)?;
         let days = if by_day.is_some() { u64::MAX } else { set(first + 2, Field::DayOfMonth)? };
         let weekdays = if weekday == "L" && self.needs_mark {
-// Alone, `L` is Saturday.
-1 << 6 } else if by_weekday.is_some() {
+            // Alone, `L` is Saturday.
+            1 << 6
+        } else if by_weekday.is_some() {
             u64::MAX
         } else {
             set(first + 4, Field::DayOfWeek)?
@@ -136,7 +151,11 @@ let special = by_day.or(by_weekday);
         let is_either_day = self.is_either_day && !is_star(day) && !is_star(weekday);
         let days = Dates { days, months, weekdays, is_either_day, special, years: EVERY_YEAR };
         let times = Times::of(seconds, minutes, hours, days, self.change);
-match word(first + 5) { "*" => Ok(times), text => Ok(times.in_years(years(text).ok_or((first + 5, Field::Year, FaultCode::OutOfRange))?)), }
+        match word(first + 5) {
+            "*" => Ok(times),
+            text => Ok(times
+                .in_years(years(text).ok_or((first + 5, Field::Year, FaultCode::OutOfRange))?.into_iter())),
+        }
     }
 
     /// The numbers of a field as bits; Sunday is 0.
@@ -145,14 +164,17 @@ match word(first + 5) { "*" => Ok(times), text => Ok(times.in_years(years(text).
         if field == Field::DayOfWeek {
             (low, high) = (self.sunday, self.last_weekday());
         }
-// Spring's week runs from Monday, 1, to Sunday, 7. Sunday is 0 at the start of a range.
-let starts_on_monday = self.system == System::Spring && field == Field::DayOfWeek;
-let allows_mark = self.system == System::Kubernetes || (self.has_special_days() && matches!(field, Field::DayOfMonth | Field::DayOfWeek));
+        // Spring's week runs from Monday, 1, to Sunday, 7. Sunday is 0 at the start of a range.
+        let starts_on_monday = self.system == System::Spring && field == Field::DayOfWeek;
+        let allows_mark = self.system == System::Kubernetes
+            || (self.has_special_days() && matches!(field, Field::DayOfMonth | Field::DayOfWeek));
         let number = |text: &str| {
             let mut all = names.as_bytes().chunks(3).zip(low..);
-if let Some((_, number)) = all.find(|(name, _)| name.eq_ignore_ascii_case(text.as_bytes())) {
-if self.system == System::Jenkins { return Err(FaultCode::Extension); }
-return Ok(if starts_on_monday && number == 0 { 7 } else { number });
+            if let Some((_, number)) = all.find(|(name, _)| name.eq_ignore_ascii_case(text.as_bytes())) {
+                if self.system == System::Jenkins {
+                    return Err(FaultCode::Extension);
+                }
+                return Ok(if starts_on_monday && number == 0 { 7 } else { number });
             }
             if text.is_empty() || !text.bytes().all(|byte| byte.is_ascii_digit()) {
                 let is_extension = text.contains(['L', 'W', 'H', '#', '?', '~']);
@@ -165,9 +187,13 @@ return Ok(if starts_on_monday && number == 0 { 7 } else { number });
             let (range, step) =
                 part.split_once('/').map_or((part, None), |(range, step)| (range, Some(step)));
             let (from, to) = match range.split_once('-') {
-                _ if range == "*" || (range == "?" && allows_mark) => (low + u16::from(starts_on_monday), high),
-Some((from, to)) if starts_on_monday => (number(from)? % 7, number(to)?),
-None if step.is_some() && self.system == System::Jenkins => return number(range).and(Err(FaultCode::StepAlone)),
+                _ if range == "*" || (range == "?" && allows_mark) => {
+                    (low + u16::from(starts_on_monday), high)
+                }
+                Some((from, to)) if starts_on_monday => (number(from)? % 7, number(to)?),
+                None if step.is_some() && self.system == System::Jenkins => {
+                    return number(range).and(Err(FaultCode::StepAlone));
+                }
                 Some((from, to)) => (number(from)?, number(to)?),
                 None if step.is_some() => (number(range)?, high),
                 None => (number(range)?, number(range)?),
@@ -219,19 +245,19 @@ fn special_day(text: &str) -> Option<Special> {
 
 /// The years of a list of numbers, ranges and steps.
 fn years(text: &str) -> Option<BTreeSet<i32>> {
-const FIRST: i32 = 1970;
-const LAST: i32 = 2199;
-let year = |text: &str| text.parse().ok().filter(|year| (FIRST..=LAST).contains(year));
-let mut years = BTreeSet::new();
-for part in text.split(',') {
-let (range, step) = part.split_once('/').unwrap_or((part, "1"));
-let (from, to) = match range.split_once('-') {
-_ if range == "*" => (FIRST, LAST),
-Some((from, to)) => (year(from)?, year(to)?),
-None if range == part => (year(range)?, year(range)?),
-None => (year(range)?, LAST),
-};
-years.extend((from..=to).step_by(step.parse().ok().filter(|step| *step > 0 && from <= to)?));
-}
-Some(years)
+    const FIRST: i32 = 1970;
+    const LAST: i32 = 2199;
+    let year = |text: &str| text.parse().ok().filter(|year| (FIRST..=LAST).contains(year));
+    let mut years = BTreeSet::new();
+    for part in text.split(',') {
+        let (range, step) = part.split_once('/').unwrap_or((part, "1"));
+        let (from, to) = match range.split_once('-') {
+            _ if range == "*" => (FIRST, LAST),
+            Some((from, to)) => (year(from)?, year(to)?),
+            None if range == part => (year(range)?, year(range)?),
+            None => (year(range)?, LAST),
+        };
+        years.extend((from..=to).step_by(step.parse().ok().filter(|step| *step > 0 && from <= to)?));
+    }
+    Some(years)
 }

@@ -26,9 +26,20 @@ pub enum System {
 }
 
 impl System {
-pub(crate) fn from_id(id: &str) -> Option<Self> {
-[Self::Cron, Self::Kubernetes, Self::Github, Self::Systemd, Self::Eventbridge, Self::Quartz, Self::Spring, Self::Jenkins].into_iter().find(|system| system.id() == id)
-}
+    pub(crate) fn from_id(id: &str) -> Option<Self> {
+        [
+            Self::Cron,
+            Self::Kubernetes,
+            Self::Github,
+            Self::Systemd,
+            Self::Eventbridge,
+            Self::Quartz,
+            Self::Spring,
+            Self::Jenkins,
+        ]
+        .into_iter()
+        .find(|system| system.id() == id)
+    }
 
     /// The stable ID, as in JSON.
     pub fn id(self) -> &'static str {
@@ -44,4 +55,3 @@ pub(crate) fn from_id(id: &str) -> Option<Self> {
         }
     }
 }
-

@@ -47,10 +47,10 @@ pub struct Crontab {
     /// How it was saved; its bytes are above.
     pub(crate) saved: Decoded,
     pub(crate) has_user: bool,
-/// The text was typed or pasted, so it needs no final newline.
-pub(crate) is_snippet: bool,
-/// The file is one that cron would install, not bare expressions or another format.
-pub(crate) is_crontab: bool,
+    /// The text was typed or pasted, so it needs no final newline.
+    pub(crate) is_snippet: bool,
+    /// The file is one that cron would install, not bare expressions or another format.
+    pub(crate) is_crontab: bool,
     /// The cron that runs it, where somebody said so.
     pub(crate) cron: Option<Cron>,
     pub(crate) system: System,
@@ -73,48 +73,54 @@ impl Crontab {
     ///
     /// [`Refusal::TooLong`] and [`Refusal::TooManyLines`]; a line that is wrong is a fault of its own.
     pub fn read(bytes: &[u8], has_user: bool) -> Result<Self, Refusal> {
-let options = ReadOptions { has_user, ..ReadOptions::default() };
-let crontab = Crontab::parse(bytes, &options)?;
-// `System` has no variant for unrecognized text, so that is a crontab with invalid lines.
-if crontab.diagnostics.iter().any(|diagnostic| diagnostic.code == "unrecognized_format") {
-return Crontab::parse(bytes, &ReadOptions { system: Some("cron"), ..options });
-}
-Ok(crontab)
-}
+        let options = ReadOptions { has_user, ..ReadOptions::default() };
+        let crontab = Crontab::parse(bytes, &options)?;
+        // `System` has no variant for unrecognized text, so that is a crontab with invalid lines.
+        if crontab.diagnostics.iter().any(|diagnostic| diagnostic.code == "unrecognized_format") {
+            return Crontab::parse(bytes, &ReadOptions { system: Some("cron"), ..options });
+        }
+        Ok(crontab)
+    }
 
-/// Decodes a file, detects its format and reads its jobs.
-pub(crate) fn parse(bytes: &[u8], options: &ReadOptions) -> Result<Self, Refusal> {
-if bytes.len() > MOST_BYTES { return Err(Refusal::TooLong); }
-let mut saved = Decoded::of(bytes);
-let text = saved.text();
-let lines = text.lines().count();
-if lines > MOST_LINES { return Err(Refusal::TooManyLines); }
-let output = readers::read(&text, options);
-let mut crontab = Crontab {
-bytes: std::mem::take(&mut saved.bytes),
-saved,
-has_user: options.has_user,
-is_snippet: options.is_snippet,
-is_crontab: output.system == Some(System::Cron) && !readers::is_bare(&text),
-cron: None,
-system: output.system.unwrap_or(System::Cron),
-system_id: output.system.map_or("unknown", System::id),
-lines: u32::try_from(lines).unwrap_or(u32::MAX),
-entries: output.entries,
-faults: output.diagnostics.iter().filter_map(Diagnostic::to_fault).collect(),
-diagnostics: output.diagnostics,
-variables: output.variables,
-zones: output.zones,
-};
-if let Some(cron) = options.cron { crontab = crontab.on(cron); }
-if output.system == Some(System::Cron) && !crontab.is_crontab && !options.is_snippet {
-crontab.diagnostics.push(Diagnostic::note("no_command"));
-}
-crontab.diagnostics.extend(crontab.file_diagnostics());
-crontab.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
-crontab.diagnostics.dedup();
-Ok(crontab)
-}
+    /// Decodes a file, detects its format and reads its jobs.
+    pub(crate) fn parse(bytes: &[u8], options: &ReadOptions) -> Result<Self, Refusal> {
+        if bytes.len() > MOST_BYTES {
+            return Err(Refusal::TooLong);
+        }
+        let mut saved = Decoded::of(bytes);
+        let text = saved.text();
+        let lines = text.lines().count();
+        if lines > MOST_LINES {
+            return Err(Refusal::TooManyLines);
+        }
+        let output = readers::read(&text, options);
+        let mut crontab = Crontab {
+            bytes: std::mem::take(&mut saved.bytes),
+            saved,
+            has_user: options.has_user,
+            is_snippet: options.is_snippet,
+            is_crontab: output.system == Some(System::Cron) && !readers::is_bare(&text),
+            cron: None,
+            system: output.system.unwrap_or(System::Cron),
+            system_id: output.system.map_or("unknown", System::id),
+            lines: u32::try_from(lines).unwrap_or(u32::MAX),
+            entries: output.entries,
+            faults: output.diagnostics.iter().filter_map(Diagnostic::to_fault).collect(),
+            diagnostics: output.diagnostics,
+            variables: output.variables,
+            zones: output.zones,
+        };
+        if let Some(cron) = options.cron {
+            crontab = crontab.on(cron);
+        }
+        if output.system == Some(System::Cron) && !crontab.is_crontab && !options.is_snippet {
+            crontab.diagnostics.push(Diagnostic::note("no_command"));
+        }
+        crontab.diagnostics.extend(crontab.file_diagnostics());
+        crontab.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
+        crontab.diagnostics.dedup();
+        Ok(crontab)
+    }
 
     /// The same crontab as one cron runs it. Debian's does not know `CRON_TZ`: every job is started by the machine's clock.
     #[must_use]
@@ -134,7 +140,7 @@ Ok(crontab)
         String::from_utf8_lossy(text.unwrap_or_default()).into_owned()
     }
 
-/// The number of a named zone, from 1; an empty name is the host's.
+    /// The number of a named zone, from 1; an empty name is the host's.
     pub(crate) fn clock_of(zones: &mut Vec<String>, name: &str) -> usize {
         if name.is_empty() {
             return 0;
@@ -213,4 +219,3 @@ Ok(crontab)
         bytes
     }
 }
-

@@ -11,7 +11,8 @@ use crate::times::Times;
 /// Whether there are expressions, and none has a command.
 pub(crate) fn is_bare(text: &str) -> bool {
     let is_expression = |line: &str| {
-        !line.contains('=') && line.split_whitespace().count() == if line.starts_with('@') { 1 } else { 5 }
+        !line.contains('=')
+            && line.split_whitespace().count() == if line.starts_with('@') { 1 } else { 5 }
             && super::detect::is_expression(line)
     };
     content_lines(text).next().is_some() && content_lines(text).all(|(_, line)| is_expression(line))
@@ -51,7 +52,10 @@ pub(super) fn read(text: &str, has_user: bool, out: &mut Output) {
             Err(fault) => {
                 let column = fault.column as usize - 1;
                 let value = line.get(column..).and_then(|rest| rest.split([' ', '\t']).next());
-                out.report(offset + column, Diagnostic::invalid(fault.field, fault.code, value.unwrap_or_default()));
+                out.report(
+                    offset + column,
+                    Diagnostic::invalid(fault.field, fault.code, value.unwrap_or_default()),
+                );
             }
         }
     }

@@ -24,7 +24,9 @@ pub(super) fn format(text: &str) -> Format {
     let lines: Vec<_> = statements(text).collect();
     let first = lines.first().copied().unwrap_or_default();
     let is_timer_key = |key: &str| key == "OnCalendar" || (key.starts_with("On") && key.ends_with("Sec"));
-    let is_unit = |line: &str| matches!(line, "[Timer]" | "[Unit]" | "[Service]") || assigned(line).is_some_and(is_timer_key);
+    let is_unit = |line: &str| {
+        matches!(line, "[Timer]" | "[Unit]" | "[Service]") || assigned(line).is_some_and(is_timer_key)
+    };
     if is_anacron(first) && lines.iter().all(|line| is_anacron(line)) {
         Format::Unsupported("anacrontab")
     } else if first.starts_with("NAME") && first.contains(" SCHEDULE ") {
@@ -33,7 +35,9 @@ pub(super) fn format(text: &str) -> Format {
         Format::Unsupported("XML")
     } else if starts_with_schedule(first) {
         Format::Lines
-    } else if all().next().is_some_and(is_yaml) && 2 * lines.iter().filter(|it| starts_with_schedule(it)).count() <= lines.len() {
+    } else if all().next().is_some_and(is_yaml)
+        && 2 * lines.iter().filter(|it| starts_with_schedule(it)).count() <= lines.len()
+    {
         Format::Yaml
     } else if all().any(is_unit) || all().next().is_some_and(systemd::is_expression) {
         Format::Systemd
@@ -44,7 +48,8 @@ pub(super) fn format(text: &str) -> Format {
 
 /// Whether text that no other reader recognizes is a list of schedules with some invalid lines.
 pub(super) fn resembles_lines(text: &str) -> bool {
-    let is_attempt = |line: &&str| starts_with_schedule(line) || line.starts_with(|it: char| it.is_ascii_digit());
+    let is_attempt =
+        |line: &&str| starts_with_schedule(line) || line.starts_with(|it: char| it.is_ascii_digit());
     4 * statements(text).filter(is_attempt).count() >= statements(text).count()
 }
 
@@ -52,15 +57,19 @@ pub(super) fn resembles_lines(text: &str) -> bool {
 pub(super) fn dialect(text: &str) -> System {
     let votes: Vec<_> = statements(text).map(line_dialect).collect();
     let count = |system: &System| votes.iter().filter(|vote| *vote == system).count();
-    let best = [System::Kubernetes, System::Spring, System::Eventbridge, System::Quartz, System::Jenkins].into_iter().max_by_key(count);
+    let best = [System::Kubernetes, System::Spring, System::Eventbridge, System::Quartz, System::Jenkins]
+        .into_iter()
+        .max_by_key(count);
     let has_commands = statements(text).any(|line| line.split_whitespace().count() > 5);
-    let is_enough = |best: &System| 2 * count(best) >= votes.len() || (*best == System::Jenkins && !has_commands);
+    let is_enough =
+        |best: &System| 2 * count(best) >= votes.len() || (*best == System::Jenkins && !has_commands);
     best.filter(|best| count(best) > 0 && is_enough(best)).unwrap_or(System::Cron)
 }
 
 fn line_dialect(line: &str) -> System {
     let words: Vec<_> = line.split_whitespace().take(8).collect();
-    let is_hash = |word: &&str| word.split(',').any(|it| it == "H" || it.starts_with("H/") || it.starts_with("H("));
+    let is_hash =
+        |word: &&str| word.split(',').any(|it| it == "H" || it.starts_with("H/") || it.starts_with("H("));
     match words[..] {
         _ if leading_call(line).is_some() => System::Eventbridge,
         ["@every", _] | [_, _, "?", _, _] | [_, _, _, _, "?"] => System::Kubernetes,
@@ -88,7 +97,8 @@ fn assigned(line: &str) -> Option<&str> {
 
 fn is_yaml(line: &str) -> bool {
     let has_key = line.split_once(':').is_some_and(|(key, value)| {
-        is_name(key.trim_matches(['"', '\'', ' '])) && (value.is_empty() || value.starts_with([' ', '\t', '"']))
+        is_name(key.trim_matches(['"', '\'', ' ']))
+            && (value.is_empty() || value.starts_with([' ', '\t', '"']))
     });
     let is_array = line.strip_prefix('[').is_some_and(|rest| !rest.starts_with(char::is_alphabetic));
     has_key || is_array || ["---", "- ", "{", "%YAML"].iter().any(|start| line.starts_with(start))
@@ -105,9 +115,14 @@ fn is_anacron(line: &str) -> bool {
 /// Whether a word has the shape of a field in any dialect, whatever its range.
 pub(super) fn is_field(word: &str) -> bool {
     let is_term = |term: &str| {
-        term.chars().map(|it| look_alike::plain(it).unwrap_or(it)).all(|it| it.is_ascii_digit() || "*?-HLW".contains(it))
+        term.chars()
+            .map(|it| look_alike::plain(it).unwrap_or(it))
+            .all(|it| it.is_ascii_digit() || "*?-HLW".contains(it))
             || [Field::Month, Field::DayOfWeek].iter().any(|field| {
-                let is_named = |name: &[u8]| name.eq_ignore_ascii_case(term.as_bytes()) || term.strip_suffix('L').is_some_and(|it| name.eq_ignore_ascii_case(it.as_bytes()));
+                let is_named = |name: &[u8]| {
+                    name.eq_ignore_ascii_case(term.as_bytes())
+                        || term.strip_suffix('L').is_some_and(|it| name.eq_ignore_ascii_case(it.as_bytes()))
+                };
                 field.bounds().2.as_bytes().chunks(3).any(is_named)
             })
     };
@@ -126,10 +141,15 @@ fn is_nickname(word: &str) -> bool {
 
 /// Whether a line starts like a schedule, even an invalid one.
 pub(super) fn starts_with_schedule(line: &str) -> bool {
-    let words: Vec<_> = line.split(|it: char| it.is_whitespace() || "\"';".contains(it)).filter(|it| !it.is_empty()).take(5).collect();
+    let words: Vec<_> = line
+        .split(|it: char| it.is_whitespace() || "\"';".contains(it))
+        .filter(|it| !it.is_empty())
+        .take(5)
+        .collect();
     let Some(first) = words.first() else { return false };
     let has_fields = words.iter().filter(|word| is_field(word)).count() >= 3;
-    let is_code = !is_field(first) && (first.contains([':', '(', '=', '/', '{']) || line.contains(['"', '\'']) || *first == "-");
+    let is_code = !is_field(first)
+        && (first.contains([':', '(', '=', '/', '{']) || line.contains(['"', '\'']) || *first == "-");
     is_nickname(first) || leading_call(line).is_some() || (has_fields && !is_code)
 }
 

@@ -4,7 +4,10 @@ use super::detect::{self, Format};
 use super::settings::Settings;
 use super::tokens::{self, Token};
 use super::tree::Node;
-use super::{Output, ReadOptions, cron, eventbridge, github, jenkins, kubernetes, list, spring, systemd, terraform, yaml};
+use super::{
+    Output, ReadOptions, cron, eventbridge, github, jenkins, kubernetes, list, spring, systemd, terraform,
+    yaml,
+};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::system::System;
 
@@ -18,7 +21,9 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
             systemd::read(text, &mut out);
         }
         (Some(System::Cron), _) | (_, Format::Lines | Format::Systemd) => read_lines(text, options, &mut out),
-        (_, Format::Unsupported(name)) => out.report(0, Diagnostic::error("unsupported_format").with("value", name)),
+        (_, Format::Unsupported(name)) => {
+            out.report(0, Diagnostic::error("unsupported_format").with("value", name))
+        }
         (_, Format::Yaml) => read_yaml(text, &mut out),
         (_, Format::Other) => {
             read_code(text, &mut out);
@@ -29,7 +34,8 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
             }
         }
     }
-    let is_explained = |it: &Diagnostic| it.severity == Severity::Error || it.code == "suspended" || it.to_fault().is_some();
+    let is_explained =
+        |it: &Diagnostic| it.severity == Severity::Error || it.code == "suspended" || it.to_fault().is_some();
     if out.entries.is_empty() && !out.diagnostics.iter().any(is_explained) {
         out.report_once(0, Diagnostic::warning("no_schedule"));
     }
@@ -43,14 +49,21 @@ fn read_lines(text: &str, options: &ReadOptions, out: &mut Output) {
     if options.system.is_none() && matches!(system, System::Spring | System::Quartz | System::Kubernetes) {
         out.assume(0, system);
     }
-    if system == System::Cron { cron::read(text, options.has_user, out); } else { list::read(text, system, out); }
+    if system == System::Cron {
+        cron::read(text, options.has_user, out);
+    } else {
+        list::read(text, system, out);
+    }
 }
 
 fn read_tree(root: &Node, out: &mut Output) {
     root.walk(&mut |path| {
         github::visit(path, out);
         eventbridge::visit(path, out);
-        if matches!(out.system, None | Some(System::Kubernetes)) || root.get("kind").is_some() || root.get("resource").is_some() {
+        if matches!(out.system, None | Some(System::Kubernetes))
+            || root.get("kind").is_some()
+            || root.get("resource").is_some()
+        {
             kubernetes::visit(path, out);
         }
     });
@@ -81,15 +94,21 @@ fn read_code(text: &str, out: &mut Output) {
 fn read_remaining(values: &[Node], out: &mut Output) {
     let is_unread_file = out.claimed.is_empty();
     let (claimed, referenced) = (out.claimed.clone(), out.referenced.clone());
-    for node in values.iter().filter(|node| !claimed.contains(&node.offset) && !referenced.contains(&node.text)) {
+    for node in
+        values.iter().filter(|node| !claimed.contains(&node.offset) && !referenced.contains(&node.text))
+    {
         let is_schedule = |line: &&str| {
-            detect::is_expression(line) || eventbridge::call(line).is_some() || line.starts_with("OnCalendar=")
+            detect::is_expression(line)
+                || eventbridge::call(line).is_some()
+                || line.starts_with("OnCalendar=")
                 || (line.contains(" * ") && detect::starts_with_schedule(line))
         };
         if is_unread_file && eventbridge::call(&node.text).is_some() {
             out.report(node.offset, Diagnostic::note("expression_in_code"));
             eventbridge::read_schedule(node, Settings::default(), out);
-        } else if let Some(line) = node.text.lines().map(str::trim).filter(|line| !line.starts_with('#')).find(is_schedule) {
+        } else if let Some(line) =
+            node.text.lines().map(str::trim).filter(|line| !line.starts_with('#')).find(is_schedule)
+        {
             out.report(node.offset, Diagnostic::warning("unread_schedule").with("value", line));
         }
     }

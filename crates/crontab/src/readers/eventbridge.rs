@@ -12,7 +12,8 @@ use jiff::civil::DateTime;
 /// The function and argument of `cron(…)`, `rate(…)` or `at(…)`.
 pub(super) fn call(text: &str) -> Option<(&str, &str)> {
     let (function, argument) = text.strip_suffix(')')?.split_once('(')?;
-    let is_schedule = argument.trim_start().starts_with(|it: char| it.is_ascii_digit() || "*?${".contains(it));
+    let is_schedule =
+        argument.trim_start().starts_with(|it: char| it.is_ascii_digit() || "*?${".contains(it));
     (is_schedule && matches!(function, "cron" | "rate" | "at")).then_some((function, argument))
 }
 
@@ -20,8 +21,11 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     let [.., (key, map)] = path else { return };
     let is_within = |keys: &[&str]| path.iter().any(|(key, _)| keys.iter().any(|it| tree::is_key(key, it)));
     // These sections define values for resources to refer to.
-    let definitions = ["Parameters", "Mappings", "Outputs", "Metadata", "custom", "params", "variable", "locals"];
-    if path.get(1).is_some_and(|(key, _)| definitions.contains(key)) || is_within(&["environment", "input", "tags"]) {
+    let definitions =
+        ["Parameters", "Mappings", "Outputs", "Metadata", "custom", "params", "variable", "locals"];
+    if path.get(1).is_some_and(|(key, _)| definitions.contains(key))
+        || is_within(&["environment", "input", "tags"])
+    {
         return;
     }
     let is_schedule = |node: &&Node| {
@@ -31,12 +35,17 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     let short = || map.get(if *key == "schedule" { "rate" } else { "schedule" }).filter(is_schedule);
     let Some(schedule) = map.get("scheduleexpression").or_else(short) else { return };
     let scope = Scope { root: path[0].1, map };
-    let zone = ["scheduleexpressiontimezone", "scheduletimezone", "timezone"].iter().find_map(|key| scope.text(key, out));
+    let zone = ["scheduleexpressiontimezone", "scheduletimezone", "timezone"]
+        .iter()
+        .find_map(|key| scope.text(key, out));
     let settings = Settings { name: tree::name(path), zone, policy: policy(scope, schedule.offset, out) };
     for (_, map) in path {
         Scope { map, ..scope }.skip(&["condition", "count", "foreach"], out);
     }
-    scope.skip(&["scheduleoffset", "starttime", "endtime", "startwindow", "startwindowminutes", "dynamic"], out);
+    scope.skip(
+        &["scheduleoffset", "starttime", "endtime", "startwindow", "startwindowminutes", "dynamic"],
+        out,
+    );
     for item in schedule.items() {
         let node = scope.resolve(item, out);
         if node.literal().is_some_and(|text| call(text).is_none()) {
@@ -90,14 +99,19 @@ pub(super) fn read_schedule(node: &Node, mut settings: Settings, out: &mut Outpu
     settings.zone.get_or_insert_with(|| "UTC".to_owned());
     match node.literal().and_then(call) {
         None => _ = expression::read(node, system, &settings, out),
-        Some(("cron", _)) => _ = expression::read(&node.slice("cron(".len()..node.text.len() - 1), system, &settings, out),
-        Some(("rate", _)) if settings.policy.is_suspended => out.report(node.offset, Diagnostic::note("suspended")),
+        Some(("cron", _)) => {
+            _ = expression::read(&node.slice("cron(".len()..node.text.len() - 1), system, &settings, out)
+        }
+        Some(("rate", _)) if settings.policy.is_suspended => {
+            out.report(node.offset, Diagnostic::note("suspended"))
+        }
         Some(("rate", rate)) if is_rate(rate) => out.report(node.offset, Diagnostic::interval(&node.text)),
         Some((function, argument)) => match argument.parse::<DateTime>() {
             Ok(at) if function == "at" => {
                 // A one-time schedule ignores its start and end dates.
                 (settings.policy.not_before, settings.policy.not_after) = (None, None);
-                let cron = format!("{} {} {} {} ? {}", at.minute(), at.hour(), at.day(), at.month(), at.year());
+                let cron =
+                    format!("{} {} {} {} ? {}", at.minute(), at.hour(), at.day(), at.month(), at.year());
                 expression::read_as(node, &cron, system, &settings, out);
             }
             _ => out.report(node.offset, Diagnostic::error("aws_expression").with("value", &node.text)),

@@ -22,7 +22,13 @@ pub(super) fn read(node: &Node, system: System, settings: &Settings, out: &mut O
 }
 
 /// Like [`read`], for a schedule that is equivalent to the cron expression `text`.
-pub(super) fn read_as(node: &Node, text: &str, system: System, settings: &Settings, out: &mut Output) -> Option<Times> {
+pub(super) fn read_as(
+    node: &Node,
+    text: &str,
+    system: System,
+    settings: &Settings,
+    out: &mut Output,
+) -> Option<Times> {
     out.claim(node, system);
     let spans: Vec<_> = words(text).collect();
     let fields: Vec<_> = spans.iter().map(|span| &text[span.clone()]).collect();
@@ -60,7 +66,10 @@ pub(super) fn read_as(node: &Node, text: &str, system: System, settings: &Settin
 fn parse(fields: &[&str], system: System, syntax: Syntax) -> Result<Entry, (usize, Diagnostic)> {
     let (times, meaning) = match fields {
         ["@every", _] if system == System::Kubernetes => {
-            return Err((0, Diagnostic::interval(&fields.join(" ")).with_fault(Field::Nickname, FaultCode::Interval)));
+            return Err((
+                0,
+                Diagnostic::interval(&fields.join(" ")).with_fault(Field::Nickname, FaultCode::Interval),
+            ));
         }
         [name] if name.starts_with('@') => {
             let meaning = NICKNAMES.iter().find(|(known, _)| known == name).and_then(|(_, fields)| *fields);

@@ -14,7 +14,9 @@ const HASHED: [(u8, u8, u64); 5] = [(0, 59, 1), (0, 23, 60), (1, 28, 1440), (1, 
 pub(super) fn read(file: &[Token], out: &mut Output) {
     let find = |word: &str| file.iter().position(|token| token.text == word);
     let is_trigger = |token: &Token| matches!(token.text, "cron" | "pollSCM" | "parameterizedCron");
-    let opens = |it: &[Token]| matches!((it[0].text, it[1].text), ("pipeline" | "triggers", "{") | ("pipelineTriggers", "("));
+    let opens = |it: &[Token]| {
+        matches!((it[0].text, it[1].text), ("pipeline" | "triggers", "{") | ("pipelineTriggers", "("))
+    };
     let is_fragment = matches!(file, [first, Token { text: "(", .. }, ..] if is_trigger(first));
     if !is_fragment && !file.windows(2).any(opens) {
         return;
@@ -23,14 +25,17 @@ pub(super) fn read(file: &[Token], out: &mut Output) {
     let mut settings = Settings::default();
     if let Some(at) = find("disableConcurrentBuilds") {
         settings.policy.group = Some(0);
-        settings.policy.concurrency = if tokens::expression(&file[at..]).iter().any(|token| token.text == "true") {
-            ConcurrencyPolicy::Replace
-        } else {
-            out.report(file[at].offset, Diagnostic::note("queued_run"));
-            ConcurrencyPolicy::Forbid
-        };
+        settings.policy.concurrency =
+            if tokens::expression(&file[at..]).iter().any(|token| token.text == "true") {
+                ConcurrencyPolicy::Replace
+            } else {
+                out.report(file[at].offset, Diagnostic::note("queued_run"));
+                ConcurrencyPolicy::Forbid
+            };
     }
-    for at in ["quietPeriod", "rateLimitBuilds", "throttleJobProperty", "disabled"].into_iter().filter_map(find) {
+    for at in
+        ["quietPeriod", "rateLimitBuilds", "throttleJobProperty", "disabled"].into_iter().filter_map(find)
+    {
         let call = tokens::value(tokens::expression(&file[at..]));
         out.report(call.offset, Diagnostic::not_applied(file[at].text, &call.text));
     }
@@ -40,7 +45,12 @@ pub(super) fn read(file: &[Token], out: &mut Output) {
             [Token { text: "(", .. }, _, Token { text: ":", .. }, rest @ ..]
             | [Token { text: "{", .. }, Token { text: "spec", .. }, Token { text: "(", .. }, rest @ ..]
             | [Token { text: "(", .. }, rest @ ..] => rest,
-            rest @ [next, ..] if !next.starts_line && next.text.starts_with(|it: char| it.is_alphabetic() || "'\"".contains(it)) => rest,
+            rest @ [next, ..]
+                if !next.starts_line
+                    && next.text.starts_with(|it: char| it.is_alphabetic() || "'\"".contains(it)) =>
+            {
+                rest
+            }
             _ => continue,
         };
         if trigger.text == "pollSCM" {
@@ -62,7 +72,8 @@ fn is_conditional(before: &[Token]) -> bool {
         if depth < 0 {
             (depth, is_header) = (0, true);
         }
-        let is_branch = is_header && depth == 0 && matches!(token.text, "if" | "else" | "?" | "switch" | "for" | "each");
+        let is_branch =
+            is_header && depth == 0 && matches!(token.text, "if" | "else" | "?" | "switch" | "for" | "each");
         is_header &= !(token.starts_line && depth == 0);
         is_branch
     })
@@ -102,13 +113,17 @@ pub(super) fn read_schedule(node: &Node, mut settings: Settings, out: &mut Outpu
     let mut fields: Vec<_> = text.split_whitespace().map(str::to_owned).collect();
     let mut delay = 0;
     for (field, (min, max, unit)) in fields.iter_mut().zip(HASHED) {
-        let (terms, delays): (Vec<_>, Vec<_>) =
-            field.split(',').map(|term| earliest(term, min, max).unwrap_or_else(|| (term.to_owned(), 0))).unzip();
+        let (terms, delays): (Vec<_>, Vec<_>) = field
+            .split(',')
+            .map(|term| earliest(term, min, max).unwrap_or_else(|| (term.to_owned(), 0)))
+            .unzip();
         delay += unit * u64::from(delays.into_iter().max().unwrap_or(0));
         *field = terms.join(",");
     }
     settings.policy.uncertainty_seconds = delay * 60;
-    let Some(times) = expression::read_as(node, &fields.join(" "), System::Jenkins, &settings, out) else { return };
+    let Some(times) = expression::read_as(node, &fields.join(" "), System::Jenkins, &settings, out) else {
+        return;
+    };
     let first = u64::from(times.hours.trailing_zeros() * 60 + times.minutes.trailing_zeros());
     let clock = |minute: u64| format!("{:02}:{:02}", minute / 60, minute % 60);
     let diagnostic = if delay < 1440 {

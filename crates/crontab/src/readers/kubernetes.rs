@@ -7,7 +7,8 @@ use crate::diagnostic::Diagnostic;
 use crate::job::ConcurrencyPolicy;
 use crate::system::System;
 
-const SPEC_KEYS: [&str; 5] = ["schedule", "timeZone", "suspend", "concurrencyPolicy", "startingDeadlineSeconds"];
+const SPEC_KEYS: [&str; 5] =
+    ["schedule", "timeZone", "suspend", "concurrencyPolicy", "startingDeadlineSeconds"];
 
 pub(super) fn visit(path: &Path, out: &mut Output) {
     let [ancestors @ .., (key, map)] = path else { return };
@@ -32,7 +33,8 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     }
     let spec = if is_manifest { without_misspelled_keys(map, out) } else { (*map).clone() };
     let scope = Scope { map: &spec, ..scope };
-    let mut settings = Settings { name: tree::name(path), zone: scope.text("timezone", out), ..Settings::default() };
+    let mut settings =
+        Settings { name: tree::name(path), zone: scope.text("timezone", out), ..Settings::default() };
     settings.policy.is_suspended = scope.read("suspend", out, boolean) == Some(true);
     settings.policy.concurrency = scope.read("concurrencypolicy", out, concurrency).unwrap_or_default();
     for (_, map) in path {
@@ -45,7 +47,11 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         }
     }
     if let Some(seconds) = scope.read("startingdeadlineseconds", out, |text| text.parse::<u64>().ok()) {
-        let diagnostic = if seconds < 10 { Diagnostic::warning("short_deadline") } else { Diagnostic::note("starting_deadline") };
+        let diagnostic = if seconds < 10 {
+            Diagnostic::warning("short_deadline")
+        } else {
+            Diagnostic::note("starting_deadline")
+        };
         let offset = spec.get("startingdeadlineseconds").unwrap_or(schedule).offset;
         out.report(offset, diagnostic.with("value", seconds));
     }
@@ -78,7 +84,8 @@ pub(super) fn read_schedule(schedule: &Node, mut settings: Settings, out: &mut O
 fn without_misspelled_keys(spec: &Node, out: &mut Output) -> Node {
     let mut members = spec.children().to_vec();
     members.retain(|(key, value)| {
-        let is_other = ["jobTemplate", "successfulJobsHistoryLimit", "failedJobsHistoryLimit"].contains(&key.as_str());
+        let is_other =
+            ["jobTemplate", "successfulJobsHistoryLimit", "failedJobsHistoryLimit"].contains(&key.as_str());
         if is_other || SPEC_KEYS.contains(&key.as_str()) {
             return true;
         }

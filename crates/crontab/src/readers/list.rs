@@ -11,7 +11,11 @@ pub(super) fn read(text: &str, system: System, out: &mut Output) {
     let mut zone = None;
     for (offset, line) in content_lines(text) {
         if let Some(name) = line.strip_prefix("TZ=").filter(|_| system == System::Jenkins) {
-            out.variables.push(Variable { line: out.locate(offset).0, name: "TZ".to_owned(), value: name.to_owned() });
+            out.variables.push(Variable {
+                line: out.locate(offset).0,
+                name: "TZ".to_owned(),
+                value: name.to_owned(),
+            });
             zone = Some(name.to_owned());
             continue;
         }
@@ -37,6 +41,8 @@ fn expression_length(line: &str, system: System) -> usize {
         None => Syntax::of(system).map_or(5, Syntax::words),
     };
     // A surplus field belongs to the expression, where it is reported, and not to the name.
-    let fields = expression::words(line).enumerate().take_while(|(index, word)| *index < required || detect::is_field(&line[word.clone()]));
+    let fields = expression::words(line)
+        .enumerate()
+        .take_while(|(index, word)| *index < required || detect::is_field(&line[word.clone()]));
     fields.last().map_or(0, |(_, word)| word.end)
 }

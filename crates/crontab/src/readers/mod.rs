@@ -55,12 +55,12 @@ pub(crate) struct ReadOptions<'a> {
 #[derive(Default)]
 pub(crate) struct Output {
     line_starts: Vec<usize>,
-/// The offsets of the values that a reader has handled.
-claimed: BTreeSet<usize>,
-/// Handled values that may be defined elsewhere, as a constant or an anchor.
-referenced: BTreeSet<String>,
-/// The scheduler of the first schedule.
-pub(crate) system: Option<System>,
+    /// The offsets of the values that a reader has handled.
+    claimed: BTreeSet<usize>,
+    /// Handled values that may be defined elsewhere, as a constant or an anchor.
+    referenced: BTreeSet<String>,
+    /// The scheduler of the first schedule.
+    pub(crate) system: Option<System>,
     pub(crate) entries: Vec<Entry>,
     pub(crate) diagnostics: Vec<Diagnostic>,
     pub(crate) variables: Vec<Variable>,
@@ -75,8 +75,10 @@ impl Output {
 
     /// Adds a job whose schedule is at `offset`. Without a zone it uses the host's.
     pub(crate) fn job(&mut self, offset: usize, zone: Option<&str>, entry: Entry) {
-if self.entries.len() == MAX_JOBS { return self.report_once(offset, Diagnostic::error("too_complex")); }
-let clock = Crontab::clock_of(&mut self.zones, zone.unwrap_or_default());
+        if self.entries.len() == MAX_JOBS {
+            return self.report_once(offset, Diagnostic::error("too_complex"));
+        }
+        let clock = Crontab::clock_of(&mut self.zones, zone.unwrap_or_default());
         self.entries.push(Entry { line: self.locate(offset).0, clock, ..entry });
     }
 
@@ -85,31 +87,41 @@ let clock = Crontab::clock_of(&mut self.zones, zone.unwrap_or_default());
         self.diagnostics.push(diagnostic);
     }
 
-/// Reports something that holds for the whole file, where it first applies.
-fn report_once(&mut self, offset: usize, diagnostic: Diagnostic) {
-if !self.diagnostics.iter().any(|it| it.code == diagnostic.code && it.arguments == diagnostic.arguments) { self.report(offset, diagnostic); }
-}
+    /// Reports something that holds for the whole file, where it first applies.
+    fn report_once(&mut self, offset: usize, diagnostic: Diagnostic) {
+        if !self
+            .diagnostics
+            .iter()
+            .any(|it| it.code == diagnostic.code && it.arguments == diagnostic.arguments)
+        {
+            self.report(offset, diagnostic);
+        }
+    }
 
-/// Reports that the file does not say which scheduler runs it.
-fn assume(&mut self, offset: usize, system: System) {
-self.report_once(offset, Diagnostic::note("assumed_system").with("system", system.id()));
-}
+    /// Reports that the file does not say which scheduler runs it.
+    fn assume(&mut self, offset: usize, system: System) {
+        self.report_once(offset, Diagnostic::note("assumed_system").with("system", system.id()));
+    }
 
-/// Records that the reader of `system` handles a value.
-fn claim(&mut self, node: &Node, system: System) {
-if *self.system.get_or_insert(system) != system {
-self.report_once(node.offset, Diagnostic::note("other_system").with("system", system.id()));
-}
-self.claimed.insert(node.offset);
-if matches!(node.kind, Kind::Literal) { self.referenced.insert(node.text.clone()); }
-}
+    /// Records that the reader of `system` handles a value.
+    fn claim(&mut self, node: &Node, system: System) {
+        if *self.system.get_or_insert(system) != system {
+            self.report_once(node.offset, Diagnostic::note("other_system").with("system", system.id()));
+        }
+        self.claimed.insert(node.offset);
+        if matches!(node.kind, Kind::Literal) {
+            self.referenced.insert(node.text.clone());
+        }
+    }
 
-/// Whether a reader of source code must stop, which it then has reported. Each value costs it a pass over the file.
-fn is_full(&mut self) -> bool {
-let is_full = self.claimed.len() > MAX_JOBS;
-if is_full { self.report_once(0, Diagnostic::error("too_complex")); }
-is_full
-}
+    /// Whether a reader of source code must stop, which it then has reported. Each value costs it a pass over the file.
+    fn is_full(&mut self) -> bool {
+        let is_full = self.claimed.len() > MAX_JOBS;
+        if is_full {
+            self.report_once(0, Diagnostic::error("too_complex"));
+        }
+        is_full
+    }
 
     fn locate(&self, offset: usize) -> (u32, u32) {
         let line = self.line_starts.partition_point(|start| *start <= offset);
@@ -129,5 +141,7 @@ pub(crate) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
 
 /// Each line that is neither blank nor a comment, trimmed, and its offset.
 fn content_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    lines(text).map(|(offset, line)| (offset + line.len() - line.trim_start().len(), line.trim())).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
+    lines(text)
+        .map(|(offset, line)| (offset + line.len() - line.trim_start().len(), line.trim()))
+        .filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
 }

@@ -34,7 +34,8 @@ impl Scope<'_> {
         if !matches!(node.kind, Kind::Dynamic) {
             return node.clone();
         }
-        let reference = node.text.strip_prefix("${").and_then(|it| it.strip_suffix('}')).unwrap_or(&node.text);
+        let reference =
+            node.text.strip_prefix("${").and_then(|it| it.strip_suffix('}')).unwrap_or(&node.text);
         let (keys, is_default) = match reference.split([' ', '.', ':']).collect::<Vec<_>>()[..] {
             ["!Ref", name] | [name] => (vec!["Parameters", name, "Default"], true),
             ["var", name] => (vec!["variable", name, "default"], true),
@@ -43,7 +44,11 @@ impl Scope<'_> {
             _ => return node.clone(),
         };
         let Some(value) = self.root.lookup(&keys).and_then(Node::literal) else { return node.clone() };
-        if is_default { default_value(node, value, out) } else { Node::new(node.offset, value, Kind::Literal) }
+        if is_default {
+            default_value(node, value, out)
+        } else {
+            Node::new(node.offset, value, Kind::Literal)
+        }
     }
 
     /// Reads a setting. It is reported as not applied if it is dynamic, and as invalid if `parse` rejects it.

@@ -12,7 +12,8 @@ pub(super) fn read(file: &[Token], out: &mut Output) {
     let mut rest = file;
     while let Some(at) = rest.windows(2).position(|pair| pair[0].text == "Scheduled" && pair[1].text == "(") {
         let inner = tokens::until(&rest[at + 2..], |_, _| false);
-        let is_annotation = rest[..at].last().is_some_and(|token| matches!(token.text, "@" | "." | "(" | "[" | ","));
+        let is_annotation =
+            rest[..at].last().is_some_and(|token| matches!(token.text, "@" | "." | "(" | "[" | ","));
         rest = &rest[at + 2 + inner.len()..];
         if is_annotation && !out.is_full() {
             annotation(inner, method_name(rest), file, out);
@@ -24,7 +25,10 @@ pub(super) fn read(file: &[Token], out: &mut Output) {
     for (at, pair) in file.windows(2).enumerate().filter(|(_, pair)| pair[0].text == "@") {
         let name = pair[1].text;
         if name.starts_with("Conditional") || matches!(name, "Profile" | "SchedulerLock" | "Async") {
-            out.report(file[at].offset, Diagnostic::warning("annotation").with("setting", format!("@{name}")));
+            out.report(
+                file[at].offset,
+                Diagnostic::warning("annotation").with("setting", format!("@{name}")),
+            );
         }
     }
 }
@@ -32,7 +36,8 @@ pub(super) fn read(file: &[Token], out: &mut Output) {
 fn annotation(inner: &[Token], name: &str, file: &[Token], out: &mut Output) {
     // Quarkus and Micronaut have an annotation of the same name. Quarkus uses Quartz syntax.
     let framework = file.iter().find(|token| matches!(token.text, "quarkus" | "micronaut"));
-    let system = if framework.is_some_and(|it| it.text == "quarkus") { System::Quartz } else { System::Spring };
+    let system =
+        if framework.is_some_and(|it| it.text == "quarkus") { System::Quartz } else { System::Spring };
     let (mut settings, mut cron) = (Settings { name: name.to_owned(), ..Settings::default() }, None);
     match framework {
         Some(token) => out.assume(token.offset, system),

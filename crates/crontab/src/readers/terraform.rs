@@ -12,7 +12,8 @@ fn body(mut rest: &[Token], depth: usize) -> Option<Node> {
     let (offset, mut members) = (rest.first().map_or(0, |token| token.offset), Vec::new());
     let name = |token: &Token| token.text.trim_matches('"').to_owned();
     while !rest.is_empty() {
-        let (head, tail) = rest.split_at(rest.iter().position(|token| matches!(token.text, "=" | ":" | "{"))?);
+        let (head, tail) =
+            rest.split_at(rest.iter().position(|token| matches!(token.text, "=" | ":" | "{"))?);
         let (first, labels) = head.split_first()?;
         if depth + head.len() > MAX_DEPTH || labels.iter().any(|it| it.starts_line || it.nesting() != 0) {
             return None;
@@ -42,9 +43,9 @@ fn value(expression: &[Token], depth: usize) -> Node {
         }
         [_, Token { text: "for", .. }, ..] => None,
         [Token { text: "{", .. }, inner @ .., Token { text: "}", .. }] => body(inner, depth),
-        [Token { text: "[", offset, .. }, inner @ .., Token { text: "]", .. }] if depth < MAX_DEPTH => {
-            Some(Node::list(*offset, tokens::arguments(inner).iter().map(|item| value(item, depth + 1)).collect()))
-        }
+        [Token { text: "[", offset, .. }, inner @ .., Token { text: "]", .. }] if depth < MAX_DEPTH => Some(
+            Node::list(*offset, tokens::arguments(inner).iter().map(|item| value(item, depth + 1)).collect()),
+        ),
         _ => None,
     };
     parsed.unwrap_or_else(|| tokens::value(expression))

@@ -106,7 +106,8 @@ pub(super) fn until<'a>(tokens: &'a [Token<'a>], is_end: impl Fn(usize, &Token) 
 pub(super) fn expression<'a>(tokens: &'a [Token<'a>]) -> &'a [Token<'a>] {
     let is_operator = |token: &Token| matches!(token.text, "+" | "?" | ":" | "=" | ".");
     until(tokens, |index, token| {
-        let is_next_line = index > 0 && token.starts_line && !is_operator(token) && !is_operator(&tokens[index - 1]);
+        let is_next_line =
+            index > 0 && token.starts_line && !is_operator(token) && !is_operator(&tokens[index - 1]);
         is_next_line || matches!(token.text, "," | ";")
     })
 }

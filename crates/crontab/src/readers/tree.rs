@@ -34,7 +34,10 @@ pub(super) type Path<'a> = [(&'a str, &'a Node)];
 
 /// Compares keys across naming conventions, such as `StartDate`, `startDate` and `start_date`.
 pub(super) fn is_key(key: &str, expected: &str) -> bool {
-    key.bytes().filter(|byte| !b"_-".contains(byte)).map(|byte| byte.to_ascii_lowercase()).eq(expected.bytes())
+    key.bytes()
+        .filter(|byte| !b"_-".contains(byte))
+        .map(|byte| byte.to_ascii_lowercase())
+        .eq(expected.bytes())
 }
 
 impl Node {

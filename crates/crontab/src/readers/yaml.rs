@@ -57,7 +57,8 @@ pub(super) fn parse(text: &str, out: &mut Output) -> Vec<Node> {
             }
             Event::Alias(anchor) => {
                 // An alias inside its own anchor has no finished value.
-                let node = anchors.get(&anchor).cloned().unwrap_or_else(|| Node::new(offset, "*", Kind::Dynamic));
+                let node =
+                    anchors.get(&anchor).cloned().unwrap_or_else(|| Node::new(offset, "*", Kind::Dynamic));
                 node.walk(&mut |path| {
                     expansion += path.last().map_or(0, |(key, node)| 1 + key.len() + node.text.len());
                     depth = depth.max(stack.len() + path.len());
@@ -82,21 +83,26 @@ pub(super) fn parse(text: &str, out: &mut Output) -> Vec<Node> {
 
 /// The error for a scalar of [`Kind::Unquoted`].
 pub(super) fn needs_quotes(node: &Node) -> Diagnostic {
-    Diagnostic::invalid(Field::Minute, FaultCode::NeedsQuotes, &node.text).with("fix", format!("\"{}\"", node.text))
+    Diagnostic::invalid(Field::Minute, FaultCode::NeedsQuotes, &node.text)
+        .with("fix", format!("\"{}\"", node.text))
 }
 
 fn scalar(text: &str, span: Range<usize>, value: &str, style: ScalarStyle, is_shared: bool) -> Node {
     let is_plain = style == ScalarStyle::Plain;
-    let offset = span.start + usize::from(matches!(style, ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted));
+    let offset =
+        span.start + usize::from(matches!(style, ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted));
     let source = text.get(span).unwrap_or_default();
     // Moving `5-59/10` can produce a leading `*`, which a plain scalar must not have.
-    let is_fragile = is_plain && value.split(' ').next().is_some_and(|it| it.contains('-') && it.contains('/'));
+    let is_fragile =
+        is_plain && value.split(' ').next().is_some_and(|it| it.contains('-') && it.contains('/'));
     let (value, kind) = match value {
         "" | "~" | "null" if is_plain => ("", Kind::Null),
         _ if value.contains("____") && source.contains("{{") => (source.trim(), Kind::Dynamic),
         _ if value.contains('$') => (value, Kind::Dynamic),
         _ if is_plain && source.starts_with(['*', '@']) => (source, Kind::Unquoted),
-        _ if is_shared || is_fragile || text.get(offset..offset + value.len()) != Some(value) => (value, Kind::Literal),
+        _ if is_shared || is_fragile || text.get(offset..offset + value.len()) != Some(value) => {
+            (value, Kind::Literal)
+        }
         _ => (value, Kind::Editable),
     };
     Node::new(offset, value.trim_end(), kind)
