@@ -261,7 +261,7 @@ impl Results {
                         }
                     }
                     Err(Broken { place, flaw }) => {
-                        results.unreadable.push(Unreadable { input, place: renumber(place), flaw })
+                        results.unreadable.push(Unreadable { input, place: renumber(place), flaw });
                     }
                 }
             }
