@@ -4,7 +4,7 @@ use crate::families::{self, lambda_event, sidekiq, sqs};
 use crate::index::Index;
 use crate::json::{Node, Object};
 use crate::paste::{self, Scanned, Splitter};
-use crate::recognize::{Carried, Item, recognize};
+use crate::recognize::{Item, recognize};
 use crate::source::Source;
 use crate::veto::Veto;
 use crate::{
@@ -145,7 +145,7 @@ impl<'a> Export<'a> {
         .map(lambda_event::spelled);
         let carried = object.as_ref().and_then(sqs::wire_text);
         let item = match object {
-            Some(object) => Item::Json(object, carried.as_ref().map(Carried::of)),
+            Some(object) => Item::from_json(object, carried.as_ref()),
             None => Item::Text(&piece.text),
         };
         let (detection, family) = recognize(&item, self.system).ok_or(Flaw::NotRecognized)?;
@@ -160,7 +160,7 @@ impl<'a> Export<'a> {
         if message.vetoed(Veto::NotDead).is_some() {
             message.put_aside = None;
         }
-        inside::look(&mut message);
+        inside::look(&mut message, item.into_carried());
         message.share_doubts();
         if let Some(veto) = self.duplicates.get(&place.number) {
             message.veto(*veto, message.body().map(|body| body.path.clone()));

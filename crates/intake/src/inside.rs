@@ -3,9 +3,10 @@
 //! One pass over the characters without recursion, so that neither size nor depth of a body costs more than its length.
 
 use crate::body::{Body, Loss};
-use crate::json::{Node, duplicates};
+use crate::json::{Node, Object, duplicates};
 use crate::message::Content;
 use crate::message::MIN_PLAUSIBLE_TIME;
+use crate::recognize::Carried;
 use crate::time::read_time;
 use crate::{Candidate, Doubt, Found, FoundIn, Message, Schema, System, WarningCode};
 use scanner::{Parts, Scanner, unescape};
@@ -65,13 +66,16 @@ const FEW: usize = 4;
 /// A body is sent a little after it is written; more than this is another clock.
 const A_MINUTE: i64 = 60_000_000;
 
-/// Adds to a record what its body says.
-pub(crate) fn look(record: &mut Message) {
+/// Adds to a record what its body says. A body that is the `carried` text is not scanned again.
+pub(crate) fn look(record: &mut Message, carried: Option<Carried<'_>>) {
     let Content::Body(body) = &record.body else { return };
-    let Some(text) = body.text() else { return record.warn(WarningCode::BODY_IS_NOT_UTF8, "body") };
+    let carried = carried.filter(|it| it.text.value.as_bytes() == body.bytes);
+    let Some(text) = carried.as_ref().map(|it| &*it.text.value).or_else(|| body.text()) else {
+        return record.warn(WarningCode::BODY_IS_NOT_UTF8, "body");
+    };
     let has_replacements = text.contains('\u{fffd}');
     let is_half_a_pair = body.loss == Some(Loss::LoneSurrogate);
-    let inside = Inside::of(text);
+    let inside = carried.and_then(|it| it.inside).unwrap_or_else(|| Inside::of(text));
     if is_half_a_pair {
         record.warn(WarningCode::LONE_SURROGATE, "body");
     } else if has_replacements {
@@ -183,8 +187,8 @@ pub(crate) fn look_at_header(record: &mut Message, name: &str, found: Found) {
 }
 
 /// What a body says.
-#[derive(Default)]
-struct Inside {
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Inside {
     /// By the likelihood of the name, then by depth.
     operations: Vec<(usize, usize, Found)>,
     /// By depth, then by the likelihood of the name.
@@ -292,6 +296,13 @@ impl<'a> Parts<'a> for Pass<'a> {
 }
 
 impl Inside {
+    /// Scans a JSON object once for both its members and its identifying fields.
+    pub(crate) fn with_object<'a>(text: &'a str, path: &str) -> Option<(Self, Object<'a>)> {
+        let mut pass = Pass::default();
+        let object = Object::visiting(text, path.to_owned(), &mut pass)?;
+        Some((pass.inside, object))
+    }
+
     /// Nothing, when the text is not JSON.
     fn of(text: &str) -> Self {
         let mut pass = Pass::default();

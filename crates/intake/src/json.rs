@@ -2,7 +2,7 @@
 //!
 //! It keeps duplicate names, and does not recurse, so no depth of a paste can use up the stack.
 
-use scanner::{Mistake, Scanner, Text, plain, unescape};
+use scanner::{Mistake, Parts, Scanner, Text, plain, unescape};
 use std::borrow::Cow;
 
 /// The most members among which the spelling of a name is searched for.
@@ -21,6 +21,8 @@ pub(crate) struct Object<'a> {
     path: String,
     text: &'a str,
     ignores_case: bool,
+    /// The [`length_bit`] of every name. Detection mostly asks for absent members, and this rules most of them out.
+    name_lengths: u64,
 }
 
 /// A scalar with the path of the member that holds it.
@@ -94,7 +96,7 @@ impl<'a> Node<'a> {
         if !self.is_object() {
             return None;
         }
-        Object::begun(&mut Scanner::of(self.text), path.into()).ok()
+        Object::begun(&mut Scanner::of(self.text), path.into(), &mut ()).ok()
     }
 
     /// A string's value, a number's digits, `true` or `false`; `None` for null, an array or an object.
@@ -156,34 +158,49 @@ pub(crate) fn write_string(value: &str, text: &mut String) {
 impl<'a> Object<'a> {
     /// The object that is a whole text.
     pub(crate) fn of(text: &'a str, path: impl Into<String>) -> Option<Self> {
+        Object::visiting(text, path.into(), &mut ())
+    }
+
+    /// As [`Object::of`], and reports every nested value to `visitor` in the same pass.
+    pub(crate) fn visiting(text: &'a str, path: String, visitor: &mut dyn Parts<'a>) -> Option<Self> {
         let mut scanner = Scanner::of(text);
-        let object = Object::begun(&mut scanner, path.into()).ok()?;
+        let object = Object::begun(&mut scanner, path, visitor).ok()?;
         scanner.peek().is_none().then_some(object)
     }
 
     /// The object that a text begins with, and where it ends; anything may follow.
     pub(crate) fn first(text: &'a str) -> Result<(Self, usize), Mistake> {
         let mut scanner = Scanner::of(text);
-        let object = Object::begun(&mut scanner, String::new())?;
+        let object = Object::begun(&mut scanner, String::new(), &mut ())?;
         Ok((object, scanner.at()))
     }
 
     /// Reads an object and stops behind it.
-    fn begun(scanner: &mut Scanner<'a>, path: String) -> Result<Self, Mistake> {
+    fn begun(scanner: &mut Scanner<'a>, path: String, visitor: &mut dyn Parts<'a>) -> Result<Self, Mistake> {
         scanner.peek();
         let from = scanner.at();
         let mut members = Vec::with_capacity(8);
+        let mut name_lengths = 0;
         scanner.expect(b'{')?;
+        visitor.open(true);
         let mut is_last = scanner.take(b'}');
         while !is_last {
-            let name = unescape(scanner.name()?).value;
-            members.push((name, Node { text: scanner.value()? }));
+            let name = scanner.name()?;
+            visitor.name(name);
+            let name = unescape(name).value;
+            name_lengths |= length_bit(&name);
+            scanner.peek();
+            let start = scanner.at();
+            scanner.parts(visitor)?;
+            members.push((name, Node { text: scanner.since(start) }));
             is_last = scanner.take(b'}');
             if !is_last {
                 scanner.expect(b',')?;
+                visitor.next();
             }
         }
-        Ok(Object { members, path, text: scanner.since(from), ignores_case: false })
+        visitor.close();
+        Ok(Object { members, path, text: scanner.since(from), ignores_case: false, name_lengths })
     }
 
     /// The same object, whose names are also found in other letters: some tools print a record's names in small ones.
@@ -236,6 +253,9 @@ impl<'a> Object<'a> {
 
     /// As [`Object::get`], null included.
     pub(crate) fn raw(&self, name: &str) -> Option<Node<'a>> {
+        if self.name_lengths & length_bit(name) == 0 {
+            return None;
+        }
         self.members.iter().rev().find(|(it, _)| self.is(it, name)).map(|(_, node)| *node)
     }
 
@@ -263,6 +283,10 @@ impl<'a> Object<'a> {
     pub(crate) fn repeated(&self) -> Vec<&str> {
         duplicates(&self.members, |(name, _)| name)
     }
+}
+
+fn length_bit(name: &str) -> u64 {
+    1 << (name.len() % 64)
 }
 
 /// The names that occur more than once, sorted.

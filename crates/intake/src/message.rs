@@ -268,7 +268,7 @@ impl Message {
         if encoding == BodyEncoding::Base64 && body.is_exact {
             self.decode_key();
             // Of its base64 the first look could see nothing.
-            inside::look(self);
+            inside::look(self, None);
             self.share_doubts();
         }
     }

@@ -2,6 +2,7 @@
 
 use crate::families::{FAMILIES, Family};
 use crate::format::System;
+use crate::inside::Inside;
 use crate::json::Object;
 use scanner::Text;
 use serde::Serialize;
@@ -9,9 +10,10 @@ use std::borrow::Cow;
 
 /// One record as it stands in the paste.
 #[derive(Clone, Debug)]
+#[expect(clippy::large_enum_variant, reason = "one exists at a time, and a box would allocate per message")]
 pub(crate) enum Item<'a> {
     /// A JSON object, and what it carries.
-    Json(Object<'a>, Option<Carried<'a>>),
+    Json(Object<'a>, SqsParts<'a>),
     /// Lines of text.
     Text(&'a str),
 }
@@ -22,11 +24,45 @@ pub(crate) struct Carried<'a> {
     pub(crate) text: &'a Text<'a>,
     /// The object that it is; absent when it is none.
     pub(crate) object: Option<Object<'a>>,
+    /// The identifying fields of that object.
+    pub(crate) inside: Option<Inside>,
 }
 
-impl<'a> Carried<'a> {
-    pub(crate) fn of(text: &'a Text<'a>) -> Self {
-        Carried { text, object: Object::of(&text.value, "Body") }
+/// The nested parts of an SQS message, parsed once for all the readers that inspect them.
+#[derive(Clone, Debug)]
+pub(crate) struct SqsParts<'a> {
+    pub(crate) body: Option<Carried<'a>>,
+    pub(crate) attributes: Option<Object<'a>>,
+    pub(crate) message_attributes: Option<Object<'a>>,
+}
+
+impl<'a> Item<'a> {
+    /// `body` is the unescaped body of an SQS message.
+    pub(crate) fn from_json(object: Object<'a>, body: Option<&'a Text<'a>>) -> Self {
+        let body = body.map(|text| {
+            let (inside, object) = Inside::with_object(&text.value, "Body").unzip();
+            Carried { text, object, inside }
+        });
+        let parts = SqsParts {
+            body,
+            attributes: object.object("Attributes"),
+            message_attributes: object.object("MessageAttributes"),
+        };
+        Item::Json(object, parts)
+    }
+
+    pub(crate) fn sqs(&self) -> Option<&SqsParts<'a>> {
+        match self {
+            Item::Json(_, parts) => Some(parts),
+            Item::Text(_) => None,
+        }
+    }
+
+    pub(crate) fn into_carried(self) -> Option<Carried<'a>> {
+        match self {
+            Item::Json(_, parts) => parts.body,
+            Item::Text(_) => None,
+        }
     }
 }
 

@@ -65,17 +65,19 @@ impl<'a> Source<'a> {
         let is_lost = |(before, after): (&str, &str)| {
             before.trim_start().starts_with(['{', '[']) && after.trim().is_empty()
         };
-        if let Cow::Owned(blanked) = scanner::blank_fences(Cow::Borrowed(&self.text))
-            && !self.text.lines().zip(blanked.lines()).any(is_lost)
+        let rest = skip_comments(&self.text);
+        if let Cow::Owned(blanked) = scanner::blank_fences(rest.into())
+            && !rest.lines().zip(blanked.lines()).any(is_lost)
         {
-            self.text = blanked.into();
+            self.text = [&self.text[..self.text.len() - rest.len()], &blanked].concat().into();
             self.is_fenced = true;
         }
     }
 
     /// The text without leading comments and enclosing fences, and its offset.
     pub(crate) fn content(&self) -> (usize, &str) {
-        let rest = skip_comments(if self.is_fenced { self.text.trim_start() } else { &self.text });
+        let rest = skip_comments(&self.text);
+        let rest = if self.is_fenced { rest.trim_start() } else { rest };
         (self.text.len() - rest.len(), self.trim_fence(rest))
     }
 

@@ -78,8 +78,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     if sqs::carries(item).is_some() {
         let wire = sqs::wire_body(item)?;
         let mut record = Message::new(place, System::CELERY, VariantId::IN_SQS);
-        sqs::carry(object, &wire, &mut record, Meaning::ReceivesAcrossQueues);
-        sqs::originate(object, &mut record);
+        sqs::carry(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
+        sqs::originate(item, &mut record);
         let text = plain(wire.text()?)?;
         let layers: &[Layer] = if matches!(text, Cow::Owned(_)) {
             &[Layer::JsonString, Layer::Base64, Layer::HeadersEnvelope]

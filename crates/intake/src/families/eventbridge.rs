@@ -21,7 +21,7 @@ pub(super) const FAMILY: Family = Family {
 const NOT_REACHED: [&str; 2] = ["NO_PERMISSIONS", "NO_RESOURCE"];
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
-    let attributes = sqs::carries(item)?.object("MessageAttributes")?;
+    let attributes = sqs::carries(item).and(item.message_attributes())?;
     let name = ["RULE_ARN", "TARGET_ARN", "SCHEDULE_ARN"].into_iter().find(|name| attributes.has(name))?;
     Some(DetectionReason::header(attributes.path_of(name)))
 }
@@ -30,9 +30,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let mut wire = sqs::wire_body(item)?;
     let mut record = Message::new(place, System::EVENTBRIDGE, VariantId::IN_SQS);
-    sqs::carry(object, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
-    record.clocks.dead_lettered = sqs::sent(object, &mut record);
-    let attribute = |name: &str| sqs::attribute(object, name);
+    sqs::carry(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
+    record.clocks.dead_lettered = sqs::sent(item, &mut record);
+    let attribute = |name: &str| sqs::attribute(item, name);
     record.origin(Part::Rule, attribute("RULE_ARN").or_else(|| attribute("SCHEDULE_ARN")));
     record.origin(Part::Target, attribute("TARGET_ARN"));
     record.failure.class = attribute("ERROR_CODE");
@@ -40,7 +40,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.failure.condition = attribute("EXHAUSTED_RETRY_CONDITION");
     record.failure.told_by = Some(Teller::Transport);
     record.put_aside = record.failure.class.as_ref().map(|found| found.path.clone());
-    let attributes = object.object("MessageAttributes")?;
+    let attributes = item.message_attributes()?;
     let retries =
         attributes.object("RETRY_ATTEMPTS").and_then(|it| record.count(&it, "StringValue", Meaning::Retries));
     let code = record.failure.class.clone();

@@ -27,16 +27,16 @@ fn is_destination(object: &Object<'_>) -> bool {
 }
 
 /// A function's own dead-letter queue: the event as it came, with three attributes.
-fn is_function_queue(object: &Object<'_>) -> bool {
-    object.object("MessageAttributes").is_some_and(|it| it.has("RequestID") && it.has("ErrorCode"))
+fn is_function_queue(item: &Item<'_>) -> bool {
+    item.message_attributes().is_some_and(|it| it.has("RequestID") && it.has("ErrorCode"))
 }
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if item.json().is_some_and(is_destination) {
         return Some(DetectionReason::fields("requestContext.condition"));
     }
-    let object = sqs::carries(item)?;
-    if is_function_queue(object) {
+    sqs::carries(item)?;
+    if is_function_queue(item) {
         return Some(DetectionReason::header("MessageAttributes.ErrorCode"));
     }
     is_destination(item.inner()?).then(|| DetectionReason::fields("Body.requestContext.condition"))
@@ -51,10 +51,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     }
     let wire = sqs::wire_body(item)?;
     let mut record = Message::new(place, System::LAMBDA, VariantId::IN_SQS);
-    sqs::carry(object, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
-    record.clocks.dead_lettered = sqs::sent(object, &mut record);
-    if is_function_queue(object) {
-        let attribute = |name: &str| sqs::attribute(object, name);
+    sqs::carry(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
+    record.clocks.dead_lettered = sqs::sent(item, &mut record);
+    if is_function_queue(item) {
+        let attribute = |name: &str| sqs::attribute(item, name);
         record.failure.class = attribute("ErrorCode");
         record.put_aside = record.failure.class.as_ref().map(|found| found.path.clone());
         record.failure.message = attribute("ErrorMessage");

@@ -31,8 +31,8 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
         });
     }
     let object = sqs::carries(item)?;
-    let attributes = object.object("MessageAttributes");
-    if let Some(name) = attributes.as_ref().and_then(fault) {
+    let attributes = item.message_attributes();
+    if let Some(name) = attributes.and_then(fault) {
         return Some(DetectionReason::header(object.path_of("MessageAttributes") + "." + name));
     }
     let kinds = item.inner()?.get("messageType")?.items()?;
@@ -46,7 +46,6 @@ fn fault<'o>(headers: &'o Object<'_>) -> Option<&'o str> {
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
-    let object = item.json()?;
     if let Some(object) = rabbitmq::carries(item) {
         let mut record = Message::new(place, System::MASSTRANSIT, VariantId::IN_RABBITMQ);
         rabbitmq::carry(object, &mut record)?;
@@ -61,10 +60,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     }
     let wire = sqs::wire_body(item)?;
     let mut record = Message::new(place, System::MASSTRANSIT, VariantId::IN_SQS);
-    sqs::carry(object, &wire, &mut record, Meaning::ReceivesAcrossQueues);
-    sqs::originate(object, &mut record);
+    sqs::carry(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
+    sqs::originate(item, &mut record);
     record.body = Content::Body(wire);
-    faults(&|name| sqs::attribute(object, name), &mut record);
+    faults(&|name| sqs::attribute(item, name), &mut record);
     enveloped(&mut record);
     Some(record)
 }

@@ -145,10 +145,15 @@ impl<'a> Item<'a> {
 
     /// The text that SQS delivers as the body.
     fn carried(&self) -> Option<&Carried<'a>> {
-        match self {
-            Item::Json(_, carried) => carried.as_ref(),
-            Item::Text(_) => None,
-        }
+        self.sqs()?.body.as_ref()
+    }
+
+    fn sqs_attributes(&self) -> Option<&Object<'a>> {
+        self.sqs()?.attributes.as_ref()
+    }
+
+    fn message_attributes(&self) -> Option<&Object<'a>> {
+        self.sqs()?.message_attributes.as_ref()
     }
 
     /// The object that lies in the body of SQS.

@@ -50,8 +50,8 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
         let (name, _) = headers.members().find(|(name, _)| name.starts_with(PREFIX))?;
         return Some(DetectionReason::header(headers.path_of(name)));
     }
-    let object = sqs::carries(item)?;
-    if sqs::attribute(object, "NServiceBus.AmazonSQS.Headers").is_some() {
+    sqs::carries(item)?;
+    if sqs::attribute(item, "NServiceBus.AmazonSQS.Headers").is_some() {
         return Some(DetectionReason::header("MessageAttributes['NServiceBus.AmazonSQS.Headers']"));
     }
     is_envelope(item.inner()?).then(|| DetectionReason::fields("Body.Headers"))
@@ -76,9 +76,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     }
     let wire = sqs::wire_body(item)?;
     let mut record = record(VariantId::IN_SQS);
-    sqs::carry(object, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
-    record.clocks.dead_lettered = sqs::sent(object, &mut record);
-    if let Some(headers) = sqs::attribute(object, "NServiceBus.AmazonSQS.Headers") {
+    sqs::carry(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
+    record.clocks.dead_lettered = sqs::sent(item, &mut record);
+    if let Some(headers) = sqs::attribute(item, "NServiceBus.AmazonSQS.Headers") {
         record.body = Content::Body(wire);
         read_headers(&Headers::of(&Object::of(&headers.value, headers.path)?), &mut record);
     } else {

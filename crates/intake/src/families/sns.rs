@@ -31,11 +31,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         return Some(record);
     }
     let wire = sqs::wire_body(item)?;
-    let mut record = Message::new(place, System::SNS, sqs::variant(object));
-    sqs::carry(object, &wire, &mut record, Meaning::ReceivesAcrossQueues);
-    let sent = sqs::sent(object, &mut record);
+    let mut record = Message::new(place, System::SNS, sqs::variant(item));
+    sqs::carry(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
+    let sent = sqs::sent(item, &mut record);
     record.clocks.dead_lettered = sent.filter(|_| record.variant == VariantId::FIFO);
-    sqs::source(object, &mut record);
+    sqs::source(item, &mut record);
     envelope(&Object::of(wire.text()?, "Body")?, &mut record, &[Layer::JsonString, Layer::SnsEnvelope])?;
     record.operation(object.found("MessageId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
     record.envelope = Some(wire);

@@ -57,35 +57,35 @@ pub(super) fn wire_body(item: &Item<'_>) -> Option<Body> {
 }
 
 /// The text of an attribute that the sender set.
-pub(super) fn attribute(object: &Object<'_>, name: &str) -> Option<Found> {
-    object.object("MessageAttributes")?.object(name)?.found("StringValue")
+pub(super) fn attribute(item: &Item<'_>, name: &str) -> Option<Found> {
+    item.message_attributes()?.object(name)?.found("StringValue")
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
-    let object = item.json()?;
-    let mut record = Message::new(place, System::SQS, variant(object));
+    let mut record = Message::new(place, System::SQS, variant(item));
     let wire = wire_body(item)?;
-    carry(object, &wire, &mut record, Meaning::ReceivesAcrossQueues);
+    carry(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
     record.body = Content::Body(wire);
     point(&mut record);
-    originate(object, &mut record);
+    originate(item, &mut record);
     record.warn(WarningCode::REASON_MISSING, "");
     Some(record)
 }
 
 /// Where it came from, when, and the name that the service gave it.
-pub(super) fn originate(object: &Object<'_>, record: &mut Message) {
-    let sent = sent(object, record);
-    let is_anew = variant(object) == VariantId::FIFO;
+pub(super) fn originate(item: &Item<'_>, record: &mut Message) {
+    let sent = sent(item, record);
+    let is_anew = variant(item) == VariantId::FIFO;
     *(if is_anew { &mut record.clocks.dead_lettered } else { &mut record.clocks.created }) = sent;
-    source(object, record);
-    record.operation(object.found("MessageId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
+    source(item, record);
+    record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
 }
 
 /// Amazon's clients put a large message into S3, and in its place a list of their class and of where it lies.
 pub(super) fn point(record: &mut Message) {
     let Some(body) = record.body() else { return };
-    let text = body.text().filter(|text| text.len() < 4096 && text.contains("S3Pointer\""));
+    let is_short_list = body.bytes.len() < 4096 && body.bytes.trim_ascii_start().starts_with(b"[");
+    let text = is_short_list.then(|| body.text()).flatten();
     let class = text.and_then(Node::of).and_then(Node::items).and_then(|items| items.first()?.text());
     if class.is_some_and(|class| class.value.ends_with("S3Pointer")) {
         let path = body.path.clone();
@@ -96,12 +96,8 @@ pub(super) fn point(record: &mut Message) {
 }
 
 /// Whether the queue keeps order.
-pub(super) fn variant(object: &Object<'_>) -> VariantId {
-    if object.object("Attributes").as_ref().is_some_and(keeps_order) {
-        VariantId::FIFO
-    } else {
-        VariantId::STANDARD
-    }
+pub(super) fn variant(item: &Item<'_>) -> VariantId {
+    if item.sqs_attributes().is_some_and(keeps_order) { VariantId::FIFO } else { VariantId::STANDARD }
 }
 
 /// A group by itself does not tell, for standard queues have them, too.
@@ -113,15 +109,15 @@ fn keeps_order(attributes: &Object<'_>) -> bool {
 
 /// When the message was sent; a queue that keeps order sets it anew on the move, every queue when it is sent again. Either way the
 /// deletion counts from it.
-pub(super) fn sent(object: &Object<'_>, record: &mut Message) -> Option<crate::time::Time> {
-    let attributes = object.object("Attributes")?;
-    let trap = if keeps_order(&attributes) { Trap::ResetOnTheMove } else { Trap::AcceptedByTheBroker };
-    record.kept_since = record.time(&attributes, "SentTimestamp", Some(Unit::EpochMilliseconds), Some(trap));
+pub(super) fn sent(item: &Item<'_>, record: &mut Message) -> Option<crate::time::Time> {
+    let attributes = item.sqs_attributes()?;
+    let trap = if keeps_order(attributes) { Trap::ResetOnTheMove } else { Trap::AcceptedByTheBroker };
+    record.kept_since = record.time(attributes, "SentTimestamp", Some(Unit::EpochMilliseconds), Some(trap));
     record.kept_since.clone()
 }
 
-pub(super) fn source(object: &Object<'_>, record: &mut Message) {
-    let Some(attributes) = object.object("Attributes") else { return };
+pub(super) fn source(item: &Item<'_>, record: &mut Message) {
+    let Some(attributes) = item.sqs_attributes() else { return };
     match attributes.found("DeadLetterQueueSourceArn") {
         None => record.warn(WarningCode::SOURCE_MISSING, attributes.path_of("DeadLetterQueueSourceArn")),
         Some(found) => {
@@ -132,24 +128,25 @@ pub(super) fn source(object: &Object<'_>, record: &mut Message) {
 }
 
 /// What every message in SQS has, whatever its body is.
-pub(super) fn carry(object: &Object<'_>, wire: &Body, record: &mut Message, receives: Meaning) {
+pub(super) fn carry(item: &Item<'_>, wire: &Body, record: &mut Message, receives: Meaning) {
+    let Some(object) = item.json() else { return };
     record.broker_id = object.found("MessageId");
     if let Some(declared) = object.found("MD5OfBody") {
         record.declared_digest = Some(Digest::md5(declared.value, declared.path, Some(wire)));
     }
-    let (attributes, own) = (object.object("Attributes"), object.object("MessageAttributes"));
-    record.along = along(attributes.as_ref(), own.as_ref());
+    let (attributes, own) = (item.sqs_attributes(), item.message_attributes());
+    record.along = along(attributes, own);
     match attributes {
         None => record.warn(WarningCode::ATTRIBUTES_MISSING, object.path_of("Attributes")),
         Some(attributes) => {
-            record.count(&attributes, "ApproximateReceiveCount", receives);
+            record.count(attributes, "ApproximateReceiveCount", receives);
             // In a standard queue a group is a tenant that gets its fair part, and is not kept in order.
-            record.ordering_key = attributes.found("MessageGroupId").filter(|_| keeps_order(&attributes));
+            record.ordering_key = attributes.found("MessageGroupId").filter(|_| keeps_order(attributes));
             record.trace_id = attributes.found("AWSTraceHeader");
             let deduplication = attributes.found("MessageDeduplicationId");
-            let id = object.value("MessageId");
-            let is_replaced =
-                deduplication.as_ref().is_some_and(|it| Some(it.value.as_str()) == id.as_deref());
+            let is_replaced = deduplication
+                .as_ref()
+                .is_some_and(|it| Some(it.value.as_str()) == object.value("MessageId").as_deref());
             let doubt = is_replaced.then_some(Doubt::ReplacedOnTheMove);
             record.operation(deduplication, FoundIn::Header, doubt);
         }

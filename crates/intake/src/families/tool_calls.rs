@@ -12,7 +12,7 @@ use crate::call_outcome;
 use crate::json::{Node, Object, write_string};
 use crate::message::Content;
 use crate::paste::Piece;
-use crate::recognize::{Carried, Item, recognize};
+use crate::recognize::{Item, recognize};
 use crate::time::read_time;
 use crate::veto::Veto;
 use crate::{Doubt, Found, FoundIn, Message, Part, Place, System, Teller, VariantId, WarningCode};
@@ -122,7 +122,7 @@ pub(crate) fn paired<'a>(pieces: &[Piece<'a>]) -> Option<Vec<Piece<'a>>> {
 fn is_of_a_queue(text: &str) -> bool {
     let Some(object) = Object::of(text, "").map(lambda_event::spelled) else { return false };
     let carried = sqs::wire_text(&object);
-    let item = Item::Json(object, carried.as_ref().map(Carried::of));
+    let item = Item::from_json(object, carried.as_ref());
     recognize(&item, None).is_some_and(|(known, _)| !SYSTEMS.contains(&known.system))
 }
 

@@ -1,0 +1,104 @@
+//! The streaming reader, and the released readers as its adapters.
+
+#![expect(clippy::disallowed_methods, reason = "the tests read sample files")]
+
+use intake::{Export, Flaw, Format, Message, ReadErrorCode, Record, System, read, read_and_keep};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+const FIRST: &str = r#"{"MessageId":"m-1","Body":"one"}"#;
+const SECOND: &str = r#"{"MessageId":"m-2","Body":"two"}"#;
+
+fn samples() -> Vec<(PathBuf, Vec<u8>)> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake");
+    let entries = ["samples", "exports", "faults", "redrives"]
+        .into_iter()
+        .flat_map(|folder| fs::read_dir(root.join(folder)).unwrap());
+    let paths = entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file());
+    let samples: Vec<_> = paths.map(|path| (path.clone(), fs::read(path).unwrap())).collect();
+    assert!(samples.len() > 100);
+    samples
+}
+
+/// Each record's number with its body or flaw.
+fn bodies(text: &str) -> Vec<(u32, Result<String, Flaw>)> {
+    let export = Export::open(text.as_bytes(), None).unwrap();
+    let bodies = export.messages().map(|result| match result {
+        Ok(message) => (
+            message.place.number,
+            Ok(message.body().and_then(|body| body.text()).unwrap_or_default().to_owned()),
+        ),
+        Err(broken) => (broken.place.number, Err(broken.flaw)),
+    });
+    bodies.collect()
+}
+
+#[test]
+fn every_message_can_be_read_again_and_matches_its_record() {
+    for (path, bytes) in samples() {
+        let export = Export::from_vec(bytes, None).unwrap();
+        for message in export.messages().flatten() {
+            assert_eq!(export.message_at(message.place).as_ref(), Some(&message), "{path:?}");
+            let record = Record::from_message(message.clone()).unwrap();
+            assert_eq!(serde_json::to_string(&message).unwrap(), serde_json::to_string(&record).unwrap());
+            assert_eq!(Message::from(&record), message, "{path:?}");
+        }
+    }
+}
+
+#[test]
+fn a_fence_or_comment_around_any_sample_changes_no_number_or_body() {
+    for (path, bytes) in samples() {
+        let Ok(text) = String::from_utf8(bytes) else { continue };
+        let expected = bodies(&text);
+        if text.starts_with('\u{feff}') || expected.iter().any(|(_, body)| body.is_err()) {
+            continue;
+        }
+        let fenced = format!("```text\n{}\n```\n", text.strip_suffix('\n').unwrap_or(&text));
+        for wrapped in [format!("# orders\n{text}"), format!("# orders\n{fenced}"), fenced] {
+            assert_eq!(bodies(&wrapped), expected, "{path:?}");
+        }
+    }
+}
+
+#[test]
+fn text_between_records_is_skipped_and_no_record_is_lost() {
+    for text in [
+        format!("{FIRST}\n# retried\n// twice\n{SECOND}\n# end"),
+        format!("[\n// first\n{FIRST},\n# second\n{SECOND}]"),
+        format!("```json\n{FIRST}\n```\nand\n```\n{SECOND}\n```"),
+        format!("```json\n{FIRST}\n```\n{SECOND}"),
+        format!(r#"{{"Messages":[{FIRST}],"ResponseMetadata":{{"RetryAttempts":0}}}}{SECOND}"#),
+        format!(r#"{{"Messages":[{FIRST}],"Messages":[{SECOND}]}}"#),
+        format!(r#"{{"total":1,"items":[{FIRST}],"next":null}}{SECOND}"#),
+    ] {
+        assert_eq!(bodies(&text), [(1, Ok("one".into())), (2, Ok("two".into()))], "{text}");
+    }
+}
+
+#[test]
+fn utf16_needs_no_byte_order_mark() {
+    for unit in [u16::to_le_bytes, u16::to_be_bytes] {
+        let (reading, text) = read_and_keep(FIRST.encode_utf16().flat_map(unit).collect(), None);
+        assert_eq!((reading.records, text.as_str()), (read(FIRST.as_bytes(), None).records, FIRST));
+    }
+}
+
+#[test]
+fn an_error_has_a_code_and_a_line() {
+    let text = b"```\n{\"MessageId\":\"m-1\",\n\"Body\":NaN}\n```";
+    let error = Export::open(text, None).unwrap().messages().finish().unwrap_err();
+    assert_eq!((error.code, error.line), (ReadErrorCode::BROKEN_JSON, 3));
+    assert_eq!(read(text, None).refusal.unwrap().to_string(), "broken_json at byte 31");
+}
+
+#[test]
+fn every_system_has_one_reader_and_keeps_its_released_id() {
+    for system in System::ALL {
+        assert_eq!(System::all().filter(|it| it == system).count(), 1, "{system}");
+    }
+    for &(format, id, name) in Format::ALL {
+        let system = System::from(format);
+        assert_eq!((system.as_str(), system.name()), (id, name));
+    }
+}
