@@ -229,16 +229,16 @@ impl<'a> Object<'a> {
         let is_searched = self.ignores_case && self.members.len() <= MOST_SEARCHED;
         let name = if is_searched { names.find(|it| self.is(it, name)).unwrap_or(name) } else { name };
         // A name with a dot of its own would make the path ambiguous.
-        match (self.path.as_str(), name.contains('.')) {
-            ("", _) => name.to_owned(),
-            (path, false) => {
+        match self.path.as_str() {
+            "" => name.to_owned(),
+            path if name.contains('.') => format!("{path}['{name}']"),
+            path => {
                 let mut joined = String::with_capacity(path.len() + 1 + name.len());
                 joined.push_str(path);
                 joined.push('.');
                 joined.push_str(name);
                 joined
             }
-            (path, true) => format!("{path}['{name}']"),
         }
     }
 
@@ -252,10 +252,17 @@ impl<'a> Object<'a> {
     }
 
     /// As [`Object::get`], null included.
+    #[inline]
     pub(crate) fn raw(&self, name: &str) -> Option<Node<'a>> {
         if self.name_lengths & length_bit(name) == 0 {
             return None;
         }
+        self.search(name)
+    }
+
+    // Kept out of line, so that the check above is inlined with a constant name.
+    #[inline(never)]
+    fn search(&self, name: &str) -> Option<Node<'a>> {
         self.members.iter().rev().find(|(it, _)| self.is(it, name)).map(|(_, node)| *node)
     }
 

@@ -179,17 +179,29 @@ impl<'a> Splitter<'a> {
     /// Skips white space, commas, comments and Markdown fences. Returns whether any text is left.
     fn skip_separators(&mut self) -> bool {
         loop {
-            let rest = skip_comments(self.rest()).trim_start();
+            let rest = self.rest().trim_start();
             self.at = self.text.len() - rest.len();
             let after = match rest.as_bytes() {
                 [b',', ..] if self.values > 0 => &rest[1..],
                 [b'`', b'`', b'`', ..] | [b'~', b'~', b'~', ..] => {
                     rest.trim_start_matches(['`', '~']).trim_start_matches(char::is_alphanumeric)
                 }
+                // Only a whole line is a comment: in minified JSON, the rest of a line holds records.
+                [b'#' | b'/', ..] if self.is_at_line_start() && skip_comments(rest).len() < rest.len() => {
+                    skip_comments(rest)
+                }
                 _ => return !rest.is_empty(),
             };
             self.at = self.text.len() - after.len();
         }
+    }
+
+    fn is_at_line_start(&self) -> bool {
+        self.text[..self.at]
+            .trim_end_matches([' ', '\t'])
+            .bytes()
+            .next_back()
+            .is_none_or(|byte| byte == b'\n')
     }
 
     /// Reads a top-level value; `None` if it is a container, whose records follow.

@@ -82,6 +82,10 @@ impl ReadError {
         let error = match (source.invalid_at, broken) {
             (Some(offset), _) => Self::encoding(ReadErrorCode::NOT_UTF8, &source.text, offset),
             (None, Some(broken)) => Self::of_record(source, broken),
+            // Comments alone do not show that the queue is empty.
+            (None, None) if source.content().1.trim().is_empty() => {
+                return Self::new(ReadErrorCode::NOT_JSON);
+            }
             (None, None) => return Self::new(ReadErrorCode::NO_RECORDS),
         };
         // The selected system only refines a generic cause.

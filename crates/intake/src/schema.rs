@@ -37,17 +37,20 @@ fn versioned(value: &str) -> (String, Option<String>) {
     if is_version(value) {
         return (String::new(), Some(value.to_owned()));
     }
-    if let Some((name, rest)) = value.split_once(", Version=") {
+    if value.contains(',')
+        && let Some((name, rest)) = value.split_once(", Version=")
+    {
         let version = rest.split(',').next().unwrap_or_default();
         let name = name.split(',').next().unwrap_or_default();
         return (name.to_owned(), Some(version.to_owned()));
     }
-    for mark in [".v", "/v", "-v", "_v", ":v", "@", "/"] {
-        if let Some((name, version)) = value.rsplit_once(mark)
-            && is_version(version)
-        {
-            return (name.to_owned(), Some(version.to_owned()));
-        }
+    let stem = value.trim_end_matches(|it: char| it.is_ascii_digit() || it == '.');
+    let version = &value[stem.len()..];
+    if is_version(version)
+        && let Some(name) =
+            [".v", "/v", "-v", "_v", ":v", "@", "/"].iter().find_map(|mark| stem.strip_suffix(mark))
+    {
+        return (name.to_owned(), Some(version.to_owned()));
     }
     (value.to_owned(), None)
 }

@@ -77,6 +77,14 @@ fn text_between_records_is_skipped_and_no_record_is_lost() {
 }
 
 #[test]
+fn only_a_whole_line_is_a_comment() {
+    let expected = [(1, Ok("one".into())), (2, Err(Flaw::NotJson)), (3, Ok("two".into()))];
+    assert_eq!(bodies(&format!("[{FIRST},#x,{SECOND}]")), expected);
+    let error = Export::open(b"# orders", None).unwrap().messages().finish().unwrap_err();
+    assert_eq!(error.code, ReadErrorCode::NOT_JSON);
+}
+
+#[test]
 fn utf16_needs_no_byte_order_mark() {
     for unit in [u16::to_le_bytes, u16::to_be_bytes] {
         let (reading, text) = read_and_keep(FIRST.encode_utf16().flat_map(unit).collect(), None);
