@@ -188,7 +188,7 @@ impl Crontab {
 
     /// What each cron does with the crontab as it was pasted; nothing where it is another scheduler's.
     pub fn acceptances(&self) -> Vec<Acceptance> {
-        if !self.is_crontab {
+        if !self.is_cron_file {
             return Vec::new();
         }
         Cron::ALL.map(|cron| self.acceptance(cron)).into()
@@ -222,7 +222,7 @@ impl Crontab {
 
     /// What it does that nobody meant, in the order of the codes.
     pub fn findings(&self) -> Vec<Finding> {
-        if !self.is_crontab {
+        if !self.is_cron_file {
             return Vec::new();
         }
         let mut found: Vec<(FindingCode, u32)> = Vec::new();

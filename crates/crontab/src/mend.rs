@@ -62,7 +62,7 @@ impl Crontab {
 
     /// The same of its text after some places were written anew.
     pub(crate) fn mended_text(&self, text: &[u8]) -> (Vec<u8>, Vec<Mend>) {
-        if !self.is_crontab {
+        if !self.is_cron_file {
             return (text.to_vec(), Vec::new());
         }
         let mut mends: Vec<(MendCode, u32)> = Vec::new();

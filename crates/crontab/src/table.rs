@@ -50,7 +50,7 @@ pub struct Crontab {
     /// The text was typed or pasted, so it needs no final newline.
     pub(crate) is_snippet: bool,
     /// The file is one that cron would install, not bare expressions or another format.
-    pub(crate) is_crontab: bool,
+    pub(crate) is_cron_file: bool,
     /// The cron that runs it, where somebody said so.
     pub(crate) cron: Option<Cron>,
     pub(crate) system: System,
@@ -99,7 +99,7 @@ impl Crontab {
             saved,
             has_user: options.has_user,
             is_snippet: options.is_snippet,
-            is_crontab: output.system == Some(System::Cron) && !readers::is_bare(&text),
+            is_cron_file: output.system == Some(System::Cron) && !readers::is_bare(&text),
             cron: None,
             system: output.system.unwrap_or(System::Cron),
             system_id: output.system.map_or("unknown", System::id),
@@ -113,7 +113,7 @@ impl Crontab {
         if let Some(cron) = options.cron {
             crontab = crontab.on(cron);
         }
-        if output.system == Some(System::Cron) && !crontab.is_crontab && !options.is_snippet {
+        if output.system == Some(System::Cron) && !crontab.is_cron_file && !options.is_snippet {
             crontab.diagnostics.push(Diagnostic::note("no_command"));
         }
         crontab.diagnostics.extend(crontab.file_diagnostics());

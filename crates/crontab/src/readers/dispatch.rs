@@ -22,7 +22,7 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
         }
         (Some(System::Cron), _) | (_, Format::Lines | Format::Systemd) => read_lines(text, options, &mut out),
         (_, Format::Unsupported(name)) => {
-            out.report(0, Diagnostic::error("unsupported_format").with("value", name))
+            out.report(0, Diagnostic::error("unsupported_format").with("value", name));
         }
         (_, Format::Yaml) => read_yaml(text, &mut out),
         (_, Format::Other) => {

@@ -100,10 +100,10 @@ pub(super) fn read_schedule(node: &Node, mut settings: Settings, out: &mut Outpu
     match node.literal().and_then(call) {
         None => _ = expression::read(node, system, &settings, out),
         Some(("cron", _)) => {
-            _ = expression::read(&node.slice("cron(".len()..node.text.len() - 1), system, &settings, out)
+            _ = expression::read(&node.slice("cron(".len()..node.text.len() - 1), system, &settings, out);
         }
         Some(("rate", _)) if settings.policy.is_suspended => {
-            out.report(node.offset, Diagnostic::note("suspended"))
+            out.report(node.offset, Diagnostic::note("suspended"));
         }
         Some(("rate", rate)) if is_rate(rate) => out.report(node.offset, Diagnostic::interval(&node.text)),
         Some((function, argument)) => match argument.parse::<DateTime>() {

@@ -28,6 +28,9 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     if !is_list || items.is_empty() {
         return;
     }
+    if !is_workflow {
+        out.assume(schedule.offset, System::Github);
+    }
     let name = root.get("name").map(|name| name.text.clone()).unwrap_or_default();
     let mut settings = Settings { name, ..Settings::default() };
     if let Some(policy) = concurrency(root, out) {
@@ -39,7 +42,10 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         }
     }
     for map in items {
-        settings.zone = Scope { root, map }.text("timezone", out);
+        for (key, value) in map.children().iter().filter(|(key, _)| key != "cron" && key != "timezone") {
+            out.report(value.offset, Diagnostic::not_applied(key, &value.text));
+        }
+        settings.zone = map.lookup(&["timezone"]).and_then(|_| Scope { root, map }.text("timezone", out));
         if let Some(cron) = map.get("cron") {
             read_schedule(cron, settings.clone(), out);
         }

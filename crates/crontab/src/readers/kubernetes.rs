@@ -41,6 +41,7 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         let scope = Scope { map, ..scope };
         scope.skip(&["count", "foreach", "when"], out);
         if !is_known {
+            scope.skip(&["concurrency", "tz", "zone"], out);
             for (key, stops) in [("enabled", false), ("disabled", true), ("paused", true)] {
                 settings.policy.is_suspended |= scope.read(key, out, boolean) == Some(stops);
             }
