@@ -29,7 +29,8 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         return;
     }
     let is_schedule = |node: &&Node| {
-        let is_event = is_within(&["events"]) && !matches!(node.kind, Kind::Map(_));
+        let is_aws = path[0].1.lookup(&["provider", "name"]).is_none_or(|name| name.text == "aws");
+        let is_event = is_aws && is_within(&["events"]) && !matches!(node.kind, Kind::Map(_));
         is_event || node.items().iter().any(|item| call(&item.text).is_some())
     };
     let short = || map.get(if *key == "schedule" { "rate" } else { "schedule" }).filter(is_schedule);

@@ -59,8 +59,12 @@ pub(super) fn read(file: &[Token], out: &mut Output) {
         if is_conditional(&file[..at]) {
             out.report(trigger.offset, Diagnostic::warning("conditional"));
         }
-        trigger.text.clone_into(&mut settings.name);
-        read_spec(&tokens::constant(tokens::expression(argument), file), settings.clone(), out);
+        let mut settings = Settings { name: trigger.text.to_owned(), ..settings.clone() };
+        // Lines that match the same minute start one build, unless each has its own parameters.
+        if trigger.text != "parameterizedCron" {
+            settings.policy.group.get_or_insert(at);
+        }
+        read_spec(&tokens::constant(tokens::expression(argument), file), settings, out);
     }
 }
 

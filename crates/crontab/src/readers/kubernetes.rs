@@ -25,7 +25,8 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     let is_manifest = *key == "spec" && ancestors.last().is_some_and(|(_, parent)| is_cron_job(parent));
     let is_known = is_manifest || map.get("jobtemplate").is_some();
     if !is_known {
-        let is_foreign = path.iter().any(|(key, node)| *key == "resource" || is_cron_job(node));
+        let is_foreign =
+            ancestors.iter().any(|(key, node)| matches!(*key, "resource" | "functions") || is_cron_job(node));
         if is_foreign || !detect::is_expression(&schedule.text) {
             return;
         }
