@@ -28,14 +28,14 @@
 //! | [`levels`] | exercises, graded by replay; completion codes |
 //! | [`machine`] | steps, history and links |
 //! | [`canonical`], [`scanner`] | canonical JSON and its hash; the parts of a JSON text as they stand |
-//! | [`command`] | what `dlq-lab` prints |
+//! | [`crontab`] | the cron analyzer |
+//! | [`report`] | the tools' output formats and messages |
+//! | [`command`], [`host`] | the `dlq-lab` command, and its access to the system |
 //!
 //! # Decisions
 //!
-//! - **One command for Node.js and the machine itself.** [`command::run`] has no file, clock or zone of its own: the program around it
-//!   hands them over. So both print the same.
-//! - **Sentences about gates and refusals are those of the page** (`codes.*.json` in `web/src/labs/bench` and `settings`). The command's own words stand in
-//!   `words/`.
+//! - **One command runs natively and in Node.js.** [`command::execute`] reaches the system only through [`host::Host`].
+//! - **Reports come from [`report`].** `messages/` has only help and usage errors, in one pair of files per subcommand.
 
 #![forbid(unsafe_code)]
 

@@ -129,7 +129,9 @@ struct Stdout<'a> {
 impl Write for Stdout<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let result = self.host.write(Stream::Stdout, bytes);
-        self.is_closed |= result.as_ref().is_err_and(|error| error.kind() == ErrorKind::BrokenPipe);
+        self.is_closed |= result
+            .as_ref()
+            .is_err_and(|error| matches!(error.kind(), ErrorKind::BrokenPipe | ErrorKind::ConnectionReset));
         result.map(|()| bytes.len())
     }
 

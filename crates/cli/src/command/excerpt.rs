@@ -28,7 +28,9 @@ impl Excerpt {
         let line = line.filter(|line| *line > 0);
         let column = line.and(column).filter(|column| *column > 0);
         let source = line.map(|_| decode(input.bytes).text).unwrap_or_default();
-        let text = line.and_then(|line| source.lines().nth(line as usize - 1)).unwrap_or_default();
+        let mut lines = source.split(if source.contains('\n') { '\n' } else { '\r' });
+        let text =
+            line.and_then(|line| lines.nth(line as usize - 1)).unwrap_or_default().trim_end_matches('\r');
         let offset = match column {
             Some(column) => byte_offset(text, column as usize - 1),
             None => text.len() - text.trim_start().len(),
@@ -81,4 +83,38 @@ fn byte_offset(text: &str, characters: usize) -> usize {
 fn window(text: &str, offset: usize, radius: usize) -> Range<usize> {
     let start = text[..offset].char_indices().nth_back(radius - 1).map_or(0, |(start, _)| start);
     start..offset + byte_offset(&text[offset..], radius)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Excerpt, Input, Options};
+
+    fn render(text: &str, line: u32, column: Option<u32>) -> String {
+        Excerpt::new(Input::new("a.tf", text.as_bytes()), Some(line), column)
+            .render(Options::default(), false)
+    }
+
+    #[test]
+    fn it_underlines_the_column_or_the_line() {
+        assert_eq!(render("a\r\nb = ?\r\n", 2, Some(5)), " --> a.tf:2:5\n  |\n2 | b = ?\n  |     ^");
+        assert_eq!(render("a\r  bc\r", 2, None), " --> a.tf:2\n  |\n2 |   bc\n  |   ^^");
+        assert_eq!(render("a", 9, None), " --> a.tf:9");
+    }
+
+    #[test]
+    fn a_huge_line_is_cut_around_the_column() {
+        let shown = render(&format!("{0}?{0}", "ก ".repeat(50_000)), 1, Some(100_001));
+        let column = |mark| shown.lines().find_map(|line| line.chars().position(|it| it == mark));
+        assert!(shown.len() < 500 && shown.starts_with(" --> a.tf:1:100001"), "{shown}");
+        assert_eq!(column('^'), column('?'));
+    }
+
+    #[test]
+    fn no_position_reveals_a_secret_or_a_control_character() {
+        for column in 0..50 {
+            let shown = render("\tที่\u{1b}[2J\u{9b}\u{202e}🕑 password=hunter2 x", 1, Some(column));
+            assert!(shown.contains("password=") && !shown.contains("ter2"), "{shown}");
+            assert!(!shown.contains(['\u{1b}', '\u{9b}', '\u{202e}']), "{shown}");
+        }
+    }
 }

@@ -37,7 +37,7 @@ pub(super) fn parse(arguments: &[String], language: Language) -> Result<Request,
         Err(error) => {
             let has_command = arguments.first().is_some_and(|name| root.find_subcommand(name).is_some());
             let wants_help = !has_command && arguments.iter().any(|it| it == "--help" || it == "-h");
-            return if wants_help { Ok(help(&mut root)) } else { Err(translate(&error)) };
+            return if wants_help { Ok(help(&mut root)) } else { Err(translate(&error, arguments.first())) };
         }
     };
     let (name, matches) = matches.subcommand().ok_or_else(|| Error::new("no_command", ""))?;
@@ -52,7 +52,7 @@ pub(super) fn parse(arguments: &[String], language: Language) -> Result<Request,
     }
     root.build();
     let topic = matches.get_one::<String>("topic").and_then(|name| root.find_subcommand_mut(name));
-    Ok(topic.map(help).unwrap_or_else(|| help(&mut root)))
+    Ok(if let Some(command) = topic { help(command) } else { help(&mut root) })
 }
 
 fn help(command: &mut Command) -> Request {
@@ -134,13 +134,14 @@ pub(super) fn format_name(format: Format) -> String {
 }
 
 /// Gives a clap error a stable code and a message in each language.
-fn translate(error: &clap::Error) -> Error {
+fn translate(error: &clap::Error, first: Option<&String>) -> Error {
     let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
     let (argument, value) = (context(ContextKind::InvalidArg), context(ContextKind::InvalidValue));
     let translated = match error.kind() {
         ErrorKind::InvalidSubcommand => {
             Error::new("no_such_command", context(ContextKind::InvalidSubcommand))
         }
+        ErrorKind::UnknownArgument if first == Some(&argument) => Error::new("no_such_command", argument),
         ErrorKind::UnknownArgument => Error::new("no_such_option", argument),
         ErrorKind::InvalidValue if value.is_empty() => Error::new("no_value", argument),
         ErrorKind::InvalidValue => Error::new("bad_value", value)

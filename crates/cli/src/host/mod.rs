@@ -1,22 +1,42 @@
 //! The command's access to the operating system. `NativeHost` implements it here, and the npm package for Node.js.
+//!
+//! A [`Host`] provides only primitives. [`walk()`] and [`Child`] are built on them, so they behave alike everywhere.
 
+mod child;
 #[cfg(feature = "terminal")]
 mod native;
+mod walk;
 
+pub use child::{Child, Process, ProcessEvent};
 #[cfg(feature = "terminal")]
 pub use native::NativeHost;
+pub use walk::{WalkEntry, walk};
 
 use std::io;
 
-/// A standard stream.
+/// A standard stream, numbered by its file descriptor.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Stream {
     /// Standard input.
-    Stdin,
+    Stdin = 0,
     /// Standard output.
-    Stdout,
+    Stdout = 1,
     /// Standard error.
-    Stderr,
+    Stderr = 2,
+}
+
+/// The type of a directory entry.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum FileKind {
+    /// A regular file.
+    File,
+    /// A directory.
+    Directory,
+    /// A symbolic link.
+    Symlink,
+    /// A device, socket or named pipe.
+    Other,
 }
 
 /// Streams, files, time and processes.
@@ -59,6 +79,46 @@ pub trait Host {
     /// # Errors
     /// [`io::ErrorKind::FileTooLarge`] if it has more than `max_bytes`; the rest is not read.
     fn read(&self, path: Option<&str>, max_bytes: usize) -> io::Result<Vec<u8>> {
+        unsupported()
+    }
+
+    /// The names and types of a directory's entries, in any order.
+    ///
+    /// # Errors
+    /// [`io::ErrorKind::NotADirectory`] for a file.
+    fn read_dir(&self, path: &str) -> io::Result<Vec<(String, FileKind)>> {
+        unsupported()
+    }
+
+    /// The absolute path, with links resolved and `/` as the separator.
+    ///
+    /// # Errors
+    /// [`io::ErrorKind::NotFound`] if it does not exist.
+    fn canonicalize(&self, path: &str) -> io::Result<String> {
+        unsupported()
+    }
+
+    /// Creates or replaces a file atomically. An existing file keeps its permissions, and a link stays a link.
+    ///
+    /// # Errors
+    /// If the path is not a regular file or its directory is not writable. The file is then unchanged.
+    fn write_file(&self, path: &str, bytes: &[u8]) -> io::Result<()> {
+        unsupported()
+    }
+
+    /// Creates a directory and its parents, unless they exist.
+    ///
+    /// # Errors
+    /// If a file is in the way or a parent is not writable.
+    fn create_dir_all(&self, path: &str) -> io::Result<()> {
+        unsupported()
+    }
+
+    /// Starts a program with piped standard streams, without a shell. Commands use it through [`Child`].
+    ///
+    /// # Errors
+    /// [`io::ErrorKind::NotFound`] if the program is not installed.
+    fn spawn(&self, program: &str, arguments: &[&str]) -> io::Result<Box<dyn Process>> {
         unsupported()
     }
 }

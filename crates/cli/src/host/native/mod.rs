@@ -1,10 +1,13 @@
 //! The host of the native executable.
 
-use super::{Host, Stream};
+mod atomic_write;
+mod process;
+
+use super::{FileKind, Host, Process, Stream};
 use indicatif::ProgressBar;
 use jiff::{Timestamp, tz::TimeZone};
 use std::cell::RefCell;
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::{self, IsTerminal as _, Read, Write};
 use std::time::Duration;
 
@@ -71,6 +74,35 @@ impl Host for NativeHost {
         }
         let size = usize::try_from(metadata.len()).ok().filter(|size| *size <= max_bytes);
         read_limited(file, size.ok_or(io::ErrorKind::FileTooLarge)?, max_bytes)
+    }
+
+    fn read_dir(&self, path: &str) -> io::Result<Vec<(String, FileKind)>> {
+        let describe = |entry: fs::DirEntry| {
+            let kind = match entry.file_type()? {
+                it if it.is_file() => FileKind::File,
+                it if it.is_dir() => FileKind::Directory,
+                it if it.is_symlink() => FileKind::Symlink,
+                _ => FileKind::Other,
+            };
+            Ok((entry.file_name().to_string_lossy().into_owned(), kind))
+        };
+        fs::read_dir(path)?.map(|entry| entry.and_then(describe)).collect()
+    }
+
+    fn canonicalize(&self, path: &str) -> io::Result<String> {
+        Ok(fs::canonicalize(path)?.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/"))
+    }
+
+    fn write_file(&self, path: &str, bytes: &[u8]) -> io::Result<()> {
+        atomic_write::write(path.as_ref(), bytes)
+    }
+
+    fn create_dir_all(&self, path: &str) -> io::Result<()> {
+        fs::create_dir_all(path)
+    }
+
+    fn spawn(&self, program: &str, arguments: &[&str]) -> io::Result<Box<dyn Process>> {
+        Ok(Box::new(process::NativeProcess::spawn(program, arguments)?))
     }
 }
 
