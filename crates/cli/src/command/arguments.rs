@@ -32,7 +32,9 @@ impl Arguments {
         let flags = flags_of(self.command);
         let mut defaults = Arguments { command: self.command, values: BTreeMap::new() };
         for (name, value) in pairs {
-            let flag = flags.iter().find(|flag| flag.get_long() == Some(&name));
+            let flag = flags.iter().find(|flag| {
+                flag.get_all_aliases().into_iter().flatten().chain(flag.get_long()).any(|it| it == name)
+            });
             defaults.push(flag.ok_or_else(|| Error::new("no_such_option", format!("--{name}")))?, value)?;
         }
         for (name, values) in defaults.values {

@@ -15,7 +15,6 @@ mod config;
 mod cron;
 mod triage;
 
-
 mod table;
 mod words;
 
