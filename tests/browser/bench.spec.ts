@@ -250,7 +250,7 @@ test.describe('in Thai', () => {
     await expect(verdict(page, 'th')).toContainText(words.days(4, 2, 44));
     const note = await page.getByRole('textbox', { name: words.take }).inputValue();
     expect(note).toContain('f46ac602d992e3a1fca4cf15cfbd9e6d9ddcca4b7a4615919d22bc356ecc14a5');
-    expect(note).toContain(words.saidBy('Malee', 'TICKET-1'));
+    expect(note).toContain('`Malee`, `TICKET-1`');
     // What the body holds beside the operation's name is not told.
     expect(note).not.toContain('120.50');
     expect(await page.evaluate(thaiDrawnAlike)).toEqual([]);
@@ -293,8 +293,9 @@ test('what is no export gets a clear answer each; of what is one the exact bytes
     await paste(page, letter('{"operation_id":"reader@example.invalid"}'));
     await page.getByRole('combobox', { name: words.operation }).selectOption('body.operation_id');
     const note = page.getByRole('textbox', { name: words.take });
-    await expect(note).toHaveValue(new RegExp(words.hidden.email.replace(/[[\]]/g, '\\$&')));
-    for (const name of [words.json, words.csv]) expect(await saved(name)).not.toContain('reader@');
+    await expect(note).toHaveValue(/\[e-mail hidden\]/);
+    expect(await saved(words.markdown)).not.toContain('reader@');
+    for (const name of [words.json, words.csv]) expect(await saved(name)).toContain('reader@example.invalid');
     await page.getByRole('checkbox', { name: words.mask }).uncheck();
     await expect(note).toHaveValue(/`reader@example.invalid`/);
   });

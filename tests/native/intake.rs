@@ -126,7 +126,7 @@ fn each_tool_call_has_its_own_result_or_none() {
 fn every_refusal_has_its_sentence_in_each_language() {
     let rows: Vec<Expected> = table("systems-read.json");
     for language in ["en", "th"] {
-        let file = folder().join(format!("../../web/src/labs/bench/codes.{language}.json"));
+        let file = folder().join(format!("../../crates/report/messages/triage.{language}.json"));
         let words: Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
         for code in rows.iter().filter_map(|row| row.holds.get("/refusal/code")?.as_str()) {
             assert!(words["refusal"][code].is_string(), "{language}: {code}");

@@ -1,25 +1,26 @@
-//! The JavaScript class for real dead letters: a paste that was read, and the decisions on it.
+//! The JavaScript class behind the triage page and `readDeadLetters`: one export, in the released types.
 
-use bindings::{error, from_js, to_js};
+use crate::triage::failure;
+use bindings::{error, from_js, to_js, tool};
+use intake::message::Body;
 use intake::{
-    BadLine, Batch, Beside, Body, Broken, Decision, Encoding, Form, Format, Inquiry, Ledger, LedgerMatches,
-    NoCommand, Piece, Policy, Reading, Recognition, Record, Refusal, Resend, Statement, crowd, decide,
-    excerpt, inquire, operation_paths, read_and_keep, resend, siblings,
+    Analysis, BadLine, Batch, Broken, Decision, Detail, Encoding, Form, Format, Inquiry, Ledger,
+    LedgerMatches, Message, NoCommand, Options, Piece, Policy, Reading, Recognition, Record, Refusal, Resend,
+    Row, Statement, System, analyze, crowd,
 };
 use js_sys::Error;
 use lifecycle::REDRIVE_GATES;
+use report::Language;
+use scanner::Input;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 
-/// A paste, and what was decided on last.
+/// An export and the latest decisions on it.
 #[wasm_bindgen]
 pub struct BenchLab {
-    /// As it was pasted, for the places of what was read.
-    text: String,
-    reading: Reading,
-    terms: Terms,
-    ledger: Ledger,
-    siblings: Vec<Beside>,
+    /// `None` if the export has no readable message.
+    analysis: Option<Analysis<'static>>,
+    summary: Summary,
 }
 
 /// What a decision rests on beside the export.
@@ -35,25 +36,42 @@ pub(crate) struct Terms {
     ledger: String,
 }
 
-impl Terms {
-    /// What is stated of one record alone.
-    fn own(&self, at: usize) -> Option<&Statement> {
-        self.own.iter().find(|(number, _)| *number as usize == at).map(|(_, said)| said)
-    }
-}
-
 /// A paste without its records.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub(crate) struct Summary<'a> {
+pub(crate) struct Summary {
     encoding: Option<Encoding>,
     form: Option<Form>,
-    recognition: Option<&'a Recognition>,
+    recognition: Option<Recognition>,
     records: u32,
-    broken: &'a [Broken],
+    broken: Vec<Broken>,
     refusal: Option<Refusal>,
     /// Paths of which each record may have its operation id, with how many have one there.
     operations: Vec<(String, usize)>,
+}
+
+impl Summary {
+    /// `None` for a system that the released types cannot name.
+    fn of(analysis: &Analysis<'_>) -> Option<Self> {
+        let export = analysis.summary()?;
+        Some(Summary {
+            encoding: Some(analysis.sources().first()?.export.encoding()),
+            form: Some(export.form),
+            recognition: Some(Recognition::from_detection(export.detection.clone())?),
+            records: analysis.rows().len().try_into().ok()?,
+            broken: analysis
+                .unreadable()
+                .iter()
+                .map(|it| Broken { place: it.place, flaw: it.flaw })
+                .collect(),
+            refusal: None,
+            operations: analysis.operation_paths(),
+        })
+    }
+
+    fn refused(Reading { encoding, form, recognition, broken, refusal, .. }: Reading) -> Self {
+        Summary { encoding, form, recognition, records: 0, broken, refusal, operations: Vec::new() }
+    }
 }
 
 /// The command that sends a record again, or why there is none.
@@ -98,12 +116,17 @@ impl BenchLab {
     /// # Errors
     /// Throws when the code is none.
     #[wasm_bindgen(constructor)]
-    pub fn new(bytes: Vec<u8>, wanted: JsValue) -> Result<BenchLab, Error> {
-        let wanted: Option<Format> = if wanted.is_null() { None } else { Some(from_js(wanted)?) };
-        let (reading, text) = read_and_keep(bytes, wanted);
-        let siblings = vec![Beside::default(); reading.records.len()];
-        let text = if reading.records.is_empty() { String::new() } else { text };
-        Ok(BenchLab { text, reading, terms: Terms::default(), ledger: Ledger::default(), siblings })
+    pub fn new(bytes: &[u8], wanted: JsValue, name: Option<String>) -> Result<BenchLab, Error> {
+        let wanted: Option<Format> = from_js(wanted)?;
+        let mut options = Options::default();
+        options.system = wanted.map(|format| System::from(format).as_str().to_owned());
+        if let Ok(analysis) = analyze(&[Input::new(&name.unwrap_or_default(), bytes)], &options)
+            && let Some(summary) = Summary::of(&analysis)
+        {
+            return Ok(BenchLab { analysis: Some(analysis.into_owned()), summary });
+        }
+        // Unlike the error, a reading also lists the unreadable records.
+        Ok(BenchLab { analysis: None, summary: Summary::refused(intake::read(bytes, wanted)) })
     }
 
     /// Ten thousand letters to try, as an export that was made at `now`: seconds since 1970-01-01T00:00:00Z.
@@ -116,16 +139,7 @@ impl BenchLab {
     /// # Errors
     /// Never; JavaScript's own allocation could fail.
     pub fn summary(&self) -> Result<JsValue, Error> {
-        let Reading { encoding, form, recognition, records, broken, refusal } = &self.reading;
-        to_js(&Summary {
-            encoding: *encoding,
-            form: *form,
-            recognition: recognition.as_ref(),
-            records: u32::try_from(records.len()).unwrap_or(u32::MAX),
-            broken,
-            refusal: *refusal,
-            operations: operation_paths(records),
-        })
+        to_js(&self.summary)
     }
 
     /// Decides on every record on these terms; later questions are answered by them.
@@ -133,43 +147,79 @@ impl BenchLab {
     /// # Errors
     /// Throws when they are of another shape.
     pub fn decide(&mut self, terms: JsValue) -> Result<JsValue, Error> {
-        self.terms = from_js(terms)?;
-        let (ledger, bad_lines) = Ledger::read(&self.terms.ledger);
-        self.ledger = ledger;
-        self.answer();
-        self.siblings = siblings(&self.reading.records, &self.terms.policy);
-        let place = |decision: Decision| {
-            let gates = REDRIVE_GATES.iter();
-            let place = gates.take_while(|gate| Some(**gate) != decision.stopped).count();
-            u8::try_from(place).unwrap_or(u8::MAX)
+        let Terms { policy, common, own, ledger: text } = from_js(terms)?;
+        let (ledger, bad_lines) = Ledger::read(&text);
+        let ledger = (!text.trim().is_empty()).then_some(ledger);
+        let Some(analysis) = &mut self.analysis else {
+            let (batch, ledger) = (Batch::of(&[], &[]), ledger.map(|ledger| ledger.matches(&[], &policy)));
+            return to_js(&Sorted { bad_lines, stops: Vec::new(), operations: None, batch, ledger });
         };
-        let mut inquiries = Vec::with_capacity(self.reading.records.len());
-        let mut stops = Vec::with_capacity(self.reading.records.len());
-        for at in 0..self.reading.records.len() {
-            let Some(decision) = self.judged(at) else { continue };
-            inquiries.extend(self.inquired(at, &decision));
-            stops.push(place(decision));
-        }
-        let is_answered = |record: &Record| record.body().is_some_and(|body| body.encoding.is_some());
-        let records = &self.reading.records;
-        let operations = records.iter().any(is_answered).then(|| operation_paths(records));
-        let batch = Batch::of(records, &inquiries);
-        let has_ledger = !self.terms.ledger.trim().is_empty();
-        let ledger = has_ledger.then(|| self.ledger.matches(records, &self.terms.policy));
-        to_js(&Sorted { bad_lines, stops, operations, batch, ledger })
+        let mut options = Options::default();
+        (options.policy, options.statement, options.overrides, options.ledger) =
+            (policy, common, own, ledger);
+        analysis.update(&options).map_err(failure)?;
+        let stop = |row: &Row| {
+            let stopped = row.stopped().map(|(gate, _)| gate);
+            let passed = REDRIVE_GATES.iter().take_while(|gate| Some(**gate) != stopped).count();
+            u8::try_from(passed).unwrap_or(u8::MAX)
+        };
+        to_js(&Sorted {
+            bad_lines,
+            stops: analysis.rows().iter().map(stop).collect(),
+            operations: Some(analysis.operation_paths()).filter(|paths| *paths != self.summary.operations),
+            batch: analysis.batch(),
+            ledger: analysis.ledger_matches(),
+        })
     }
 
-    /// What is still asked about a record, and its text with what was read in it; null when there is none of this number.
+    /// A report on the message at this index, or on all messages; undefined if there is none.
     ///
     /// # Errors
-    /// As [`BenchLab::summary`].
-    pub fn letter(&self, at: u32) -> Result<JsValue, Error> {
-        let letter = || {
-            let decision = self.judged(at as usize)?;
-            let excerpt = excerpt(&self.text, self.reading.records.get(at as usize)?, &decision);
-            Some(Letter { inquiry: self.inquired(at as usize, &decision)?, excerpt })
+    /// Throws for an invalid format or option.
+    pub fn report(
+        &mut self,
+        format: JsValue,
+        options: JsValue,
+        at: Option<u32>,
+    ) -> Result<Option<String>, Error> {
+        let Some(analysis) = &mut self.analysis else { return Ok(None) };
+        let number = match at.map(|at| analysis.rows().get(at as usize)) {
+            Some(None) => return Ok(None),
+            row => row.flatten().map(|row| row.place().number),
         };
-        to_js(&letter())
+        analysis.select(number).map_err(failure)?;
+        tool::report(format, options, |format, options, output| {
+            report::triage::write(analysis, format, options, output)
+        })
+        .map(Some)
+    }
+
+    /// The index of the message with this `place.number`. Unreadable records have a number but no index.
+    ///
+    /// # Errors
+    /// Throws when there is no such message.
+    #[wasm_bindgen(js_name = indexOf)]
+    pub fn index_of(&self, number: u32) -> Result<usize, Error> {
+        let rows = self.analysis.as_ref().map(Analysis::rows).unwrap_or_default();
+        rows.binary_search_by_key(&number, |row| row.place().number).map_err(|_| no_such_record())
+    }
+
+    /// A message's open questions and annotated text; null if there is none at this index. A language in `redaction` redacts the text.
+    ///
+    /// # Errors
+    /// Throws for an unknown language.
+    pub fn letter(&self, at: u32, redaction: JsValue) -> Result<JsValue, Error> {
+        let redaction: Option<Language> = from_js(redaction)?;
+        to_js(&self.analysis.as_ref().zip(self.detail(at)).map(|(analysis, detail)| {
+            let text = analysis.sources()[detail.input].export.text();
+            let mut excerpt = detail.message.excerpt(text, &Decision::from(&detail.verdict));
+            if let Some(language) = redaction {
+                for piece in &mut excerpt {
+                    piece.text = report::redact(&piece.text, language).into_owned();
+                }
+            }
+            Letter { inquiry: detail.inquiry, excerpt }
+        }))
     }
 
     /// A record's evidence; null when there is none of this number, from 0.
@@ -177,7 +227,7 @@ impl BenchLab {
     /// # Errors
     /// As [`BenchLab::summary`].
     pub fn record(&self, at: u32) -> Result<JsValue, Error> {
-        to_js(&self.reading.records.get(at as usize))
+        to_js(&self.detail(at).and_then(|detail| Record::from_message(detail.message)))
     }
 
     /// The decision on a record; null when there is none of this number.
@@ -185,7 +235,7 @@ impl BenchLab {
     /// # Errors
     /// As [`BenchLab::summary`].
     pub fn decision(&self, at: u32) -> Result<JsValue, Error> {
-        to_js(&self.judged(at as usize))
+        to_js(&self.detail(at).map(|detail| Decision::from(&detail.verdict)))
     }
 
     /// The command that sends a record again, or why there is none; null when there is no record of this number. `file` is the name
@@ -194,13 +244,11 @@ impl BenchLab {
     /// # Errors
     /// As [`BenchLab::summary`].
     pub fn resend(&self, at: u32, file: &str) -> Result<JsValue, Error> {
-        let record = self.reading.records.get(at as usize);
-        let decision = self.judged(at as usize);
-        let sending = |(record, decision)| match resend(record, &decision, file) {
+        let sending = |detail: Detail| match detail.message.resend(&Decision::from(&detail.verdict), file) {
             Ok(command) => Sending::Command(command),
             Err(reason) => Sending::NoCommand(reason),
         };
-        to_js(&record.zip(decision).map(sending))
+        to_js(&self.detail(at).map(sending))
     }
 
     /// The bytes of a record's body, or of its envelope; none when it has none.
@@ -208,8 +256,7 @@ impl BenchLab {
     /// # Errors
     /// Throws when there is no such record.
     pub fn body(&self, at: u32, envelope: bool) -> Result<Option<Vec<u8>>, Error> {
-        let record = self.reading.records.get(at as usize);
-        let record = record.ok_or_else(|| error::bad_argument("there is no such record"))?;
+        let record = self.message(at)?;
         let body: Option<&Body> = if envelope { record.envelope.as_ref() } else { record.body() };
         Ok(body.map(|body| body.bytes.clone()))
     }
@@ -219,34 +266,21 @@ impl BenchLab {
     /// # Errors
     /// As [`BenchLab::body`].
     pub fn decoded(&self, at: u32) -> Result<Option<Vec<u8>>, Error> {
-        let record = self.reading.records.get(at as usize);
-        let record = record.ok_or_else(|| error::bad_argument("there is no such record"))?;
+        let record = self.message(at)?;
         Ok(record.body().and_then(Body::as_base64).map(|body| body.bytes))
     }
 }
 
 impl BenchLab {
-    /// Gives each record the body that it has by what is stated now.
-    fn answer(&mut self) {
-        let terms = &self.terms;
-        let encoding = |said: &Statement| said.body_encoding.as_ref().map(|said| said.value);
-        for (at, record) in self.reading.records.iter_mut().enumerate() {
-            record.answer(terms.own(at).and_then(encoding).or(encoding(&terms.common)));
-        }
+    fn detail(&self, at: u32) -> Option<Detail> {
+        self.analysis.as_ref()?.message(at as usize)
     }
 
-    /// What is stated of a record, by itself or with all others.
-    fn said(&self, at: usize) -> Statement {
-        self.terms.own(at).cloned().unwrap_or_default().or(&self.terms.common)
+    fn message(&self, at: u32) -> Result<Message, Error> {
+        self.detail(at).map(|detail| detail.message).ok_or_else(no_such_record)
     }
+}
 
-    fn judged(&self, at: usize) -> Option<Decision> {
-        let record = self.reading.records.get(at)?;
-        Some(decide(record, &self.terms.policy, &self.said(at), &self.ledger, *self.siblings.get(at)?))
-    }
-
-    fn inquired(&self, at: usize, decision: &Decision) -> Option<Inquiry> {
-        let record = self.reading.records.get(at)?;
-        Some(inquire(record, &self.terms.policy, &self.said(at), decision))
-    }
+fn no_such_record() -> Error {
+    error::bad_argument("there is no such record")
 }

@@ -2,3 +2,5 @@
 
 #[path = "../classes/bench.rs"]
 pub mod bench;
+#[path = "../classes/triage.rs"]
+pub mod triage;

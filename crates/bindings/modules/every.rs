@@ -2,6 +2,8 @@
 
 #[path = "../classes/bench.rs"]
 pub mod bench;
+#[path = "../classes/triage.rs"]
+pub mod triage;
 #[path = "../classes/bulk.rs"]
 pub mod bulk;
 #[path = "../classes/check.rs"]

@@ -76,7 +76,7 @@ fn number(value: usize) -> JsValue {
     u32::try_from(value).unwrap_or(u32::MAX).into()
 }
 
-fn error(code: &str, detail: &[(&str, JsValue)]) -> Error {
+pub(crate) fn error(code: &str, detail: &[(&str, JsValue)]) -> Error {
     let error = Error::new(code);
     error.set_name("DlqLabError");
     let members = Object::new();

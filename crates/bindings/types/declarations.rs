@@ -7,12 +7,13 @@ use std::fmt::Display;
 use ts_rs::{Config, TS, TypeVisitor};
 
 /// Which module's types stand in which file; the first that fits counts.
-const FILES: [(&str, &str); 24] = [
+const FILES: &[(&str, &str)] = &[
     ("canonical::", "lifecycle"),
     ("delivery::", "delivery"),
     ("flow::", "flow"),
     ("intake::", "intake"),
     ("types::bench::", "intake"),
+    ("types::triage::", "intake"),
     ("bindings::named_levels::", "levels"),
     ("levels::outside::", "outside"),
     ("levels::crash::", "crash-levels"),

@@ -4,6 +4,8 @@
 mod bench;
 mod declarations;
 mod layout;
+#[path = "../classes/triage.rs"]
+mod triage;
 
 use bindings::GradeView;
 use declarations::Declarations;
@@ -116,13 +118,16 @@ fn flow(to: &mut Declarations) {
 }
 
 fn intake(to: &mut Declarations) {
-    to.add::<bench::Summary<'static>>();
+    to.add::<bench::Summary>();
     to.add::<bench::Terms>();
     to.add::<bench::Sorted>();
     to.add::<bench::Letter>();
     to.add::<bench::Sending>();
+    to.add::<triage::TriageResult<'static>>();
     to.add::<intake::Record>();
     to.add::<intake::Decision>();
+    to.add::<report::Format>();
+    to.add::<report::Options>();
     let mut systems: Vec<_> = intake::Format::ALL.iter().map(|(_, code, name)| (*code, *name)).collect();
     // A person looks for one in a long list.
     systems.sort_by_key(|(_, name)| name.to_lowercase());

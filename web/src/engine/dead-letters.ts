@@ -48,7 +48,7 @@ export class DeadLetters {
     return stops.map((_, at) => ({
       record: this.#lab.record(at) as Record,
       decision: this.#lab.decision(at) as Decision,
-      inquiry: (this.#lab.letter(at) as Letter).inquiry,
+      inquiry: (this.#lab.letter(at, null) as Letter).inquiry,
     }));
   }
 
@@ -57,14 +57,25 @@ export class DeadLetters {
     return this.#ledger;
   }
 
-  /** The command that sends a letter again by the last decision, or why there is none; `file` has the exact bytes. */
-  resend(at: number, file = 'body.bin'): Sending | null {
-    return this.#lab.resend(at, file) as Sending | null;
+  /**
+   * The command that redrives a message under the last decision, or why there is none. `file` names the saved body.
+   * @param at The record, or its index in `records`, from 0. `place.number` counts from 1 and is not an index.
+   */
+  resend(at: number | Record, file = 'body.bin'): Sending | null {
+    return this.#lab.resend(this.#index(at), file) as Sending | null;
   }
 
-  /** The exact bytes that a redrive must send; none where the export does not hold them. */
-  body(at: number): Uint8Array | undefined {
-    return this.#lab.body(at, true) ?? this.#lab.body(at, false);
+  /**
+   * The exact bytes that a redrive must send; undefined if the export lacks them.
+   * @param at The record, or its index in `records`, from 0. `place.number` counts from 1 and is not an index.
+   */
+  body(at: number | Record): Uint8Array | undefined {
+    const index = this.#index(at);
+    return this.#lab.body(index, true) ?? this.#lab.body(index, false);
+  }
+
+  #index(at: number | Record): number {
+    return typeof at === 'object' ? this.#lab.indexOf(at.place.number) : at;
   }
 
   free(): void {

@@ -3,6 +3,8 @@ import type { Looked, Looking } from '../labs/crontab/crontab-look.ts';
 import type { DeadLetters } from './dead-letters.ts';
 import type { FlowEngine } from './flow-session.ts';
 import type { PeriodicEngine } from '../labs/periodic/periodic-client.ts';
+import type { Inputs } from './inputs.ts';
+import type { DeadLetterAnalysis, TriageOptions } from './triage.ts';
 import type { Row as ClocksRow, ScreenView as ClocksScreen } from './types/clocks.ts';
 import type { Refusal as CrontabRefusal } from './types/crontab.ts';
 import type { Cell as CrashCell, ScreenView as CrashScreen } from './types/delivery.ts';
@@ -57,6 +59,12 @@ export type { DecidedLetter, PartialTerms } from './dead-letters.ts';
  */
 export const readDeadLetters = async (from: Uint8Array | string, system?: Format): Promise<DeadLetters> =>
   (await import('./dead-letters.ts')).DeadLetters.read(from, system);
+
+export type { DeadLetterAnalysis, TriageMessage, TriageOptions } from './triage.ts';
+
+/** Decides which dead letters can be redriven, as `dlq-lab triage` does. Rejects an invalid option, or an export without a readable message. */
+export const analyzeDeadLetters = async (inputs: Inputs, options: TriageOptions = {}): Promise<DeadLetterAnalysis> =>
+  (await import('./triage.ts')).analyze(inputs, options);
 
 export const crashPoints = async (): Promise<CrashPoints> => (await import('../labs/delivery/delivery-client.ts')).DeliveryEngine.load();
 

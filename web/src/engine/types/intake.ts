@@ -860,6 +860,29 @@ export type Trap =
   | 'accepted_by_the_broker'
   | 'not_observed_in_the_dead_letter_queue';
 
+/** The decision on one message. */
+export type TriageMessage = {
+  file: string;
+  place: Place;
+  /** A system's ID, such as `sqs`. Later versions add systems. */
+  system: string;
+  operation_id: string | null;
+  sha256: string | null;
+  /** A hold code, such as `approval_required`; null if the message can be redriven. */
+  hold: string | null;
+  /** The specific reason for the hold. Later versions add reasons. */
+  reason: string | null;
+  warnings: Array<string>;
+};
+
+/** The decisions, without bodies or evidence. */
+export type TriageResult = {
+  messages: Array<TriageMessage>;
+  unreadable: Array<UnreadableRecord>;
+  ledger: LedgerMatches | null;
+  has_holds: boolean;
+};
+
 /** How a field's text was read as a time. */
 export type Unit =
   | 'epoch_seconds'
@@ -869,6 +892,9 @@ export type Unit =
   | 'rfc3339'
   | 'date_without_zone'
   | 'nservicebus';
+
+/** A record that is not a readable message. */
+export type UnreadableRecord = { file: string; place: Place; flaw: Flaw };
 
 /** Which of a system's forms a record has. */
 export type Variant =

@@ -1,7 +1,8 @@
 // The page's client of the dead-letter worker.
 import workerUrl from 'core:bench/bench-worker';
-import type { Question, Row } from './bench-worker.ts';
+import type { NoteOptions, Question } from './bench-worker.ts';
 import type { Decision, Letter, Record, Sending, Sorted, Summary, Terms } from '../../engine/types/intake.ts';
+import type { ReportFormat } from '../../engine/types/report.ts';
 import { Remote } from '../../engine/remote.ts';
 
 export class Bench extends Remote<Question> {
@@ -27,8 +28,8 @@ export class Bench extends Remote<Question> {
   }
 
   /** What is still asked about a record, and its text with what was read in it; null where there is no such record. */
-  letter(at: number): Promise<Letter | null> {
-    return this.ask({ ask: 'letter', at }) as Promise<Letter | null>;
+  letter(at: number, options: NoteOptions): Promise<Letter | null> {
+    return this.ask({ ask: 'letter', at, options }) as Promise<Letter | null>;
   }
 
   /** The command that sends it again, or why there is none; null where there is no such record. */
@@ -45,9 +46,9 @@ export class Bench extends Remote<Question> {
     return this.ask({ ask: 'decoded', at }) as Promise<Uint8Array<ArrayBuffer> | undefined>;
   }
 
-  /** All records and their decisions, for a table. */
-  rows(): Promise<Row[]> {
-    return this.ask({ ask: 'rows' }) as Promise<Row[]>;
+  /** A report on the message at this index, or on all messages. */
+  report(format: ReportFormat, options: NoteOptions, at?: number): Promise<string | null | undefined> {
+    return this.ask({ ask: 'report', format, options, at }) as Promise<string | null | undefined>;
   }
 
   /** Ten thousand letters to try, as an export of this moment. */

@@ -1,5 +1,5 @@
 // The bench: a real case first; then a dead letter of one's own, of which only that is asked what still decides.
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import type { Standing } from '../../engine/types/intake.ts';
 import { dock } from '../../shell/dock.ts';
@@ -18,7 +18,6 @@ import { gateLine } from './gate-line.ts';
 import { groupsPanel } from './groups.ts';
 import { ledgerStatus } from './ledger-status.ts';
 import { letterText } from './letter-text.ts';
-import { hiding } from './mask.ts';
 import { pasteField } from './paste-field.ts';
 import { type Asked, questionCard } from './question-card.ts';
 import { resendPanel } from './resend-panel.ts';
@@ -27,9 +26,8 @@ import { BenchSession, fileOf } from './session.ts';
 import type { Guess } from './situation-panel.ts';
 import { following } from './situations.ts';
 import { styles } from './styles.ts';
-import { isConversation } from './systems.ts';
 import { takeCard } from './take-card.ts';
-import { csv, takePanel } from './take-panel.ts';
+import { takePanel } from './take-panel.ts';
 import { type BenchText, benchTexts, type CaseName } from './texts.ts';
 
 /** The case that a visit begins with. */
@@ -71,6 +69,7 @@ export class BenchLabElement extends ToolShell {
   #shownOf = '';
 
   readonly #session = new BenchSession({
+    noteOptions: () => ({ language: this.language, redact: this.isMasked }),
     changed: () => {
       const shownOf = `${this.#session.at} ${encodingOf(this.#session)}`;
       if (shownOf !== this.#shownOf || !this.#session.record) this.shown = undefined;
@@ -97,6 +96,11 @@ export class BenchLabElement extends ToolShell {
   protected async connect(): Promise<void> {
     this.#session.start();
     await this.#openCase(FIRST);
+  }
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    super.willUpdate(changed);
+    if (changed.has('language')) void this.#session.refresh();
   }
 
   protected disconnect(): void {
@@ -145,9 +149,16 @@ export class BenchLabElement extends ToolShell {
   }
 
   readonly #saveAll = async (): Promise<void> => {
-    const rows = await this.#session.rows();
-    if (rows) download('dlq-lab-decisions.csv', 'text/csv', csv(rows, this.isMasked, this.text, this.#words));
+    const csv = await this.#session.report('csv');
+    // Spreadsheets need the byte order mark to read Thai text as UTF-8.
+    if (csv) download('dlq-lab-decisions.csv', 'text/csv', `\ufeff${csv}`);
   };
+
+  async #saveDecision(format: 'markdown' | 'json', number: number): Promise<void> {
+    const report = await this.#session.report(format, this.#session.at);
+    const [extension, type] = format === 'json' ? ['json', 'application/json'] : ['md', 'text/markdown'];
+    if (report) download(`dlq-lab-decision-${number}.${extension}`, type, report);
+  }
 
   readonly #save = async (isEnvelope: boolean): Promise<void> => {
     const bytes = await this.#session.body(isEnvelope);
@@ -297,7 +308,7 @@ export class BenchLabElement extends ToolShell {
         : nothing}
       ${gateLine(standing, guide.standing[standing], lights, words)}
       <div class="desk">
-        ${this.collapsible(words.messageText, letterText(excerpt, gate, words, this.isMasked && isConversation(record.format) ? (text) => hiding(text, (kind) => words.hidden[kind]) : (text) => text))}
+        ${this.collapsible(words.messageText, letterText(excerpt, gate, words))}
         ${next
           ? questionCard({ ...asked, question: next, gate, why, letters: 1, schemas: schemas.slice(0, 1).map(({ value }) => [value, 1]) }, on, words)
           : takeCard(
@@ -316,10 +327,10 @@ export class BenchLabElement extends ToolShell {
   }
 
   #note(): TemplateResult | typeof nothing {
-    const { record, decision, decidedAt } = this.#session;
+    const { record, decision, note } = this.#session;
     if (!record || !decision) return nothing;
     return takePanel(
-      { record, decision, decidedAt, copied: this.copied, isMasked: this.isMasked },
+      { note, copied: this.copied, isMasked: this.isMasked },
       {
         copy: (note) =>
           void copy(note).then((copied) => {
@@ -328,10 +339,11 @@ export class BenchLabElement extends ToolShell {
         mask: (isMasked) => {
           this.isMasked = isMasked;
           this.copied = undefined;
+          void this.#session.refresh();
         },
+        save: (format) => void this.#saveDecision(format, record.place.number),
         saveAll: () => void this.#saveAll(),
       },
-      this.text,
       this.#words,
     );
   }

@@ -2,27 +2,24 @@
 import source from 'core:dead_letter';
 import initBench, { BenchLab } from 'bindings/dead_letter.js';
 import { answering } from '../../engine/worker-replies.ts';
-import type { Decision, Format, Place, Record } from '../../engine/types/intake.ts';
+import type { Record } from '../../engine/types/intake.ts';
+import type { ReportFormat, ReportOptions } from '../../engine/types/report.ts';
+import { isConversation } from './systems.ts';
+
+export type NoteOptions = Pick<ReportOptions, 'language' | 'redact'>;
 
 /** What a page asks, one after the other; the answer has the same id. */
 export type Question = { id: number } & (
   | { ask: 'read'; from: Blob | Uint8Array; wanted: string | null }
   | { ask: 'decide'; terms: unknown }
-  | { ask: 'record' | 'decision' | 'letter'; at: number }
+  | { ask: 'record' | 'decision'; at: number }
+  | { ask: 'letter'; at: number; options: NoteOptions }
   | { ask: 'resend'; at: number; file: string }
   | { ask: 'body'; at: number; envelope: boolean }
   | { ask: 'decoded'; at: number }
-  | { ask: 'rows' }
+  | { ask: 'report'; format: ReportFormat; options: NoteOptions; at: number | undefined }
   | { ask: 'crowd'; now: number }
 );
-
-/** What a table has of a record. */
-export interface Row {
-  place: Place;
-  format: Format;
-  sha256: string | null;
-  decision: Decision;
-}
 
 let lab: BenchLab | undefined;
 
@@ -31,20 +28,14 @@ async function read(from: Blob | Uint8Array, wanted: string | null): Promise<unk
   const bytes = from instanceof Blob ? new Uint8Array(await from.arrayBuffer()) : from;
   lab?.free();
   lab = undefined;
-  lab = new BenchLab(bytes, wanted);
+  lab = new BenchLab(bytes, wanted, from instanceof File ? from.name : undefined);
   return lab.summary();
 }
 
-/** Of every record what a table has of it. */
-function rows(lab: BenchLab): Row[] {
-  const rows: Row[] = [];
-  for (let at = 0; ; at++) {
-    const record = lab.record(at) as Record | null | undefined;
-    const decision = lab.decision(at) as Decision | null;
-    if (!record || !decision) return rows;
-    const { place, format, body } = record;
-    rows.push({ place, format, sha256: 'body' in body ? body.body.sha256 : null, decision });
-  }
+/** An agent's conversation can contain secrets, so its text is redacted like the note. */
+function letter(lab: BenchLab, at: number, { redact, language }: NoteOptions): unknown {
+  const record = lab.record(at) as Record | null;
+  return lab.letter(at, redact && record && isConversation(record.format) ? language : null);
 }
 
 function answer(question: Question): unknown {
@@ -54,9 +45,9 @@ function answer(question: Question): unknown {
   if (question.ask === 'decide') return lab.decide(question.terms);
   if (question.ask === 'body') return lab.body(question.at, question.envelope);
   if (question.ask === 'decoded') return lab.decoded(question.at);
-  if (question.ask === 'rows') return rows(lab);
+  if (question.ask === 'report') return lab.report(question.format, question.options, question.at);
   if (question.ask === 'resend') return lab.resend(question.at, question.file);
-  if (question.ask === 'letter') return lab.letter(question.at);
+  if (question.ask === 'letter') return letter(lab, question.at, question.options);
   return question.ask === 'record' ? lab.record(question.at) : lab.decision(question.at);
 }
 

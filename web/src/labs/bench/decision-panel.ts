@@ -6,7 +6,7 @@ import type { Text } from '../../text/en.ts';
 import { moment } from './evidence-panel.ts';
 
 /** An age in days, hours and minutes; with a sign when the creation lies ahead. */
-export function ageWords(seconds: number, words: BenchText): string {
+function ageWords(seconds: number, words: BenchText): string {
   const minutes = Math.floor(Math.abs(seconds) / 60);
   return `${seconds < 0 ? '−' : ''}${words.days(Math.floor(minutes / 1440), Math.floor((minutes % 1440) / 60), minutes % 60)}`;
 }

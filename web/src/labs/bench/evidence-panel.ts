@@ -4,7 +4,7 @@ import { names } from './systems.ts';
 import type { Found, Record, Time } from '../../engine/types/intake.ts';
 import type { BenchText } from './texts.ts';
 
-export const timeWords = ({ micros_since_epoch }: Time): string => moment(micros_since_epoch);
+const timeWords = ({ micros_since_epoch }: Time): string => moment(micros_since_epoch);
 
 /** A moment in microseconds since 1970 as text, to the microsecond; integers only. */
 export function moment(micros: number): string {

@@ -64,15 +64,14 @@ function tone({ gate, holds }: Piece, asked: Gate | null): string {
   return gate !== null && gate === asked ? 'asks' : '';
 }
 
-/** `shown` is a text as a person may see it: of an agent's call without its secrets. */
-export function letterText(pieces: Piece[], asked: Gate | null, words: BenchText, shown: (text: string) => string): TemplateResult {
+export function letterText(pieces: Piece[], asked: Gate | null, words: BenchText): TemplateResult {
   const { guide } = words;
   const cut = ({ left_out: count }: Piece) => (count > 0 ? html`<span class="cut">${guide.leftOut(count)}</span>` : nothing);
   const signs: { [tone: string]: string } = { proves: '✓ ', fails: '✕ ', asks: '? ' };
   // A text keeps its white space: nothing of the template may stand between the pieces.
   return html`<div class="pasted" tabindex="0" role="region" aria-label=${guide.pasted} dir="ltr">${pieces.map((piece) => {
-    if (!piece.path) return html`${shown(piece.text)}${cut(piece)}`;
+    if (!piece.path) return html`${piece.text}${cut(piece)}`;
     const how = tone(piece, asked);
-    return html`<mark class=${how} title=${piece.path}>${shown(piece.text)}</mark>${cut(piece)}${piece.gate && how ? html`<span class="tag ${how}">${signs[how]}${guide.marks[piece.gate]}</span>` : nothing}`;
+    return html`<mark class=${how} title=${piece.path}>${piece.text}</mark>${cut(piece)}${piece.gate && how ? html`<span class="tag ${how}">${signs[how]}${guide.marks[piece.gate]}</span>` : nothing}`;
   })}</div>`;
 }

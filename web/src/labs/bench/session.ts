@@ -2,8 +2,9 @@
 //
 // What is stated has effect on one export only. For another one it is laid aside until a person says that it holds there, too.
 import { Bench } from './bench-client.ts';
-import type { Row } from './bench-worker.ts';
+import type { NoteOptions } from './bench-worker.ts';
 import type { Decision, Format, Letter, Record, Said, Sending, Sorted, Statement, Summary } from '../../engine/types/intake.ts';
+import type { ReportFormat } from '../../engine/types/report.ts';
 import type { Gate } from '../../engine/view.ts';
 import { NotLoaded } from '../../engine/remote.ts';
 import type { Change } from './answers.ts';
@@ -29,6 +30,7 @@ const none = (): Answers => ({ typed: noTerms, common: {}, own: new Map() });
 
 /** What the element is told. */
 interface Listener {
+  noteOptions(): NoteOptions;
   changed(): void;
   decided(decision: Decision): void;
   failed(error: unknown): void;
@@ -55,13 +57,13 @@ export class BenchSession {
   lastStating: Stating | undefined;
   /** What was answered for another export. */
   aside: Answers | undefined;
-  /** The moment that the decisions are made for: microseconds since 1970. */
-  decidedAt = 0;
   at = 0;
   record: Record | undefined;
   decision: Decision | undefined;
   letter: Letter | undefined;
   sending: Sending | null = null;
+  /** The decision note of the shown message, in Markdown. */
+  note = '';
   /** The prepared case that is open. */
   open: CaseName | undefined;
   /** The gate that holds it as it was prepared, whatever is changed afterwards. */
@@ -273,7 +275,6 @@ export class BenchSession {
     if (momentOf(typed.now) === undefined) return this.#listener.changed();
     const asked = this.#asked;
     const terms = { ...termsOf(typed), common, own: [...own] };
-    this.decidedAt = terms.policy.now;
     const sorted = await this.#ask((bench) => bench.decide(terms));
     if (asked !== this.#asked || !sorted) return;
     this.sorted = sorted;
@@ -281,21 +282,33 @@ export class BenchSession {
   }
 
   async show(at: number): Promise<void> {
+    const decision = await this.#load(at);
+    if (decision) this.#listener.decided(decision);
+  }
+
+  /** Loads the shown message again after its note options have changed. */
+  async refresh(): Promise<void> {
+    if (this.sorted) await this.#load(this.at);
+  }
+
+  async #load(at: number): Promise<Decision | null | undefined> {
     const asked = this.#asked;
     this.at = at;
-    const [record, decision, letter, sending] = await Promise.all([
+    const [record, decision, letter, sending, note] = await Promise.all([
       this.#ask((bench) => bench.record(at)),
       this.#ask((bench) => bench.decision(at)),
-      this.#ask((bench) => bench.letter(at)),
+      this.#ask((bench) => bench.letter(at, this.#listener.noteOptions())),
       this.#ask((bench) => bench.resend(at, `${fileOf(at)}.bin`)),
+      this.report('markdown', at),
     ]);
-    if (asked !== this.#asked || this.at !== at) return;
+    if (asked !== this.#asked || this.at !== at) return undefined;
     this.record = record ?? undefined;
     this.decision = decision ?? undefined;
     this.letter = letter ?? undefined;
     this.sending = sending ?? null;
-    if (decision) this.#listener.decided(decision);
+    this.note = note ?? '';
     this.#listener.changed();
+    return decision;
   }
 
   body(isEnvelope: boolean): Promise<Uint8Array<ArrayBuffer> | undefined> {
@@ -306,7 +319,7 @@ export class BenchSession {
     return this.#ask((bench) => bench.decoded(this.at));
   }
 
-  rows(): Promise<Row[] | undefined> {
-    return this.#ask((bench) => bench.rows());
+  report(format: ReportFormat, at?: number): Promise<string | null | undefined> {
+    return this.#ask((bench) => bench.report(format, this.#listener.noteOptions(), at));
   }
 }

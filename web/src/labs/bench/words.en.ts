@@ -1,5 +1,5 @@
 // The words of the bench in English.
-import enCodes from './codes.en.json' with { type: 'json' };
+import enCodes from '../../../../crates/report/messages/triage.en.json' with { type: 'json' };
 import enCases from './situations.en.json' with { type: 'json' };
 
 export const words = {
@@ -139,15 +139,7 @@ export const words = {
   notBase64: 'It is no base64.',
   take: 'Decision note',
   takeLead: 'Says what was known, by whom and from what. Of the body it has the hash and the operation id, nothing else.',
-  mask: 'Hide what looks like personal data or a secret',
-  hidden: {
-    email: '[e-mail hidden]',
-    card: '[card number hidden]',
-    iban: '[account number hidden]',
-    national_id: '[identity number hidden]',
-    phone: '[phone number hidden]',
-    secret: '[secret hidden]',
-  },
+  mask: 'Hide personal data and secrets in the note (JSON and CSV keep exact values)',
   copy: 'Copy',
   copied: 'Copied.',
   notCopied: 'Could not be copied: select the text.',

@@ -1,5 +1,5 @@
 // The words of the bench in Thai.
-import thCodes from './codes.th.json' with { type: 'json' };
+import thCodes from '../../../../crates/report/messages/triage.th.json' with { type: 'json' };
 import thCases from './situations.th.json' with { type: 'json' };
 import type { BenchText } from './texts.ts';
 
@@ -87,7 +87,6 @@ export const words: BenchText = {
   encoding: 'body และ key เป็น text หรือ base64',
   encodings: { text: 'text ตามที่ส่ง', base64: 'base64' },
   redrives: 'ส่งกลับไปแล้วกี่ครั้ง',
-  redrivesOf: (redrives, budget, after) => `${redrives ?? 'ไม่รู้'} จาก ${budget ?? 'ไม่รู้'}${after === null ? '' : ` หลังครั้งนี้เป็น ${after}`}`,
   deletes: (time) => `broker จะลบข้อความนี้เมื่อ ${time}`,
   deleted: (time) => `ถ้านับตามระยะเวลาเก็บของคิว ข้อความนี้ควรถูก broker ลบไปแล้วเมื่อ ${time} ให้ตรวจว่ายังอยู่หรือไม่`,
   waiting: (count) => `มี ${count} รายการที่ใหม่กว่าของ key เดียวกันรออยู่ข้างหลัง`,
@@ -139,15 +138,7 @@ export const words: BenchText = {
   notBase64: 'ไม่ใช่ base64',
   take: 'บันทึกการตัดสินใจ',
   takeLead: 'บอกว่ารู้อะไร ใครบอก และรู้จากอะไร จาก body มีเพียง hash กับ operation ID',
-  mask: 'ซ่อนสิ่งที่ดูเป็นข้อมูลส่วนบุคคลหรือความลับ',
-  hidden: {
-    email: '[ซ่อนอีเมล]',
-    card: '[ซ่อนเลขบัตร]',
-    iban: '[ซ่อนเลขบัญชี]',
-    national_id: '[ซ่อนเลขประจำตัวประชาชน]',
-    phone: '[ซ่อนเบอร์โทรศัพท์]',
-    secret: '[ซ่อนความลับ]',
-  },
+  mask: 'ซ่อนข้อมูลส่วนบุคคลและความลับในบันทึก (JSON และ CSV ยังเก็บค่าจริง)',
   copy: 'คัดลอก',
   copied: 'คัดลอกแล้ว',
   notCopied: 'คัดลอกไม่ได้ โปรดเลือกเนื้อหาแล้วคัดลอกเอง',

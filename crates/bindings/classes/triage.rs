@@ -1,0 +1,153 @@
+//! The JavaScript class behind `analyzeDeadLetters`.
+
+use bindings::tool::{self, Files};
+use bindings::{error, from_js, to_js};
+use intake::{Analysis, Flaw, Ledger, LedgerMatches, Options, Place, Terms};
+use js_sys::{Error, Uint8Array};
+use report::Language;
+use scanner::Input;
+use serde::Serialize;
+use wasm_bindgen::prelude::*;
+
+/// The result of [`intake::analyze()`].
+#[wasm_bindgen]
+pub struct TriageAnalyzer(Analysis<'static>);
+
+/// The decisions, without bodies or evidence.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub(crate) struct TriageResult<'a> {
+    messages: Vec<TriageMessage<'a>>,
+    unreadable: Vec<UnreadableRecord<'a>>,
+    ledger: Option<LedgerMatches>,
+    has_holds: bool,
+}
+
+/// The decision on one message.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+struct TriageMessage<'a> {
+    file: &'a str,
+    place: Place,
+    /// A system's ID, such as `sqs`. Later versions add systems.
+    system: &'static str,
+    operation_id: Option<&'a str>,
+    sha256: Option<String>,
+    /// A hold code, such as `approval_required`; null if the message can be redriven.
+    hold: Option<&'static str>,
+    /// The specific reason for the hold. Later versions add reasons.
+    reason: Option<&'static str>,
+    warnings: Vec<&'static str>,
+}
+
+/// A record that is not a readable message.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+struct UnreadableRecord<'a> {
+    file: &'a str,
+    place: Place,
+    flaw: Flaw,
+}
+
+#[wasm_bindgen]
+impl TriageAnalyzer {
+    /// Analyzes exports. The terms and the ledger cross as files, so that their errors are those of the CLI.
+    ///
+    /// # Errors
+    /// Throws when an option is invalid, or an export has no readable message.
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        names: Vec<String>,
+        contents: Vec<Uint8Array>,
+        options: JsValue,
+        terms: &[u8],
+        ledger: Option<Vec<u8>>,
+    ) -> Result<TriageAnalyzer, Error> {
+        let mut options: Options = from_js(options)?;
+        options.terms = Terms::parse(Input::new("terms", terms)).map_err(failure)?;
+        options.ledger =
+            ledger.map(|bytes| Ledger::parse(Input::new("ledger", &bytes))).transpose().map_err(failure)?;
+        let files = Files::new(names, contents);
+        Ok(TriageAnalyzer(intake::analyze(&files.inputs(), &options).map_err(failure)?.into_owned()))
+    }
+
+    /// The decisions on all messages.
+    ///
+    /// # Errors
+    /// When JavaScript runs out of memory.
+    pub fn result(&self) -> Result<JsValue, Error> {
+        let analysis = &self.0;
+        let file = |input: usize| analysis.sources()[input].name.as_str();
+        let messages = analysis.rows().iter().map(|row| TriageMessage {
+            file: file(row.input()),
+            place: row.place(),
+            system: row.system().as_str(),
+            operation_id: row.operation(),
+            sha256: row.sha256(),
+            hold: row.stopped().map(|(gate, _)| gate.reason().code()),
+            reason: row.stopped().map(|(_, reason)| reason.id()),
+            warnings: row.warnings().map(|(code, _)| code).collect(),
+        });
+        let unreadable = analysis.unreadable().iter().map(|it| UnreadableRecord {
+            file: file(it.input),
+            place: it.place,
+            flaw: it.flaw,
+        });
+        to_js(&TriageResult {
+            messages: messages.collect(),
+            unreadable: unreadable.collect(),
+            ledger: analysis.ledger_matches(),
+            has_holds: analysis.has_holds(),
+        })
+    }
+
+    /// The report that the CLI prints.
+    ///
+    /// # Errors
+    /// Throws for an invalid format or option.
+    pub fn report(&self, format: JsValue, options: JsValue) -> Result<String, Error> {
+        tool::report(format, options, |format, options, output| {
+            report::triage::write(&self.0, format, options, output)
+        })
+    }
+
+    /// The exact bytes of the message with this number, from 1.
+    ///
+    /// # Errors
+    /// Throws when there is no such message, or the export does not preserve its bytes.
+    pub fn body(&mut self, number: JsValue) -> Result<Vec<u8>, Error> {
+        self.with_message(number, report::triage::body)
+    }
+
+    /// The command that redrives the message with this number, from 1.
+    ///
+    /// # Errors
+    /// Throws when there is no such message, it is held, or no command can send it unchanged.
+    pub fn command(&mut self, number: JsValue) -> Result<String, Error> {
+        self.with_message(number, report::triage::command)
+    }
+}
+
+impl TriageAnalyzer {
+    /// Selects one message for the duration of `read`.
+    fn with_message<T>(
+        &mut self,
+        number: JsValue,
+        read: fn(&Analysis<'_>, Language) -> Result<T, report::triage::Unavailable>,
+    ) -> Result<T, Error> {
+        let number = from_js(number).map_err(|_| error::bad_argument("there is no such message"))?;
+        let selected = match &self.0.rows()[self.0.selection()] {
+            [row] => Some(row.place().number),
+            _ => None,
+        };
+        self.0.select(Some(number)).map_err(failure)?;
+        let result = read(&self.0, Language::En);
+        self.0.select(selected).map_err(failure)?;
+        result.map_err(|error| tool::failure(error.code(), &error.to_string(), None, None))
+    }
+}
+
+#[expect(clippy::needless_pass_by_value, reason = "`map_err` passes it by value")]
+pub(crate) fn failure(error: intake::Error) -> Error {
+    tool::failure(error.code(), &report::triage::error(&error, Language::En), error.file(), error.line())
+}
