@@ -26,7 +26,8 @@ const terms = { now: '2026-03-14T12:00:00Z', operation: 'body.operation_id' };
 function cli(terms: object, ...args: string[]): string {
   const cwd = test.info().outputDir;
   mkdirSync(cwd, { recursive: true });
-  for (const { name, content } of [first, second, { name: 'terms.json', content: JSON.stringify(terms) }]) writeFileSync(`${cwd}/${name}`, content);
+  for (const { name, content } of [first, second, { name: 'terms.json', content: JSON.stringify(terms) }])
+    writeFileSync(`${cwd}/${name}`, content);
   const { status, stdout, stderr } = nativeCli(['triage', '--terms', 'terms.json', ...args], { cwd });
   expect(status, stderr).toBe(1);
   return stdout;
@@ -89,7 +90,10 @@ test('body and resend take a record or its index, also after an unreadable recor
 
 test('the package rejects invalid input with a code and a location', async () => {
   const { analyzeDeadLetters } = await engine();
-  await expect(analyzeDeadLetters({ name: 'a.txt', content: 'hello' })).rejects.toMatchObject({ code: 'refused', detail: { file: 'a.txt', line: 1 } });
+  await expect(analyzeDeadLetters({ name: 'a.txt', content: 'hello' })).rejects.toMatchObject({
+    code: 'refused',
+    detail: { file: 'a.txt', line: 1 },
+  });
   await expect(analyzeDeadLetters(second, { terms: { ttl: 'soon' } })).rejects.toMatchObject({ code: 'not_a_duration' });
   await expect(analyzeDeadLetters(second, { terms: { aproved: true } })).rejects.toMatchObject({ code: 'no_such_option' });
 });

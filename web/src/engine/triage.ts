@@ -71,5 +71,7 @@ export async function analyze(inputs: Inputs, { terms = {}, ledger, ...rest }: T
   await compile(init, source);
   const termsFile = encode(typeof terms === 'string' || terms instanceof Uint8Array ? terms : JSON.stringify(terms));
   const options = { now: Date.now() * 1000, ...defined(rest) };
-  return new DeadLetterAnalysis(new TriageAnalyzer(...toFiles(inputs), options, termsFile, ledger === undefined ? undefined : encode(ledger)));
+  return new DeadLetterAnalysis(
+    new TriageAnalyzer(...toFiles(inputs), options, termsFile, ledger === undefined ? undefined : encode(ledger)),
+  );
 }

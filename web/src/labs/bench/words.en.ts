@@ -86,8 +86,6 @@ export const words = {
   encoding: 'Is this text or base64? (body and key)',
   encodings: { text: 'text, as it was sent', base64: 'base64' },
   redrives: 'Redrives so far',
-  redrivesOf: (redrives: number | null, budget: number | null, after: number | null) =>
-    `${redrives ?? 'unknown'} of ${budget ?? 'unknown'}${after === null ? '' : `; ${after} after this one`}`,
   deletes: (time: string) => `The broker deletes it at ${time}.`,
   deleted: (time: string) => `By the queue’s retention the broker deleted it at ${time}: see that it is still there.`,
   waiting: (count: number) => (count === 1 ? 'One later record of its key waits behind it.' : `${count} later records of its key wait behind it.`),
