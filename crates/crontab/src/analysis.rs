@@ -3,7 +3,7 @@
 use crate::plan::Plan;
 use crate::{
     Acceptance, Clocks, ConcurrencyPolicy, Crontab, CrontabView, Diagnostic, Error, Grip, Held, Lane, Mend,
-    Pair, Recurrence, RunTime, Severity, Spread, Week, WeekView,
+    Pair, Recurrence, RunTime, Severity, Shift, Spread, Week, WeekView,
 };
 use serde::Serialize;
 
@@ -15,7 +15,7 @@ use serde::Serialize;
 pub struct Analysis {
     /// The machine's time zone, which the week uses.
     pub zone: String,
-    /// The week's Monday, in days from 1970-01-01.
+    /// The week's first day, in days from 1970-01-01.
     pub first_day: i32,
     /// The selected day, from 0 (Monday) to 6.
     pub day: u32,
@@ -177,13 +177,15 @@ impl Analysis {
         self.crontabs.iter().map(Crontab::view)
     }
 
-    /// Prepares to drag a job, with the other manual moves applied.
+    /// Prepares to drag a job, with the proposal's other moves applied.
     ///
     /// # Errors
     /// `no_such_entry` if no job or lane has this key.
     pub fn grip(&self, key: u32) -> Result<Grip, Error> {
         let week = Week::new(&self.crontabs, self.first_day, &self.clocks, &self.plan.demands)?;
-        Ok(week.take(&self.plan.shifts, key, &self.plan.order)?)
+        let moves = self.proposal.iter().flat_map(|proposal| &proposal.spread.moves);
+        let shifts: Vec<_> = moves.map(|it| Shift { line: it.line, by: it.by }).collect();
+        Ok(week.take(&shifts, key, &self.plan.order)?)
     }
 
     /// The week with the dragged job moved by some minutes. Fast enough to call on every pointer event.

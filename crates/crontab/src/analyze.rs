@@ -8,6 +8,7 @@ use crate::spread::Rewrite;
 use crate::times::Times;
 use crate::upcoming::{DAY_SECONDS, Upcoming};
 use crate::week::FIRST_DAYS;
+use crate::zone::is_capitalized;
 use crate::{
     Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, File, Job, MendCode, Options, Peak, Proposal,
     Recurrence, Refusal, SYSTEMS, Week, Zone, ZoneLookup,
@@ -18,6 +19,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Chart rows for jobs, and for invalid lines.
 const MAX_LANES: usize = 8;
 const MAX_INVALID_LANES: usize = 2;
+
+/// 1970-01-05, which begins the week of the default options.
+const FIRST_MONDAY: i32 = 4;
 
 /// How far after the week a clock change is looked for.
 const LOOKAHEAD_SECONDS: i64 = 400 * DAY_SECONDS;
@@ -37,11 +41,11 @@ const LOOKAHEAD_SECONDS: i64 = 400 * DAY_SECONDS;
 /// # Errors
 /// When all inputs are blank, one is too large, or an option is invalid. A mistake within a file is a [`Diagnostic`].
 pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -> Result<Analysis, Error> {
-    let crontabs = read(inputs, options)?;
     let zone = options.zone.as_deref().unwrap_or("UTC");
     let first_day = first_day(options, zone, zones)?;
+    let crontabs = read(inputs, options)?;
     let clocks = clocks(&crontabs, first_day, zone, zones)?;
-    let from = if options.week.is_some() {
+    let from = if options.week.is_some() || options.first_day.is_some() {
         clocks.home.first_at(i64::from(first_day) * DAY) * 60
     } else {
         options.now
@@ -120,14 +124,17 @@ fn home_zone(zones: ZoneLookup<'_>, name: &str, from: i64, to: i64) -> Result<Zo
 
 fn first_day(options: &Options, zone: &str, zones: ZoneLookup<'_>) -> Result<i32, Error> {
     let now = options.now;
-    let date = match &options.week {
-        Some(text) => Some(text.parse().map_err(|_| Error::new("invalid_date").with_value(text))?),
-        None if (0..i64::from(FIRST_DAYS.end) * DAY_SECONDS).contains(&now) => {
-            home_zone(zones, zone, now, now + 1)?.date_at(now)
+    let day = match (options.first_day, &options.week) {
+        (Some(day), _) => Some(day),
+        (None, Some(text)) => {
+            Some(monday(text.parse().map_err(|_| Error::new("invalid_date").with_value(text))?))
         }
-        None => None,
+        (None, None) if (0..i64::from(FIRST_DAYS.end) * DAY_SECONDS).contains(&now) => {
+            home_zone(zones, zone, now, now + 1)?.date_at(now).map(|date| monday(date).max(FIRST_MONDAY))
+        }
+        (None, None) => None,
     };
-    date.map(monday).filter(|day| FIRST_DAYS.contains(day)).ok_or_else(|| Refusal::DayOutOfRange.into())
+    day.filter(|day| FIRST_DAYS.contains(day)).ok_or_else(|| Refusal::DayOutOfRange.into())
 }
 
 fn clocks(crontabs: &[Crontab], first_day: i32, zone: &str, zones: ZoneLookup<'_>) -> Result<Clocks, Error> {
@@ -136,7 +143,11 @@ fn clocks(crontabs: &[Crontab], first_day: i32, zone: &str, zones: ZoneLookup<'_
     let find = |name: &str| Some((name.to_owned(), Zone::find(zones, name, from, to)?));
     Ok(Clocks {
         home: home_zone(zones, zone, from, to)?,
-        others: zone_names(crontabs).into_iter().filter_map(find).collect(),
+        others: zone_names(crontabs)
+            .into_iter()
+            .filter(|name| is_capitalized(name))
+            .filter_map(find)
+            .collect(),
     })
 }
 

@@ -10,13 +10,15 @@ use serde::Deserialize;
 #[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "independent switches")]
 pub struct Options {
-    /// The current time in Unix seconds. Required unless `week` is set. Next runs begin here, or on the Monday of `week`.
+    /// The current time in Unix seconds. Next runs begin here, or with the week if one is set.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub now: i64,
-    /// The IANA time zone of the machine that runs the jobs. Default: UTC.
+    /// The IANA time zone of the machine that runs the jobs. Default: UTC. A lookup may take "" for its local zone.
     pub zone: Option<String>,
     /// Any date of the week to analyze, as `YYYY-MM-DD`. Default: the week of `now`.
     pub week: Option<String>,
+    /// The first day of a week that may begin on any weekday, in days from 1970-01-01. It overrides `week`.
+    pub first_day: Option<i32>,
     /// The day whose jobs are drawn, from 0 (Monday) to 6. Default: the day of the peak.
     pub day: Option<u32>,
     /// The ID of the scheduler, to override detection.

@@ -5,7 +5,7 @@ use crate::recurrence::values;
 use crate::runs::due;
 use crate::slot::Slot;
 use crate::times::{EVERY_YEAR, Times};
-use crate::zone::{Kind, Stretch, Zone, ZoneLookup};
+use crate::zone::{Kind, Stretch, Zone, ZoneLookup, is_capitalized};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -46,7 +46,8 @@ impl<'a> Upcoming<'a> {
 
     pub(crate) fn runs(&mut self, slot: Slot<'a>) -> Vec<RunTime> {
         let policy = slot.entry.policy;
-        let Some(times) = slot.entry.times.filter(|times| !times.is_never() && !policy.is_suspended) else {
+        let can_run = !policy.is_suspended && slot.zone().is_none_or(is_capitalized);
+        let Some(times) = slot.entry.times.filter(|times| can_run && !times.is_never()) else {
             return Vec::new();
         };
         let from = policy.not_before.map_or(self.from, |first| first.max(self.from));

@@ -64,6 +64,11 @@ const MENDED: i64 = 180;
 /// such zone. `UTC` needs no lookup.
 pub type ZoneLookup<'a> = &'a dyn Fn(&str, i64, i64) -> Option<Vec<(i64, i32)>>;
 
+/// Whether a zone in a file is capitalized like an IANA name. Lookups ignore case, but schedulers reject `asia/bangkok`.
+pub(crate) fn is_capitalized(name: &str) -> bool {
+    name.split('/').all(|part| part.starts_with(|first: char| first.is_ascii_uppercase()))
+}
+
 impl Zone {
     /// Asks the host for a zone between two Unix times.
     pub(crate) fn find(lookup: ZoneLookup<'_>, name: &str, from: i64, to: i64) -> Option<Zone> {

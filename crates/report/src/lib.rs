@@ -12,6 +12,7 @@
 
 mod catalog;
 mod csv_writer;
+mod excerpt;
 mod json;
 pub mod markdown;
 mod options;
@@ -30,6 +31,7 @@ pub mod triage;
 
 pub use catalog::{Catalog, Language, interpolate};
 pub use csv_writer::CsvWriter;
+pub use excerpt::Excerpt;
 pub use json::write_json;
 pub use options::{Format, Options};
 pub use redaction::redact;
