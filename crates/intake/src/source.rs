@@ -106,7 +106,7 @@ pub(crate) fn skip_comments(mut text: &str) -> &str {
         let line = text.trim_start();
         match line.as_bytes() {
             [b'#', ..] | [b'/', b'/', ..] if !line.starts_with("#<") => {
-                text = line.split_once('\n').map_or("", |(_, rest)| rest)
+                text = line.split_once('\n').map_or("", |(_, rest)| rest);
             }
             _ => return text,
         }

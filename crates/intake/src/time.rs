@@ -136,11 +136,14 @@ fn date(text: &str) -> Option<(i64, Unit)> {
     // Vendor spellings: a colon before the fraction, more than nine digits, a space before the zone, and "UTC".
     let (unit, zone) = match (fraction.starts_with(':'), zone.trim_start()) {
         (true, "Z") => (Unit::NServiceBus, "Z"),
-        (true, _) => return None,
         (false, "") => (Unit::DateWithoutZone, ""),
         (false, "UTC") => (Unit::Rfc3339, "Z"),
-        (false, zone) => (Unit::Rfc3339, zone),
+        (false, zone) if zone.starts_with(['Z', 'z', '+', '-']) => (Unit::Rfc3339, zone),
+        _ => return None,
     };
+    if !fraction.bytes().skip(1).all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
     let fraction = fraction.get(..".123456789".len()).unwrap_or(fraction);
     let standard = if unit != Unit::NServiceBus && fraction.len() + zone.len() == rest.len() {
         Cow::Borrowed(text)
@@ -208,6 +211,8 @@ mod tests {
             "2026-03-14T24:00:00Z",
             "2026-03-14T12:00:00:5 +07:00",
             "2026-03-14",
+            "2026-03-14T12:00:00.12 3Z",
+            "2026-03-14T12:00:00.123456789,1Z",
             "2026-03-14T12:00:00Q",
             "2026-03-14T12:00:00.Z",
             "2026-03-14T12:00:00+25:00",
