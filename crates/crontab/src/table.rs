@@ -76,7 +76,7 @@ impl Crontab {
         let options = ReadOptions { has_user, ..ReadOptions::default() };
         let crontab = Crontab::parse(bytes, &options)?;
         // `System` has no variant for unrecognized text, so that is a crontab with invalid lines.
-        if crontab.diagnostics.iter().any(|diagnostic| diagnostic.code == "unrecognized_format") {
+        if System::from_id(crontab.system_id).is_none() {
             return Crontab::parse(bytes, &ReadOptions { system: Some("cron"), ..options });
         }
         Ok(crontab)
