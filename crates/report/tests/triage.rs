@@ -149,6 +149,10 @@ fn notes_are_redacted_and_no_format_has_control_characters() {
     }
     let json: Value = serde_json::from_str(&render(&analysis, Format::Json, options)).unwrap();
     assert_eq!(json["letters"][0]["decision"]["operation"], id);
+    assert_eq!(
+        (&json["decision"]["operation"], &json["record"]),
+        (&json!(id), &json["letters"][0]["record"])
+    );
 }
 
 #[test]

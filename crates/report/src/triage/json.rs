@@ -18,6 +18,11 @@ struct Document<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     ledger: Option<LedgerMatches>,
     decided_at: i64,
+    // A report on one message is also the page's decision note, which has these two keys.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    decision: Option<Verdict>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    record: Option<Message>,
 }
 
 #[derive(Serialize)]
@@ -63,6 +68,8 @@ impl Serialize for Entries<'_> {
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
     let analysis = report.analysis;
     let unreadable = analysis.unreadable().iter();
+    let only = if report.rows().len() == 1 { report.details().next().transpose()? } else { None };
+    let (decision, record) = only.map(|detail| (detail.verdict, detail.message)).unzip();
     let document = Document {
         recognition: analysis.summary().map(|summary| &summary.detection),
         broken: unreadable
@@ -71,6 +78,8 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
         letters: Entries(report),
         ledger: analysis.ledger_matches(),
         decided_at: analysis.now(),
+        decision,
+        record,
     };
     write_json(&document, true, output)
 }
