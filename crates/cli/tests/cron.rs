@@ -195,7 +195,7 @@ fn each_outcome_has_its_status_and_explanation() {
         ("", " \n", 2, "The input is empty"),
         ("", "61 * * * * a\n", 1, "1 | 61 * * * * a"),
         ("--csv", "61 * * * * a\n", 1, "out_of_range"),
-        ("", "MAILTO=\n@daily a\n", 1, "=\"\""),
+        ("", "MAILTO=\n@daily a\n", 1, "The variable has no value"),
         ("", "0 2 * * * root backup\n", 1, "--user"),
         ("", &cron_job("schedule: 0 2 * * *, timeZone: Asia/Bankok"), 1, "unknown_zone"),
         ("", "on: push\njobs:\n  test:\n    runs-on: ubuntu-latest\n", 2, "GitHub"),

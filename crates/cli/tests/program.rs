@@ -108,10 +108,7 @@ fn a_crontab_says_who_meets_whom_and_comes_out_spread() {
     let jobs = "0 2 * * * /usr/bin/backup\n0 2 * * * /usr/bin/report\n61 * * * * broken\n";
     let week = ["--zone", "Asia/Bangkok", "--week", "2026-03-14"];
     let (output, text) = dlq_lab(&[&["crontab"], &week[..]].concat(), jobs.as_bytes());
-    assert!(
-        text.contains("2026-03-09: Monday 02:00, 2 at once") && text.contains("line 3, column 1"),
-        "{text}"
-    );
+    assert!(text.contains("2026-03-09: Monday 02:00, 2 at once") && text.contains("<stdin>:3:1"), "{text}");
     assert_eq!(output.status.code(), Some(1));
     let good = jobs.rsplit_once("61").unwrap().0;
     let (output, spread) = dlq_lab(&[&["crontab", "--spread"], &week[..]].concat(), good.as_bytes());
@@ -126,20 +123,13 @@ fn a_crontab_says_who_meets_whom_and_comes_out_spread() {
 #[test]
 fn a_crontab_that_cron_ignores_is_never_called_healthy() {
     for (jobs, ignored, finding) in [
-        (
-            "0 2 * * * a",
-            "Debian and Ubuntu: the whole file is ignored",
-            "line 1: No newline ends the last line",
-        ),
-        (
-            "0 2 * * * a\r0 3 * * * b\r",
-            "cronie (Red Hat, Fedora, SUSE, Arch): the whole file is ignored",
-            "line 1: The lines end",
-        ),
-        ("0 2 * * * a\r\n", "", "line 1: The lines end as on Windows"),
+        ("0 2 * * * a", "Debian cron ignores the whole file", "The last line does not end with a newline"),
+        ("0 2 * * * a\r0 3 * * * b\r", "cronie ignores the whole file", "CR line endings"),
+        ("0 2 * * * a\r\n", "", "Windows line endings"),
     ] {
         for form in [&["crontab"][..], &["crontab", "--markdown"]] {
             let (output, text) = dlq_lab(form, jobs.as_bytes());
+            assert!(text.contains("<stdin>:1:") || text.contains("line 1: "), "{text}");
             assert!(text.contains(ignored) && text.contains(finding), "{text}");
             assert_eq!(output.status.code(), Some(1));
         }

@@ -167,8 +167,10 @@ impl Analysis {
 
     /// Whether every input is something other than a schedule file. The diagnostics say what it is.
     pub fn is_unrecognized(&self) -> bool {
-        let is_refusal =
-            |it: &Diagnostic| matches!(it.code, "no_schedule" | "unrecognized_format" | "unsupported_format");
+        let is_refusal = |it: &Diagnostic| {
+            it.severity > Severity::Note
+                && matches!(it.code, "no_schedule" | "unrecognized_format" | "unsupported_format")
+        };
         self.jobs.is_empty() && self.files.iter().all(|file| file.diagnostics.iter().any(is_refusal))
     }
 

@@ -11,7 +11,7 @@ use crate::week::FIRST_DAYS;
 use crate::zone::is_capitalized;
 use crate::{
     Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, File, Job, MendCode, Options, Peak, Proposal,
-    Recurrence, Refusal, SYSTEMS, Week, Zone, ZoneLookup,
+    Recurrence, Refusal, SYSTEMS, Severity, Week, Zone, ZoneLookup,
 };
 use scanner::Input;
 use std::collections::{BTreeMap, BTreeSet};
@@ -164,10 +164,17 @@ fn clock_change(clocks: &Clocks, home: &str, from: i64) -> Option<ClockChange> {
 fn file(name: &str, crontab: &Crontab, options: &Options) -> File {
     let (fixed, mut fixes) = crontab.mended();
     fixes.retain(|fix| !options.typed || fix.code != MendCode::Newline);
+    let mut diagnostics = crontab.diagnostics.clone();
+    // A crontab whose jobs are all commented out is valid.
+    for diagnostic in
+        diagnostics.iter_mut().filter(|it| it.code == "no_schedule" && crontab.system_id == "cron")
+    {
+        diagnostic.severity = Severity::Note;
+    }
     File {
         name: name.to_owned(),
         system: crontab.system_id,
-        diagnostics: crontab.diagnostics.clone(),
+        diagnostics,
         crons: crontab.acceptances(),
         fixed: (!fixes.is_empty()).then_some(fixed),
         fixes,

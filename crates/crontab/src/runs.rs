@@ -101,7 +101,8 @@ impl Runs {
                 ConcurrencyPolicy::Forbid => (busy_until, skipped) = (end, overlapping),
                 ConcurrencyPolicy::Replace => {
                     let next = due.get(index + 1).map_or(end, |(next, _)| *next);
-                    replaced = overlapping + u32::from(next < end);
+                    replaced = overlapping + u32::from(start < busy_until);
+                    busy_until = end;
                     end = end.min(next);
                 }
             }

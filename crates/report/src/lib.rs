@@ -17,6 +17,8 @@ mod json;
 pub mod markdown;
 mod options;
 mod redaction;
+#[cfg(any(feature = "config", feature = "cron"))]
+mod sarif_log;
 mod table;
 mod text;
 

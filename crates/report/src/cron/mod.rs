@@ -4,6 +4,7 @@ mod data;
 mod description;
 mod diagnostics;
 mod note;
+mod sarif;
 mod summary;
 mod text;
 
@@ -36,7 +37,7 @@ pub fn write(
         Format::Json => data::write_json(analysis, options.language, output),
         Format::Csv => data::write_csv(analysis, options.language, output),
         Format::Markdown => note::write(&summary, output),
-        Format::Sarif => Err(io::ErrorKind::Unsupported.into()),
+        Format::Sarif => sarif::write(&summary, output),
     }
 }
 
