@@ -98,3 +98,8 @@ fn ranges_are_those_of_the_scheduler() {
         assert_eq!([&arguments["min"], &arguments["max"]], range);
     }
 }
+
+#[test]
+fn a_stray_zero_byte_is_not_utf16() {
+    assert_eq!(crontab::Crontab::read(b"\0\n59", false).unwrap().view().faults.len(), 2);
+}
