@@ -1,7 +1,11 @@
 //! A setting: its value, and whether the file says it, a default does, or nobody here.
 
+use crate::source::{Span};
 use crate::expression::MISSING;
-use crate::tree::{Node, Span, Value};
+use crate::tree::{Node, Value};
+
+/// Beyond every valid setting, and small enough for arithmetic in milliseconds.
+const MAX_ANSWER: i64 = 1_000_000_000_000;
 
 /// One setting. Durations are in milliseconds, truths are 0 or 1.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -22,10 +26,10 @@ impl Answers {
     /// Keeps an answer; a later one to the same question counts.
     pub fn give(&mut self, id: &str, answer: i64) {
         self.0.retain(|(it, _)| it != id);
-        self.0.push((id.to_owned(), answer));
+        self.0.push((id.to_owned(), answer.clamp(-MAX_ANSWER, MAX_ANSWER)));
     }
 
-    /// The setting as a person tries it, and the number where they do; [`Turn`](crate::Turn) has the id.
+    /// The setting as a person tries it, and the number where they do; [`Adjustable`](crate::Adjustable) has the id.
     pub(crate) fn turned(&self, id: &str, unit: i64, fact: Fact) -> (Fact, Option<i64>) {
         let Some(number) = self.number(id) else { return (fact, None) };
         let place = if let Fact::Known { place, .. } = fact { place } else { None };

@@ -1,7 +1,8 @@
 //! The blocks and attributes of Terraform's language. An expression is kept as its place, and worked out when it is asked for.
 
-use crate::refusal::{Mistake, RefusalCode};
-use crate::tree::{DEEPEST, Span};
+use crate::source::{FileId, SourceFile, Span};
+use crate::error::{ErrorKind, SyntaxError};
+use crate::tree::{DEEPEST};
 
 /// What stands between two braces, or in the whole file.
 #[derive(Clone, Debug, Default)]
@@ -48,26 +49,28 @@ impl Body {
 }
 
 /// Reads a whole file.
-pub(crate) fn read(text: &str) -> Result<Body, Mistake> {
-    let mut reader = Reader { text, bytes: text.as_bytes(), at: 0 };
+pub(crate) fn read(file: &SourceFile) -> Result<Body, SyntaxError> {
+let text = file.text();
+    let mut reader = Reader { file: file.id, text, bytes: text.as_bytes(), at: 0 };
     let body = reader.body(0)?;
     if reader.at < text.len() { Err(reader.broken()) } else { Ok(body) }
 }
 
 struct Reader<'a> {
+file: FileId,
     text: &'a str,
     bytes: &'a [u8],
     at: usize,
 }
 
 impl Reader<'_> {
-    fn broken(&self) -> Mistake {
-        let code = if self.at >= self.bytes.len() {
-            RefusalCode::EndsTooEarly
+    fn broken(&self) -> SyntaxError {
+        let kind = if self.at >= self.bytes.len() {
+            ErrorKind::UnexpectedEnd
         } else {
-            RefusalCode::BrokenTerraform
+            ErrorKind::InvalidHcl
         };
-        Mistake { code, at: self.at }
+        SyntaxError { kind, at: self.at }
     }
 
     fn peek(&self) -> u8 {
@@ -78,10 +81,10 @@ impl Reader<'_> {
         self.at = space(self.text, self.at, with_lines);
     }
 
-    fn body(&mut self, depth: u32) -> Result<Body, Mistake> {
+    fn body(&mut self, depth: u32) -> Result<Body, SyntaxError> {
         let mut body = Body::default();
         if depth == DEEPEST {
-            return Err(Mistake { code: RefusalCode::TooDeep, at: self.at });
+            return Err(SyntaxError { kind: ErrorKind::TooDeep, at: self.at });
         }
         loop {
             self.space(true);
@@ -105,7 +108,7 @@ impl Reader<'_> {
                     self.broken()
                 })?;
                 let to = from + self.text[from..self.at].trim_end().len();
-                body.attributes.push(Attribute { name, at, expression: Span::new(from, to) });
+                body.attributes.push(Attribute { name, at, expression: Span::new(self.file, from, to) });
                 continue;
             }
             let mut labels = Vec::new();
@@ -119,12 +122,12 @@ impl Reader<'_> {
                 return Err(self.broken());
             }
             self.at += 1;
-            body.blocks.push(Block { kind: name, labels, body: inside, span: Span::new(at, self.at) });
+            body.blocks.push(Block { kind: name, labels, body: inside, span: Span::new(self.file, at, self.at) });
         }
     }
 
     /// A name, with or without quotes.
-    fn label(&mut self) -> Result<String, Mistake> {
+    fn label(&mut self) -> Result<String, SyntaxError> {
         let from = self.at;
         if self.peek() == b'"' {
             let end = self.text[from + 1..].find(['"', '\n']).map(|it| from + 1 + it);
@@ -178,7 +181,7 @@ pub(crate) fn heredoc_end(text: &str, at: usize) -> Option<(Span, usize)> {
     let mut line_at = start;
     for line in text[start..].split_inclusive('\n') {
         if line.trim() == mark {
-            return Some((Span::new(start, line_at), line_at + line.trim_end().len()));
+            return Some((Span::new(FileId::DETACHED, start, line_at), line_at + line.trim_end().len()));
         }
         line_at += line.len();
     }

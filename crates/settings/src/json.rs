@@ -1,15 +1,15 @@
 //! JSON as a tree with places.
 
-use crate::refusal::{Mistake, RefusalCode};
+use crate::error::{ErrorKind, SyntaxError};
 use crate::tree::{DEEPEST, Member, Node, Value, number};
 use scanner::{Scanner, unescape};
 
 /// The values of a text: several may follow each other, as when the answers to several commands are pasted.
-pub(crate) fn read(text: &str) -> Result<Vec<Node>, Mistake> {
+pub(crate) fn read(text: &str) -> Result<Vec<Node>, SyntaxError> {
     let mut scanner = Scanner::of(text);
     let mut values = Vec::new();
     while scanner.peek().is_some() {
-        values.push(value(&mut scanner, 0).map_err(|mistake| sharpen(mistake, text))?);
+        values.push(value(&mut scanner, 0).map_err(|error| sharpen(error, text))?);
     }
     Ok(values)
 }
@@ -21,20 +21,20 @@ pub(crate) fn one(text: &str) -> Option<Node> {
 }
 
 /// A mistake at the end of the text is a text that was cut.
-fn sharpen(mistake: Mistake, text: &str) -> Mistake {
-    let is_cut = mistake.code == RefusalCode::BrokenJson && text[..].trim_end().len() <= mistake.at;
-    if is_cut { Mistake { code: RefusalCode::EndsTooEarly, ..mistake } } else { mistake }
+fn sharpen(error: SyntaxError, text: &str) -> SyntaxError {
+    let is_cut = error.kind == ErrorKind::InvalidJson && text[..].trim_end().len() <= error.at;
+    if is_cut { SyntaxError { kind: ErrorKind::UnexpectedEnd, ..error } } else { error }
 }
 
-fn value(scanner: &mut Scanner, depth: u32) -> Result<Node, Mistake> {
-    let broken = |it: scanner::Mistake| Mistake {
-        code: RefusalCode::BrokenJson,
+fn value(scanner: &mut Scanner, depth: u32) -> Result<Node, SyntaxError> {
+    let broken = |it: scanner::Mistake| SyntaxError {
+        kind: ErrorKind::InvalidJson,
         at: if it.is_cut { it.at } else { it.at.saturating_sub(1) },
     };
     let first = scanner.peek();
     let from = scanner.at();
     if depth == DEEPEST {
-        return Err(Mistake { code: RefusalCode::TooDeep, at: from });
+        return Err(SyntaxError { kind: ErrorKind::TooDeep, at: from });
     }
     let value = match first {
         Some(b'{') => {

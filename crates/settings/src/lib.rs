@@ -1,37 +1,32 @@
-//! Settings of queues and their readers, and every way in which they lose, double or block a message.
-//!
-//! [`judge`] reads a text as people paste it, searches every order of events that its settings allow, and says from which number
-//! on harm is done.
+//! The queue config checker: finds settings that lose, duplicate or block messages. The entry point is [`analyze()`].
 //!
 //! ```
-//! use settings::{Answers, Bounds, Code, judge};
-//! let text = br#"
-//! resource "aws_sqs_queue" "mail" { visibility_timeout_seconds = 60 }
-//! resource "aws_lambda_function" "mail" { timeout = 300 }
-//! resource "aws_lambda_event_source_mapping" "mail" {
-//!   event_source_arn = aws_sqs_queue.mail.arn
-//!   function_name    = aws_lambda_function.mail.arn
-//! }"#;
-//! let report = judge(text, &Answers::default(), Bounds::default()).unwrap();
-//! let doubled = report.hearings[0].findings.iter().find(|it| it.code == Code::RunOutlivesLease).unwrap();
-//! assert_eq!(doubled.after, Some(60_000));
+//! use settings::{Input, Options, analyze};
+//! let queue = br#"resource "aws_sqs_queue" "mail" { visibility_timeout_seconds = 60 }"#;
+//! let analysis = analyze(&[Input::new("main.tf", queue)], &Options::default())?;
+//! let diagnostic = &analysis.queues[0].diagnostics[0];
+//! assert_eq!((diagnostic.rule.id, diagnostic.location.line), ("no_letters", 1));
+//! # Ok::<(), settings::Error>(())
 //! ```
 //!
 //! # Decisions
 //!
-//! - **Two layers.** `order.rs` explores which order of events does harm, and knows no second. `replay.rs` finds the number by
-//!   bisection. No formula stands for either; formulas are their tests.
-//! - **A reader decides nothing.** It says of each setting its value, its place, and whether the file, a default or nobody here
-//!   says it. A comment is never evidence.
-//! - **Unknown is not the default.** A value that stands elsewhere makes no finding. It makes a question, and each answer is
-//!   searched before it is given.
-//! - **What is not found is not safe.** It is not found within the [`Bounds`].
+//! - **Readers describe, rules decide.** A reader (`readers/`) turns files into one model per queue and consumer, and spells
+//!   remedies in its own syntax. A rule (`rules/`) has the check, severity, choice of fix and text.
+//! - **Two layers of search.** `order.rs` explores the orders of events without durations. `replay.rs` finds thresholds by
+//!   bisection. Closed formulas are only their tests.
+//! - **Unknown is not the default.** A value that is defined elsewhere raises a question, unless all sampled values agree.
+//! - **Clean is relative** to the assumptions in [`Options`].
 
 #![forbid(unsafe_code)]
 
+mod analyze;
+mod analysis;
+mod error;
+mod source;
+mod setting;
+
 mod tree;
-mod refusal;
-mod paste;
 mod json;
 mod yaml;
 mod properties;
@@ -39,74 +34,40 @@ mod hcl;
 mod expression;
 mod script;
 mod pattern;
-mod bounds;
+
+mod readers;
+mod aws;
 mod fact;
-mod code;
+mod model;
+mod edit;
+
+mod rules;
+mod checker;
+mod fix;
+mod bounds;
 mod order;
 mod replay;
-mod mend;
-mod hearing;
-mod aws;
-mod readers;
-mod format;
-mod elsewhere;
+mod unknowns;
 mod link;
 
-pub use bounds::Bounds;
-pub use code::{Code, Harm};
-pub use fact::Answers;
-pub use format::Format;
-pub use hearing::{Addition, Answer, Finding, Hearing, Kind, Name, Question, Refused, Setting, Source, Turn};
+mod compat;
+
+pub use analysis::{
+    Adjustable, Analysis, Answer, AnswerKind, Assumption, ConfigValue, Consequence, Diagnostic, Measure, OpenQuestion, Origin, QueueReport, QueueStatus,
+};
+pub use analyze::{Options, analyze};
+pub use error::{Error, ErrorKind};
+pub use fix::{Applicability, FileChange, Fix, TextEdit};
 pub use link::text_of;
-pub use mend::Mend;
 pub use order::{Event, Step};
-pub use refusal::{Refusal, RefusalCode};
 pub use replay::Margins;
+pub use rules::{Harm, Rule, Severity, Text};
+pub use scanner::Input;
+pub use setting::SettingId;
+pub use source::{Location, MAX_FILE_SIZE};
 
-use mend::Lines;
-use order::Searches;
-use paste::Paste;
-use serde::Serialize;
-
-/// What a text of settings comes to.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Report {
-    /// What the text is.
-    pub format: Format,
-    /// Each queue with its reader, the worst first.
-    pub hearings: Vec<Hearing>,
-}
-
-/// Reads settings and searches for every harm within the bounds.
-///
-/// # Errors
-/// When the text is no settings of a known system, or has a mistake: then with its line.
-pub fn judge(bytes: &[u8], answers: &Answers, bounds: Bounds) -> Result<Report, Refusal> {
-    let Paste { text, line_end } = Paste::of(bytes).map_err(|mistake| mistake.refuse(""))?;
-    let (format, matters) = format::read(&text, answers, bounds).map_err(|mistake| mistake.refuse(&text))?;
-    let lines = Lines::new(&text, line_end);
-    let mut searches = Searches::default();
-    let mut hearings: Vec<Hearing> = Vec::new();
-    for matter in matters {
-        let hearing = matter.hear(&lines, &mut searches);
-        // Copies that one block makes say the same, one after the other.
-        if hearings.last() != Some(&hearing) {
-            hearings.push(hearing);
-        }
-    }
-    if matches!(format, Format::Terraform | Format::Cloudformation | Format::Attributes) {
-        for hearing in &mut hearings {
-            hearing.link = link::write(&hearing.settings);
-        }
-    }
-    elsewhere::settle(&mut hearings, &text, answers, bounds, &mut searches);
-    // The worst first; of equals, that of the text.
-    let mut sorted = Vec::with_capacity(hearings.len());
-    for code in Code::ALL.into_iter().map(Some).chain([None]) {
-        let is_next = |it: &Hearing| it.findings.first().map(|it| it.code) == code;
-        sorted.extend(hearings.iter().filter(|it| is_next(it)).cloned());
-    }
-    let hearings = sorted;
-    Ok(Report { format, hearings })
-}
+pub use bounds::Bounds;
+pub use compat::{
+    Addition, Code, Finding, Format, Hearing, Kind, Mend, Name, Question, Refusal, RefusalCode, Refused, Report, Setting, Source, Turn, judge,
+};
+pub use fact::Answers;

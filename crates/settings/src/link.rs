@@ -2,32 +2,33 @@
 //!
 //! `1.settings.l60~t300~n5` is a lease of 60 seconds, a timeout of 300 and 5 tries. What is not said is the default.
 
-use crate::hearing::{Name, Setting, Source};
+use crate::setting::{SettingId};
+use crate::analysis::{ConfigValue, Origin};
 use std::fmt::Write as _;
 
 /// What every such link begins with.
 const HEAD: &str = "1.settings.";
 
 /// Each setting's letter, and what one of its unit is; a letter, once given, means the same forever.
-const LETTERS: [(char, Name, i64); 11] = [
-    ('l', Name::Lease, 1000),
-    ('t', Name::Timeout, 1000),
-    ('b', Name::Batch, 1),
-    ('w', Name::Window, 1000),
-    ('p', Name::Partial, 1),
-    ('n', Name::Tries, 1),
-    ('r', Name::Retention, 1000),
-    ('d', Name::DlqRetention, 1000),
-    ('f', Name::Fifo, 1),
-    ('c', Name::Reserved, 1),
-    ('m', Name::MaxConcurrency, 1),
+const LETTERS: [(char, SettingId, i64); 11] = [
+    ('l', SettingId::VISIBILITY_TIMEOUT, 1000),
+    ('t', SettingId::HANDLER_TIMEOUT, 1000),
+    ('b', SettingId::BATCH_SIZE, 1),
+    ('w', SettingId::BATCH_WINDOW, 1000),
+    ('p', SettingId::PARTIAL_BATCH_RESPONSE, 1),
+    ('n', SettingId::MAX_ATTEMPTS, 1),
+    ('r', SettingId::RETENTION, 1000),
+    ('d', SettingId::DLQ_RETENTION, 1000),
+    ('f', SettingId::FIFO, 1),
+    ('c', SettingId::RESERVED_CONCURRENCY, 1),
+    ('m', SettingId::MAX_CONCURRENCY, 1),
 ];
 
 /// The link to settings of AWS; none where one of them stands elsewhere, as no number is known then.
-pub(crate) fn write(settings: &[Setting]) -> Option<String> {
+pub(crate) fn write(settings: &[ConfigValue]) -> Option<String> {
     let mut parts = Vec::new();
-    for setting in settings.iter().filter(|it| it.source != Source::Nowhere) {
-        let Some((letter, _, unit)) = LETTERS.iter().find(|it| it.1 == setting.name) else { continue };
+    for setting in settings.iter().filter(|it| it.origin != Origin::Unset) {
+        let Some((letter, _, unit)) = LETTERS.iter().find(|it| it.1 == setting.id) else { continue };
         parts.push(format!("{letter}{}", setting.value? / unit));
     }
     Some(format!("{HEAD}{}", parts.join("~")))

@@ -2,14 +2,13 @@
 //!
 //! No second enters here. Whether a lease can end during a run is a rule; [`crate::replay`] finds from which number on it holds.
 
-use crate::code::Code;
 use machine::{Bounds, Check, Model, Transition};
 use serde::Serialize;
 
 /// What the settings allow to happen to a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "each is one thing that can happen or cannot")]
-pub(crate) struct Rules {
+pub(crate) struct Behavior {
     /// The queue forgets the message as soon as it is received, so that a reader that is killed loses it.
     pub(crate) kill_loses: bool,
     /// A reader that is killed has its message acknowledged.
@@ -136,32 +135,62 @@ const EVENTS: [Event; 15] = [
     Event::Overflowed,
 ];
 
-/// What was searched, so that queues with the same rules are searched once.
-#[derive(Default)]
-pub(crate) struct Searches(Vec<(Rules, Found)>);
+/// A harmful outcome for one message. Rules ask whether it is reachable.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Hazard {
+    FailureDiscarded,
+    FailureAcknowledged,
+    ExpiredBeforeDlq,
+    ExpiredInDlq,
+    ExpiredUnread,
+    FilteredOut,
+    DlqBypassed,
+    EventDiscarded,
+    DeadLetterUnroutable,
+    DeadLetterDropped,
+    DeletedByInspection,
+    LostInCrash,
+    CrashAcknowledged,
+    Overflowed,
+    HeadOfLineBlocked,
+    RedeliveredForever,
+    RedeliveredWhileRunning,
+    RedeliveredWhileWaiting,
+    RedeliveredWithBatch,
+    NeverRetried,
+    DeadLetteredUnprocessed,
+    Reordered,
+}
 
-/// The harms that rules allow, each with the shortest run to it.
-pub(crate) type Found = Vec<(Code, Vec<Step>)>;
+impl Hazard {
+    const ALL: [Hazard; 22] = [Hazard::FailureDiscarded, Hazard::FailureAcknowledged, Hazard::ExpiredBeforeDlq, Hazard::ExpiredInDlq, Hazard::ExpiredUnread, Hazard::FilteredOut, Hazard::DlqBypassed, Hazard::EventDiscarded, Hazard::DeadLetterUnroutable, Hazard::DeadLetterDropped, Hazard::DeletedByInspection, Hazard::LostInCrash, Hazard::CrashAcknowledged, Hazard::Overflowed, Hazard::HeadOfLineBlocked, Hazard::RedeliveredForever, Hazard::RedeliveredWhileRunning, Hazard::RedeliveredWhileWaiting, Hazard::RedeliveredWithBatch, Hazard::NeverRetried, Hazard::DeadLetteredUnprocessed, Hazard::Reordered];
+}
+
+/// Caches the model checker's results, because most queues behave alike.
+#[derive(Default)]
+pub(crate) struct Searches(Vec<(Behavior, Found)>);
+
+/// The reachable hazards, each with its shortest trace.
+pub(crate) type Found = Vec<(Hazard, Vec<Step>)>;
 
 impl Searches {
-    pub(crate) fn of(&mut self, rules: Rules) -> Found {
-        if let Some((_, found)) = self.0.iter().find(|(it, _)| *it == rules) {
-            return found.clone();
-        }
-        let found = search(rules);
-        self.0.push((rules, found.clone()));
-        found
+    pub(crate) fn of(&mut self, behavior: Behavior) -> &Found {
+        let index = self.0.iter().position(|(it, _)| *it == behavior).unwrap_or_else(|| {
+            self.0.push((behavior, search(behavior)));
+            self.0.len() - 1
+        });
+        &self.0[index].1
     }
 }
 
-fn search(rules: Rules) -> Found {
-    let mut check = Check::new(rules, Bounds::default());
+fn search(behavior: Behavior) -> Found {
+    let mut check = Check::new(behavior, Bounds::default());
     check.run(u64::MAX);
-    let run = |(mark, code): (usize, Code)| {
+    let run = |(mark, hazard): (usize, Hazard)| {
         let path = check.path(check.first(mark)?);
-        Some((code, rules.steps(path.into_iter().map(|it| EVENTS[usize::from(it)]))))
+        Some((hazard, behavior.steps(path.into_iter().map(|it| EVENTS[usize::from(it)]))))
     };
-    Code::ALL.into_iter().enumerate().filter_map(run).collect()
+    Hazard::ALL.into_iter().enumerate().filter_map(run).collect()
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -210,13 +239,13 @@ pub(crate) struct Message {
     failed: bool,
 }
 
-fn mark(code: Code) -> u64 {
-    Code::ALL.iter().position(|it| *it == code).map_or(0, |at| 1 << at)
+fn mark(hazard: Hazard) -> u64 {
+    Hazard::ALL.iter().position(|it| *it == hazard).map_or(0, |at| 1 << at)
 }
 
-impl Model for Rules {
+impl Model for Behavior {
     type State = Message;
-    const MARKS: usize = Code::ALL.len();
+    const MARKS: usize = Hazard::ALL.len();
     const EDGES: usize = 0;
 
     fn initial(&self) -> Message {
@@ -274,7 +303,7 @@ impl Model for Rules {
     }
 }
 
-impl Rules {
+impl Behavior {
     /// A run again, to tell which delivery each event is about.
     fn steps(self, events: impl Iterator<Item = Event>) -> Vec<Step> {
         let mut message = self.initial();
@@ -338,13 +367,13 @@ impl Rules {
                 it.failed = true;
                 if self.answer_ignored && it.place == Place::Leased {
                     it.place = Place::Gone;
-                    return Some(mark(Code::FailuresIgnored));
+                    return Some(mark(Hazard::FailureAcknowledged));
                 }
                 if self.failure_drops && it.place == Place::Leased {
                     it.place = Place::Gone;
-                    return Some(mark(Code::NoLetters));
+                    return Some(mark(Hazard::FailureDiscarded));
                 }
-                Some(if self.failure_stops { mark(Code::PoisonBlocks) } else { 0 })
+                Some(if self.failure_stops { mark(Hazard::HeadOfLineBlocked) } else { 0 })
             }
             Event::NeighbourFailed => {
                 let (from, cause) = match self.batch {
@@ -364,14 +393,14 @@ impl Rules {
                 if (self.kill_loses || self.kill_settles) && it.place == Place::Leased {
                     it.place = Place::Gone;
                     return Some(mark(if self.kill_loses {
-                        Code::CrashLoses
+                        Hazard::LostInCrash
                     } else {
-                        Code::WorkerLostAcked
+                        Hazard::CrashAcknowledged
                     }));
                 }
                 // Three times is for ever: nothing counts, so the fourth is as the third.
                 let is_endless = self.tries == 0 && !self.ages_first && it.receives == 3;
-                Some(if is_endless { mark(Code::PoisonLoops) } else { 0 })
+                Some(if is_endless { mark(Hazard::RedeliveredForever) } else { 0 })
             }
             Event::LeaseEnded => {
                 let is_running = find(it, Copy::Running).is_some();
@@ -398,9 +427,9 @@ impl Rules {
     /// Why an effect came twice.
     fn doubled(it: Message) -> u64 {
         match it.cause {
-            Cause::Run => mark(Code::RunOutlivesLease),
-            Cause::Wait => mark(Code::WaitOutlivesLease),
-            Cause::Batch => mark(Code::BatchRepeats),
+            Cause::Run => mark(Hazard::RedeliveredWhileRunning),
+            Cause::Wait => mark(Hazard::RedeliveredWhileWaiting),
+            Cause::Batch => mark(Hazard::RedeliveredWithBatch),
             Cause::Failure => 0,
         }
     }
@@ -413,55 +442,55 @@ impl Rules {
             Event::GivenUp if is_idle && is_given_up && !self.ages_first => {
                 it.place = if self.has_letters { Place::Letter } else { Place::Gone };
                 if self.tries == 1 && it.failed {
-                    marks |= mark(Code::OneTry);
+                    marks |= mark(Hazard::NeverRetried);
                 }
                 if !it.ran && self.slots_may_lack {
-                    marks |= mark(Code::DeadUntried);
+                    marks |= mark(Hazard::DeadLetteredUnprocessed);
                 }
                 if !it.ran && it.cause == Cause::Batch {
-                    marks |= mark(Code::BatchRepeats);
+                    marks |= mark(Hazard::RedeliveredWithBatch);
                 }
                 if it.failed && self.has_letters {
-                    marks |= if self.is_ordered && self.order_matters { mark(Code::OrderBreaks) } else { 0 };
-                    marks |= if self.letters_may_drop { mark(Code::LettersAtMostOnce) } else { 0 };
+                    marks |= if self.is_ordered && self.order_matters { mark(Hazard::Reordered) } else { 0 };
+                    marks |= if self.letters_may_drop { mark(Hazard::DeadLetterDropped) } else { 0 };
                     if self.letters_nowhere {
                         it.place = Place::Gone;
-                        marks |= mark(Code::LettersNowhere);
+                        marks |= mark(Hazard::DeadLetterUnroutable);
                     }
                 } else if it.failed {
-                    marks |= mark(if self.is_pushed { Code::PushDrops } else { Code::NoLetters });
+                    marks |= mark(if self.is_pushed { Hazard::EventDiscarded } else { Hazard::FailureDiscarded });
                 }
             }
             Event::AgeEnded if is_idle && it.receives == 0 && self.unread_may_age => {
                 it.place = Place::Gone;
-                marks = mark(Code::BacklogExpires);
+                marks = mark(Hazard::ExpiredUnread);
             }
             Event::AgeEnded if is_idle && it.failed && self.ages_first => {
                 it.place = Place::Gone;
                 if self.tries > 0 {
-                    marks = mark(Code::DiesBeforeDlq);
-                    marks |= if self.tries == 1 { mark(Code::OneTry) } else { 0 };
+                    marks = mark(Hazard::ExpiredBeforeDlq);
+                    marks |= if self.tries == 1 { mark(Hazard::NeverRetried) } else { 0 };
                 } else {
-                    marks = mark(Code::NoLetters);
-                    marks |= if self.is_ordered { mark(Code::PoisonBlocks) } else { 0 };
-                    marks |= if self.dlq_misplaced { mark(Code::WrongLetterbox) } else { 0 };
+                    marks = mark(Hazard::FailureDiscarded);
+                    marks |= if self.is_ordered { mark(Hazard::HeadOfLineBlocked) } else { 0 };
+                    marks |= if self.dlq_misplaced { mark(Hazard::DlqBypassed) } else { 0 };
                 }
             }
             Event::LetterAgeEnded if it.place == Place::Letter && self.letters_may_age => {
                 it.place = Place::Gone;
-                marks = mark(Code::LettersExpire);
+                marks = mark(Hazard::ExpiredInDlq);
             }
             Event::LookedAt if it.place == Place::Letter && self.looking_deletes => {
                 it.place = Place::Gone;
-                marks = mark(Code::LookingDeletes);
+                marks = mark(Hazard::DeletedByInspection);
             }
             Event::FilteredOut if is_idle && self.filter_deletes => {
                 it.place = Place::Gone;
-                marks = mark(Code::FilterDeletes);
+                marks = mark(Hazard::FilteredOut);
             }
             Event::Overflowed if is_idle && self.overflow_deletes => {
                 it.place = Place::Gone;
-                marks = mark(Code::OverflowDeletes);
+                marks = mark(Hazard::Overflowed);
             }
             _ => return None,
         }
@@ -471,15 +500,15 @@ impl Rules {
 
 #[cfg(test)]
 mod tests {
-    use super::{Batch, Event, Rules, search};
-    use crate::code::Code;
+    use super::{Batch, Event, Behavior, search};
+    use super::Hazard;
 
-    fn codes(rules: Rules) -> Vec<Code> {
-        search(rules).into_iter().map(|(code, _)| code).collect()
+    fn codes(behavior: Behavior) -> Vec<Hazard> {
+        search(behavior).into_iter().map(|(hazard, _)| hazard).collect()
     }
 
     /// Several tries and a DLQ that keeps its letters.
-    const GOOD: Rules = Rules {
+    const GOOD: Behavior = Behavior {
         kill_loses: false,
         kill_settles: false,
         run_may_outlive: false,
@@ -513,27 +542,27 @@ mod tests {
 
     #[test]
     fn one_rule_shows_its_own_harm() {
-        for (rules, wanted) in [
-            (Rules { run_may_outlive: true, ..GOOD }, Code::RunOutlivesLease),
-            (Rules { wait_may_outlive: true, ..GOOD }, Code::WaitOutlivesLease),
-            (Rules { batch: Batch::Whole, ..GOOD }, Code::BatchRepeats),
-            (Rules { batch: Batch::Behind, ..GOOD }, Code::BatchRepeats),
-            (Rules { tries: 1, ..GOOD }, Code::OneTry),
-            (Rules { slots_may_lack: true, ..GOOD }, Code::DeadUntried),
-            (Rules { has_letters: false, ..GOOD }, Code::NoLetters),
-            (Rules { ages_first: true, ..GOOD }, Code::DiesBeforeDlq),
-            (Rules { tries: 0, ..GOOD }, Code::PoisonLoops),
-            (Rules { kill_loses: true, ..GOOD }, Code::CrashLoses),
-            (Rules { answer_ignored: true, ..GOOD }, Code::FailuresIgnored),
-            (Rules { is_ordered: true, order_matters: true, ..GOOD }, Code::OrderBreaks),
+        for (behavior, wanted) in [
+            (Behavior { run_may_outlive: true, ..GOOD }, Hazard::RedeliveredWhileRunning),
+            (Behavior { wait_may_outlive: true, ..GOOD }, Hazard::RedeliveredWhileWaiting),
+            (Behavior { batch: Batch::Whole, ..GOOD }, Hazard::RedeliveredWithBatch),
+            (Behavior { batch: Batch::Behind, ..GOOD }, Hazard::RedeliveredWithBatch),
+            (Behavior { tries: 1, ..GOOD }, Hazard::NeverRetried),
+            (Behavior { slots_may_lack: true, ..GOOD }, Hazard::DeadLetteredUnprocessed),
+            (Behavior { has_letters: false, ..GOOD }, Hazard::FailureDiscarded),
+            (Behavior { ages_first: true, ..GOOD }, Hazard::ExpiredBeforeDlq),
+            (Behavior { tries: 0, ..GOOD }, Hazard::RedeliveredForever),
+            (Behavior { kill_loses: true, ..GOOD }, Hazard::LostInCrash),
+            (Behavior { answer_ignored: true, ..GOOD }, Hazard::FailureAcknowledged),
+            (Behavior { is_ordered: true, order_matters: true, ..GOOD }, Hazard::Reordered),
         ] {
-            assert_eq!(codes(rules), [wanted]);
+            assert_eq!(codes(behavior), [wanted]);
         }
     }
 
     #[test]
     fn the_run_is_the_shortest() {
-        let found = search(Rules { run_may_outlive: true, ..GOOD });
+        let found = search(Behavior { run_may_outlive: true, ..GOOD });
         let run: Vec<_> = found[0].1.iter().map(|it| (it.event, it.delivery)).collect();
         let twice = |delivery| [(Event::Received, delivery), (Event::Started, delivery)];
         let worked = [(Event::Worked, 1), (Event::Worked, 2)];

@@ -1,6 +1,7 @@
 //! Settings that stand in a program: what is assigned, and what functions are called with. Nothing is run.
 
-use crate::tree::{DEEPEST, Member, Node, Span, Value, number};
+use crate::source::{SourceFile, Span};
+use crate::tree::{DEEPEST, Member, Node, Value, number};
 use std::collections::BTreeMap;
 
 /// The language of a program, as far as its settings differ.
@@ -28,7 +29,8 @@ pub(crate) enum Given {
 }
 
 /// Every assignment and call of a program, in its order; those within others too.
-pub(crate) fn read(text: &str, language: Language) -> Vec<Statement> {
+pub(crate) fn read(file: &SourceFile, language: Language) -> Vec<Statement> {
+let text = file.text();
     let mut reader =
         Reader { text, bytes: text.as_bytes(), at: 0, language, depth: 0, names: BTreeMap::new(), work: 0 };
     let mut statements = Vec::new();
@@ -55,12 +57,13 @@ pub(crate) fn read(text: &str, language: Language) -> Vec<Statement> {
         {
             name = format!("{name}.{key}");
         }
-        let span = Span::new(from, reader.at);
+        let span = Span::new(file.id, from, reader.at);
         let after = reader.at;
-        if let Some(given) = reader.given(&name) {
-            if let Given::Value(node) = &given {
-                reader.names.insert(name.clone(), node.value.clone());
-            }
+        if let Some(mut given) = reader.given(&name) {
+match &mut given {
+Given::Value(node) => { node.attach(file.id); reader.names.insert(name.clone(), node.value.clone()); }
+Given::Call(listed, named) => listed.iter_mut().chain([named]).for_each(|it| it.attach(file.id)),
+}
             statements.push(Statement { name, span, given });
         }
         // What stands within is looked at by itself.

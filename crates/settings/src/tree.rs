@@ -1,20 +1,9 @@
 //! What a settings file says, as one tree for every format: each value has its place in the text.
 
+use crate::source::{FileId, Span};
+
 /// The deepest nesting that is read: settings that people write stay far below.
 pub(crate) const DEEPEST: u32 = 64;
-
-/// A place in the text, in bytes.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) struct Span {
-    pub(crate) from: usize,
-    pub(crate) to: usize,
-}
-
-impl Span {
-    pub(crate) fn new(from: usize, to: usize) -> Self {
-        Span { from, to }
-    }
-}
 
 /// A value and its place.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -52,8 +41,22 @@ pub(crate) struct Member {
 }
 
 impl Node {
+    /// A node in no file yet. Parsers work on plain text and [`attach`](Node::attach) their result.
     pub(crate) fn new(value: Value, from: usize, to: usize) -> Self {
-        Node { value, span: Span::new(from, to) }
+        Node { value, span: Span::new(FileId::DETACHED, from, to) }
+    }
+
+    /// Assigns this node and its children to a file. Values that a reference brought in keep their own.
+    pub(crate) fn attach(&mut self, file: FileId) {
+        if self.span.file != FileId::DETACHED {
+            return;
+        }
+        self.span.file = file;
+        match &mut self.value {
+            Value::List(items) => items.iter_mut().for_each(|it| it.attach(file)),
+            Value::Map(members) => members.iter_mut().for_each(|it| it.node.attach(file)),
+            _ => {}
+        }
     }
 
     pub(crate) fn members(&self) -> &[Member] {

@@ -1,6 +1,6 @@
 //! YAML as a tree with places. The short tags of templates become what they are short for.
 
-use crate::refusal::{Mistake, RefusalCode};
+use crate::error::{ErrorKind, SyntaxError};
 use crate::tree::{DEEPEST, Member, Node, Value, number};
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Tag};
 use std::borrow::Cow;
@@ -9,14 +9,14 @@ use std::borrow::Cow;
 const MOST_REPEATED: usize = 100_000;
 
 /// The documents of a text.
-pub(crate) fn read(text: &str) -> Result<Vec<Node>, Mistake> {
+pub(crate) fn read(text: &str) -> Result<Vec<Node>, SyntaxError> {
     let places = Places::of(text);
     let mut tree = Tree::default();
     for event in Parser::new_from_str(text) {
         let (event, span) = event.map_err(|error| broken(&error, text, &places))?;
         let (from, to) = (places.byte(span.start.index()), places.byte(span.end.index()));
         if tree.open.len() > DEEPEST as usize {
-            return Err(Mistake { code: RefusalCode::TooDeep, at: from });
+            return Err(SyntaxError { kind: ErrorKind::TooDeep, at: from });
         }
         match event {
             Event::Scalar(value, style, anchor, tag) => {
@@ -49,7 +49,7 @@ pub(crate) fn read(text: &str) -> Result<Vec<Node>, Mistake> {
                 let node = known.unwrap_or(Node::new(Value::Null, from, to));
                 tree.repeated += node.weight();
                 if tree.repeated > MOST_REPEATED {
-                    return Err(Mistake { code: RefusalCode::TooDeep, at: from });
+                    return Err(SyntaxError { kind: ErrorKind::TooDeep, at: from });
                 }
                 tree.push(0, None, node);
             }
@@ -59,13 +59,13 @@ pub(crate) fn read(text: &str) -> Result<Vec<Node>, Mistake> {
     Ok(tree.documents)
 }
 
-fn broken(error: &ScanError, text: &str, places: &Places) -> Mistake {
+fn broken(error: &ScanError, text: &str, places: &Places) -> SyntaxError {
     let at = places.byte(error.marker().index());
     let start = text[..at].rfind('\n').map_or(0, |it| it + 1);
     let line = text[start..].lines().next().unwrap_or_default();
     let indent = &line[..line.len() - line.trim_start().len()];
-    let code = if indent.contains('\t') { RefusalCode::Tab } else { RefusalCode::BrokenYaml };
-    Mistake { code, at }
+    let kind = if indent.contains('\t') { ErrorKind::Tab } else { ErrorKind::InvalidYaml };
+    SyntaxError { kind, at }
 }
 
 /// What is begun and not closed.

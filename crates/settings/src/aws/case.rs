@@ -1,18 +1,21 @@
 //! One queue with one reader: which rules their settings make, what AWS refuses of them, and what must be asked.
 
+use crate::source::{Sources, Span};
+use crate::setting::{SettingId};
+use crate::rules::deploy_refused::{Constraint};
+use crate::order::{Batch, Behavior, Hazard};
+use crate::model::{Ask, QueueModel};
+use crate::analysis::{Adjustable, Answer, AnswerKind, Measure};
 use super::index::Index;
 use super::{Function, LONGEST_LEASE, LONGEST_RETENTION, Mapping, Queue, Redrive};
 use crate::bounds::Bounds;
-use crate::code::Code;
 use crate::fact::{Answers, Fact};
-use crate::hearing::{Answer, Ask, Kind, Matter, Measure, Name, Refused, Turn};
-use crate::order::{Batch, Rules};
 use crate::replay::{Margins, Timing};
 
 /// A queue and its reader, either of which may stand elsewhere.
 pub(super) struct Case<'a> {
     pub(super) index: &'a Index<'a>,
-    pub(super) text: &'a str,
+    pub(super) sources: &'a Sources,
     pub(super) answers: &'a Answers,
     pub(super) bounds: Bounds,
     pub(super) queue: Option<&'a Queue>,
@@ -63,36 +66,40 @@ impl Known<'_> {
 }
 
 impl<'a> Case<'a> {
-    pub(super) fn matter(&self) -> Matter {
+    pub(super) fn model(&self) -> QueueModel {
         let known = self.known();
         let timing = known.timing(known.letters.known(), self.mapping.is_some());
         let mut margins = timing.map(|it| it.margins(self.bounds.unread)).unwrap_or_default();
         // A run that is too long needs the lease alone, whatever else is not known.
         margins.run_doubled_after = margins.run_doubled_after.or(known.lease.known());
-        let rules = self.rules(&known, timing, margins);
-        let mut matter = Matter::new(known.name.clone(), rules);
-        matter.dlq = known.dlq.map(|it| it.name.clone()).or(match &known.redrive {
+        let behavior = self.behavior(&known, timing, margins);
+        let consumer = self.mapping.and_then(|it| it.group.as_ref()).map(|it| it.whole);
+let span = self.queue.map(|it| it.span).or(consumer).unwrap_or(Span::DETACHED);
+let mut model = QueueModel::new(known.name.clone(), span, behavior);
+model.consumer_span = consumer;
+model.dlq_span = known.dlq.map(|it| it.span);
+        model.dlq = known.dlq.map(|it| it.name.clone()).or(match &known.redrive {
             Redrive::To { dlq, .. } => Some(dlq.clone()),
             _ => None,
         });
-        matter.reader = self.mapping.map(|it| it.name.clone());
-        matter.margins = margins;
-        matter.measures = vec![
-            (Code::RunOutlivesLease, Measure::after(margins.run_doubled_after)),
-            (Code::WaitOutlivesLease, Measure::after(margins.wait_doubled_after)),
-            (Code::DeadUntried, Measure::after(margins.busy_dead_after)),
-            (Code::LettersExpire, Measure { kept: margins.letter_kept, ..Measure::default() }),
+        model.consumer = self.mapping.map(|it| it.name.clone());
+        model.margins = margins;
+        model.measures = vec![
+            (Hazard::RedeliveredWhileRunning, Measure::after(margins.run_doubled_after)),
+            (Hazard::RedeliveredWhileWaiting, Measure::after(margins.wait_doubled_after)),
+            (Hazard::DeadLetteredUnprocessed, Measure::after(margins.busy_dead_after)),
+            (Hazard::ExpiredInDlq, Measure { kept: margins.letter_kept, ..Measure::default() }),
         ];
-        let by_age = [Code::NoLetters, Code::PoisonBlocks, Code::DiesBeforeDlq, Code::BacklogExpires];
-        matter.measures.extend(by_age.map(|code| (code, Measure::after(known.retention.known()))));
-        let refused = self.refused(&known).into_iter();
-        matter.refused = refused.map(|why| (why, self.mend_refused(why, &known))).collect();
-        matter.asks = self.asks(&known, rules, margins);
-        matter.mends = self.mends(&known, margins);
-        matter.turns = self.turns(&known);
-        matter.changes = self.changes(&known);
-        matter.facts = self.facts(known);
-        matter
+        let by_age = [Hazard::FailureDiscarded, Hazard::HeadOfLineBlocked, Hazard::ExpiredBeforeDlq, Hazard::ExpiredUnread];
+        model.measures.extend(by_age.map(|hazard| (hazard, Measure::after(known.retention.known()))));
+        let violated = self.violated(&known).into_iter();
+        model.violated = violated.map(|why| (why, self.make_valid(why, &known))).collect();
+        model.asks = self.asks(&known, behavior, margins);
+        model.patches = self.patches(&known, margins);
+        model.adjustable = self.adjustable(&known);
+        model.adjustments = self.adjustments(&known);
+        model.facts = self.facts(known);
+        model
     }
 
     fn known(&self) -> Known<'a> {
@@ -154,7 +161,7 @@ impl<'a> Case<'a> {
         answer.map_or_else(|| Fact::Unknown(name.to_owned()), |it| Fact::default(it.saturating_mul(1000)))
     }
 
-    fn rules(&self, known: &Known, timing: Option<Timing>, margins: Margins) -> Rules {
+    fn behavior(&self, known: &Known, timing: Option<Timing>, margins: Margins) -> Behavior {
         let Case { answers, bounds, function, mapping, .. } = *self;
         let is_lambda = mapping.is_some();
         let run = known.run.known();
@@ -171,7 +178,7 @@ impl<'a> Case<'a> {
         };
         let has_letters = has_dlq || known.is_letterbox;
         let siblings: Vec<_> = self.index.readers(self.queue).collect();
-        Rules {
+        Behavior {
             run_may_outlive,
             wait_may_outlive: !run_may_outlive && wait.is_some_and(|(run, after)| after < run),
             slots_may_lack: is_lambda && self.lacks_slots(margins),
@@ -195,7 +202,7 @@ impl<'a> Case<'a> {
             answer_ignored: answer.zip(partial).is_some_and(|(answer, partial)| answer != (partial == 1)),
             filter_deletes: siblings.len() > 1 && siblings.iter().any(|it| it.has_filter),
             dlq_misplaced: function.is_some_and(|it| it.keeps_failures),
-            ..Rules::default()
+            ..Behavior::default()
         }
     }
 
@@ -215,7 +222,7 @@ impl<'a> Case<'a> {
     }
 
     /// What AWS does not take.
-    fn refused(&self, known: &Known) -> Vec<Refused> {
+    fn violated(&self, known: &Known) -> Vec<Constraint> {
         let Case { index, queue, function, mapping, .. } = *self;
         let run = known.run.known().filter(|_| function.is_some() && mapping.is_some());
         let (lease, batch, window) = (known.lease.known(), known.batch.known(), known.window.known());
@@ -240,53 +247,53 @@ impl<'a> Case<'a> {
         };
         let sources = known.dlq.and_then(|it| it.sources.as_ref());
         let why = [
-            (run.zip(lease).is_some_and(|(run, lease)| run > lease), Refused::TimeoutOverLease),
-            (concurrency.is_some_and(|it| !(2..=1000).contains(&it)), Refused::Concurrency),
-            (batch.is_some_and(|it| it > most), Refused::BatchTooLarge),
+            (run.zip(lease).is_some_and(|(run, lease)| run > lease), Constraint::TimeoutOverLease),
+            (concurrency.is_some_and(|it| !(2..=1000).contains(&it)), Constraint::Concurrency),
+            (batch.is_some_and(|it| it > most), Constraint::BatchTooLarge),
             (
                 !is_fifo && batch.zip(window).is_some_and(|it| it.0 > 10 && it.1 < 1000),
-                Refused::BatchWithoutWindow,
+                Constraint::BatchWithoutWindow,
             ),
-            (is_fifo && window.is_some_and(|it| it > 0), Refused::WindowOnFifo),
-            (matches!(kinds, Some((Some(queue), Some(dlq))) if queue != dlq), Refused::DlqOfOtherType),
-            (ranges.iter().any(is_out), Refused::OutOfRange),
-            (sources.is_some_and(|it| it.len() > 10 || !it.iter().any(is_own)), Refused::NotAllowed),
+            (is_fifo && window.is_some_and(|it| it > 0), Constraint::WindowOnFifo),
+            (matches!(kinds, Some((Some(queue), Some(dlq))) if queue != dlq), Constraint::DlqOfOtherType),
+            (ranges.iter().any(is_out), Constraint::OutOfRange),
+            (sources.is_some_and(|it| it.len() > 10 || !it.iter().any(is_own)), Constraint::NotAllowed),
         ];
         why.into_iter().filter(|it| it.0).map(|it| it.1).collect()
     }
 
-    fn asks(&self, known: &Known, rules: Rules, margins: Margins) -> Vec<Ask> {
+    fn asks(&self, known: &Known, behavior: Behavior, margins: Margins) -> Vec<Ask> {
         let Case { answers, bounds, function, mapping, .. } = *self;
         let mut asks = Vec::new();
         let is_open = |id: &str| answers.number(id).is_none();
         // What a rule adds to a message that reaches the DLQ.
         let reaching =
-            Rules { ages_first: rules.ages_first && !rules.has_letters, letters_may_age: false, ..rules };
+            Behavior { ages_first: behavior.ages_first && !behavior.has_letters, letters_may_age: false, ..behavior };
         if mapping.is_some() && is_open("handler_answers") {
             let other = if known.partial.known() == Some(1) { Answer::No } else { Answer::Yes };
-            let ignored = Rules { answer_ignored: true, ..rules };
-            asks.push(Ask::new("handler_answers", Kind::Truth, vec![(other, ignored, None)]));
+            let ignored = Behavior { answer_ignored: true, ..behavior };
+            asks.push(Ask::new("handler_answers", AnswerKind::Truth, vec![(other, ignored, None)]));
         }
         if function.is_none() && is_open("longest_run") {
-            let longer = Rules { run_may_outlive: true, ..reaching };
+            let longer = Behavior { run_may_outlive: true, ..reaching };
             let after = margins.run_doubled_after.or(known.lease.known());
-            asks.push(Ask::new("longest_run", Kind::Seconds, vec![(Answer::More, longer, after)]));
+            asks.push(Ask::new("longest_run", AnswerKind::Seconds, vec![(Answer::More, longer, after)]));
         }
         if let Fact::Unknown(_) = known.letters {
             let oldest = known.timing(Some(0), false).and_then(|it| it.oldest_letter(bounds.unread));
             let oldest = if known.is_fifo() { Some(0) } else { oldest };
             // Up to the tenth of a second: the last millisecond before the age ends is its end.
             let below = oldest.map(|it| bounds.look + (it + 99) / 100 * 100);
-            let shorter = Rules { letters_may_age: true, ..rules };
-            asks.push(Ask::new("dlq_attributes", Kind::Seconds, vec![(Answer::Less, shorter, below)]));
+            let shorter = Behavior { letters_may_age: true, ..behavior };
+            asks.push(Ask::new("dlq_attributes", AnswerKind::Seconds, vec![(Answer::Less, shorter, below)]).missing("MessageRetentionPeriod (DLQ)"));
         }
         if known.is_fifo() && known.redrive != Redrive::None && is_open("order_matters") {
-            let matters = Rules { order_matters: true, ..reaching };
-            asks.push(Ask::new("order_matters", Kind::Truth, vec![(Answer::Yes, matters, None)]));
+            let models = Behavior { order_matters: true, ..reaching };
+            asks.push(Ask::new("order_matters", AnswerKind::Truth, vec![(Answer::Yes, models, None)]));
         }
         if matches!(known.redrive, Redrive::Unknown(_)) && is_open("has_dlq") {
-            let without = Rules { tries: 0, has_letters: false, ages_first: true, ..rules };
-            asks.push(Ask::new("has_dlq", Kind::Truth, vec![(Answer::No, without, None)]));
+            let without = Behavior { tries: 0, has_letters: false, ages_first: true, ..behavior };
+            asks.push(Ask::new("has_dlq", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing("RedrivePolicy"));
         }
         let tries = Some(&known.tries).filter(|_| !matches!(known.redrive, Redrive::Unknown(_)));
         let run = function.map(|it| &it.timeout);
@@ -310,52 +317,52 @@ impl<'a> Case<'a> {
     }
 
     /// The settings that can be tried with other numbers.
-    fn turns(&self, known: &Known) -> Vec<Turn> {
+    fn adjustable(&self, known: &Known) -> Vec<Adjustable> {
         let Some(queue) = self.queue else { return Vec::new() };
         let is_placed = matches!(queue.redrive, Redrive::To { place: Some(_), .. });
         let seconds = |fact: &Fact| fact.known().map(|it| it / 1000);
-        let turns = [
-            ("lease", Name::Lease, seconds(&known.lease), LONGEST_LEASE),
-            ("retention", Name::Retention, seconds(&known.retention), LONGEST_RETENTION),
-            ("tries", Name::Tries, known.tries.known().filter(|_| is_placed), 1000),
+        let adjustable = [
+            ("lease", SettingId::VISIBILITY_TIMEOUT, seconds(&known.lease), LONGEST_LEASE),
+            ("retention", SettingId::RETENTION, seconds(&known.retention), LONGEST_RETENTION),
+            ("tries", SettingId::MAX_ATTEMPTS, known.tries.known().filter(|_| is_placed), 1000),
             (
                 "letters",
-                Name::DlqRetention,
+                SettingId::DLQ_RETENTION,
                 seconds(&known.letters).filter(|_| known.dlq.is_some()),
                 LONGEST_RETENTION,
             ),
         ];
-        let turn = |(id, name, value, most): (&str, Name, Option<i64>, i64)| {
-            Some(Turn { id: format!("{id}:{}", known.name), name, value: value?, most })
+        let turn = |(id, name, value, most): (&str, SettingId, Option<i64>, i64)| {
+            Some(Adjustable { id: format!("{id}:{}", known.name), setting: name, value: value?, max: most })
         };
-        turns.into_iter().filter_map(turn).collect()
+        adjustable.into_iter().filter_map(turn).collect()
     }
 
     /// What was read, in the order in which a message meets it.
-    fn facts(&self, known: Known) -> Vec<(Name, Fact)> {
+    fn facts(&self, known: Known) -> Vec<(SettingId, Fact)> {
         let Case { queue, function, mapping, .. } = *self;
         let count = self.index.readers(self.queue).count();
         let place = mapping.and_then(|it| it.group.as_ref()).map(|it| it.whole);
         let readers = Fact::Known { value: i64::try_from(count).unwrap_or(i64::MAX), place };
         let facts = [
-            (Name::Lease, known.lease),
-            (Name::Timeout, known.run),
-            (Name::Batch, known.batch),
-            (Name::Window, known.window),
-            (Name::Partial, known.partial),
-            (Name::Tries, known.tries),
-            (Name::Retention, known.retention),
-            (Name::DlqRetention, known.letters),
-            (Name::Delay, queue.map_or(Fact::Absent, |it| it.delay.clone())),
-            (Name::Fifo, known.fifo),
-            (Name::Reserved, function.map_or(Fact::Absent, |it| it.reserved.clone())),
-            (Name::MaxConcurrency, mapping.map_or(Fact::Absent, |it| it.max_concurrency.clone())),
-            (Name::Readers, if count > 1 { readers } else { Fact::Absent }),
+            (SettingId::VISIBILITY_TIMEOUT, known.lease),
+            (SettingId::HANDLER_TIMEOUT, known.run),
+            (SettingId::BATCH_SIZE, known.batch),
+            (SettingId::BATCH_WINDOW, known.window),
+            (SettingId::PARTIAL_BATCH_RESPONSE, known.partial),
+            (SettingId::MAX_ATTEMPTS, known.tries),
+            (SettingId::RETENTION, known.retention),
+            (SettingId::DLQ_RETENTION, known.letters),
+            (SettingId::DELIVERY_DELAY, queue.map_or(Fact::Absent, |it| it.delay.clone())),
+            (SettingId::FIFO, known.fifo),
+            (SettingId::RESERVED_CONCURRENCY, function.map_or(Fact::Absent, |it| it.reserved.clone())),
+            (SettingId::MAX_CONCURRENCY, mapping.map_or(Fact::Absent, |it| it.max_concurrency.clone())),
+            (SettingId::CONSUMERS, if count > 1 { readers } else { Fact::Absent }),
         ];
         // What a queue does not have is not told, except that it has no DLQ.
-        let is_told = |(name, fact): &(Name, Fact)| match name {
-            Name::Tries => true,
-            Name::Delay | Name::Fifo => fact.known() != Some(0),
+        let is_told = |(name, fact): &(SettingId, Fact)| match name {
+            SettingId::MAX_ATTEMPTS => true,
+            SettingId::DELIVERY_DELAY | SettingId::FIFO => fact.known() != Some(0),
             _ => fact.is_set(),
         };
         facts.into_iter().filter(is_told).collect()

@@ -2,14 +2,14 @@
 
 mod case;
 mod index;
-mod lines;
+mod patches;
 mod pushed;
 
-use crate::bounds::Bounds;
-use crate::fact::{Answers, Fact};
-use crate::hearing::Matter;
-use crate::mend::Group;
-use crate::tree::Span;
+use crate::source::{Span};
+use crate::readers::{Context};
+use crate::model::{QueueModel};
+use crate::edit::{Group};
+use crate::fact::Fact;
 use case::Case;
 use index::Index;
 
@@ -41,6 +41,7 @@ pub(crate) struct Stack {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Queue {
+pub(crate) span: Span,
     /// What the file calls it, and what references to it contain.
     pub(crate) name: String,
     /// The queue's own name, by which an ARN ends.
@@ -115,28 +116,29 @@ pub(crate) struct Mapping {
 
 impl Stack {
     /// Each queue with each of its readers, then what is pushed; empty where there is none of them.
-    pub(crate) fn matters(&self, text: &str, answers: &Answers, bounds: Bounds) -> Vec<Matter> {
+    pub(crate) fn models(&self, context: &Context) -> Vec<QueueModel> {
+let Context { sources, answers, bounds } = *context;
         let index = Index::of(self);
         let case = |queue, function, mapping| Case {
             index: &index,
-            text,
+sources,
             answers,
             bounds,
             queue,
             function,
             mapping,
         };
-        let mut matters = Vec::new();
+        let mut models = Vec::new();
         for (at, mapping) in self.mappings.iter().enumerate() {
             let (queue, function) = index.link(at);
-            matters.push(case(queue, function, Some(mapping)).matter());
+            models.push(case(queue, function, Some(mapping)).model());
         }
         for queue in &self.queues {
             if index.readers(Some(queue)).next().is_none() && !index.is_letterbox(queue) {
-                matters.push(case(Some(queue), None, None).matter());
+                models.push(case(Some(queue), None, None).model());
             }
         }
-        matters.extend(index.pushed().into_iter().map(|it| pushed::matter(it, text)));
-        matters
+        models.extend(index.pushed().into_iter().map(|it| pushed::model(it, sources)));
+        models
     }
 }

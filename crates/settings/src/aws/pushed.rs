@@ -1,23 +1,25 @@
 //! Functions that are called and not waited for: their messages lie in no queue.
 
+use crate::source::{Sources, Span};
+use crate::setting::{SettingId};
+use crate::order::{Behavior, Hazard};
+use crate::model::{QueueModel};
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent, line_end};
+use crate::analysis::{Measure};
 use super::{Declaration, Function, LONGEST_RETENTION};
-use crate::code::Code;
-use crate::hearing::{Matter, Measure, Name};
-use crate::mend::{Change, Edit, Group, Syntax, indent, line_end};
-use crate::order::Rules;
-use crate::tree::Span;
 
 /// What fails is tried again a few times, and is then thrown away, unless the function has a place for it.
-pub(super) fn matter(function: &Function, text: &str) -> Matter {
+pub(super) fn model(function: &Function, sources: &Sources) -> QueueModel {
     let tries = if function.retries.known() == Some(0) { 1 } else { 2 };
-    let rules = Rules { is_pushed: true, tries, has_letters: function.keeps_failures, ..Rules::default() };
-    let mut matter = Matter::new(function.name.clone(), rules);
-    matter.facts = vec![(Name::Timeout, function.timeout.clone())];
+    let behavior = Behavior { is_pushed: true, tries, has_letters: function.keeps_failures, ..Behavior::default() };
+    let span = function.group.as_ref().map_or(Span::DETACHED, |it| it.whole);
+let mut model = QueueModel::new(function.name.clone(), span, behavior);
+    model.facts = vec![(SettingId::HANDLER_TIMEOUT, function.timeout.clone())];
     let count = function.retries.known().map(|it| it + 1);
-    matter.measures = vec![(Code::PushDrops, Measure { tries: count, ..Measure::default() })];
-    let edits = function.group.as_ref().and_then(|it| add_dlq(function, it, text));
-    matter.mends.extend(edits.and_then(|it| Change::of(Code::PushDrops, text, it, None)));
-    matter
+    model.measures = vec![(Hazard::EventDiscarded, Measure { attempts: count, ..Measure::default() })];
+    let edits = function.group.as_ref().and_then(|it| add_dlq(function, it, sources.text(it.file())));
+    model.patches.extend(edits.and_then(|it| Patch::of(Remedy::KeepFailures, it, None)));
+    model
 }
 
 /// Lambda rejects a DLQ that the function may not send to.
@@ -30,10 +32,6 @@ fn add_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Edit>> 
         Syntax::Yaml | Syntax::Json => template_dlq(function, group, text),
         Syntax::Assignment => None,
     }
-}
-
-fn insert(at: usize, text: String) -> Edit {
-    Edit { at: Span::new(at, at), text }
 }
 
 /// A resource name that does not occur in the text yet.
@@ -53,12 +51,12 @@ fn terraform_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<E
     } else {
         // A single-line block cannot contain another block.
         indent(text, group.whole.to - 1)?;
-        vec![insert(group.whole.to - 1, format!("\n  dead_letter_config {{\n    target_arn = {arn}\n  }}\n"))]
+        vec![Edit::insert(group.whole.file, group.whole.to - 1, format!("\n  dead_letter_config {{\n    target_arn = {arn}\n  }}\n"))]
     };
     let queue = format!(
         "\n\n# {PERMISSION}\nresource \"aws_sqs_queue\" \"{name}\" {{\n  message_retention_seconds = {LONGEST_RETENTION}\n}}"
     );
-    edits.push(insert(line_end(text, group.whole.to), queue));
+    edits.push(Edit::insert(group.whole.file, line_end(text, group.whole.to), queue));
     Some(edits)
 }
 
@@ -93,7 +91,7 @@ fn template_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Ed
         )
     };
     Some(vec![
-        insert(group.whole.from, queue + &gap(group.whole.from)),
-        insert(first, property + &gap(first)),
+        Edit::insert(group.whole.file, group.whole.from, queue + &gap(group.whole.from)),
+        Edit::insert(group.whole.file, first, property + &gap(first)),
     ])
 }

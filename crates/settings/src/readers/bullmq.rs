@@ -1,12 +1,16 @@
 //! BullMQ: the options of queues, jobs and workers, as they stand in a program.
 
-use crate::code::Code;
+use crate::source::{SourceFile, Span};
+use crate::setting::{SettingId};
+use crate::readers::{Context};
+use crate::order::{Behavior, Hazard};
+use crate::model::{Ask, QueueModel};
+use crate::edit::{Edit, Patch, Remedy, beside};
+use crate::analysis::{Answer, AnswerKind, Measure};
+use super::{Reader, Scope};
 use crate::fact::{Answers, Fact};
-use crate::hearing::{Answer, Ask, Kind, Matter, Measure, Name};
-use crate::mend::{Change, Edit, beside};
-use crate::order::Rules;
 use crate::script::{Given, Language, read as statements, uncommented};
-use crate::tree::{Member, Node, Span, Value};
+use crate::tree::{Member, Node, Value};
 
 /// How long a worker holds a job before it has to renew its lock, in milliseconds.
 const LOCK: i64 = 30_000;
@@ -21,8 +25,11 @@ pub(crate) fn is_program(text: &str) -> bool {
         || (has("new Queue(") && (has("removeOnFail") || has("defaultJobOptions")))
 }
 
-pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
-    let all = statements(text, Language::Braces);
+pub(super) static READER: Reader = Reader { system: "bullmq", scope: Scope::File(read) };
+
+fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
+let (text, answers) = (file.text(), context.answers);
+    let all = statements(file, Language::Braces);
     let calls = || {
         all.iter().filter_map(|it| {
             if let Given::Call(listed, _) = &it.given { Some((it.name.as_str(), listed)) } else { None }
@@ -32,9 +39,9 @@ pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
         calls().filter(move |(name, _)| *name == wanted || name.rsplit('.').next() == Some(wanted))
     };
     let workers: Vec<_> = named("Worker").map(|(_, listed)| listed).collect();
-    let mut matters = Vec::new();
+    let mut models = Vec::new();
     let mut queues: Vec<_> = named("Queue")
-        .filter_map(|(_, listed)| Some((listed.first()?.name()?, listed.get(1).and_then(job_options))))
+        .filter_map(|(_, listed)| Some((listed.first()?.name()?, listed.first()?.span, listed.get(1).and_then(job_options))))
         .collect();
     // In NestJS a queue without job options has those of `forRoot`, which may be in another file.
     let unknown = Node::new(Value::Unknown("defaultJobOptions".to_owned()), 0, 0);
@@ -46,37 +53,38 @@ pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
     };
     for queue in named("registerQueue").flat_map(|(_, listed)| listed) {
         let options = job_options(queue).or_else(|| inherited(queue));
-        queues.extend(queue.get("name").and_then(Node::name).map(|name| (name, options)));
+        queues.extend(queue.get("name").and_then(Node::name).map(|name| (name, queue.span, options)));
     }
-    for (queue, options) in queues {
+    for (queue, span, options) in queues {
         let is_own = |worker: &&&Vec<Node>| worker.first().and_then(Node::name) == Some(queue);
         let worker = workers.iter().find(is_own).and_then(|it| it.get(2));
         // Where jobs are added here, their own options count.
         let added: Vec<_> =
             named("add").filter(|(_, listed)| listed.len() > 1).map(|(_, listed)| listed.get(2)).collect();
         let own = if added.is_empty() { vec![None] } else { added };
-        let mut found: Vec<Matter> = Vec::new();
+        let mut found: Vec<QueueModel> = Vec::new();
         for job in own {
-            let matter = matter(text, queue, options, job, worker, answers);
-            if found.iter().all(|it| it.rules != matter.rules) {
-                found.push(matter);
+            let model = model(text, queue, span, options, job, worker, answers);
+            if found.iter().all(|it| it.behavior != model.behavior) {
+                found.push(model);
             }
         }
-        matters.extend(found);
+        models.extend(found);
     }
-    if matters.is_empty() {
+    if models.is_empty() {
         for worker in workers {
             let queue = worker.first().and_then(Node::name).unwrap_or("queue");
-            let mut matter = matter(text, queue, None, None, worker.get(2), answers);
+let span = worker.first().map_or(file.start(), |it| it.span);
+            let mut model = model(text, queue, span, None, None, worker.get(2), answers);
             // How often a job is tried stands where it is added.
             if answers.value("attempts").is_none() {
-                matter.rules.tries = 2;
-                matter.asks.push(Ask::value("attempts"));
+                model.behavior.tries = 2;
+                model.asks.push(Ask::value("attempts"));
             }
-            matters.push(matter);
+            models.push(model);
         }
     }
-    matters
+    models
 }
 
 /// The default job options in the options of a queue; unknown if those are.
@@ -99,14 +107,15 @@ fn removes(node: Option<&Node>, answers: &Answers) -> Fact {
     }
 }
 
-fn matter(
+fn model(
     text: &str,
-    queue: &str,
+queue: &str,
+span: Span,
     options: Option<&Node>,
     job: Option<&Node>,
     worker: Option<&Node>,
     answers: &Answers,
-) -> Matter {
+) -> QueueModel {
     let option = |name: &str| job.and_then(|it| it.get(name)).or_else(|| options?.get(name));
     // Options that are defined elsewhere are unknown, not the defaults.
     let imported = |name: &str| {
@@ -121,44 +130,44 @@ fn matter(
     let is_renewed = worker.and_then(|it| it.get("skipLockRenewal")).and_then(Node::truth) != Some(true);
     let tries = attempts.known();
     let run = answers.number(if is_renewed { "blocks_the_loop" } else { "longest_run" }).map(|it| it * 1000);
-    let rules = Rules {
+    let behavior = Behavior {
         tries: if tries.is_some_and(|it| it <= 1) { 1 } else { 2 },
         has_letters: removed.known() != Some(1),
         // A job that stalled comes again, however often it may be tried.
         lease_end_is_free: true,
         run_may_outlive: run.zip(lock.known()).is_some_and(|(run, lock)| run > lock),
-        ..Rules::default()
+        ..Behavior::default()
     };
-    let mut matter = Matter::new(queue.to_owned(), rules);
-    matter.measures = vec![
-        (Code::RunOutlivesLease, Measure::after(lock.known())),
-        (Code::NoLetters, Measure { tries: tries.filter(|it| *it > 1), ..Measure::default() }),
+    let mut model = QueueModel::new(queue.to_owned(), span, behavior);
+    model.measures = vec![
+        (Hazard::RedeliveredWhileRunning, Measure::after(lock.known())),
+        (Hazard::FailureDiscarded, Measure { attempts: tries.filter(|it| *it > 1), ..Measure::default() }),
     ];
     if run.is_none() {
         // The lock is renewed while the event loop turns.
         let id = if is_renewed { "blocks_the_loop" } else { "longest_run" };
-        let longer = Rules { run_may_outlive: true, ..rules };
-        matter.asks.push(Ask::new(id, Kind::Seconds, vec![(Answer::More, longer, lock.known())]));
+        let longer = Behavior { run_may_outlive: true, ..behavior };
+        model.asks.push(Ask::new(id, AnswerKind::Seconds, vec![(Answer::More, longer, lock.known())]));
     }
     for fact in [&attempts, &removed, &lock] {
         if let Fact::Unknown(name) = fact {
-            matter.asks.push(Ask::value(name));
+            model.asks.push(Ask::value(name));
         }
     }
     let kept =
         option("removeOnFail").map(|it| Edit { at: it.span, text: "{ age: 14 * 24 * 3600 }".to_owned() });
-    matter.mends.extend(kept.and_then(|it| Change::of(Code::NoLetters, text, vec![it], None)));
+    model.patches.extend(kept.and_then(|it| Patch::of(Remedy::KeepFailures, vec![it], None)));
     let more = match option("attempts") {
         Some(said) => Some(Edit { at: said.span, text: "5".to_owned() }),
         None => job.or(options).and_then(|it| it.members().iter().find_map(|like| line(text, like))),
     };
-    matter.mends.extend(more.and_then(|it| Change::of(Code::OneTry, text, vec![it], None)));
-    matter.facts = vec![(Name::Tries, attempts), (Name::RemovesFailed, removed), (Name::Lease, lock)];
-    matter
+    model.patches.extend(more.and_then(|it| Patch::of(Remedy::AllowRetries, vec![it], None)));
+    model.facts = vec![(SettingId::MAX_ATTEMPTS, attempts), (SettingId::REMOVE_ON_FAIL, removed), (SettingId::VISIBILITY_TIMEOUT, lock)];
+    model
 }
 
 fn line(text: &str, like: &Member) -> Option<Edit> {
     let quotes = if text[like.at..].starts_with(['"', '\'']) { 2 } else { 0 };
-    let name = Span::new(like.at, like.at + like.name.len() + quotes);
+    let name = Span::new(like.node.span.file, like.at, like.at + like.name.len() + quotes);
     beside(text, name, like.node.span, "attempts", "5").filter(|it| it.text.ends_with(','))
 }

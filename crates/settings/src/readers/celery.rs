@@ -1,12 +1,16 @@
 //! Celery: settings of the app, in a module, in calls, or in Django's capital letters.
 
+use crate::source::{SourceFile, Span};
+use crate::setting::{SettingId};
+use crate::readers::{Context};
+use crate::order::{Behavior, Hazard};
+use crate::model::{Ask, QueueModel};
+use crate::analysis::{Answer, AnswerKind, Measure};
+use super::{Reader, Scope};
 use super::celery_config::{Found, NAMES, app_settings, task_options};
 use super::celery_fixes::fixes;
 use super::rabbitmq::CONSUMER_TIMEOUT;
-use crate::code::Code;
 use crate::fact::{Answers, Fact};
-use crate::hearing::{Answer, Ask, Kind, Matter, Measure, Name};
-use crate::order::Rules;
 use crate::script::{Given, Language, read as statements};
 use crate::tree::Node;
 
@@ -23,10 +27,13 @@ pub(crate) fn is_celery(text: &str) -> bool {
     named && (all.contains('=') || all.contains("conf.update(")) && !all.contains("kafkalistener")
 }
 
-pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
-    let all = statements(text, Language::Python);
+pub(super) static READER: Reader = Reader { system: "celery", scope: Scope::File(read) };
+
+fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
+let (text, answers) = (file.text(), context.answers);
+    let all = statements(file, Language::Python);
     let app = app_settings(text, &all);
-    let mut matters = Vec::new();
+    let mut models = Vec::new();
     // A task's own options count before those of the app.
     for statement in &all {
         let last = statement.name.rsplit('.').next().unwrap_or_default();
@@ -35,14 +42,14 @@ pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
             if !own.is_empty() {
                 let rest = &text[statement.span.to..];
                 let task = rest.split("def ").nth(1).and_then(|it| it.split('(').next()).unwrap_or("task");
-                matters.push(matter(text, task.trim(), &[app.clone(), own].concat(), answers));
+                models.push(model(file, task.trim(), statement.span, &[app.clone(), own].concat(), answers));
             }
         }
     }
-    if !app.is_empty() {
-        matters.insert(0, matter(text, "celery", &app, answers));
+    if let Some(first) = app.first() {
+        models.insert(0, model(file, "celery", Span { from: first.at, ..first.node.span }, &app, answers));
     }
-    matters
+    models
 }
 
 /// How long a task may stay unacknowledged, and whether that is the broker's own limit.
@@ -68,7 +75,7 @@ fn lease(found: &[Found], answers: &Answers) -> (Fact, bool) {
     }
 }
 
-fn matter(text: &str, name: &str, found: &[Found], answers: &Answers) -> Matter {
+fn model(file: &SourceFile, name: &str, span: Span, found: &[Found], answers: &Answers) -> QueueModel {
     let get = |key: &str| found.iter().rev().find(|it| it.key == key).map(|it| &it.node);
     let truth = |key: &'static str| Fact::truth(get(key), key, Some(false), answers);
     let (late, rejects) = (truth("task_acks_late"), truth("task_reject_on_worker_lost"));
@@ -86,49 +93,49 @@ fn matter(text: &str, name: &str, found: &[Found], answers: &Answers) -> Matter 
     };
     // From RabbitMQ 4.3 on quorum queues alone have this timeout, and Celery's are classic.
     let is_freed = is_broker && answers.number("broker_version").is_some_and(|it| it == 43 || it >= 403);
-    let rules = Rules {
+    let behavior = Behavior {
         tries: 2,
         has_letters: true,
         kill_loses: late.known() == Some(0),
         kill_settles: is_late && rejects.known() == Some(0),
         run_may_outlive: is_late && outlives && !is_freed,
-        ..Rules::default()
+        ..Behavior::default()
     };
-    let mut matter = Matter::new(name.to_owned(), rules);
-    matter.margins.run_doubled_after = lease.known().filter(|_| is_late);
-    matter.measures = vec![(Code::RunOutlivesLease, Measure::after(lease.known()))];
+    let mut model = QueueModel::new(name.to_owned(), span, behavior);
+    model.margins.run_doubled_after = lease.known().filter(|_| is_late);
+    model.measures = vec![(Hazard::RedeliveredWhileRunning, Measure::after(lease.known()))];
     if is_broker && is_late && answers.number("broker_version").is_none() {
-        matter.asks.push(Ask::new("broker_version", Kind::Number, Vec::new()));
+        model.asks.push(Ask::new("broker_version", AnswerKind::Number, Vec::new()));
     }
     let longest = answers.number("countdowns").map(|it| it * 1000);
-    if let Some(lease) = lease.known().filter(|_| !rules.run_may_outlive) {
+    if let Some(lease) = lease.known().filter(|_| !behavior.run_may_outlive) {
         // A task for later waits in the worker's hands, acknowledged or not.
-        let waits = Rules { wait_may_outlive: true, ..rules };
+        let waits = Behavior { wait_may_outlive: true, ..behavior };
         match longest {
             Some(longest) if longest > lease => {
-                matter.rules = waits;
-                matter.measures.push((Code::WaitOutlivesLease, Measure::after(Some(lease))));
+                model.behavior = waits;
+                model.measures.push((Hazard::RedeliveredWhileWaiting, Measure::after(Some(lease))));
             }
             Some(_) => {}
-            None => matter.asks.push(Ask::new(
+            None => model.asks.push(Ask::new(
                 "countdowns",
-                Kind::Seconds,
+                AnswerKind::Seconds,
                 vec![(Answer::More, waits, Some(lease))],
             )),
         }
     }
     for fact in [&late, &rejects, &limit, &lease] {
         if let Fact::Unknown(name) = fact {
-            matter.asks.push(Ask::value(name));
+            model.asks.push(Ask::value(name));
         }
     }
     // A broker's own limit stands in its own file.
-    matter.mends = fixes(text, found, lease.known().filter(|_| !is_broker || !limit.is_set()), &limit);
-    matter.facts = vec![
-        (Name::AcksLate, late),
-        (Name::RejectsLost, rejects),
-        (Name::Timeout, limit),
-        (Name::Lease, lease),
+    model.patches = fixes(file, found, lease.known().filter(|_| !is_broker || !limit.is_set()), &limit);
+    model.facts = vec![
+        (SettingId::ACKS_LATE, late),
+        (SettingId::REJECT_ON_WORKER_LOST, rejects),
+        (SettingId::HANDLER_TIMEOUT, limit),
+        (SettingId::VISIBILITY_TIMEOUT, lease),
     ];
-    matter
+    model
 }

@@ -1,17 +1,17 @@
 //! Writes Celery fixes as valid Python, with the names that Celery honors at the place of the edit.
 
+use crate::source::{FileId, SourceFile};
+use crate::edit::{Edit, Patch, Remedy, indent, line_end};
 use super::celery_config::{Found, IGNORED, Site, enclosing};
-use crate::code::Code;
 use crate::fact::Fact;
-use crate::mend::{Change, Edit, indent, line_end};
-use crate::tree::{Node, Span, Value};
+use crate::tree::{Node, Value};
 
 /// The fixes for an app or a task. `lease` is the visibility timeout in milliseconds.
-pub(super) fn fixes(text: &str, found: &[Found], lease: Option<i64>, limit: &Fact) -> Vec<Change> {
-    let editor = Editor { text, found };
-    let enable = |code, keys: &[&str]| {
+pub(super) fn fixes(file: &SourceFile, found: &[Found], lease: Option<i64>, limit: &Fact) -> Vec<Patch> {
+    let editor = Editor { file: file.id, text: file.text(), found };
+    let enable = |remedy, keys: &[&str]| {
         let disabled = keys.iter().filter(|key| editor.get(key).and_then(|it| it.node.truth()) != Some(true));
-        Change::of(code, text, disabled.map(|key| editor.set(key, "True")).collect::<Option<_>>()?, None)
+        Patch::of(remedy, disabled.map(|key| editor.set(key, "True")).collect::<Option<_>>()?, None)
     };
     let timeout = lease.and_then(|lease| {
         let seconds = limit.known().map_or(lease / 1000 * 4 / 5, |limit| limit / 1000 * 6 / 5);
@@ -20,22 +20,19 @@ pub(super) fn fixes(text: &str, found: &[Found], lease: Option<i64>, limit: &Fac
             // Without a time limit no visibility timeout is long enough.
             None => editor.set("task_time_limit", &seconds.to_string()),
         };
-        Change::of(Code::RunOutlivesLease, text, vec![edit?], Some(seconds.saturating_mul(1000)))
+        Patch::of(Remedy::CoverRunTime, vec![edit?], Some(seconds.saturating_mul(1000)))
     });
-    let crash = enable(Code::CrashLoses, &["task_acks_late", "task_reject_on_worker_lost"]);
-    [crash, enable(Code::WorkerLostAcked, &["task_reject_on_worker_lost"]), timeout]
+    let crash = enable(Remedy::AcknowledgeLate, &["task_acks_late", "task_reject_on_worker_lost"]);
+    [crash, enable(Remedy::RequeueOnWorkerLost, &["task_reject_on_worker_lost"]), timeout]
         .into_iter()
         .flatten()
         .collect()
 }
 
 struct Editor<'a> {
-    text: &'a str,
+file: FileId,
+text: &'a str,
     found: &'a [Found],
-}
-
-fn insert(at: usize, text: String) -> Edit {
-    Edit { at: Span::new(at, at), text }
 }
 
 impl Editor<'_> {
@@ -62,12 +59,12 @@ impl Editor<'_> {
         let line = format!("{target}{name} = {value}");
         if self.is_conditional(anchor) {
             let is_global = enclosing(self.text, anchor.at).into_iter().all(is_branch);
-            return is_global.then(|| insert(self.text.trim_end().len(), format!("\n{line}")));
+            return is_global.then(|| Edit::insert(self.file, self.text.trim_end().len(), format!("\n{line}")));
         }
         let space = indent(self.text, anchor.at)?;
         Some(match self.end_of_line(&anchor.node, "") {
-            Some(end) => insert(end, format!("\n{space}{line}")),
-            None => insert(anchor.at, format!("{line}\n{space}")),
+            Some(end) => Edit::insert(self.file, end, format!("\n{space}{line}")),
+            None => Edit::insert(self.file, anchor.at, format!("{line}\n{space}")),
         })
     }
 
@@ -93,9 +90,9 @@ impl Editor<'_> {
             _ => format!("{name}={value},"),
         };
         match (indent(self.text, at), self.end_of_line(neighbor, ",")) {
-            (Some(space), Some(end)) => insert(end, format!("\n{space}{entry}")),
-            (Some(space), None) => insert(at, format!("{entry}\n{space}")),
-            (None, _) => insert(at, format!("{entry} ")),
+            (Some(space), Some(end)) => Edit::insert(self.file, end, format!("\n{space}{entry}")),
+            (Some(space), None) => Edit::insert(self.file, at, format!("{entry}\n{space}")),
+            (None, _) => Edit::insert(self.file, at, format!("{entry} ")),
         }
     }
 

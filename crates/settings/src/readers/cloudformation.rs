@@ -1,12 +1,31 @@
 //! Templates of AWS, in JSON and YAML, and SAM's shorter resources.
 
+use crate::source::{SourceFile, Span};
+use crate::readers::{Context};
+use crate::model::{QueueModel};
+use crate::edit::{Group, Syntax};
+use super::{Reader, Scope};
 use super::terraform::{is_stream, partial, redrive, sources};
 use crate::aws::{
     BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY,
 };
 use crate::fact::{Answers, Fact};
-use crate::mend::{Group, Syntax};
-use crate::tree::{Member, Node, Span, Value};
+use crate::tree::{Member, Node, Value};
+
+pub(super) static READER: Reader = Reader { system: "cloudformation", scope: Scope::File(read_file) };
+
+fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
+let documents = context.sources.documents(file);
+let templates = documents.roots.iter().filter(|it| is_template(it));
+templates.flat_map(|it| read(it, documents.syntax, context.answers).models(context)).collect()
+}
+
+pub(super) static ATTRIBUTES: Reader = Reader { system: "attributes", scope: Scope::File(read_attributes) };
+
+fn read_attributes(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
+// The responses belong together: one queue may be the DLQ of another.
+attributes(&context.sources.documents(file).roots, context.answers).models(context)
+}
 
 /// How deep what refers to something else is followed.
 const DEEPEST: u32 = 32;
@@ -32,14 +51,14 @@ pub(crate) fn is_template(node: &Node) -> bool {
 
 pub(crate) fn read(template: &Node, syntax: Syntax, answers: &Answers) -> Stack {
     let mut stack = Stack::default();
-    let reader = Reader { template, syntax, answers };
+    let reader = TemplateReader { template, syntax, answers };
     let resources = template.get("Resources").map_or(&[][..], Node::members);
     for resource in resources {
         let kind = resource.node.get("Type").and_then(Node::text).unwrap_or_default();
         let empty = Node::new(Value::Map(Vec::new()), resource.node.span.to, resource.node.span.to);
         let written = resource.node.get("Properties").unwrap_or(&empty);
         let mut properties = reader.resolve(written, 0);
-        let whole = Span::new(resource.at, resource.node.span.to);
+        let whole = Span { from: resource.at, ..resource.node.span };
         let group = Group::of(written, syntax, whole);
         let name = resource.name.clone();
         match kind {
@@ -123,13 +142,13 @@ fn merge(properties: &mut Node, shared: Option<&Node>) {
     }
 }
 
-struct Reader<'a> {
+struct TemplateReader<'a> {
     template: &'a Node,
     syntax: Syntax,
     answers: &'a Answers,
 }
 
-impl Reader<'_> {
+impl TemplateReader<'_> {
     /// A value with its functions worked out, as far as the template allows.
     fn resolve(&self, node: &Node, depth: u32) -> Node {
         let span = node.span;
@@ -246,7 +265,8 @@ impl Reader<'_> {
     }
 
     fn queue(&self, name: String, properties: &Node, group: Option<Group>) -> Queue {
-        Queue {
+Queue {
+span: group.as_ref().map_or(properties.span, |it| it.whole),
             name,
             own_name: properties.get("QueueName").and_then(Node::text).map(str::to_owned),
             visibility: self.seconds(properties, "VisibilityTimeout", VISIBILITY),
@@ -323,7 +343,7 @@ impl Reader<'_> {
             let empty = Node::new(Value::Map(Vec::new()), event.node.span.to, event.node.span.to);
             let inside = event.node.get("Properties").unwrap_or(&empty);
             let event_name = format!("{name}.{}", event.name);
-            let whole = Span::new(event.at, event.node.span.to);
+            let whole = Span { from: event.at, ..event.node.span };
             let subscription = inside.get("SqsSubscription").filter(|it| it.truth() != Some(false));
             if kind == "SQS" {
                 let mapping = self.mapping(event_name, "Queue", inside, inside, whole);
@@ -359,7 +379,7 @@ impl Reader<'_> {
 /// The answers to `aws sqs get-queue-attributes`, one or several.
 pub(crate) fn attributes(values: &[Node], answers: &Answers) -> Stack {
     let empty = Node::new(Value::Map(Vec::new()), 0, 0);
-    let reader = Reader { template: &empty, syntax: Syntax::Json, answers };
+    let reader = TemplateReader { template: &empty, syntax: Syntax::Json, answers };
     let mut stack = Stack::default();
     for value in
         values.iter().flat_map(|it| if it.items().is_empty() { std::slice::from_ref(it) } else { it.items() })

@@ -1,11 +1,29 @@
 //! Kafka Connect: a connector's settings as JSON, as properties, or as a Kubernetes resource.
 
-use crate::code::Code;
+use crate::source::{SourceFile, Span};
+use crate::setting::{SettingId};
+use crate::readers::{Context};
+use crate::order::{Behavior};
+use crate::model::{Ask, QueueModel};
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax, beside};
+use crate::analysis::{Answer, AnswerKind};
+use crate::properties;
+use super::{Reader, Scope};
 use crate::fact::{Answers, Fact};
-use crate::hearing::{Answer, Ask, Kind, Matter, Name};
-use crate::mend::{Change, Group, Syntax, beside};
-use crate::order::Rules;
-use crate::tree::{Member, Node, Span, Value};
+use crate::tree::{Member, Node, Value};
+
+pub(super) static READER: Reader = Reader { system: "kafka-connect", scope: Scope::File(read_file) };
+
+fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
+let documents = context.sources.documents(file);
+let connector = |root: &Node, syntax| {
+let name = root.at(&["metadata", "name"]).or_else(|| root.get("name")).and_then(Node::text);
+Some(read(&config(root)?, name.unwrap_or("connector"), file.text(), syntax, context.answers))
+};
+let mut models: Vec<_> = documents.roots.iter().filter_map(|it| connector(it, documents.syntax)).collect();
+if models.is_empty() { models.extend(connector(&properties::read(file), Syntax::Assignment)); }
+models
+}
 
 /// The settings themselves, which `POST /connectors` has under `config` and Strimzi under `spec.config`.
 pub(crate) fn config(node: &Node) -> Option<Node> {
@@ -48,7 +66,7 @@ fn is_sink(config: &Node) -> Option<bool> {
     (has_topics || class.is_some()).then_some(has_topics)
 }
 
-pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answers: &Answers) -> Matter {
+pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answers: &Answers) -> QueueModel {
     let get = |key: &str| config.get(key);
     let tolerance = get("errors.tolerance");
     let tolerates =
@@ -67,59 +85,60 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
     let topic = topic.filter(|_| !is_source);
     let goes_on = tolerates.known() == Some(1);
     let reports = answers.truth("connector_reports").filter(|_| !is_source);
-    let rules = Rules {
+    let behavior = Behavior {
         tries: 2,
         has_letters: true,
         failure_stops: tolerates.known() == Some(0) || (goes_on && reports == Some(false)),
         failure_drops: goes_on && topic.is_none(),
-        ..Rules::default()
+        ..Behavior::default()
     };
-    let mut matter = Matter::new(get("name").and_then(Node::text).unwrap_or(name).to_owned(), rules);
-    matter.dlq = topic.map(str::to_owned);
+    let span = get("connector.class").unwrap_or(config).span;
+let mut model = QueueModel::new(get("name").and_then(Node::text).unwrap_or(name).to_owned(), span, behavior);
+    model.dlq = topic.map(str::to_owned);
     if is_sink.is_none() && goes_on {
-        let drops = Rules { failure_drops: true, ..rules };
-        matter.asks.push(Ask::new("sink_connector", Kind::Truth, vec![(Answer::No, drops, None)]));
+        let drops = Behavior { failure_drops: true, ..behavior };
+        model.asks.push(Ask::new("sink_connector", AnswerKind::Truth, vec![(Answer::No, drops, None)]).missing("connector.class"));
     }
     // Neither setting covers what the connector itself throws.
     if goes_on && reports.is_none() && !is_source {
-        let stops = Rules { failure_stops: true, failure_drops: false, ..rules };
-        matter.asks.push(Ask::new("connector_reports", Kind::Truth, vec![(Answer::No, stops, None)]));
+        let stops = Behavior { failure_stops: true, failure_drops: false, ..behavior };
+        model.asks.push(Ask::new("connector_reports", AnswerKind::Truth, vec![(Answer::No, stops, None)]));
     }
     if let Fact::Unknown(_) = &tolerates {
-        let drops = Rules { failure_drops: topic.is_none(), ..rules };
-        let stops = Rules { failure_stops: true, ..rules };
+        let drops = Behavior { failure_drops: topic.is_none(), ..behavior };
+        let stops = Behavior { failure_stops: true, ..behavior };
         let replies = vec![(Answer::Yes, drops, None), (Answer::No, stops, None)];
-        matter.asks.push(Ask::new("tolerates_all", Kind::Truth, replies));
+        model.asks.push(Ask::new("tolerates_all", AnswerKind::Truth, replies).missing("errors.tolerance"));
     }
     let quote = |it: &str| if syntax == Syntax::Json { format!("\"{it}\"") } else { it.to_owned() };
-    matter.facts.push((Name::Tolerance, tolerates));
+    model.facts.push((SettingId::ERROR_TOLERANCE, tolerates));
     if is_sink != Some(true) {
         // Without a DLQ, only stopping the task keeps a failed record.
-        let stop = tolerance.map(|it| crate::mend::Edit { at: it.span, text: quote("none") });
-        matter.mends.extend(stop.and_then(|it| Change::of(Code::NoLetters, text, vec![it], None)));
-        return matter;
+        let stop = tolerance.map(|it| Edit { at: it.span, text: quote("none") });
+        model.patches.extend(stop.and_then(|it| Patch::of(Remedy::KeepFailures, vec![it], None)));
+        return model;
     }
-    let own = matter.queue.clone();
+    let own = model.queue.clone();
     let group = Group::of(config, syntax, config.span);
     let line = |key: &str, value: &str| match syntax {
         // Properties have no style but that of their lines.
         Syntax::Assignment => config.members().iter().rev().find_map(|like| {
-            beside(text, Span::new(like.at, like.at + like.name.len()), like.node.span, key, value)
+            beside(text, Span::new(like.node.span.file, like.at, like.at + like.name.len()), like.node.span, key, value)
         }),
         _ => group.set(text, key, &quote(value)),
     };
     let all = match tolerance {
-        Some(said) => Some(crate::mend::Edit { at: said.span, text: quote("all") }),
+        Some(said) => Some(Edit { at: said.span, text: quote("all") }),
         None => line("errors.tolerance", "all"),
     };
     let letters = line("errors.deadletterqueue.topic.name", &format!("{own}-dlq"));
     // To go on without a topic for what failed would lose it.
     let both = if topic.is_some() { vec![all] } else { vec![all, letters.clone()] };
-    let mends = [
-        (Code::PoisonBlocks, both.into_iter().collect::<Option<Vec<_>>>()),
-        (Code::NoLetters, letters.map(|it| vec![it])),
+    let patches = [
+        (Remedy::DeadLetterPoison, both.into_iter().collect::<Option<Vec<_>>>()),
+        (Remedy::KeepFailures, letters.map(|it| vec![it])),
     ];
-    matter.mends =
-        mends.into_iter().filter_map(|(code, edits)| Change::of(code, text, edits?, None)).collect();
-    matter
+    model.patches =
+        patches.into_iter().filter_map(|(remedy, edits)| Patch::of(remedy, edits?, None)).collect();
+    model
 }

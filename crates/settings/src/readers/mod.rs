@@ -1,12 +1,60 @@
-//! One file for each system: what its settings are called, what they are when nobody says so, and which rules they make.
+//! One reader per config format. A reader knows the format's names, defaults and syntax.
 
-pub(crate) mod terraform;
-pub(crate) mod cloudformation;
-pub(crate) mod rabbitmq;
-pub(crate) mod celery;
+mod detect;
+mod terraform;
+mod cloudformation;
+mod rabbitmq;
+mod celery;
 mod celery_config;
 mod celery_fixes;
-pub(crate) mod connect;
-pub(crate) mod spring;
-pub(crate) mod bullmq;
-pub(crate) mod sidekiq;
+mod connect;
+mod spring;
+mod bullmq;
+mod sidekiq;
+
+pub(crate) use detect::detect;
+
+use crate::model::QueueModel;
+use crate::source::{SourceFile, Sources};
+use crate::{Answers, Bounds, Error};
+
+pub(crate) struct Reader {
+    /// The stable ID in reports.
+    pub(crate) system: &'static str,
+    pub(crate) scope: Scope,
+}
+
+/// What a reader reads at once.
+pub(crate) enum Scope {
+    /// Each file is self-contained.
+    File(fn(&SourceFile, &Context) -> Vec<QueueModel>),
+    /// Files refer to each other.
+    Project {
+        /// Receives all files of the system and divides them into projects. A file may be in several.
+        group: fn(Vec<&SourceFile>) -> Vec<Vec<&SourceFile>>,
+        read: fn(&[&SourceFile], &Context) -> Result<Vec<QueueModel>, Error>,
+    },
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Context<'a> {
+    /// All inputs, including those of other systems.
+    pub(crate) sources: &'a Sources,
+    pub(crate) answers: &'a Answers,
+    pub(crate) bounds: Bounds,
+}
+
+impl Reader {
+    /// Reads one project. It is called again with sample answers if values are unresolved.
+    pub(crate) fn read(&self, files: &[&SourceFile], context: &Context) -> Result<Vec<QueueModel>, Error> {
+        match self.scope {
+            Scope::File(read) => Ok(files.iter().flat_map(|file| read(file, context)).collect()),
+            Scope::Project { read, .. } => read(files, context),
+        }
+    }
+}
+
+/// Whether a config format describes SQS and Lambda.
+pub(crate) fn is_aws(system: &str) -> bool {
+    matches!(system, "terraform" | "cloudformation" | "attributes")
+}

@@ -1,13 +1,24 @@
 //! RabbitMQ: exported definitions, policies alone, and lists of queues.
 
-use crate::code::Code;
+use crate::source::{SourceFile};
+use crate::setting::{SettingId};
+use crate::readers::{Context};
+use crate::order::{Behavior, Hazard};
+use crate::model::{Ask, QueueModel};
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent};
+use crate::analysis::{Answer, AnswerKind, Measure};
+use super::{Reader, Scope};
 use crate::fact::{Answers, Fact};
-use crate::hearing::{Answer, Ask, Kind, Matter, Measure, Name};
-use crate::mend::{Change, Edit, Group, Syntax, indent};
-use crate::order::Rules;
 use crate::pattern::{Pattern, routes};
-use crate::tree::{Node, Span};
+use crate::tree::{Node};
 use std::collections::BTreeMap;
+
+pub(super) static READER: Reader = Reader { system: "rabbitmq", scope: Scope::File(read_file) };
+
+fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
+let documents = context.sources.documents(file);
+documents.roots.iter().filter(|it| is_definitions(it)).flat_map(|it| read(it, file.text(), context.answers)).collect()
+}
 
 /// How long a broker waits for an acknowledgement, in milliseconds.
 pub(crate) const CONSUMER_TIMEOUT: i64 = 1_800_000;
@@ -45,7 +56,7 @@ fn version(node: &Node, answers: &Answers) -> Option<i64> {
     Some(parts.next()?? * 100 + parts.next()??)
 }
 
-pub(crate) fn read(node: &Node, text: &str, answers: &Answers) -> Vec<Matter> {
+pub(crate) fn read(node: &Node, text: &str, answers: &Answers) -> Vec<QueueModel> {
     let of = |name: &str| node.get(name).map_or(&[][..], Node::items);
     let listed = node.items();
     let (queues, policies) = match node {
@@ -338,7 +349,7 @@ impl<'a> Broker<'a> {
         self.exchange(queue).is_none() && (bindings.iter().any(is_bound) || self.queues.iter().any(by_name))
     }
 
-    fn queue(&self, queue: &'a Node) -> Option<Matter> {
+    fn queue(&self, queue: &'a Node) -> Option<QueueModel> {
         let kind = self.queue_type(queue);
         if kind == QueueType::Stream || self.is_letterbox(queue) {
             return None;
@@ -363,7 +374,7 @@ impl<'a> Broker<'a> {
         };
         // Many mean it so: the newest matters, and the oldest may go.
         let overflows = exchange.is_none() && expires && (is_aged || !rejects);
-        let rules = Rules {
+        let behavior = Behavior {
             tries: match limit {
                 Fact::Absent => 0,
                 Fact::Known { value: 0, .. } => 1,
@@ -375,139 +386,139 @@ impl<'a> Broker<'a> {
             letters_may_drop: strategy == Some("at-least-once") && !(rejects && kind == QueueType::Quorum),
             looking_deletes: self.version.is_none_or(|it| it >= 400) && found.iter().any(looks),
             overflow_deletes: overflows && self.answers.truth("overflow") == Some(false),
-            ..Rules::default()
+            ..Behavior::default()
         };
-        let mut matter = Matter::new(name(queue).to_owned(), rules);
-        matter.dlq = found.first().map(|it| name(it).to_owned());
-        matter.measures =
-            vec![(Code::NoLetters, Measure { tries: limit.known().map(|it| it + 1), ..Measure::default() })];
+        let mut model = QueueModel::new(name(queue).to_owned(), queue.get("name").unwrap_or(queue).span, behavior);
+        model.dlq = found.first().map(|it| name(it).to_owned());
+        model.measures =
+            vec![(Hazard::FailureDiscarded, Measure { attempts: limit.known().map(|it| it + 1), ..Measure::default() })];
         let questions = &self.selections.get(&queue.span.from)?.questions;
-        matter.asks.extend(questions.iter().map(|id| Ask::new(id, Kind::Truth, Vec::new())));
+        model.asks.extend(questions.iter().map(|id| Ask::new(id, AnswerKind::Truth, Vec::new()).missing("pattern")));
         // Only one policy applies, so a new one could displace the one in question.
         if questions.is_empty() {
-            matter.mends = self.mends(queue, &found);
+            model.patches = self.patches(queue, &found);
         }
         let is_unsure = matches!(arrival, Some(Arrival::Unknown));
         let timeout = self.setting(queue, "consumer-timeout");
-        self.ask(&mut matter, &limit, timeout, kind, is_unsure);
+        self.ask(&mut model, &limit, timeout, kind, is_unsure);
         if overflows && self.answers.truth("overflow").is_none() {
-            let deletes = Rules { overflow_deletes: true, ..rules };
-            matter.asks.push(Ask::new("overflow", Kind::Truth, vec![(Answer::No, deletes, None)]));
+            let deletes = Behavior { overflow_deletes: true, ..behavior };
+            model.asks.push(Ask::new("overflow", AnswerKind::Truth, vec![(Answer::No, deletes, None)]));
         }
-        matter.facts.push((Name::Tries, limit.clone()));
+        model.facts.push((SettingId::MAX_ATTEMPTS, limit.clone()));
         if let Some(kept) = self.setting(queue, "message-ttl") {
             let kept = Fact::milliseconds(Some(kept), "message-ttl", None, self.answers);
-            matter.facts.push((Name::Retention, kept));
+            model.facts.push((SettingId::RETENTION, kept));
         }
-        Some(matter)
+        Some(model)
     }
 
     /// A policy without its queues: what it says holds, and the rest is asked for.
-    fn policy_alone(&self, policy: &'a Node) -> Matter {
+    fn policy_alone(&self, policy: &'a Node) -> QueueModel {
         let empty = Node::new(crate::tree::Value::Map(Vec::new()), 0, 0);
         let definition = policy.get("definition").unwrap_or(&empty);
         let text = |key: &str| definition.get(key).and_then(Node::text);
         let rejects = text("overflow").is_some_and(|it| it.starts_with("reject-publish"));
         let limit = self.limit_of(definition.get("delivery-limit"));
-        let rules = Rules {
+        let behavior = Behavior {
             tries: 2,
             has_letters: true,
             letters_may_drop: text("dead-letter-strategy") == Some("at-least-once") && !rejects,
-            ..Rules::default()
+            ..Behavior::default()
         };
-        let mut matter = Matter::new(name(policy).to_owned(), rules);
+        let mut model = QueueModel::new(name(policy).to_owned(), policy.get("name").unwrap_or(policy).span, behavior);
         let strategy = definition.members().iter().find(|it| it.name == "dead-letter-strategy");
         let group = Group::of(definition, Syntax::Json, policy.span);
         let edit = strategy.and_then(|_| group.set(self.text, "overflow", "\"reject-publish\""));
-        matter
-            .mends
-            .extend(edit.and_then(|it| Change::of(Code::LettersAtMostOnce, self.text, vec![it], None)));
+        model
+            .patches
+            .extend(edit.and_then(|it| Patch::of(Remedy::RejectPublish, vec![it], None)));
         self.ask(
-            &mut matter,
+            &mut model,
             &limit,
             definition.get("consumer-timeout"),
             QueueType::Quorum,
             text("dead-letter-exchange").is_some(),
         );
         if text("dead-letter-exchange").is_none() {
-            let without = Rules { has_letters: false, ..rules };
-            matter.asks.push(Ask::new("has_dlq", Kind::Truth, vec![(Answer::No, without, None)]));
+            let without = Behavior { has_letters: false, ..behavior };
+            model.asks.push(Ask::new("has_dlq", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing("x-dead-letter-exchange"));
         }
-        matter.facts.push((Name::Tries, limit));
-        matter
+        model.facts.push((SettingId::MAX_ATTEMPTS, limit));
+        model
     }
 
     fn ask(
         &self,
-        matter: &mut Matter,
+        model: &mut QueueModel,
         limit: &Fact,
         timeout: Option<&Node>,
         kind: QueueType,
         is_unsure: bool,
     ) {
-        let rules = matter.rules;
+        let behavior = model.behavior;
         let after = Fact::milliseconds(timeout, "consumer-timeout", Some(CONSUMER_TIMEOUT), self.answers);
         // From 4.3 on quorum queues alone have this timeout.
         let has_timeout = kind == QueueType::Quorum || self.version.is_none_or(|it| it < 403);
         let longest = self.answers.number("longest_run").map(|it| it * 1000);
         if let (Some(after), true) = (after.known(), has_timeout) {
-            matter.measures.push((Code::RunOutlivesLease, Measure::after(Some(after))));
+            model.measures.push((Hazard::RedeliveredWhileRunning, Measure::after(Some(after))));
             if let Some(run) = longest {
-                matter.rules.run_may_outlive = run > after;
+                model.behavior.run_may_outlive = run > after;
             } else {
-                let longer = vec![(Answer::More, Rules { run_may_outlive: true, ..rules }, Some(after))];
-                matter.asks.push(Ask::new("longest_run", Kind::Seconds, longer));
+                let longer = vec![(Answer::More, Behavior { run_may_outlive: true, ..behavior }, Some(after))];
+                model.asks.push(Ask::new("longest_run", AnswerKind::Seconds, longer));
             }
-            matter.margins.run_doubled_after = Some(after);
+            model.margins.run_doubled_after = Some(after);
         }
         if is_unsure {
-            let nowhere = Rules { letters_nowhere: true, ..rules };
-            matter.asks.push(Ask::new("topology", Kind::Truth, vec![(Answer::No, nowhere, None)]));
+            let nowhere = Behavior { letters_nowhere: true, ..behavior };
+            model.asks.push(Ask::new("topology", AnswerKind::Truth, vec![(Answer::No, nowhere, None)]).missing("bindings"));
         }
         match limit {
             Fact::Unknown(name) if name == "version" => {
-                matter.asks.push(Ask::new("broker_version", Kind::Number, Vec::new()));
+                model.asks.push(Ask::new("broker_version", AnswerKind::Number, Vec::new()).missing("rabbitmq_version"));
             }
-            Fact::Unknown(name) => matter.asks.push(Ask::value(name)),
+            Fact::Unknown(name) => model.asks.push(Ask::value(name)),
             _ => {}
         }
         // What a reader rejects for good needs a place to go, whatever the limit.
-        if *limit == Fact::Absent && !rules.has_letters {
+        if *limit == Fact::Absent && !behavior.has_letters {
             if let Some(requeues) = self.answers.truth("requeues") {
-                matter.rules.failure_drops = !requeues;
+                model.behavior.failure_drops = !requeues;
             } else {
-                let dropped = Rules { failure_drops: true, ..rules };
-                matter.asks.push(Ask::new("requeues", Kind::Truth, vec![(Answer::No, dropped, None)]));
+                let dropped = Behavior { failure_drops: true, ..behavior };
+                model.asks.push(Ask::new("requeues", AnswerKind::Truth, vec![(Answer::No, dropped, None)]));
             }
         }
     }
 
-    fn mends(&self, queue: &'a Node, found: &[&Node]) -> Vec<Change> {
+    fn patches(&self, queue: &'a Node, found: &[&Node]) -> Vec<Patch> {
         let is_quorum = self.queue_type(queue) == QueueType::Quorum;
         let has_dlx = self.exchange(queue).is_some();
         let limit = "\"delivery-limit\": 20";
         let letters = self.letters(queue);
-        let change = |code: Code, settings: &str, with_dlq: bool| {
+        let change = |remedy: Remedy, settings: &str, with_dlq: bool| {
             let dlq = with_dlq.then(|| self.dlq_of(queue));
             let edits = [Some(self.rule(queue, settings)?), dlq].into_iter().flatten().collect();
-            Change::of(code, self.text, edits, None)
+            Patch::of(remedy, edits, None)
         };
-        let mut mends = vec![change(Code::LettersAtMostOnce, "\"overflow\": \"reject-publish\"", false)];
+        let mut patches = vec![change(Remedy::RejectPublish, "\"overflow\": \"reject-publish\"", false)];
         if let Some(letters) = letters.filter(|_| !has_dlx) {
-            mends.extend([Code::NoLetters, Code::OverflowDeletes].map(|it| change(it, &letters, true)));
+            patches.push(change(Remedy::KeepFailures, &letters, true));
             // A limit without a place for what exceeds it would lose it.
-            mends.push(change(Code::PoisonLoops, &format!("{letters}, {limit}"), true).filter(|_| is_quorum));
+            patches.push(change(Remedy::LimitDeliveries, &format!("{letters}, {limit}"), true).filter(|_| is_quorum));
         } else if is_quorum {
-            mends.push(change(Code::PoisonLoops, limit, false));
+            patches.push(change(Remedy::LimitDeliveries, limit, false));
         }
         // By policy, documentation and brokers disagree on -1.
-        mends.extend(found.iter().map(|dlq| {
+        patches.extend(found.iter().map(|dlq| {
             let arguments = dlq.get("arguments")?;
             let group = Group::of(arguments, Syntax::Json, arguments.span);
             let edit = group.set(self.text, "x-delivery-limit", "-1")?;
-            Change::of(Code::LookingDeletes, self.text, vec![edit], None)
+            Patch::of(Remedy::RemoveDlqDeliveryLimit, vec![edit], None)
         }));
-        mends.into_iter().flatten().collect()
+        patches.into_iter().flatten().collect()
     }
 
     /// The settings that lead to a DLQ named after the queue; the default exchange reaches it by its name. None where a name would
@@ -522,7 +533,7 @@ impl<'a> Broker<'a> {
 
     /// Settings by policy, as arguments of a queue that exists cannot be changed: in the one that applies, or in a new one.
     fn rule(&self, queue: &Node, settings: &str) -> Option<Edit> {
-        let insert = |at: usize, text: String| Edit { at: Span::new(at, at), text };
+        let insert = |at: usize, text: String| Edit::insert(queue.span.file, at, text);
         if let Some(definition) = self.policy(queue).and_then(|it| it.get("definition")) {
             let comma = if definition.members().is_empty() { "" } else { "," };
             return Some(insert(definition.span.from + 1, format!(" {settings}{comma}")));
@@ -546,6 +557,6 @@ impl<'a> Broker<'a> {
         let text = format!(
             ",\n{space}{{ \"name\": \"{name}.dlq\", \"vhost\": \"{vhost}\", \"durable\": true, \"auto_delete\": false, \"arguments\": {arguments} }}"
         );
-        Edit { at: Span::new(at, at), text }
+        Edit::insert(queue.span.file, at, text)
     }
 }

@@ -1,12 +1,24 @@
 //! Sidekiq: the options of jobs and of the server, as they stand in a program or in `sidekiq.yml`.
 
-use crate::code::Code;
+use crate::source::{SourceFile, Span};
+use crate::setting::{SettingId};
+use crate::readers::{Context};
+use crate::order::{Behavior, Hazard};
+use crate::model::{Ask, QueueModel};
+use crate::edit::{Edit, Patch, Remedy};
+use crate::analysis::{Answer, AnswerKind, Measure};
+use super::{Reader, Scope};
 use crate::fact::{Answers, Fact};
-use crate::hearing::{Answer, Ask, Kind, Matter, Measure, Name};
-use crate::mend::{Change, Edit};
-use crate::order::Rules;
 use crate::script::{Given, Language, read as statements, uncommented};
 use crate::tree::{Node, Value};
+
+pub(super) static READER: Reader = Reader { system: "sidekiq", scope: Scope::File(read_file) };
+
+fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
+let documents = context.sources.documents(file);
+let models: Vec<_> = documents.roots.iter().filter(|it| is_config(it)).map(|it| config(it, context.answers)).collect();
+if models.is_empty() { program(file, context.answers) } else { models }
+}
 
 /// How often a job is tried again when nobody says so.
 const RETRIES: i64 = 25;
@@ -22,18 +34,19 @@ pub(crate) fn is_config(node: &Node) -> bool {
     has("max_retries") || (has("concurrency") && has("queues"))
 }
 
-pub(crate) fn config(node: &Node, text: &str, answers: &Answers) -> Matter {
+pub(crate) fn config(node: &Node, answers: &Answers) -> QueueModel {
     let retries = node.get("max_retries").or_else(|| node.get(":max_retries"));
-    matter(text, "sidekiq.yml", retries, None, None, answers)
+    model(node.span, "sidekiq.yml", retries, None, None, answers)
 }
 
-pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
-    let all = statements(text, Language::Ruby);
+fn program(file: &SourceFile, answers: &Answers) -> Vec<QueueModel> {
+let text = file.text();
+    let all = statements(file, Language::Ruby);
     // The server's own file says how jobs are fetched.
     let code = uncommented(text, Language::Ruby);
     let is_server = code.contains("configure_server");
     let fetches = if code.contains("super_fetch!") { Some(true) } else { is_server.then_some(false) };
-    let mut matters = Vec::new();
+    let mut models = Vec::new();
     for statement in &all {
         let options = match &statement.given {
             Given::Call(_, named) if statement.name.rsplit('.').next() == Some("sidekiq_options") => named,
@@ -52,24 +65,24 @@ pub(crate) fn read(text: &str, answers: &Answers) -> Vec<Matter> {
         let name = before
             .and_then(|it| it.split(|it: char| it.is_whitespace() || it == '<').next())
             .unwrap_or("sidekiq");
-        matters.push(matter(text, name, options.get("retry"), options.get("dead"), fetches, answers));
+        models.push(model(statement.span, name, options.get("retry"), options.get("dead"), fetches, answers));
     }
     let has_job =
         ["Sidekiq::Job", "Sidekiq::Worker", "Sidekiq::IterableJob"].iter().any(|it| code.contains(it));
-    if matters.is_empty() && (has_job || fetches.is_some()) {
-        matters.push(matter(text, "sidekiq", None, None, fetches, answers));
+    if models.is_empty() && (has_job || fetches.is_some()) {
+        models.push(model(file.start(), "sidekiq", None, None, fetches, answers));
     }
-    matters
+    models
 }
 
-fn matter(
-    text: &str,
+fn model(
+span: Span,
     name: &str,
     retry: Option<&Node>,
     dead: Option<&Node>,
     fetches: Option<bool>,
     answers: &Answers,
-) -> Matter {
+) -> QueueModel {
     let is_never = retry.is_some_and(|it| it.value == Value::Bool(false));
     let retries = match retry {
         Some(Node { value: Value::Bool(retry), span }) => {
@@ -84,29 +97,29 @@ fn matter(
     };
     let is_kept = !is_never && dead.and_then(Node::truth) != Some(false);
     let fetches = fetches.or(answers.truth("super_fetch"));
-    let rules = Rules {
+    let behavior = Behavior {
         tries: if attempts.known() == Some(1) { 1 } else { 2 },
         has_letters: is_kept,
         // Redis forgets a job as soon as it is fetched.
         kill_loses: fetches == Some(false),
-        ..Rules::default()
+        ..Behavior::default()
     };
-    let mut matter = Matter::new(name.to_owned(), rules);
+    let mut model = QueueModel::new(name.to_owned(), span, behavior);
     let tries = attempts.known().filter(|it| *it > 1);
-    matter.measures = vec![(Code::NoLetters, Measure { tries, ..Measure::default() })];
+    model.measures = vec![(Hazard::FailureDiscarded, Measure { attempts: tries, ..Measure::default() })];
     if fetches.is_none() {
-        let loses = Rules { kill_loses: true, ..rules };
-        matter.asks.push(Ask::new("super_fetch", Kind::Truth, vec![(Answer::No, loses, None)]));
+        let loses = Behavior { kill_loses: true, ..behavior };
+        model.asks.push(Ask::new("super_fetch", AnswerKind::Truth, vec![(Answer::No, loses, None)]));
     }
     if let Fact::Unknown(name) = &attempts {
-        matter.asks.push(Ask::value(name));
+        model.asks.push(Ask::value(name));
     }
-    let change = |code: Code, node: Option<&Node>, value: &str| {
-        Change::of(code, text, vec![Edit { at: node?.span, text: value.to_owned() }], None)
+    let change = |remedy: Remedy, node: Option<&Node>, value: &str| {
+        Patch::of(remedy, vec![Edit { at: node?.span, text: value.to_owned() }], None)
     };
     let letters =
-        if is_never { change(Code::NoLetters, retry, "5") } else { change(Code::NoLetters, dead, "true") };
-    matter.mends = [letters, change(Code::OneTry, retry, "5")].into_iter().flatten().collect();
-    matter.facts = vec![(Name::Tries, attempts)];
-    matter
+        if is_never { change(Remedy::KeepFailures, retry, "5") } else { change(Remedy::KeepFailures, dead, "true") };
+    model.patches = [letters, change(Remedy::AllowRetries, retry, "5")].into_iter().flatten().collect();
+    model.facts = vec![(SettingId::MAX_ATTEMPTS, attempts)];
+    model
 }

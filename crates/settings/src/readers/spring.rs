@@ -1,12 +1,26 @@
 //! Spring for Apache Kafka: properties of the application, and the error handler where it stands in the program.
 
-use crate::code::Code;
+use crate::source::{SourceFile, Span};
+use crate::setting::{SettingId};
+use crate::readers::{Context};
+use crate::order::{Behavior, Hazard};
+use crate::model::{Ask, QueueModel};
+use crate::edit::{Edit, Patch, Remedy};
+use crate::analysis::{Answer, AnswerKind, Measure};
+use super::detect::is_source_code;
+use super::{Reader, Scope};
 use crate::fact::{Answers, Fact};
-use crate::hearing::{Answer, Ask, Kind, Matter, Measure, Name};
-use crate::mend::{Change, Edit};
-use crate::order::Rules;
 use crate::script::{Given, Language, read as statements, uncommented};
-use crate::tree::{Node, Span, Value};
+use crate::tree::{Node, Value};
+
+pub(super) static READER: Reader = Reader { system: "spring-kafka", scope: Scope::File(read_file) };
+
+fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
+let documents = context.sources.documents(file);
+let configs = documents.roots.iter().filter(|it| is_properties(it));
+let models: Vec<_> = configs.map(|it| properties(it, context.answers)).collect();
+if !models.is_empty() { models } else if is_source_code(file.text()) && is_program(file.text()) { vec![program(file, context.answers)] } else { vec![properties(&crate::properties::read(file), context.answers)] }
+}
 
 /// How long a consumer may take for one poll, and how many records that brings.
 const POLL_INTERVAL: i64 = 300_000;
@@ -66,7 +80,7 @@ pub(crate) fn is_program(text: &str) -> bool {
 }
 
 /// The application's properties.
-pub(crate) fn properties(node: &Node, answers: &Answers) -> Matter {
+pub(crate) fn properties(node: &Node, answers: &Answers) -> QueueModel {
     let get = |path: &str| at(node, path);
     let interval = get("spring.kafka.consumer.properties.max.poll.interval.ms")
         .or_else(|| get("spring.kafka.properties.max.poll.interval.ms"))
@@ -75,26 +89,26 @@ pub(crate) fn properties(node: &Node, answers: &Answers) -> Matter {
     let records = get("spring.kafka.consumer.max-poll-records")
         .or_else(|| get("spring.kafka.consumer.properties.max.poll.records"));
     let records = Fact::count(records, "max-poll-records", Some(POLL_RECORDS), answers);
-    let mut matter = judged(interval, records, None, answers);
-    let after = matter.margins.run_doubled_after;
-    let longer = Rules { run_may_outlive: true, ..matter.rules };
+    let mut model = judged(at(node, "spring.kafka").unwrap_or(node).span, interval, records, None, answers);
+    let after = model.margins.run_doubled_after;
+    let longer = Behavior { run_may_outlive: true, ..model.behavior };
     for (name, pause) in own_pauses(node) {
         // What reads these names stands in the program.
         let left = after.map(|it| (it - pause).max(0));
         if answers.value(&name).is_none() {
-            matter.asks.push(Ask::new(
+            model.asks.push(Ask::new(
                 &format!("value:{name}"),
-                Kind::Truth,
+                AnswerKind::Truth,
                 vec![(Answer::Yes, longer, left)],
             ));
         }
     }
-    let without = Rules { has_letters: false, ..matter.rules };
+    let without = Behavior { has_letters: false, ..model.behavior };
     match answers.truth("recoverer") {
-        Some(recovers) => matter.rules.has_letters = recovers,
-        None => matter.asks.push(Ask::new("recoverer", Kind::Truth, vec![(Answer::No, without, None)])),
+        Some(recovers) => model.behavior.has_letters = recovers,
+        None => model.asks.push(Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing("DefaultErrorHandler")),
     }
-    matter
+    model
 }
 
 /// Maps outside Spring's own that hold a pause between tries, in milliseconds.
@@ -126,8 +140,9 @@ fn own_pauses(node: &Node) -> Vec<(String, i64)> {
 }
 
 /// The error handler of a program.
-pub(crate) fn program(text: &str, answers: &Answers) -> Matter {
-    let all = statements(text, Language::Braces);
+pub(crate) fn program(file: &SourceFile, answers: &Answers) -> QueueModel {
+let text = file.text();
+    let all = statements(file, Language::Braces);
     let code = uncommented(text, Language::Braces);
     let call = |name: &str| all.iter().find(|it| it.name.rsplit('.').next() == Some(name));
     let number = |name: &str, at: usize| {
@@ -162,14 +177,16 @@ pub(crate) fn program(text: &str, answers: &Answers) -> Matter {
         Given::Value(_) => false,
     });
     let interval = Fact::default(POLL_INTERVAL);
-    let mut matter = judged(interval, Fact::default(POLL_RECORDS), Some(&attempts), answers);
+    let anchors = ["DefaultErrorHandler", "SeekToCurrentErrorHandler", "RetryableTopic", "KafkaListener"];
+let span = anchors.into_iter().find_map(call).map_or(file.start(), |it| it.span);
+let mut model = judged(span, interval, Fact::default(POLL_RECORDS), Some(&attempts), answers);
     let is_known = keeps || (has_handler && !custom);
-    let without = Rules { has_letters: false, ..matter.rules };
+    let without = Behavior { has_letters: false, ..model.behavior };
     match (is_known, answers.truth("recoverer")) {
-        (true, _) => matter.rules.has_letters = keeps,
-        (false, Some(recovers)) => matter.rules.has_letters = recovers,
+        (true, _) => model.behavior.has_letters = keeps,
+        (false, Some(recovers)) => model.behavior.has_letters = recovers,
         (false, None) => {
-            matter.asks.push(Ask::new("recoverer", Kind::Truth, vec![(Answer::No, without, None)]));
+            model.asks.push(Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing("DefaultErrorHandler"));
         }
     }
     // What cannot be handled goes to the dead-letter topic; the template is that of the program.
@@ -178,37 +195,37 @@ pub(crate) fn program(text: &str, answers: &Answers) -> Matter {
         let at = it.span.to + text.get(it.span.to..)?.find('(')? + 1;
         let comma = if text[at..].trim_start().starts_with(')') { "" } else { ", " };
         Some(Edit {
-            at: Span::new(at, at),
+            at: Span::new(file.id, at, at),
             text: format!("new DeadLetterPublishingRecoverer(template){comma}"),
         })
     });
-    matter.mends.extend(edit.and_then(|it| Change::of(Code::NoLetters, text, vec![it], None)));
-    matter.facts.push((Name::Tries, attempts));
-    matter
+    model.patches.extend(edit.and_then(|it| Patch::of(Remedy::KeepFailures, vec![it], None)));
+    model.facts.push((SettingId::MAX_ATTEMPTS, attempts));
+    model
 }
 
 /// A consumer that must come back in time, or its records go to another.
-fn judged(interval: Fact, records: Fact, attempts: Option<&Fact>, answers: &Answers) -> Matter {
+fn judged(span: Span, interval: Fact, records: Fact, attempts: Option<&Fact>, answers: &Answers) -> QueueModel {
     // All records of one poll share its time.
     let each = interval.known().zip(records.known()).map(|(interval, records)| interval / records.max(1));
     let run = answers.number("longest_run").map(|it| it * 1000);
     let tries = attempts.and_then(Fact::known);
-    let rules = Rules {
+    let behavior = Behavior {
         tries: if tries == Some(1) { 1 } else { 2 },
         has_letters: true,
         run_may_outlive: run.zip(each).is_some_and(|(run, each)| run > each),
-        ..Rules::default()
+        ..Behavior::default()
     };
-    let mut matter = Matter::new("spring.kafka".to_owned(), rules);
-    matter.margins.run_doubled_after = each;
-    matter.measures = vec![
-        (Code::RunOutlivesLease, Measure::after(each)),
-        (Code::NoLetters, Measure { tries: tries.filter(|it| *it > 1), ..Measure::default() }),
+    let mut model = QueueModel::new("spring.kafka".to_owned(), span, behavior);
+    model.margins.run_doubled_after = each;
+    model.measures = vec![
+        (Hazard::RedeliveredWhileRunning, Measure::after(each)),
+        (Hazard::FailureDiscarded, Measure { attempts: tries.filter(|it| *it > 1), ..Measure::default() }),
     ];
     if run.is_none() {
-        let longer = Rules { run_may_outlive: true, ..rules };
-        matter.asks.push(Ask::new("longest_run", Kind::Seconds, vec![(Answer::More, longer, each)]));
+        let longer = Behavior { run_may_outlive: true, ..behavior };
+        model.asks.push(Ask::new("longest_run", AnswerKind::Seconds, vec![(Answer::More, longer, each)]));
     }
-    matter.facts = vec![(Name::Lease, interval), (Name::PollRecords, records)];
-    matter
+    model.facts = vec![(SettingId::VISIBILITY_TIMEOUT, interval), (SettingId::MAX_POLL_RECORDS, records)];
+    model
 }

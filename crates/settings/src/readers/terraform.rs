@@ -1,5 +1,11 @@
 //! Terraform: queues, functions and what connects them, also by the two modules that most projects take.
 
+use crate::source::{SourceFile, Sources, Span};
+use crate::readers::{Context};
+use crate::model::{QueueModel};
+use crate::error::{Error};
+use crate::edit::{Group, Syntax};
+use super::{Reader, Scope};
 use crate::aws::{
     BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY,
 };
@@ -7,9 +13,7 @@ use crate::expression::{MISSING, Names, evaluate, filled, member};
 use crate::fact::{Answers, Fact};
 use crate::hcl::{self, Attribute, Block, Body};
 use crate::json;
-use crate::mend::{Group, Syntax};
-use crate::refusal::Mistake;
-use crate::tree::{Member, Node, Span, Value};
+use crate::tree::{Member, Node, Value};
 use std::collections::BTreeMap;
 
 /// Copies that `for_each` and `count` make, at most: more say nothing new.
@@ -18,9 +22,31 @@ const MOST_COPIES: usize = 50;
 /// How many values names may bring in, so that locals of locals cannot grow without end.
 const MOST_VALUES: usize = 200_000;
 
-pub(crate) fn read(text: &str, answers: &Answers) -> Result<Stack, Mistake> {
-    let body = hcl::read(text)?;
-    let mut names = File::new(text, &body, answers);
+pub(super) static READER: Reader = Reader { system: "terraform", scope: Scope::Project { group: modules, read } };
+
+/// The `.tf` files of one directory are one module. Any other input is a module of its own.
+fn modules(files: Vec<&SourceFile>) -> Vec<Vec<&SourceFile>> {
+    let mut modules: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for file in files {
+        let alone = (file.extension() != Some("tf")).then_some(file.id);
+        modules.entry((file.directory(), alone)).or_default().push(file);
+    }
+    modules.into_values().collect()
+}
+
+fn read(files: &[&SourceFile], context: &Context) -> Result<Vec<QueueModel>, Error> {
+    let mut module = Body::default();
+    for file in files {
+        let body = hcl::read(file).map_err(|error| error.in_file(file))?;
+        module.attributes.extend(body.attributes);
+        module.blocks.extend(body.blocks);
+    }
+    Ok(stack(&module, context).models(context))
+}
+
+fn stack(body: &Body, context: &Context) -> Stack {
+    let answers = context.answers;
+    let mut names = Module::new(context.sources, body, answers);
     let mut stack = Stack::default();
     let resources =
         body.blocks("resource").filter_map(|it| Some((it, it.labels.first()?.as_str(), it.labels.get(1)?)));
@@ -34,7 +60,7 @@ pub(crate) fn read(text: &str, answers: &Answers) -> Result<Stack, Mistake> {
             {
                 name = format!("{name}.{key}");
             }
-            let mut reader = Reader { names: &mut names, body: &block.body, whole: block.span };
+            let mut reader = BlockReader { names: &mut names, body: &block.body, whole: block.span };
             match kind {
                 "aws_sqs_queue" => stack.queues.push(reader.queue(name)),
                 "aws_lambda_function" => {
@@ -72,12 +98,12 @@ pub(crate) fn read(text: &str, answers: &Answers) -> Result<Stack, Mistake> {
     }
     names.each = None;
     for block in body.blocks("module") {
-        Reader { names: &mut names, body: &block.body, whole: block.span }.module(block, &mut stack);
+        BlockReader { names: &mut names, body: &block.body, whole: block.span }.module(block, &mut stack);
     }
     for (policy, target, value) in policies {
         apply(&mut stack, policy, &target, value.as_ref(), answers);
     }
-    Ok(stack)
+    stack
 }
 
 /// A policy that is a resource of its own belongs to the queue or function that it names.
@@ -187,9 +213,9 @@ fn first_of<Name: Ord, Value>(all: impl Iterator<Item = (Name, Value)>) -> BTree
     firsts
 }
 
-/// A file: what its names stand for.
-struct File<'a> {
-    text: &'a str,
+/// Resolves the names of a module.
+struct Module<'a> {
+    sources: &'a Sources,
     answers: &'a Answers,
     /// Resources by kind and label, variables by `var` and name: a large file has thousands.
     blocks: BTreeMap<String, &'a Block>,
@@ -203,15 +229,15 @@ struct File<'a> {
     each: Option<(String, Value)>,
 }
 
-impl<'a> File<'a> {
-    fn new(text: &'a str, body: &'a Body, answers: &'a Answers) -> Self {
+impl<'a> Module<'a> {
+    fn new(sources: &'a Sources, body: &'a Body, answers: &'a Answers) -> Self {
         let resources = body.blocks("resource").filter(|it| it.labels.len() > 1);
         let resources = resources.map(|it| (it.labels.join("."), it));
         let variables =
             body.blocks("variable").filter_map(|it| Some((format!("var.{}", it.labels.first()?), it)));
         let of = |attributes: &'a [Attribute]| attributes.iter().map(|it| (it.name.as_str(), it.expression));
-        File {
-            text,
+        Module {
+sources,
             answers,
             blocks: first_of(resources.chain(variables)),
             locals: first_of(body.blocks("locals").flat_map(|it| of(&it.body.attributes))),
@@ -223,8 +249,9 @@ impl<'a> File<'a> {
     }
 
     fn evaluate(&mut self, span: Span) -> Node {
-        let text = self.text;
-        evaluate(text, span.from, span.to, self)
+        let mut node = evaluate(self.sources.text(span.file), span.from, span.to, self);
+node.attach(span.file);
+node
     }
 
     fn attribute(&mut self, body: &Body, name: &str) -> Option<Node> {
@@ -299,7 +326,7 @@ impl<'a> File<'a> {
     }
 }
 
-impl Names for File<'_> {
+impl Names for Module<'_> {
     fn look_up(&mut self, path: &[String]) -> Value {
         let name = path.join(".");
         if let Some(answer) = self.answers.value(&name) {
@@ -360,13 +387,13 @@ impl Names for File<'_> {
 }
 
 /// One block, read as what it makes.
-struct Reader<'f, 'a> {
-    names: &'f mut File<'a>,
+struct BlockReader<'f, 'a> {
+    names: &'f mut Module<'a>,
     body: &'f Body,
     whole: Span,
 }
 
-impl Reader<'_, '_> {
+impl BlockReader<'_, '_> {
     fn value(&mut self, name: &str) -> Option<Node> {
         self.names.attribute(self.body, name)
     }
@@ -387,7 +414,8 @@ impl Reader<'_, '_> {
     fn queue(&mut self, name: String) -> Queue {
         let answers = self.names.answers;
         let own_name = self.value("name").and_then(|it| it.text().map(str::to_owned));
-        Queue {
+Queue {
+span: self.whole,
             name,
             own_name,
             visibility: self.seconds("visibility_timeout_seconds", VISIBILITY),
@@ -433,7 +461,7 @@ impl Reader<'_, '_> {
         let scaling = self.body.blocks("scaling_config").next();
         let cap = "maximum_concurrency";
         let max_concurrency = scaling.and_then(|it| self.names.attribute(&it.body, cap));
-        let scaling = scaling.map(|it| Reader { names: self.names, body: &it.body, whole: it.span }.group());
+        let scaling = scaling.map(|it| BlockReader { names: self.names, body: &it.body, whole: it.span }.group());
         Some(Mapping {
             name,
             queue,
@@ -474,7 +502,7 @@ impl Reader<'_, '_> {
         let retries = self.value("maximum_retry_attempts");
         let destinations = self.body.blocks("destination_config").next();
         let is_kept = destinations.is_some_and(|it| it.body.blocks("on_failure").next().is_some());
-        let node = |value| Node::new(value, self.whole.from, self.whole.to);
+        let node = |value| Node { value, span: self.whole };
         let member = |name: &str, node: Node| Member { name: name.to_owned(), at: self.whole.from, node };
         let mut members: Vec<Member> = retries.into_iter().map(|it| member("retries", it)).collect();
         if is_kept {

@@ -1,34 +1,39 @@
-//! The changed line: an edit of the text in the file's own style.
+//! Builds edits in the syntax and style of the file that they change.
 
-use crate::code::Code;
-use crate::tree::{Node, Span};
-use serde::Serialize;
+use crate::source::{FileId, Span};
+use crate::tree::{Node};
 
-/// What ends a finding: lines of the text, and the lines to have in their place.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Mend {
-    /// The finding that it ends.
-    pub finding: Code,
-    /// The first line that changes, counted from 1; none of a command.
-    pub line: Option<u32>,
-    /// The lines as they stand.
-    pub old: String,
-    /// The lines to have instead, or the command to run.
-    pub new: String,
-    /// The new value where it is a duration, in milliseconds: what the mend costs depends on it.
-    pub value: Option<i64>,
+/// The purpose of a change. A rule chooses the remedy, and each reader spells it in its own syntax.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Remedy {
+    AcknowledgeLate,
+    AllowRetries,
+    CoverRunTime,
+    CoverWaitTime,
+    DeadLetterPoison,
+    ExtendDlqRetention,
+    IsolateFailures,
+    KeepFailures,
+    LimitDeliveries,
+    RejectPublish,
+    RemoveDlqDeliveryLimit,
+    ReportBatchFailures,
+    RequeueOnWorkerLost,
+    RetainThroughOutage,
+    RetainThroughRetries,
+    SurviveThrottling,
+    UseValidValue,
 }
 
-/// A mend with its place in the text, before anybody asks for its line.
+/// A reader's implementation of a remedy.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Change {
-    pub(crate) finding: Code,
-    /// Where the first changed line begins; none of a command.
-    at: Option<usize>,
-    old: String,
-    new: String,
-    value: Option<i64>,
+pub(crate) struct Patch {
+    pub(crate) remedy: Remedy,
+    /// Sorted by position; they may be in several files.
+    pub(crate) edits: Vec<Edit>,
+    pub(crate) command: Option<String>,
+    /// The new value in milliseconds, if it is a duration.
+    pub(crate) duration: Option<i64>,
 }
 
 /// How a file writes a member.
@@ -67,6 +72,11 @@ impl Group {
         Group { syntax, members, whole }
     }
 
+    /// The file of the members. It differs from that of `whole` if they come from a variable.
+    pub(crate) fn file(&self) -> FileId {
+        self.members.first().map_or(self.whole.file, |(_, _, value)| value.file)
+    }
+
     /// The edit that gives a setting this value; none where there is nothing to put it beside.
     pub(crate) fn set(&self, text: &str, name: &str, value: &str) -> Option<Edit> {
         if let Some((_, _, at)) = self.members.iter().rev().find(|(it, ..)| it == name) {
@@ -86,11 +96,11 @@ impl Group {
         if is_block {
             let (_, at, span) = self.members.iter().rev().find(is_alone)?;
             let end = line_end(text, span.to);
-            return Some(Edit { at: Span::new(end, end), text: format!("\n{}{new}", indent(text, *at)?) });
+            return Some(Edit { at: Span::new(span.file, end, end), text: format!("\n{}{new}", indent(text, *at)?) });
         }
         let (_, at, span) = self.members.last()?;
         let space = indent(text, *at).map_or_else(|| " ".to_owned(), |it| format!("\n{it}"));
-        Some(Edit { at: Span::new(span.to, span.to), text: format!(",{space}{new}") })
+        Some(Edit { at: Span::new(span.file, span.to, span.to), text: format!(",{space}{new}") })
     }
 
     pub(crate) fn is_braced(&self, text: &str) -> bool {
@@ -112,7 +122,7 @@ pub(crate) fn beside(text: &str, name: Span, value: Span, new: &str, new_value: 
     }
     let comma = if has_comma { "," } else { "" };
     let line = format!("\n{space}{before}{new}{between}{new_value}{comma}");
-    Some(Edit { at: Span::new(end, end), text: line })
+    Some(Edit::insert(value.file, end, line))
 }
 
 pub(crate) fn indent_of_line(text: &str, at: usize) -> &str {
@@ -133,58 +143,22 @@ pub(crate) fn indent(text: &str, at: usize) -> Option<&str> {
     before.trim().is_empty().then_some(before)
 }
 
-impl Change {
-    /// The lines that edits change.
-    pub(crate) fn of(finding: Code, text: &str, mut edits: Vec<Edit>, value: Option<i64>) -> Option<Self> {
-        edits.sort_by_key(|it| it.at.from);
-        let start = text[..edits.first()?.at.from].rfind('\n').map_or(0, |it| it + 1);
-        let end = line_end(text, edits.iter().map(|it| it.at.to).max()?);
-        let mut new = String::new();
-        let mut at = start;
-        for edit in &edits {
-            new.push_str(text.get(at..edit.at.from)?);
-            new.push_str(&edit.text);
-            at = edit.at.to;
-        }
-        new.push_str(&text[at..end]);
-        Some(Change { finding, at: Some(start), old: text[start..end].to_owned(), new, value })
-    }
-
-    /// A command where there is no line to change.
-    pub(crate) fn command(finding: Code, new: String, value: Option<i64>) -> Self {
-        Change { finding, at: None, old: String::new(), new, value }
-    }
-
-    /// The same with its line, and with lines that end as those of the file do.
-    pub(crate) fn told(&self, lines: &Lines) -> Mend {
-        let Change { finding, at, old, new, value } = self;
-        let ended =
-            |text: &String| if lines.end == "\n" { text.clone() } else { text.replace('\n', lines.end) };
-        Mend {
-            finding: *finding,
-            line: at.map(|it| lines.of(it)),
-            old: ended(old),
-            new: ended(new),
-            value: *value,
-        }
+impl Edit {
+    pub(crate) fn insert(file: FileId, at: usize, text: String) -> Self {
+        Edit { at: Span::new(span.file, file, at, at), text }
     }
 }
 
-/// Where the lines of a text begin, and how they end in the file.
-#[derive(Debug)]
-pub(crate) struct Lines {
-    starts: Vec<usize>,
-    end: &'static str,
-}
-
-impl Lines {
-    pub(crate) fn new(text: &str, end: &'static str) -> Self {
-        let breaks = text.bytes().enumerate().filter(|it| it.1 == b'\n').map(|it| it.0 + 1);
-        Lines { starts: breaks.collect(), end }
+impl Patch {
+    /// Returns `None` if there are no edits, or if they overlap.
+    pub(crate) fn of(remedy: Remedy, mut edits: Vec<Edit>, duration: Option<i64>) -> Option<Self> {
+        edits.sort_by_key(|it| (it.at.file, it.at.from));
+        let is_disjoint = edits.is_sorted_by(|a, b| a.at.file != b.at.file || a.at.to <= b.at.from);
+        (is_disjoint && !edits.is_empty()).then_some(Patch { remedy, edits, command: None, duration })
     }
 
-    /// The line of a place, counted from 1.
-    pub(crate) fn of(&self, at: usize) -> u32 {
-        u32::try_from(self.starts.partition_point(|it| *it <= at) + 1).unwrap_or(u32::MAX)
+    /// A shell command, for input that describes a live queue.
+    pub(crate) fn command(remedy: Remedy, command: String, duration: Option<i64>) -> Self {
+        Patch { remedy, edits: Vec::new(), command: Some(command), duration }
     }
 }

@@ -1,12 +1,12 @@
-//! The changed lines of a queue and its reader: each ends a finding, in the file's own style.
+//! Writes each remedy for an SQS queue and its consumer, in the syntax of their files.
 
+use crate::source::{Span};
+use crate::rules::deploy_refused::{Constraint};
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent, line_end};
+use crate::rules::{Rule, backlog_expires, dead_untried, letters_expire, run_outlives_lease};
 use super::case::{Case, Known};
 use super::{LONGEST_RETENTION, Queue, Redrive};
-use crate::code::Code;
-use crate::hearing::Refused;
-use crate::mend::{Change, Edit, Group, Syntax, indent, line_end};
 use crate::replay::Margins;
-use crate::tree::Span;
 
 /// What a setting is called in Terraform, and in everything else.
 type Names = [&'static str; 2];
@@ -20,29 +20,29 @@ impl Case<'_> {
     fn setting(&self, group: Option<&Group>, names: Names, value: &str) -> Option<Edit> {
         let group = group?;
         let name = if group.syntax == Syntax::Terraform { names[0] } else { names[1] };
-        group.set(self.text, name, value)
+        group.set(self.sources.text(group.file()), name, value)
     }
 
-    fn change(&self, code: Code, edit: Edit) -> Option<Change> {
-        Change::of(code, self.text, vec![edit], None)
+    fn change(remedy: Remedy, edit: Edit) -> Option<Patch> {
+        Patch::of(remedy, vec![edit], None)
     }
 
     /// A queue's attribute: a changed line, or a command where the queue was asked for its attributes.
-    fn attribute(&self, code: Code, queue: &Queue, names: Names, seconds: i64) -> Option<Change> {
+    fn attribute(&self, remedy: Remedy, queue: &Queue, names: Names, seconds: i64) -> Option<Patch> {
         let value = Some(seconds * 1000);
         if let Some(url) = &queue.url {
             let [_, name] = names;
             let url = quoted(url);
             let command =
                 format!("aws sqs set-queue-attributes --queue-url {url} --attributes {name}={seconds}");
-            return Some(Change::command(code, command, value));
+            return Some(Patch::command(remedy, command, value));
         }
         let edit = self.setting(queue.group.as_ref(), names, &seconds.to_string())?;
-        Change::of(code, self.text, vec![edit], value)
+        Patch::of(remedy, vec![edit], value)
     }
 
     /// How often a message is received before it is moved.
-    fn tries(&self, code: Code, tries: i64) -> Option<Change> {
+    fn tries(&self, remedy: Remedy, tries: i64) -> Option<Patch> {
         let queue = self.queue?;
         let Redrive::To { place, dlq, .. } = &queue.redrive else { return None };
         if let Some(url) = &queue.url {
@@ -50,37 +50,37 @@ impl Case<'_> {
             let attributes = quoted(&format!(r#"{{"RedrivePolicy":"{policy}"}}"#));
             let url = quoted(url);
             let command = format!("aws sqs set-queue-attributes --queue-url {url} --attributes {attributes}");
-            return Some(Change::command(code, command, None));
+            return Some(Patch::command(remedy, command, None));
         }
-        self.change(code, Edit { at: (*place)?, text: tries.to_string() })
+        Self::change(remedy, Edit { at: (*place)?, text: tries.to_string() })
     }
 
     /// Six full runs and the window, as AWS advises.
-    fn longer_lease(&self, code: Code, known: &Known) -> Option<Change> {
+    fn longer_lease(&self, remedy: Remedy, known: &Known) -> Option<Patch> {
         let window = known.window.known().unwrap_or_default();
         let seconds = ((known.run.known()? * 6 + window) / 1000).min(super::LONGEST_LEASE);
         let is_longer = seconds * 1000 > known.lease.known()?;
-        if is_longer { self.attribute(code, self.queue?, LEASE, seconds) } else { None }
+        if is_longer { self.attribute(remedy, self.queue?, LEASE, seconds) } else { None }
     }
 
-    pub(super) fn mend_refused(&self, why: Refused, known: &Known) -> Option<Change> {
+    pub(super) fn make_valid(&self, why: Constraint, known: &Known) -> Option<Patch> {
         let mapping = self.mapping;
         let edit = match why {
-            Refused::TimeoutOverLease => return self.longer_lease(Code::DeployRefused, known),
-            Refused::Concurrency => self.setting(mapping?.scaling.as_ref(), CONCURRENCY, "2"),
-            Refused::BatchWithoutWindow => self.setting(mapping?.group.as_ref(), WINDOW, "1"),
-            Refused::WindowOnFifo => self.setting(mapping?.group.as_ref(), WINDOW, "0"),
+            Constraint::TimeoutOverLease => return self.longer_lease(Remedy::UseValidValue, known),
+            Constraint::Concurrency => self.setting(mapping?.scaling.as_ref(), CONCURRENCY, "2"),
+            Constraint::BatchWithoutWindow => self.setting(mapping?.group.as_ref(), WINDOW, "1"),
+            Constraint::WindowOnFifo => self.setting(mapping?.group.as_ref(), WINDOW, "0"),
             _ => None,
         };
-        self.change(Code::DeployRefused, edit?)
+        Self::change(Remedy::UseValidValue, edit?)
     }
 
-    pub(super) fn mends(&self, known: &Known, margins: Margins) -> Vec<Change> {
+    pub(super) fn patches(&self, known: &Known, margins: Margins) -> Vec<Patch> {
         let unread = self.bounds.unread / 1000;
         // What is tried for days needs the longest time that there is.
         let tried = if margins.failing_dead_after.is_some() { unread } else { LONGEST_RETENTION };
-        let retention = |code, seconds: i64| {
-            self.attribute(code, self.queue?, RETENTION, seconds.clamp(60, LONGEST_RETENTION))
+        let retention = |remedy, seconds: i64| {
+            self.attribute(remedy, self.queue?, RETENTION, seconds.clamp(60, LONGEST_RETENTION))
         };
         // As many tries as fill the time without a free slot.
         let lease = known.lease.known().filter(|it| *it > 0);
@@ -95,65 +95,65 @@ impl Case<'_> {
         } else {
             partial.clone()
         };
-        let mends = [
-            self.longer_lease(Code::RunOutlivesLease, known),
-            self.longer_lease(Code::WaitOutlivesLease, known),
-            retention(Code::BacklogExpires, unread),
-            retention(Code::DiesBeforeDlq, tried),
-            known.dlq.and_then(|it| self.attribute(Code::LettersExpire, it, RETENTION, LONGEST_RETENTION)),
-            self.tries(Code::OneTry, 5),
-            self.cap().or_else(|| self.tries(Code::DeadUntried, slots()?)),
-            batch.and_then(|it| self.change(Code::BatchRepeats, it)),
-            partial.and_then(|it| self.change(Code::FailuresIgnored, it)),
-            self.add_dlq(Code::NoLetters, known.is_fifo()),
-            self.add_dlq(Code::WrongLetterbox, known.is_fifo()),
-            self.add_dlq(Code::PoisonBlocks, known.is_fifo()),
+        let patches = [
+            self.longer_lease(Remedy::CoverRunTime, known),
+            self.longer_lease(Remedy::CoverWaitTime, known),
+            retention(Remedy::RetainThroughOutage, unread),
+            retention(Remedy::RetainThroughRetries, tried),
+            known.dlq.and_then(|it| self.attribute(Remedy::ExtendDlqRetention, it, RETENTION, LONGEST_RETENTION)),
+            self.tries(Remedy::AllowRetries, 5),
+            self.cap().or_else(|| self.tries(Remedy::SurviveThrottling, slots()?)),
+            batch.and_then(|it| Self::change(Remedy::IsolateFailures, it)),
+            partial.and_then(|it| Self::change(Remedy::ReportBatchFailures, it)),
+            self.add_dlq(Remedy::KeepFailures, known.is_fifo()),
+            self.add_dlq(Remedy::DeadLetterPoison, known.is_fifo()),
         ];
-        mends.into_iter().flatten().collect()
+        patches.into_iter().flatten().collect()
     }
 
     /// The lines with the numbers that a person tries.
-    pub(super) fn changes(&self, known: &Known) -> Vec<Change> {
+    pub(super) fn adjustments(&self, known: &Known) -> Vec<(&'static Rule, Patch)> {
         let [lease, retention, tries, letters] = known.tried;
         let changes = [
-            lease.and_then(|it| self.attribute(Code::RunOutlivesLease, self.queue?, LEASE, it)),
-            retention.and_then(|it| self.attribute(Code::BacklogExpires, self.queue?, RETENTION, it)),
-            tries.and_then(|it| self.tries(Code::DeadUntried, it)),
-            letters.and_then(|it| self.attribute(Code::LettersExpire, known.dlq?, RETENTION, it)),
+            lease.and_then(|it| self.attribute(Remedy::CoverRunTime, self.queue?, LEASE, it)),
+            retention.and_then(|it| self.attribute(Remedy::RetainThroughOutage, self.queue?, RETENTION, it)),
+            tries.and_then(|it| self.tries(Remedy::SurviveThrottling, it)),
+            letters.and_then(|it| self.attribute(Remedy::ExtendDlqRetention, known.dlq?, RETENTION, it)),
         ];
-        changes.into_iter().flatten().collect()
+        let rules = [&run_outlives_lease::RULE, &backlog_expires::RULE, &dead_untried::RULE, &letters_expire::RULE];
+rules.into_iter().zip(changes).filter_map(|(rule, patch)| Some((rule, patch?))).collect()
     }
 
     /// The reader may take no more slots than the function has; fewer than two cannot be said.
-    fn cap(&self) -> Option<Change> {
+    fn cap(&self) -> Option<Patch> {
         let reserved = self.function?.reserved.known().filter(|it| *it >= 2)?.min(1000);
         let mapping = self.mapping?;
         if let Some(scaling) = &mapping.scaling {
             let edit = self.setting(Some(scaling), CONCURRENCY, &reserved.to_string())?;
-            return self.change(Code::DeadUntried, edit);
+            return Self::change(Remedy::SurviveThrottling, edit);
         }
         let group = mapping.group.as_ref()?;
         let edit = match group.syntax {
             Syntax::Terraform => {
                 let end = group.whole.to - 1;
                 let text = format!("\n  scaling_config {{\n    maximum_concurrency = {reserved}\n  }}\n");
-                Edit { at: Span::new(end, end), text }
+                Edit { at: Span::new(group.whole.file, end, end), text }
             }
             Syntax::Json => {
-                group.set(self.text, "ScalingConfig", &format!("{{ \"MaximumConcurrency\": {reserved} }}"))?
+                group.set(self.sources.text(group.file()), "ScalingConfig", &format!("{{ \"MaximumConcurrency\": {reserved} }}"))?
             }
-            _ => group.set(self.text, "ScalingConfig", &format!("{{ MaximumConcurrency: {reserved} }}"))?,
+            _ => group.set(self.sources.text(group.file()), "ScalingConfig", &format!("{{ MaximumConcurrency: {reserved} }}"))?,
         };
-        self.change(Code::DeadUntried, edit)
+        Self::change(Remedy::SurviveThrottling, edit)
     }
 
     /// A DLQ beside the queue, and the policy that leads to it.
-    fn add_dlq(&self, code: Code, is_fifo: bool) -> Option<Change> {
+    fn add_dlq(&self, remedy: Remedy, is_fifo: bool) -> Option<Patch> {
         let queue = self.queue.filter(|it| it.redrive == Redrive::None)?;
         let group = queue.group.as_ref()?;
         let is_plain = |it: &&str| it.chars().all(|it| it.is_alphanumeric() || it == '_' || it == '-');
         let name = queue.name.rsplit('.').next().filter(is_plain)?;
-        let text = self.text;
+        let text = self.sources.text(group.file());
         let (policy, beside) = match group.syntax {
             Syntax::Terraform if queue.name.starts_with("aws_sqs_queue.") => {
                 let fifo = if is_fifo { "  name = \"dead-letters.fifo\"\n  fifo_queue = true\n" } else { "" };
@@ -194,9 +194,9 @@ impl Case<'_> {
             // In JSON a comma may follow in the same line; elsewhere a comment.
             let end =
                 if group.syntax == Syntax::Json { group.whole.to } else { line_end(text, group.whole.to) };
-            edits.push(Edit { at: Span::new(end, end), text: beside });
+            edits.push(Edit { at: Span::new(group.whole.file, end, end), text: beside });
         }
-        Change::of(code, text, edits, None)
+        Patch::of(remedy, edits, None)
     }
 }
 

@@ -1,10 +1,11 @@
-//! The ways in which settings lose, double, block or misplace a message.
+//! The released rule IDs as an enum. It is frozen; later rules have string IDs only.
 
-use crate::hearing::Name;
-use serde::Serialize;
+use super::released;
+use crate::{Harm, Rule};
+use serde::{Deserialize, Serialize};
 
 /// A way in which settings do harm.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Code {
@@ -56,23 +57,6 @@ pub enum Code {
     OrderBreaks,
 }
 
-/// What a finding costs.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(rename_all = "snake_case")]
-pub enum Harm {
-    /// A message is gone.
-    Lost,
-    /// Nothing is deployed.
-    Refused,
-    /// Other messages wait.
-    Blocked,
-    /// An effect happens twice.
-    Doubled,
-    /// A good message lies among the dead, or out of order.
-    WronglyDead,
-}
-
 impl Code {
     /// All of them, the worst first.
     pub const ALL: [Code; 23] = [
@@ -101,38 +85,8 @@ impl Code {
         Code::OrderBreaks,
     ];
 
-    /// What it costs.
+    /// The impact of this rule's findings.
     pub fn harm(self) -> Harm {
-        match self {
-            Code::NoLetters
-            | Code::FailuresIgnored
-            | Code::DiesBeforeDlq
-            | Code::LettersExpire
-            | Code::BacklogExpires
-            | Code::FilterDeletes
-            | Code::WrongLetterbox
-            | Code::PushDrops
-            | Code::LettersNowhere
-            | Code::LettersAtMostOnce
-            | Code::LookingDeletes
-            | Code::CrashLoses
-            | Code::WorkerLostAcked
-            | Code::OverflowDeletes => Harm::Lost,
-            Code::DeployRefused => Harm::Refused,
-            Code::PoisonBlocks | Code::PoisonLoops => Harm::Blocked,
-            Code::RunOutlivesLease | Code::WaitOutlivesLease | Code::BatchRepeats => Harm::Doubled,
-            Code::OneTry | Code::DeadUntried | Code::OrderBreaks => Harm::WronglyDead,
-        }
-    }
-
-    /// The setting whose number decides it.
-    pub(crate) fn turns(self) -> Option<Name> {
-        match self {
-            Code::RunOutlivesLease | Code::WaitOutlivesLease => Some(Name::Lease),
-            Code::DeadUntried | Code::OneTry => Some(Name::Tries),
-            Code::BacklogExpires | Code::DiesBeforeDlq => Some(Name::Retention),
-            Code::LettersExpire => Some(Name::DlqRetention),
-            _ => None,
-        }
+        Rule::all().iter().find(|rule| released(rule.id) == Some(self)).map_or(Harm::Lost, |rule| rule.harm)
     }
 }

@@ -1,0 +1,257 @@
+//! The result of [`analyze`](crate::analyze()). Durations are in milliseconds.
+
+use crate::{Error, Fix, Location, Margins, Rule, SettingId, Severity, Step, Text};
+use serde::Serialize;
+
+/// The queues of all inputs.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+#[cfg_attr(feature = "types", ts(rename = "ConfigResult"))]
+pub struct Analysis {
+    /// The names of the inputs, in the order given.
+    pub files: Vec<String>,
+    /// One report per queue and consumer, the most harmful first. Never empty.
+    pub queues: Vec<QueueReport>,
+    /// The inputs that were not checked.
+    pub errors: Vec<Error>,
+}
+
+impl Analysis {
+    /// Every diagnostic, with its queue.
+    pub fn diagnostics(&self) -> impl Iterator<Item = (&QueueReport, &Diagnostic)> {
+        self.queues.iter().flat_map(|queue| queue.diagnostics.iter().map(move |it| (queue, it)))
+    }
+
+    /// Whether every input that may define a queue was checked.
+    pub fn is_complete(&self) -> bool {
+        self.errors.iter().all(|it| it.kind.is_unrelated())
+    }
+}
+
+/// One queue with one of its consumers.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct QueueReport {
+    /// The queue, policy, task or connector, as the config names it.
+    pub name: String,
+    /// The ID of the config format, such as `terraform`. The set is open.
+    pub system: &'static str,
+    /// Where it is defined.
+    pub location: Location,
+    /// Its dead-letter queue.
+    pub dlq: Option<String>,
+    /// The resource that connects it to its consumer.
+    pub consumer: Option<String>,
+    /// The overall result.
+    pub status: QueueStatus,
+    /// The settings that were read.
+    pub settings: Vec<ConfigValue>,
+    /// The findings, in the order of [`Rule::all`].
+    pub diagnostics: Vec<Diagnostic>,
+    /// What the inputs do not say and could change the result.
+    pub questions: Vec<OpenQuestion>,
+    /// The thresholds of harm, including those beyond the assumptions.
+    pub margins: Margins,
+    /// The changes that write the values given for [`Adjustable`] settings.
+    pub adjustments: Vec<Fix>,
+    /// A share link with the numbers only, if they are all known.
+    pub link: Option<String>,
+}
+
+/// The overall result for a queue.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+#[serde(tag = "kind", rename_all = "snake_case")]
+pub enum QueueStatus {
+    /// At least one rule is violated.
+    Findings,
+    /// No rule is violated under the assumptions.
+    Clean,
+    /// The result depends on config that is not in the inputs.
+    Undecidable {
+        /// The names of the missing values.
+        missing: Vec<String>,
+    },
+}
+
+impl QueueReport {
+    /// Derives the status. Call it after changing the diagnostics or questions.
+    pub(crate) fn update_status(&mut self) {
+        let missing: Vec<_> = self.questions.iter().filter_map(|it| it.missing.clone()).collect();
+        self.status = match (self.diagnostics.is_empty(), missing.is_empty()) {
+            (false, _) => QueueStatus::Findings,
+            (true, true) => QueueStatus::Clean,
+            (true, false) => QueueStatus::Undecidable { missing },
+        };
+    }
+}
+
+/// A violation of a rule.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Diagnostic {
+    /// The rule. It serializes as its ID.
+    #[cfg_attr(feature = "types", ts(type = "string"))]
+    pub rule: &'static Rule,
+    /// The ID of the case, for a rule that has several.
+    pub reason: Option<&'static str>,
+    /// The severity, which may differ from the rule's default.
+    pub severity: Severity,
+    /// The responsible setting, or the definition that lacks it.
+    pub location: Location,
+    /// The first line of the location, unless it is very long. It is not serialized, because it may contain secrets.
+    #[serde(skip)]
+    pub source_line: Option<String>,
+    /// What goes wrong. Its placeholders are the fields of [`Measure`].
+    #[serde(skip)]
+    pub message: Text,
+    /// What to do about it.
+    #[serde(skip)]
+    pub help: Text,
+    /// The system's documentation of this behavior.
+    pub documentation: Option<&'static str>,
+    /// The threshold.
+    pub measure: Measure,
+    /// The assumptions that it depends on.
+    pub assumptions: Vec<Assumption>,
+    /// The shortest sequence of events that causes the harm.
+    pub trace: Vec<Step>,
+    /// A change that resolves it.
+    pub fix: Option<Fix>,
+    /// The setting that decides it, if other values can be evaluated.
+    pub adjustable: Option<Adjustable>,
+}
+
+/// The threshold of a diagnostic.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Copy, Default)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Measure {
+    /// The harm occurs after this duration.
+    pub after: Option<i64>,
+    /// The harm occurs after this many attempts.
+    pub attempts: Option<i64>,
+    /// How long the DLQ keeps a message in the worst case.
+    pub kept: Option<i64>,
+}
+
+impl Measure {
+    pub(crate) fn after(after: Option<i64>) -> Self {
+        Measure { after, ..Measure::default() }
+    }
+}
+
+/// An operating condition that the config does not state.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Assumption {
+    /// What is assumed, such as `outage`. The set is open.
+    pub id: &'static str,
+    /// The assumed duration, if it has one.
+    pub duration: Option<i64>,
+}
+
+/// A setting as it was read.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct ConfigValue {
+    /// What it controls.
+    pub id: SettingId,
+    /// A duration, a count, or 1 and 0 for true and false.
+    pub value: Option<i64>,
+    /// Where the value comes from.
+    pub origin: Origin,
+}
+
+/// Where a value comes from.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+#[serde(rename_all = "snake_case")]
+pub enum Origin {
+    /// It is set in an input.
+    File(Location),
+    /// It is the system's default.
+    Default,
+    /// It is defined outside the inputs, under this name.
+    Unknown(String),
+    /// It is not set and has no default.
+    Unset,
+}
+
+/// A setting that an answer can override, to see the effect of another value.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Adjustable {
+    /// The key in [`Options::answers`](crate::Options::answers).
+    pub id: String,
+    /// The setting.
+    pub setting: SettingId,
+    /// The current value: seconds, or a count.
+    pub value: i64,
+    /// The largest valid value.
+    pub max: i64,
+}
+
+/// Something that the inputs do not say and that could change the result.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct OpenQuestion {
+    /// The key in [`Options::answers`](crate::Options::answers); `value:NAME` for an unresolved value.
+    pub id: String,
+    /// The type of the answer.
+    pub kind: AnswerKind,
+    /// The name of the missing config value; `None` for a question about run-time behavior.
+    pub missing: Option<String>,
+    /// The answers that would add findings.
+    pub consequences: Vec<Consequence>,
+}
+
+/// The findings that an answer would add.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Consequence {
+    /// The answer.
+    pub answer: Answer,
+    /// The IDs of the rules.
+    pub rules: Vec<&'static str>,
+    /// The duration that the answer is compared with.
+    pub threshold: Option<i64>,
+}
+
+/// The type of an answer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Kind"))]
+#[serde(rename_all = "snake_case")]
+pub enum AnswerKind {
+    /// Yes (1) or no (0).
+    Truth,
+    /// A duration in seconds.
+    Seconds,
+    /// A number in the unit of the setting.
+    Number,
+}
+
+/// A class of answers.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum Answer {
+    /// Yes.
+    Yes,
+    /// No.
+    No,
+    /// A value above the threshold.
+    More,
+    /// A value below the threshold.
+    Less,
+}

@@ -1,0 +1,131 @@
+//! Why an input could not be checked.
+
+use crate::source::SourceFile;
+use serde::{Serialize, Serializer};
+use std::fmt;
+
+/// An input that could not be checked.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+#[cfg_attr(feature = "types", ts(rename = "ConfigError"))]
+pub struct Error {
+    /// What is wrong.
+    #[serde(rename = "code")]
+    #[cfg_attr(feature = "types", ts(type = "string"))]
+    pub kind: ErrorKind,
+    /// The name of the input.
+    pub file: String,
+    /// The line, from 1.
+    pub line: u32,
+    /// The column in characters, from 1.
+    pub column: u32,
+    /// The start of that line. It is not serialized, because it may contain secrets.
+    #[serde(skip)]
+    pub source_line: String,
+}
+
+/// The cause of an [`Error`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ErrorKind {
+    /// The input is blank.
+    Empty,
+    /// The input exceeds [`MAX_FILE_SIZE`](crate::MAX_FILE_SIZE).
+    TooLarge,
+    /// The input is binary.
+    NotText,
+    /// Nesting or alias expansion exceeds the limit.
+    TooDeep,
+    /// A JSON syntax error.
+    InvalidJson,
+    /// A YAML syntax error.
+    InvalidYaml,
+    /// YAML is indented with a tab.
+    Tab,
+    /// A Terraform syntax error.
+    InvalidHcl,
+    /// A typographic quote is used as a delimiter.
+    CurlyQuote,
+    /// The input is truncated.
+    UnexpectedEnd,
+    /// The input defines no queue of a supported system.
+    NotRecognized,
+}
+
+impl ErrorKind {
+    /// Every kind.
+    pub const ALL: &[Self] = &[Self::Empty, Self::TooLarge, Self::NotText, Self::TooDeep, Self::InvalidJson, Self::InvalidYaml, Self::Tab, Self::InvalidHcl, Self::CurlyQuote, Self::UnexpectedEnd, Self::NotRecognized];
+
+    /// The stable code.
+    pub fn code(self) -> &'static str {
+        match self {
+            Self::Empty => "empty",
+            Self::TooLarge => "too_long",
+            Self::NotText => "not_text",
+            Self::TooDeep => "too_deep",
+            Self::InvalidJson => "broken_json",
+            Self::InvalidYaml => "broken_yaml",
+            Self::Tab => "tab",
+            Self::InvalidHcl => "broken_terraform",
+            Self::CurlyQuote => "curly_quote",
+            Self::UnexpectedEnd => "ends_too_early",
+            Self::NotRecognized => "not_recognized",
+        }
+    }
+
+    /// Whether the error is at one position, rather than about the whole input.
+    pub fn is_syntax(self) -> bool {
+        !matches!(self, Self::Empty | Self::TooLarge | Self::NotText | Self::NotRecognized)
+    }
+
+    /// Whether the input simply is no queue config, so that skipping it hides nothing.
+    pub fn is_unrelated(self) -> bool {
+        matches!(self, Self::Empty | Self::NotText | Self::NotRecognized)
+    }
+}
+
+impl Serialize for ErrorKind {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.code())
+    }
+}
+
+impl Error {
+    pub(crate) fn new(kind: ErrorKind, file: &str) -> Self {
+        Error { kind, file: file.to_owned(), line: 1, column: 1, source_line: String::new() }
+    }
+
+    /// The stable code, such as `broken_yaml`.
+    pub fn code(&self) -> &'static str {
+        self.kind.code()
+    }
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let file = if self.file.is_empty() { "<input>" } else { &self.file };
+        write!(formatter, "{}:{}: cannot check queue config ({})", file.escape_debug(), self.line, self.code())
+    }
+}
+
+impl std::error::Error for Error {}
+
+/// A parser's error at a byte offset.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct SyntaxError {
+    pub(crate) kind: ErrorKind,
+    pub(crate) at: usize,
+}
+
+impl SyntaxError {
+    pub(crate) fn in_file(self, file: &SourceFile) -> Error {
+        let text = &file.text()[file.line_at(self.at).1];
+        let [line, column] = file.position(self.at);
+        // In prose, curly quotes are no error.
+        let is_code = self.kind.is_syntax() || text.contains(['=', '{']);
+        let is_curly = is_code && self.kind != ErrorKind::TooDeep && text.contains(['“', '”', '‘', '’']);
+        let kind = if is_curly { ErrorKind::CurlyQuote } else { self.kind };
+        Error { kind, file: file.name.clone(), line, column, source_line: text.chars().take(1000).collect() }
+    }
+}

@@ -1,0 +1,109 @@
+//! Fixes, as edits per file.
+
+use crate::edit::{Edit, Patch};
+use crate::source::{Location, SourceFile, Sources};
+use serde::Serialize;
+
+/// A change that resolves a diagnostic. Apply all of its edits or none.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Fix {
+    /// The ID of the rule that it is for.
+    pub rule: &'static str,
+    /// Whether it may be applied without review.
+    pub applicability: Applicability,
+    /// The edits, by file; empty for a command.
+    pub changes: Vec<FileChange>,
+    /// A shell command, if the input describes a live queue.
+    pub command: Option<String>,
+    /// The new value in milliseconds, if it is a duration.
+    pub duration: Option<i64>,
+}
+
+/// Whether a fix may be applied without review, and why not.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Copy)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+#[serde(rename_all = "snake_case")]
+pub enum Applicability {
+    /// The edits are sufficient.
+    Safe,
+    /// The handler must change too, or be idempotent.
+    NeedsHandlerChange,
+    /// A permission must be granted too.
+    NeedsPermission,
+    /// It has a trade-off that the owner must accept.
+    NeedsDecision,
+    /// It is a command, or the input cannot be edited in place (a diff, for example).
+    Manual,
+}
+
+/// The part of a fix that is in one file. Its texts use that file's line ends.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct FileChange {
+    /// The name of the input.
+    pub file: String,
+    /// Sorted and disjoint. Positions refer to the unchanged file.
+    pub edits: Vec<TextEdit>,
+    /// The number of the first line of `before`.
+    pub line: u32,
+    /// The whole lines from the first edit to the last, for display.
+    pub before: String,
+    /// The same lines with the edits applied.
+    pub after: String,
+}
+
+/// Replaces a range of text, which is empty for an insertion.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct TextEdit {
+    /// The range.
+    pub location: Location,
+    /// The new text.
+    pub replacement: String,
+}
+
+impl Fix {
+    /// Returns `None` if an edit has no position in an input.
+    pub(crate) fn new(rule: &'static str, patch: &Patch, applicability: Applicability, sources: &Sources) -> Option<Self> {
+        let mut is_editable = patch.command.is_none();
+        let mut changes = Vec::new();
+        for edits in patch.edits.chunk_by(|a, b| a.at.file == b.at.file) {
+            let file = sources.get(edits[0].at.file)?;
+            is_editable &= file.is_editable;
+            changes.push(FileChange::new(file, edits)?);
+        }
+        let applicability = match applicability {
+            Applicability::Safe if !is_editable => Applicability::Manual,
+            other => other,
+        };
+        Some(Fix { rule, applicability, changes, command: patch.command.clone(), duration: patch.duration })
+    }
+}
+
+impl FileChange {
+    fn new(file: &SourceFile, edits: &[Edit]) -> Option<Self> {
+        let text = file.text();
+        let start = file.line_at(edits.first()?.at.from).1.start;
+        let end = file.line_at(edits.last()?.at.to).1.end;
+        let (mut after, mut copied) = (String::new(), start);
+        for edit in edits {
+            after.extend([text.get(copied..edit.at.from)?, &edit.text]);
+            copied = edit.at.to;
+        }
+        after.push_str(text.get(copied..end)?);
+        let restore = |text: &str| text.replace('\n', file.line_end);
+        let edit = |it: &Edit| TextEdit { location: file.locate(it.at), replacement: restore(&it.text) };
+        Some(FileChange {
+            file: file.name.clone(),
+            edits: edits.iter().map(edit).collect(),
+            line: file.position(start)[0],
+            before: restore(text.get(start..end)?),
+            after: restore(&after),
+        })
+    }
+}

@@ -1,0 +1,72 @@
+//! What a reader knows about one queue and its consumer. Rules see only this.
+
+use crate::edit::Patch;
+use crate::fact::Fact;
+use crate::order::{Behavior, Hazard};
+use crate::rules::deploy_refused::Constraint;
+use crate::source::Span;
+use crate::{Adjustable, Answer, AnswerKind, Margins, Measure, Rule, SettingId};
+
+#[derive(Clone, Debug)]
+pub(crate) struct QueueModel {
+    pub(crate) queue: String,
+    /// The definition, where a finding about an absent setting is reported.
+    pub(crate) span: Span,
+    pub(crate) dlq: Option<String>,
+    pub(crate) dlq_span: Option<Span>,
+    pub(crate) consumer: Option<String>,
+    pub(crate) consumer_span: Option<Span>,
+    pub(crate) facts: Vec<(SettingId, Fact)>,
+    /// The input of the model checker.
+    pub(crate) behavior: Behavior,
+    pub(crate) margins: Margins,
+    /// The threshold of each hazard, should it be reachable.
+    pub(crate) measures: Vec<(Hazard, Measure)>,
+    /// The provider's constraints that the config violates.
+    pub(crate) violated: Vec<(Constraint, Option<Patch>)>,
+    /// The remedies that the reader can write for this queue.
+    pub(crate) patches: Vec<Patch>,
+    pub(crate) asks: Vec<Ask>,
+    pub(crate) adjustable: Vec<Adjustable>,
+    pub(crate) adjustments: Vec<(&'static Rule, Patch)>,
+}
+
+impl QueueModel {
+    pub(crate) fn new(queue: String, span: Span, behavior: Behavior) -> Self {
+        QueueModel {
+            queue, span, dlq: None, dlq_span: None, consumer: None, consumer_span: None, facts: Vec::new(), behavior,
+            margins: Margins::default(), measures: Vec::new(), violated: Vec::new(), patches: Vec::new(), asks: Vec::new(),
+            adjustable: Vec::new(), adjustments: Vec::new(),
+        }
+    }
+
+    pub(crate) fn fact(&self, id: SettingId) -> &Fact {
+        self.facts.iter().find(|(it, _)| *it == id).map_or(&Fact::Absent, |(_, fact)| fact)
+    }
+}
+
+/// A candidate question. It is dropped if no answer would add a finding.
+#[derive(Clone, Debug)]
+pub(crate) struct Ask {
+    pub(crate) id: String,
+    pub(crate) kind: AnswerKind,
+    pub(crate) missing: Option<String>,
+    /// Each class of answers, with the resulting behavior and its threshold.
+    pub(crate) replies: Vec<(Answer, Behavior, Option<i64>)>,
+}
+
+impl Ask {
+    pub(crate) fn new(id: &str, kind: AnswerKind, replies: Vec<(Answer, Behavior, Option<i64>)>) -> Self {
+        Ask { id: id.to_owned(), kind, missing: None, replies }
+    }
+
+    /// Asks for a value that the reader could not resolve.
+    pub(crate) fn value(name: &str) -> Self {
+        Ask::new(&format!("value:{name}"), AnswerKind::Number, Vec::new()).missing(name)
+    }
+
+    /// Marks the question as one about missing config, which makes the queue undecidable.
+    pub(crate) fn missing(self, name: &str) -> Self {
+        Ask { missing: Some(name.to_owned()), ..self }
+    }
+}

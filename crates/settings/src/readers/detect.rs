@@ -1,0 +1,166 @@
+//! Detects which systems a file configures, from its contents.
+
+use crate::source::{SourceFile, Sources};
+use crate::error::{ErrorKind, SyntaxError};
+use super::{Reader, bullmq, celery, cloudformation, connect, rabbitmq, sidekiq, spring, terraform};
+use crate::tree::Node;
+use crate::{hcl, properties};
+
+/// The readers for a file: usually one, but each document of a YAML stream may need its own.
+pub(crate) fn detect(file: &SourceFile, sources: &Sources) -> Result<Vec<&'static Reader>, SyntaxError> {
+    let text = file.text();
+    let is_json = file.json_start().is_some();
+    if !is_json && is_terraform(text) {
+        return Ok(vec![&terraform::READER]);
+    }
+    let documents = sources.documents(file);
+    let mut readers: Vec<_> = documents.roots.iter().filter_map(of_document).collect();
+    readers.sort_by_key(|it| it.system);
+    readers.dedup_by_key(|it| it.system);
+    if readers.is_empty() && documents.roots.iter().any(cloudformation::has_attributes) {
+        readers.push(&cloudformation::ATTRIBUTES);
+    }
+    if readers.is_empty() && !is_json {
+        readers.extend(of_text(file));
+    }
+    match documents.error {
+        _ if !readers.is_empty() => Ok(readers),
+        Some(error) if is_json || resembles_yaml(text) => Err(error),
+        _ => Err(SyntaxError { kind: ErrorKind::NotRecognized, at: 0 }),
+    }
+}
+
+fn of_document(root: &Node) -> Option<&'static Reader> {
+    match root {
+        _ if cloudformation::is_template(root) => Some(&cloudformation::READER),
+        _ if connect::config(root).is_some() => Some(&connect::READER),
+        _ if rabbitmq::is_definitions(root) => Some(&rabbitmq::READER),
+        _ if spring::is_properties(root) => Some(&spring::READER),
+        _ if sidekiq::is_config(root) => Some(&sidekiq::READER),
+        _ => None,
+    }
+}
+
+fn of_text(file: &SourceFile) -> Option<&'static Reader> {
+    let text = file.text();
+    let is_code = is_source_code(text);
+    match properties::read(file) {
+        _ if is_code && bullmq::is_program(text) => Some(&bullmq::READER),
+        _ if is_code && spring::is_program(text) => Some(&spring::READER),
+        _ if is_code && sidekiq::is_program(text) => Some(&sidekiq::READER),
+        root if connect::config(&root).is_some() => Some(&connect::READER),
+        root if spring::is_properties(&root) => Some(&spring::READER),
+        _ => celery::is_celery(text).then_some(&celery::READER),
+    }
+}
+
+pub(super) fn is_source_code(text: &str) -> bool {
+    text.lines().any(|it| it.trim_end().ends_with([';', '{', ')', '(']) || it.contains(" = ") || it.starts_with("class "))
+}
+
+fn resembles_yaml(text: &str) -> bool {
+    text.lines().filter(|it| it.trim_end().ends_with(':') || it.contains(": ")).count() * 2 > text.lines().count()
+}
+
+/// Whether blocks of Terraform stand in a text.
+fn is_terraform(text: &str) -> bool {
+    const BLOCKS: [&str; 8] =
+        ["resource", "module", "variable", "data", "provider", "output", "locals", "terraform"];
+    text.lines().any(|line| {
+        let line = line.trim_start();
+        let word = hcl::word(line);
+        let rest = line[word.len()..].trim_start();
+        BLOCKS.contains(&word)
+            && (rest.starts_with('"') || (rest.starts_with('{') && ["locals", "terraform"].contains(&word)))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Answers, Bounds, judge};
+
+    /// One text for each reader.
+    const TEXTS: [&str; 8] = [
+        "locals { t = 5 }\nresource \"aws_sqs_queue\" \"a\" {\n  visibility_timeout_seconds = max(local.t, \"${local.t * 6}\")\n}\n",
+        "Resources:\n  A:\n    Type: AWS::SQS::Queue\n    Properties: { VisibilityTimeout: !Ref B }\n",
+        r#"{"Attributes": {"QueueArn": "a:b", "VisibilityTimeout": "30", "RedrivePolicy": "{\"maxReceiveCount\":5}"}}"#,
+        r#"{"rabbitmq_version": "4.1", "policies": [], "queues": [{"name": "a", "arguments": {"x-queue-type": "quorum"}}]}"#,
+        "app.conf.update(task_acks_late=True, broker_url=\"redis://\", task_time_limit=60 * (5 + 1))\n",
+        "connector.class=a\nerrors.tolerance=all\n",
+        "import { Queue } from 'bullmq';\nnew Queue('a', { defaultJobOptions: { attempts: 2 * 2 } });\n",
+        "class A\n  sidekiq_options retry: false, queue: 'low'\nend\n",
+    ];
+
+    /// What closes, opens or repeats.
+    const SIGNS: [&str; 16] = [
+        "{",
+        "}",
+        "[",
+        "]",
+        "(",
+        ")",
+        "\"",
+        "'",
+        "${",
+        "\n",
+        "<<A\n",
+        "&a *a",
+        "=>",
+        "\\",
+        "ก",
+        "99999999999999999999",
+    ];
+
+    #[test]
+    fn a_list_cut_out_of_an_export_is_read() {
+        let queues = r#"{"queues": [{"name": "a", "arguments": {"x-queue-type": "quorum"}}]}"#;
+        assert!(judge(queues.as_bytes(), &Answers::default(), Bounds::default()).is_ok());
+    }
+
+    #[test]
+    fn a_changed_value_leaves_the_lines_and_comments_around_it() {
+        let text = r#"
+resource "aws_sqs_queue" "work" {
+  visibility_timeout_seconds = 180
+  redrive_policy = jsonencode({
+    deadLetterTargetArn = aws_sqs_queue.dead.arn
+    maxReceiveCount     = 1 # at once
+  })
+}
+resource "aws_sqs_queue" "dead" { message_retention_seconds = 1209600 }
+"#;
+        let report = judge(text.as_bytes(), &Answers::default(), Bounds::default()).unwrap();
+        let mends: Vec<_> =
+            report.hearings.iter().flat_map(|it| &it.findings).filter_map(|it| it.mend.as_ref()).collect();
+        let mend = mends.iter().find(|it| it.old.contains("maxReceiveCount")).unwrap();
+        assert_eq!(mend.old, "    maxReceiveCount     = 1 # at once");
+        assert!(
+            mend.new.starts_with("    maxReceiveCount     = ") && mend.new.ends_with(" # at once"),
+            "{mend:?}"
+        );
+    }
+
+    #[test]
+    fn damaged_texts_are_judged_or_refused_at_a_line_that_is_there() {
+        // Chance is a seed.
+        let mut chance = 7_u32;
+        let mut below = |most: usize| {
+            chance = chance.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+            (chance >> 8) as usize % most
+        };
+        for _ in 0..300 {
+            let mut text: Vec<char> = TEXTS[below(TEXTS.len())].chars().collect();
+            for _ in 0..=below(4) {
+                let at = below(text.len() + 1);
+                let to = text.len().min(at + below(12));
+                let sign = if below(3) == 0 { "" } else { SIGNS[below(SIGNS.len())] };
+                text.splice(at..to, sign.repeat(1 + below(3) * below(80)).chars());
+            }
+            let text: String = text.into_iter().collect();
+            if let Err(refusal) = judge(text.as_bytes(), &Answers::default(), Bounds::default()) {
+                let lines = text.matches(['\n', '\r']).count() + 1;
+                assert!(refusal.line as usize <= lines, "{refusal:?} of {text:?}");
+            }
+        }
+    }
+}

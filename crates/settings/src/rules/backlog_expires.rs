@@ -1,0 +1,41 @@
+//! Rule: the backlog expires during an outage.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::edit::Remedy;
+use crate::fix::Applicability;
+use crate::order::Hazard;
+use crate::setting::SettingId;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "backlog_expires",
+    severity: Severity::Error,
+    harm: Harm::Lost,
+    title: Text {
+        en: "the backlog expires during an outage",
+        th: "backlog หมดอายุระหว่างระบบล่ม",
+    },
+    message: Text {
+        en: "Messages expire unread during a consumer outage.",
+        th: "ข้อความจะหมดอายุโดยยังไม่ถูกอ่านระหว่างที่ consumer ล่ม",
+    },
+    help: Text {
+        en: "Increase the retention period, unless old messages have no value.",
+        th: "เพิ่ม retention period เว้นแต่ข้อความเก่าไม่มีประโยชน์แล้ว",
+    },
+    explanation: Text {
+        en: "SQS deletes messages that are older than the retention period. They do not move to the DLQ, so \
+             the period must cover the longest outage.",
+        th: "SQS ลบข้อความที่เก่ากว่า retention period โดยไม่ย้ายไป DLQ ค่านี้จึงต้องครอบคลุมช่วงที่ระบบล่มนานที่สุด",
+    },
+    references: &[],
+    check,
+};
+
+const AFTER: Text = Text {
+    en: "If consumers are down for {after}, messages expire without reaching the DLQ.",
+    th: "ถ้า consumer ล่มนาน {after} ข้อความจะหมดอายุโดยไม่เข้า DLQ",
+};
+
+fn check(queue: &Queue) -> Vec<Violation> {
+queue.if_reachable(Hazard::ExpiredUnread, |found| {  Violation { message: found.measure.after.and(Some(AFTER)), span: queue.span_of(SettingId::RETENTION), assumptions: vec![queue.outage()], fix: queue.fix(Remedy::RetainThroughOutage, Applicability::NeedsDecision), adjustable: Some(SettingId::RETENTION), ..found } })
+}

@@ -1,0 +1,38 @@
+//! Rule: one failure retries the batch.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::edit::Remedy;
+use crate::fix::Applicability;
+use crate::order::Hazard;
+use crate::setting::SettingId;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "batch_repeats",
+    severity: Severity::Warning,
+    harm: Harm::Doubled,
+    title: Text {
+        en: "one failure retries the batch",
+        th: "ล้มเหลวข้อความเดียวแต่ retry ทั้ง batch",
+    },
+    message: Text {
+        en: "One failure also redelivers messages of the same batch that did not fail.",
+        th: "เมื่อข้อความหนึ่งล้มเหลว ข้อความอื่นใน batch ที่ไม่ได้ล้มเหลวจะถูกส่งซ้ำด้วย",
+    },
+    help: Text {
+        en: "Return partial batch responses from the handler. On a FIFO queue, use a batch size of 1.",
+        th: "ให้ handler คืน partial batch response ถ้าเป็นคิว FIFO ให้ใช้ batch size เป็น 1",
+    },
+    explanation: Text {
+        en: "By default a batch fails as a whole, so successful messages are processed again. On a FIFO \
+             queue, the messages behind a failure are returned too, and their receive count increases.",
+        th: "โดยปริยาย batch จะล้มเหลวทั้งชุด ข้อความที่สำเร็จแล้วจึงถูกประมวลผลอีก ในคิว FIFO ข้อความที่อยู่ถัดไปจะถูกคืนด้วยและ receive count เพิ่มขึ้น",
+    },
+    references: &[
+        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-errorhandling.html"),
+    ],
+    check,
+};
+
+fn check(queue: &Queue) -> Vec<Violation> {
+queue.if_reachable(Hazard::RedeliveredWithBatch, |found| { let applicability = if queue.model.behavior.is_ordered { Applicability::NeedsDecision } else { Applicability::NeedsHandlerChange }; Violation { span: queue.span_of(SettingId::BATCH_SIZE).or(queue.model.consumer_span), fix: queue.fix(Remedy::IsolateFailures, applicability), ..found } })
+}

@@ -1,0 +1,83 @@
+//! Rule: AWS rejects the configuration.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::fix::Applicability;
+use crate::setting::SettingId;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "deploy_refused",
+    severity: Severity::Error,
+    harm: Harm::Refused,
+    title: Text {
+        en: "AWS rejects the configuration",
+        th: "AWS ไม่ยอมรับ config นี้",
+    },
+    message: Text {
+        en: "AWS rejects this configuration.",
+        th: "AWS ไม่ยอมรับ config นี้",
+    },
+    help: Text {
+        en: "Correct the value before you deploy.",
+        th: "แก้ค่านี้ก่อน deploy",
+    },
+    explanation: Text {
+        en: "AWS validates these settings when the queue or event source mapping is created or updated. A \
+             function timeout that is raised later is not validated again, and causes duplicates instead.",
+        th: "AWS ตรวจค่าเหล่านี้ตอนสร้างหรือแก้คิวและ event source mapping ถ้าเพิ่ม timeout ของ function ภายหลังจะไม่มีการตรวจซ้ำ และทำให้ประมวลผลซ้ำแทน",
+    },
+    references: &[
+        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html"),
+    ],
+    check,
+};
+
+const TIMEOUT_OVER_LEASE: Text = Text {
+    en: "AWS rejects a function timeout that exceeds the queue's visibility timeout.",
+    th: "AWS ไม่ยอมรับ timeout ของ function ที่นานกว่า visibility timeout ของคิว",
+};
+
+const CONCURRENCY: Text = Text {
+    en: "AWS rejects a maximum concurrency outside 2 to 1,000.",
+    th: "AWS ไม่ยอมรับ maximum concurrency ที่อยู่นอกช่วง 2 ถึง 1,000",
+};
+
+const BATCH_WITHOUT_WINDOW: Text = Text {
+    en: "AWS rejects a batch size above 10 without a batching window of at least 1 second.",
+    th: "AWS ไม่ยอมรับ batch size ที่เกิน 10 ถ้าไม่มี batching window อย่างน้อย 1 วินาที",
+};
+
+const BATCH_TOO_LARGE: Text = Text {
+    en: "AWS rejects a batch size above 10,000, or above 10 for a FIFO queue.",
+    th: "AWS ไม่ยอมรับ batch size ที่เกิน 10,000 หรือเกิน 10 สำหรับคิว FIFO",
+};
+
+const WINDOW_ON_FIFO: Text = Text {
+    en: "AWS rejects a batching window on a FIFO queue.",
+    th: "AWS ไม่ยอมรับ batching window บนคิว FIFO",
+};
+
+const DLQ_OF_OTHER_TYPE: Text = Text {
+    en: "AWS rejects a DLQ of another type: both queues must be FIFO, or both standard.",
+    th: "AWS ไม่ยอมรับ DLQ ต่างชนิด ทั้งสองคิวต้องเป็น FIFO หรือ standard เหมือนกัน",
+};
+
+const OUT_OF_RANGE: Text = Text {
+    en: "AWS rejects a timeout, retention period or maxReceiveCount that is out of range.",
+    th: "AWS ไม่ยอมรับ timeout, retention period หรือ maxReceiveCount ที่อยู่นอกช่วงที่กำหนด",
+};
+
+const NOT_ALLOWED: Text = Text {
+    en: "AWS rejects a DLQ whose redrive allow policy excludes this queue.",
+    th: "AWS ไม่ยอมรับ DLQ ที่ redrive allow policy ไม่อนุญาตคิวนี้",
+};
+
+/// A constraint that AWS enforces at deployment.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Constraint {TimeoutOverLease,Concurrency,BatchWithoutWindow,BatchTooLarge,WindowOnFifo,DlqOfOtherType,OutOfRange,NotAllowed}
+
+fn check(queue: &Queue) -> Vec<Violation> {
+let violations = queue.model.violated.iter().map(|(constraint, patch)| {
+let (reason, message, span) = match constraint {Constraint::TimeoutOverLease => ("timeout_over_lease", TIMEOUT_OVER_LEASE, queue.span_of(SettingId::VISIBILITY_TIMEOUT)),Constraint::Concurrency => ("concurrency", CONCURRENCY, queue.span_of(SettingId::MAX_CONCURRENCY)),Constraint::BatchWithoutWindow => ("batch_without_window", BATCH_WITHOUT_WINDOW, queue.span_of(SettingId::BATCH_SIZE)),Constraint::BatchTooLarge => ("batch_too_large", BATCH_TOO_LARGE, queue.span_of(SettingId::BATCH_SIZE)),Constraint::WindowOnFifo => ("window_on_fifo", WINDOW_ON_FIFO, queue.span_of(SettingId::BATCH_WINDOW)),Constraint::DlqOfOtherType => ("dlq_of_other_type", DLQ_OF_OTHER_TYPE, queue.span_of(SettingId::FIFO)),Constraint::OutOfRange => ("out_of_range", OUT_OF_RANGE, None),Constraint::NotAllowed => ("not_allowed", NOT_ALLOWED, None),};
+let applicability = if *constraint == Constraint::Concurrency { Applicability::NeedsDecision } else { Applicability::Safe };
+Violation { reason: Some(reason), message: Some(message), span, fix: patch.clone().map(|it| (it, applicability)), ..Violation::default() } });
+violations.collect() }

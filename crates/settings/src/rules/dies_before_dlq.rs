@@ -1,0 +1,41 @@
+//! Rule: messages expire before the DLQ.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::edit::Remedy;
+use crate::fix::Applicability;
+use crate::order::Hazard;
+use crate::setting::SettingId;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "dies_before_dlq",
+    severity: Severity::Error,
+    harm: Harm::Lost,
+    title: Text {
+        en: "messages expire before the DLQ",
+        th: "ข้อความหมดอายุก่อนถึง DLQ",
+    },
+    message: Text {
+        en: "A failing message expires before it reaches the DLQ.",
+        th: "ข้อความที่ล้มเหลวจะหมดอายุก่อนถึง DLQ",
+    },
+    help: Text {
+        en: "Increase the retention period, or lower maxReceiveCount.",
+        th: "เพิ่ม retention period หรือลด maxReceiveCount",
+    },
+    explanation: Text {
+        en: "Each failed attempt takes one visibility timeout. If all attempts together take longer than the \
+             retention period, SQS deletes the message instead of moving it.",
+        th: "การล้มเหลวแต่ละครั้งกินเวลาหนึ่ง visibility timeout ถ้ารวมทุกครั้งแล้วนานกว่า retention period SQS จะลบข้อความแทนที่จะย้ายไป DLQ",
+    },
+    references: &[],
+    check,
+};
+
+const AFTER: Text = Text {
+    en: "A failing message expires after {after}, before it reaches the DLQ.",
+    th: "ข้อความที่ล้มเหลวจะหมดอายุหลัง {after} ก่อนจะถึง DLQ",
+};
+
+fn check(queue: &Queue) -> Vec<Violation> {
+queue.if_reachable(Hazard::ExpiredBeforeDlq, |found| {  Violation { message: found.measure.after.and(Some(AFTER)), span: queue.span_of(SettingId::RETENTION).or(queue.span_of(SettingId::MAX_ATTEMPTS)), fix: queue.fix(Remedy::RetainThroughRetries, Applicability::Safe), adjustable: Some(SettingId::RETENTION), ..found } })
+}

@@ -1,0 +1,39 @@
+//! Rule: failed batch items are deleted.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::edit::Remedy;
+use crate::fix::Applicability;
+use crate::order::Hazard;
+use crate::setting::SettingId;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "failures_ignored",
+    severity: Severity::Error,
+    harm: Harm::Lost,
+    title: Text {
+        en: "failed batch items are deleted",
+        th: "ข้อความที่ล้มเหลวใน batch ถูกลบ",
+    },
+    message: Text {
+        en: "The handler and the event source mapping disagree on partial batch responses, so failed \
+             messages are deleted.",
+        th: "handler กับ event source mapping ใช้ partial batch response ไม่ตรงกัน ข้อความที่ล้มเหลวจึงถูกลบ",
+    },
+    help: Text {
+        en: "Enable ReportBatchItemFailures and return batchItemFailures from the handler.",
+        th: "เปิด ReportBatchItemFailures และให้ handler คืนค่า batchItemFailures",
+    },
+    explanation: Text {
+        en: "Lambda reads batchItemFailures only if ReportBatchItemFailures is enabled, and treats an empty \
+             response as success. A handler that catches errors needs both.",
+        th: "Lambda อ่าน batchItemFailures ก็ต่อเมื่อเปิด ReportBatchItemFailures และถือว่า response ว่างคือสำเร็จทั้งหมด handler ที่ catch error เองจึงต้องมีทั้งสองอย่าง",
+    },
+    references: &[
+        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-errorhandling.html"),
+    ],
+    check,
+};
+
+fn check(queue: &Queue) -> Vec<Violation> {
+queue.if_reachable(Hazard::FailureAcknowledged, |found| {  Violation { span: queue.span_of(SettingId::PARTIAL_BATCH_RESPONSE).or(queue.model.consumer_span), fix: queue.fix(Remedy::ReportBatchFailures, Applicability::NeedsHandlerChange), ..found } })
+}

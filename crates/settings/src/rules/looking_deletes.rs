@@ -1,0 +1,36 @@
+//! Rule: inspecting the DLQ deletes messages.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::edit::Remedy;
+use crate::fix::Applicability;
+use crate::order::Hazard;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "looking_deletes",
+    severity: Severity::Error,
+    harm: Harm::Lost,
+    title: Text {
+        en: "inspecting the DLQ deletes messages",
+        th: "การเปิดดู DLQ ทำให้ข้อความถูกลบ",
+    },
+    message: Text {
+        en: "Inspecting a dead letter can exceed the DLQ's delivery limit and delete it.",
+        th: "การเปิดดู dead letter อาจทำให้เกิน delivery limit ของ DLQ และข้อความถูกลบ",
+    },
+    help: Text {
+        en: "Set x-delivery-limit to -1 on the DLQ. An existing queue must be recreated to change an \
+             argument.",
+        th: "ตั้ง x-delivery-limit ของ DLQ เป็น -1 ถ้าคิวมีอยู่แล้วต้องสร้างใหม่จึงจะเปลี่ยน argument ได้",
+    },
+    explanation: Text {
+        en: "Since RabbitMQ 4.0, a quorum queue has a default delivery limit, even if it is a DLQ. Getting \
+             and requeuing a message counts as a delivery.",
+        th: "ตั้งแต่ RabbitMQ 4.0 quorum queue มี delivery limit โดยปริยายแม้จะเป็น DLQ และการ get แล้ว requeue นับเป็นการส่งหนึ่งครั้ง",
+    },
+    references: &[],
+    check,
+};
+
+fn check(queue: &Queue) -> Vec<Violation> {
+queue.if_reachable(Hazard::DeletedByInspection, |found| {  Violation { fix: queue.fix(Remedy::RemoveDlqDeliveryLimit, Applicability::NeedsDecision), ..found } })
+}

@@ -1,0 +1,36 @@
+//! Rule: queue limits delete messages.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::edit::Remedy;
+use crate::fix::Applicability;
+use crate::order::Hazard;
+use crate::setting::SettingId;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "overflow_deletes",
+    severity: Severity::Error,
+    harm: Harm::Lost,
+    title: Text {
+        en: "queue limits delete messages",
+        th: "ข้อความถูกลบเมื่อเกินขีดจำกัดของคิว",
+    },
+    message: Text {
+        en: "Messages beyond the queue's length limit or TTL are deleted, not dead-lettered.",
+        th: "ข้อความที่เกินความยาวสูงสุดหรือ TTL ของคิวจะถูกลบโดยไม่เข้า DLQ",
+    },
+    help: Text {
+        en: "Add a dead-letter exchange.",
+        th: "เพิ่ม dead-letter exchange",
+    },
+    explanation: Text {
+        en: "RabbitMQ drops expired messages and, by default, the oldest messages of a full queue. Only a \
+             dead-letter exchange keeps them.",
+        th: "RabbitMQ ทิ้งข้อความที่หมดอายุ และโดยปริยายจะทิ้งข้อความเก่าสุดเมื่อคิวเต็ม ต้องมี dead-letter exchange จึงจะเก็บไว้ได้",
+    },
+    references: &[],
+    check,
+};
+
+fn check(queue: &Queue) -> Vec<Violation> {
+queue.if_reachable(Hazard::Overflowed, |found| {  Violation { span: queue.span_of(SettingId::RETENTION), fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsDecision), ..found } })
+}

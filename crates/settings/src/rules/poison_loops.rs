@@ -1,0 +1,35 @@
+//! Rule: a poison message is redelivered indefinitely.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::edit::Remedy;
+use crate::fix::Applicability;
+use crate::order::Hazard;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "poison_loops",
+    severity: Severity::Warning,
+    harm: Harm::Blocked,
+    title: Text {
+        en: "a poison message is redelivered indefinitely",
+        th: "poison message ถูกส่งซ้ำไม่สิ้นสุด",
+    },
+    message: Text {
+        en: "A message that crashes its consumer is redelivered indefinitely.",
+        th: "ข้อความที่ทำให้ consumer crash จะถูกส่งซ้ำไม่สิ้นสุด",
+    },
+    help: Text {
+        en: "Limit the number of deliveries, and add a DLQ. In RabbitMQ this needs a quorum queue.",
+        th: "จำกัดจำนวนครั้งที่ส่งและเพิ่ม DLQ ใน RabbitMQ ต้องใช้ quorum queue",
+    },
+    explanation: Text {
+        en: "The broker requeues unacknowledged messages after a crash. Without a delivery limit, the same \
+             message crashes one consumer after another.",
+        th: "broker จะ requeue ข้อความที่ยังไม่ acknowledge หลัง crash ถ้าไม่มี delivery limit ข้อความเดิมจะทำให้ consumer crash ต่อไปเรื่อย ๆ",
+    },
+    references: &[],
+    check,
+};
+
+fn check(queue: &Queue) -> Vec<Violation> {
+queue.if_reachable(Hazard::RedeliveredForever, |found| {  Violation { fix: queue.fix(Remedy::LimitDeliveries, Applicability::NeedsDecision), ..found } })
+}

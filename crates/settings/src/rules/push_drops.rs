@@ -1,0 +1,43 @@
+//! Rule: failed asynchronous events are discarded.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::edit::Remedy;
+use crate::fix::Applicability;
+use crate::order::Hazard;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "push_drops",
+    severity: Severity::Error,
+    harm: Harm::Lost,
+    title: Text {
+        en: "failed asynchronous events are discarded",
+        th: "event แบบ asynchronous ที่ล้มเหลวถูกทิ้ง",
+    },
+    message: Text {
+        en: "An asynchronous event that fails is discarded.",
+        th: "event แบบ asynchronous ที่ล้มเหลวจะถูกทิ้ง",
+    },
+    help: Text {
+        en: "Add a DLQ or an on-failure destination. The function's execution role needs sqs:SendMessage on \
+             it.",
+        th: "เพิ่ม DLQ หรือ on-failure destination โดย execution role ของ function ต้องมีสิทธิ์ sqs:SendMessage",
+    },
+    explanation: Text {
+        en: "S3, SNS and EventBridge invoke functions asynchronously. Lambda retries a failed event at most \
+             twice and then discards it.",
+        th: "S3, SNS และ EventBridge เรียก function แบบ asynchronous โดย Lambda จะ retry ไม่เกินสองครั้งแล้วทิ้ง event",
+    },
+    references: &[
+        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/invocation-async.html"),
+    ],
+    check,
+};
+
+const ATTEMPTS: Text = Text {
+    en: "An asynchronous event is discarded after {attempts} failed attempts.",
+    th: "event แบบ asynchronous จะถูกทิ้งหลังล้มเหลว {attempts} ครั้ง",
+};
+
+fn check(queue: &Queue) -> Vec<Violation> {
+queue.if_reachable(Hazard::EventDiscarded, |found| {  Violation { message: found.measure.attempts.filter(|it| *it > 1).and(Some(ATTEMPTS)), fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsPermission), ..found } })
+}

@@ -1,0 +1,43 @@
+//! Rule: a delayed start causes duplicates.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::edit::Remedy;
+use crate::fix::Applicability;
+use crate::order::Hazard;
+use crate::setting::SettingId;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "wait_outlives_lease",
+    severity: Severity::Warning,
+    harm: Harm::Doubled,
+    title: Text {
+        en: "a delayed start causes duplicates",
+        th: "การเริ่มงานช้าทำให้ประมวลผลซ้ำ",
+    },
+    message: Text {
+        en: "A received message that waits for the handler can be processed twice.",
+        th: "ข้อความที่รับมาแล้วแต่ยังรอ handler อาจถูกประมวลผลซ้ำ",
+    },
+    help: Text {
+        en: "Increase the visibility timeout to cover both the wait and the run.",
+        th: "เพิ่ม visibility timeout ให้ครอบคลุมทั้งเวลารอและเวลาทำงาน",
+    },
+    explanation: Text {
+        en: "The visibility timeout starts when a message is received. Batching windows, throttling and \
+             Celery countdowns use it up before the handler starts.",
+        th: "visibility timeout เริ่มนับตั้งแต่รับข้อความ batching window, throttling และ countdown ของ Celery จึงกินเวลานี้ไปก่อน handler เริ่มทำงาน",
+    },
+    references: &[
+        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html"),
+    ],
+    check,
+};
+
+const AFTER: Text = Text {
+    en: "If a received message waits more than {after} for the handler, it can be processed twice.",
+    th: "ถ้าข้อความที่รับมาแล้วรอ handler นานกว่า {after} อาจถูกประมวลผลซ้ำ",
+};
+
+fn check(queue: &Queue) -> Vec<Violation> {
+queue.if_reachable(Hazard::RedeliveredWhileWaiting, |found| {  Violation { message: found.measure.after.filter(|it| *it > 0).and(Some(AFTER)), span: queue.span_of(SettingId::VISIBILITY_TIMEOUT), fix: queue.fix(Remedy::CoverWaitTime, Applicability::Safe), adjustable: Some(SettingId::VISIBILITY_TIMEOUT), ..found } })
+}

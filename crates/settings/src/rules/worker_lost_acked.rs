@@ -1,0 +1,37 @@
+//! Rule: a crashed task is acknowledged.
+
+use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::edit::Remedy;
+use crate::fix::Applicability;
+use crate::order::Hazard;
+use crate::setting::SettingId;
+
+pub(crate) static RULE: Rule = Rule {
+    id: "worker_lost_acked",
+    severity: Severity::Error,
+    harm: Harm::Lost,
+    title: Text {
+        en: "a crashed task is acknowledged",
+        th: "งานที่ crash ถูก acknowledge",
+    },
+    message: Text {
+        en: "If a worker process is killed, its task is acknowledged and not retried.",
+        th: "ถ้า process ของ worker ถูก kill งานจะถูก acknowledge และไม่มีการ retry",
+    },
+    help: Text {
+        en: "Enable task_reject_on_worker_lost. A task that always crashes its worker is then redelivered \
+             indefinitely.",
+        th: "เปิด task_reject_on_worker_lost แต่งานที่ทำให้ worker crash ทุกครั้งจะถูกส่งซ้ำไม่สิ้นสุด",
+    },
+    explanation: Text {
+        en: "Even with acks_late, Celery acknowledges a task whose child process exits abruptly, for example \
+             when it runs out of memory.",
+        th: "แม้เปิด acks_late แล้ว Celery ก็ยัง acknowledge งานที่ child process จบกะทันหัน เช่น เมื่อหน่วยความจำหมด",
+    },
+    references: &[],
+    check,
+};
+
+fn check(queue: &Queue) -> Vec<Violation> {
+queue.if_reachable(Hazard::CrashAcknowledged, |found| {  Violation { span: queue.span_of(SettingId::REJECT_ON_WORKER_LOST).or(queue.span_of(SettingId::ACKS_LATE)), fix: queue.fix(Remedy::RequeueOnWorkerLost, Applicability::NeedsDecision), ..found } })
+}

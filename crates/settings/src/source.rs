@@ -1,0 +1,258 @@
+//! The decoded input files, and positions in them.
+
+use crate::edit::Syntax;
+use crate::error::{Error, ErrorKind, SyntaxError};
+use crate::tree::Node;
+use crate::{json, yaml};
+use scanner::{Input, blank_fences, decode};
+use serde::Serialize;
+use std::cell::{Cell, OnceCell};
+use std::rc::Rc;
+
+/// The largest input that is read, in bytes.
+pub const MAX_FILE_SIZE: usize = 1 << 20;
+
+/// The longest line that is quoted in a diagnostic, in bytes. Longer ones are generated or minified.
+const MAX_QUOTED_LINE: usize = 1000;
+
+/// A range of text. Lines and columns count from 1, columns are in characters, and the end is exclusive.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Location {
+    /// The name of the input.
+    pub file: String,
+    /// The first line.
+    pub line: u32,
+    /// The first column.
+    pub column: u32,
+    /// The last line.
+    pub end_line: u32,
+    /// The column after the last character.
+    pub end_column: u32,
+}
+
+/// The index of a file among the inputs.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct FileId(usize);
+
+impl FileId {
+    /// For a value that is computed, or parsed from a string.
+    pub(crate) const DETACHED: Self = FileId(usize::MAX);
+}
+
+/// A byte range of [`SourceFile::text`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Span {
+    pub(crate) file: FileId,
+    pub(crate) from: usize,
+    pub(crate) to: usize,
+}
+
+impl Span {
+    pub(crate) const DETACHED: Self = Span::new(FileId::DETACHED, 0, 0);
+
+    pub(crate) const fn new(file: FileId, from: usize, to: usize) -> Self {
+        Span { file, from, to }
+    }
+}
+
+/// One input, with `\n` line ends and without what a chat or a diff adds.
+#[derive(Debug)]
+pub(crate) struct SourceFile {
+    pub(crate) id: FileId,
+    pub(crate) name: String,
+    pub(crate) line_end: &'static str,
+    /// Whether lines and columns match the saved file, so that edits can be applied to it.
+    pub(crate) is_editable: bool,
+    text: String,
+    is_ascii: bool,
+    line_starts: OnceCell<Vec<usize>>,
+}
+
+impl SourceFile {
+    fn decode(id: FileId, input: &Input) -> Result<Self, ErrorKind> {
+        const INVISIBLE: [char; 3] = ['\u{200b}', '\u{feff}', '\u{2060}'];
+        if input.bytes.len() > MAX_FILE_SIZE {
+            return Err(ErrorKind::TooLarge);
+        }
+        // Invalid bytes are tolerated: comments may be in a legacy encoding, and settings are ASCII.
+        let decoded = decode(input.bytes);
+        if decoded.text.contains('\0') {
+            return Err(ErrorKind::NotText);
+        }
+        let mut is_editable = decoded.invalid_at.is_none();
+        let mut text = blank_fences(decoded.text).into_owned();
+        let line_end = if text.contains("\r\n") { "\r\n" } else { "\n" };
+        if text.contains('\r') {
+            text = text.replace("\r\n", "\n").replace('\r', "\n");
+        }
+        let is_ascii = text.is_ascii();
+        if !is_ascii {
+            // Text copied from a web page is often indented with no-break spaces.
+            is_editable &= !text.contains(INVISIBLE);
+            text = text.replace(['\u{a0}', '\u{2007}', '\u{202f}'], " ").replace(INVISIBLE, "");
+        }
+        if let Some(new) = new_side(&text) {
+            (text, is_editable) = (new, false);
+        }
+        if text.trim().is_empty() {
+            return Err(ErrorKind::Empty);
+        }
+        Ok(SourceFile { id, name: input.name.to_owned(), line_end, is_editable, text, is_ascii, line_starts: OnceCell::new() })
+    }
+
+    pub(crate) fn text(&self) -> &str {
+        &self.text
+    }
+
+    pub(crate) fn directory(&self) -> &str {
+        self.name.trim_start_matches("./").rsplit_once(['/', '\\']).map_or("", |(directory, _)| directory)
+    }
+
+    pub(crate) fn extension(&self) -> Option<&str> {
+        Some(self.name.rsplit(['/', '\\']).next()?.rsplit_once('.')?.1)
+    }
+
+    pub(crate) fn start(&self) -> Span {
+        Span::new(self.id, 0, 0)
+    }
+
+    /// Where the JSON begins, if this is JSON. The command that printed it may have been copied too.
+    pub(crate) fn json_start(&self) -> Option<usize> {
+        let text = self.text();
+        let has_prompt = ["$ ", "% ", "> ", "PS ", "#", "//", "aws "].iter().any(|it| text.trim_start().starts_with(it));
+        if has_prompt {
+            text.find("\n{").or_else(|| text.find("\n[")).map(|it| it + 1)
+        } else {
+            text.trim_start().starts_with(['{', '[']).then_some(0)
+        }
+    }
+
+    /// The index and byte range of the line that contains an offset.
+    pub(crate) fn line_at(&self, at: usize) -> (usize, std::ops::Range<usize>) {
+        let starts = self.line_starts.get_or_init(|| {
+            std::iter::once(0).chain(self.text.match_indices('\n').map(|(at, _)| at + 1)).collect()
+        });
+        let index = starts.partition_point(|start| *start <= at) - 1;
+        (index, starts[index]..starts.get(index + 1).map_or(self.text.len(), |next| next - 1))
+    }
+
+    pub(crate) fn quote(&self, at: usize) -> Option<String> {
+        let (_, range) = self.line_at(at);
+        (range.len() <= MAX_QUOTED_LINE).then(|| self.text[range].to_owned())
+    }
+
+    pub(crate) fn position(&self, at: usize) -> [u32; 2] {
+        let (line, range) = self.line_at(at);
+        let before = &self.text[range.start..self.text.floor_char_boundary(at)];
+        let column = if self.is_ascii { before.len() } else { before.chars().count() };
+        [line, column].map(|index| u32::try_from(index + 1).unwrap_or(u32::MAX))
+    }
+
+    pub(crate) fn locate(&self, span: Span) -> Location {
+        let ([line, column], [end_line, end_column]) = (self.position(span.from), self.position(span.to.max(span.from)));
+        Location { file: self.name.clone(), line, column, end_line, end_column }
+    }
+}
+
+/// A file parsed as JSON or YAML. After a syntax error it has no roots.
+pub(crate) struct Documents {
+    file: FileId,
+    pub(crate) syntax: Syntax,
+    pub(crate) roots: Vec<Node>,
+    pub(crate) error: Option<SyntaxError>,
+}
+
+/// Every input that could be decoded.
+#[derive(Default)]
+pub(crate) struct Sources {
+    files: Vec<SourceFile>,
+    /// Detection and reading share one parse. Keeping only the latest bounds the memory.
+    parsed: Cell<Option<Rc<Documents>>>,
+}
+
+impl Sources {
+    pub(crate) fn add(&mut self, input: &Input) -> Result<(), Error> {
+        let file = SourceFile::decode(FileId(self.files.len()), input);
+        self.files.push(file.map_err(|kind| Error::new(kind, input.name))?);
+        Ok(())
+    }
+
+    pub(crate) fn files(&self) -> &[SourceFile] {
+        &self.files
+    }
+
+    pub(crate) fn get(&self, id: FileId) -> Option<&SourceFile> {
+        self.files.get(id.0)
+    }
+
+    pub(crate) fn text(&self, id: FileId) -> &str {
+        self.get(id).map_or("", SourceFile::text)
+    }
+
+    pub(crate) fn documents(&self, file: &SourceFile) -> Rc<Documents> {
+        let documents = self.parsed.take().filter(|it| it.file == file.id).unwrap_or_else(|| {
+            let (syntax, result) = match file.json_start() {
+                // Padding keeps the offsets.
+                Some(start) => (Syntax::Json, json::read(&(" ".repeat(start) + &file.text[start..]))),
+                None => (Syntax::Yaml, yaml::read(&file.text)),
+            };
+            let error = result.as_ref().err().copied();
+            let mut roots = result.unwrap_or_default();
+            for root in &mut roots {
+                root.attach(file.id);
+            }
+            Rc::new(Documents { file: file.id, syntax, roots, error })
+        });
+        self.parsed.set(Some(Rc::clone(&documents)));
+        documents
+    }
+}
+
+/// The new side of a unified diff: what a pull request shows.
+fn new_side(text: &str) -> Option<String> {
+    if !text.lines().any(|line| line.starts_with("@@ -")) {
+        return None;
+    }
+    let mut new = String::new();
+    let mut is_inside = false;
+    for line in text.lines() {
+        let is_head = ["diff --git ", "--- ", "+++ ", "index "].iter().any(|it| line.starts_with(it));
+        if line.starts_with("@@ -") {
+            is_inside = true;
+        } else if line.starts_with("diff --git ") || (is_head && !is_inside) {
+            is_inside = false;
+        } else if is_inside && !line.starts_with(['-', '\\']) {
+            new.push_str(line.get(1..).unwrap_or_default());
+            new.push('\n');
+        }
+    }
+    Some(new)
+}
+
+#[cfg(test)]
+impl SourceFile {
+    pub(crate) fn of(bytes: impl AsRef<[u8]>) -> Self {
+        SourceFile::decode(FileId(0), &Input::new("", bytes.as_ref())).unwrap()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::SourceFile;
+
+    #[test]
+    fn every_encoding_and_line_end_is_the_same_text() {
+        let wide: Vec<u8> = "\u{feff}a = 1\r\nb = 2".encode_utf16().flat_map(u16::to_le_bytes).collect();
+        for bytes in [&b"a = 1\nb = 2"[..], b"\xef\xbb\xbfa = 1\r\nb = 2", b"a = 1\rb = 2", &wide, &wide[2..]] {
+            assert_eq!(SourceFile::of(bytes).text, "a = 1\nb = 2", "{bytes:?}");
+        }
+    }
+
+    #[test]
+    fn the_new_side_of_a_diff_is_read() {
+        let file = SourceFile::of("diff --git a/x b/x\n--- a/x\n+++ b/x\n@@ -1,2 +1,2 @@\n a\n-b\n+c\n");
+        assert_eq!((file.text(), file.is_editable), ("a\nc\n", false));
+    }
+}

@@ -1,0 +1,108 @@
+//! Samples unresolved values. What holds for every sample is a finding, and a value that changes nothing is not asked for.
+//!
+//! For example, `visibility = 6 * var.timeout` with `timeout = var.timeout` is fine for any value of the variable.
+
+use crate::checker::Checker;
+use crate::model::QueueModel;
+use crate::readers::{Context, Reader};
+use crate::rules::deploy_refused::{self, Constraint};
+use crate::source::SourceFile;
+use crate::{Answer, AnswerKind, Consequence, Diagnostic, Measure, OpenQuestion, QueueReport, Rule};
+use std::collections::BTreeSet;
+
+/// Booleans, counts and seconds, in ascending order.
+const VALUES: [i64; 10] = [0, 1, 2, 5, 10, 60, 600, 3600, 86_400, 1_209_600];
+
+/// What the other unknowns are while one varies.
+const BASELINES: [i64; 2] = [10, 600];
+
+/// Each sample reads the project again, so beyond these limits every value is asked for.
+const MAX_UNKNOWNS: usize = 4;
+const MAX_PROJECT_SIZE: usize = 20_000;
+
+/// The result for one queue with one value of one unknown.
+struct Sample<'a> {
+    id: &'a str,
+    baseline: i64,
+    rules: Vec<&'static str>,
+    /// Whether the reader used the value.
+    is_resolved: bool,
+}
+
+pub(crate) fn sample(queues: &mut [QueueReport], reader: &Reader, files: &[&SourceFile], checker: &mut Checker) {
+    let questions = queues.iter().flat_map(|it| &it.questions);
+    let ids: BTreeSet<_> = questions.filter(|it| it.kind == AnswerKind::Number && it.id.starts_with("value:")).map(|it| it.id.clone()).collect();
+    let size: usize = files.iter().map(|it| it.text().len()).sum();
+    if ids.is_empty() || ids.len() > MAX_UNKNOWNS || size > MAX_PROJECT_SIZE {
+        return;
+    }
+    let context = checker.context;
+    let read = |value_of: &dyn Fn(&str) -> i64| {
+        let mut answers = context.answers.clone();
+        for id in &ids {
+            answers.give(id, value_of(id));
+        }
+        reader.read(files, &Context { answers: &answers, ..context }).unwrap_or_default()
+    };
+    let mut samples: Vec<Vec<Sample>> = queues.iter().map(|_| Vec::new()).collect();
+    for id in &ids {
+        for (baseline, value) in BASELINES.into_iter().flat_map(|it| VALUES.map(|value| (it, value))) {
+            let models = read(&|it| if it == id { value } else { baseline });
+            for (queue, samples) in queues.iter().zip(&mut samples) {
+                let Some(model) = model_of(queue, &models) else { continue };
+                if model.violated.iter().all(|(it, _)| *it != Constraint::OutOfRange) {
+                    let is_resolved = model.asks.iter().all(|it| it.id != *id);
+                    samples.push(Sample { id, baseline, rules: checker.rule_ids(model, model.behavior), is_resolved });
+                }
+            }
+        }
+    }
+    let examples = BASELINES.map(|baseline| read(&|_| baseline));
+    for (queue, samples) in queues.iter_mut().zip(&samples).filter(|(_, it)| !it.is_empty()) {
+        for models in &examples {
+            let diagnostics = model_of(queue, models).map(|it| checker.diagnostics(it));
+            add_invariant(queue, diagnostics.unwrap_or_default(), samples);
+        }
+        queue.questions.retain_mut(|it| !ids.contains(&it.id) || refine(it, samples));
+    }
+}
+
+fn model_of<'a>(queue: &QueueReport, models: &'a [QueueModel]) -> Option<&'a QueueModel> {
+    models.iter().find(|it| it.queue == queue.name && it.consumer == queue.consumer)
+}
+
+/// Adds the candidates that hold in every sample, without the parts that depend on the sampled value.
+fn add_invariant(queue: &mut QueueReport, candidates: Vec<Diagnostic>, samples: &[Sample]) {
+    for candidate in candidates {
+        let rule = candidate.rule;
+        let is_new = *rule != deploy_refused::RULE && queue.diagnostics.iter().all(|it| it.rule != rule);
+        if is_new && samples.iter().all(|it| it.rules.contains(&rule.id)) {
+            let index = queue.diagnostics.partition_point(|it| it.rule.rank() < rule.rank());
+            let general = Diagnostic { message: rule.message, measure: Measure::default(), fix: None, adjustable: None, ..candidate };
+            queue.diagnostics.insert(index, general);
+        }
+    }
+}
+
+/// Fills in what a higher or lower value would add, and returns whether the question is still needed.
+fn refine(question: &mut OpenQuestion, samples: &[Sample]) -> bool {
+    let own: Vec<_> = samples.iter().filter(|it| it.id == question.id).collect();
+    if own.iter().any(|it| !it.is_resolved) {
+        return true;
+    }
+    let consequence = |answer| {
+        let is_added = |id: &&'static str| {
+            own.chunk_by(|a, b| a.baseline == b.baseline).any(|series| {
+                let has = |sample: &&Sample| sample.rules.contains(id);
+                match answer {
+                    Answer::Less => has(&series[0]) && !series.last().is_some_and(has),
+                    _ => !has(&series[0]) && series.iter().any(has),
+                }
+            })
+        };
+        let rules: Vec<_> = Rule::all().iter().map(|it| it.id).filter(is_added).collect();
+        (!rules.is_empty()).then_some(Consequence { answer, rules, threshold: None })
+    };
+    question.consequences = [Answer::More, Answer::Less].into_iter().filter_map(consequence).collect();
+    !question.consequences.is_empty()
+}
