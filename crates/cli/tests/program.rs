@@ -162,8 +162,8 @@ resource \"aws_lambda_event_source_mapping\" \"mail\" {
 fn settings_say_from_when_on_they_double_and_which_line_ends_it() {
     let (output, text) = dlq_lab(&["settings"], SETTINGS.as_bytes());
     assert_eq!(output.status.code(), Some(1), "{text}");
-    assert!(text.contains("Doubled: handled twice, after more than 1m (run_outlives_lease)"), "{text}");
-    assert!(text.contains("line 2\n    -   visibility_timeout_seconds = 60\n"), "{text}");
+    assert!(text.contains("[run_outlives_lease]: If the handler runs longer than 60 seconds"), "{text}");
+    assert!(text.contains(":2 @@\n  -   visibility_timeout_seconds = 60\n"), "{text}");
     let (_, json) = dlq_lab(&["settings", "--json"], SETTINGS.as_bytes());
     let report: serde_json::Value = serde_json::from_str(&json).unwrap();
     let findings = report["hearings"][0]["findings"].as_array().unwrap();

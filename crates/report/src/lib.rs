@@ -24,6 +24,8 @@ mod text;
 
 #[cfg(feature = "config")]
 pub mod config;
+#[cfg(feature = "config")]
+mod sarif;
 
 #[cfg(feature = "cron")]
 pub mod cron;

@@ -80,11 +80,19 @@ pub(crate) fn run(inputs: &[Input], answers: &Answers, bounds: Bounds) -> Result
     for queue in &mut analysis.queues {
         queue.update_status();
     }
-    analysis.queues.sort_by_cached_key(|queue| queue.diagnostics.first().map_or(usize::MAX, |it| it.rule.rank()));
+    analysis
+        .queues
+        .sort_by_cached_key(|queue| queue.diagnostics.first().map_or(usize::MAX, |it| it.rule.rank()));
     Ok(analysis)
 }
 
-fn check_project(reader: &Reader, files: &[&SourceFile], context: Context, searches: &mut Searches, analysis: &mut Analysis) {
+fn check_project(
+    reader: &Reader,
+    files: &[&SourceFile],
+    context: Context,
+    searches: &mut Searches,
+    analysis: &mut Analysis,
+) {
     let Some(first_file) = files.first() else { return };
     match reader.read(files, &context) {
         Err(error) => analysis.errors.push(error),

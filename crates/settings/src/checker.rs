@@ -6,7 +6,10 @@ use crate::order::{Behavior, Searches};
 use crate::readers::{Context, is_aws};
 use crate::rules::{Queue, Violation};
 use crate::source::{SourceFile, Span};
-use crate::{AnswerKind, Applicability, ConfigValue, Consequence, Diagnostic, Fix, Location, OpenQuestion, Origin, QueueReport, QueueStatus, Rule, link};
+use crate::{
+    AnswerKind, Applicability, ConfigValue, Consequence, Diagnostic, Fix, Location, OpenQuestion, Origin,
+    QueueReport, QueueStatus, Rule, link,
+};
 
 /// Checks the queues of one project.
 pub(crate) struct Checker<'a> {
@@ -20,17 +23,29 @@ pub(crate) struct Checker<'a> {
 impl Checker<'_> {
     pub(crate) fn report(&mut self, model: QueueModel) -> QueueReport {
         let diagnostics = self.diagnostics(&model);
-        let questions = model.asks.iter().filter_map(|ask| self.question(&model, ask, &diagnostics)).collect();
-        let settings: Vec<_> = model.facts.iter().map(|(id, fact)| ConfigValue { id: *id, value: fact.known(), origin: self.origin(&model, fact) }).collect();
-        let adjustments = model.adjustments.iter().filter_map(|(rule, patch)| Fix::new(rule.id, patch, Applicability::NeedsDecision, self.context.sources));
+        let questions =
+            model.asks.iter().filter_map(|ask| self.question(&model, ask, &diagnostics)).collect();
+        let settings: Vec<_> = model
+            .facts
+            .iter()
+            .map(|(id, fact)| ConfigValue { id: *id, value: fact.known(), origin: self.origin(&model, fact) })
+            .collect();
+        let adjustments = model.adjustments.iter().filter_map(|(rule, patch)| {
+            Fix::new(rule.id, patch, Applicability::NeedsDecision, self.context.sources)
+        });
         QueueReport {
             system: self.system,
             location: self.locate(&model, None),
             status: QueueStatus::Clean,
             link: is_aws(self.system).then(|| link::write(&settings)).flatten(),
             adjustments: adjustments.collect(),
-            settings, diagnostics, questions,
-            name: model.queue, dlq: model.dlq, consumer: model.consumer, margins: model.margins,
+            settings,
+            diagnostics,
+            questions,
+            name: model.queue,
+            dlq: model.dlq,
+            consumer: model.consumer,
+            margins: model.margins,
         }
     }
 
@@ -45,7 +60,12 @@ impl Checker<'_> {
     }
 
     fn violations(&mut self, model: &QueueModel, behavior: Behavior) -> Vec<(&'static Rule, Violation)> {
-        let queue = Queue { system: self.system, model, bounds: self.context.bounds, hazards: self.searches.of(behavior) };
+        let queue = Queue {
+            system: self.system,
+            model,
+            bounds: self.context.bounds,
+            hazards: self.searches.of(behavior),
+        };
         let mut violations = Vec::new();
         for rule in Rule::all() {
             violations.extend((rule.check)(&queue).into_iter().map(|it| (*rule, it)));
@@ -67,7 +87,9 @@ impl Checker<'_> {
             measure: violation.measure,
             assumptions: violation.assumptions,
             trace: violation.trace,
-            fix: violation.fix.and_then(|(patch, applicability)| Fix::new(rule.id, &patch, applicability, self.context.sources)),
+            fix: violation.fix.and_then(|(patch, applicability)| {
+                Fix::new(rule.id, &patch, applicability, self.context.sources)
+            }),
             adjustable: model.adjustable.iter().find(|it| Some(it.setting) == violation.adjustable).cloned(),
         }
     }
@@ -83,7 +105,12 @@ impl Checker<'_> {
         }
         // The consequences of an unresolved value or pattern are not known in advance.
         let is_relevant = !consequences.is_empty() || ask.id.contains(':') || ask.kind == AnswerKind::Number;
-        is_relevant.then(|| OpenQuestion { id: ask.id.clone(), kind: ask.kind, missing: ask.missing.clone(), consequences })
+        is_relevant.then(|| OpenQuestion {
+            id: ask.id.clone(),
+            kind: ask.kind,
+            missing: ask.missing.clone(),
+            consequences,
+        })
     }
 
     fn origin(&self, model: &QueueModel, fact: &Fact) -> Origin {
@@ -103,6 +130,8 @@ impl Checker<'_> {
     /// Falls back to the queue's definition if the span is absent or detached.
     fn resolve(&self, model: &QueueModel, span: Option<Span>) -> (&SourceFile, Span) {
         let attached = |span: Span| Some((self.context.sources.get(span.file)?, span));
-        span.and_then(attached).or_else(|| attached(model.span)).unwrap_or((self.first_file, self.first_file.start()))
+        span.and_then(attached)
+            .or_else(|| attached(model.span))
+            .unwrap_or((self.first_file, self.first_file.start()))
     }
 }

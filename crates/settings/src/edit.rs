@@ -1,7 +1,7 @@
 //! Builds edits in the syntax and style of the file that they change.
 
 use crate::source::{FileId, Span};
-use crate::tree::{Node};
+use crate::tree::Node;
 
 /// The purpose of a change. A rule chooses the remedy, and each reader spells it in its own syntax.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -96,7 +96,10 @@ impl Group {
         if is_block {
             let (_, at, span) = self.members.iter().rev().find(is_alone)?;
             let end = line_end(text, span.to);
-            return Some(Edit { at: Span::new(span.file, end, end), text: format!("\n{}{new}", indent(text, *at)?) });
+            return Some(Edit {
+                at: Span::new(span.file, end, end),
+                text: format!("\n{}{new}", indent(text, *at)?),
+            });
         }
         let (_, at, span) = self.members.last()?;
         let space = indent(text, *at).map_or_else(|| " ".to_owned(), |it| format!("\n{it}"));
@@ -145,7 +148,7 @@ pub(crate) fn indent(text: &str, at: usize) -> Option<&str> {
 
 impl Edit {
     pub(crate) fn insert(file: FileId, at: usize, text: String) -> Self {
-        Edit { at: Span::new(span.file, file, at, at), text }
+        Edit { at: Span::new(file, at, at), text }
     }
 }
 

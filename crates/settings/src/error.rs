@@ -55,7 +55,19 @@ pub enum ErrorKind {
 
 impl ErrorKind {
     /// Every kind.
-    pub const ALL: &[Self] = &[Self::Empty, Self::TooLarge, Self::NotText, Self::TooDeep, Self::InvalidJson, Self::InvalidYaml, Self::Tab, Self::InvalidHcl, Self::CurlyQuote, Self::UnexpectedEnd, Self::NotRecognized];
+    pub const ALL: &[Self] = &[
+        Self::Empty,
+        Self::TooLarge,
+        Self::NotText,
+        Self::TooDeep,
+        Self::InvalidJson,
+        Self::InvalidYaml,
+        Self::Tab,
+        Self::InvalidHcl,
+        Self::CurlyQuote,
+        Self::UnexpectedEnd,
+        Self::NotRecognized,
+    ];
 
     /// The stable code.
     pub fn code(self) -> &'static str {
@@ -105,7 +117,13 @@ impl Error {
 impl fmt::Display for Error {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let file = if self.file.is_empty() { "<input>" } else { &self.file };
-        write!(formatter, "{}:{}: cannot check queue config ({})", file.escape_debug(), self.line, self.code())
+        write!(
+            formatter,
+            "{}:{}: cannot check queue config ({})",
+            file.escape_debug(),
+            self.line,
+            self.code()
+        )
     }
 }
 

@@ -1,7 +1,7 @@
 //! A setting: its value, and whether the file says it, a default does, or nobody here.
 
-use crate::source::{Span};
 use crate::expression::MISSING;
+use crate::source::Span;
 use crate::tree::{Node, Value};
 
 /// Beyond every valid setting, and small enough for arithmetic in milliseconds.

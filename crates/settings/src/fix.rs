@@ -69,7 +69,12 @@ pub struct TextEdit {
 
 impl Fix {
     /// Returns `None` if an edit has no position in an input.
-    pub(crate) fn new(rule: &'static str, patch: &Patch, applicability: Applicability, sources: &Sources) -> Option<Self> {
+    pub(crate) fn new(
+        rule: &'static str,
+        patch: &Patch,
+        applicability: Applicability,
+        sources: &Sources,
+    ) -> Option<Self> {
         let mut is_editable = patch.command.is_none();
         let mut changes = Vec::new();
         for edits in patch.edits.chunk_by(|a, b| a.at.file == b.at.file) {

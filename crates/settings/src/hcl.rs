@@ -1,8 +1,8 @@
 //! The blocks and attributes of Terraform's language. An expression is kept as its place, and worked out when it is asked for.
 
-use crate::source::{FileId, SourceFile, Span};
 use crate::error::{ErrorKind, SyntaxError};
-use crate::tree::{DEEPEST};
+use crate::source::{FileId, SourceFile, Span};
+use crate::tree::DEEPEST;
 
 /// What stands between two braces, or in the whole file.
 #[derive(Clone, Debug, Default)]
@@ -50,14 +50,14 @@ impl Body {
 
 /// Reads a whole file.
 pub(crate) fn read(file: &SourceFile) -> Result<Body, SyntaxError> {
-let text = file.text();
+    let text = file.text();
     let mut reader = Reader { file: file.id, text, bytes: text.as_bytes(), at: 0 };
     let body = reader.body(0)?;
     if reader.at < text.len() { Err(reader.broken()) } else { Ok(body) }
 }
 
 struct Reader<'a> {
-file: FileId,
+    file: FileId,
     text: &'a str,
     bytes: &'a [u8],
     at: usize,
@@ -65,11 +65,7 @@ file: FileId,
 
 impl Reader<'_> {
     fn broken(&self) -> SyntaxError {
-        let kind = if self.at >= self.bytes.len() {
-            ErrorKind::UnexpectedEnd
-        } else {
-            ErrorKind::InvalidHcl
-        };
+        let kind = if self.at >= self.bytes.len() { ErrorKind::UnexpectedEnd } else { ErrorKind::InvalidHcl };
         SyntaxError { kind, at: self.at }
     }
 
@@ -122,7 +118,12 @@ impl Reader<'_> {
                 return Err(self.broken());
             }
             self.at += 1;
-            body.blocks.push(Block { kind: name, labels, body: inside, span: Span::new(self.file, at, self.at) });
+            body.blocks.push(Block {
+                kind: name,
+                labels,
+                body: inside,
+                span: Span::new(self.file, at, self.at),
+            });
         }
     }
 
@@ -242,7 +243,7 @@ mod tests {
     #[test]
     fn blocks_and_expressions_have_their_places() {
         let text = "a = { b = \"x${f(\"}\")}\" } # c\nblock \"l\" {\n  d = <<-E\n    }\n  E\n  e = 1 }\n";
-        let body = read(text).unwrap();
+        let body = read(&super::SourceFile::of(text)).unwrap();
         assert_eq!(
             &text[body.attributes[0].expression.from..body.attributes[0].expression.to],
             "{ b = \"x${f(\"}\")}\" }"
@@ -254,7 +255,7 @@ mod tests {
     #[test]
     fn what_is_no_terraform_is_refused_where_it_stops() {
         for (text, at) in [("a = [1", 6), ("a {", 3), ("a = 1 }", 6), ("? = 1", 0)] {
-            assert_eq!(read(text).unwrap_err().at, at, "{text}");
+            assert_eq!(read(&super::SourceFile::of(text)).unwrap_err().at, at, "{text}");
         }
     }
 }

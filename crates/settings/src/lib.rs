@@ -53,7 +53,8 @@ mod link;
 mod compat;
 
 pub use analysis::{
-    Adjustable, Analysis, Answer, AnswerKind, Assumption, ConfigValue, Consequence, Diagnostic, Measure, OpenQuestion, Origin, QueueReport, QueueStatus,
+    Adjustable, Analysis, Answer, AnswerKind, Assumption, ConfigValue, Consequence, Diagnostic, Measure,
+    OpenQuestion, Origin, QueueReport, QueueStatus,
 };
 pub use analyze::{Options, analyze};
 pub use error::{Error, ErrorKind};
@@ -68,6 +69,7 @@ pub use source::{Location, MAX_FILE_SIZE};
 
 pub use bounds::Bounds;
 pub use compat::{
-    Addition, Code, Finding, Format, Hearing, Kind, Mend, Name, Question, Refusal, RefusalCode, Refused, Report, Setting, Source, Turn, judge,
+    Addition, Code, Finding, Format, Hearing, Kind, Mend, Name, Question, Refusal, RefusalCode, Refused,
+    Report, Setting, Source, Turn, judge,
 };
 pub use fact::Answers;

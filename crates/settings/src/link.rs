@@ -2,8 +2,8 @@
 //!
 //! `1.settings.l60~t300~n5` is a lease of 60 seconds, a timeout of 300 and 5 tries. What is not said is the default.
 
-use crate::setting::{SettingId};
 use crate::analysis::{ConfigValue, Origin};
+use crate::setting::SettingId;
 use std::fmt::Write as _;
 
 /// What every such link begins with.

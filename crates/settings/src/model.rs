@@ -34,9 +34,21 @@ pub(crate) struct QueueModel {
 impl QueueModel {
     pub(crate) fn new(queue: String, span: Span, behavior: Behavior) -> Self {
         QueueModel {
-            queue, span, dlq: None, dlq_span: None, consumer: None, consumer_span: None, facts: Vec::new(), behavior,
-            margins: Margins::default(), measures: Vec::new(), violated: Vec::new(), patches: Vec::new(), asks: Vec::new(),
-            adjustable: Vec::new(), adjustments: Vec::new(),
+            queue,
+            span,
+            dlq: None,
+            dlq_span: None,
+            consumer: None,
+            consumer_span: None,
+            facts: Vec::new(),
+            behavior,
+            margins: Margins::default(),
+            measures: Vec::new(),
+            violated: Vec::new(),
+            patches: Vec::new(),
+            asks: Vec::new(),
+            adjustable: Vec::new(),
+            adjustments: Vec::new(),
         }
     }
 

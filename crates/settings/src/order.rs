@@ -163,7 +163,30 @@ pub(crate) enum Hazard {
 }
 
 impl Hazard {
-    const ALL: [Hazard; 22] = [Hazard::FailureDiscarded, Hazard::FailureAcknowledged, Hazard::ExpiredBeforeDlq, Hazard::ExpiredInDlq, Hazard::ExpiredUnread, Hazard::FilteredOut, Hazard::DlqBypassed, Hazard::EventDiscarded, Hazard::DeadLetterUnroutable, Hazard::DeadLetterDropped, Hazard::DeletedByInspection, Hazard::LostInCrash, Hazard::CrashAcknowledged, Hazard::Overflowed, Hazard::HeadOfLineBlocked, Hazard::RedeliveredForever, Hazard::RedeliveredWhileRunning, Hazard::RedeliveredWhileWaiting, Hazard::RedeliveredWithBatch, Hazard::NeverRetried, Hazard::DeadLetteredUnprocessed, Hazard::Reordered];
+    const ALL: [Hazard; 22] = [
+        Hazard::FailureDiscarded,
+        Hazard::FailureAcknowledged,
+        Hazard::ExpiredBeforeDlq,
+        Hazard::ExpiredInDlq,
+        Hazard::ExpiredUnread,
+        Hazard::FilteredOut,
+        Hazard::DlqBypassed,
+        Hazard::EventDiscarded,
+        Hazard::DeadLetterUnroutable,
+        Hazard::DeadLetterDropped,
+        Hazard::DeletedByInspection,
+        Hazard::LostInCrash,
+        Hazard::CrashAcknowledged,
+        Hazard::Overflowed,
+        Hazard::HeadOfLineBlocked,
+        Hazard::RedeliveredForever,
+        Hazard::RedeliveredWhileRunning,
+        Hazard::RedeliveredWhileWaiting,
+        Hazard::RedeliveredWithBatch,
+        Hazard::NeverRetried,
+        Hazard::DeadLetteredUnprocessed,
+        Hazard::Reordered,
+    ];
 }
 
 /// Caches the model checker's results, because most queues behave alike.
@@ -458,7 +481,8 @@ impl Behavior {
                         marks |= mark(Hazard::DeadLetterUnroutable);
                     }
                 } else if it.failed {
-                    marks |= mark(if self.is_pushed { Hazard::EventDiscarded } else { Hazard::FailureDiscarded });
+                    marks |=
+                        mark(if self.is_pushed { Hazard::EventDiscarded } else { Hazard::FailureDiscarded });
                 }
             }
             Event::AgeEnded if is_idle && it.receives == 0 && self.unread_may_age => {
@@ -500,8 +524,8 @@ impl Behavior {
 
 #[cfg(test)]
 mod tests {
-    use super::{Batch, Event, Behavior, search};
     use super::Hazard;
+    use super::{Batch, Behavior, Event, search};
 
     fn codes(behavior: Behavior) -> Vec<Hazard> {
         search(behavior).into_iter().map(|(hazard, _)| hazard).collect()

@@ -1,11 +1,11 @@
 //! Java's properties: a name and a value in each line.
 
-use crate::source::{SourceFile};
+use crate::source::SourceFile;
 use crate::tree::{Member, Node, Value, number};
 
 /// The lines as one flat map; a name may have dots. A text of other lines has no members.
 pub(crate) fn read(file: &SourceFile) -> Node {
-let text = file.text();
+    let text = file.text();
     let mut members = Vec::new();
     let mut at = 0;
     let mut lines = text.split_inclusive('\n');
@@ -39,8 +39,8 @@ let text = file.text();
         let name = trimmed[..sign].trim().trim_matches('"').to_owned();
         members.push(Member { name, at: start, node: Node::new(value, value_at.min(end), end) });
     }
-let members_start = members.first().map_or(0, |it| it.at);
-let mut root = Node::new(Value::Map(members), members_start, text.len());
-root.attach(file.id);
-root
+    let members_start = members.first().map_or(0, |it| it.at);
+    let mut root = Node::new(Value::Map(members), members_start, text.len());
+    root.attach(file.id);
+    root
 }

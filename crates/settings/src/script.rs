@@ -30,7 +30,7 @@ pub(crate) enum Given {
 
 /// Every assignment and call of a program, in its order; those within others too.
 pub(crate) fn read(file: &SourceFile, language: Language) -> Vec<Statement> {
-let text = file.text();
+    let text = file.text();
     let mut reader =
         Reader { text, bytes: text.as_bytes(), at: 0, language, depth: 0, names: BTreeMap::new(), work: 0 };
     let mut statements = Vec::new();
@@ -60,10 +60,15 @@ let text = file.text();
         let span = Span::new(file.id, from, reader.at);
         let after = reader.at;
         if let Some(mut given) = reader.given(&name) {
-match &mut given {
-Given::Value(node) => { node.attach(file.id); reader.names.insert(name.clone(), node.value.clone()); }
-Given::Call(listed, named) => listed.iter_mut().chain([named]).for_each(|it| it.attach(file.id)),
-}
+            match &mut given {
+                Given::Value(node) => {
+                    node.attach(file.id);
+                    reader.names.insert(name.clone(), node.value.clone());
+                }
+                Given::Call(listed, named) => {
+                    listed.iter_mut().chain([named]).for_each(|it| it.attach(file.id))
+                }
+            }
             statements.push(Statement { name, span, given });
         }
         // What stands within is looked at by itself.
@@ -573,7 +578,8 @@ mod tests {
     use crate::tree::Value;
 
     fn assigned(text: &str, language: Language, name: &str) -> Option<Value> {
-        let found = read(text, language).into_iter().rev().find(|it| it.name == name)?;
+        let found =
+            read(&super::SourceFile::of(text), language).into_iter().rev().find(|it| it.name == name)?;
         if let Given::Value(node) = found.given { Some(node.value) } else { None }
     }
 
@@ -596,23 +602,24 @@ mod tests {
     #[test]
     fn a_bracket_of_another_kind_ends() {
         for text in ["f(a]", "f(}, b)", "a = {b)", "f([}", "f(:", "a = [)"] {
-            read(text, Language::Python);
-            read(text, Language::Ruby);
-            read(text, Language::Braces);
+            read(&super::SourceFile::of(text), Language::Python);
+            read(&super::SourceFile::of(text), Language::Ruby);
+            read(&super::SourceFile::of(text), Language::Braces);
         }
     }
 
     #[test]
     fn calls_within_calls_are_found() {
         let text = "factory.setCommonErrorHandler(new DefaultErrorHandler(new FixedBackOff(1000L, 2)));";
-        let names: Vec<_> = read(text, Language::Braces).into_iter().map(|it| it.name).collect();
+        let names: Vec<_> =
+            read(&super::SourceFile::of(text), Language::Braces).into_iter().map(|it| it.name).collect();
         assert_eq!(names, ["factory.setCommonErrorHandler", "DefaultErrorHandler", "FixedBackOff"]);
     }
 
     #[test]
     fn ruby_calls_without_brackets() {
         let text = "class A\n  sidekiq_options retry: false,\n    queue: 'low'\nend";
-        let found = read(text, Language::Ruby);
+        let found = read(&super::SourceFile::of(text), Language::Ruby);
         let Given::Call(_, named) = &found.iter().find(|it| it.name == "sidekiq_options").unwrap().given
         else {
             panic!()

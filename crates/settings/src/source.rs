@@ -99,7 +99,15 @@ impl SourceFile {
         if text.trim().is_empty() {
             return Err(ErrorKind::Empty);
         }
-        Ok(SourceFile { id, name: input.name.to_owned(), line_end, is_editable, text, is_ascii, line_starts: OnceCell::new() })
+        Ok(SourceFile {
+            id,
+            name: input.name.to_owned(),
+            line_end,
+            is_editable,
+            text,
+            is_ascii,
+            line_starts: OnceCell::new(),
+        })
     }
 
     pub(crate) fn text(&self) -> &str {
@@ -121,7 +129,8 @@ impl SourceFile {
     /// Where the JSON begins, if this is JSON. The command that printed it may have been copied too.
     pub(crate) fn json_start(&self) -> Option<usize> {
         let text = self.text();
-        let has_prompt = ["$ ", "% ", "> ", "PS ", "#", "//", "aws "].iter().any(|it| text.trim_start().starts_with(it));
+        let has_prompt =
+            ["$ ", "% ", "> ", "PS ", "#", "//", "aws "].iter().any(|it| text.trim_start().starts_with(it));
         if has_prompt {
             text.find("\n{").or_else(|| text.find("\n[")).map(|it| it + 1)
         } else {
@@ -151,7 +160,8 @@ impl SourceFile {
     }
 
     pub(crate) fn locate(&self, span: Span) -> Location {
-        let ([line, column], [end_line, end_column]) = (self.position(span.from), self.position(span.to.max(span.from)));
+        let ([line, column], [end_line, end_column]) =
+            (self.position(span.from), self.position(span.to.max(span.from)));
         Location { file: self.name.clone(), line, column, end_line, end_column }
     }
 }
@@ -245,7 +255,8 @@ mod tests {
     #[test]
     fn every_encoding_and_line_end_is_the_same_text() {
         let wide: Vec<u8> = "\u{feff}a = 1\r\nb = 2".encode_utf16().flat_map(u16::to_le_bytes).collect();
-        for bytes in [&b"a = 1\nb = 2"[..], b"\xef\xbb\xbfa = 1\r\nb = 2", b"a = 1\rb = 2", &wide, &wide[2..]] {
+        for bytes in [&b"a = 1\nb = 2"[..], b"\xef\xbb\xbfa = 1\r\nb = 2", b"a = 1\rb = 2", &wide, &wide[2..]]
+        {
             assert_eq!(SourceFile::of(bytes).text, "a = 1\nb = 2", "{bytes:?}");
         }
     }

@@ -29,9 +29,17 @@ struct Sample<'a> {
     is_resolved: bool,
 }
 
-pub(crate) fn sample(queues: &mut [QueueReport], reader: &Reader, files: &[&SourceFile], checker: &mut Checker) {
+pub(crate) fn sample(
+    queues: &mut [QueueReport],
+    reader: &Reader,
+    files: &[&SourceFile],
+    checker: &mut Checker,
+) {
     let questions = queues.iter().flat_map(|it| &it.questions);
-    let ids: BTreeSet<_> = questions.filter(|it| it.kind == AnswerKind::Number && it.id.starts_with("value:")).map(|it| it.id.clone()).collect();
+    let ids: BTreeSet<_> = questions
+        .filter(|it| it.kind == AnswerKind::Number && it.id.starts_with("value:"))
+        .map(|it| it.id.clone())
+        .collect();
     let size: usize = files.iter().map(|it| it.text().len()).sum();
     if ids.is_empty() || ids.len() > MAX_UNKNOWNS || size > MAX_PROJECT_SIZE {
         return;
@@ -52,7 +60,12 @@ pub(crate) fn sample(queues: &mut [QueueReport], reader: &Reader, files: &[&Sour
                 let Some(model) = model_of(queue, &models) else { continue };
                 if model.violated.iter().all(|(it, _)| *it != Constraint::OutOfRange) {
                     let is_resolved = model.asks.iter().all(|it| it.id != *id);
-                    samples.push(Sample { id, baseline, rules: checker.rule_ids(model, model.behavior), is_resolved });
+                    samples.push(Sample {
+                        id,
+                        baseline,
+                        rules: checker.rule_ids(model, model.behavior),
+                        is_resolved,
+                    });
                 }
             }
         }
@@ -78,7 +91,13 @@ fn add_invariant(queue: &mut QueueReport, candidates: Vec<Diagnostic>, samples: 
         let is_new = *rule != deploy_refused::RULE && queue.diagnostics.iter().all(|it| it.rule != rule);
         if is_new && samples.iter().all(|it| it.rules.contains(&rule.id)) {
             let index = queue.diagnostics.partition_point(|it| it.rule.rank() < rule.rank());
-            let general = Diagnostic { message: rule.message, measure: Measure::default(), fix: None, adjustable: None, ..candidate };
+            let general = Diagnostic {
+                message: rule.message,
+                measure: Measure::default(),
+                fix: None,
+                adjustable: None,
+                ..candidate
+            };
             queue.diagnostics.insert(index, general);
         }
     }

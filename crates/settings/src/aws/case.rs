@@ -1,16 +1,16 @@
 //! One queue with one reader: which rules their settings make, what AWS refuses of them, and what must be asked.
 
-use crate::source::{Sources, Span};
-use crate::setting::{SettingId};
-use crate::rules::deploy_refused::{Constraint};
-use crate::order::{Batch, Behavior, Hazard};
-use crate::model::{Ask, QueueModel};
-use crate::analysis::{Adjustable, Answer, AnswerKind, Measure};
 use super::index::Index;
 use super::{Function, LONGEST_LEASE, LONGEST_RETENTION, Mapping, Queue, Redrive};
+use crate::analysis::{Adjustable, Answer, AnswerKind, Measure};
 use crate::bounds::Bounds;
 use crate::fact::{Answers, Fact};
+use crate::model::{Ask, QueueModel};
+use crate::order::{Batch, Behavior, Hazard};
 use crate::replay::{Margins, Timing};
+use crate::rules::deploy_refused::Constraint;
+use crate::setting::SettingId;
+use crate::source::{Sources, Span};
 
 /// A queue and its reader, either of which may stand elsewhere.
 pub(super) struct Case<'a> {
@@ -74,10 +74,10 @@ impl<'a> Case<'a> {
         margins.run_doubled_after = margins.run_doubled_after.or(known.lease.known());
         let behavior = self.behavior(&known, timing, margins);
         let consumer = self.mapping.and_then(|it| it.group.as_ref()).map(|it| it.whole);
-let span = self.queue.map(|it| it.span).or(consumer).unwrap_or(Span::DETACHED);
-let mut model = QueueModel::new(known.name.clone(), span, behavior);
-model.consumer_span = consumer;
-model.dlq_span = known.dlq.map(|it| it.span);
+        let span = self.queue.map(|it| it.span).or(consumer).unwrap_or(Span::DETACHED);
+        let mut model = QueueModel::new(known.name.clone(), span, behavior);
+        model.consumer_span = consumer;
+        model.dlq_span = known.dlq.map(|it| it.span);
         model.dlq = known.dlq.map(|it| it.name.clone()).or(match &known.redrive {
             Redrive::To { dlq, .. } => Some(dlq.clone()),
             _ => None,
@@ -90,7 +90,12 @@ model.dlq_span = known.dlq.map(|it| it.span);
             (Hazard::DeadLetteredUnprocessed, Measure::after(margins.busy_dead_after)),
             (Hazard::ExpiredInDlq, Measure { kept: margins.letter_kept, ..Measure::default() }),
         ];
-        let by_age = [Hazard::FailureDiscarded, Hazard::HeadOfLineBlocked, Hazard::ExpiredBeforeDlq, Hazard::ExpiredUnread];
+        let by_age = [
+            Hazard::FailureDiscarded,
+            Hazard::HeadOfLineBlocked,
+            Hazard::ExpiredBeforeDlq,
+            Hazard::ExpiredUnread,
+        ];
         model.measures.extend(by_age.map(|hazard| (hazard, Measure::after(known.retention.known()))));
         let violated = self.violated(&known).into_iter();
         model.violated = violated.map(|why| (why, self.make_valid(why, &known))).collect();
@@ -267,8 +272,11 @@ model.dlq_span = known.dlq.map(|it| it.span);
         let mut asks = Vec::new();
         let is_open = |id: &str| answers.number(id).is_none();
         // What a rule adds to a message that reaches the DLQ.
-        let reaching =
-            Behavior { ages_first: behavior.ages_first && !behavior.has_letters, letters_may_age: false, ..behavior };
+        let reaching = Behavior {
+            ages_first: behavior.ages_first && !behavior.has_letters,
+            letters_may_age: false,
+            ..behavior
+        };
         if mapping.is_some() && is_open("handler_answers") {
             let other = if known.partial.known() == Some(1) { Answer::No } else { Answer::Yes };
             let ignored = Behavior { answer_ignored: true, ..behavior };
@@ -285,7 +293,10 @@ model.dlq_span = known.dlq.map(|it| it.span);
             // Up to the tenth of a second: the last millisecond before the age ends is its end.
             let below = oldest.map(|it| bounds.look + (it + 99) / 100 * 100);
             let shorter = Behavior { letters_may_age: true, ..behavior };
-            asks.push(Ask::new("dlq_attributes", AnswerKind::Seconds, vec![(Answer::Less, shorter, below)]).missing("MessageRetentionPeriod (DLQ)"));
+            asks.push(
+                Ask::new("dlq_attributes", AnswerKind::Seconds, vec![(Answer::Less, shorter, below)])
+                    .missing("MessageRetentionPeriod (DLQ)"),
+            );
         }
         if known.is_fifo() && known.redrive != Redrive::None && is_open("order_matters") {
             let models = Behavior { order_matters: true, ..reaching };
@@ -293,7 +304,10 @@ model.dlq_span = known.dlq.map(|it| it.span);
         }
         if matches!(known.redrive, Redrive::Unknown(_)) && is_open("has_dlq") {
             let without = Behavior { tries: 0, has_letters: false, ages_first: true, ..behavior };
-            asks.push(Ask::new("has_dlq", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing("RedrivePolicy"));
+            asks.push(
+                Ask::new("has_dlq", AnswerKind::Truth, vec![(Answer::No, without, None)])
+                    .missing("RedrivePolicy"),
+            );
         }
         let tries = Some(&known.tries).filter(|_| !matches!(known.redrive, Redrive::Unknown(_)));
         let run = function.map(|it| &it.timeout);
@@ -360,7 +374,7 @@ model.dlq_span = known.dlq.map(|it| it.span);
             (SettingId::CONSUMERS, if count > 1 { readers } else { Fact::Absent }),
         ];
         // What a queue does not have is not told, except that it has no DLQ.
-        let is_told = |(name, fact): &(SettingId, Fact)| match name {
+        let is_told = |(name, fact): &(SettingId, Fact)| match *name {
             SettingId::MAX_ATTEMPTS => true,
             SettingId::DELIVERY_DELAY | SettingId::FIFO => fact.known() != Some(0),
             _ => fact.is_set(),

@@ -5,11 +5,11 @@ mod index;
 mod patches;
 mod pushed;
 
-use crate::source::{Span};
-use crate::readers::{Context};
-use crate::model::{QueueModel};
-use crate::edit::{Group};
+use crate::edit::Group;
 use crate::fact::Fact;
+use crate::model::QueueModel;
+use crate::readers::Context;
+use crate::source::Span;
 use case::Case;
 use index::Index;
 
@@ -41,7 +41,7 @@ pub(crate) struct Stack {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Queue {
-pub(crate) span: Span,
+    pub(crate) span: Span,
     /// What the file calls it, and what references to it contain.
     pub(crate) name: String,
     /// The queue's own name, by which an ARN ends.
@@ -117,11 +117,11 @@ pub(crate) struct Mapping {
 impl Stack {
     /// Each queue with each of its readers, then what is pushed; empty where there is none of them.
     pub(crate) fn models(&self, context: &Context) -> Vec<QueueModel> {
-let Context { sources, answers, bounds } = *context;
+        let Context { sources, answers, bounds } = *context;
         let index = Index::of(self);
         let case = |queue, function, mapping| Case {
             index: &index,
-sources,
+            sources,
             answers,
             bounds,
             queue,

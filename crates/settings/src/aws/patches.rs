@@ -1,12 +1,12 @@
 //! Writes each remedy for an SQS queue and its consumer, in the syntax of their files.
 
-use crate::source::{Span};
-use crate::rules::deploy_refused::{Constraint};
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent, line_end};
-use crate::rules::{Rule, backlog_expires, dead_untried, letters_expire, run_outlives_lease};
 use super::case::{Case, Known};
 use super::{LONGEST_RETENTION, Queue, Redrive};
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent, line_end};
 use crate::replay::Margins;
+use crate::rules::deploy_refused::Constraint;
+use crate::rules::{Rule, backlog_expires, dead_untried, letters_expire, run_outlives_lease};
+use crate::source::Span;
 
 /// What a setting is called in Terraform, and in everything else.
 type Names = [&'static str; 2];
@@ -100,7 +100,9 @@ impl Case<'_> {
             self.longer_lease(Remedy::CoverWaitTime, known),
             retention(Remedy::RetainThroughOutage, unread),
             retention(Remedy::RetainThroughRetries, tried),
-            known.dlq.and_then(|it| self.attribute(Remedy::ExtendDlqRetention, it, RETENTION, LONGEST_RETENTION)),
+            known
+                .dlq
+                .and_then(|it| self.attribute(Remedy::ExtendDlqRetention, it, RETENTION, LONGEST_RETENTION)),
             self.tries(Remedy::AllowRetries, 5),
             self.cap().or_else(|| self.tries(Remedy::SurviveThrottling, slots()?)),
             batch.and_then(|it| Self::change(Remedy::IsolateFailures, it)),
@@ -120,8 +122,9 @@ impl Case<'_> {
             tries.and_then(|it| self.tries(Remedy::SurviveThrottling, it)),
             letters.and_then(|it| self.attribute(Remedy::ExtendDlqRetention, known.dlq?, RETENTION, it)),
         ];
-        let rules = [&run_outlives_lease::RULE, &backlog_expires::RULE, &dead_untried::RULE, &letters_expire::RULE];
-rules.into_iter().zip(changes).filter_map(|(rule, patch)| Some((rule, patch?))).collect()
+        let rules =
+            [&run_outlives_lease::RULE, &backlog_expires::RULE, &dead_untried::RULE, &letters_expire::RULE];
+        rules.into_iter().zip(changes).filter_map(|(rule, patch)| Some((rule, patch?))).collect()
     }
 
     /// The reader may take no more slots than the function has; fewer than two cannot be said.
@@ -139,10 +142,16 @@ rules.into_iter().zip(changes).filter_map(|(rule, patch)| Some((rule, patch?))).
                 let text = format!("\n  scaling_config {{\n    maximum_concurrency = {reserved}\n  }}\n");
                 Edit { at: Span::new(group.whole.file, end, end), text }
             }
-            Syntax::Json => {
-                group.set(self.sources.text(group.file()), "ScalingConfig", &format!("{{ \"MaximumConcurrency\": {reserved} }}"))?
-            }
-            _ => group.set(self.sources.text(group.file()), "ScalingConfig", &format!("{{ MaximumConcurrency: {reserved} }}"))?,
+            Syntax::Json => group.set(
+                self.sources.text(group.file()),
+                "ScalingConfig",
+                &format!("{{ \"MaximumConcurrency\": {reserved} }}"),
+            )?,
+            _ => group.set(
+                self.sources.text(group.file()),
+                "ScalingConfig",
+                &format!("{{ MaximumConcurrency: {reserved} }}"),
+            )?,
         };
         Self::change(Remedy::SurviveThrottling, edit)
     }

@@ -1,19 +1,20 @@
 //! Functions that are called and not waited for: their messages lie in no queue.
 
-use crate::source::{Sources, Span};
-use crate::setting::{SettingId};
-use crate::order::{Behavior, Hazard};
-use crate::model::{QueueModel};
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent, line_end};
-use crate::analysis::{Measure};
 use super::{Declaration, Function, LONGEST_RETENTION};
+use crate::analysis::Measure;
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent, line_end};
+use crate::model::QueueModel;
+use crate::order::{Behavior, Hazard};
+use crate::setting::SettingId;
+use crate::source::{Sources, Span};
 
 /// What fails is tried again a few times, and is then thrown away, unless the function has a place for it.
 pub(super) fn model(function: &Function, sources: &Sources) -> QueueModel {
     let tries = if function.retries.known() == Some(0) { 1 } else { 2 };
-    let behavior = Behavior { is_pushed: true, tries, has_letters: function.keeps_failures, ..Behavior::default() };
+    let behavior =
+        Behavior { is_pushed: true, tries, has_letters: function.keeps_failures, ..Behavior::default() };
     let span = function.group.as_ref().map_or(Span::DETACHED, |it| it.whole);
-let mut model = QueueModel::new(function.name.clone(), span, behavior);
+    let mut model = QueueModel::new(function.name.clone(), span, behavior);
     model.facts = vec![(SettingId::HANDLER_TIMEOUT, function.timeout.clone())];
     let count = function.retries.known().map(|it| it + 1);
     model.measures = vec![(Hazard::EventDiscarded, Measure { attempts: count, ..Measure::default() })];
@@ -51,7 +52,11 @@ fn terraform_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<E
     } else {
         // A single-line block cannot contain another block.
         indent(text, group.whole.to - 1)?;
-        vec![Edit::insert(group.whole.file, group.whole.to - 1, format!("\n  dead_letter_config {{\n    target_arn = {arn}\n  }}\n"))]
+        vec![Edit::insert(
+            group.whole.file,
+            group.whole.to - 1,
+            format!("\n  dead_letter_config {{\n    target_arn = {arn}\n  }}\n"),
+        )]
     };
     let queue = format!(
         "\n\n# {PERMISSION}\nresource \"aws_sqs_queue\" \"{name}\" {{\n  message_retention_seconds = {LONGEST_RETENTION}\n}}"

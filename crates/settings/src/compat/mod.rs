@@ -5,9 +5,14 @@ mod types;
 
 pub use crate::analysis::AnswerKind as Kind;
 pub use code::Code;
-pub use types::{Addition, Finding, Format, Hearing, Mend, Name, Question, Refusal, RefusalCode, Refused, Report, Setting, Source, Turn};
+pub use types::{
+    Addition, Finding, Format, Hearing, Mend, Name, Question, Refusal, RefusalCode, Refused, Report, Setting,
+    Source, Turn,
+};
 
-use crate::{Analysis, Answers, Bounds, Diagnostic, Error, ErrorKind, Fix, Input, OpenQuestion, Origin, QueueReport};
+use crate::{
+    Analysis, Answers, Bounds, Diagnostic, Error, ErrorKind, Fix, Input, OpenQuestion, Origin, QueueReport,
+};
 use serde::de::{DeserializeOwned, value};
 use std::fmt;
 
@@ -29,7 +34,9 @@ impl TryFrom<&Analysis> for Report {
 
     fn try_from(analysis: &Analysis) -> Result<Self, Refusal> {
         let formats: Option<Vec<Format>> = analysis.queues.iter().map(|it| released(it.system)).collect();
-        let format = formats.and_then(|it| it.first().copied()).ok_or_else(|| Error::new(ErrorKind::NotRecognized, ""))?;
+        let format = formats
+            .and_then(|it| it.first().copied())
+            .ok_or_else(|| Error::new(ErrorKind::NotRecognized, ""))?;
         let mut hearings: Vec<_> = analysis.queues.iter().map(hearing).collect();
         hearings.sort_by_cached_key(|it| it.findings.first().map_or(usize::MAX, |it| it.code as usize));
         Ok(Report { format, hearings })
@@ -37,7 +44,9 @@ impl TryFrom<&Analysis> for Report {
 }
 
 fn hearing(queue: &QueueReport) -> Hearing {
-    let settings = queue.settings.iter().filter_map(|it| Some(Setting { name: released(it.id.as_str())?, value: it.value, source: (&it.origin).into() }));
+    let settings = queue.settings.iter().filter_map(|it| {
+        Some(Setting { name: released(it.id.as_str())?, value: it.value, source: (&it.origin).into() })
+    });
     Hearing {
         queue: queue.name.clone(),
         dlq: queue.dlq.clone(),
@@ -52,7 +61,9 @@ fn hearing(queue: &QueueReport) -> Hearing {
 }
 
 fn finding(diagnostic: &Diagnostic) -> Option<Finding> {
-    let turn = diagnostic.adjustable.as_ref().and_then(|it| Some(Turn { id: it.id.clone(), name: released(it.setting.as_str())?, value: it.value, most: it.max }));
+    let turn = diagnostic.adjustable.as_ref().and_then(|it| {
+        Some(Turn { id: it.id.clone(), name: released(it.setting.as_str())?, value: it.value, most: it.max })
+    });
     Some(Finding {
         code: released(diagnostic.rule.id)?,
         harm: diagnostic.rule.harm,
@@ -68,9 +79,17 @@ fn finding(diagnostic: &Diagnostic) -> Option<Finding> {
 
 /// Omits a question that only later rules depend on.
 fn question(question: &OpenQuestion) -> Option<Question> {
-    let adds = question.consequences.iter().map(|it| Addition { answer: it.answer, codes: it.rules.iter().copied().filter_map(released).collect(), from: it.threshold });
+    let adds = question.consequences.iter().map(|it| Addition {
+        answer: it.answer,
+        codes: it.rules.iter().copied().filter_map(released).collect(),
+        from: it.threshold,
+    });
     let adds: Vec<_> = adds.filter(|it| !it.codes.is_empty()).collect();
-    (question.consequences.is_empty() || !adds.is_empty()).then(|| Question { id: question.id.clone(), kind: question.kind, adds })
+    (question.consequences.is_empty() || !adds.is_empty()).then(|| Question {
+        id: question.id.clone(),
+        kind: question.kind,
+        adds,
+    })
 }
 
 fn mend(fix: &Fix) -> Option<Mend> {

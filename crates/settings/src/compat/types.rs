@@ -276,4 +276,3 @@ pub enum RefusalCode {
     /// It is well formed, and no setting of a known system is in it.
     NotRecognized,
 }
-

@@ -1,15 +1,15 @@
 //! BullMQ: the options of queues, jobs and workers, as they stand in a program.
 
-use crate::source::{SourceFile, Span};
-use crate::setting::{SettingId};
-use crate::readers::{Context};
-use crate::order::{Behavior, Hazard};
-use crate::model::{Ask, QueueModel};
-use crate::edit::{Edit, Patch, Remedy, beside};
-use crate::analysis::{Answer, AnswerKind, Measure};
 use super::{Reader, Scope};
+use crate::analysis::{Answer, AnswerKind, Measure};
+use crate::edit::{Edit, Patch, Remedy, beside};
 use crate::fact::{Answers, Fact};
+use crate::model::{Ask, QueueModel};
+use crate::order::{Behavior, Hazard};
+use crate::readers::Context;
 use crate::script::{Given, Language, read as statements, uncommented};
+use crate::setting::SettingId;
+use crate::source::{SourceFile, Span};
 use crate::tree::{Member, Node, Value};
 
 /// How long a worker holds a job before it has to renew its lock, in milliseconds.
@@ -28,7 +28,7 @@ pub(crate) fn is_program(text: &str) -> bool {
 pub(super) static READER: Reader = Reader { system: "bullmq", scope: Scope::File(read) };
 
 fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-let (text, answers) = (file.text(), context.answers);
+    let (text, answers) = (file.text(), context.answers);
     let all = statements(file, Language::Braces);
     let calls = || {
         all.iter().filter_map(|it| {
@@ -41,7 +41,9 @@ let (text, answers) = (file.text(), context.answers);
     let workers: Vec<_> = named("Worker").map(|(_, listed)| listed).collect();
     let mut models = Vec::new();
     let mut queues: Vec<_> = named("Queue")
-        .filter_map(|(_, listed)| Some((listed.first()?.name()?, listed.first()?.span, listed.get(1).and_then(job_options))))
+        .filter_map(|(_, listed)| {
+            Some((listed.first()?.name()?, listed.first()?.span, listed.get(1).and_then(job_options)))
+        })
         .collect();
     // In NestJS a queue without job options has those of `forRoot`, which may be in another file.
     let unknown = Node::new(Value::Unknown("defaultJobOptions".to_owned()), 0, 0);
@@ -74,7 +76,7 @@ let (text, answers) = (file.text(), context.answers);
     if models.is_empty() {
         for worker in workers {
             let queue = worker.first().and_then(Node::name).unwrap_or("queue");
-let span = worker.first().map_or(file.start(), |it| it.span);
+            let span = worker.first().map_or(file.start(), |it| it.span);
             let mut model = model(text, queue, span, None, None, worker.get(2), answers);
             // How often a job is tried stands where it is added.
             if answers.value("attempts").is_none() {
@@ -109,8 +111,8 @@ fn removes(node: Option<&Node>, answers: &Answers) -> Fact {
 
 fn model(
     text: &str,
-queue: &str,
-span: Span,
+    queue: &str,
+    span: Span,
     options: Option<&Node>,
     job: Option<&Node>,
     worker: Option<&Node>,
@@ -162,7 +164,11 @@ span: Span,
         None => job.or(options).and_then(|it| it.members().iter().find_map(|like| line(text, like))),
     };
     model.patches.extend(more.and_then(|it| Patch::of(Remedy::AllowRetries, vec![it], None)));
-    model.facts = vec![(SettingId::MAX_ATTEMPTS, attempts), (SettingId::REMOVE_ON_FAIL, removed), (SettingId::VISIBILITY_TIMEOUT, lock)];
+    model.facts = vec![
+        (SettingId::MAX_ATTEMPTS, attempts),
+        (SettingId::REMOVE_ON_FAIL, removed),
+        (SettingId::VISIBILITY_TIMEOUT, lock),
+    ];
     model
 }
 

@@ -1,17 +1,17 @@
 //! Celery: settings of the app, in a module, in calls, or in Django's capital letters.
 
-use crate::source::{SourceFile, Span};
-use crate::setting::{SettingId};
-use crate::readers::{Context};
-use crate::order::{Behavior, Hazard};
-use crate::model::{Ask, QueueModel};
-use crate::analysis::{Answer, AnswerKind, Measure};
-use super::{Reader, Scope};
 use super::celery_config::{Found, NAMES, app_settings, task_options};
 use super::celery_fixes::fixes;
 use super::rabbitmq::CONSUMER_TIMEOUT;
+use super::{Reader, Scope};
+use crate::analysis::{Answer, AnswerKind, Measure};
 use crate::fact::{Answers, Fact};
+use crate::model::{Ask, QueueModel};
+use crate::order::{Behavior, Hazard};
+use crate::readers::Context;
 use crate::script::{Given, Language, read as statements};
+use crate::setting::SettingId;
+use crate::source::{SourceFile, Span};
 use crate::tree::Node;
 
 /// How long a task is hidden when nobody sets it, in milliseconds.
@@ -30,7 +30,7 @@ pub(crate) fn is_celery(text: &str) -> bool {
 pub(super) static READER: Reader = Reader { system: "celery", scope: Scope::File(read) };
 
 fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-let (text, answers) = (file.text(), context.answers);
+    let (text, answers) = (file.text(), context.answers);
     let all = statements(file, Language::Python);
     let app = app_settings(text, &all);
     let mut models = Vec::new();

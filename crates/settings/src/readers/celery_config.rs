@@ -1,6 +1,6 @@
 //! Finds the settings that Celery honors in a Python file. Which name works depends on where it is written.
 
-use crate::edit::{indent_of_line};
+use crate::edit::indent_of_line;
 use crate::script::{Given, Statement};
 use crate::tree::{Member, Node};
 use std::collections::BTreeSet;

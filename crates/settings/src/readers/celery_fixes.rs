@@ -1,9 +1,9 @@
 //! Writes Celery fixes as valid Python, with the names that Celery honors at the place of the edit.
 
-use crate::source::{FileId, SourceFile};
-use crate::edit::{Edit, Patch, Remedy, indent, line_end};
 use super::celery_config::{Found, IGNORED, Site, enclosing};
+use crate::edit::{Edit, Patch, Remedy, indent, line_end};
 use crate::fact::Fact;
+use crate::source::{FileId, SourceFile};
 use crate::tree::{Node, Value};
 
 /// The fixes for an app or a task. `lease` is the visibility timeout in milliseconds.
@@ -30,8 +30,8 @@ pub(super) fn fixes(file: &SourceFile, found: &[Found], lease: Option<i64>, limi
 }
 
 struct Editor<'a> {
-file: FileId,
-text: &'a str,
+    file: FileId,
+    text: &'a str,
     found: &'a [Found],
 }
 
@@ -59,7 +59,8 @@ impl Editor<'_> {
         let line = format!("{target}{name} = {value}");
         if self.is_conditional(anchor) {
             let is_global = enclosing(self.text, anchor.at).into_iter().all(is_branch);
-            return is_global.then(|| Edit::insert(self.file, self.text.trim_end().len(), format!("\n{line}")));
+            return is_global
+                .then(|| Edit::insert(self.file, self.text.trim_end().len(), format!("\n{line}")));
         }
         let space = indent(self.text, anchor.at)?;
         Some(match self.end_of_line(&anchor.node, "") {

@@ -1,30 +1,30 @@
 //! Templates of AWS, in JSON and YAML, and SAM's shorter resources.
 
-use crate::source::{SourceFile, Span};
-use crate::readers::{Context};
-use crate::model::{QueueModel};
-use crate::edit::{Group, Syntax};
-use super::{Reader, Scope};
 use super::terraform::{is_stream, partial, redrive, sources};
+use super::{Reader, Scope};
 use crate::aws::{
     BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY,
 };
+use crate::edit::{Group, Syntax};
 use crate::fact::{Answers, Fact};
+use crate::model::QueueModel;
+use crate::readers::Context;
+use crate::source::{SourceFile, Span};
 use crate::tree::{Member, Node, Value};
 
 pub(super) static READER: Reader = Reader { system: "cloudformation", scope: Scope::File(read_file) };
 
 fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-let documents = context.sources.documents(file);
-let templates = documents.roots.iter().filter(|it| is_template(it));
-templates.flat_map(|it| read(it, documents.syntax, context.answers).models(context)).collect()
+    let documents = context.sources.documents(file);
+    let templates = documents.roots.iter().filter(|it| is_template(it));
+    templates.flat_map(|it| read(it, documents.syntax, context.answers).models(context)).collect()
 }
 
 pub(super) static ATTRIBUTES: Reader = Reader { system: "attributes", scope: Scope::File(read_attributes) };
 
 fn read_attributes(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-// The responses belong together: one queue may be the DLQ of another.
-attributes(&context.sources.documents(file).roots, context.answers).models(context)
+    // The responses belong together: one queue may be the DLQ of another.
+    attributes(&context.sources.documents(file).roots, context.answers).models(context)
 }
 
 /// How deep what refers to something else is followed.
@@ -265,8 +265,8 @@ impl TemplateReader<'_> {
     }
 
     fn queue(&self, name: String, properties: &Node, group: Option<Group>) -> Queue {
-Queue {
-span: group.as_ref().map_or(properties.span, |it| it.whole),
+        Queue {
+            span: group.as_ref().map_or(properties.span, |it| it.whole),
             name,
             own_name: properties.get("QueueName").and_then(Node::text).map(str::to_owned),
             visibility: self.seconds(properties, "VisibilityTimeout", VISIBILITY),

@@ -1,28 +1,31 @@
 //! Kafka Connect: a connector's settings as JSON, as properties, or as a Kubernetes resource.
 
-use crate::source::{SourceFile, Span};
-use crate::setting::{SettingId};
-use crate::readers::{Context};
-use crate::order::{Behavior};
-use crate::model::{Ask, QueueModel};
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax, beside};
-use crate::analysis::{Answer, AnswerKind};
-use crate::properties;
 use super::{Reader, Scope};
+use crate::analysis::{Answer, AnswerKind};
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax, beside};
 use crate::fact::{Answers, Fact};
+use crate::model::{Ask, QueueModel};
+use crate::order::Behavior;
+use crate::properties;
+use crate::readers::Context;
+use crate::setting::SettingId;
+use crate::source::{SourceFile, Span};
 use crate::tree::{Member, Node, Value};
 
 pub(super) static READER: Reader = Reader { system: "kafka-connect", scope: Scope::File(read_file) };
 
 fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-let documents = context.sources.documents(file);
-let connector = |root: &Node, syntax| {
-let name = root.at(&["metadata", "name"]).or_else(|| root.get("name")).and_then(Node::text);
-Some(read(&config(root)?, name.unwrap_or("connector"), file.text(), syntax, context.answers))
-};
-let mut models: Vec<_> = documents.roots.iter().filter_map(|it| connector(it, documents.syntax)).collect();
-if models.is_empty() { models.extend(connector(&properties::read(file), Syntax::Assignment)); }
-models
+    let documents = context.sources.documents(file);
+    let connector = |root: &Node, syntax| {
+        let name = root.at(&["metadata", "name"]).or_else(|| root.get("name")).and_then(Node::text);
+        Some(read(&config(root)?, name.unwrap_or("connector"), file.text(), syntax, context.answers))
+    };
+    let mut models: Vec<_> =
+        documents.roots.iter().filter_map(|it| connector(it, documents.syntax)).collect();
+    if models.is_empty() {
+        models.extend(connector(&properties::read(file), Syntax::Assignment));
+    }
+    models
 }
 
 /// The settings themselves, which `POST /connectors` has under `config` and Strimzi under `spec.config`.
@@ -93,11 +96,15 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
         ..Behavior::default()
     };
     let span = get("connector.class").unwrap_or(config).span;
-let mut model = QueueModel::new(get("name").and_then(Node::text).unwrap_or(name).to_owned(), span, behavior);
+    let mut model =
+        QueueModel::new(get("name").and_then(Node::text).unwrap_or(name).to_owned(), span, behavior);
     model.dlq = topic.map(str::to_owned);
     if is_sink.is_none() && goes_on {
         let drops = Behavior { failure_drops: true, ..behavior };
-        model.asks.push(Ask::new("sink_connector", AnswerKind::Truth, vec![(Answer::No, drops, None)]).missing("connector.class"));
+        model.asks.push(
+            Ask::new("sink_connector", AnswerKind::Truth, vec![(Answer::No, drops, None)])
+                .missing("connector.class"),
+        );
     }
     // Neither setting covers what the connector itself throws.
     if goes_on && reports.is_none() && !is_source {
@@ -123,7 +130,13 @@ let mut model = QueueModel::new(get("name").and_then(Node::text).unwrap_or(name)
     let line = |key: &str, value: &str| match syntax {
         // Properties have no style but that of their lines.
         Syntax::Assignment => config.members().iter().rev().find_map(|like| {
-            beside(text, Span::new(like.node.span.file, like.at, like.at + like.name.len()), like.node.span, key, value)
+            beside(
+                text,
+                Span::new(like.node.span.file, like.at, like.at + like.name.len()),
+                like.node.span,
+                key,
+                value,
+            )
         }),
         _ => group.set(text, key, &quote(value)),
     };

@@ -1,8 +1,8 @@
 //! Detects which systems a file configures, from its contents.
 
-use crate::source::{SourceFile, Sources};
-use crate::error::{ErrorKind, SyntaxError};
 use super::{Reader, bullmq, celery, cloudformation, connect, rabbitmq, sidekiq, spring, terraform};
+use crate::error::{ErrorKind, SyntaxError};
+use crate::source::{SourceFile, Sources};
 use crate::tree::Node;
 use crate::{hcl, properties};
 
@@ -55,11 +55,14 @@ fn of_text(file: &SourceFile) -> Option<&'static Reader> {
 }
 
 pub(super) fn is_source_code(text: &str) -> bool {
-    text.lines().any(|it| it.trim_end().ends_with([';', '{', ')', '(']) || it.contains(" = ") || it.starts_with("class "))
+    text.lines().any(|it| {
+        it.trim_end().ends_with([';', '{', ')', '(']) || it.contains(" = ") || it.starts_with("class ")
+    })
 }
 
 fn resembles_yaml(text: &str) -> bool {
-    text.lines().filter(|it| it.trim_end().ends_with(':') || it.contains(": ")).count() * 2 > text.lines().count()
+    text.lines().filter(|it| it.trim_end().ends_with(':') || it.contains(": ")).count() * 2
+        > text.lines().count()
 }
 
 /// Whether blocks of Terraform stand in a text.

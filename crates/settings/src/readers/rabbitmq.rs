@@ -1,23 +1,28 @@
 //! RabbitMQ: exported definitions, policies alone, and lists of queues.
 
-use crate::source::{SourceFile};
-use crate::setting::{SettingId};
-use crate::readers::{Context};
-use crate::order::{Behavior, Hazard};
-use crate::model::{Ask, QueueModel};
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent};
-use crate::analysis::{Answer, AnswerKind, Measure};
 use super::{Reader, Scope};
+use crate::analysis::{Answer, AnswerKind, Measure};
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent};
 use crate::fact::{Answers, Fact};
+use crate::model::{Ask, QueueModel};
+use crate::order::{Behavior, Hazard};
 use crate::pattern::{Pattern, routes};
-use crate::tree::{Node};
+use crate::readers::Context;
+use crate::setting::SettingId;
+use crate::source::SourceFile;
+use crate::tree::Node;
 use std::collections::BTreeMap;
 
 pub(super) static READER: Reader = Reader { system: "rabbitmq", scope: Scope::File(read_file) };
 
 fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-let documents = context.sources.documents(file);
-documents.roots.iter().filter(|it| is_definitions(it)).flat_map(|it| read(it, file.text(), context.answers)).collect()
+    let documents = context.sources.documents(file);
+    documents
+        .roots
+        .iter()
+        .filter(|it| is_definitions(it))
+        .flat_map(|it| read(it, file.text(), context.answers))
+        .collect()
 }
 
 /// How long a broker waits for an acknowledgement, in milliseconds.
@@ -388,12 +393,17 @@ impl<'a> Broker<'a> {
             overflow_deletes: overflows && self.answers.truth("overflow") == Some(false),
             ..Behavior::default()
         };
-        let mut model = QueueModel::new(name(queue).to_owned(), queue.get("name").unwrap_or(queue).span, behavior);
+        let mut model =
+            QueueModel::new(name(queue).to_owned(), queue.get("name").unwrap_or(queue).span, behavior);
         model.dlq = found.first().map(|it| name(it).to_owned());
-        model.measures =
-            vec![(Hazard::FailureDiscarded, Measure { attempts: limit.known().map(|it| it + 1), ..Measure::default() })];
+        model.measures = vec![(
+            Hazard::FailureDiscarded,
+            Measure { attempts: limit.known().map(|it| it + 1), ..Measure::default() },
+        )];
         let questions = &self.selections.get(&queue.span.from)?.questions;
-        model.asks.extend(questions.iter().map(|id| Ask::new(id, AnswerKind::Truth, Vec::new()).missing("pattern")));
+        model.asks.extend(
+            questions.iter().map(|id| Ask::new(id, AnswerKind::Truth, Vec::new()).missing("pattern")),
+        );
         // Only one policy applies, so a new one could displace the one in question.
         if questions.is_empty() {
             model.patches = self.patches(queue, &found);
@@ -426,13 +436,12 @@ impl<'a> Broker<'a> {
             letters_may_drop: text("dead-letter-strategy") == Some("at-least-once") && !rejects,
             ..Behavior::default()
         };
-        let mut model = QueueModel::new(name(policy).to_owned(), policy.get("name").unwrap_or(policy).span, behavior);
+        let mut model =
+            QueueModel::new(name(policy).to_owned(), policy.get("name").unwrap_or(policy).span, behavior);
         let strategy = definition.members().iter().find(|it| it.name == "dead-letter-strategy");
         let group = Group::of(definition, Syntax::Json, policy.span);
         let edit = strategy.and_then(|_| group.set(self.text, "overflow", "\"reject-publish\""));
-        model
-            .patches
-            .extend(edit.and_then(|it| Patch::of(Remedy::RejectPublish, vec![it], None)));
+        model.patches.extend(edit.and_then(|it| Patch::of(Remedy::RejectPublish, vec![it], None)));
         self.ask(
             &mut model,
             &limit,
@@ -442,7 +451,10 @@ impl<'a> Broker<'a> {
         );
         if text("dead-letter-exchange").is_none() {
             let without = Behavior { has_letters: false, ..behavior };
-            model.asks.push(Ask::new("has_dlq", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing("x-dead-letter-exchange"));
+            model.asks.push(
+                Ask::new("has_dlq", AnswerKind::Truth, vec![(Answer::No, without, None)])
+                    .missing("x-dead-letter-exchange"),
+            );
         }
         model.facts.push((SettingId::MAX_ATTEMPTS, limit));
         model
@@ -466,18 +478,24 @@ impl<'a> Broker<'a> {
             if let Some(run) = longest {
                 model.behavior.run_may_outlive = run > after;
             } else {
-                let longer = vec![(Answer::More, Behavior { run_may_outlive: true, ..behavior }, Some(after))];
+                let longer =
+                    vec![(Answer::More, Behavior { run_may_outlive: true, ..behavior }, Some(after))];
                 model.asks.push(Ask::new("longest_run", AnswerKind::Seconds, longer));
             }
             model.margins.run_doubled_after = Some(after);
         }
         if is_unsure {
             let nowhere = Behavior { letters_nowhere: true, ..behavior };
-            model.asks.push(Ask::new("topology", AnswerKind::Truth, vec![(Answer::No, nowhere, None)]).missing("bindings"));
+            model.asks.push(
+                Ask::new("topology", AnswerKind::Truth, vec![(Answer::No, nowhere, None)])
+                    .missing("bindings"),
+            );
         }
         match limit {
             Fact::Unknown(name) if name == "version" => {
-                model.asks.push(Ask::new("broker_version", AnswerKind::Number, Vec::new()).missing("rabbitmq_version"));
+                model.asks.push(
+                    Ask::new("broker_version", AnswerKind::Number, Vec::new()).missing("rabbitmq_version"),
+                );
             }
             Fact::Unknown(name) => model.asks.push(Ask::value(name)),
             _ => {}
@@ -507,7 +525,9 @@ impl<'a> Broker<'a> {
         if let Some(letters) = letters.filter(|_| !has_dlx) {
             patches.push(change(Remedy::KeepFailures, &letters, true));
             // A limit without a place for what exceeds it would lose it.
-            patches.push(change(Remedy::LimitDeliveries, &format!("{letters}, {limit}"), true).filter(|_| is_quorum));
+            patches.push(
+                change(Remedy::LimitDeliveries, &format!("{letters}, {limit}"), true).filter(|_| is_quorum),
+            );
         } else if is_quorum {
             patches.push(change(Remedy::LimitDeliveries, limit, false));
         }

@@ -1,23 +1,24 @@
 //! Sidekiq: the options of jobs and of the server, as they stand in a program or in `sidekiq.yml`.
 
-use crate::source::{SourceFile, Span};
-use crate::setting::{SettingId};
-use crate::readers::{Context};
-use crate::order::{Behavior, Hazard};
-use crate::model::{Ask, QueueModel};
-use crate::edit::{Edit, Patch, Remedy};
-use crate::analysis::{Answer, AnswerKind, Measure};
 use super::{Reader, Scope};
+use crate::analysis::{Answer, AnswerKind, Measure};
+use crate::edit::{Edit, Patch, Remedy};
 use crate::fact::{Answers, Fact};
+use crate::model::{Ask, QueueModel};
+use crate::order::{Behavior, Hazard};
+use crate::readers::Context;
 use crate::script::{Given, Language, read as statements, uncommented};
+use crate::setting::SettingId;
+use crate::source::{SourceFile, Span};
 use crate::tree::{Node, Value};
 
 pub(super) static READER: Reader = Reader { system: "sidekiq", scope: Scope::File(read_file) };
 
 fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-let documents = context.sources.documents(file);
-let models: Vec<_> = documents.roots.iter().filter(|it| is_config(it)).map(|it| config(it, context.answers)).collect();
-if models.is_empty() { program(file, context.answers) } else { models }
+    let documents = context.sources.documents(file);
+    let models: Vec<_> =
+        documents.roots.iter().filter(|it| is_config(it)).map(|it| config(it, context.answers)).collect();
+    if models.is_empty() { program(file, context.answers) } else { models }
 }
 
 /// How often a job is tried again when nobody says so.
@@ -40,7 +41,7 @@ pub(crate) fn config(node: &Node, answers: &Answers) -> QueueModel {
 }
 
 fn program(file: &SourceFile, answers: &Answers) -> Vec<QueueModel> {
-let text = file.text();
+    let text = file.text();
     let all = statements(file, Language::Ruby);
     // The server's own file says how jobs are fetched.
     let code = uncommented(text, Language::Ruby);
@@ -76,7 +77,7 @@ let text = file.text();
 }
 
 fn model(
-span: Span,
+    span: Span,
     name: &str,
     retry: Option<&Node>,
     dead: Option<&Node>,
@@ -117,8 +118,11 @@ span: Span,
     let change = |remedy: Remedy, node: Option<&Node>, value: &str| {
         Patch::of(remedy, vec![Edit { at: node?.span, text: value.to_owned() }], None)
     };
-    let letters =
-        if is_never { change(Remedy::KeepFailures, retry, "5") } else { change(Remedy::KeepFailures, dead, "true") };
+    let letters = if is_never {
+        change(Remedy::KeepFailures, retry, "5")
+    } else {
+        change(Remedy::KeepFailures, dead, "true")
+    };
     model.patches = [letters, change(Remedy::AllowRetries, retry, "5")].into_iter().flatten().collect();
     model.facts = vec![(SettingId::MAX_ATTEMPTS, attempts)];
     model

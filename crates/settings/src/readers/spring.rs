@@ -1,25 +1,31 @@
 //! Spring for Apache Kafka: properties of the application, and the error handler where it stands in the program.
 
-use crate::source::{SourceFile, Span};
-use crate::setting::{SettingId};
-use crate::readers::{Context};
-use crate::order::{Behavior, Hazard};
-use crate::model::{Ask, QueueModel};
-use crate::edit::{Edit, Patch, Remedy};
-use crate::analysis::{Answer, AnswerKind, Measure};
 use super::detect::is_source_code;
 use super::{Reader, Scope};
+use crate::analysis::{Answer, AnswerKind, Measure};
+use crate::edit::{Edit, Patch, Remedy};
 use crate::fact::{Answers, Fact};
+use crate::model::{Ask, QueueModel};
+use crate::order::{Behavior, Hazard};
+use crate::readers::Context;
 use crate::script::{Given, Language, read as statements, uncommented};
+use crate::setting::SettingId;
+use crate::source::{SourceFile, Span};
 use crate::tree::{Node, Value};
 
 pub(super) static READER: Reader = Reader { system: "spring-kafka", scope: Scope::File(read_file) };
 
 fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-let documents = context.sources.documents(file);
-let configs = documents.roots.iter().filter(|it| is_properties(it));
-let models: Vec<_> = configs.map(|it| properties(it, context.answers)).collect();
-if !models.is_empty() { models } else if is_source_code(file.text()) && is_program(file.text()) { vec![program(file, context.answers)] } else { vec![properties(&crate::properties::read(file), context.answers)] }
+    let documents = context.sources.documents(file);
+    let configs = documents.roots.iter().filter(|it| is_properties(it));
+    let models: Vec<_> = configs.map(|it| properties(it, context.answers)).collect();
+    if !models.is_empty() {
+        models
+    } else if is_source_code(file.text()) && is_program(file.text()) {
+        vec![program(file, context.answers)]
+    } else {
+        vec![properties(&crate::properties::read(file), context.answers)]
+    }
 }
 
 /// How long a consumer may take for one poll, and how many records that brings.
@@ -106,7 +112,10 @@ pub(crate) fn properties(node: &Node, answers: &Answers) -> QueueModel {
     let without = Behavior { has_letters: false, ..model.behavior };
     match answers.truth("recoverer") {
         Some(recovers) => model.behavior.has_letters = recovers,
-        None => model.asks.push(Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing("DefaultErrorHandler")),
+        None => model.asks.push(
+            Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)])
+                .missing("DefaultErrorHandler"),
+        ),
     }
     model
 }
@@ -141,7 +150,7 @@ fn own_pauses(node: &Node) -> Vec<(String, i64)> {
 
 /// The error handler of a program.
 pub(crate) fn program(file: &SourceFile, answers: &Answers) -> QueueModel {
-let text = file.text();
+    let text = file.text();
     let all = statements(file, Language::Braces);
     let code = uncommented(text, Language::Braces);
     let call = |name: &str| all.iter().find(|it| it.name.rsplit('.').next() == Some(name));
@@ -178,15 +187,18 @@ let text = file.text();
     });
     let interval = Fact::default(POLL_INTERVAL);
     let anchors = ["DefaultErrorHandler", "SeekToCurrentErrorHandler", "RetryableTopic", "KafkaListener"];
-let span = anchors.into_iter().find_map(call).map_or(file.start(), |it| it.span);
-let mut model = judged(span, interval, Fact::default(POLL_RECORDS), Some(&attempts), answers);
+    let span = anchors.into_iter().find_map(call).map_or(file.start(), |it| it.span);
+    let mut model = judged(span, interval, Fact::default(POLL_RECORDS), Some(&attempts), answers);
     let is_known = keeps || (has_handler && !custom);
     let without = Behavior { has_letters: false, ..model.behavior };
     match (is_known, answers.truth("recoverer")) {
         (true, _) => model.behavior.has_letters = keeps,
         (false, Some(recovers)) => model.behavior.has_letters = recovers,
         (false, None) => {
-            model.asks.push(Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing("DefaultErrorHandler"));
+            model.asks.push(
+                Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)])
+                    .missing("DefaultErrorHandler"),
+            );
         }
     }
     // What cannot be handled goes to the dead-letter topic; the template is that of the program.
@@ -205,7 +217,13 @@ let mut model = judged(span, interval, Fact::default(POLL_RECORDS), Some(&attemp
 }
 
 /// A consumer that must come back in time, or its records go to another.
-fn judged(span: Span, interval: Fact, records: Fact, attempts: Option<&Fact>, answers: &Answers) -> QueueModel {
+fn judged(
+    span: Span,
+    interval: Fact,
+    records: Fact,
+    attempts: Option<&Fact>,
+    answers: &Answers,
+) -> QueueModel {
     // All records of one poll share its time.
     let each = interval.known().zip(records.known()).map(|(interval, records)| interval / records.max(1));
     let run = answers.number("longest_run").map(|it| it * 1000);

@@ -1,18 +1,18 @@
 //! Terraform: queues, functions and what connects them, also by the two modules that most projects take.
 
-use crate::source::{SourceFile, Sources, Span};
-use crate::readers::{Context};
-use crate::model::{QueueModel};
-use crate::error::{Error};
-use crate::edit::{Group, Syntax};
 use super::{Reader, Scope};
 use crate::aws::{
     BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY,
 };
+use crate::edit::{Group, Syntax};
+use crate::error::Error;
 use crate::expression::{MISSING, Names, evaluate, filled, member};
 use crate::fact::{Answers, Fact};
 use crate::hcl::{self, Attribute, Block, Body};
 use crate::json;
+use crate::model::QueueModel;
+use crate::readers::Context;
+use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Member, Node, Value};
 use std::collections::BTreeMap;
 
@@ -22,7 +22,8 @@ const MOST_COPIES: usize = 50;
 /// How many values names may bring in, so that locals of locals cannot grow without end.
 const MOST_VALUES: usize = 200_000;
 
-pub(super) static READER: Reader = Reader { system: "terraform", scope: Scope::Project { group: modules, read } };
+pub(super) static READER: Reader =
+    Reader { system: "terraform", scope: Scope::Project { group: modules, read } };
 
 /// The `.tf` files of one directory are one module. Any other input is a module of its own.
 fn modules(files: Vec<&SourceFile>) -> Vec<Vec<&SourceFile>> {
@@ -237,7 +238,7 @@ impl<'a> Module<'a> {
             body.blocks("variable").filter_map(|it| Some((format!("var.{}", it.labels.first()?), it)));
         let of = |attributes: &'a [Attribute]| attributes.iter().map(|it| (it.name.as_str(), it.expression));
         Module {
-sources,
+            sources,
             answers,
             blocks: first_of(resources.chain(variables)),
             locals: first_of(body.blocks("locals").flat_map(|it| of(&it.body.attributes))),
@@ -250,8 +251,8 @@ sources,
 
     fn evaluate(&mut self, span: Span) -> Node {
         let mut node = evaluate(self.sources.text(span.file), span.from, span.to, self);
-node.attach(span.file);
-node
+        node.attach(span.file);
+        node
     }
 
     fn attribute(&mut self, body: &Body, name: &str) -> Option<Node> {
@@ -414,8 +415,8 @@ impl BlockReader<'_, '_> {
     fn queue(&mut self, name: String) -> Queue {
         let answers = self.names.answers;
         let own_name = self.value("name").and_then(|it| it.text().map(str::to_owned));
-Queue {
-span: self.whole,
+        Queue {
+            span: self.whole,
             name,
             own_name,
             visibility: self.seconds("visibility_timeout_seconds", VISIBILITY),
@@ -461,7 +462,8 @@ span: self.whole,
         let scaling = self.body.blocks("scaling_config").next();
         let cap = "maximum_concurrency";
         let max_concurrency = scaling.and_then(|it| self.names.attribute(&it.body, cap));
-        let scaling = scaling.map(|it| BlockReader { names: self.names, body: &it.body, whole: it.span }.group());
+        let scaling =
+            scaling.map(|it| BlockReader { names: self.names, body: &it.body, whole: it.span }.group());
         Some(Mapping {
             name,
             queue,

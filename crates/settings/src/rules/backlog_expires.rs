@@ -11,8 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "the backlog expires during an outage",
-        th: "backlog หมดอายุระหว่างระบบล่ม",
+        en: "the backlog expires during an outage", th: "backlog หมดอายุระหว่างระบบล่ม"
     },
     message: Text {
         en: "Messages expire unread during a consumer outage.",
@@ -37,5 +36,12 @@ const AFTER: Text = Text {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::ExpiredUnread, |found| {  Violation { message: found.measure.after.and(Some(AFTER)), span: queue.span_of(SettingId::RETENTION), assumptions: vec![queue.outage()], fix: queue.fix(Remedy::RetainThroughOutage, Applicability::NeedsDecision), adjustable: Some(SettingId::RETENTION), ..found } })
+    queue.if_reachable(Hazard::ExpiredUnread, |found| Violation {
+        message: found.measure.after.and(Some(AFTER)),
+        span: queue.span_of(SettingId::RETENTION),
+        assumptions: vec![queue.outage()],
+        fix: queue.fix(Remedy::RetainThroughOutage, Applicability::NeedsDecision),
+        adjustable: Some(SettingId::RETENTION),
+        ..found
+    })
 }

@@ -11,8 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Warning,
     harm: Harm::Doubled,
     title: Text {
-        en: "one failure retries the batch",
-        th: "ล้มเหลวข้อความเดียวแต่ retry ทั้ง batch",
+        en: "one failure retries the batch", th: "ล้มเหลวข้อความเดียวแต่ retry ทั้ง batch"
     },
     message: Text {
         en: "One failure also redelivers messages of the same batch that did not fail.",
@@ -27,12 +26,21 @@ pub(crate) static RULE: Rule = Rule {
              queue, the messages behind a failure are returned too, and their receive count increases.",
         th: "โดยปริยาย batch จะล้มเหลวทั้งชุด ข้อความที่สำเร็จแล้วจึงถูกประมวลผลอีก ในคิว FIFO ข้อความที่อยู่ถัดไปจะถูกคืนด้วยและ receive count เพิ่มขึ้น",
     },
-    references: &[
-        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-errorhandling.html"),
-    ],
+    references: &[("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-errorhandling.html")],
     check,
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::RedeliveredWithBatch, |found| { let applicability = if queue.model.behavior.is_ordered { Applicability::NeedsDecision } else { Applicability::NeedsHandlerChange }; Violation { span: queue.span_of(SettingId::BATCH_SIZE).or(queue.model.consumer_span), fix: queue.fix(Remedy::IsolateFailures, applicability), ..found } })
+    queue.if_reachable(Hazard::RedeliveredWithBatch, |found| {
+        let applicability = if queue.model.behavior.is_ordered {
+            Applicability::NeedsDecision
+        } else {
+            Applicability::NeedsHandlerChange
+        };
+        Violation {
+            span: queue.span_of(SettingId::BATCH_SIZE).or(queue.model.consumer_span),
+            fix: queue.fix(Remedy::IsolateFailures, applicability),
+            ..found
+        }
+    })
 }

@@ -10,10 +10,7 @@ pub(crate) static RULE: Rule = Rule {
     id: "crash_loses",
     severity: Severity::Error,
     harm: Harm::Lost,
-    title: Text {
-        en: "a worker crash loses the task",
-        th: "งานหายเมื่อ worker crash",
-    },
+    title: Text { en: "a worker crash loses the task", th: "งานหายเมื่อ worker crash" },
     message: Text {
         en: "If a worker crashes, the task that it was running is lost.",
         th: "ถ้า worker crash งานที่กำลังทำอยู่จะหายไป",
@@ -32,5 +29,9 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::LostInCrash, |found| {  Violation { span: queue.span_of(SettingId::ACKS_LATE), fix: queue.fix(Remedy::AcknowledgeLate, Applicability::NeedsHandlerChange), ..found } })
+    queue.if_reachable(Hazard::LostInCrash, |found| Violation {
+        span: queue.span_of(SettingId::ACKS_LATE),
+        fix: queue.fix(Remedy::AcknowledgeLate, Applicability::NeedsHandlerChange),
+        ..found
+    })
 }

@@ -11,8 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Warning,
     harm: Harm::WronglyDead,
     title: Text {
-        en: "throttled messages move to the DLQ",
-        th: "ข้อความที่ถูก throttle เข้า DLQ",
+        en: "throttled messages move to the DLQ", th: "ข้อความที่ถูก throttle เข้า DLQ"
     },
     message: Text {
         en: "While the function is throttled, messages move to the DLQ unprocessed.",
@@ -27,9 +26,7 @@ pub(crate) static RULE: Rule = Rule {
              the receive count although the handler never ran.",
         th: "reserved concurrency จำกัด function แต่ไม่จำกัด poller การส่งที่ถูก throttle แต่ละครั้งจึงเพิ่ม receive count ทั้งที่ handler ยังไม่ได้รัน",
     },
-    references: &[
-        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-scaling.html"),
-    ],
+    references: &[("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-scaling.html")],
     check,
 };
 
@@ -39,5 +36,12 @@ const AFTER: Text = Text {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::DeadLetteredUnprocessed, |found| {  Violation { message: found.measure.after.and(Some(AFTER)), span: queue.span_of(SettingId::RESERVED_CONCURRENCY), assumptions: vec![queue.throttling()], fix: queue.fix(Remedy::SurviveThrottling, Applicability::NeedsDecision), adjustable: Some(SettingId::MAX_ATTEMPTS), ..found } })
+    queue.if_reachable(Hazard::DeadLetteredUnprocessed, |found| Violation {
+        message: found.measure.after.and(Some(AFTER)),
+        span: queue.span_of(SettingId::RESERVED_CONCURRENCY),
+        assumptions: vec![queue.throttling()],
+        fix: queue.fix(Remedy::SurviveThrottling, Applicability::NeedsDecision),
+        adjustable: Some(SettingId::MAX_ATTEMPTS),
+        ..found
+    })
 }

@@ -9,25 +9,20 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Refused,
     title: Text {
-        en: "AWS rejects the configuration",
-        th: "AWS ไม่ยอมรับ config นี้",
+        en: "AWS rejects the configuration", th: "AWS ไม่ยอมรับ config นี้"
     },
     message: Text {
-        en: "AWS rejects this configuration.",
-        th: "AWS ไม่ยอมรับ config นี้",
+        en: "AWS rejects this configuration.", th: "AWS ไม่ยอมรับ config นี้"
     },
     help: Text {
-        en: "Correct the value before you deploy.",
-        th: "แก้ค่านี้ก่อน deploy",
+        en: "Correct the value before you deploy.", th: "แก้ค่านี้ก่อน deploy"
     },
     explanation: Text {
         en: "AWS validates these settings when the queue or event source mapping is created or updated. A \
              function timeout that is raised later is not validated again, and causes duplicates instead.",
         th: "AWS ตรวจค่าเหล่านี้ตอนสร้างหรือแก้คิวและ event source mapping ถ้าเพิ่ม timeout ของ function ภายหลังจะไม่มีการตรวจซ้ำ และทำให้ประมวลผลซ้ำแทน",
     },
-    references: &[
-        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html"),
-    ],
+    references: &[("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html")],
     check,
 };
 
@@ -73,11 +68,53 @@ const NOT_ALLOWED: Text = Text {
 
 /// A constraint that AWS enforces at deployment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Constraint {TimeoutOverLease,Concurrency,BatchWithoutWindow,BatchTooLarge,WindowOnFifo,DlqOfOtherType,OutOfRange,NotAllowed}
+pub(crate) enum Constraint {
+    TimeoutOverLease,
+    Concurrency,
+    BatchWithoutWindow,
+    BatchTooLarge,
+    WindowOnFifo,
+    DlqOfOtherType,
+    OutOfRange,
+    NotAllowed,
+}
 
 fn check(queue: &Queue) -> Vec<Violation> {
-let violations = queue.model.violated.iter().map(|(constraint, patch)| {
-let (reason, message, span) = match constraint {Constraint::TimeoutOverLease => ("timeout_over_lease", TIMEOUT_OVER_LEASE, queue.span_of(SettingId::VISIBILITY_TIMEOUT)),Constraint::Concurrency => ("concurrency", CONCURRENCY, queue.span_of(SettingId::MAX_CONCURRENCY)),Constraint::BatchWithoutWindow => ("batch_without_window", BATCH_WITHOUT_WINDOW, queue.span_of(SettingId::BATCH_SIZE)),Constraint::BatchTooLarge => ("batch_too_large", BATCH_TOO_LARGE, queue.span_of(SettingId::BATCH_SIZE)),Constraint::WindowOnFifo => ("window_on_fifo", WINDOW_ON_FIFO, queue.span_of(SettingId::BATCH_WINDOW)),Constraint::DlqOfOtherType => ("dlq_of_other_type", DLQ_OF_OTHER_TYPE, queue.span_of(SettingId::FIFO)),Constraint::OutOfRange => ("out_of_range", OUT_OF_RANGE, None),Constraint::NotAllowed => ("not_allowed", NOT_ALLOWED, None),};
-let applicability = if *constraint == Constraint::Concurrency { Applicability::NeedsDecision } else { Applicability::Safe };
-Violation { reason: Some(reason), message: Some(message), span, fix: patch.clone().map(|it| (it, applicability)), ..Violation::default() } });
-violations.collect() }
+    let violations = queue.model.violated.iter().map(|(constraint, patch)| {
+        let (reason, message, span) = match constraint {
+            Constraint::TimeoutOverLease => {
+                ("timeout_over_lease", TIMEOUT_OVER_LEASE, queue.span_of(SettingId::VISIBILITY_TIMEOUT))
+            }
+            Constraint::Concurrency => {
+                ("concurrency", CONCURRENCY, queue.span_of(SettingId::MAX_CONCURRENCY))
+            }
+            Constraint::BatchWithoutWindow => {
+                ("batch_without_window", BATCH_WITHOUT_WINDOW, queue.span_of(SettingId::BATCH_SIZE))
+            }
+            Constraint::BatchTooLarge => {
+                ("batch_too_large", BATCH_TOO_LARGE, queue.span_of(SettingId::BATCH_SIZE))
+            }
+            Constraint::WindowOnFifo => {
+                ("window_on_fifo", WINDOW_ON_FIFO, queue.span_of(SettingId::BATCH_WINDOW))
+            }
+            Constraint::DlqOfOtherType => {
+                ("dlq_of_other_type", DLQ_OF_OTHER_TYPE, queue.span_of(SettingId::FIFO))
+            }
+            Constraint::OutOfRange => ("out_of_range", OUT_OF_RANGE, None),
+            Constraint::NotAllowed => ("not_allowed", NOT_ALLOWED, None),
+        };
+        let applicability = if *constraint == Constraint::Concurrency {
+            Applicability::NeedsDecision
+        } else {
+            Applicability::Safe
+        };
+        Violation {
+            reason: Some(reason),
+            message: Some(message),
+            span,
+            fix: patch.clone().map(|it| (it, applicability)),
+            ..Violation::default()
+        }
+    });
+    violations.collect()
+}

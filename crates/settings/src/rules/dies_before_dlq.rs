@@ -11,8 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "messages expire before the DLQ",
-        th: "ข้อความหมดอายุก่อนถึง DLQ",
+        en: "messages expire before the DLQ", th: "ข้อความหมดอายุก่อนถึง DLQ"
     },
     message: Text {
         en: "A failing message expires before it reaches the DLQ.",
@@ -37,5 +36,11 @@ const AFTER: Text = Text {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::ExpiredBeforeDlq, |found| {  Violation { message: found.measure.after.and(Some(AFTER)), span: queue.span_of(SettingId::RETENTION).or(queue.span_of(SettingId::MAX_ATTEMPTS)), fix: queue.fix(Remedy::RetainThroughRetries, Applicability::Safe), adjustable: Some(SettingId::RETENTION), ..found } })
+    queue.if_reachable(Hazard::ExpiredBeforeDlq, |found| Violation {
+        message: found.measure.after.and(Some(AFTER)),
+        span: queue.span_of(SettingId::RETENTION).or(queue.span_of(SettingId::MAX_ATTEMPTS)),
+        fix: queue.fix(Remedy::RetainThroughRetries, Applicability::Safe),
+        adjustable: Some(SettingId::RETENTION),
+        ..found
+    })
 }

@@ -11,8 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "failed batch items are deleted",
-        th: "ข้อความที่ล้มเหลวใน batch ถูกลบ",
+        en: "failed batch items are deleted", th: "ข้อความที่ล้มเหลวใน batch ถูกลบ"
     },
     message: Text {
         en: "The handler and the event source mapping disagree on partial batch responses, so failed \
@@ -28,12 +27,14 @@ pub(crate) static RULE: Rule = Rule {
              response as success. A handler that catches errors needs both.",
         th: "Lambda อ่าน batchItemFailures ก็ต่อเมื่อเปิด ReportBatchItemFailures และถือว่า response ว่างคือสำเร็จทั้งหมด handler ที่ catch error เองจึงต้องมีทั้งสองอย่าง",
     },
-    references: &[
-        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-errorhandling.html"),
-    ],
+    references: &[("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-errorhandling.html")],
     check,
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::FailureAcknowledged, |found| {  Violation { span: queue.span_of(SettingId::PARTIAL_BATCH_RESPONSE).or(queue.model.consumer_span), fix: queue.fix(Remedy::ReportBatchFailures, Applicability::NeedsHandlerChange), ..found } })
+    queue.if_reachable(Hazard::FailureAcknowledged, |found| Violation {
+        span: queue.span_of(SettingId::PARTIAL_BATCH_RESPONSE).or(queue.model.consumer_span),
+        fix: queue.fix(Remedy::ReportBatchFailures, Applicability::NeedsHandlerChange),
+        ..found
+    })
 }

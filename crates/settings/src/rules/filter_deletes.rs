@@ -7,10 +7,7 @@ pub(crate) static RULE: Rule = Rule {
     id: "filter_deletes",
     severity: Severity::Error,
     harm: Harm::Lost,
-    title: Text {
-        en: "an event filter deletes messages",
-        th: "event filter ลบข้อความ",
-    },
+    title: Text { en: "an event filter deletes messages", th: "event filter ลบข้อความ" },
     message: Text {
         en: "Consumers share this queue, and one consumer's filter deletes messages meant for another.",
         th: "มีหลาย consumer ใช้คิวนี้ และ filter ของตัวหนึ่งจะลบข้อความของอีกตัว",
@@ -29,5 +26,5 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::FilteredOut, |found| {  Violation { span: queue.model.consumer_span, ..found } })
+    queue.if_reachable(Hazard::FilteredOut, |found| Violation { span: queue.model.consumer_span, ..found })
 }

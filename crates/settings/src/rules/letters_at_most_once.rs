@@ -10,8 +10,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "dead-lettering is at-most-once",
-        th: "dead-lettering เป็นแบบ at-most-once",
+        en: "dead-lettering is at-most-once", th: "dead-lettering เป็นแบบ at-most-once"
     },
     message: Text {
         en: "At-least-once dead-lettering is configured but not in effect, so a dead letter can be lost.",
@@ -26,12 +25,13 @@ pub(crate) static RULE: Rule = Rule {
              RabbitMQ falls back to at-most-once.",
         th: "strategy แบบ at-least-once ต้องใช้ quorum queue ที่ปฏิเสธการ publish เมื่อเต็ม มิฉะนั้น RabbitMQ จะกลับไปใช้ at-most-once",
     },
-    references: &[
-        ("rabbitmq", "https://www.rabbitmq.com/docs/dlx"),
-    ],
+    references: &[("rabbitmq", "https://www.rabbitmq.com/docs/dlx")],
     check,
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::DeadLetterDropped, |found| {  Violation { fix: queue.fix(Remedy::RejectPublish, Applicability::NeedsDecision), ..found } })
+    queue.if_reachable(Hazard::DeadLetterDropped, |found| Violation {
+        fix: queue.fix(Remedy::RejectPublish, Applicability::NeedsDecision),
+        ..found
+    })
 }

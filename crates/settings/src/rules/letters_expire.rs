@@ -11,8 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "DLQ retention is too short",
-        th: "retention ของ DLQ สั้นเกินไป",
+        en: "DLQ retention is too short", th: "retention ของ DLQ สั้นเกินไป"
     },
     message: Text {
         en: "A message can expire in the DLQ before anyone inspects it.",
@@ -27,9 +26,10 @@ pub(crate) static RULE: Rule = Rule {
              counts against the DLQ's retention period. A FIFO message's timestamp is reset.",
         th: "ข้อความของ SQS แบบ standard ใช้ timestamp เดิมเมื่อเข้า DLQ เวลาที่อยู่ในคิวต้นทางจึงนับรวมใน retention period ของ DLQ ส่วนแบบ FIFO จะเริ่มนับใหม่",
     },
-    references: &[
-        ("aws", "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/setting-up-dead-letter-queue-retention.html"),
-    ],
+    references: &[(
+        "aws",
+        "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/setting-up-dead-letter-queue-retention.html",
+    )],
     check,
 };
 
@@ -44,5 +44,15 @@ const ON_ARRIVAL: Text = Text {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::ExpiredInDlq, |found| { let outage = (!queue.model.behavior.is_ordered).then(|| queue.outage()); Violation { message: found.measure.kept.map(|kept| if kept == 0 { ON_ARRIVAL } else { KEPT }), span: queue.span_of(SettingId::DLQ_RETENTION).or(queue.model.dlq_span), assumptions: outage.into_iter().chain([queue.dlq_review()]).collect(), fix: queue.fix(Remedy::ExtendDlqRetention, Applicability::Safe), adjustable: Some(SettingId::DLQ_RETENTION), ..found } })
+    queue.if_reachable(Hazard::ExpiredInDlq, |found| {
+        let outage = (!queue.model.behavior.is_ordered).then(|| queue.outage());
+        Violation {
+            message: found.measure.kept.map(|kept| if kept == 0 { ON_ARRIVAL } else { KEPT }),
+            span: queue.span_of(SettingId::DLQ_RETENTION).or(queue.model.dlq_span),
+            assumptions: outage.into_iter().chain([queue.dlq_review()]).collect(),
+            fix: queue.fix(Remedy::ExtendDlqRetention, Applicability::Safe),
+            adjustable: Some(SettingId::DLQ_RETENTION),
+            ..found
+        }
+    })
 }

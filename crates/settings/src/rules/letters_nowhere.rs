@@ -8,8 +8,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "dead letters are unroutable",
-        th: "dead letter ไม่มีคิวปลายทาง",
+        en: "dead letters are unroutable", th: "dead letter ไม่มีคิวปลายทาง"
     },
     message: Text {
         en: "The dead-letter exchange routes to no queue, so the broker drops dead letters.",
@@ -24,10 +23,10 @@ pub(crate) static RULE: Rule = Rule {
              keeps its routing key unless dead-letter-routing-key is set.",
         th: "RabbitMQ ไม่ตรวจว่า dead-letter exchange มีอยู่จริงหรือมี binding และ dead letter จะใช้ routing key เดิมถ้าไม่ได้ตั้ง dead-letter-routing-key",
     },
-    references: &[
-        ("rabbitmq", "https://www.rabbitmq.com/docs/dlx"),
-    ],
+    references: &[("rabbitmq", "https://www.rabbitmq.com/docs/dlx")],
     check,
 };
 
-fn check(queue: &Queue) -> Vec<Violation> { queue.if_reachable(Hazard::DeadLetterUnroutable, |found| found) }
+fn check(queue: &Queue) -> Vec<Violation> {
+    queue.if_reachable(Hazard::DeadLetterUnroutable, |found| found)
+}

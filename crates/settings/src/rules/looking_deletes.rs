@@ -10,8 +10,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "inspecting the DLQ deletes messages",
-        th: "การเปิดดู DLQ ทำให้ข้อความถูกลบ",
+        en: "inspecting the DLQ deletes messages", th: "การเปิดดู DLQ ทำให้ข้อความถูกลบ"
     },
     message: Text {
         en: "Inspecting a dead letter can exceed the DLQ's delivery limit and delete it.",
@@ -32,5 +31,8 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::DeletedByInspection, |found| {  Violation { fix: queue.fix(Remedy::RemoveDlqDeliveryLimit, Applicability::NeedsDecision), ..found } })
+    queue.if_reachable(Hazard::DeletedByInspection, |found| Violation {
+        fix: queue.fix(Remedy::RemoveDlqDeliveryLimit, Applicability::NeedsDecision),
+        ..found
+    })
 }

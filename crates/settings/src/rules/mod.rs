@@ -31,4 +31,28 @@ pub use rule::{Harm, Rule, Severity, Text};
 pub(crate) use violation::{Queue, Violation};
 
 /// The most harmful first.
-static RULES: &[&Rule] = &[&no_letters::RULE,&failures_ignored::RULE,&dies_before_dlq::RULE,&letters_expire::RULE,&backlog_expires::RULE,&filter_deletes::RULE,&wrong_letterbox::RULE,&push_drops::RULE,&letters_nowhere::RULE,&letters_at_most_once::RULE,&looking_deletes::RULE,&crash_loses::RULE,&worker_lost_acked::RULE,&overflow_deletes::RULE,&deploy_refused::RULE,&poison_blocks::RULE,&poison_loops::RULE,&run_outlives_lease::RULE,&wait_outlives_lease::RULE,&batch_repeats::RULE,&one_try::RULE,&dead_untried::RULE,&order_breaks::RULE,];
+static RULES: &[&Rule] = &[
+    &no_letters::RULE,
+    &failures_ignored::RULE,
+    &dies_before_dlq::RULE,
+    &letters_expire::RULE,
+    &backlog_expires::RULE,
+    &filter_deletes::RULE,
+    &wrong_letterbox::RULE,
+    &push_drops::RULE,
+    &letters_nowhere::RULE,
+    &letters_at_most_once::RULE,
+    &looking_deletes::RULE,
+    &crash_loses::RULE,
+    &worker_lost_acked::RULE,
+    &overflow_deletes::RULE,
+    &deploy_refused::RULE,
+    &poison_blocks::RULE,
+    &poison_loops::RULE,
+    &run_outlives_lease::RULE,
+    &wait_outlives_lease::RULE,
+    &batch_repeats::RULE,
+    &one_try::RULE,
+    &dead_untried::RULE,
+    &order_breaks::RULE,
+];

@@ -11,8 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "failed messages are not kept",
-        th: "ไม่เก็บข้อความที่ล้มเหลว",
+        en: "failed messages are not kept", th: "ไม่เก็บข้อความที่ล้มเหลว"
     },
     message: Text {
         en: "A message that keeps failing is deleted, and no DLQ keeps it.",
@@ -48,7 +47,24 @@ const CONNECT_HELP: Text = Text {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::FailureDiscarded, |found| { let applicability = match queue.system { "spring-kafka" | "sidekiq" => Applicability::NeedsHandlerChange, "kafka-connect" | "rabbitmq" => Applicability::NeedsDecision,
-// A DLQ lets later messages of a FIFO group overtake the failed one.
-_ if queue.model.behavior.is_ordered => Applicability::NeedsDecision, _ => Applicability::Safe }; Violation { message: found.measure.after.and(Some(AFTER)).or(found.measure.attempts.filter(|it| *it > 1).and(Some(ATTEMPTS))), help: (queue.system == "kafka-connect").then_some(CONNECT_HELP), span: queue.span_of(SettingId::REMOVE_ON_FAIL).or(queue.span_of(SettingId::ERROR_TOLERANCE)), fix: queue.fix(Remedy::KeepFailures, applicability), ..found } })
+    queue.if_reachable(Hazard::FailureDiscarded, |found| {
+        let applicability = match queue.system {
+            "spring-kafka" | "sidekiq" => Applicability::NeedsHandlerChange,
+            "kafka-connect" | "rabbitmq" => Applicability::NeedsDecision,
+            // A DLQ lets later messages of a FIFO group overtake the failed one.
+            _ if queue.model.behavior.is_ordered => Applicability::NeedsDecision,
+            _ => Applicability::Safe,
+        };
+        Violation {
+            message: found.measure.after.and(Some(AFTER)).or(found
+                .measure
+                .attempts
+                .filter(|it| *it > 1)
+                .and(Some(ATTEMPTS))),
+            help: (queue.system == "kafka-connect").then_some(CONNECT_HELP),
+            span: queue.span_of(SettingId::REMOVE_ON_FAIL).or(queue.span_of(SettingId::ERROR_TOLERANCE)),
+            fix: queue.fix(Remedy::KeepFailures, applicability),
+            ..found
+        }
+    })
 }

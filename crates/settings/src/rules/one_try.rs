@@ -10,10 +10,7 @@ pub(crate) static RULE: Rule = Rule {
     id: "one_try",
     severity: Severity::Warning,
     harm: Harm::WronglyDead,
-    title: Text {
-        en: "failures are not retried",
-        th: "ไม่มีการ retry",
-    },
+    title: Text { en: "failures are not retried", th: "ไม่มีการ retry" },
     message: Text {
         en: "A message gets only one attempt, so a transient failure is final.",
         th: "ข้อความถูกประมวลผลได้ครั้งเดียว แม้ล้มเหลวชั่วคราวก็ไม่มีการ retry",
@@ -32,5 +29,10 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::NeverRetried, |found| {  Violation { span: queue.span_of(SettingId::MAX_ATTEMPTS), fix: queue.fix(Remedy::AllowRetries, Applicability::NeedsDecision), adjustable: Some(SettingId::MAX_ATTEMPTS), ..found } })
+    queue.if_reachable(Hazard::NeverRetried, |found| Violation {
+        span: queue.span_of(SettingId::MAX_ATTEMPTS),
+        fix: queue.fix(Remedy::AllowRetries, Applicability::NeedsDecision),
+        adjustable: Some(SettingId::MAX_ATTEMPTS),
+        ..found
+    })
 }

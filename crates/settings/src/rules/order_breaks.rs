@@ -9,8 +9,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Warning,
     harm: Harm::WronglyDead,
     title: Text {
-        en: "the DLQ breaks message order",
-        th: "DLQ ทำให้ลำดับข้อความผิด",
+        en: "the DLQ breaks message order", th: "DLQ ทำให้ลำดับข้อความผิด"
     },
     message: Text {
         en: "When a message moves to the DLQ, later messages of its group overtake it.",
@@ -30,5 +29,8 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::Reordered, |found| {  Violation { span: queue.span_of(SettingId::MAX_ATTEMPTS), ..found } })
+    queue.if_reachable(Hazard::Reordered, |found| Violation {
+        span: queue.span_of(SettingId::MAX_ATTEMPTS),
+        ..found
+    })
 }

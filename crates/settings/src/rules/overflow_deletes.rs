@@ -11,17 +11,13 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "queue limits delete messages",
-        th: "ข้อความถูกลบเมื่อเกินขีดจำกัดของคิว",
+        en: "queue limits delete messages", th: "ข้อความถูกลบเมื่อเกินขีดจำกัดของคิว"
     },
     message: Text {
         en: "Messages beyond the queue's length limit or TTL are deleted, not dead-lettered.",
         th: "ข้อความที่เกินความยาวสูงสุดหรือ TTL ของคิวจะถูกลบโดยไม่เข้า DLQ",
     },
-    help: Text {
-        en: "Add a dead-letter exchange.",
-        th: "เพิ่ม dead-letter exchange",
-    },
+    help: Text { en: "Add a dead-letter exchange.", th: "เพิ่ม dead-letter exchange" },
     explanation: Text {
         en: "RabbitMQ drops expired messages and, by default, the oldest messages of a full queue. Only a \
              dead-letter exchange keeps them.",
@@ -32,5 +28,9 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::Overflowed, |found| {  Violation { span: queue.span_of(SettingId::RETENTION), fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsDecision), ..found } })
+    queue.if_reachable(Hazard::Overflowed, |found| Violation {
+        span: queue.span_of(SettingId::RETENTION),
+        fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsDecision),
+        ..found
+    })
 }

@@ -10,10 +10,7 @@ pub(crate) static RULE: Rule = Rule {
     id: "poison_blocks",
     severity: Severity::Warning,
     harm: Harm::Blocked,
-    title: Text {
-        en: "a poison message blocks the queue",
-        th: "poison message ขวางคิว",
-    },
+    title: Text { en: "a poison message blocks the queue", th: "poison message ขวางคิว" },
     message: Text {
         en: "One poison message blocks all messages behind it.",
         th: "poison message เพียงข้อความเดียวจะขวางทุกข้อความที่ตามมา",
@@ -43,5 +40,11 @@ const CONNECT_HELP: Text = Text {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::HeadOfLineBlocked, |found| {  Violation { message: found.measure.after.and(Some(AFTER)), help: (queue.system == "kafka-connect").then_some(CONNECT_HELP), span: queue.span_of(SettingId::ERROR_TOLERANCE), fix: queue.fix(Remedy::DeadLetterPoison, Applicability::NeedsDecision), ..found } })
+    queue.if_reachable(Hazard::HeadOfLineBlocked, |found| Violation {
+        message: found.measure.after.and(Some(AFTER)),
+        help: (queue.system == "kafka-connect").then_some(CONNECT_HELP),
+        span: queue.span_of(SettingId::ERROR_TOLERANCE),
+        fix: queue.fix(Remedy::DeadLetterPoison, Applicability::NeedsDecision),
+        ..found
+    })
 }

@@ -10,8 +10,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Warning,
     harm: Harm::Blocked,
     title: Text {
-        en: "a poison message is redelivered indefinitely",
-        th: "poison message ถูกส่งซ้ำไม่สิ้นสุด",
+        en: "a poison message is redelivered indefinitely", th: "poison message ถูกส่งซ้ำไม่สิ้นสุด"
     },
     message: Text {
         en: "A message that crashes its consumer is redelivered indefinitely.",
@@ -31,5 +30,8 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::RedeliveredForever, |found| {  Violation { fix: queue.fix(Remedy::LimitDeliveries, Applicability::NeedsDecision), ..found } })
+    queue.if_reachable(Hazard::RedeliveredForever, |found| Violation {
+        fix: queue.fix(Remedy::LimitDeliveries, Applicability::NeedsDecision),
+        ..found
+    })
 }

@@ -10,8 +10,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "failed asynchronous events are discarded",
-        th: "event แบบ asynchronous ที่ล้มเหลวถูกทิ้ง",
+        en: "failed asynchronous events are discarded", th: "event แบบ asynchronous ที่ล้มเหลวถูกทิ้ง"
     },
     message: Text {
         en: "An asynchronous event that fails is discarded.",
@@ -27,9 +26,7 @@ pub(crate) static RULE: Rule = Rule {
              twice and then discards it.",
         th: "S3, SNS และ EventBridge เรียก function แบบ asynchronous โดย Lambda จะ retry ไม่เกินสองครั้งแล้วทิ้ง event",
     },
-    references: &[
-        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/invocation-async.html"),
-    ],
+    references: &[("aws", "https://docs.aws.amazon.com/lambda/latest/dg/invocation-async.html")],
     check,
 };
 
@@ -39,5 +36,9 @@ const ATTEMPTS: Text = Text {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::EventDiscarded, |found| {  Violation { message: found.measure.attempts.filter(|it| *it > 1).and(Some(ATTEMPTS)), fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsPermission), ..found } })
+    queue.if_reachable(Hazard::EventDiscarded, |found| Violation {
+        message: found.measure.attempts.filter(|it| *it > 1).and(Some(ATTEMPTS)),
+        fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsPermission),
+        ..found
+    })
 }

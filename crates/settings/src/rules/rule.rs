@@ -27,7 +27,10 @@ pub struct Rule {
 }
 
 const GENERAL_REFERENCES: &[(&str, &str)] = &[
-    ("aws", "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html"),
+    (
+        "aws",
+        "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html",
+    ),
     ("bullmq", "https://docs.bullmq.io/guide/retrying-failing-jobs"),
     ("celery", "https://docs.celeryq.dev/en/stable/userguide/configuration.html"),
     ("kafka-connect", "https://kafka.apache.org/documentation/#sinkconnectorconfigs_errors.tolerance"),

@@ -11,8 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Warning,
     harm: Harm::Doubled,
     title: Text {
-        en: "a slow handler causes duplicates",
-        th: "handler ที่ช้าทำให้ประมวลผลซ้ำ",
+        en: "a slow handler causes duplicates", th: "handler ที่ช้าทำให้ประมวลผลซ้ำ"
     },
     message: Text {
         en: "A message can be redelivered while its handler is running, and is then processed twice.",
@@ -30,7 +29,10 @@ pub(crate) static RULE: Rule = Rule {
         th: "เมื่อ visibility timeout, lock หรือ poll interval หมดลง consumer อื่นจะได้รับข้อความแม้ตัวแรกยังทำงานอยู่ สำหรับ Lambda AWS แนะนำให้ตั้งเป็นหกเท่าของ timeout ของ function",
     },
     references: &[
-        ("aws", "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-visibility-timeout.html"),
+        (
+            "aws",
+            "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-visibility-timeout.html",
+        ),
         ("rabbitmq", "https://www.rabbitmq.com/docs/consumers"),
     ],
     check,
@@ -42,7 +44,16 @@ const AFTER: Text = Text {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::RedeliveredWhileRunning, |found| { 
-// Without a time limit the fix adds one, which stops long tasks.
-let has_limit = queue.model.fact(SettingId::HANDLER_TIMEOUT).known().is_some(); let applicability = if has_limit { Applicability::Safe } else { Applicability::NeedsDecision }; Violation { message: found.measure.after.and(Some(AFTER)), span: queue.span_of(SettingId::VISIBILITY_TIMEOUT), fix: queue.fix(Remedy::CoverRunTime, applicability), adjustable: Some(SettingId::VISIBILITY_TIMEOUT), ..found } })
+    queue.if_reachable(Hazard::RedeliveredWhileRunning, |found| {
+        // Without a time limit the fix adds one, which stops long tasks.
+        let has_limit = queue.model.fact(SettingId::HANDLER_TIMEOUT).known().is_some();
+        let applicability = if has_limit { Applicability::Safe } else { Applicability::NeedsDecision };
+        Violation {
+            message: found.measure.after.and(Some(AFTER)),
+            span: queue.span_of(SettingId::VISIBILITY_TIMEOUT),
+            fix: queue.fix(Remedy::CoverRunTime, applicability),
+            adjustable: Some(SettingId::VISIBILITY_TIMEOUT),
+            ..found
+        }
+    })
 }

@@ -32,7 +32,11 @@ pub(crate) struct Violation {
 
 impl Queue<'_> {
     /// One violation if the model checker reaches the hazard. `describe` receives it with its trace and threshold.
-    pub(super) fn if_reachable(&self, hazard: Hazard, describe: impl FnOnce(Violation) -> Violation) -> Vec<Violation> {
+    pub(super) fn if_reachable(
+        &self,
+        hazard: Hazard,
+        describe: impl FnOnce(Violation) -> Violation,
+    ) -> Vec<Violation> {
         self.reach(hazard).map(describe).into_iter().collect()
     }
 

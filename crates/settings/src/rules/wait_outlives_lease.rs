@@ -11,8 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Warning,
     harm: Harm::Doubled,
     title: Text {
-        en: "a delayed start causes duplicates",
-        th: "การเริ่มงานช้าทำให้ประมวลผลซ้ำ",
+        en: "a delayed start causes duplicates", th: "การเริ่มงานช้าทำให้ประมวลผลซ้ำ"
     },
     message: Text {
         en: "A received message that waits for the handler can be processed twice.",
@@ -27,9 +26,7 @@ pub(crate) static RULE: Rule = Rule {
              Celery countdowns use it up before the handler starts.",
         th: "visibility timeout เริ่มนับตั้งแต่รับข้อความ batching window, throttling และ countdown ของ Celery จึงกินเวลานี้ไปก่อน handler เริ่มทำงาน",
     },
-    references: &[
-        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html"),
-    ],
+    references: &[("aws", "https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html")],
     check,
 };
 
@@ -39,5 +36,11 @@ const AFTER: Text = Text {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::RedeliveredWhileWaiting, |found| {  Violation { message: found.measure.after.filter(|it| *it > 0).and(Some(AFTER)), span: queue.span_of(SettingId::VISIBILITY_TIMEOUT), fix: queue.fix(Remedy::CoverWaitTime, Applicability::Safe), adjustable: Some(SettingId::VISIBILITY_TIMEOUT), ..found } })
+    queue.if_reachable(Hazard::RedeliveredWhileWaiting, |found| Violation {
+        message: found.measure.after.filter(|it| *it > 0).and(Some(AFTER)),
+        span: queue.span_of(SettingId::VISIBILITY_TIMEOUT),
+        fix: queue.fix(Remedy::CoverWaitTime, Applicability::Safe),
+        adjustable: Some(SettingId::VISIBILITY_TIMEOUT),
+        ..found
+    })
 }

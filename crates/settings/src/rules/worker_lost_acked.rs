@@ -11,8 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     harm: Harm::Lost,
     title: Text {
-        en: "a crashed task is acknowledged",
-        th: "งานที่ crash ถูก acknowledge",
+        en: "a crashed task is acknowledged", th: "งานที่ crash ถูก acknowledge"
     },
     message: Text {
         en: "If a worker process is killed, its task is acknowledged and not retried.",
@@ -33,5 +32,9 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::CrashAcknowledged, |found| {  Violation { span: queue.span_of(SettingId::REJECT_ON_WORKER_LOST).or(queue.span_of(SettingId::ACKS_LATE)), fix: queue.fix(Remedy::RequeueOnWorkerLost, Applicability::NeedsDecision), ..found } })
+    queue.if_reachable(Hazard::CrashAcknowledged, |found| Violation {
+        span: queue.span_of(SettingId::REJECT_ON_WORKER_LOST).or(queue.span_of(SettingId::ACKS_LATE)),
+        fix: queue.fix(Remedy::RequeueOnWorkerLost, Applicability::NeedsDecision),
+        ..found
+    })
 }

@@ -9,29 +9,26 @@ pub(crate) static RULE: Rule = Rule {
     id: "wrong_letterbox",
     severity: Severity::Error,
     harm: Harm::Lost,
-    title: Text {
-        en: "the DLQ is on the function",
-        th: "ตั้ง DLQ ไว้ที่ function",
-    },
+    title: Text { en: "the DLQ is on the function", th: "ตั้ง DLQ ไว้ที่ function" },
     message: Text {
         en: "The function's DLQ does not receive failed messages from this queue.",
         th: "DLQ ของ function ไม่รับข้อความที่ล้มเหลวจากคิวนี้",
     },
     help: Text {
-        en: "Add a redrive policy to the queue.",
-        th: "เพิ่ม redrive policy ให้คิว",
+        en: "Add a redrive policy to the queue.", th: "เพิ่ม redrive policy ให้คิว"
     },
     explanation: Text {
         en: "A function's DLQ applies only to asynchronous invocations. An SQS event source invokes the \
              function synchronously.",
         th: "DLQ ของ function ใช้กับการเรียกแบบ asynchronous เท่านั้น แต่ event source ของ SQS เรียก function แบบ synchronous",
     },
-    references: &[
-        ("aws", "https://docs.aws.amazon.com/lambda/latest/dg/with-sqs.html"),
-    ],
+    references: &[("aws", "https://docs.aws.amazon.com/lambda/latest/dg/with-sqs.html")],
     check,
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-queue.if_reachable(Hazard::DlqBypassed, |found| {  Violation { fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsDecision), ..found } })
+    queue.if_reachable(Hazard::DlqBypassed, |found| Violation {
+        fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsDecision),
+        ..found
+    })
 }

@@ -1,0 +1,37 @@
+//! One CSV row per diagnostic.
+
+use super::messages::{DiagnosticText, id, threshold};
+use crate::{CsvWriter, Language};
+use settings::Analysis;
+use std::io::{self, Write};
+
+/// `line`, `new` and `fix_file` describe the fix. Released columns keep their position.
+const COLUMNS: [&str; 11] =
+    ["queue", "harm", "code", "what", "from", "line", "new", "fix_file", "severity", "file", "finding_line"];
+
+pub(super) fn write(analysis: &Analysis, language: Language, output: &mut dyn Write) -> io::Result<()> {
+    let mut writer = CsvWriter::new(output);
+    writer.row(COLUMNS)?;
+    for (queue, diagnostic) in analysis.diagnostics() {
+        let fix = diagnostic.fix.as_ref();
+        // A row cannot hold a fix that spans files.
+        let change = fix.filter(|it| it.changes.len() == 1).map(|it| &it.changes[0]);
+        writer.row([
+            queue.name.clone(),
+            id(diagnostic.rule.harm),
+            diagnostic.rule.id.to_owned(),
+            DiagnosticText::new(diagnostic, language).statement(),
+            threshold(diagnostic.measure, language),
+            change.map(|it| it.line.to_string()).unwrap_or_default(),
+            change
+                .map(|it| it.after.replace("\r\n", "\n"))
+                .or_else(|| fix?.command.clone())
+                .unwrap_or_default(),
+            change.map(|it| it.file.clone()).unwrap_or_default(),
+            id(diagnostic.severity),
+            diagnostic.location.file.clone(),
+            diagnostic.location.line.to_string(),
+        ])?;
+    }
+    writer.finish()
+}

@@ -1,0 +1,106 @@
+//! JSON reports: the released shape for one input, and the versioned shape for several.
+
+use super::messages::DiagnosticText;
+use crate::{Language, write_json};
+use serde::{Serialize, Serializer};
+use serde_json::{Value, json};
+use settings::{Analysis, Diagnostic, Error, Fix, OpenQuestion, QueueReport, Source};
+use std::io::{self, Write};
+
+const VERSION: u32 = 1;
+
+#[derive(Serialize)]
+#[serde(untagged)]
+enum Document<'a> {
+    File { format: &'a str, hearings: Queues<'a> },
+    Project { version: u32, files: &'a [String], queues: Queues<'a>, errors: &'a [Error] },
+}
+
+/// Converts one queue at a time, so that a large report is streamed.
+struct Queues<'a> {
+    reports: &'a [QueueReport],
+    language: Language,
+    convert: fn(&QueueReport, Language) -> Value,
+}
+
+impl Serialize for Queues<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.reports.iter().map(|it| (self.convert)(it, self.language)))
+    }
+}
+
+pub(super) fn write(analysis: &Analysis, language: Language, output: &mut dyn Write) -> io::Result<()> {
+    let queues = |convert| Queues { reports: &analysis.queues, language, convert };
+    let document = match (&analysis.files[..], analysis.queues.first()) {
+        ([_], Some(first)) => Document::File { format: first.system, hearings: queues(released_queue) },
+        (files, _) => {
+            Document::Project { version: VERSION, files, queues: queues(queue), errors: &analysis.errors }
+        }
+    };
+    write_json(&document, true, output)
+}
+
+fn queue(queue: &QueueReport, language: Language) -> Value {
+    let mut value = json!(queue);
+    for (index, diagnostic) in queue.diagnostics.iter().enumerate() {
+        value["diagnostics"][index]["text"] = json!(DiagnosticText::new(diagnostic, language));
+    }
+    value
+}
+
+/// Unlike [`settings::Report`], this includes later rules and systems, so it agrees with the exit status.
+fn released_queue(queue: &QueueReport, language: Language) -> Value {
+    let settings = queue
+        .settings
+        .iter()
+        .map(|it| json!({ "name": it.id, "value": it.value, "source": Source::from(&it.origin) }));
+    json!({
+        "queue": queue.name,
+        "dlq": queue.dlq,
+        "reader": queue.consumer,
+        "settings": settings.collect::<Value>(),
+        "findings": queue.diagnostics.iter().map(|it| released_diagnostic(it, language)).collect::<Value>(),
+        "questions": queue.questions.iter().map(released_question).collect::<Value>(),
+        "margins": queue.margins,
+        "changes": queue.adjustments.iter().map(released_fix).collect::<Value>(),
+        "link": queue.link,
+        "status": queue.status,
+    })
+}
+
+fn released_diagnostic(diagnostic: &Diagnostic, language: Language) -> Value {
+    let adjustable = diagnostic.adjustable.as_ref();
+    json!({
+        "code": diagnostic.rule,
+        "harm": diagnostic.rule.harm,
+        "after": diagnostic.measure.after,
+        "tries": diagnostic.measure.attempts,
+        "kept": diagnostic.measure.kept,
+        "refused": diagnostic.reason,
+        "run": diagnostic.trace,
+        "mend": diagnostic.fix.as_ref().map(released_fix),
+        "turn": adjustable.map(|it| json!({ "id": it.id, "name": it.setting, "value": it.value, "most": it.max })),
+        "severity": diagnostic.severity,
+        "location": diagnostic.location,
+        "text": DiagnosticText::new(diagnostic, language),
+    })
+}
+
+fn released_question(question: &OpenQuestion) -> Value {
+    let adds = question
+        .consequences
+        .iter()
+        .map(|it| json!({ "answer": it.answer, "codes": it.rules, "from": it.threshold }));
+    json!({ "id": question.id, "kind": question.kind, "adds": adds.collect::<Value>() })
+}
+
+fn released_fix(fix: &Fix) -> Value {
+    let change = fix.changes.first();
+    json!({
+        "finding": fix.rule,
+        "line": change.map(|it| it.line),
+        "old": change.map_or("", |it| &it.before),
+        "new": change.map(|it| &it.after).or(fix.command.as_ref()),
+        "value": fix.duration,
+    })
+}

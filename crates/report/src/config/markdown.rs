@@ -1,0 +1,47 @@
+//! The report for a pull request: a table of findings, then their fixes and what is still open.
+
+use super::diff;
+use super::messages::{self, DiagnosticText, MESSAGES, position, question_message};
+use crate::Options;
+use crate::markdown::{code, code_block, table, text};
+use settings::Analysis;
+use std::io::{self, Write};
+
+pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Write) -> io::Result<()> {
+    let language = options.language;
+    let label = |key| MESSAGES.format(language, &format!("report.{key}"), &[]);
+    writeln!(output, "## {}\n\n{}", label("title"), messages::summary(analysis, language))?;
+    let mut rows = vec![["severity", "queue", "location", "rule", "finding"].map(label).to_vec()];
+    rows.extend(analysis.diagnostics().map(|(queue, diagnostic)| {
+        let sentences = DiagnosticText::new(diagnostic, language);
+        vec![
+            messages::id(diagnostic.severity),
+            code(&options.display(&queue.name)),
+            code(&position(&diagnostic.location)),
+            code(diagnostic.rule.id),
+            text(&format!("{} {}", sentences.statement(), sentences.help)),
+        ]
+    }));
+    if rows.len() > 1 {
+        write!(output, "\n{}", table(&rows))?;
+    }
+    for (queue, fix) in analysis.diagnostics().filter_map(|(queue, it)| Some((queue, it.fix.as_ref()?))) {
+        let block = code_block("diff", &diff::lines(fix, options).join("\n"));
+        let (title, name) = (messages::fix_title(fix, language), code(&options.display(&queue.name)));
+        write!(output, "\n{title} {name}, {}\n\n{block}", code(fix.rule))?;
+    }
+    for gap in messages::gaps(analysis, options, code) {
+        writeln!(output, "\n{gap}")?;
+    }
+    let questions = messages::questions(analysis);
+    if !questions.is_empty() {
+        writeln!(output, "\n{}\n", label("questions"))?;
+    }
+    for mut question in questions.into_iter().cloned() {
+        if let Some((kind, name)) = question.id.split_once(':') {
+            question.id = format!("{kind}:{}", code(&options.display(name)));
+        }
+        writeln!(output, "- {}", question_message(&question, language))?;
+    }
+    Ok(())
+}
