@@ -18,14 +18,12 @@ pub mod markdown;
 mod options;
 mod redaction;
 #[cfg(any(feature = "config", feature = "cron"))]
-mod sarif_log;
+mod sarif;
 mod table;
 mod text;
 
 #[cfg(feature = "config")]
 pub mod config;
-#[cfg(feature = "config")]
-mod sarif;
 
 #[cfg(feature = "cron")]
 pub mod cron;

@@ -1,102 +1,31 @@
-//! The config checker's diagnostics as SARIF 2.1.0, for code scanning.
+//! The parts of a SARIF 2.1.0 log that do not depend on the tool.
 
-use crate::config::{DiagnosticText, error_message, localize};
-use crate::{Language, write_json};
+use crate::write_json;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
-use settings::{Analysis, Applicability, Diagnostic, Error, FileChange, Location, QueueReport, Rule};
-use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 const ESCAPED_IN_PATH: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'/').remove(b'.').remove(b'-').remove(b'_').remove(b'~');
 
-pub(crate) fn write(analysis: &Analysis, language: Language, output: &mut dyn Write) -> io::Result<()> {
-    let rules: BTreeMap<_, _> = analysis.diagnostics().map(|(_, it)| (it.rule.id, it)).collect();
-    let rules: Value = rules.values().map(|it| descriptor(it.rule, it.documentation, language)).collect();
-    let notifications: Value = analysis.errors.iter().map(|it| notification(it, language)).collect();
-    let mut log = json!({
-        "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
-        "version": "2.1.0",
-        "runs": [{
-            "tool": { "driver": { "name": "DLQ Lab settings", "version": env!("CARGO_PKG_VERSION"), "rules": rules } },
-            "invocations": [{ "executionSuccessful": analysis.is_complete(), "toolExecutionNotifications": notifications }],
-            "columnKind": "unicodeCodePoints",
-        }],
-    });
-    // Assigned afterwards, because `json!` would copy them.
-    log["runs"][0]["results"] =
-        analysis.diagnostics().map(|(queue, it)| result(queue, it, language)).collect();
+/// Writes a log with one run.
+pub(crate) fn write(run: Value, output: &mut dyn Write) -> io::Result<()> {
+    let mut log = json!({ "$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0" });
+    log["runs"] = Value::Array(vec![run]);
     write_json(&log, true, output)
 }
 
-fn descriptor(rule: &Rule, documentation: Option<&str>, language: Language) -> Value {
-    let mut descriptor = json!({
-        "id": rule.id,
-        "shortDescription": { "text": localize(rule.title, language) },
-        "fullDescription": { "text": localize(rule.explanation, language) },
-        "help": { "text": localize(rule.help, language) },
-        "defaultConfiguration": { "level": rule.severity },
-    });
-    if let Some(url) = documentation {
-        descriptor["helpUri"] = url.into();
-    }
-    descriptor
-}
-
-fn result(queue: &QueueReport, diagnostic: &Diagnostic, language: Language) -> Value {
-    let (text, location) = (DiagnosticText::new(diagnostic, language), &diagnostic.location);
-    // In a SARIF message, brackets start a link and braces a placeholder.
+/// Escapes a message, in which brackets start a link and braces a placeholder.
+pub(crate) fn escape(text: &str) -> String {
     let escapes = [('\\', r"\\"), ('[', r"\["), (']', r"\]"), ('{', "{{"), ('}', "}}")];
-    let name = escapes.into_iter().fold(queue.name.clone(), |name, (from, to)| name.replace(from, to));
-    let mut result = json!({
-        "ruleId": diagnostic.rule,
-        "level": diagnostic.severity,
-        "message": { "text": format!("{name}: {} {}", text.statement(), text.help) },
-        "locations": [{
-            "physicalLocation": { "artifactLocation": artifact(&location.file), "region": region(location) },
-            "logicalLocations": [{ "name": queue.name, "kind": "resource" }],
-        }],
-    });
-    // Viewers apply a fix with one click.
-    if let Some(fix) = diagnostic.fix.as_ref().filter(|it| it.applicability == Applicability::Safe) {
-        let changes: Value = fix.changes.iter().map(change).collect();
-        result["fixes"] = json!([{ "description": { "text": text.help }, "artifactChanges": changes }]);
-    }
-    result
-}
-
-fn change(change: &FileChange) -> Value {
-    let replacements = change.edits.iter().map(
-        |it| json!({ "deletedRegion": region(&it.location), "insertedContent": { "text": it.replacement } }),
-    );
-    json!({ "artifactLocation": artifact(&change.file), "replacements": replacements.collect::<Value>() })
-}
-
-fn notification(error: &Error, language: Language) -> Value {
-    let location =
-        json!({ "artifactLocation": artifact(&error.file), "region": { "startLine": error.line } });
-    json!({
-        "level": if error.kind.is_unrelated() { "note" } else { "error" },
-        "message": { "text": error_message(error.kind, language) },
-        "locations": [{ "physicalLocation": location }],
-    })
-}
-
-fn region(location: &Location) -> Value {
-    json!({
-        "startLine": location.line,
-        "startColumn": location.column,
-        "endLine": location.end_line,
-        "endColumn": location.end_column,
-    })
+    escapes.into_iter().fold(text.to_owned(), |text, (from, to)| text.replace(from, to))
 }
 
 /// A relative path stays relative, so that it resolves against the repository.
-fn artifact(name: &str) -> Value {
+pub(crate) fn artifact(name: &str, fallback: &str) -> Value {
     let path = name.replace('\\', "/");
     let (root, path) = match path.as_bytes() {
-        [] => (String::new(), "settings"),
+        [] => (String::new(), fallback),
         [b'/', ..] => ("file://".to_owned(), &path[..]),
         [drive, b':', b'/', ..] if drive.is_ascii_alphabetic() => {
             (format!("file:///{}", &path[..2]), &path[2..])

@@ -41,7 +41,7 @@ impl DiagnosticText {
     }
 
     /// The message followed by its assumptions.
-    pub(crate) fn statement(&self) -> String {
+    pub(super) fn statement(&self) -> String {
         self.notes.iter().fold(self.message.clone(), |text, note| text + " " + note)
     }
 }

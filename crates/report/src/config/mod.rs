@@ -5,11 +5,12 @@ mod diff;
 mod json;
 mod markdown;
 mod messages;
+mod sarif;
 mod text;
 
 pub use messages::{DiagnosticText, error_message, localize, question_message};
 
-use crate::{Format, Options, sarif};
+use crate::{Format, Options};
 use settings::Analysis;
 use std::io::{self, Write};
 

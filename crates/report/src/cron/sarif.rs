@@ -1,7 +1,7 @@
 //! Diagnostics, overload and unmet dependencies as SARIF, for code scanning.
 
 use super::summary::Summary;
-use crate::sarif_log::{self, artifact, escape};
+use crate::sarif::{self, artifact, escape};
 use crontab::Severity;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -41,8 +41,5 @@ pub(super) fn write(summary: &Summary, output: &mut dyn Write) -> io::Result<()>
         .map(|file| json!({ "location": artifact(&file.name, UNNAMED), "properties": { "system": file.system } }))
         .collect();
     let driver = json!({ "name": "DLQ Lab cron", "version": env!("CARGO_PKG_VERSION"), "rules": rules });
-    sarif_log::write(
-        json!({ "tool": { "driver": driver }, "artifacts": artifacts, "results": results }),
-        output,
-    )
+    sarif::write(json!({ "tool": { "driver": driver }, "artifacts": artifacts, "results": results }), output)
 }
