@@ -67,17 +67,17 @@ impl Generator {
         }
         self.list(|this| {
             let start = this.between(min, max);
-            let stop = this.between(start, max);
+            let end = this.between(start, max);
             let step = this.between(1, (max - min) / 2);
             match this.between(0, 99) {
                 0 => format!("*/{step}"),
-                1 => format!("{stop}..{start}"),
+                1 => format!("{end}..{start}"),
                 2 => format!("{start}..{}/{step}", max + 1),
                 3 => (max + 1).to_string(),
                 4..10 => format!("{min}/{step}"),
                 10..16 => format!("{start}/{step}"),
-                16..30 => format!("{start}..{stop}"),
-                30..40 => format!("{start:02}..{stop:02}/{step}"),
+                16..30 => format!("{start}..{end}"),
+                30..40 => format!("{start:02}..{end:02}/{step}"),
                 40..60 => start.to_string(),
                 _ => format!("{start:02}"),
             }

@@ -9,17 +9,17 @@ const SEED: u64 = 1;
 const EXPRESSIONS: usize = 1_000;
 const RUNS: usize = 5;
 
-/// An ordinary day, the end of a year, a leap day, and just before each clock change in Berlin, New York and Sydney.
-const BASE_TIMES: [&str; 9] = [
-    "2026-06-03 11:17:43",
-    "2026-12-31 23:41:10",
-    "2028-02-28 12:00:30",
-    "2026-03-29 00:51:30",
-    "2026-10-24 23:58:30",
-    "2026-03-08 06:51:30",
-    "2026-11-01 05:51:30",
-    "2026-04-04 14:58:30",
-    "2026-10-03 15:51:30",
+/// An ordinary day, the end of a year, a leap day, and for expressions in a zone, just before its clock changes.
+const BASE_TIMES: [(&str, &str); 9] = [
+    ("2026-06-03 11:17:43", ""),
+    ("2026-12-31 23:41:10", ""),
+    ("2028-02-28 12:00:30", ""),
+    ("2026-03-29 00:51:30", "Berlin"),
+    ("2026-10-24 23:58:30", "Berlin"),
+    ("2026-03-08 06:51:30", "New_York"),
+    ("2026-11-01 05:51:30", "New_York"),
+    ("2026-04-04 14:58:30", "Sydney"),
+    ("2026-10-03 15:51:30", "Sydney"),
 ];
 
 #[derive(Clone, PartialEq, Debug)]
@@ -80,10 +80,10 @@ fn seeded_expressions_agree_with_systemd_analyze() {
     let expressions = Vec::from_iter(expressions);
     let mut outcomes = [Outcome::BothReject; EXPRESSIONS];
     let mut fixes = BTreeSet::new();
-    for base in BASE_TIMES {
-        for ((expression, expected), worst) in
-            expressions.iter().zip(systemd(&expressions, base)).zip(&mut outcomes)
-        {
+    for (base, zone) in BASE_TIMES {
+        let (batch, outcomes): (Vec<_>, Vec<_>) =
+            expressions.iter().cloned().zip(&mut outcomes).filter(|(it, _)| it.ends_with(zone)).unzip();
+        for ((expression, expected), worst) in batch.iter().zip(systemd(&batch, base)).zip(outcomes) {
             let analysis = analyze_at(&format!("[Timer]\nOnCalendar={expression}\n"), base);
             let (codes, errors) = (codes(&analysis), errors(&analysis));
             fixes.extend(
@@ -97,6 +97,9 @@ fn seeded_expressions_agree_with_systemd_analyze() {
                 (Answer::Invalid, Answer::Invalid) => Outcome::BothReject,
                 _ if codes.contains(&"systemd_subsecond") => Outcome::ReportedUnsupported,
                 _ if expected == actual => Outcome::Agrees,
+                (Answer::Invalid, _) if codes.contains(&"systemd_timestamp_zone") => {
+                    Outcome::ReportedUnsupported
+                }
                 (Answer::Failed, Answer::Runs(_)) => Outcome::SystemdFailed,
                 (Answer::Runs(theirs), Answer::Runs(ours))
                     if codes.contains(&"systemd_uneven_step")
@@ -126,7 +129,7 @@ fn seeded_expressions_agree_with_systemd_analyze() {
 
     let fixes = Vec::from_iter(fixes);
     assert!(fixes.len() > 20);
-    for (fix, answer) in fixes.iter().zip(systemd(&fixes, BASE_TIMES[0])) {
+    for (fix, answer) in fixes.iter().zip(systemd(&fixes, BASE_TIMES[0].0)) {
         assert_ne!(answer, Answer::Invalid, "{fix}");
     }
 }

@@ -40,6 +40,7 @@ fn every_setting_that_affects_starts_is_reported() {
         ("Persistent=true # catch up", &["systemd_invalid_boolean"]),
         ("OnUnitActiveSec=1d", &["interval"]),
         ("OnClockChange=yes", &["not_applied"]),
+        ("OnCalendar=@1831931373 Mars/Olympus", &["systemd_timestamp_zone"]),
         ("OnCalendar=%i", &["systemd_template"]),
         ("OnCalendar=*:*:0/0.5", &["systemd_subsecond"]),
         ("OnCalendar=*:0/25", &["systemd_uneven_step"]),

@@ -27,6 +27,8 @@ pub(super) struct Calendar<'a> {
     pub(super) times: Option<Times>,
     /// Whether a zone of this name exists is for the caller to find out.
     pub(super) zone: Option<&'a str>,
+    /// A zone after a timestamp. It has no effect, but systemd rejects the line if it does not exist.
+    pub(super) ignored_zone: Option<&'a str>,
     /// The byte ranges of the minute and the hour, if they are written out.
     pub(super) time: Option<[Range<usize>; 2]>,
     /// See [`Component::overshoots`].
@@ -45,11 +47,9 @@ impl<'a> Calendar<'a> {
             None => 0x7f,
         };
         let calendar = if let Some((at, word)) = words.next_if(|(_, word)| word.starts_with('@')) {
-            Calendar::of_timestamp(weekdays, &word[1..]).ok_or(Error::new(
-                at,
-                Field::Nickname,
-                FaultCode::Unreadable,
-            ))?
+            let unreadable = Error::new(at, Field::Nickname, FaultCode::Unreadable);
+            let calendar = Calendar::of_timestamp(weekdays, &word[1..]).ok_or(unreadable)?;
+            Calendar { ignored_zone: zone.filter(|zone| *zone != "UTC"), ..calendar }
         } else {
             let date = words.next_if(|(_, word)| !word.contains(':'));
             Calendar { zone, ..Calendar::of_words(weekdays, date, words.next())? }
@@ -108,6 +108,7 @@ impl<'a> Calendar<'a> {
         Ok(Calendar {
             times,
             zone: None,
+            ignored_zone: None,
             time: time.map(|_| [minute, hour].map(|(at, text)| at..at + text.len())),
             overshoots: [days, hours, minutes, seconds].iter().any(Component::overshoots),
         })

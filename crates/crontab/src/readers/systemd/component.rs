@@ -1,4 +1,4 @@
-//! One numeric component of a calendar expression: `*`, or a list of `start[..stop][/step]`.
+//! One numeric component of a calendar expression: `*`, or a list of `start[..end][/step]`.
 
 use super::calendar::Word;
 use crate::fault::{FaultCode, Field};
@@ -25,11 +25,11 @@ impl Error {
     }
 }
 
-/// A list item. A single value has no `stop` and a `step` of 0.
+/// A list item. A single value has no `end` and a `step` of 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Item {
     start: i32,
-    stop: Option<i32>,
+    end: Option<i32>,
     step: i32,
 }
 
@@ -62,7 +62,7 @@ impl Component {
         let (min, max) = bounds(field);
         let max = (max + 1) * unit(field) - 1;
         let mut items = if text == "*" {
-            vec![Item { start: min, stop: Some(max), step: unit(field) }]
+            vec![Item { start: min, end: Some(max), step: unit(field) }]
         } else {
             text.split(',').map(|item| Item::parse(field, item)).collect::<Result<_, _>>().map_err(error)?
         };
@@ -77,7 +77,7 @@ impl Component {
             limit -= if is_from_end { 3 } else { 0 };
             // An open step must repeat at least once.
             let repeat = item.start.saturating_add(if is_from_end { -item.step } else { item.step });
-            if ![item.start, item.stop.unwrap_or(repeat)].iter().all(|value| (min..=limit).contains(value)) {
+            if ![item.start, item.end.unwrap_or(repeat)].iter().all(|value| (min..=limit).contains(value)) {
                 return Err(error(FaultCode::OutOfRange));
             }
         }
@@ -86,9 +86,9 @@ impl Component {
 
     /// Every matching value, unordered and possibly repeated.
     pub(super) fn values(&self) -> impl Iterator<Item = i32> {
-        self.items.iter().flat_map(|&Item { start, stop, step }| {
-            let range = match stop {
-                Some(stop) => start..=stop,
+        self.items.iter().flat_map(|&Item { start, end, step }| {
+            let range = match end {
+                Some(end) => start..=end,
                 None if step == 0 => start..=start,
                 None if self.is_from_end => (start - 1) % step + 1..=start,
                 None => start..=self.max,
@@ -107,9 +107,9 @@ impl Component {
     /// systemd 252 resumes its search from there when two larger units roll over together, so `*:0/25` misses 00:00.
     pub(super) fn overshoots(&self) -> bool {
         let forward = |value: i32| if self.is_from_end { self.max + 1 - value } else { value };
-        let open = self.items.iter().filter(|item| item.stop.is_none() && item.step > 0);
+        let open = self.items.iter().filter(|item| item.end.is_none() && item.step > 0);
         let resumes = open.map(|item| self.min + (forward(item.start) - self.max - 1).rem_euclid(item.step));
-        let mut ends = self.items.iter().flat_map(|item| [item.start, item.stop.unwrap_or(item.start)]);
+        let mut ends = self.items.iter().flat_map(|item| [item.start, item.end.unwrap_or(item.start)]);
         resumes.min().is_some_and(|resumes| ends.any(|value| forward(value) < resumes))
     }
 }
@@ -130,20 +130,20 @@ impl Item {
         if step == Some(0) {
             return Err(FaultCode::OutOfRange);
         }
-        let Some((start, stop)) = range.split_once("..") else {
-            return Ok(Item { start: value(range)?, stop: None, step: step.unwrap_or(0) });
+        let Some((start, end)) = range.split_once("..") else {
+            return Ok(Item { start: value(range)?, end: None, step: step.unwrap_or(0) });
         };
-        let (start, stop) = (value(start)?, value(stop)?);
-        if stop < start {
+        let (start, end) = (value(start)?, value(end)?);
+        if end < start {
             return Err(FaultCode::Reversed);
         }
-        if field == Field::Second && step.is_none() && stop - start < MICROS {
+        if field == Field::Second && step.is_none() && end - start < MICROS {
             return Err(FaultCode::OutOfRange);
         }
         // Only the last value that is reached has to be in range.
         let step = step.unwrap_or(unit(field));
-        let stop = Some(stop - (stop - start) % step).filter(|stop| *stop > start);
-        Ok(Item { start, stop, step: stop.map_or(0, |_| step) })
+        let end = Some(end - (end - start) % step).filter(|end| *end > start);
+        Ok(Item { start, end, step: end.map_or(0, |_| step) })
     }
 }
 

@@ -47,6 +47,9 @@ fn schedule(offset: usize, expression: &str, mut entry: Entry, out: &mut Output)
             Diagnostic::warning("systemd_subsecond").with_fault(Field::Second, FaultCode::Extension);
         return out.report(offset, warning.with("value", expression));
     }
+    if let Some(zone) = calendar.ignored_zone {
+        out.report(offset, Diagnostic::warning("systemd_timestamp_zone").with("zone", zone));
+    }
     if calendar.overshoots {
         out.report(offset, Diagnostic::note("systemd_uneven_step").with("value", expression));
     }
