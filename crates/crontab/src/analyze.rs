@@ -162,7 +162,7 @@ fn clock_change(clocks: &Clocks, home: &str, from: i64) -> Option<ClockChange> {
 }
 
 fn file(name: &str, crontab: &Crontab, options: &Options) -> File {
-    let (fixed, mut fixes) = crontab.mended();
+    let (bytes, mut fixes) = crontab.mended();
     fixes.retain(|fix| !options.typed || fix.code != MendCode::Newline);
     let mut diagnostics = crontab.diagnostics.clone();
     // A crontab whose jobs are all commented out is valid.
@@ -176,7 +176,7 @@ fn file(name: &str, crontab: &Crontab, options: &Options) -> File {
         system: crontab.system_id,
         diagnostics,
         crons: crontab.acceptances(),
-        fixed: (!fixes.is_empty()).then_some(fixed),
+        fixed: (!fixes.is_empty()).then_some(bytes),
         fixes,
         text: String::from_utf8_lossy(&crontab.bytes).into_owned(),
     }

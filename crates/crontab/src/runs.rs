@@ -96,6 +96,12 @@ impl Runs {
             let mut end = start + i64::from(minutes);
             let (mut skipped, mut replaced) = (0, 0);
             match policy {
+                // Coinciding schedules of one job start it once.
+                ConcurrencyPolicy::Allow
+                    if index > 0 && due[index - 1].0 == start && due[index - 1].1 != key =>
+                {
+                    continue;
+                }
                 ConcurrencyPolicy::Allow => {}
                 ConcurrencyPolicy::Forbid if start < busy_until => skipped = per_minute,
                 ConcurrencyPolicy::Forbid => (busy_until, skipped) = (end, overlapping),

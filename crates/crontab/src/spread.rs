@@ -330,9 +330,9 @@ impl<'a> Week<'a> {
         let (mut files, mut mends) = (Vec::new(), Vec::new());
         for (crontab, mut places) in self.crontabs.iter().zip(places) {
             places.sort_by_key(|(place, _)| place.start);
-            let (bytes, fixes) = crontab.mended_text(&crontab.replaced(&places));
+            let (bytes, applied) = crontab.mended_text(&crontab.replaced(&places));
             files.push(bytes);
-            mends.extend(fixes);
+            mends.extend(applied);
         }
         let spread = Spread {
             before: 0,
