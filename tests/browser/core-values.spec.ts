@@ -6,7 +6,6 @@ import { expect, test } from '@playwright/test';
 import type { Decision, Record, Summary } from '../../web/src/engine/types/intake.ts';
 import { type PeriodicView, scenes } from '../../web/src/engine/types/periodic.ts';
 import { ledTwice } from '../../web/src/labs/periodic/day-events.ts';
-import { crontabTexts } from './words.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
 
@@ -35,46 +34,6 @@ test('each sample of a dead letter is read in wasm as it is natively, and only w
     for (const value of [summary, ...records, ...decisions]) expect(isDeepStrictEqual(JSON.parse(JSON.stringify(value)), value), file).toBe(true);
     lab.free();
   }
-});
-
-test('each refusal of a crontab is thrown with a code that has its words', async () => {
-  const { CrontabLab } = await core('crontab');
-  const bytes = (text: string) => new TextEncoder().encode(text);
-  const refused = (ask: () => unknown): string => {
-    try {
-      ask();
-      return '';
-    } catch (error) {
-      return (error as { code: string }).code;
-    }
-  };
-  const lab = new CrontabLab(bytes('0 2 * * * a'), false);
-  const refusedWeek = (say: () => void) =>
-    refused(() => {
-      lab.ask(0);
-      say();
-      lab.week(1);
-    });
-  const codes = [
-    refused(() => new CrontabLab(new Uint8Array(200_001), false)),
-    refused(() => new CrontabLab(bytes('\n'.repeat(2_001)), false)),
-    refusedWeek(() => lab.ask(-1)),
-    refusedWeek(() => lab.set_clock('', new BigInt64Array(), new Int32Array())),
-    refusedWeek(() => lab.add_demand(1, 0, 1, false)),
-    refusedWeek(() => lab.add_demand(2, 1, 1, false)),
-    refusedWeek(() => lab.spread(0, 1)),
-    refusedWeek(() => {
-      lab.add_after(1, 1);
-      lab.spread(1, 1);
-    }),
-    refused(() => {
-      const two = new CrontabLab(bytes('0 2 * * * a\n0 2 * * * b\n'), false);
-      two.add_after(1, 2);
-      two.add_after(2, 1);
-      two.spread(1, 1);
-    }),
-  ];
-  expect(codes.toSorted()).toEqual(Object.keys(crontabTexts.en.refusals).toSorted());
 });
 
 test('the picture draws two leaders for as long as the core counts them', async () => {

@@ -82,11 +82,11 @@ const moments: Partial<Record<LabName, Moment[]>> = {
       reach: async (page) => {
         const words = crontabTexts.en;
         const pasted = `0 2 * * * /srv/${'long/'.repeat(40)}\n*/30 2 * * * backup\n61 * * * * wrong\n@reboot warm\n`;
-        await replace(page.getByRole('textbox', { name: words.paste, exact: true }), pasted);
-        await choose(page, words.zone, 'Europe/Berlin');
-        await press(page, words.toChange);
-        await press(page, words.spread);
-        await expect(page.getByRole('region', { name: words.result, exact: true })).toBeVisible();
+        await replace(page.getByRole('textbox', { name: words.input.label, exact: true }), pasted);
+        await choose(page, words.options.zone, 'Europe/Berlin');
+        await press(page, words.week.showChange);
+        await press(page, words.spread.run);
+        await expect(page.getByRole('region', { name: words.proposal.title, exact: true })).toBeVisible();
         await unfold(page);
       },
     },

@@ -110,7 +110,7 @@ const fixture = (path: string): string => readFileSync(new URL(`../${path}`, imp
 for (const [tool, input, place, result] of [
   ['bench', fixture('intake/samples/sqs-1-standard.json'), '.triage', 'pay-7f31'],
   ['settings', 'resource "aws_sqs_queue" "early" {\n  name = "early"\n}\n', '.verdict', 'early'],
-  ['crontab', '0 3 * * * /srv/early\n', '.lanes', '/srv/early'],
+  ['crontab', '0 3 * * * /srv/early\n', '.summary', '/srv/early'],
 ] as const) {
   test(`${tool}: input entered while the core loads is kept and analyzed`, async ({ page }) => {
     let release = () => {};

@@ -28,6 +28,7 @@ const FILES: &[(&str, &str)] = &[
     ("schedule::bulk::", "bulk"),
     ("schedule::clocks::", "clocks"),
     ("crontab::", "crontab"),
+    ("types::cron::", "crontab"),
     ("report::", "report"),
     ("schedule::periodic::", "periodic"),
     ("schedule::timers::", "timers"),

@@ -2,6 +2,8 @@
 
 #[path = "../classes/bench.rs"]
 mod bench;
+#[path = "../classes/crontab.rs"]
+pub mod cron;
 mod declarations;
 mod layout;
 #[path = "../classes/triage.rs"]
@@ -73,10 +75,11 @@ fn settings(to: &mut Declarations) {
 
 fn crontab(to: &mut Declarations) {
     to.add::<crontab::CrontabView>();
-    to.add::<crontab::WeekView>();
-    to.add::<crontab::Spread>();
-    to.add::<crontab::Held>();
-    to.add::<crontab::Lane>();
+    to.add::<crontab::Analysis>();
+    to.add::<crontab::Options>();
+    to.add::<cron::CronMessages>();
+    to.add::<cron::Failure<'static>>();
+    to.add::<cron::Preview>();
     to.add::<crontab::Refusal>();
 }
 

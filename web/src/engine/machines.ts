@@ -1,5 +1,7 @@
 // The machines for a program without a page. Each is loaded when it is first asked for.
-import type { Looked, Looking } from '../labs/crontab/crontab-look.ts';
+import type { CronAnalysis } from './cron.ts';
+import type { CronOptions } from './cron-options.ts';
+import type { CrontabOptions, CrontabResult } from './read-crontab.ts';
 import type { DeadLetters } from './dead-letters.ts';
 import type { FlowEngine } from './flow-session.ts';
 import type { PeriodicEngine } from '../labs/periodic/periodic-client.ts';
@@ -78,13 +80,16 @@ export const periodic = async (): Promise<PeriodicEngine> => (await import('../l
 
 export const flow = async (): Promise<FlowEngine> => (await import('./flow-session.ts')).FlowEngine.load();
 
-/** What is not said of a crontab: the week is the present one, on the clock of this machine, and each job takes a minute. */
-export type CrontabOptions = Partial<Omit<Looking, 'from'>>;
+export type { CronAnalysis, CronOptions, CrontabOptions };
 
-/** Looks at a week of a crontab; the code of a refusal where it is none that is read. */
-export async function readCrontab(from: Uint8Array | string, options: CrontabOptions = {}): Promise<Looked | CrontabRefusal> {
-  const { ready } = await import('./crontab-session.ts');
-  return (await ready())(typeof from === 'string' ? new TextEncoder().encode(from) : from, options);
+/** Describes schedules and finds mistakes and overlaps, as `dlq-lab cron` does. Rejects blank or oversized input and invalid options. */
+export const analyzeCron = async (inputs: Inputs, options: CronOptions = {}): Promise<CronAnalysis> =>
+  (await import('./cron.ts')).analyzeCron(inputs, options);
+
+/** One week of a crontab, or an error code: `bad_zone` for an unknown zone. Prefer {@link analyzeCron}, which has all diagnostics. */
+export async function readCrontab(from: Uint8Array | string, options: CrontabOptions = {}): Promise<CrontabResult | CrontabRefusal> {
+  const { read } = await import('./read-crontab.ts');
+  return read(typeof from === 'string' ? new TextEncoder().encode(from) : from, options);
 }
 
 /** Replays the completion codes of a list: a line has one code, and perhaps a name. Nothing in a code is trusted. */

@@ -12,8 +12,8 @@ const STEP = 7 * DAY;
 
 /** Tells how many seconds a clock is ahead of UTC; nothing where no zone has this name. */
 function clockOf(name: string): ((second: number) => number) | undefined {
-  // The browser also takes `+07:00` and `asia/bangkok`; the machine that runs cron does not.
-  if (!/^[A-Z]/.test(name)) return undefined;
+  // Intl also accepts offsets such as `+07:00`, which are not IANA names.
+  if (!/^[a-z]/i.test(name)) return undefined;
   try {
     const format = new Intl.DateTimeFormat('en', { timeZone: name, timeZoneName: 'longOffset' });
     return (second) => {
@@ -43,10 +43,4 @@ export function zoneOf(name: string, from: number, to: number): Zone | undefined
     offsets.push([after, ahead]);
   }
   return { offsets };
-}
-
-/** The Monday of the week in which a zone's clock shows this second, counted in days from 1970-01-01. */
-export function mondayAt(name: string, second: number): number {
-  const day = Math.floor((second + (clockOf(name)?.(second) ?? 0)) / DAY);
-  return day - ((day + 3) % 7);
 }

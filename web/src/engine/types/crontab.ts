@@ -12,8 +12,183 @@ export type Acceptance = {
   mistaken: Array<number>;
 };
 
+/** A change of a zone's UTC offset. */
+export type ClockChange = {
+  /** Unix time. */
+  second: number;
+  /** The zone that changes. */
+  zone: string;
+  /** The Monday of that week, as `YYYY-MM-DD`. */
+  week: string;
+};
+
+/** What happens when a start is due while the previous run is still active. */
+export type ConcurrencyPolicy = 'allow' | 'forbid' | 'replace';
+
 /** The crons of most Linux machines. */
 export type Cron = 'debian' | 'cronie';
+
+/** The jobs of all inputs, and their combined load in one week. */
+export type CronAnalysis = {
+  /** The machine's time zone, which the week uses. */
+  zone: string;
+  /** The week's first day, in days from 1970-01-01. */
+  first_day: number;
+  /** The selected day, from 0 (Monday) to 6. */
+  day: number;
+  /** The load limit in effect. */
+  max_load: number | null;
+  /** One entry per input. */
+  files: Array<CronFile>;
+  /** Every job, in input order. */
+  jobs: Array<CronJob>;
+  /** The load per minute, and its peaks. */
+  week: WeekView;
+  /** Chart rows: the jobs at the selected day's peak, then others while there is room. */
+  lanes: Array<Lane>;
+  /** The first clock change within 400 days after the week. */
+  clock_change: ClockChange | null;
+  /** Declared dependencies where `second` starts before `first` has finished. */
+  unmet_dependencies: Array<Pair>;
+  /** The result of spreading, or of manual moves. */
+  proposal: Proposal | null;
+  /** The options that a lenient analysis skipped. */
+  option_errors: Array<CronError>;
+};
+
+/** A message about one location in a file. The `report` crate has a sentence for each code. */
+export type CronDiagnostic = {
+  /** A stable code, such as `out_of_range`. Later versions add codes. */
+  code: string;
+  /** How much it matters. */
+  severity: CronSeverity;
+  /** The line, from 1. */
+  line: number;
+  /** The column in bytes, from 1. */
+  column: number;
+  /** Values for the sentence. `field` is a field's ID, and `fix` is a suggested replacement. */
+  arguments: { [key in string]: string };
+};
+
+/** An unusable input or option. The `report` crate has a sentence for each code. */
+export type CronError = {
+  code: string;
+  file: string | null;
+  line: number | null;
+  /** The option value that was rejected; for a job's settings, its `job`. */
+  value: string | null;
+};
+
+/** One input. */
+export type CronFile = {
+  /** The input's name. */
+  name: string;
+  /** One of [`SYSTEMS`](crate::SYSTEMS), or `unknown`. */
+  system: string;
+  /** Errors, warnings and notes, in line order. */
+  diagnostics: Array<CronDiagnostic>;
+  /** How much of a crontab each cron implementation runs. */
+  crons: Array<Acceptance>;
+  /** The changes that make cron accept the file. */
+  fixes: Array<Mend>;
+};
+
+/** One schedule and what it starts. */
+export type CronJob = {
+  /** An ID that survives edits to other lines: `2 backup` is the second job with the command `backup`. */
+  id: string;
+  /**
+   * A number that is unique in this analysis: the line, counted through all files. Further jobs on one line are numbered
+   * after their file's last line.
+   */
+  key: number;
+  /** The index in [`Analysis::files`]. */
+  file: number;
+  /** The line, from 1. */
+  line: number;
+  /** The schedule as written. */
+  schedule: string;
+  /** The command, or the job's name. */
+  command: string;
+  /** The user that it runs as. */
+  user: string | null;
+  /** Its own time zone. */
+  zone: string | null;
+  /** Whether it is suspended or disabled. */
+  suspended: boolean;
+  /** Whether no date matches, as with 30 February. */
+  impossible: boolean;
+  /** What happens when its runs would overlap. */
+  concurrency: ConcurrencyPolicy;
+  /** Each start may be up to this many seconds later than shown. */
+  max_delay_seconds: number;
+  /** The duration of a run. */
+  minutes: number;
+  /** Starts in the week; unknown for `@reboot` and for an unknown zone. */
+  starts: number | null;
+  /** Starts in the week that are skipped because the job is still running. */
+  skipped: number;
+  /** Runs in the week that the next start cancels. */
+  replaced: number;
+  /** Up to five scheduled starts, before the concurrency policy applies. */
+  next_runs: Array<RunTime>;
+};
+
+/** Settings of one job. */
+export type CronJobOptions = {
+  /** The job's ID, `LINE`, `FILE:LINE`, or its exact name or command. */
+  job: string;
+  /** How long a run takes, from 1 to 1,440 minutes. Default: 1. */
+  minutes: number | null;
+  /** What a run adds to the load, from 1 to 1,000. Default: 1. */
+  weight: number | null;
+  /** Whether the job must not be moved. */
+  pinned: boolean;
+  /** Jobs that must finish before this one starts, named like `job`. */
+  after: Array<string>;
+  /** A manual move in minutes; negative is earlier. Spreading ignores it. */
+  shift: number | null;
+};
+
+/** The sentences for an analysis. Each list is parallel to the list of the same name there. */
+export type CronMessages = { files: Array<FileMessages>; jobs: Array<JobMessages>; option_errors: Array<string> };
+
+/** What to analyze, and what the files do not say. */
+export type CronOptions = {
+  /** The current time in Unix seconds. Next runs begin here, or with the week if one is set. */
+  now: number;
+  /** The IANA time zone of the machine that runs the jobs. Default: UTC. A lookup may take "" for its local zone. */
+  zone: string | null;
+  /** Any date of the week to analyze, as `YYYY-MM-DD`. Default: the week of `now`. */
+  week: string | null;
+  /** The first day of a week that may begin on any weekday, in days from 1970-01-01. It overrides `week`. */
+  first_day: number | null;
+  /** The day whose jobs are drawn, from 0 (Monday) to 6. Default: the day of the peak. */
+  day: number | null;
+  /** The ID of the scheduler, to override detection. */
+  system: string | null;
+  /** Whether a user column precedes each command, as in `/etc/crontab`. */
+  has_user: boolean;
+  /** Whether Debian's cron runs the file. Unlike cronie, it ignores `CRON_TZ`. */
+  debian: boolean;
+  /** Whether the text was typed rather than saved, so that it needs no final newline. */
+  typed: boolean;
+  /** The highest acceptable load, from 1. Default: no limit, or 1 when jobs are moved. */
+  max_load: number | null;
+  /** How many minutes spreading may move a job, up to 720. Default: 59. */
+  max_shift: number | null;
+  /** Whether to propose start times that keep the load within `max_load`. */
+  spread: boolean;
+  /** Whether jobs without a declared dependency may change order. */
+  reorder: boolean;
+  /** Settings of individual jobs. Several entries for one job are merged, and later values win. */
+  jobs: Array<CronJobOptions>;
+  /** For editors: skip invalid limits, job settings and dependencies, and list them in `Analysis::option_errors`. */
+  lenient: boolean;
+};
+
+/** How much a diagnostic matters, from least to most. */
+export type CronSeverity = 'note' | 'warning' | 'error';
 
 /** A crontab, read. */
 export type CrontabView = {
@@ -80,6 +255,9 @@ export type EntryView = {
 /** How much of a crontab is started. */
 export type Extent = 'all' | 'rest' | 'nothing';
 
+/** The `detail` of the error that a failed analysis throws. */
+export type Failure = { code: string; file: string | null; line: number | null; messages: Translations };
+
 /** A line that cron would not start as it was meant. */
 export type Fault = {
   /** The line, from 1. */
@@ -125,6 +303,9 @@ export type Field =
   | 'command'
   | 'variable'
   | 'year';
+
+/** The sentences for one input. */
+export type FileMessages = { system: string; diagnostics: Array<string>; fixes: Array<string> };
 
 /** A finding, and the lines that it is about. */
 export type Finding = {
@@ -174,6 +355,9 @@ export type Held = {
   /** How many minutes of the week have a load above the bound. */
   above: number;
 };
+
+/** A job's schedule in plain language, and notes on skipped or replaced runs. */
+export type JobMessages = { description: string; notes: Array<string> };
 
 /** A line of the crontab, as it is drawn. */
 export type Lane = {
@@ -239,6 +423,24 @@ export type Peak = {
   jobs: Array<Meeting>;
 };
 
+/** The week while a job is being dragged. */
+export type Preview = {
+  key: number;
+  held: Held;
+  /** The load in each minute. */
+  minutes: Array<number>;
+};
+
+/** New start times, and their effect. */
+export type Proposal = {
+  /** The moves. Its `bytes` are empty: use `files`. */
+  spread: Spread;
+  /** The load of the rewritten files. */
+  week: WeekView;
+  /** The chart rows after the moves. */
+  lanes: Array<Lane>;
+};
+
 /** Why a job is not moved, whatever it would help. */
 export type Reason = 'pinned' | 'minute';
 
@@ -262,6 +464,14 @@ export type Run = {
   to: number;
   /** How often it runs at once. */
   runs: number;
+};
+
+/** A scheduled start. */
+export type RunTime = {
+  /** Unix time. */
+  second: number;
+  /** The machine's offset from UTC at that time, in seconds. */
+  offset: number;
 };
 
 /** A crontab whose jobs do not meet as they did. It answers for the week that was asked about, not for every other. */
@@ -323,6 +533,9 @@ export type Touched = {
   /** Starts that happen twice. */
   twice: number;
 };
+
+/** One sentence in each language. */
+export type Translations = { en: string; th: string };
 
 /** A variable that a line sets for the jobs after it. */
 export type Variable = {

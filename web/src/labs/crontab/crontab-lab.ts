@@ -1,111 +1,76 @@
-// The crontab lab: a pasted crontab's load by minute, and the jobs that meet in it, which a hand or a spread parts.
-import { html, nothing, type TemplateResult } from 'lit';
+// The cron analyzer's element. Each change to the form is one analysis in the worker.
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { LatestAnswer } from '../../controllers/latest-answer.ts';
-import { Crontabs } from './crontab-client.ts';
-import type { HeldWeek } from './crontab-hand.ts';
-import type { Refusal as CrontabRefusal } from '../../engine/types/crontab.ts';
-import { placesOf } from './demand.ts';
-import type { Looked, Looking } from './crontab-look.ts';
-import { mondayAt } from '../../engine/zones.ts';
+import { localZone } from '../../engine/cron-options.ts';
+import type { Obstacle, Preview } from '../../engine/types/crontab.ts';
 import { tell } from '../../lab.ts';
-import { type Copied, copy } from '../../parts/clipboard.ts';
-import { download } from '../../parts/download.ts';
-import { type CrontabText, crontabTexts } from './texts.ts';
+import type { Announcement } from '../../parts/answer.ts';
+import { copy } from '../../parts/clipboard.ts';
 import type { LabAction } from '../../shell/control-bar.ts';
 import { dock } from '../../shell/dock.ts';
 import { labHeading } from '../../shell/heading.ts';
 import { ToolShell } from '../../shell/tool-shell.ts';
-import { example, exampleKnown } from './example.ts';
-import { Hand } from './hand.ts';
-import { ignoredBy, judgementPanel } from './judgement-panel.ts';
-import { jobsPanel, PART } from './jobs-panel.ts';
-import { lanesPicture } from './picture-panel.ts';
-import { type Format, sayingOf } from './format.ts';
-import { resultPanel, spreadControls, textOf, toldMove, toldSpread } from './spread-panel.ts';
-import type { Loads } from './strip.ts';
+import { chart } from './chart.ts';
+import { CronClient, type Failure, type Snapshot } from './crontab-client.ts';
+import { diagnostics } from './diagnostics.ts';
+import { Drag } from './drag.ts';
+import { asWritten, type Form, fileSource, initialForm, type Source, textSource, toOptions } from './form.ts';
+import { exactText, type Formatter, formatter } from './format.ts';
+import { inputPanel, selectLine } from './input-panel.ts';
+import { jobsPanel } from './jobs-panel.ts';
+import { optionsPanel } from './options-panel.ts';
+import { type CopyButton, proposalPanel } from './proposal-panel.ts';
+import { type ReportSettings, reportPanel } from './report-panel.ts';
+import { spreadOptions } from './spread-options.ts';
+import { status } from './status.ts';
 import { styles } from './styles.ts';
-import { textPanel } from './text-panel.ts';
+import { summaries } from './summary.ts';
+import { type CrontabText, crontabTexts } from './texts.ts';
+import { type Editor, hasChart, jobByKey, type Location, type Paging, type View } from './view.ts';
 import { weekPanel } from './week-panel.ts';
 
-/** What a person chose and typed beside the crontab; what is known of a job is kept by its name while lines come and go. */
-interface Chosen extends Omit<Looking, 'from' | 'firstDay'> {
-  /** None: the present week. */
-  firstDay: number | undefined;
-}
-
-/** What was moved, and how. */
-type Moves = Pick<Chosen, 'shifts' | 'isSpread'>;
+const FIRST_PAGE = { diagnostics: 5, jobs: 20 };
+const PAGE_SIZE = 40;
 
 @customElement('dlq-lab-crontab')
 export class CrontabLabElement extends ToolShell {
   static override styles = styles;
 
-  @state() private pasted = example;
-  @state() private chosen: Chosen = {
-    hasUser: false,
-    isDebian: false,
-    isFree: false,
-    zone: Intl.DateTimeFormat().resolvedOptions().timeZone,
-    firstDay: undefined,
-    day: undefined,
-    known: exampleKnown,
-    bound: '1',
-    maxShift: '90',
-    isSpread: false,
-    shifts: new Map(),
-  };
-  @state() private looked: Looked | undefined;
-  @state() private refusal: CrontabRefusal | undefined;
-  @state() private copied: Copied;
-  /** How many jobs are listed. */
-  @state() private listed = PART;
-  /** The job that a hand moves, or has just moved. */
-  @state() private held: HeldWeek | undefined;
-  /** Why the job that was moved last went no farther. */
-  @state() private obstacle: HeldWeek['obstacle'] = null;
-  /** What was moved before each change of that. */
-  @state() private past: Moves[] = [];
+  @state() private form = initialForm(localZone());
+  /** For each action that can be undone, the values that it replaced. */
+  @state() private history: Partial<Form>[] = [];
+  /** The latest result, with the sources that it was computed from. */
+  @state() private snapshot: (Snapshot & { sources: Source[] }) | undefined;
+  @state() private failure: Failure | undefined;
+  @state() private unreadableFile: string | undefined;
+  @state() private selectedFile = 0;
+  @state() private preview: Preview | undefined;
+  @state() private obstacle: Obstacle | null = null;
+  @state() private limits = FIRST_PAGE;
+  @state() private report: ReportSettings = { format: 'markdown', redact: true };
+  @state() private copied: { id: string; outcome: 'copied' | 'notCopied' } | undefined;
 
-  readonly #hand = new Hand({
-    take: () => {
-      if (this.#seen) this.#taken = { ...this.#seen, isSpread: false, shifts: this.#shifts };
-    },
-    move: (line, by) => {
-      const taken = this.#taken;
-      this.#taken = undefined;
-      if (!this.#crontabs) throw new DOMException('', 'AbortError');
-      return this.#crontabs.move({ line, by, day: this.looked?.day ?? 0 }, taken);
-    },
-    show: (held) => (this.held = held),
-    settle: ({ line, by, obstacle }) => {
-      const place = this.#placeAt(line);
-      const others = [...this.#shifts].filter(([other]) => other !== place);
-      this.#move({ isSpread: false, shifts: new Map(by === 0 ? others : [...others, [place, by]]) });
-      this.obstacle = obstacle;
-    },
-    // Why it went nowhere still stands there.
-    rest: ({ obstacle }) => (this.held = obstacle ? this.held : undefined),
-    fail: (error) => this.isConnected && this.#crash(error),
-  });
-  /** What the picture shows: what is typed may be newer. */
-  #seen: Looking | undefined;
-  /** The crontab that a hand has just taken a job of. */
-  #taken: Looking | undefined;
-  #crontabs: Crontabs | undefined;
-  /** The bytes as they came; a field for text would change the ends of lines. */
-  #from: Blob | Uint8Array = new TextEncoder().encode(example);
+  #client: CronClient | undefined;
+  #format!: Formatter;
+
   readonly #latest = new LatestAnswer(this, {
-    ask: async () => {
-      const asked = this.#asked;
-      const looked = await this.#crontabs?.look(asked);
-      if (looked === undefined) return;
-      this.#seen = asked;
-      this.#show(looked);
-    },
+    ask: () => this.#analyze(),
     fail: (error) => this.fail(error),
     crash: (error) => this.#crash(error),
+  });
+
+  readonly #drag: Drag = new Drag({
+    preview: async (key, by) => {
+      const preview = await this.#client?.preview(key, by).catch(this.#crash);
+      if (this.#drag.isActive) [this.preview, this.obstacle] = [preview, preview?.held.obstacle ?? null];
+      return preview;
+    },
+    drop: (preview, hasMoved) => {
+      if (hasMoved) this.#shift(preview);
+      else this.preview = undefined;
+    },
   });
 
   get #words(): CrontabText {
@@ -113,198 +78,223 @@ export class CrontabLabElement extends ToolShell {
   }
 
   protected async connect(): Promise<void> {
-    this.#crontabs = new Crontabs();
+    this.#client = new CronClient();
     await this.#latest.renew();
   }
 
   protected disconnect(): void {
-    this.#crontabs?.close();
-    this.#crontabs = undefined;
+    this.#drag.cancel();
+    this.#client?.close();
+    this.#client = undefined;
   }
 
-  /** By how many minutes jobs stand elsewhere than in their lines. */
-  get #shifts(): ReadonlyMap<string, number> {
-    const { looked, chosen } = this;
-    if (!chosen.isSpread || !looked?.spread) return chosen.shifts;
-    return new Map(looked.spread.view.moves.map(({ line, by }) => [this.#placeAt(line), by]));
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    super.willUpdate(changed);
+    if (changed.has('language')) this.#format = formatter(this.#words.locale);
   }
 
-  #placeAt(line: number): string {
-    const { names = [], crontab } = this.looked ?? {};
-    return placesOf(names, crontab?.entries ?? [])[crontab?.entries.findIndex((entry) => entry.line === line) ?? -1] ?? '';
+  async #analyze(): Promise<void> {
+    const { form } = this;
+    const result = await this.#client?.analyze(form.sources, { ...toOptions(form), now: Math.floor(Date.now() / 1000) });
+    if (!result) return;
+    this.snapshot = 'analysis' in result ? { ...result, sources: form.sources } : undefined;
+    this.failure = 'analysis' in result ? undefined : result;
+    this.copied = undefined;
+    if (!this.#drag.isActive && form === this.form) this.preview = undefined;
+    const proposal = this.snapshot?.analysis.proposal;
+    if (proposal) tell.step(this, { answer: proposal.spread, link: '' });
   }
 
-  /** Moves jobs, so that it can be taken back. */
-  #move(moves: Moves): void {
-    const { shifts, isSpread } = this.chosen;
-    this.past = [...this.past, { shifts, isSpread }];
-    this.#set(moves);
+  /** Replaces the worker after a panic. The input is kept. */
+  readonly #crash = (error: unknown): undefined => {
+    if (error instanceof DOMException && error.name === 'AbortError') return;
+    this.#client?.cancel();
+    this.#drag.cancel();
+    this.form = { ...this.form, ...asWritten };
+    this.snapshot = undefined;
+    this.preview = undefined;
+    tell.crashed(this, { error, link: '' });
+  };
+
+  readonly #change = (change: Partial<Form>): void => {
+    this.form = { ...this.form, ...change };
+    this.obstacle = null;
+    if (change.sources) {
+      this.#drag.cancel();
+      this.unreadableFile = undefined;
+      this.selectedFile = Math.min(this.selectedFile, change.sources.length - 1);
+    }
+    void this.#latest.renew();
+  };
+
+  #changeWithUndo(change: Partial<Form>): void {
+    this.history = [...this.history, Object.fromEntries(Object.entries(this.form).filter(([field]) => field in change))];
+    this.#change(change);
   }
 
   #undo(): void {
-    const last = this.past.at(-1);
-    this.past = this.past.slice(0, -1);
-    if (last) this.#set(last);
+    this.#change(this.history.at(-1) ?? {});
+    this.history = this.history.slice(0, -1);
   }
 
-  get #asked(): Looking {
-    const { chosen } = this;
-    return { ...chosen, from: this.#from, firstDay: chosen.firstDay ?? mondayAt(chosen.zone, Date.now() / 1000) };
+  /** Keeps a manual move, on top of the moves that are shown. */
+  #shift({ key, held }: Preview): void {
+    if (!this.snapshot) return;
+    const { analysis } = this.snapshot;
+    const shifts = new Map(this.form.spread ? [] : this.form.shifts);
+    const spread = this.form.spread ? (analysis.proposal?.spread.moves ?? []) : [];
+    for (const { line, by } of [...spread, { line: key, by: held.by }]) {
+      const job = jobByKey(analysis, line);
+      if (job) shifts.set(job.id, by);
+    }
+    this.#changeWithUndo({ spread: false, shifts: new Map([...shifts].filter(([, by]) => by !== 0)) });
+    this.obstacle = held.obstacle;
   }
 
-  #show(looked: Looked | CrontabRefusal): void {
-    const isRefused = typeof looked === 'string';
-    this.refusal = isRefused ? looked : undefined;
-    this.looked = isRefused ? undefined : looked;
-    this.copied = undefined;
-    if (!this.#hand.isBusy) this.held = undefined;
-    if (!isRefused && looked.spread) tell.step(this, { answer: looked.spread.view, link: '' });
-  }
-
-  /** A fault of the core ends its worker, not what was typed. */
-  #crash(error: unknown): void {
-    this.#crontabs?.cancel();
-    this.looked = undefined;
-    this.chosen = { ...this.chosen, isSpread: false, shifts: new Map() };
-    [this.held, this.past] = [undefined, []];
-    tell.crashed(this, { error, link: '' });
-  }
-
-  /** Changes what is looked at, and looks again. */
-  #set(change: Partial<Chosen>): void {
-    this.chosen = { ...this.chosen, ...change };
-    this.obstacle = null;
-    void this.#latest.renew();
-  }
-
+  /** A single file becomes typed text when it is edited; one of several keeps its name. */
   #type(text: string): void {
-    this.#from = new TextEncoder().encode(text);
-    this.pasted = text;
-    this.#set({ day: undefined });
+    const { sources } = this.form;
+    const edited = textSource(text, sources.length > 1 ? sources[this.selectedFile]?.name : '');
+    this.history = [];
+    this.#change({ ...asWritten, sources: sources.map((source, index) => (index === this.selectedFile ? edited : source)) });
   }
 
-  async #open(file: File): Promise<void> {
-    this.#from = file;
-    this.pasted = await file.slice(0, 1_000_000).text();
-    this.past = [];
-    this.#set({ day: undefined });
+  #load(sources: Source[]): void {
+    this.selectedFile = 0;
+    this.limits = FIRST_PAGE;
+    this.#changeWithUndo({ ...asWritten, sources, system: null, hasUser: false });
   }
 
-  /** Marks a line in the text. */
-  #toLine(line: number): void {
-    const area = this.renderRoot.querySelector('textarea');
-    const lines = area?.value.split('\n') ?? [];
-    const from = lines.slice(0, line - 1).reduce((length, it) => length + it.length + 1, 0);
-    area?.focus();
-    area?.setSelectionRange(from, from + (lines[line - 1]?.length ?? 0));
+  async #open(files: File[]): Promise<void> {
+    const sources = await Promise.all(files.map((file) => fileSource(file).catch(() => undefined)));
+    this.unreadableFile = files[sources.indexOf(undefined)]?.name;
+    if (sources.length > 0 && sources.every((source) => source !== undefined)) this.#load(sources);
+  }
+
+  readonly #reveal = async ({ file, line }: Location): Promise<void> => {
+    this.selectedFile = file;
+    await this.updateComplete;
+    const area = this.renderRoot.querySelector<HTMLTextAreaElement>('.paste textarea');
+    if (area) selectLine(area, line);
+  };
+
+  async #copy(id: string, text: string | undefined): Promise<void> {
+    if (text !== undefined) this.copied = { id, outcome: await copy(text) };
+  }
+
+  #copyOutcome(id: string): string {
+    return this.copied?.id === id ? this.#words[this.copied.outcome] : '';
+  }
+
+  readonly #copyButton: CopyButton = (id, label, text) =>
+    html`<button @click=${async () => this.#copy(id, await text())}>${label}</button>
+      <span class="note" role="status">${this.#copyOutcome(id)}</span>`;
+
+  #paging(list: keyof typeof FIRST_PAGE): Paging {
+    const limit = this.limits[list];
+    const more = () => {
+      this.limits = { ...this.limits, [list]: limit + PAGE_SIZE };
+    };
+    return { limit, more };
   }
 
   protected content(): TemplateResult {
-    const { text, looked, refusal, isLoading } = this;
+    const { form, snapshot, compact } = this;
     const words = this.#words;
-    const say = sayingOf(words);
-    const loading = isLoading ? html`<p class="card picture" role="status">${text.chrome.loading}</p>` : nothing;
-    return html`${this.compact ? nothing : labHeading(words.heading, words.setup)}
-    <div class=${this.compact ? 'compact' : `panels ${looked || isLoading ? 'shown' : ''} ${looked?.spread ? 'spread' : ''}`} aria-busy=${this.#latest.isAsking ? 'true' : 'false'}>
-      ${looked ? this.#picture(looked, words, say) : loading}
-      ${this.collapsible(words.title, textPanel(
-        { text: this.pasted, hasUser: this.chosen.hasUser, refusal, judgement: looked ? this.#judgement(looked, words, say) : nothing },
-        {
-          type: (pasted) => this.#type(pasted),
-          open: (file) => void this.#open(file),
-          user: (hasUser) => this.#set({ hasUser }),
-        },
-        words,
-      ))}
-      ${looked ? guard([looked, this.chosen, this.copied, this.listed, this.compact, words], () => this.#details(looked, words, say)) : nothing}
-    </div>`;
-  }
-
-  #judgement({ crontab, mended }: Looked, words: CrontabText, say: Format): TemplateResult | typeof nothing {
-    const doing = {
-      toLine: (line: number) => this.#toLine(line),
-      debian: (isDebian: boolean) => this.#set({ isDebian }),
-      save: () => mended && download('crontab', 'application/octet-stream', mended),
+    const editor: Editor = { form, words, change: this.#change };
+    const view = snapshot && {
+      ...editor,
+      ...snapshot,
+      messages: snapshot.messages[this.language],
+      format: this.#format,
+      reveal: this.#reveal,
     };
-    return judgementPanel(crontab, this.chosen.isDebian, doing, words, say);
+    const proposal = snapshot?.analysis.proposal;
+    const isCrontab = snapshot?.analysis.files.some(({ system }) => system === 'cron') ?? true;
+    const options = optionsPanel(editor, isCrontab, (example) => this.#load([textSource(example)]));
+    // A drag renders many times a second, and changes none of these.
+    const inputs = [snapshot, form, words, compact, this.limits, this.report, this.copied];
+    return html`${compact ? nothing : labHeading(words.heading, words.setup)}
+      <div class=${compact ? 'compact' : 'panels'} aria-busy=${this.#latest.isAsking}>
+        ${this.collapsible(words.input.title, this.#input(editor, view))}
+        ${this.#outcome(view)}
+        ${guard(inputs, () => view && proposal && this.collapsible(words.proposal.title, proposalPanel(view, proposal.spread, this.#copyButton)))}
+        ${this.collapsible(words.options.title, options)}
+        ${guard(inputs, () => view && this.#details(view))}
+      </div>`;
   }
 
-  #loads({ week, spread, bound }: Looked, held?: HeldWeek): Loads {
-    return { before: week.minutes, after: held?.minutes ?? spread?.week.minutes, bound, most: Math.max(week.peak.load, bound, spread?.week.peak.load ?? 0) };
+  #input(editor: Editor, view: View | undefined): TemplateResult {
+    const { form, snapshot, failure, unreadableFile, selectedFile: file } = this;
+    const source = form.sources[file];
+    const decoded = snapshot?.sources[file] === source ? snapshot?.contents[file]?.decoded : undefined;
+    const error = failure?.code === 'empty' ? undefined : failure?.messages[this.language];
+    return inputPanel(editor, {
+      file,
+      text: decoded ?? source?.text ?? '',
+      system: view?.messages.files[file]?.system,
+      error: unreadableFile ? editor.words.input.unreadable(unreadableFile) : error,
+      diagnostics: view && diagnostics(view, this.#paging('diagnostics')),
+      type: (text) => this.#type(text),
+      open: (files) => void this.#open(files),
+      select: (file) => {
+        this.selectedFile = file;
+      },
+    });
   }
 
-  #picture(looked: Looked, words: CrontabText, say: Format): TemplateResult {
-    const ignored = ignoredBy(looked.crontab, words);
-    const { spread } = looked;
-    const text = spread && textOf(spread);
-    const { isSpread, shifts } = this.chosen;
-    const actions: LabAction[] = [{ name: 'spread', label: isSpread ? words.unspread : words.spread, isPrimary: true, run: () => this.#move({ isSpread: !isSpread, shifts }) }];
-    if (typeof text === 'string') {
-      actions.push({ name: 'copy', label: this.copied === 'copied' ? words.copied : words.copyAll, run: () => void copy(text).then((copied) => (this.copied = copied)) });
-    }
-    const undo = { run: () => this.#undo(), isEnabled: this.past.length > 0 };
-    return html`<section class="card picture" aria-label=${words.picture}>
-      <h2>${words.picture}</h2>
-      ${ignored ? html`<p class="problem" role="alert">${ignored}</p>` : nothing}
-      ${lanesPicture(looked, this.held, this.#loads(looked, this.held), { take: this.#hand.take, key: this.#hand.key, drop: this.#hand.drop }, words, say)}
-      ${dock({ code: '', words: this.#told(looked, words, say), tone: '' }, 0, { actions, undo, share: { run: this.share } }, this.text)}
-      ${spreadControls(this.chosen, looked.badTerms ?? looked.badOrder, { set: (change) => this.#set(change) }, words)}
-      ${looked.names.some((name, at) => !looked.crontab.entries[at]?.is_at_reboot && !this.chosen.known.has(name)) ? html`<p class="note">${words.assumed}</p>` : nothing}
+  #outcome(view: View | undefined): TemplateResult {
+    const words = this.#words;
+    const isChart = view && hasChart(view.analysis);
+    const { title } = isChart ? words.chart : words.summary;
+    const controls = {
+      actions: isChart ? this.#chartActions(view) : [],
+      undo: { run: () => this.#undo(), isEnabled: this.history.length > 0 },
+      share: { run: this.share },
+    };
+    const isEmpty = !this.isLoading && !view?.analysis.jobs.length;
+    return html`<section class="card outcome" aria-label=${title}>
+      <header><h2>${title}</h2>${isChart ? html`<p class="note">${words.chart.hint}</p>` : nothing}</header>
+      ${isChart ? chart(view, this.preview, this.#drag) : view && summaries(view)}
+      ${isEmpty ? html`<p class="meaning">${words.summary.empty}</p>` : nothing}
+      ${dock(this.#status(view), 0, controls, this.text)}
+      ${isChart ? spreadOptions(view) : nothing}
     </section>`;
   }
 
-  #details(looked: Looked, words: CrontabText, say: Format): TemplateResult {
-    const { spread } = looked;
-    return html`${spread
-        ? this.collapsible(words.result, resultPanel(
-            { spread, looked, copied: this.copied },
-            {
-              copy: (text) => void copy(text).then((copied) => (this.copied = copied)),
-              save: () => download('crontab', 'application/octet-stream', spread.bytes),
-            },
-            words,
-            say,
-          ))
-        : nothing}
-      ${this.collapsible(words.week, weekPanel(
-        looked,
-        this.#loads(looked),
-        this.chosen.zone,
-        {
-          day: (day) => this.#set({ day }),
-          go: (firstDay) => this.#set({ firstDay, day: undefined }),
-          zone: (zone) => this.#set({ zone }),
-        },
-        words,
-        say,
-      ))}
-      ${this.compact
-        ? nothing
-        : jobsPanel(
-            looked,
-            this.chosen.known,
-            this.listed,
-            {
-              know: (name, known) => this.#set({ known: new Map(this.chosen.known).set(name, known) }),
-              more: () => (this.listed += PART),
-              toLine: (line) => this.#toLine(line),
-            },
-            words,
-            say,
-          )}`;
+  #status(view: View | undefined): Announcement {
+    const { summary, status: words } = this.#words;
+    const plain = (words: string): Announcement => ({ code: '', words, tone: '' });
+    if (!view && this.isLoading) return plain(this.text.chrome.loading);
+    if (!view) return plain(this.failure?.code === 'empty' ? summary.noJobs : summary.failed);
+    if (this.form.spread && this.#latest.isAsking) return plain(words.searching);
+    const result = status(view, this.preview, this.obstacle);
+    return { ...result, words: `${this.#copyOutcome('dock')} ${result.words}`.trim() };
   }
 
-  /** What the picture says, in a sentence or two. */
-  #told(looked: Looked, words: CrontabText, say: Format): string {
-    const { week, day, bound, spread } = looked;
-    if (this.chosen.isSpread && !spread && this.#latest.isAsking) return words.working;
-    if (this.held || (spread && !this.chosen.isSpread)) return toldMove(looked, this.held, this.obstacle, words, say);
-    if (spread) return toldSpread(spread, words, say);
-    const shown = week.days[day];
-    if (!shown || week.peak.load === 0) return words.nothing;
-    const { date, peak } = shown;
-    if (peak.load === 0) return words.quiet(say.day(date));
-    const when = `${say.day(date)} ${say.time(peak.minute)}`;
-    return `${words.meets(when, say.count(peak.jobs.length), peak.jobs.length === 1, say.count(peak.load))} ${words.above(say.count(week.above), week.above === 0, say.count(bound))}`;
+  #chartActions({ form: { spread }, words, contents }: View): LabAction[] {
+    const toggle = () => this.#changeWithUndo({ spread: !spread, shifts: new Map() });
+    const actions: LabAction[] = [{ name: 'spread', label: spread ? words.spread.revert : words.spread.run, isPrimary: true, run: toggle }];
+    const bytes = contents.length === 1 ? contents[0]?.proposed : undefined;
+    const text = bytes && exactText(bytes);
+    if (text) actions.push({ name: 'copy', label: words.proposal.copy, run: () => void this.#copy('dock', text) });
+    return actions;
+  }
+
+  #details(view: View): TemplateResult {
+    const { words } = view;
+    const { format, redact } = this.report;
+    const actions = {
+      change: (report: ReportSettings) => {
+        this.report = report;
+        this.copied = undefined;
+      },
+      write: async () => this.#client?.report(format, { language: this.language, redact }).catch(this.#crash),
+      copyButton: this.#copyButton,
+    };
+    const hasJobs = view.analysis.jobs.length > 0;
+    return html`${hasJobs ? this.collapsible(words.jobs.title, jobsPanel(view, this.#paging('jobs'))) : nothing}
+      ${hasJobs ? this.collapsible(words.week.title, weekPanel(view)) : nothing}
+      ${this.collapsible(words.report.title, reportPanel(this.report, actions, words))}`;
   }
 }

@@ -1,21 +1,35 @@
-// The worker of the crontab lab: to spread the jobs of a crontab may take a second.
+// The cron analyzer's worker. It keeps the latest analysis for drag previews and reports.
 import source from 'core:crontab';
-import initCrontab from 'bindings/crontab.js';
-import { type Grip, HeldJob, type HeldWeek } from './crontab-hand.ts';
-import { look, type Looking } from './crontab-look.ts';
+import init, { type CronAnalyzer, decode_utf16 } from 'bindings/crontab.js';
+import { analyze } from '../../engine/cron-core.ts';
+import { isRefused } from '../../engine/refused.ts';
 import { answering } from '../../engine/worker-replies.ts';
+import type { Failure, Question, Snapshot } from './crontab-client.ts';
 
-/** What is to be looked at, or where a job is moved to; a hand that takes a job says of which crontab. */
-export type Question = { id: number } & (Looking | { grip: Grip; taken?: Looking });
+let latest: CronAnalyzer | undefined;
 
-let job: HeldJob | undefined;
-
-async function held(grip: Grip, taken: Looking | undefined): Promise<HeldWeek | undefined> {
-  if (taken) {
-    job?.drop();
-    job = await HeldJob.take(taken, grip.line);
+function snapshot({ inputs, options }: Question & { kind: 'analyze' }): Snapshot | Failure {
+  try {
+    const analyzer = analyze(inputs, options);
+    latest?.free();
+    latest = analyzer;
+    return {
+      analysis: analyzer.result(),
+      messages: { en: analyzer.messages('en'), th: analyzer.messages('th') },
+      contents: inputs.map(({ content }, file) => ({
+        decoded: decode_utf16(content),
+        fixed: analyzer.fixed(file)?.slice(),
+        proposed: analyzer.proposed(file)?.slice(),
+      })),
+    };
+  } catch (error) {
+    if (isRefused(error) && 'messages' in error.detail) return error.detail as Failure;
+    throw error;
   }
-  return job?.move(grip);
 }
 
-answering<Question>(initCrontab({ module_or_path: source() }), (question) => ('grip' in question ? held(question.grip, question.taken) : look(question)));
+answering<Question>(init({ module_or_path: source() }), (question) => {
+  if (question.kind === 'analyze') return snapshot(question);
+  if (question.kind === 'preview') return latest?.preview(question.key, question.by);
+  return latest?.report(question.format, question.options);
+});

@@ -1,46 +1,57 @@
-// Numbers, minutes, days and commands as a person reads them.
+// Formats numbers, times and commands for display.
 import { html, type TemplateResult } from 'lit';
-import type { Date as CalendarDay, EntryView } from '../../engine/types/crontab.ts';
-import type { CrontabText } from './texts.ts';
+import type { Date as CalendarDay, RunTime } from '../../engine/types/crontab.ts';
 
-/** The most of a command that stands in a line. */
-const SHOWN = 80;
+export const MAX_COMMAND_LENGTH = 80;
+export const DAY_MINUTES = 1440;
 
-/** The most of it that a pointer is shown. */
-const HINT = 400;
+/** Keeps an absurd delay within the dates that can be formatted. */
+const LAST_SECOND = Date.UTC(9999, 0) / 1000;
 
-export const begin = (text: string, most: number): string => (text.length > most ? `${[...text.slice(0, most)].slice(0, -1).join('')}…` : text);
+export const truncate = (text: string, length = MAX_COMMAND_LENGTH): string =>
+  text.length > length ? `${[...text.slice(0, length)].slice(0, -1).join('')}…` : text;
 
-export const isCut = ({ command }: EntryView): boolean => command.length > SHOWN;
+export const command = (text: string): TemplateResult => html`<code class="command">${truncate(text)}</code>`;
 
-/** A command as the text it is, cut where it is long. */
-export const commandOf = ({ command }: EntryView): TemplateResult => html`<code class="command" title=${begin(command, HINT)}>${begin(command, SHOWN)}</code>`;
+/** A minute of the week as HH:MM. */
+export const clockTime = (minute: number): string => new Date(minute * 60_000).toISOString().slice(11, 16);
 
-export interface Format {
-  count(value: number): string;
-  /** A minute of the week on the clock. */
-  time(minute: number): string;
-  day(date: CalendarDay): string;
-  /** The same where the month is known. */
-  dayOfWeek(date: CalendarDay): string;
-  /** From one day to another. */
-  days(from: CalendarDay, to: CalendarDay): string;
-  /** The day of a second since 1970 on a zone's clock. */
-  dayAt(second: number, zone: string): string;
+/** Days since 1970-01-01 as YYYY-MM-DD. */
+export const isoDate = (day: number): string => new Date(day * DAY_MINUTES * 60_000).toISOString().slice(0, 10);
+
+/** Undefined if the bytes are not valid UTF-8. */
+export function exactText(bytes: Uint8Array): string | undefined {
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+  } catch {
+    return undefined;
+  }
 }
 
-export function sayingOf({ locale }: CrontabText): Format {
-  const number = new Intl.NumberFormat(locale);
-  const format = (options: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(locale, { timeZone: 'UTC', day: 'numeric', ...options });
-  const [weekday, day, range] = [format({ weekday: 'short' }), format({ weekday: 'long', month: 'long' }), format({ month: 'short', year: 'numeric' })];
-  const at = ({ year, month, day }: CalendarDay) => Date.UTC(year, month - 1, day);
-  const two = (part: number) => String(part).padStart(2, '0');
+export function formatter(locale: string) {
+  const dates = (options: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(locale, { timeZone: 'UTC', day: 'numeric', ...options });
+  const full = { weekday: 'long', month: 'long', year: 'numeric' } as const;
+  const shortDay = dates({ weekday: 'short' });
+  const longDay = dates({ weekday: 'long', month: 'long' });
+  const fullDay = dates(full);
+  const range = dates({ month: 'short', year: 'numeric' });
+  const utc = ({ year, month, day }: CalendarDay) => Date.UTC(year, month - 1, day);
+  const local = ({ second, offset }: RunTime) => new Date((second + offset) * 1000);
+  const time = (date: Date) => date.toISOString().slice(11, 19).replace(/:00$/, '');
   return {
-    count: (value) => number.format(value),
-    time: (minute) => `${two(Math.floor((minute % 1440) / 60))}:${two(minute % 60)}`,
-    day: (date) => day.format(at(date)),
-    dayOfWeek: (date) => weekday.format(at(date)),
-    days: (from, to) => range.formatRange(at(from), at(to)),
-    dayAt: (second, zone) => format({ timeZone: zone, weekday: 'long', month: 'long', year: 'numeric' }).format(second * 1000),
+    count: new Intl.NumberFormat(locale).format,
+    day: (date: CalendarDay) => longDay.format(utc(date)),
+    shortDay: (date: CalendarDay) => shortDay.format(utc(date)),
+    range: (from: CalendarDay, to: CalendarDay) => range.formatRange(utc(from), utc(to)),
+    dayIn: (second: number, timeZone: string) => dates({ ...full, timeZone }).format(second * 1000),
+    runDay: (run: RunTime) => fullDay.format(local(run)),
+    /** A range, if the scheduler may delay the start. */
+    runTime: (run: RunTime, delaySeconds: number) => {
+      if (delaySeconds === 0) return time(local(run));
+      const end = local({ ...run, second: Math.min(run.second + delaySeconds, LAST_SECOND) });
+      return `${time(local(run))} – ${delaySeconds < DAY_MINUTES * 60 ? '' : `${range.format(end)} `}${time(end)}`;
+    },
   };
 }
+
+export type Formatter = ReturnType<typeof formatter>;

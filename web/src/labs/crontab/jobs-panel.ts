@@ -1,133 +1,101 @@
-// Every job of the crontab: when it starts, and what a person knows of how long it runs and whether it may be moved.
+// Each job's description and next run, and its duration, weight and dependency.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { live } from 'lit/directives/live.js';
-import type { EntryView } from '../../engine/types/crontab.ts';
-import type { Known, Looked } from './crontab-look.ts';
-import type { CrontabText } from './texts.ts';
-import { commandOf, isCut, type Format } from './format.ts';
+import type { CronJob } from '../../engine/types/crontab.ts';
+import { checkbox } from '../../parts/controls.ts';
+import { type Choice, numberField, selectField } from './fields.ts';
+import { defaultJob, type JobForm } from './form.ts';
+import { command, MAX_COMMAND_LENGTH, truncate } from './format.ts';
+import { nextRun } from './status.ts';
+import { hasMissingDependency, jobName, locationButton, locationName, moreButton, optionErrors, type Paging, type View } from './view.ts';
 
 export const jobsStyles = css`
-  .jobs ol {
-    list-style: none;
-    margin: 0;
-    padding: 0;
-  }
   .jobs li {
     display: grid;
-    gap: 0.3rem;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 27rem), 1fr));
+    gap: 0.3rem 1.5rem;
+    align-items: center;
     padding-block: 0.6rem;
     border-block-start: 1px solid var(--line);
   }
-  .jobs .named {
+  .jobs li > :is(p, details) {
+    grid-column: 1 / -1;
+  }
+  .job {
+    display: flex;
+    gap: 0.75rem;
+    align-items: start;
+  }
+  .job-settings {
     display: flex;
     flex-wrap: wrap;
-    gap: 0.1rem 0.75rem;
-    align-items: center;
+    gap: 0.3rem 0.75rem;
+    align-items: end;
   }
-  .jobs .known {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.25rem 1rem;
-    align-items: center;
+  .job-settings .field {
+    flex: 1 0 6.5rem;
   }
-  .known .field {
-    display: inline-flex;
-    gap: 0.5rem;
-    align-items: center;
+  .job-settings .field:has(select) {
+    flex: 4 0 9rem;
   }
-  .known .field input {
-    width: 4.5rem;
+  .jobs pre {
+    max-height: 16rem;
+    margin: 0;
+    overflow: auto;
+    font: 0.85rem/1.5 var(--mono);
+    white-space: pre-wrap;
   }
 `;
 
-/** Jobs that are listed at first, and that each press adds. */
-export const PART = 40;
-
-/** What is known of a job that nobody has told of. */
-export const nothingKnown: Known = { minutes: '1', weight: '1', isPinned: false, after: '' };
-
-interface Actions {
-  know(name: string, known: Known): void;
-  more(): void;
-  toLine(line: number): void;
-}
-
-export function jobsPanel(looked: Looked, known: ReadonlyMap<string, Known>, listed: number, doing: Actions, words: CrontabText, say: Format): TemplateResult {
-  const { entries } = looked.crontab;
-  const rest = entries.length - listed;
-  return html`<section class="card jobs" aria-label=${words.jobs}>
-    <h2>${words.jobs} (${say.count(entries.length)})</h2>
-    <p class="note">${entries.length > 0 ? words.jobsLead : words.noJobs}</p>
-    <ol>
-      ${entries.slice(0, listed).map((entry, at) => {
-        const name = looked.names[at] ?? '';
-        return job(looked, entry, known.get(name) ?? nothingKnown, { ...doing, know: (known) => doing.know(name, known) }, words, say);
-      })}
-    </ol>
-    ${rest > 0 ? html`<div class="buttons"><button @click=${doing.more}>${words.more(say.count(rest))}</button></div>` : nothing}
+export function jobsPanel(view: View, paging: Paging): TemplateResult {
+  const { jobs } = view.analysis;
+  const words = view.words.jobs;
+  return html`<section class="card jobs" aria-label=${words.title}>
+    <header>
+      <h2>${words.title} (${view.format.count(jobs.length)})</h2>
+      <p class="note">${words.note}</p>
+    </header>
+    <ol class="plain">${jobs.slice(0, paging.limit).map((job, index) => jobRow(view, job, index, paging.limit))}</ol>
+    ${moreButton(view, jobs.length, paging)}
   </section>`;
 }
 
-const lineOf = (after: string, { names, crontab }: Looked): string => String(crontab.entries[names.indexOf(after)]?.line ?? after);
-
-/** The name of the job in a line; what was typed where there is none. */
-const nameAt = (typed: string, { names, crontab }: Looked): string => names[crontab.entries.findIndex(({ line }) => String(line) === typed.trim())] ?? typed;
-
-function job(
-  looked: Looked,
-  entry: EntryView,
-  known: Known,
-  doing: { know(known: Known): void; toLine(line: number): void },
-  words: CrontabText,
-  say: Format,
-): TemplateResult {
-  const { week, badLines } = looked;
-  const { line, schedule, zone, user } = entry;
-  const at = words.line(say.count(line));
-  const isBad = badLines.includes(line);
-  const number = (part: 'minutes' | 'weight') => html`<label class="field">
-    <span>${words[part]}<span class="unseen"> ${at}</span></span>
-    <input
-      type="text"
-      inputmode="numeric"
-      autocomplete="off"
-      aria-invalid=${isBad ? 'true' : 'false'}
-      aria-describedby=${isBad ? `bad-${line}` : nothing}
-      .value=${live(known[part])}
-      @input=${(event: Event) => doing.know({ ...known, [part]: (event.target as HTMLInputElement).value })}
-    />
-  </label>`;
-  // The job that it waits for is kept by name while lines come and go.
-  const after = lineOf(known.after, looked);
-  const starts = week.starts.find((it) => it.line === line);
-  const said = entry.is_at_reboot
-    ? words.reboot
-    : entry.is_never
-      ? words.neverStarts
-      : week.unplaced.includes(line)
-        ? words.unplaced
-        : words.perWeek(say.count(starts?.count ?? 0));
+function jobRow(view: View, job: CronJob, index: number, listed: number): TemplateResult {
+  const { analysis, form, format } = view;
+  const words = view.words.jobs;
+  const { description, notes = [] } = view.messages.jobs[index] ?? {};
+  const settings = form.jobs.get(job.id) ?? { ...defaultJob, minutes: String(job.minutes) };
+  const change = (change: Partial<JobForm>) => view.change({ jobs: new Map(form.jobs).set(job.id, { ...settings, ...change }) });
+  const [error] = optionErrors(view, ['demand_out_of_range'], job.id);
+  const errorId = error && `job-error-${index}`;
+  const location = locationName(view, job);
+  const facts = [job.user && words.user(job.user), job.starts !== null && words.runs(format.count(job.starts)), nextRun(view, job)];
+  const others = analysis.jobs
+    .filter((other, position) => other !== job && (position < listed || other.id === settings.after))
+    .map((other): Choice => [other.id, `${locationName(view, other)}: ${truncate(other.command)}`]);
+  if (hasMissingDependency(analysis, job)) others.push([settings.after, words.removed]);
+  const unmet = analysis.proposal ? [] : analysis.unmet_dependencies.filter(({ second }) => second === job.key);
+  const ordering = html`${selectField(words.after, [['', words.none], ...others], settings.after, (after) => change({ after }))}
+    ${checkbox(words.pinned, settings.pinned, (pinned) => change({ pinned }))}`;
+  const fullCommand = html`<details>
+    <summary>${words.command}</summary>
+    <pre tabindex="0" role="group" aria-label=${words.command}>${job.command}</pre>
+  </details>`;
   return html`<li>
-    <div class="named">
-      <button @click=${() => doing.toLine(line)}>${at}</button>
-      <code><strong>${schedule}</strong></code>
-      ${commandOf(entry)}
+    <div class="job">
+      ${locationButton(view, job)}
+      <div>
+        <p><strong>${description}</strong></p>
+        <p>${command(job.schedule)} ${command(job.command)}</p>
+        <p class="note">${facts.filter(Boolean).join(' · ')} ${notes.join(' ')}</p>
+      </div>
     </div>
-    ${isCut(entry) ? html`<details><summary>${words.whole}</summary><pre tabindex="0" role="region" aria-label=${`${words.whole}, ${at}`}>${entry.command}</pre></details>` : nothing}
-    <span class="note">${said}${zone === null ? nothing : html` · <code class="command">${zone}</code>`}${user === null ? nothing : html` · ${words.user(user)}`}</span>
-    ${entry.is_at_reboot
-      ? nothing
-      : html`<div class="known">
-          ${number('minutes')} ${number('weight')}
-          <label class="field">
-            <span>${words.afterLine}<span class="unseen"> (${at})</span></span>
-            <input type="text" inputmode="numeric" autocomplete="off" .value=${live(after)} @input=${(event: Event) => doing.know({ ...known, after: nameAt((event.target as HTMLInputElement).value, looked) })} />
-          </label>
-          <label class="check">
-            <input type="checkbox" .checked=${live(known.isPinned)} @change=${(event: Event) => doing.know({ ...known, isPinned: (event.target as HTMLInputElement).checked })} />
-            <span>${words.pinned}<span class="unseen"> ${at}</span></span>
-          </label>
-        </div>`}
-    ${isBad ? html`<p class="problem" id=${`bad-${line}`} role="alert">${words.refusals.demand_out_of_range} ${words.kept}</p>` : nothing}
+    <div class="job-settings" role="group" aria-label=${location}>
+      ${numberField(words.duration, settings.minutes, (minutes) => change({ minutes }), errorId)}
+      ${numberField(words.weight, settings.weight, (weight) => change({ weight }), errorId)}
+      ${others.length > 0 ? ordering : nothing}
+    </div>
+    ${job.command.length > MAX_COMMAND_LENGTH ? fullCommand : nothing}
+    ${errorId ? html`<p class="problem" id=${errorId} role="alert">${error}</p>` : nothing}
+    ${unmet.map(({ first }) => html`<p class="problem" role="alert">${words.startsEarly(jobName(analysis, first))}</p>`)}
   </li>`;
 }

@@ -1,107 +1,129 @@
-// How the crontab looks: the styles of its parts, and where they stand.
+// The cron analyzer's layout: the input beside the result, or both in one column.
 import { css } from 'lit';
 import { cardStyles } from '../../parts/cards.ts';
+import { segmentStyles } from '../../parts/segments.ts';
 import { shellStyles } from '../../shell/styles.ts';
 import { compactToolStyles } from '../../shell/tool-styles.ts';
-import { judgementStyles } from './judgement-panel.ts';
+import { chartStyles } from './chart.ts';
+import { diagnosticStyles } from './diagnostics.ts';
+import { inputStyles } from './input-panel.ts';
 import { jobsStyles } from './jobs-panel.ts';
-import { pictureStyles } from './picture-panel.ts';
-import { spreadStyles } from './spread-panel.ts';
+import { optionsStyles } from './options-panel.ts';
+import { proposalStyles } from './proposal-panel.ts';
 import { stripStyles } from './strip.ts';
-import { textStyles } from './text-panel.ts';
+import { summaryStyles } from './summary.ts';
 import { weekStyles } from './week-panel.ts';
 
-const own = css`
+const layout = css`
+  .lab,
   .panels {
     display: grid;
-    gap: 1rem;
     grid-template-columns: minmax(0, 1fr);
+    gap: clamp(0.5rem, 1cqi, 0.75rem);
   }
-  .card .dock {
+  .card {
+    gap: clamp(0.3rem, 1cqi, 0.5rem);
+    padding: clamp(0.5rem, 1cqi, 0.75rem) clamp(0.75rem, 2cqi, 1rem);
+  }
+  .card header {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1rem;
+    align-items: baseline;
+    justify-content: space-between;
+  }
+  .card.outcome {
+    display: flex;
+    flex-direction: column;
+  }
+  .outcome .dock {
+    margin-block-start: auto;
     padding-inline: 0;
     border: 0;
     border-radius: 0;
     box-shadow: none;
   }
-  .card ul {
+  .plain {
     margin: 0;
+    padding: 0;
+    overflow-wrap: anywhere;
+    list-style: none;
+  }
+  .bullets {
+    margin: 0 0 0.5rem;
+    padding-inline-start: 1.2rem;
+    font-size: 0.9rem;
     overflow-wrap: anywhere;
   }
-  /* What was pasted turns no letter of the page around. */
-  .command {
-    unicode-bidi: isolate;
-    overflow-wrap: anywhere;
-  }
-  pre:focus-visible {
-    outline: 3px solid var(--focus);
-    outline-offset: 2px;
-  }
-  summary {
-    cursor: pointer;
-    min-height: 44px;
-    display: inline-flex;
+  .buttons {
     align-items: center;
   }
-  pre {
-    margin: 0;
-    padding: 0.6rem;
-    max-height: 16rem;
-    overflow: auto;
-    white-space: pre-wrap;
+  .fields {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 10rem), 1fr));
+    gap: 0.5rem 0.75rem;
+    align-items: end;
+  }
+  .field > span {
+    font-size: 0.85rem;
+    color: var(--ink-soft);
+  }
+  button,
+  select,
+  summary,
+  .check {
+    font-size: 0.92rem;
+  }
+  /* Right-to-left characters in the input must not reorder the text around it. */
+  .command {
     overflow-wrap: anywhere;
-    background: var(--page);
-    border: 1px solid var(--line);
-    border-radius: 8px;
-    font: 0.85rem/1.5 var(--mono);
+    unicode-bidi: isolate;
   }
-  table {
-    border-collapse: collapse;
-    font-variant-numeric: tabular-nums;
+  :is(strong, .command) + .command {
+    margin-inline-start: 0.3rem;
   }
-  :is(th, td) {
-    padding: 0.2rem 1rem 0.2rem 0;
-    border-block-end: 1px solid var(--line);
-    text-align: end;
+  .location {
+    flex: none;
+    max-width: 40%;
+    padding-inline: 0.3rem;
+    font-size: 0.85rem;
+    color: var(--hand);
+    text-decoration: underline;
+    background: none;
+    border-color: transparent;
   }
-  th {
-    font-weight: 400;
-  }
-  th:first-child {
-    text-align: start;
-  }
-  @container (min-width: 960px) {
-    .panels.shown {
-      grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-      grid-template-areas: 'picture paste' 'week jobs';
+  @container (width >= 960px) {
+    .panels {
+      grid-template: auto 1fr / minmax(0, 5fr) minmax(0, 7fr);
     }
-    .panels.spread {
-      grid-template-areas: 'picture paste' 'picture result' 'week result' 'week jobs';
-      grid-template-rows: auto auto auto 1fr;
+    .panels > * {
+      grid-column: 1 / -1;
     }
-    .spread > .card {
-      align-self: start;
+    .panels > .paste {
+      grid-area: 1 / 1;
     }
-    .shown > .paste {
-      grid-area: paste;
+    .panels > .options {
+      grid-area: 2 / 1;
     }
-    .shown > .picture {
-      grid-area: picture;
-      /* The picture is the first view; what follows begins below it. */
-      min-height: 46rem;
-      box-sizing: border-box;
-    }
-    .shown > .result {
-      grid-area: result;
-    }
-    .shown > .week {
-      grid-area: week;
-      align-self: start;
-    }
-    .shown > .jobs {
-      grid-area: jobs;
-      align-self: start;
+    .panels > .outcome {
+      grid-area: 1 / 2 / 3;
     }
   }
 `;
 
-export const styles = [shellStyles, cardStyles, stripStyles, textStyles, judgementStyles, pictureStyles, spreadStyles, weekStyles, jobsStyles, own, compactToolStyles];
+export const styles = [
+  shellStyles,
+  cardStyles,
+  segmentStyles,
+  layout,
+  inputStyles,
+  diagnosticStyles,
+  optionsStyles,
+  summaryStyles,
+  stripStyles,
+  chartStyles,
+  proposalStyles,
+  jobsStyles,
+  weekStyles,
+  compactToolStyles,
+];

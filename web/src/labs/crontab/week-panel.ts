@@ -1,10 +1,9 @@
-// The load of every day of a week, one under the other; the clock by which it is counted, and whom its changes touch.
+// The load on each day of the week, and the effect of daylight saving time.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { live } from 'lit/directives/live.js';
-import type { Looked } from './crontab-look.ts';
-import type { CrontabText } from './texts.ts';
-import { commandOf, type Format } from './format.ts';
-import { type Loads, strip } from './strip.ts';
+import type { DayView, WeekView } from '../../engine/types/crontab.ts';
+import { clockTime, command, DAY_MINUTES, isoDate } from './format.ts';
+import { strip } from './strip.ts';
+import { jobName, loads, type View } from './view.ts';
 
 export const weekStyles = css`
   .days {
@@ -14,7 +13,7 @@ export const weekStyles = css`
   .days button,
   .days .hours {
     display: grid;
-    grid-template-columns: 4.8rem minmax(0, 1fr) 6.4rem;
+    grid-template-columns: 4.8rem minmax(0, 1fr) 7.5rem;
     gap: 0 0.6rem;
     align-items: center;
     width: 100%;
@@ -28,7 +27,7 @@ export const weekStyles = css`
     height: 1.6rem;
   }
   .days [aria-pressed='true'] {
-    border-color: var(--strong);
+    border-color: var(--hand);
     font-weight: 700;
   }
   .days [aria-pressed='true'] .shape {
@@ -47,6 +46,16 @@ export const weekStyles = css`
     grid-column: 2;
     height: 1.3rem;
   }
+  .week table {
+    max-width: 30rem;
+  }
+  .week :is(th, td) {
+    text-align: end;
+    border-block-end: 1px solid var(--line);
+  }
+  .week th:first-child {
+    text-align: start;
+  }
   @container (max-width: 479px) {
     .days button {
       grid-template-columns: minmax(0, 1fr) auto;
@@ -58,99 +67,75 @@ export const weekStyles = css`
       grid-row: 2;
       grid-column: 1 / -1;
     }
+    .hours .end {
+      display: none;
+    }
     .hours .scale {
       grid-column: 1;
     }
   }
 `;
 
-interface Actions {
-  day(day: number): void;
-  /** To the week that begins on this day; none: the present one. */
-  go(firstDay: number | undefined): void;
-  zone(zone: string): void;
-}
-
-/** Every zone that the browser names, and the one that is chosen. */
-const zonesWith = (zone: string): string[] => [...new Set([zone, 'UTC', ...Intl.supportedValuesOf('timeZone')])].sort();
-
-export function weekPanel(looked: Looked, loads: Loads, zone: string, doing: Actions, words: CrontabText, say: Format): TemplateResult {
-  const { week, day, firstDay, change, spread } = looked;
+export function weekPanel(view: View): TemplateResult {
+  const { format } = view;
+  const { week, first_day: firstDay, clock_change: change } = view.analysis;
+  const words = view.words.week;
   const [first, last] = [week.days[0], week.days.at(-1)];
-  const loadsOf = (at: number) => [`· ${say.count(week.days[at]?.peak.load ?? 0)}`, ...(spread ? [`→ ${say.count(spread.week.days[at]?.peak.load ?? 0)}`] : [])];
-  return html`<section class="card week" aria-label=${words.week}>
-    <h2>${words.week} ${first && last ? say.days(first.date, last.date) : nothing}</h2>
-    <div class="days">
-      ${week.days.map(({ date, peak }, at) => {
-        const says = peak.load > 0 ? words.dayPeak(say.day(date), say.time(peak.minute), say.count(peak.load)) : words.quiet(say.day(date));
-        return html`<button aria-pressed=${at === day ? 'true' : 'false'} aria-label=${says} @click=${() => doing.day(at)}>
-          <span>${say.dayOfWeek(date)}</span>
-          <span class="shape">${strip(loads, at * 1440, at * 1440 + 1440)}</span>
-          <span class="end">${peak.load > 0 ? [say.time(peak.minute), ...loadsOf(at)].join(' ') : '–'}</span>
-        </button>`;
-      })}
-      <div class="hours" aria-hidden="true">
-        <span class="scale">${[0, 6, 12, 18, 24].map((hour) => html`<span .style=${`left: ${(hour * 100) / 24}%`}>${hour}</span>`)}</span>
+  const weekButton = (label: string, week: string | null) =>
+    html`<button @click=${() => view.change({ week, day: null })}>${label}</button>`;
+  return html`<section class="card week" aria-label=${words.title}>
+    <header>
+      <h2>${words.title}: ${first && last ? format.range(first.date, last.date) : nothing}</h2>
+      <div class="buttons">
+        ${weekButton(words.previous, isoDate(firstDay - 7))} ${weekButton(words.current, null)} ${weekButton(words.next, isoDate(firstDay + 7))}
       </div>
+    </header>
+    <div class="days">
+      <div class="hours" aria-hidden="true">
+        <span class="scale">${[3, 9, 15, 21].map((hour) => html`<span .style=${`left: ${(hour * 100) / 24}%`}>${clockTime(hour * 60)}</span>`)}</span>
+        <span class="end">${words.peak}</span>
+      </div>
+      ${week.days.map((day, index) => dayButton(view, day, index))}
     </div>
-    <details>
-      <summary class="button">${words.byHour}</summary>
-      ${hoursOf(looked, words, say)}
-    </details>
+    <details><summary>${words.byHour}</summary>${hourTable(view)}</details>
+    ${affectedJobs(view)}
     <div class="buttons">
-      <button @click=${() => doing.go(firstDay - 7)}>${words.weekBefore}</button>
-      <button @click=${() => doing.go(undefined)}>${words.thisWeek}</button>
-      <button @click=${() => doing.go(firstDay + 7)}>${words.weekAfter}</button>
-    </div>
-    <label class="field">
-      <span>${words.zone}</span>
-      <select class="zone" @change=${(event: Event) => doing.zone((event.target as HTMLSelectElement).value)}>
-        ${zonesWith(zone).map((name) => html`<option value=${name} .selected=${live(name === zone)}>${name}</option>`)}
-      </select>
-    </label>
-    ${touchedOf(looked, words, say)}
-    <div class="buttons">
-      <span>${change ? words.change(say.dayAt(change.second, change.zone), change.zone) : words.noChange}</span>
-      ${change ? html`<button @click=${() => doing.go(change.monday)}>${words.toChange}</button>` : nothing}
+      <p class="note">${change ? words.nextChange(format.dayIn(change.second, change.zone), change.zone) : words.noChange}</p>
+      ${change ? weekButton(words.showChange, change.week) : nothing}
     </div>
   </section>`;
 }
 
-/** The jobs that do not start as they say, because a clock is changed. */
-function touchedOf({ week, crontab }: Looked, words: CrontabText, say: Format): TemplateResult {
-  if (week.touched.length === 0) return html`<p class="note">${words.untouched}</p>`;
-  return html`<div class="touched">
-    <p><strong>${words.touched}</strong></p>
-    <ul>
-      ${week.touched.map(({ line, skipped, moved, twice }) => {
-        const entry = crontab.entries.find((it) => it.line === line);
-        const said = [skipped && words.skipped(say.count(skipped)), moved && words.moved(say.count(moved)), twice && words.twice(say.count(twice))];
-        return html`<li>${entry ? commandOf(entry) : nothing} <span class="note">${words.line(say.count(line))}</span> ${words.starts} ${said.filter(Boolean).join(', ')}</li>`;
-      })}
-    </ul>
-  </div>`;
+function dayButton({ analysis, words, format, change }: View, { date, peak }: DayView, day: number): TemplateResult {
+  const [time, load] = [clockTime(peak.minute), format.count(peak.load)];
+  const updated = analysis.proposal?.week.days[day]?.peak;
+  const label = peak.load > 0 ? words.week.dayPeak(format.day(date), time, load) : words.status.idleDay(format.day(date));
+  const figures = updated ? `${load} → ${format.count(updated.load)}` : `${load} (${time})`;
+  return html`<button aria-pressed=${day === analysis.day} aria-label=${label} @click=${() => change({ day })}>
+    <span>${format.shortDay(date)}</span>
+    <span class="shape">${strip(loads(analysis), day * DAY_MINUTES, (day + 1) * DAY_MINUTES)}</span>
+    <span class="end">${peak.load > 0 ? figures : '–'}</span>
+  </button>`;
 }
 
-/** The day that is shown as a table: of each hour its worst minute. */
-function hoursOf({ week, day, spread }: Looked, words: CrontabText, say: Format): TemplateResult {
-  const most = (minutes: number[], hour: number) => say.count(Math.max(0, ...minutes.slice(day * 1440 + hour * 60, day * 1440 + hour * 60 + 60)));
+function affectedJobs({ analysis, words: { week: words }, format: { count } }: View): unknown {
+  const items = (analysis.proposal ?? analysis).week.touched.map(({ line, skipped, moved, twice }) => {
+    const effects = [skipped && words.skipped(count(skipped)), moved && words.delayed(count(moved)), twice && words.repeated(count(twice))];
+    return html`<li>${command(jobName(analysis, line))}: ${effects.filter(Boolean).join(', ')}</li>`;
+  });
+  return items.length > 0 ? html`<p><strong>${words.affected}</strong></p><ul class="bullets">${items}</ul>` : nothing;
+}
+
+/** The text equivalent of the selected day's chart. */
+function hourTable({ analysis: { week, day, proposal }, words: { week: words }, format }: View): TemplateResult {
+  const rows = Array.from({ length: 24 }, (_, hour) => {
+    const start = day * DAY_MINUTES + hour * 60;
+    const cell = ({ minutes }: WeekView) => html`<td>${format.count(Math.max(0, ...minutes.slice(start, start + 60)))}</td>`;
+    return html`<tr><th scope="row">${clockTime(start)}</th>${cell(week)}${proposal ? cell(proposal.week) : nothing}</tr>`;
+  });
+  const headings = [words.hour, words.peak, ...(proposal ? [words.updated] : [])];
   return html`<table>
-    <thead>
-      <tr>
-        <th scope="col">${words.hour}</th>
-        <th scope="col">${words.now}</th>
-        ${spread ? html`<th scope="col">${words.then}</th>` : nothing}
-      </tr>
-    </thead>
-    <tbody>
-      ${Array.from(
-        { length: 24 },
-        (_, hour) => html`<tr>
-          <th scope="row">${say.time(hour * 60)}</th>
-          <td>${most(week.minutes, hour)}</td>
-          ${spread ? html`<td>${most(spread.week.minutes, hour)}</td>` : nothing}
-        </tr>`,
-      )}
-    </tbody>
+    <thead><tr>${headings.map((heading) => html`<th scope="col">${heading}</th>`)}</tr></thead>
+    <tbody>${rows}</tbody>
   </table>`;
 }
