@@ -8,7 +8,7 @@ use std::fmt::Display;
 use std::io::{self, BufWriter, ErrorKind, Write};
 
 /// The name of standard input in diagnostics.
-pub(super) const STDIN: &str = "<stdin>";
+const STDIN: &str = "<stdin>";
 
 /// The limit for one run's input. A tool may have a lower one.
 const MAX_INPUT_BYTES: usize = (2 << 30) - MIB;

@@ -1,8 +1,7 @@
 //! An error with a stable code, a translated message and an optional source location.
 
 use super::Context;
-use super::excerpt::Excerpt;
-use report::printable;
+use report::{Excerpt, printable};
 use scanner::Input;
 use std::fmt::Display;
 use std::io::{self, ErrorKind};

@@ -6,7 +6,6 @@ mod arguments;
 mod compat;
 mod context;
 mod error;
-mod excerpt;
 mod flag;
 mod parser;
 mod time;
@@ -14,9 +13,6 @@ mod time;
 mod config;
 mod cron;
 mod triage;
-
-mod table;
-mod words;
 
 pub use compat::{Around, Output, Read, Zones, run};
 
