@@ -155,9 +155,7 @@ def main() -> None:
     parser.add_argument("--now", default="2026-03-14T12:00:00Z")
     parser.add_argument("--scale", type=int, default=1, help="multiplies every count")
     args = parser.parse_args()
-    records = incident(
-        args.seed, datetime.fromisoformat(args.now.replace("Z", "+00:00")), args.scale
-    )
+    records = incident(args.seed, datetime.fromisoformat(args.now), args.scale)
     args.folder.mkdir(parents=True, exist_ok=True)
     # ReceiveMessage returns at most ten messages, so an export is many responses.
     with (args.folder / "export.json").open("w", encoding="utf-8") as file:
