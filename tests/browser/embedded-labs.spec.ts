@@ -194,7 +194,7 @@ test('a sandboxed frame submits forms, and does not grow with its own height', a
   await expectReady(page);
   const lab = framed(page);
   await lab.locator('.paste textarea').fill('resource "aws_sqs_queue" "orders" {\n  visibility_timeout_seconds = 30\n}\n');
-  await expect(lab.locator('.ask h2')).toContainText('How many seconds');
+  await expect(lab.locator('.ask h2')).toContainText('longest run time');
   await lab.getByRole('button', { name: words.use, exact: true }).press('Enter');
   await expect(lab.getByRole('alert')).toHaveText(words.notWhole);
   await lab.locator('.ask input').fill('30');

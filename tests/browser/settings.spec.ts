@@ -23,7 +23,7 @@ const settings = (name: string) => readFileSync(fileURLToPath(new URL(`../settin
 test('the example is handled twice after a minute, and its changed line ends that; then one’s own settings are judged', async ({ page, opened }) => {
   await opened();
   const example = await field(page).inputValue();
-  await expect(says(page)).toHaveText(words.codes.run_outlives_lease('60 seconds'));
+  await expect(says(page)).toHaveText('If the handler runs longer than 60 seconds, the message is processed twice.');
   await expect(verdict(page).locator('ins')).toContainText('visibility_timeout_seconds = 1800');
   await press(page, words.apply);
   await expect(verdict(page).getByRole('heading')).toHaveText(words.none);
@@ -37,18 +37,18 @@ test('the example is handled twice after a minute, and its changed line ends tha
   });
   await test.step('one question is asked, and its answer adds what it said', async () => {
     await replace(field(page), settings('13-answer-not-asked-for.tf'));
-    await expect(says(page)).toHaveText(words.codes.batch_repeats());
+    await expect(says(page)).toHaveText(/One failure also redelivers messages of the same batch/);
     const question = page.getByRole('region', { name: words.ask, exact: true });
     await expect(question.getByRole('heading')).toHaveText(words.questions['handler_answers'] ?? '');
     await question.getByRole('button', { name: words.yes, exact: true }).click();
-    await expect(says(page)).toHaveText(words.codes.failures_ignored());
+    await expect(says(page)).toHaveText(/partial batch responses, so failed messages are deleted/);
   });
   await test.step('Undo restores what Reset replaced, and the config enters the address only on Share', async () => {
     await press(page, en.actions.reset);
     await expect(field(page)).toHaveValue(example);
     await press(page, en.actions.undo);
     await expect(field(page)).toHaveValue(settings('13-answer-not-asked-for.tf'));
-    await expect(says(page)).toHaveText(words.codes.batch_repeats());
+    await expect(says(page)).toHaveText(/One failure also redelivers messages of the same batch/);
     await expect(page).not.toHaveURL(/#./);
     await press(page, en.actions.share);
     await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/settings\.html.*#./);
@@ -63,17 +63,17 @@ test('the example is handled twice after a minute, and its changed line ends tha
   });
   await test.step('another system is judged as well: a queue of RabbitMQ', async () => {
     await replace(field(page), settings('31-quorum-meets-four.json'));
-    await expect(says(page)).toHaveText(words.codes.no_letters(words.deliveries('21')));
+    await expect(says(page)).toHaveText('A message is deleted after 21 failed attempts, and no DLQ keeps it.');
   });
 });
 
 test('a source connector is not told to skip records, and a file without a queue is not clean', async ({ page, opened }) => {
   await opened();
   await replace(field(page), settings('advice/source-connector.json'));
-  await expect(verdict(page)).toContainText(words.connectNote);
+  await expect(verdict(page)).toContainText('Only sink connectors have a DLQ.');
   await expect(page.getByRole('button', { name: words.apply, exact: true })).toHaveCount(0);
   await replace(field(page), settings('advice/function-fix.yaml'));
-  await expect(verdict(page)).toContainText(words.roleNote);
+  await expect(verdict(page)).toContainText('execution role needs sqs:SendMessage');
   await press(page, words.apply);
   await expect(verdict(page).getByRole('heading')).toHaveText(words.none);
   await replace(field(page), "import { Job } from 'bullmq';\n");

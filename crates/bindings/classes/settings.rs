@@ -1,58 +1,122 @@
-//! The JavaScript class of the settings lab: pasted settings, what a person answers, and the findings.
+//! The queue config checker's JavaScript class, for the page and the package.
 
-use bindings::{error, to_js};
-use js_sys::Error;
-use settings::{Answers, Bounds, judge};
+use bindings::tool::{self, Files};
+use bindings::{from_js, to_js};
+use js_sys::{Error, Uint8Array};
+use report::Language;
+use report::config::{DiagnosticText, error_message, localize};
+use serde::Serialize;
+use settings::{Analysis, Measure, Refusal, Report, Rule};
 use wasm_bindgen::prelude::*;
 
-/// Settings as they were pasted, with what was answered.
-#[wasm_bindgen]
-pub struct SettingsLab {
-    bytes: Vec<u8>,
-    answers: Answers,
-    bounds: Bounds,
+/// Everything that the page shows.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ConfigScreen {
+    /// In the released shape, which the element's step event carries.
+    answer: Result<Report, Refusal>,
+    en: ConfigMessages,
+    th: ConfigMessages,
 }
 
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+struct ConfigMessages {
+    /// Each rule's ID and title.
+    titles: Vec<(&'static str, &'static str)>,
+    findings: Vec<FindingMessage>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+struct FindingMessage {
+    rule: &'static str,
+    reason: Option<&'static str>,
+    measure: Measure,
+    text: DiagnosticText,
+    explanation: &'static str,
+    documentation: Option<&'static str>,
+}
+
+/// The outcome of `settings::analyze`.
 #[wasm_bindgen]
-impl SettingsLab {
-    /// Takes the bytes of a text; nothing is read yet.
+pub struct ConfigAnalyzer(Result<Analysis, settings::Error>);
+
+#[wasm_bindgen]
+impl ConfigAnalyzer {
+    /// Checks the files.
+    ///
+    /// # Errors
+    /// `bad_argument` for invalid options.
     #[wasm_bindgen(constructor)]
-    pub fn new(bytes: Vec<u8>) -> SettingsLab {
-        SettingsLab { bytes, answers: Answers::default(), bounds: Bounds::default() }
+    pub fn new(names: Vec<String>, contents: Vec<Uint8Array>, options: JsValue) -> Result<Self, Error> {
+        Ok(ConfigAnalyzer(settings::analyze(&Files::new(names, contents).inputs(), &from_js(options)?)))
     }
 
-    /// The text that a link to settings stands for; none where it is no such link.
+    /// The Terraform that a share link encodes, if the link is valid.
     pub fn text_of(link: &str) -> Option<String> {
         settings::text_of(link)
     }
 
-    /// Keeps the answer to a question, or a number to try: as it was typed.
+    /// The analysis.
     ///
     /// # Errors
-    /// Throws `not_a_number` when it is no whole number.
-    pub fn answer(&mut self, id: &str, number: &str) -> Result<(), Error> {
-        self.answers.give(id, whole(number)?);
-        Ok(())
+    /// When no queue was read.
+    pub fn result(&self) -> Result<JsValue, Error> {
+        to_js(self.analysis()?)
     }
 
-    /// Sets how bad it may get, in hours: nobody reads, nobody looks, no slot is free.
+    /// The sentences of each diagnostic of each queue.
     ///
     /// # Errors
-    /// As [`SettingsLab::answer`].
-    pub fn set_bounds(&mut self, unread: &str, look: &str, busy: &str) -> Result<(), Error> {
-        self.bounds = Bounds::of_hours(whole(unread)?, whole(look)?, whole(busy)?);
-        Ok(())
+    /// When no queue was read, or the language is unknown.
+    pub fn messages(&self, language: JsValue) -> Result<JsValue, Error> {
+        let language = from_js(language)?;
+        let text = |diagnostic| DiagnosticText::new(diagnostic, language);
+        let queues = self.analysis()?.queues.iter();
+        to_js(&queues.map(|it| it.diagnostics.iter().map(text).collect()).collect::<Vec<Vec<_>>>())
     }
 
-    /// Reads the text and searches it: `{ Ok: report }`, or `{ Err: refusal }` where it is none that is read.
+    /// The report that the CLI prints.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
-    pub fn judge(&self) -> Result<JsValue, Error> {
-        to_js(&judge(&self.bytes, &self.answers, self.bounds))
+    /// When no queue was read, or an argument is invalid.
+    pub fn report(&self, format: JsValue, options: JsValue) -> Result<String, Error> {
+        let analysis = self.analysis()?;
+        tool::report(format, options, |format, options, output| {
+            report::config::write(analysis, format, options, output)
+        })
     }
-}
 
-fn whole(number: &str) -> Result<i64, Error> {
-    number.trim().parse().map_err(|_| error::coded("not_a_number"))
+    /// The page's view, which includes an input error as a value.
+    ///
+    /// # Errors
+    /// Only if JavaScript cannot allocate.
+    pub fn screen(&self) -> Result<JsValue, Error> {
+        let answer = self.0.as_ref().map_err(|it| Refusal::from(it.clone())).and_then(Report::try_from);
+        to_js(&ConfigScreen {
+            answer,
+            en: self.page_messages(Language::En),
+            th: self.page_messages(Language::Th),
+        })
+    }
+
+    fn analysis(&self) -> Result<&Analysis, Error> {
+        self.0.as_ref().map_err(|it| {
+            tool::failure(it.code(), &error_message(it.kind, Language::En), Some(&it.file), Some(it.line))
+        })
+    }
+
+    fn page_messages(&self, language: Language) -> ConfigMessages {
+        let findings = self.0.iter().flat_map(Analysis::diagnostics).map(|(_, it)| FindingMessage {
+            rule: it.rule.id,
+            reason: it.reason,
+            measure: it.measure,
+            text: DiagnosticText::new(it, language),
+            explanation: localize(it.rule.explanation, language),
+            documentation: it.documentation,
+        });
+        let titles = Rule::all().iter().map(|it| (it.id, localize(it.title, language)));
+        ConfigMessages { titles: titles.collect(), findings: findings.collect() }
+    }
 }

@@ -10,6 +10,8 @@ use ts_rs::{Config, TS, TypeVisitor};
 const FILES: &[(&str, &str)] = &[
     ("canonical::", "lifecycle"),
     ("delivery::", "delivery"),
+    ("report::config::", "settings"),
+    ("types::config::", "settings"),
     ("flow::", "flow"),
     ("intake::", "intake"),
     ("types::bench::", "intake"),

@@ -6,6 +6,8 @@ mod bench;
 pub mod cron;
 mod declarations;
 mod layout;
+#[path = "../classes/settings.rs"]
+pub mod config;
 #[path = "../classes/triage.rs"]
 mod triage;
 
@@ -71,6 +73,9 @@ fn periodic(to: &mut Declarations) {
 fn settings(to: &mut Declarations) {
     to.add::<settings::Report>();
     to.add::<settings::Refusal>();
+    to.add::<settings::Analysis>();
+    to.add::<settings::Options>();
+    to.add::<config::ConfigScreen>();
 }
 
 fn crontab(to: &mut Declarations) {

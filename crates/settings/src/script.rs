@@ -66,7 +66,7 @@ pub(crate) fn read(file: &SourceFile, language: Language) -> Vec<Statement> {
                     reader.names.insert(name.clone(), node.value.clone());
                 }
                 Given::Call(listed, named) => {
-                    listed.iter_mut().chain([named]).for_each(|it| it.attach(file.id))
+                    listed.iter_mut().chain([named]).for_each(|it| it.attach(file.id));
                 }
             }
             statements.push(Statement { name, span, given });

@@ -3,6 +3,7 @@ import type { CronAnalysis } from './cron.ts';
 import type { CronOptions } from './cron-options.ts';
 import type { CrontabOptions, CrontabResult } from './read-crontab.ts';
 import type { DeadLetters } from './dead-letters.ts';
+import type { ConfigAnalysis, ConfigOptions } from './config.ts';
 import type { FlowEngine } from './flow-session.ts';
 import type { PeriodicEngine } from '../labs/periodic/periodic-client.ts';
 import type { Inputs } from './inputs.ts';
@@ -67,6 +68,12 @@ export type { DeadLetterAnalysis, TriageMessage, TriageOptions } from './triage.
 /** Decides which dead letters can be redriven, as `dlq-lab triage` does. Rejects an invalid option, or an export without a readable message. */
 export const analyzeDeadLetters = async (inputs: Inputs, options: TriageOptions = {}): Promise<DeadLetterAnalysis> =>
   (await import('./triage.ts')).analyze(inputs, options);
+
+export type { ConfigAnalysis, ConfigOptions };
+
+/** Checks queue config, as `dlq-lab config` does. Rejects if no input defines a queue. */
+export const analyzeConfig = async (inputs: Inputs, options: ConfigOptions = {}): Promise<ConfigAnalysis> =>
+  (await import('./config.ts')).analyzeConfig(inputs, options);
 
 export const crashPoints = async (): Promise<CrashPoints> => (await import('../labs/delivery/delivery-client.ts')).DeliveryEngine.load();
 

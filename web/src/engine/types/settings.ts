@@ -10,8 +10,31 @@ export type Addition = {
   from: number | null;
 };
 
-/** An answer that adds a finding. */
+/** A setting that an answer can override, to see the effect of another value. */
+export type Adjustable = {
+  /** The key in [`Options::answers`](crate::Options::answers). */
+  id: string;
+  /** The setting. */
+  setting: SettingId;
+  /** The current value: seconds, or a count. */
+  value: number;
+  /** The largest valid value. */
+  max: number;
+};
+
+/** A class of answers. */
 export type Answer = 'yes' | 'no' | 'more' | 'less';
+
+/** Whether a fix may be applied without review, and why not. */
+export type Applicability = 'safe' | 'needs_handler_change' | 'needs_permission' | 'needs_decision' | 'manual';
+
+/** An operating condition that the config does not state. */
+export type Assumption = {
+  /** What is assumed, such as `outage`. The set is open. */
+  id: string;
+  /** The assumed duration, if it has one. */
+  duration: number | null;
+};
 
 /** A way in which settings do harm. */
 export type Code =
@@ -39,6 +62,108 @@ export type Code =
   | 'dead_untried'
   | 'order_breaks';
 
+/** An input that could not be checked. */
+export type ConfigError = {
+  /** What is wrong. */
+  code: string;
+  /** The name of the input. */
+  file: string;
+  /** The line, from 1. */
+  line: number;
+  /** The column in characters, from 1. */
+  column: number;
+};
+
+export type ConfigMessages = {
+  /** Each rule's ID and title. */
+  titles: Array<[string, string]>;
+  findings: Array<FindingMessage>;
+};
+
+/** What the config does not say. */
+export type ConfigOptions = {
+  /** Answers by question ID: seconds, a number in the setting's unit, or 1 and 0 for yes and no. */
+  answers: { [key in string]: number };
+  /** The longest consumer outage to survive. The default is four days. */
+  outage_seconds: number | null;
+  /** The longest time until someone inspects the DLQ. The default is three days. */
+  dlq_review_seconds: number | null;
+  /** The longest time that a function is throttled. The default is one hour. */
+  throttling_seconds: number | null;
+};
+
+/** The queues of all inputs. */
+export type ConfigResult = {
+  /** The names of the inputs, in the order given. */
+  files: Array<string>;
+  /** One report per queue and consumer, the most harmful first. Never empty. */
+  queues: Array<QueueReport>;
+  /** The inputs that were not checked. */
+  errors: Array<ConfigError>;
+};
+
+/** Everything that the page shows. */
+export type ConfigScreen = {
+  /** In the released shape, which the element's step event carries. */
+  answer: { Ok : Report } | { Err : Refusal };
+  en: ConfigMessages;
+  th: ConfigMessages;
+};
+
+/** A setting as it was read. */
+export type ConfigValue = {
+  /** What it controls. */
+  id: SettingId;
+  /** A duration, a count, or 1 and 0 for true and false. */
+  value: number | null;
+  /** Where the value comes from. */
+  origin: Origin;
+};
+
+/** The findings that an answer would add. */
+export type Consequence = {
+  /** The answer. */
+  answer: Answer;
+  /** The IDs of the rules. */
+  rules: Array<string>;
+  /** The duration that the answer is compared with. */
+  threshold: number | null;
+};
+
+/** A violation of a rule. */
+export type Diagnostic = {
+  /** The rule. It serializes as its ID. */
+  rule: string;
+  /** The ID of the case, for a rule that has several. */
+  reason: string | null;
+  /** The severity, which may differ from the rule's default. */
+  severity: Severity;
+  /** The responsible setting, or the definition that lacks it. */
+  location: Location;
+  /** The system's documentation of this behavior. */
+  documentation: string | null;
+  /** The threshold. */
+  measure: Measure;
+  /** The assumptions that it depends on. */
+  assumptions: Array<Assumption>;
+  /** The shortest sequence of events that causes the harm. */
+  trace: Array<Step>;
+  /** A change that resolves it. */
+  fix: Fix | null;
+  /** The setting that decides it, if other values can be evaluated. */
+  adjustable: Adjustable | null;
+};
+
+/** A diagnostic in one language. It contains no text from the input. */
+export type DiagnosticText = {
+  /** What goes wrong, with its threshold. */
+  message: string;
+  /** What to do about it. */
+  help: string;
+  /** One sentence per assumption. */
+  notes: Array<string>;
+};
+
 /** One step of a run, as a person would tell it. */
 export type Event =
   | 'received'
@@ -56,6 +181,20 @@ export type Event =
   | 'looked_at'
   | 'filtered_out'
   | 'overflowed';
+
+/** The part of a fix that is in one file. Its texts use that file's line ends. */
+export type FileChange = {
+  /** The name of the input. */
+  file: string;
+  /** Sorted and disjoint. Positions refer to the unchanged file. */
+  edits: Array<TextEdit>;
+  /** The number of the first line of `before`. */
+  line: number;
+  /** The whole lines from the first edit to the last, for display. */
+  before: string;
+  /** The same lines with the edits applied. */
+  after: string;
+};
 
 /** A way in which the settings do harm. */
 export type Finding = {
@@ -79,6 +218,29 @@ export type Finding = {
   turn: Turn | null;
 };
 
+export type FindingMessage = {
+  rule: string;
+  reason: string | null;
+  measure: Measure;
+  text: DiagnosticText;
+  explanation: string;
+  documentation: string | null;
+};
+
+/** A change that resolves a diagnostic. Apply all of its edits or none. */
+export type Fix = {
+  /** The ID of the rule that it is for. */
+  rule: string;
+  /** Whether it may be applied without review. */
+  applicability: Applicability;
+  /** The edits, by file; empty for a command. */
+  changes: Array<FileChange>;
+  /** A shell command, if the input describes a live queue. */
+  command: string | null;
+  /** The new value in milliseconds, if it is a duration. */
+  duration: number | null;
+};
+
 /** A format of settings. */
 export type Format =
   | 'terraform'
@@ -91,7 +253,7 @@ export type Format =
   | 'bullmq'
   | 'sidekiq';
 
-/** What a finding costs. */
+/** The impact of a finding. */
 export type Harm = 'lost' | 'refused' | 'blocked' | 'doubled' | 'wrongly_dead';
 
 /** A queue with its reader, and every way in which their settings do harm. */
@@ -116,8 +278,22 @@ export type Hearing = {
   link: string | null;
 };
 
-/** How a question is answered. */
+/** The type of an answer. */
 export type Kind = 'truth' | 'seconds' | 'number';
+
+/** A range of text. Lines and columns count from 1, columns are in characters, and the end is exclusive. */
+export type Location = {
+  /** The name of the input. */
+  file: string;
+  /** The first line. */
+  line: number;
+  /** The first column. */
+  column: number;
+  /** The last line. */
+  end_line: number;
+  /** The column after the last character. */
+  end_column: number;
+};
 
 /** The numbers from which on harm is done, in milliseconds; none where it cannot be done, or a setting is not known. */
 export type Margins = {
@@ -133,6 +309,16 @@ export type Margins = {
   busy_dead_after: number | null;
   /** The least that a letter is kept. */
   letter_kept: number | null;
+};
+
+/** The threshold of a diagnostic. */
+export type Measure = {
+  /** The harm occurs after this duration. */
+  after: number | null;
+  /** The harm occurs after this many attempts. */
+  attempts: number | null;
+  /** How long the DLQ keeps a message in the worst case. */
+  kept: number | null;
 };
 
 /** What ends a finding: lines of the text, and the lines to have in their place. */
@@ -171,6 +357,21 @@ export type Name =
   | 'poll_records'
   | 'removes_failed';
 
+/** Something that the inputs do not say and that could change the result. */
+export type OpenQuestion = {
+  /** The key in [`Options::answers`](crate::Options::answers); `value:NAME` for an unresolved value. */
+  id: string;
+  /** The type of the answer. */
+  kind: Kind;
+  /** The name of the missing config value; `None` for a question about run-time behavior. */
+  missing: string | null;
+  /** The answers that would add findings. */
+  consequences: Array<Consequence>;
+};
+
+/** Where a value comes from. */
+export type Origin = { file: Location } | 'default' | { unknown: string } | 'unset';
+
 /** What would decide, and is not in the file. */
 export type Question = {
   /** What is asked; a value that stands elsewhere is `value:NAME`. */
@@ -180,6 +381,44 @@ export type Question = {
   /** What the answer adds. */
   adds: Array<Addition>;
 };
+
+/** One queue with one of its consumers. */
+export type QueueReport = {
+  /** The queue, policy, task or connector, as the config names it. */
+  name: string;
+  /** The ID of the config format, such as `terraform`. The set is open. */
+  system: string;
+  /** Where it is defined. */
+  location: Location;
+  /** Its dead-letter queue. */
+  dlq: string | null;
+  /** The resource that connects it to its consumer. */
+  consumer: string | null;
+  /** The overall result. */
+  status: QueueStatus;
+  /** The settings that were read. */
+  settings: Array<ConfigValue>;
+  /** The findings, in the order of [`Rule::all`]. */
+  diagnostics: Array<Diagnostic>;
+  /** What the inputs do not say and could change the result. */
+  questions: Array<OpenQuestion>;
+  /** The thresholds of harm, including those beyond the assumptions. */
+  margins: Margins;
+  /** The changes that write the values given for [`Adjustable`] settings. */
+  adjustments: Array<Fix>;
+  /** A share link with the numbers only, if they are all known. */
+  link: string | null;
+};
+
+/** The overall result for a queue. */
+export type QueueStatus =
+  | { kind: 'findings' }
+  | { kind: 'clean' }
+  | {
+    kind: 'undecidable';
+    /** The names of the missing values. */
+    missing: Array<string>;
+  };
 
 /** Why a text is not read as settings. */
 export type Refusal = {
@@ -234,6 +473,12 @@ export type Setting = {
   source: Source;
 };
 
+/** What a setting controls. The set is open. */
+export type SettingId = string;
+
+/** How serious a diagnostic is, in ascending order. */
+export type Severity = 'note' | 'warning' | 'error';
+
 /** Where a value comes from. */
 export type Source = { line: number } | 'default' | { elsewhere: string } | 'nowhere';
 
@@ -243,6 +488,14 @@ export type Step = {
   event: Event;
   /** To which delivery. */
   delivery: number;
+};
+
+/** Replaces a range of text, which is empty for an insertion. */
+export type TextEdit = {
+  /** The range. */
+  location: Location;
+  /** The new text. */
+  replacement: string;
 };
 
 /** A setting that can be tried with other numbers: an answer with its id is the number. */

@@ -1,10 +1,9 @@
 // The verdict: every way to go wrong, and of the chosen one its run, its number and its changed line.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Finding, Format as Kind, Hearing, Mend, Turn } from '../../engine/types/settings.ts';
+import type { Finding, Hearing, Mend, Turn } from '../../engine/types/settings.ts';
 import type { Announcement } from '../../parts/answer.ts';
 import type { Format } from './format.ts';
 import { runPicture } from './run-picture.ts';
-import { sourceOf } from './sources.ts';
 import type { SettingsText } from './texts.ts';
 
 export const findingStyles = css`
@@ -113,18 +112,14 @@ export function findingResult({ finding, tried, isGone, shown }: Chosen, words: 
   return { code: '', words: result, tone: isGone ? 'good' : 'held' };
 }
 
-export function findingPanel(kind: Kind, chosen: Chosen, doing: Actions, words: SettingsText, say: Format): TemplateResult {
+export function findingPanel(chosen: Chosen, doing: Actions, words: SettingsText, say: Format): TemplateResult {
   const { hearing, finding, tried, isGone, shown, copied } = chosen;
   const { run, turn, mend: own } = finding;
   const mend = fixOf(chosen);
   const isPlaying = shown !== undefined;
   // What can be played comes first, as it is what is opened.
   const findings = [...hearing.findings].sort((one, other) => Number(other.run.length > 0) - Number(one.run.length > 0));
-  const isConnect = kind === 'kafka-connect';
-  const note = isConnect ? words.connectNote : finding.code === 'push_drops' ? words.roleNote : '';
-  // The fix for a source connector adds no DLQ, so the note states the trade-off instead.
-  const hasPrice = !(isConnect && finding.code === 'no_letters');
-  const price = tried === undefined && mend && hasPrice ? words.prices[finding.code]?.(mend.value === null ? '' : say.time(mend.value)) : '';
+  const message = say.message(hearing.findings.find((one) => keyOf(one) === keyOf(finding)) ?? finding);
   return html`${hearing.findings.length > 1
       ? html`<div class="ways" role="group" aria-label=${words.ways(say.count(hearing.findings.length), false)}>
           ${findings.map(
@@ -140,12 +135,14 @@ export function findingPanel(kind: Kind, chosen: Chosen, doing: Actions, words: 
       ${mend ? html`<button @click=${() => doing.copy(mend)}>${mend.line === null ? words.copyCommand : words.copyLine}</button>` : nothing}
       <span role="status">${copied}</span>
     </div>
-    ${note ? html`<p class="note">${note}</p>` : nothing}
     ${turn ? slider(turn, own, tried, doing, words, say) : nothing}
+    ${message ? html`<p class="note">${message.text.help}</p>` : nothing}
     <details>
       <summary>${words.why}</summary>
-      ${price ? html`<p class="note">${words.price}: ${price}</p>` : nothing}
-      <p class="note"><code>${finding.code}</code> <a href=${sourceOf(kind, finding.code)} rel="noreferrer">${words.source}</a></p>
+      ${message ? html`<p class="note">${[message.explanation, ...message.text.notes].join(' ')}</p>` : nothing}
+      <p class="note">
+        <code>${finding.code}</code> ${message?.documentation ? html`<a href=${message.documentation} rel="noreferrer">${words.source}</a>` : nothing}
+      </p>
     </details>`;
 }
 

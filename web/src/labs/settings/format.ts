@@ -1,5 +1,5 @@
 // Numbers of settings in words: durations in the largest unit that tells them whole.
-import type { Finding, Name, Setting } from '../../engine/types/settings.ts';
+import type { ConfigMessages, Finding, FindingMessage, Name, Setting } from '../../engine/types/settings.ts';
 import type { Language } from '../../text/language.ts';
 import type { SettingsText } from './texts.ts';
 
@@ -20,9 +20,12 @@ export interface Format {
   /** Of a setting that is tried: in seconds, or a count. */
   tried(name: Name, value: number): string;
   told(finding: Finding): string;
+  /** The core's text for a finding of the current report. */
+  message(finding: Finding): FindingMessage | undefined;
+  title(rule: string): string;
 }
 
-export function formatOf(language: Language, words: SettingsText): Format {
+export function formatOf(language: Language, words: SettingsText, messages: ConfigMessages | undefined): Format {
   const number = new Intl.NumberFormat(language);
   const count = (value: number) => number.format(value);
   const time = (value: number) => {
@@ -30,6 +33,11 @@ export function formatOf(language: Language, words: SettingsText): Format {
     return new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay: 'long' }).format(value / size);
   };
   const tried = (name: Name, value: number) => (DURATIONS.includes(name) ? time(value * 1000) : count(value));
+  const message = ({ code, after, kept, tries, refused }: Finding) =>
+    messages?.findings.find(
+      ({ rule, reason, measure }) => rule === code && reason === refused && measure.after === after && measure.kept === kept && measure.attempts === tries,
+    );
+  const title = (rule: string) => messages?.titles.find(([id]) => id === rule)?.[1] ?? rule;
   return {
     count,
     time,
@@ -39,11 +47,8 @@ export function formatOf(language: Language, words: SettingsText): Format {
       if (TRUTHS.includes(name)) return value === 1 ? words.truth.yes : words.truth.no;
       return DURATIONS.includes(name) ? time(value) : count(value);
     },
-    told: ({ code, after, kept, tries, refused }) => {
-      if (refused) return words.refused[refused];
-      const length = kept ?? after;
-      const measure = length === null ? (tries === null ? '' : code === 'push_drops' ? count(tries) : words.deliveries(count(tries))) : length === 0 && kept !== null ? '' : time(length);
-      return words.codes[code](measure);
-    },
+    message,
+    title,
+    told: (finding) => message(finding)?.text.message ?? title(finding.code),
   };
 }

@@ -31,10 +31,9 @@ interface Actions {
 }
 
 export function told({ id, kind }: Question, words: SettingsText): string {
-  if (id.startsWith('policy:')) return words.policyMatches.replace('{}', () => id.slice('policy:'.length));
-  const name = id.startsWith('value:') ? id.slice('value:'.length) : undefined;
-  if (name === undefined) return words.questions[id] ?? id;
-  return kind === 'truth' ? words.isUsed(name) : words.value(name);
+  const [prefix = id, ...name] = id.split(':');
+  const key = prefix === 'value' && kind === 'truth' ? 'backoff' : prefix;
+  return words.questions[key]?.replace('{name}', () => name.join(':')) ?? id;
 }
 
 export function questionPanel(question: Question | undefined, isWrong: boolean, hasAnswers: boolean, doing: Actions, words: SettingsText, say: Format): TemplateResult | typeof nothing {
@@ -65,7 +64,7 @@ export function questionPanel(question: Question | undefined, isWrong: boolean, 
       ? html`<ul>
           ${adds.map(({ answer, codes, from }) => {
             const when = answer === 'yes' || answer === 'no' ? words.adds[answer] : from === null ? words.adds.any : words.adds[answer](say.time(from));
-            return html`<li>${when} ${codes.map((code) => words.short[code]).join(', ')}</li>`;
+            return html`<li>${when} ${codes.map((code) => say.title(code)).join(', ')}</li>`;
           })}
         </ul>`
       : nothing}

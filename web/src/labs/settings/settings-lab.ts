@@ -4,7 +4,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { LatestAnswer } from '../../controllers/latest-answer.ts';
 import { Playback } from '../../controllers/playback.ts';
 import { Settings } from './settings-client.ts';
-import type { Limits } from './settings-worker.ts';
+import type { Judged, Judging, Limits } from './settings-worker.ts';
 import type { Finding, Hearing, Mend, Refusal, Report, Turn } from '../../engine/types/settings.ts';
 import { tell } from '../../lab.ts';
 import type { Announcement } from '../../parts/answer.ts';
@@ -23,7 +23,6 @@ import { marginsPanel } from './margins-panel.ts';
 import { pastePanel } from './paste-panel.ts';
 import { questionPanel } from './question-panel.ts';
 import { styles } from './styles.ts';
-import { sarif, table } from './take.ts';
 import { type SettingsText, settingsTexts } from './texts.ts';
 
 const LIMITS: Limits = { unread: '96', look: '72', busy: '1' };
@@ -39,7 +38,7 @@ interface Tried {
 }
 
 /** The same judgement in a terminal. */
-const command = 'cargo run -p settings --example findings main.tf';
+const command = 'dlq-lab config main.tf';
 
 @customElement('dlq-lab-settings')
 export class SettingsLabElement extends ToolShell {
@@ -63,9 +62,12 @@ export class SettingsLabElement extends ToolShell {
   @state() private pausedAt: number | undefined;
   @state() private isWrong = false;
   @state() private copied = '';
+  @state() private redact = true;
 
   readonly #film = new Playback<{ pause: number; shown: number }>(this);
   #settings: Settings | undefined;
+  /** The latest result and the input that produced it. */
+  #shown: { judging: Judging; judged: Judged } | undefined;
   #isShared = false;
   #from: Blob | Uint8Array | string = new TextEncoder().encode(example);
   readonly #latest = new LatestAnswer(this, {
@@ -96,7 +98,8 @@ export class SettingsLabElement extends ToolShell {
     const { tried } = this;
     const answers = tried ? new Map(this.answers).set(tried.turn.id, String(tried.value)) : this.answers;
     const from = this.#from;
-    const judged = await this.#settings?.judge({ from, answers, limits: this.limits });
+    const judging = { from, answers, limits: this.limits };
+    const judged = await this.#settings?.judge(judging);
     if (!judged) return;
     if (this.#isShared && typeof this.#from !== 'string') this.setLink('');
     this.#isShared = false;
@@ -113,9 +116,22 @@ export class SettingsLabElement extends ToolShell {
       this.pasted = judged.text;
       this.#from = new TextEncoder().encode(judged.text);
     }
-    this.report = 'Ok' in judged ? judged.Ok : undefined;
-    this.refusal = 'Err' in judged ? judged.Err : undefined;
-    tell.step(this, { answer: judged, link: '' });
+    const { answer, text } = judged;
+    this.#shown = { judging, judged };
+    this.report = 'Ok' in answer ? answer.Ok : undefined;
+    this.refusal = 'Err' in answer ? answer.Err : undefined;
+    tell.step(this, { answer: text === undefined ? answer : { ...answer, text }, link: '' });
+  }
+
+  async #export(format: 'markdown' | 'sarif'): Promise<void> {
+    if (!this.#shown || !this.#settings) return;
+    try {
+      const text = await this.#settings.report(this.#shown.judging, { format, options: { language: this.language, redact: this.redact } });
+      if (format === 'sarif') download('settings.sarif', 'application/json', text);
+      else this.#copy(text);
+    } catch (error) {
+      this.#crash(error);
+    }
   }
 
   /** A fault of the core ends its worker, not what was typed. */
@@ -148,7 +164,9 @@ export class SettingsLabElement extends ToolShell {
   }
 
   async #open(file: File): Promise<void> {
-    this.#take(file, await file.slice(0, 1_000_000).text());
+    // A copy stays readable after the file changes on disk.
+    const snapshot = new File([await file.slice(0, 2_000_000).arrayBuffer()], file.name);
+    this.#take(snapshot, await file.slice(0, 1_000_000).text());
   }
 
   #choose(finding: Finding | undefined): void {
@@ -220,7 +238,7 @@ export class SettingsLabElement extends ToolShell {
   protected content(): TemplateResult {
     const { report, refusal } = this;
     const words = this.#words;
-    const say = formatOf(this.language, words);
+    const say = formatOf(this.language, words, this.#shown?.judged[this.language]);
     const hearing = report?.hearings[this.at] ?? report?.hearings[0];
     return html`${this.compact ? nothing : labHeading(words.heading, words.setup)}
     <div class=${this.compact ? 'compact' : 'panels'} aria-busy=${this.#latest.isAsking ? 'true' : 'false'}>
@@ -235,11 +253,11 @@ export class SettingsLabElement extends ToolShell {
         say,
       ))}
       ${this.#verdict(report, hearing, words, say)}
-      ${report && hearing ? this.#judged(report, hearing, words, say) : nothing}
+      ${report && hearing ? this.#judged(hearing, words, say) : nothing}
     </div>`;
   }
 
-  #judged(report: Report, hearing: Hearing, words: SettingsText, say: Format): TemplateResult {
+  #judged(hearing: Hearing, words: SettingsText, say: Format): TemplateResult {
     const question = hearing.questions.find(({ id }) => !this.passed.includes(id));
     const asking = {
       answer: (id: string, number: string) => this.#answer(id, number),
@@ -256,7 +274,7 @@ export class SettingsLabElement extends ToolShell {
     return html`${asked === nothing ? nothing : this.collapsible(words.ask, asked)}
       ${this.compact
         ? nothing
-        : html`${marginsPanel(hearing.margins, this.limits, (change) => this.#limit(change), words, say)} ${this.#taking(report, hearing, words, say)}`}`;
+        : html`${marginsPanel(hearing.margins, this.limits, (change) => this.#limit(change), words, say)} ${this.#taking(hearing, words)}`}`;
   }
 
   #limit(change: Partial<Limits>): void {
@@ -319,7 +337,7 @@ export class SettingsLabElement extends ToolShell {
       turn: (turn: Turn, value: number) => this.#turn(chosen.finding, turn, value),
       copy: (fix: Mend) => this.#copy(newLines(fix)),
     };
-    return html`${queues} ${title} ${findingPanel(report.format, chosen, doing, words, say)}`;
+    return html`${queues} ${title} ${findingPanel(chosen, doing, words, say)}`;
   }
 
   #queues({ hearings }: Report, words: SettingsText, say: Format): TemplateResult {
@@ -335,15 +353,16 @@ export class SettingsLabElement extends ToolShell {
     </label>`;
   }
 
-  #taking(report: Report, hearing: Hearing, words: SettingsText, say: Format): TemplateResult {
+  #taking(hearing: Hearing, words: SettingsText): TemplateResult {
     const { way } = this;
     const many = manyOf(hearing);
     return html`<section class="card take" aria-label=${words.take}>
       <h2>${words.take}</h2>
       <div class="buttons">
-        <button @click=${() => this.#copy(table(report, words, say))}>${words.copyTable}</button>
-        <button @click=${() => download('settings.sarif', 'application/json', sarif(report, words, say))}>${words.sarif}</button>
+        <button @click=${() => this.#export('markdown')}>${words.copyTable}</button>
+        <button @click=${() => this.#export('sarif')}>${words.sarif}</button>
       </div>
+      <label class="check"><input type="checkbox" .checked=${this.redact} @change=${() => (this.redact = !this.redact)} /> ${words.redact}</label>
       <p class="note">${words.terminal}</p>
       <pre tabindex="0">${command}</pre>
       <p class="note">${words.standing}</p>

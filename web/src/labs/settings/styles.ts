@@ -30,6 +30,12 @@ const own = css`
     overflow-wrap: anywhere;
     font: 0.85rem/1.5 var(--mono);
   }
+  .take .check {
+    display: flex;
+    align-items: center;
+    gap: 0.5rem;
+    min-height: 44px;
+  }
   .links a {
     display: inline-flex;
     align-items: center;
