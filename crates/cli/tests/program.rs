@@ -92,7 +92,7 @@ fn what_is_wrong_is_told_with_its_code_and_what_to_do() {
         (&[], "", "no_command"),
         (&["crontab", "--zone", "Bangkok"], "", "no_such_zone"),
         (&["crontab", "--takes", "1=2000"], "0 2 * * * a\n", "demand_out_of_range"),
-        (&["settings"], "a shopping list\n", "not_recognized, line 1: a shopping list"),
+        (&["settings"], "a shopping list\n", "(not_recognized)\n --> <stdin>:1\n  |\n1 | a shopping list"),
         (&["settings", "--answer", "has_dlq"], "", "bad_answer"),
         (&["settings", "--look", "3"], "", "not_a_duration"),
     ] {

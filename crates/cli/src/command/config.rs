@@ -70,8 +70,9 @@ fn answer(text: &str) -> Option<(&str, i64)> {
 fn input_error(cause: &settings::Error, inputs: &[Input<'_>], context: &Context<'_>) -> Error {
     let message = report::config::error_message(cause.kind, context.options.language);
     let error = Error::new("refused", format!("{message} ({})", cause.code()));
+    let line = (!cause.source_line.is_empty()).then_some(cause.line);
     match inputs.iter().find(|it| it.name == cause.file) {
-        Some(input) => error.at(*input, cause.kind.is_syntax().then_some(cause.line), Some(cause.column)),
+        Some(input) => error.at(*input, line, cause.kind.is_syntax().then_some(cause.column)),
         None => error,
     }
 }
