@@ -1,8 +1,9 @@
-//! A ledger of earlier redrives, as a person pastes or types it: one operation a line.
+//! A ledger of earlier redrives, as CSV with one operation per line, or as the events that `redrive.py` records.
 //!
 //! It counts redrives, never attempts.
 
 use crate::error::{Error, ErrorKind, Location};
+use crate::ledger_events::{self, ParseError};
 use crate::ledger_line::LineParser;
 use scanner::Input;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -29,7 +30,7 @@ pub struct BadLine {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LedgerMatches {
-    /// The entries that were read, one per line.
+    /// The entries that were read, one per CSV line or per operation in the script's ledger.
     pub entries: u32,
     /// Those whose operation ID is in the export.
     pub matched: u32,
@@ -48,6 +49,8 @@ pub struct Ledger {
     /// Sorted, each once.
     operations: Vec<(String, Entry)>,
     lines: Vec<Line>,
+    /// The operations that have an intent without a result, sorted.
+    pending: Vec<String>,
     /// Whether a line was unreadable. It could name any operation, so no redrive count is known.
     pub(crate) is_incomplete: bool,
 }
@@ -67,12 +70,54 @@ impl Ledger {
     /// A header row is optional and may reorder the columns. The highest count of a repeated ID wins. A line that starts with `#` is
     /// a comment, but if it reads as an entry it also counts for that exact ID, `#` included. While any line is unreadable, no
     /// message passes the redrive budget gate.
+    ///
+    /// The ledger that `redrive.py` writes is detected and read too. Only its first unreadable line is reported.
     pub fn read(text: &str) -> (Self, Vec<BadLine>) {
+        if !ledger_events::detect(text) {
+            return Ledger::from_csv(text);
+        }
+        match Ledger::from_events(text) {
+            Ok(ledger) => (ledger, Vec::new()),
+            Err(ParseError { line, .. }) => {
+                (Ledger { is_incomplete: true, ..Ledger::default() }, vec![BadLine { line }])
+            }
+        }
+    }
+
+    /// Whether a file is a ledger rather than an export or evidence: it is the script's, its header names a redrive count, or it
+    /// starts with an entry.
+    pub fn detect(bytes: &[u8]) -> bool {
+        const HEAD: usize = 4096;
+        let text = scanner::decode(&bytes[..bytes.len().min(HEAD)]).text;
+        if ledger_events::detect(&text) {
+            return true;
+        }
+        let mut lines = numbered_lines(&text).map(|(_, line)| line.trim());
+        let first = lines.find(|it| !it.is_empty() && !it.starts_with("# ") && !it.starts_with("sep="));
+        first.filter(|line| !line.starts_with(['{', '['])).is_some_and(|line| {
+            let names_redrives = line.to_ascii_lowercase().contains("redrive");
+            LineParser::new().parse(line).is_some_and(|entries| names_redrives || !entries.is_empty())
+        })
+    }
+
+    fn from_events(text: &str) -> Result<Self, ParseError> {
+        let mut ledger = Ledger::default();
+        for (id, history) in ledger_events::parse(text)? {
+            if history.is_pending() {
+                ledger.pending.push(id.clone());
+            }
+            ledger.lines.push(Line { ids: vec![id.clone()], is_prose: false });
+            ledger.operations.push((id, history.entry()));
+        }
+        Ok(ledger)
+    }
+
+    fn from_csv(text: &str) -> (Self, Vec<BadLine>) {
         let mut entries = Vec::new();
         let mut lines = Vec::new();
         let mut bad = Vec::new();
         let mut parser = LineParser::new();
-        for (number, line) in (1..).zip(text.lines().flat_map(|it| it.trim_end_matches('\r').split('\r'))) {
+        for (number, line) in numbered_lines(text) {
             match parser.parse(line) {
                 Some(found) if found.is_empty() => {}
                 Some(found) => {
@@ -92,15 +137,33 @@ impl Ledger {
             });
             (operation.clone(), known)
         });
-        (Ledger { operations: operations.collect(), lines, is_incomplete: !bad.is_empty() }, bad)
+        (
+            Ledger {
+                operations: operations.collect(),
+                lines,
+                pending: Vec::new(),
+                is_incomplete: !bad.is_empty(),
+            },
+            bad,
+        )
     }
 
     /// Decodes and reads a ledger file, in the format of [`Ledger::read`].
     ///
     /// # Errors
-    /// At the first unreadable line.
+    /// At the first unreadable line, or when the version is unsupported.
     pub fn parse(input: Input<'_>) -> Result<Self, Error> {
-        let (ledger, bad) = Ledger::read(&scanner::decode(input.bytes).text);
+        let text = scanner::decode(input.bytes).text;
+        if ledger_events::detect(&text) {
+            return Ledger::from_events(&text).map_err(|ParseError { line, version }| {
+                let error = match version {
+                    Some(version) => Error::new(ErrorKind::Ledger, version),
+                    None => Error::new(ErrorKind::Ledger, line.to_string()),
+                };
+                error.at(Location::new(input.name, Some(line)))
+            });
+        }
+        let (ledger, bad) = Ledger::from_csv(&text);
         bad.first().map_or(Ok(ledger), |BadLine { line }| {
             Err(Error::new(ErrorKind::Ledger, line.to_string()).at(Location::new(input.name, Some(*line))))
         })
@@ -109,6 +172,11 @@ impl Ledger {
     /// What it says of an operation.
     pub fn of(&self, operation: &str) -> Option<Entry> {
         self.operations.get(self.position(operation)?).map(|(_, entry)| *entry)
+    }
+
+    /// Whether a send of this operation started and has no recorded result, so that its effect is unknown.
+    pub fn is_pending(&self, operation: &str) -> bool {
+        self.pending.binary_search_by(|id| id.as_str().cmp(operation)).is_ok()
     }
 
     /// Counts the entries that name one of these operations.
@@ -129,6 +197,11 @@ impl Ledger {
     fn position(&self, operation: &str) -> Option<usize> {
         self.operations.binary_search_by(|(known, _)| known.as_str().cmp(operation)).ok()
     }
+}
+
+/// The lines, numbered from 1, whether they end in LF, CRLF or CR.
+pub(crate) fn numbered_lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
+    (1..).zip(text.lines().flat_map(|it| it.trim_end_matches('\r').split('\r')))
 }
 
 impl<'de> Deserialize<'de> for Ledger {

@@ -127,6 +127,7 @@ pub(super) fn carry(object: &Object<'_>, record: &mut Message) -> Option<()> {
     record.schema(properties.found("type"), FoundIn::Header);
     if let Some(headers) = properties.object("headers") {
         deaths(&headers, record);
+        redriven(&headers, record);
     }
     record.along = along(properties);
     Some(())
@@ -217,6 +218,19 @@ fn deaths(headers: &Object<'_>, record: &mut Message) {
     for (index, key) in keys.iter().enumerate() {
         let path = format!("{}[{index}]", died.path_of("routing-keys"));
         record.origin(Part::RoutingKey, key.scalar().map(|value| Found { value: value.into_owned(), path }));
+    }
+}
+
+/// The headers of `redrive.py`. It publishes through the default exchange, so a later `x-death` lacks the original route.
+fn redriven(headers: &Object<'_>, record: &mut Message) {
+    let Some(id) = headers.found("x-dlq-lab-redrive-id") else { return };
+    record.sign(Sign::Replay, id.path, id.value);
+    for (part, name) in [(Part::Exchange, "x-dlq-lab-exchange"), (Part::RoutingKey, "x-dlq-lab-routing-key")]
+    {
+        if let Some(original) = headers.found_even_empty(name) {
+            record.source.retain(|origin| origin.part != part);
+            record.origin(part, Some(original));
+        }
     }
 }
 
