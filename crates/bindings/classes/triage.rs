@@ -4,6 +4,7 @@ use bindings::tool::{self, Files};
 use bindings::{error, from_js, to_js};
 use intake::{Analysis, Flaw, Ledger, LedgerMatches, Options, Place, Terms};
 use js_sys::{Error, Uint8Array};
+use lifecycle::Gate;
 use report::Language;
 use scanner::Input;
 use serde::Serialize;
@@ -38,6 +39,19 @@ struct TriageMessage<'a> {
     /// The specific reason for the hold. Later versions add reasons.
     reason: Option<&'static str>,
     warnings: Vec<&'static str>,
+}
+
+/// One gate's result for one message.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub(crate) struct TriageGate {
+    gate: Gate,
+    /// Whether its condition is met, even if an earlier gate holds the message; null if unknown.
+    passes: Option<bool>,
+    /// Why, as a code. Later versions add reasons.
+    reason: &'static str,
+    /// Why, as a sentence.
+    explanation: &'static str,
 }
 
 /// A record that is not a readable message.
@@ -101,6 +115,23 @@ impl TriageAnalyzer {
         })
     }
 
+    /// Each gate's result for the message with this number, from 1.
+    ///
+    /// # Errors
+    /// Throws when there is no such message or language.
+    pub fn gates(&self, number: JsValue, language: JsValue) -> Result<JsValue, Error> {
+        let number: u32 = from_js(number).map_err(|_| no_such_message())?;
+        let language = from_js(language)?;
+        let index = self.0.rows().binary_search_by_key(&number, |row| row.place().number).ok();
+        let detail = index.and_then(|index| self.0.message(index)).ok_or_else(no_such_message)?;
+        let gates = detail.verdict.gates.iter().map(|result| {
+            let reason = result.reason.id();
+            let explanation = report::triage::sentence("why", reason, language).unwrap_or(reason);
+            TriageGate { gate: result.gate, passes: result.passes, reason, explanation }
+        });
+        to_js(&gates.collect::<Vec<_>>())
+    }
+
     /// The report that the CLI prints.
     ///
     /// # Errors
@@ -135,7 +166,7 @@ impl TriageAnalyzer {
         number: JsValue,
         read: fn(&Analysis<'_>, Language) -> Result<T, report::triage::Unavailable>,
     ) -> Result<T, Error> {
-        let number = from_js(number).map_err(|_| error::bad_argument("there is no such message"))?;
+        let number = from_js(number).map_err(|_| no_such_message())?;
         let selected = match &self.0.rows()[self.0.selection()] {
             [row] => Some(row.place().number),
             _ => None,
@@ -145,6 +176,10 @@ impl TriageAnalyzer {
         self.0.select(selected).map_err(failure)?;
         result.map_err(|error| tool::failure(error.code(), &error.to_string(), None, None))
     }
+}
+
+fn no_such_message() -> Error {
+    error::bad_argument("there is no such message")
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "`map_err` passes it by value")]

@@ -132,6 +132,7 @@ fn intake(to: &mut Declarations) {
     to.add::<bench::Letter>();
     to.add::<bench::Sending>();
     to.add::<triage::TriageResult<'static>>();
+    to.add::<triage::TriageGate>();
     to.add::<intake::Record>();
     to.add::<intake::Decision>();
     to.add::<report::Format>();
