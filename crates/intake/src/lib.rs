@@ -36,6 +36,7 @@ mod warning;
 pub mod message;
 mod veto;
 mod call_outcome;
+mod tool_call;
 mod inside;
 mod look;
 mod literal;
@@ -103,6 +104,7 @@ pub use schema::Schema;
 pub use siblings::{BatchContext as Beside, Sibling};
 pub use terms::Terms;
 pub use time::{Time, Trap, Unit, read_time};
+pub use tool_call::{CallOutcome, ToolCall};
 pub use verdict::{GateResult, Verdict};
 pub use warning::{MessageWarning, WarningCode};
 

@@ -110,6 +110,9 @@ pub struct Message {
     /// What the export shows against a redrive, each with the path of its field.
     #[serde(skip)]
     pub(crate) vetoes: Vec<(Veto, String)>,
+    /// The outcome, if the message is a tool call.
+    #[serde(skip)]
+    pub(crate) call_outcome: Option<crate::CallOutcome>,
     /// The earliest timestamp in the metadata: the message is at least this old.
     #[serde(skip)]
     pub(crate) earliest_time: Option<Time>,
@@ -220,6 +223,7 @@ impl Message {
             along: None,
             no_command: None,
             vetoes: Vec::new(),
+            call_outcome: None,
             earliest_time: None,
             body_time: None,
         }

@@ -73,6 +73,8 @@ pub struct Record {
     #[serde(skip)]
     vetoes: Vec<(Veto, String)>,
     #[serde(skip)]
+    call_outcome: Option<crate::CallOutcome>,
+    #[serde(skip)]
     earliest_time: Option<Time>,
     #[serde(skip)]
     body_time: Option<(i64, String)>,
@@ -107,6 +109,7 @@ macro_rules! convert {
             along: $from.along,
             no_command: $from.no_command,
             vetoes: $from.vetoes,
+            call_outcome: $from.call_outcome,
             earliest_time: $from.earliest_time,
             body_time: $from.body_time,
         }

@@ -28,7 +28,7 @@ pub(super) const CANCELLED: &str = "cancelled";
 pub(super) const TIME: &str = "timestamp";
 
 /// The systems that are read here.
-const SYSTEMS: [System; 5] =
+pub(crate) const SYSTEMS: [System; 5] =
     [System::ANTHROPIC, System::OPENAI, System::OPENAI_AGENTS, System::LANGGRAPH, System::MCP];
 
 /// Names of the time of a message.
@@ -337,6 +337,12 @@ pub(super) fn record(
         }
         record.failure.message = record.failure.message.take().or(reason);
     }
+    record.call_outcome = Some(match object.object(RESULT).map(|it| call_outcome::of_result(&it)) {
+        None => crate::CallOutcome::NoResult,
+        Some(None) => crate::CallOutcome::Failed,
+        Some(Some(Veto::Rejected)) => crate::CallOutcome::Rejected,
+        Some(Some(_)) => crate::CallOutcome::Succeeded,
+    });
     if record.failure.message.is_some() {
         record.failure.told_by = Some(Teller::Consumer);
     }
