@@ -3,13 +3,21 @@
 use crate::failure::Outcome;
 use crate::process::{cargo, npm_tool, run};
 use crate::setup::{self, WASM};
-use crate::{api, in_turn, modules, parts, tidy, types};
+use crate::{api, concurrently, in_turn, modules, parts, python, tidy, types};
 
 /// Runs them all; the first that fails ends it.
 pub(crate) fn check() -> Outcome {
     setup::wasm_target()?;
     setup::npm_packages()?;
-    in_turn(&[format, biome, lints, tidy::tidy, types::compare, page, api::check])
+    in_turn(&[
+        format,
+        biome,
+        || concurrently(&lints, &python::check),
+        tidy::tidy,
+        types::compare,
+        page,
+        api::check,
+    ])
 }
 
 fn format() -> Outcome {

@@ -6,6 +6,8 @@ mod parts;
 mod stamp;
 mod setup;
 mod browsers;
+mod python;
+mod brokers;
 mod modules;
 mod build;
 mod serve;
@@ -30,11 +32,13 @@ usage: cargo xtask COMMAND
 
   serve                 set up and serve the lab on a free local port; a change is seen at once
   preview               build what ships, and serve that
-  test                  set up and run every test: native, wasm in Node and in Chromium, the page
+  test                  set up and run every test: native, the redrive script, wasm in Node and in Chromium, the page
   test --again          the same, with those that passed and have not changed since
   test --page NAME      only the tests of the page whose file or title has NAME
+  test --redrive        only the tests of the redrive script
   test --soak N         the tests of the page N times, with every core kept busy
   check                 formatting, lints, tidy rules, types, released interfaces
+  check --python        only Ruff and mypy
   api                   only compare the Rust API and the package's types with every recorded release
   api --record RELEASE  record this checkout's interfaces in tests/released/api/RELEASE
   types                 write the page's types from the Rust types
@@ -60,7 +64,9 @@ fn main() -> ExitCode {
         (Some("test"), [again]) if again == "--again" => test::test(true),
         (Some("test"), [page, name]) if page == "--page" => test::some_of_the_page(name),
         (Some("test"), [soak, rounds]) if soak == "--soak" => test::soak(rounds),
+        (Some("test"), [redrive]) if redrive == "--redrive" => test::only_redrive(),
         (Some("check"), []) => check::check(),
+        (Some("check"), [python]) if python == "--python" => python::check(),
         (Some("api"), []) => api::prepare().and_then(|()| api::check()),
         (Some("api"), [record, release]) if record == "--record" => api::record(release),
         (Some("types"), []) => types::write(),
@@ -101,6 +107,11 @@ fn say(what: &str) {
 /// Runs each in turn; the first failure ends it.
 fn in_turn(steps: &[fn() -> Outcome]) -> Outcome {
     steps.iter().try_for_each(|step| step())
+}
+
+/// Runs two different steps concurrently, and waits for both.
+fn concurrently(first: &(dyn Fn() -> Outcome + Sync), second: &(dyn Fn() -> Outcome + Sync)) -> Outcome {
+    together([first, second])
 }
 
 /// Does each at the same time; the first failure is told when all have ended.

@@ -1,4 +1,4 @@
-//! Every test there is: native, wasm in Node and in Chromium, the page in Chromium and Firefox.
+//! Every test there is: native, the redrive script, wasm in Node and in Chromium, the page in Chromium and Firefox.
 
 use crate::browsers::{Browsers, browsers};
 use crate::failure::{Failure, Outcome};
@@ -6,7 +6,7 @@ use crate::process::{cargo, is_ci, npm_tool, output, program, run};
 use crate::serve::free_port;
 use crate::setup;
 use crate::stamp::Stamp;
-use crate::{build, modules, parts, root, say};
+use crate::{brokers, build, concurrently, modules, parts, python, root, say};
 use std::hint;
 use std::num::NonZero;
 use std::path::{Path, PathBuf};
@@ -15,6 +15,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 
 const READ: &str = "Read the first failing test above.";
+const COMPILE: &str = "Fix the compiler error above.";
+const REDRIVE: &str = "redrive tests";
 
 /// Runs them all; the first kind that fails ends it. A kind that passed here is left out until a file that it reads has changed;
 /// `again` runs it all the same, and so does CI.
@@ -42,13 +44,20 @@ pub(crate) fn test(again: bool) -> Outcome {
         let stamp = Stamp::of_checkout(kind, reads, &[])?.made_with(&[&programs, &skipped, &cold_install]);
         run_kind(kind, &build::with_environment(stamp), again || is_ci(), tests)
     };
-    unless_passed("native tests", of_the_core, &|| native(postgres.as_deref(), has_systemd))?;
-    // Its modules hold most of what the wasm tests are compiled from.
-    build::archive_and_site()?;
+    concurrently(
+        &|| unless_passed("native tests", of_the_core, &|| native(postgres.as_deref(), has_systemd)),
+        &brokers::install,
+    )?;
+    let skipped_brokers = skipped_brokers()?;
+    let stamp = Stamp::of_checkout(REDRIVE, of_the_core, &[])?.made_with(&[&skipped_brokers]);
+    // Skipped native tests may have left an outdated CLI. Their own command rebuilds it without recompiling dependencies.
+    run(native_tests(postgres.as_deref(), has_systemd).arg("--no-run"), COMPILE)?;
+    // The site's modules hold most of what the wasm tests are compiled from.
+    concurrently(&build::archive_and_site, &|| run_kind(REDRIVE, &stamp, again || is_ci(), &redrive))?;
     unless_passed("wasm tests in Node", of_the_core, &wasm_in_node)?;
     unless_passed("wasm tests in Chromium", of_the_core, &|| wasm_in_chromium(&browsers))?;
     unless_passed("page tests", |file| !file.starts_with("tests/native/"), &|| page(&browsers, &[]))?;
-    print!("{skipped}");
+    print!("{skipped}{skipped_brokers}");
     if cold_install.is_empty() {
         println!(
             "skipped: the cold install from a git URL. `DLQ_LAB_COLD_INSTALL=1 cargo xtask test --page git-address` runs it."
@@ -88,6 +97,16 @@ const FIREFOX: Prerequisite =
     Prerequisite { name: "Firefox", install: "Install `firefox-esr`, or set FIREFOX to the executable." };
 const WEBKIT: Prerequisite =
     Prerequisite { name: "WebKit", install: "Install `webkit2gtk-driver` and `xvfb`." };
+const MOTO: Prerequisite =
+    Prerequisite { name: "moto", install: "`cargo xtask test --redrive` installs it." };
+const RABBITMQ: Prerequisite = Prerequisite {
+    name: "RabbitMQ 4",
+    install: "Run `micromamba create -p ./target/rabbitmq -c conda-forge rabbitmq-server=4`.",
+};
+
+fn skipped_brokers() -> Outcome<String> {
+    skipped(is_ci(), &[(MOTO, python::is_installed()), (RABBITMQ, brokers::rabbitmq().is_some())])
+}
 
 /// One line for each prerequisite that was not found. In CI a missing one is a failure.
 fn skipped(is_ci: bool, prerequisites: &[(Prerequisite, bool)]) -> Outcome<String> {
@@ -115,6 +134,20 @@ fn programs(browsers: &Browsers) -> Outcome<String> {
         .chain(found)
         .map(|path| output(&mut program(&path.to_string_lossy(), &["--version"]), "Does this program run?"))
         .collect()
+}
+
+/// Only the tests of the redrive script.
+pub(crate) fn only_redrive() -> Outcome {
+    parts::begin(REDRIVE);
+    let build_cli = || run(&mut cargo(&["build", "--quiet", "--package", "dlq-lab"]), COMPILE);
+    concurrently(&build_cli, &|| python::install().and_then(|()| brokers::install()))?;
+    print!("{}", skipped_brokers()?);
+    redrive()
+}
+
+/// [`skipped_brokers`] reports a missing Python environment.
+fn redrive() -> Outcome {
+    if python::is_installed() { run(&mut brokers::tests(), READ) } else { Ok(()) }
 }
 
 /// Only the tests of the page whose file or title has this name.
@@ -217,17 +250,20 @@ pub(crate) fn playwright(browsers: &Browsers, arguments: &[&str]) -> Outcome<Com
 
 #[cfg(test)]
 mod tests {
-    use super::{FIREFOX, Failure, POSTGRES, Path, SYSTEMD, Stamp, WEBKIT, native_tests, run_kind, skipped};
+    use super::{
+        FIREFOX, Failure, MOTO, POSTGRES, Path, RABBITMQ, SYSTEMD, Stamp, WEBKIT, native_tests, run_kind,
+        skipped,
+    };
 
     #[test]
     fn a_missing_program_fails_ci_and_is_reported_as_skipped_elsewhere() {
         let without = |name: &str| {
-            [POSTGRES, SYSTEMD, FIREFOX, WEBKIT].map(|it| {
+            [POSTGRES, SYSTEMD, FIREFOX, WEBKIT, MOTO, RABBITMQ].map(|it| {
                 let found = it.name != name;
                 (it, found)
             })
         };
-        for name in ["PostgreSQL", "systemd-analyze", "Firefox", "WebKit"] {
+        for name in ["PostgreSQL", "systemd-analyze", "Firefox", "WebKit", "moto", "RabbitMQ 4"] {
             let failure = skipped(true, &without(name)).unwrap_err().to_string();
             assert!(failure.contains(&format!("{name} was not found")), "{failure}");
             let report = skipped(false, &without(name)).unwrap();
