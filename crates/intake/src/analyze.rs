@@ -1,24 +1,16 @@
 //! The entry point: reads exports and decides on every message in one pass.
 
-use crate::decide::{evaluate, operation_of};
+use crate::decide::evaluate;
 use crate::error::{Error, ErrorKind, Location};
-use crate::intern::Interner;
 use crate::options::Settings;
-use crate::question::GateState;
-use crate::row::RowWarning;
-use crate::siblings::{BatchContext, Fingerprint, compare};
+use crate::results::Results;
 use crate::{
-    Batch, Broken, Export, ExportSummary, Flaw, Inquiry, LedgerMatches, Message, Options, Place, ReadError,
-    ReadErrorCode, Row, Statement, Verdict,
+    Batch, Export, ExportSummary, Flaw, Inquiry, LedgerMatches, Message, Options, Place, Policy, ReadError,
+    Row, Terms, Verdict,
 };
 use scanner::Input;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::Arc;
-
-/// How many messages are read between two progress reports.
-const PROGRESS_INTERVAL: usize = 20_000;
 
 /// Decides for each message in the exports whether it can be redriven. All inputs form one batch.
 ///
@@ -63,7 +55,7 @@ pub fn analyze_with_progress<'a>(
     Ok(Analysis { sources, settings, results, selection })
 }
 
-fn refused(file: &str, error: ReadError) -> Error {
+pub(crate) fn refused(file: &str, error: ReadError) -> Error {
     Error::new(ErrorKind::Export(error), error.code.as_str()).at(Location::new(file, Some(error.line)))
 }
 
@@ -72,7 +64,7 @@ fn refused(file: &str, error: ReadError) -> Error {
 pub struct Analysis<'a> {
     sources: Vec<Source<'a>>,
     settings: Settings,
-    results: Results,
+    pub(crate) results: Results,
     selection: Range<usize>,
 }
 
@@ -138,14 +130,30 @@ impl<'a> Analysis<'a> {
         self.settings.policy.now
     }
 
+    /// The limits in force, with the terms applied.
+    pub fn policy(&self) -> &Policy {
+        &self.settings.policy
+    }
+
+    /// The terms in force, including the rules.
+    pub fn terms(&self) -> &Terms {
+        &self.settings.terms
+    }
+
     /// Rereads the message of the row at `index`.
     pub fn message(&self, index: usize) -> Option<Detail> {
         let row = self.rows().get(index)?;
-        let number = row.place.number - self.results.records_before[row.input];
-        let mut message = self.sources[row.input].export.message_at(Place { number, ..row.place })?;
+        let number = row.place.number - self.results.records_before[row.input()];
+        let mut message = self.sources[row.input()].export.message_at(Place { number, ..row.place })?;
         message.place = row.place;
-        let verdict = decide(&mut message, &self.settings, &self.settings.statement(index), row.context);
-        Some(Detail { input: row.input, message, verdict, inquiry: row.inquiry() })
+        let (settings, text) = (&self.settings, self.sources[row.input()].export.text());
+        settings.decode(index, &mut message, text);
+        let fields = settings.fields(&message, text);
+        let shared = settings.rules.combine(&settings.rules.matching(&fields));
+        let scope = settings.scope(index, &fields, &shared);
+        let ledger = settings.ledger.as_ref();
+        let verdict = evaluate(&message, &settings.policy, &scope, ledger, row.context, row.profile.copies);
+        Some(Detail { input: row.input(), message, verdict, inquiry: row.inquiry() })
     }
 
     /// The indexes of the rows that reports cover.
@@ -176,7 +184,8 @@ impl<'a> Analysis<'a> {
 
     /// The candidate paths of the operation ID with their counts, the most common first.
     pub fn operation_paths(&self) -> Vec<(String, usize)> {
-        let mut paths: Vec<_> = self.results.operation_paths.clone().into_iter().collect();
+        let mut paths: Vec<_> =
+            self.results.operation_paths.iter().map(|(path, it)| (path.clone(), it.messages)).collect();
         paths.sort_by_key(|(_, count)| Reverse(*count));
         paths
     }
@@ -203,117 +212,5 @@ impl<'a> Analysis<'a> {
         let Analysis { sources, settings, results, selection } = self;
         let sources = sources.into_iter().map(|it| Source { name: it.name, export: it.export.into_owned() });
         Analysis { sources: sources.collect(), settings, results, selection }
-    }
-}
-
-fn decide(
-    message: &mut Message,
-    settings: &Settings,
-    statement: &Statement,
-    context: BatchContext,
-) -> Verdict {
-    message.answer(statement.body_encoding.as_ref().map(|it| it.value));
-    evaluate(message, &settings.policy, statement, settings.ledger.as_ref(), context)
-}
-
-/// What one pass over the inputs yields.
-#[derive(Debug, Default)]
-struct Results {
-    rows: Vec<Row>,
-    unreadable: Vec<Unreadable>,
-    /// For each input, the number of records in the inputs before it.
-    records_before: Vec<u32>,
-    summary: Option<ExportSummary>,
-    operation_paths: BTreeMap<String, usize>,
-}
-
-#[derive(Default)]
-struct Interners {
-    strings: Interner<str>,
-    gates: Interner<[GateState]>,
-    warnings: Interner<[RowWarning]>,
-}
-
-impl Results {
-    fn read(
-        sources: &[Source<'_>],
-        settings: &Settings,
-        progress: &mut dyn FnMut(usize),
-    ) -> Result<Self, Error> {
-        let mut results = Results::default();
-        let mut interners = Interners::default();
-        let mut last_number = 0_u32;
-        for (input, source) in sources.iter().enumerate() {
-            let before = last_number;
-            results.records_before.push(before);
-            let mut renumber = |place: Place| {
-                last_number = before.saturating_add(place.number);
-                Place { number: last_number, ..place }
-            };
-            let mut messages = source.export.messages();
-            for record in &mut messages {
-                match record {
-                    Ok(mut message) => {
-                        message.place = renumber(message.place);
-                        results.push(input, message, settings, &mut interners);
-                        if results.rows.len() % PROGRESS_INTERVAL == 0 {
-                            progress(results.rows.len());
-                        }
-                    }
-                    Err(Broken { place, flaw }) => {
-                        results.unreadable.push(Unreadable { input, place: renumber(place), flaw });
-                    }
-                }
-            }
-            // A paged export ends with an empty list.
-            let may_be_empty = !results.rows.is_empty() || input + 1 < sources.len();
-            match messages.finish() {
-                Ok(summary) => results.summary = results.summary.or(Some(summary)),
-                Err(error) if may_be_empty && error.code == ReadErrorCode::NO_RECORDS => {}
-                Err(error) => return Err(refused(&source.name, error)),
-            }
-        }
-        let contexts = compare(&results.rows.iter().map(|row| &row.fingerprint).collect::<Vec<_>>());
-        for (row, context) in results.rows.iter_mut().zip(contexts) {
-            row.set_context(context, &mut interners.gates);
-        }
-        Ok(results)
-    }
-
-    fn push(&mut self, input: usize, mut message: Message, settings: &Settings, interners: &mut Interners) {
-        let (policy, statement) = (&settings.policy, settings.statement(self.rows.len()));
-        let verdict = decide(&mut message, settings, &statement, BatchContext::default());
-        let gates = verdict
-            .gates
-            .iter()
-            .map(|it| GateState::new(it.gate, it.passes, it.reason, &message, policy, &statement));
-        let warnings: Vec<(_, Arc<str>)> = message
-            .warnings
-            .iter()
-            .map(|it| (it.code.as_str(), interners.strings.intern(&it.path)))
-            .collect();
-        self.rows.push(Row {
-            input,
-            place: message.place,
-            system: message.system,
-            fingerprint: Fingerprint::new(&message, operation_of(&message, policy), &mut interners.strings),
-            has_exact_body: message.body().is_some_and(|body| body.is_exact && body.is_complete),
-            redrives: verdict.redrives,
-            context: BatchContext::default(),
-            gates: interners.gates.intern(&gates.collect::<Vec<_>>()),
-            warnings: interners.warnings.intern(&warnings),
-        });
-        for candidate in message.operations {
-            *self.operation_paths.entry(candidate.path).or_default() += 1;
-        }
-    }
-
-    /// The row with this message number, or all rows.
-    fn find(&self, number: Option<u32>) -> Result<Range<usize>, Error> {
-        let Some(number) = number else { return Ok(0..self.rows.len()) };
-        match self.rows.binary_search_by_key(&number, |row| row.place.number) {
-            Ok(index) => Ok(index..index + 1),
-            Err(_) => Err(Error::new(ErrorKind::UnknownMessage, number.to_string())),
-        }
     }
 }

@@ -128,7 +128,7 @@ fn lights(inquiries: &[Inquiry], asked: Option<&Inquiry>) -> Vec<Light> {
 }
 
 /// The distinct values with their counts, the most common first.
-fn most_common<T: Ord>(values: impl Iterator<Item = T>) -> Vec<(T, u32)> {
+pub(crate) fn most_common<T: Ord>(values: impl Iterator<Item = T>) -> Vec<(T, u32)> {
     let mut counts = BTreeMap::new();
     for value in values {
         *counts.entry(value).or_default() += 1;

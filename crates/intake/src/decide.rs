@@ -10,18 +10,20 @@
 //! proves the original bytes.
 
 use crate::body::{Body, DigestVerdict, Loss};
+use crate::families::Again;
 use crate::format::Nature;
 use crate::found::FoundIn;
 use crate::inside::scalar_at;
-use crate::ledger::Ledger;
+use crate::ledger::{Entry, Ledger};
 use crate::message::{Absence, Content, Message};
 use crate::operation::{Candidate, Doubt};
 use crate::policy::{Hazard, Obstacle, Policy, Said, Statement};
 use crate::redrives::Sign;
+use crate::scope::Scope;
 use crate::siblings::BatchContext;
 use crate::time::{Time, Trap};
 use crate::veto::Veto;
-use crate::{GateResult, Reason, System, Verdict, WarningCode};
+use crate::{Effect, GateResult, Reason, System, Verdict, WarningCode};
 use canonical::BodyHash;
 use lifecycle::{Evidence, Fact, Gate, GateSet, REDRIVE_GATES, StateName, walk};
 use serde::Serialize;
@@ -91,6 +93,11 @@ impl<'a> Grounds<'a> {
         Grounds { basis: Basis::Given, why, path: None, said: Some((&said.who, &said.source, said.when)) }
     }
 
+    /// Evidence from the user's files, which has no single author.
+    fn supplied(why: Reason, path: Option<&'a str>) -> Self {
+        Grounds { basis: Basis::Given, why, path, said: None }
+    }
+
     fn of_unknown(self) -> Self {
         Grounds { basis: Basis::Unknown, ..self }
     }
@@ -113,14 +120,17 @@ pub(crate) fn operation_of(message: &Message, policy: &Policy) -> Option<Candida
 
 /// Evaluates the redrive gates in order. The first that is not known to pass stops the message.
 ///
-/// A stated body encoding must already be applied ([`Message::answer`]).
+/// A stated body encoding must already be applied ([`Message::answer`]). `copies` is the worst evidence of a side effect among
+/// the copies of the operation.
 pub(crate) fn evaluate(
     message: &Message,
     policy: &Policy,
-    said: &Statement,
+    scope: &Scope,
     ledger: Option<&Ledger>,
     context: BatchContext,
+    copies: Option<Reason>,
 ) -> Verdict {
+    let said = &scope.statement;
     let BatchContext { sibling, waiting } = context;
     let operation = operation_of(message, policy);
     let entry = operation.as_ref().and_then(|operation| ledger?.of(&operation.value));
@@ -130,13 +140,11 @@ pub(crate) fn evaluate(
     let (state, state_grounds) = dead(message, said);
     let (approved, approval_grounds) = approval(message, said);
     let (fixed, supported, remediation_grounds) = remediation(message, policy, said, last_sent);
-    let duplicate = |gate| {
-        Some((Fact::Known(false), Grounds::shown(sibling.fails(gate)?, operation_path(operation.as_ref()))))
-    };
-    let (effect_known, effect_grounds) =
-        duplicate(Gate::KnownEffect).unwrap_or_else(|| effect(message, said));
-    let was_sent_again = matches!(redrives, Fact::Known(1..));
-    let (age, ttl, age_grounds) = age(message, policy, said, was_sent_again);
+    let is_pending = ledger.zip(operation.as_ref()).is_some_and(|(ledger, id)| ledger.is_pending(&id.value));
+    let (effect_known, effect_grounds) = effect(message, scope, is_pending);
+    let is_leftover = entry.is_some_and(|entry| is_leftover(message, policy, entry));
+    let was_sent_again = !is_leftover && matches!(redrives, Fact::Known(1..));
+    let (age, ttl, age_grounds) = age_in_scope(message, policy, scope, was_sent_again);
     let (redrives, budget_grounds) =
         if ledger.is_some_and(|it| it.is_incomplete) && budget_grounds.why != Reason::BudgetUsedUp {
             (Fact::Unknown, Grounds::shown(Reason::LedgerUnreadable, "ledger").of_unknown())
@@ -144,9 +152,8 @@ pub(crate) fn evaluate(
             (redrives, budget_grounds)
         };
     let (intact_id, id_grounds) = identity(operation.as_ref(), policy, said);
-    let (intact_body, body_grounds) =
-        duplicate(Gate::Body).unwrap_or_else(|| body(message, said, was_sent_again));
-    let evidence = Evidence {
+    let (intact_body, body_grounds) = body(message, scope, was_sent_again);
+    let mut evidence = Evidence {
         state,
         approved,
         remediation_fixed: fixed,
@@ -161,7 +168,7 @@ pub(crate) fn evaluate(
         redrive_budget: policy.redrive_budget.map_or(Fact::Unknown, Fact::Known),
     };
     // By name: the walk has an order of its own, and each gate shows the reason that is its own.
-    let grounds = |gate: Gate| match gate {
+    let own = |gate: Gate| match gate {
         Gate::Quarantined => &state_grounds,
         Gate::Approval => &approval_grounds,
         // Here the schema is a part of the remediation.
@@ -172,13 +179,49 @@ pub(crate) fn evaluate(
         Gate::Body => &body_grounds,
         Gate::RedriveBudget => &budget_grounds,
     };
+    let grounds = REDRIVE_GATES.map(|gate| {
+        let hold = scope.conflict(gate).map(|why| Grounds::supplied(why, None)).or_else(|| {
+            let why = if is_pending { Reason::RedrivePending } else { Reason::AlreadyRedriven };
+            (is_leftover && gate == Gate::RedriveBudget).then(|| Grounds::supplied(why, Some("ledger")))
+        });
+        let duplicate = sibling.fails(gate, hold.unwrap_or(*own(gate)).why, copies);
+        let hold = duplicate.map(|why| Grounds::shown(why, operation_path(operation.as_ref()))).or(hold);
+        if hold.is_some() {
+            fail(&mut evidence, gate);
+        }
+        hold.unwrap_or(*own(gate))
+    });
+    let (gates, stopped) = gate_results(&evidence, &grounds);
+    let created = created(message, said).map(|it| it.at());
+    let known = match redrives {
+        Fact::Known(redrives) => Some(redrives),
+        Fact::Unknown => None,
+    };
+    Verdict {
+        gates,
+        stopped,
+        hold_code: stopped.map(|gate| gate.reason().code()),
+        operation: operation.map(|operation| operation.value),
+        age_seconds: created.map(|created| (policy.now.saturating_sub(created)).div_euclid(MICROS)),
+        deadline: deadline(message, policy, created),
+        created,
+        redrives: known,
+        redrives_after: known.filter(|_| stopped.is_none()).map(|redrives| redrives.saturating_add(1)),
+        redrive_budget: policy.redrive_budget,
+        deletion: deletion(message, policy),
+        waiting,
+    }
+}
+
+/// Each gate's result, and the first that does not pass. `grounds` is in the order of [`REDRIVE_GATES`].
+fn gate_results(evidence: &Evidence, grounds: &[Grounds<'_>]) -> (Vec<GateResult>, Option<Gate>) {
     let mut gates = Vec::with_capacity(REDRIVE_GATES.len());
-    let stopped = walk(&REDRIVE_GATES, GateSet::NONE, &evidence, |gate, status| {
-        let passes = match gate.holds(&evidence) {
+    let stopped = walk(&REDRIVE_GATES, GateSet::NONE, evidence, |gate, status| {
+        let passes = match gate.holds(evidence) {
             Fact::Known(holds) => Some(holds),
             Fact::Unknown => None,
         };
-        let Grounds { basis, why, path, said } = *grounds(gate);
+        let Grounds { basis, why, path, said } = grounds[gates.len()];
         let author =
             said.map(|(who, source, when)| Word { who: who.to_owned(), source: source.to_owned(), when });
         gates.push(GateResult {
@@ -191,23 +234,53 @@ pub(crate) fn evaluate(
             author,
         });
     });
-    let created = created(message, said);
-    let known = match redrives {
-        Fact::Known(redrives) => Some(redrives),
-        Fact::Unknown => None,
-    };
-    Verdict {
-        gates,
-        stopped,
-        hold_code: stopped.map(|gate| gate.reason().code()),
-        operation: operation.map(|operation| operation.value),
-        age_seconds: created.map(|created| (policy.now.saturating_sub(created.at())).div_euclid(MICROS)),
-        redrives: known,
-        redrives_after: known.filter(|_| stopped.is_none()).map(|redrives| redrives.saturating_add(1)),
-        redrive_budget: policy.redrive_budget,
-        deletion: deletion(message, policy),
-        waiting,
+    (gates, stopped)
+}
+
+/// Changes the evidence so that `gate` fails.
+fn fail(evidence: &mut Evidence, gate: Gate) {
+    let no = Fact::Known(false);
+    match gate {
+        Gate::Quarantined => evidence.state = Fact::Known(StateName::Ready),
+        Gate::Approval => evidence.approved = no,
+        Gate::Remediation | Gate::Schema => evidence.schema_supported = no,
+        Gate::KnownEffect => evidence.effect_known = no,
+        Gate::Age => (evidence.age, evidence.ttl) = (Fact::Known(0), Fact::Known(0)),
+        Gate::Identity => evidence.operation_id_intact = no,
+        Gate::Body => evidence.body_intact = no,
+        Gate::RedriveBudget => {
+            (evidence.redrives, evidence.redrive_budget) = (Fact::Known(0), Fact::Known(0))
+        }
     }
+}
+
+/// Whether the operation was redriven and nothing shows that it failed again. Such a copy is held even if budget is left.
+fn is_leftover(message: &Message, policy: &Policy, entry: Entry) -> bool {
+    if message.redrives.known.unwrap_or(0) >= u64::from(entry.redrives) {
+        return false;
+    }
+    let times = [&message.clocks.created, &message.clocks.dead_lettered, &message.clocks.last_attempt];
+    match entry.last {
+        Some(redriven) => times.into_iter().flatten().all(|time| time.micros_since_epoch < redriven),
+        None => policy.redrive_budget.is_some_and(|budget| entry.redrives >= budget),
+    }
+}
+
+/// The first instant at which the Age gate would hold the message.
+fn deadline(message: &Message, policy: &Policy, created: Option<i64>) -> Option<i64> {
+    let created = created
+        .into_iter()
+        .chain(message.body_time.as_ref().filter(|_| is_resent(message)).map(|it| it.0))
+        .min();
+    let by_age = created.zip(policy.ttl_seconds).map(|(at, ttl)| at.saturating_add(i64::from(ttl) * MICROS));
+    let expiry =
+        message.expires_at.as_ref().filter(|it| it.trap != Some(Trap::NotObservedInTheDeadLetterQueue));
+    by_age.into_iter().chain(expiry.map(|it| it.micros_since_epoch)).min()
+}
+
+/// Whether the broker's timestamp is later than a time in the body.
+fn is_resent(message: &Message) -> bool {
+    message.warnings.iter().any(|it| it.code == WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY)
 }
 
 /// When the broker deletes it: as the export says, or from the queue's retention where the system's rule is known.
@@ -232,7 +305,14 @@ fn approval<'a>(message: &'a Message, said: &'a Statement) -> (Fact<bool>, Groun
 }
 
 /// Gate 4: what a person says of the effect; what speaks against it goes before what speaks for it.
-fn effect<'a>(message: &'a Message, said: &'a Statement) -> (Fact<bool>, Grounds<'a>) {
+fn effect<'a>(message: &'a Message, scope: &'a Scope, is_pending: bool) -> (Fact<bool>, Grounds<'a>) {
+    let said = &scope.statement;
+    if let Some(effect) = scope.effect.as_ref().filter(|it| it.value == Effect::Happened) {
+        return (Fact::Known(false), Grounds::given(Reason::EffectHappened, effect));
+    }
+    if is_pending {
+        return (Fact::Known(false), Grounds::supplied(Reason::RedrivePending, Some("ledger")));
+    }
     for (veto, why) in [
         (Veto::Succeeded, Reason::HasResult),
         (Veto::LaterCallSucceeded, Reason::LaterOneDone),
@@ -391,6 +471,26 @@ fn created<'a>(message: &'a Message, said: &'a Statement) -> Option<Creation<'a>
     Some(aside.filter(|aside| aside.at() < known.at()).unwrap_or(known))
 }
 
+/// Gate 5 with `created` as a path. A message without a time there does not pass on the broker's timestamp.
+fn age_in_scope<'a>(
+    message: &'a Message,
+    policy: &Policy,
+    scope: &'a Scope,
+    was_sent_again: bool,
+) -> (Fact<i64>, Fact<i64>, Grounds<'a>) {
+    let (age, ttl, grounds) = age(message, policy, &scope.statement, was_sent_again);
+    match scope.created_path.as_ref().map(|it| it.value.text.as_str()) {
+        Some(path) if scope.statement.created.is_none() && age.is_below(ttl) != Fact::Known(false) => {
+            (Fact::Unknown, ttl, Grounds::shown(Reason::CreationUnknown, path).of_unknown())
+        }
+        Some(path) if scope.is_created_from_path && grounds.said.is_some() => {
+            let shown = Grounds::shown(grounds.why, path);
+            (age, ttl, if age == Fact::Unknown { shown.of_unknown() } else { shown })
+        }
+        _ => (age, ttl, grounds),
+    }
+}
+
 /// Gate 5: age and time to live in microseconds.
 fn age<'a>(
     message: &'a Message,
@@ -444,8 +544,7 @@ fn age<'a>(
 
 /// The path of a time in the body that is not later than `limit`, and contradicts the broker's timestamp or a stated creation time.
 fn older_inside<'a>(message: &'a Message, said: &Statement, limit: i64) -> Option<&'a str> {
-    let is_resent = message.warnings.iter().any(|it| it.code == WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY);
-    let (at, path) = message.body_time.as_ref().filter(|_| is_resent || said.created.is_some())?;
+    let (at, path) = message.body_time.as_ref().filter(|_| is_resent(message) || said.created.is_some())?;
     (*at <= limit).then_some(path.as_str())
 }
 
@@ -482,8 +581,46 @@ fn identity<'a>(
     }
 }
 
-/// Gate 7: the body is the original one, byte for byte, or as JSON where its canonical hash was approved.
-fn body<'a>(message: &'a Message, said: &'a Statement, was_sent_again: bool) -> (Fact<bool>, Grounds<'a>) {
+/// Gate 7: a digest or hash decides if there is one. Otherwise a retry by ID passes, and so does a body stated to be unedited.
+fn body<'a>(message: &'a Message, scope: &'a Scope, was_sent_again: bool) -> (Fact<bool>, Grounds<'a>) {
+    if let Some(edited) = scope.unedited.as_ref().filter(|it| !it.value) {
+        return (Fact::Known(false), Grounds::given(Reason::Edited, edited));
+    }
+    let (intact, grounds) = body_by_hash(message, &scope.statement, was_sent_again);
+    // A stated hash or encoding that could not be checked stays open.
+    if intact != Fact::Unknown || grounds.said.is_some() {
+        return (intact, grounds);
+    }
+    let is_retried_by_id = matches!(message.system.family().again, Again::Job(_) | Again::Row(..));
+    if let Some(id) = message.broker_id.as_ref().filter(|_| is_retried_by_id) {
+        return (Fact::Known(true), Grounds::shown(Reason::RetryById, &id.path));
+    }
+    // No statement restores bytes that the export lost.
+    let is_whole = message.body().is_some_and(|body| body.is_exact || is_data(message, body));
+    let edit = message.redrives.evidence.iter().find(|it| it.sign == Sign::EditedCopy);
+    match (&scope.unedited, edit) {
+        (Some(_), Some(edit)) => (Fact::Known(false), Grounds::shown(Reason::Edited, &edit.path)),
+        (Some(unedited), None) if is_whole => (Fact::Known(true), Grounds::given(Reason::Unedited, unedited)),
+        _ => (intact, grounds),
+    }
+}
+
+/// Whether the consumer gets the body as parsed data, so that its formatting does not matter.
+fn is_data(message: &Message, body: &Body) -> bool {
+    match (body.loss, &message.system.family().again) {
+        (Some(Loss::KeptAsData), _)
+        | (Some(Loss::PastedSpan), Again::NoTool)
+        | (Some(Loss::PastedSpan | Loss::ParsedByTheTool), Again::Job(_) | Again::Row(..)) => true,
+        (loss, _) => loss == Some(Loss::ParsedByTheTool) && message.system == System::LAMBDA,
+    }
+}
+
+/// Whether the body is the original one, byte for byte, or as JSON where its canonical hash was approved.
+fn body_by_hash<'a>(
+    message: &'a Message,
+    said: &'a Statement,
+    was_sent_again: bool,
+) -> (Fact<bool>, Grounds<'a>) {
     let body = match &message.body {
         Content::Body(body) => body,
         Content::Absent(Absence::Tombstone) => {
@@ -548,6 +685,13 @@ fn compared(message: &Message, body: &Body, original: &str) -> (Fact<bool>, Reas
     let envelope = message.envelope.as_ref().and_then(Body::digest);
     if is(body.digest().as_deref()) || is(envelope.as_deref()) {
         return (Fact::Known(true), Reason::BodyIsTheOriginal);
+    }
+    if is_data(message, body) {
+        let is_same = is(canonical_hash(body).as_deref()) || is(body.span_digest().as_deref());
+        return (
+            Fact::Known(is_same),
+            if is_same { Reason::CanonicalIsTheOriginal } else { Reason::CanonicalIsAnother },
+        );
     }
     if !body.is_exact {
         return (Fact::Unknown, lost(body));

@@ -25,3 +25,13 @@ impl<T: Ord + ?Sized> Interner<T> {
         shared
     }
 }
+
+impl<T: Ord> Interner<T> {
+    pub(crate) fn share(&mut self, value: T) -> Arc<T> {
+        self.0.get(&value).cloned().unwrap_or_else(|| {
+            let shared = Arc::new(value);
+            self.0.insert(Arc::clone(&shared));
+            shared
+        })
+    }
+}

@@ -1,10 +1,13 @@
 //! What an analysis needs besides the exports.
 
 use crate::error::{Error, ErrorKind};
-use crate::{Ledger, Policy, Statement, System, Terms};
+use crate::path::{Field, Fields, HAS_ROW, Path};
+use crate::scope::{RuleSet, Scope};
+use crate::{Join, Ledger, Message, Policy, Reason, Said, Statement, System, Terms, read_time};
+use lifecycle::Gate;
 use serde::Deserialize;
 use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The options of [`analyze`](crate::analyze()). Whatever is not set is unknown, and an unknown fact holds a message.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
@@ -17,6 +20,10 @@ pub struct Options {
     pub terms: Terms,
     /// The record of earlier redrives. It deserializes from its text.
     pub ledger: Option<Ledger>,
+    /// Evidence files, whose columns rules and grouping can use.
+    pub joins: Vec<Join>,
+    /// Accepts statements without `who` and `source`, for a preview. An approval without them does not count.
+    pub draft: bool,
     /// The ID of the system that wrote the exports, to skip detection.
     pub system: Option<String>,
     /// The limits, as typed values.
@@ -34,7 +41,10 @@ pub(crate) struct Settings {
     pub(crate) ledger: Option<Ledger>,
     pub(crate) system: Option<System>,
     pub(crate) selected: Option<u32>,
-    common: Statement,
+    pub(crate) terms: Terms,
+    pub(crate) joins: Vec<Join>,
+    pub(crate) by: Vec<Path>,
+    pub(crate) rules: RuleSet,
     overrides: BTreeMap<usize, Statement>,
 }
 
@@ -55,8 +65,23 @@ impl Options {
             System::from_id(id)
                 .ok_or_else(|| Error::new(ErrorKind::UnknownSystem, id).at(terms.location("system")))
         });
+        let mut names = BTreeSet::from(["", "body", HAS_ROW]);
+        if let Some(join) = self.joins.iter().find(|join| !names.insert(join.name())) {
+            return Err(Error::new(ErrorKind::JoinName, join.file()));
+        }
+        let by = terms
+            .values("by")
+            .iter()
+            .flat_map(|list| list.split(','))
+            .map(str::trim)
+            .filter(|it| !it.is_empty());
+        let by =
+            by.map(|path| Path::resolve(path, &self.joins).map_err(|error| error.at(terms.location("by"))));
         Ok(Settings {
-            common: terms.statement(policy.now)?.or(&self.statement),
+            rules: RuleSet::new(self, policy.now)?,
+            by: by.collect::<Result<_, _>>()?,
+            terms: terms.clone(),
+            joins: self.joins.clone(),
             policy,
             ledger: self.ledger.clone(),
             system: system.transpose()?,
@@ -73,10 +98,41 @@ impl Options {
 }
 
 impl Settings {
-    /// The statements that apply to the message at `index`.
-    pub(crate) fn statement(&self, index: usize) -> Cow<'_, Statement> {
-        self.overrides
-            .get(&index)
-            .map_or(Cow::Borrowed(&self.common), |own| Cow::Owned(own.clone().or(&self.common)))
+    pub(crate) fn fields<'a>(&'a self, message: &'a Message, export: &'a str) -> Fields<'a> {
+        Fields::new(message, export, &self.policy, &self.joins)
+    }
+
+    /// Applies the stated body encoding to the message at `index`. This comes first, since paths read the decoded body.
+    pub(crate) fn decode(&self, index: usize, message: &mut Message, export: &str) {
+        let encoding = |statement: &Statement| statement.body_encoding.as_ref().map(|it| it.value);
+        let own = self.overrides.get(&index).and_then(encoding);
+        message.answer(own.or(encoding(&self.rules.blanket.statement)));
+        if own.is_none() && self.rules.has_encoding_rules() {
+            let rules = self.rules.matching(&self.fields(message, export));
+            message.answer(encoding(&self.rules.combine(&rules).statement));
+        }
+    }
+
+    /// Adds what is particular to the message at `index` to the statements of its rules.
+    pub(crate) fn scope<'a>(&self, index: usize, fields: &Fields<'_>, shared: &'a Scope) -> Cow<'a, Scope> {
+        let mut scope = Cow::Borrowed(shared);
+        if let Some(own) = self.overrides.get(&index) {
+            scope.to_mut().statement = own.clone().or(&shared.statement);
+        }
+        if (0..self.joins.len()).any(|join| self.rules.rows_conflict(fields, join)) {
+            scope.to_mut().conflicts.insert(0, (Gate::KnownEffect, Reason::ConflictingRows));
+        }
+        if let Some(path) = &shared.created_path
+            && let Field::Text(text) = fields.get(&path.value)
+            && let Some((value, _)) = read_time(&text)
+        {
+            let scope = scope.to_mut();
+            if scope.statement.created.as_ref().is_none_or(|stated| value <= stated.value) {
+                scope.statement.created =
+                    Some(Said { value, who: String::new(), source: String::new(), when: path.when });
+                scope.is_created_from_path = true;
+            }
+        }
+        scope
     }
 }

@@ -143,7 +143,7 @@ impl Inquiry {
 pub(crate) struct GateState {
     pub(crate) passes: Option<bool>,
     pub(crate) reason: Reason,
-    questions: [Option<Question>; 2],
+    pub(crate) questions: [Option<Question>; 2],
 }
 
 impl GateState {
@@ -158,6 +158,11 @@ impl GateState {
         let questions =
             if passes.is_none() { missing(gate, reason, message, policy, said) } else { [None; 2] };
         GateState { passes, reason, questions }
+    }
+
+    /// Whether an answer can change the result.
+    pub(crate) fn is_open(self) -> bool {
+        self.questions != [None; 2]
     }
 
     pub(crate) fn failed(reason: Reason) -> Self {

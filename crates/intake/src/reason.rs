@@ -127,6 +127,16 @@ reasons! {
     }
     later {
         LedgerUnreadable = "ledger_unreadable" => RedrivesUnknown,
+        EffectHappened = "effect_happened" => EffectNotKnown,
+        CopyTookEffect = "copy_took_effect" => SecondCopy,
+        CopyEffectUnknown = "copy_effect_unknown" => EffectNotKnown,
+        ConflictingRows = "conflicting_rows" => EffectNotKnown,
+        ConflictingRules = "conflicting_rules" => EffectNotKnown,
+        AlreadyRedriven = "already_redriven" => BudgetUsedUp,
+        RedrivePending = "redrive_pending" => MayHaveRun,
+        RetryById = "retry_by_id" => BodyIsTheOriginal,
+        Unedited = "unedited" => BodyIsTheOriginal,
+        Edited = "edited" => BodyIsAnother,
     }
 }
 

@@ -4,7 +4,7 @@ use crate::body::hexadecimal;
 use crate::intern::Interner;
 use crate::question::GateState;
 use crate::siblings::{BatchContext, Fingerprint};
-use crate::{Inquiry, Place, Reason, System};
+use crate::{Cause, Effect, Inquiry, Place, Question, Reason, System};
 use lifecycle::{Gate, REDRIVE_GATES};
 use std::sync::Arc;
 
@@ -14,24 +14,38 @@ pub(crate) type RowWarning = (&'static str, Arc<str>);
 /// One message's result, without its body or evidence. [`Analysis::message`](crate::Analysis::message) has those.
 #[derive(Clone, Debug)]
 pub struct Row {
-    pub(crate) input: usize,
     pub(crate) place: Place,
-    pub(crate) system: System,
     pub(crate) fingerprint: Fingerprint,
-    pub(crate) has_exact_body: bool,
-    pub(crate) redrives: Option<u32>,
+    pub(crate) message_id: Option<Box<str>>,
+    pub(crate) created: Option<i64>,
     pub(crate) context: BatchContext,
-    /// In the order of [`REDRIVE_GATES`].
-    pub(crate) gates: Arc<[GateState]>,
-    pub(crate) warnings: Arc<[RowWarning]>,
+    pub(crate) group: usize,
+    pub(crate) profile: Arc<Profile>,
 }
 
-const _: () = assert!(size_of::<Row>() <= 256, "an analysis keeps a row for each of a million messages");
+/// The part of a row that many messages share.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct Profile {
+    /// In the order of [`REDRIVE_GATES`].
+    pub(crate) gates: [GateState; REDRIVE_GATES.len()],
+    pub(crate) input: usize,
+    pub(crate) has_exact_body: bool,
+    pub(crate) redrives: Option<u32>,
+    pub(crate) fixed: Option<bool>,
+    pub(crate) effect: Option<Effect>,
+    /// The worst evidence of a side effect among the copies of the operation.
+    pub(crate) copies: Option<Reason>,
+    pub(crate) system: System,
+    pub(crate) queue: Option<Arc<str>>,
+    pub(crate) warnings: Vec<RowWarning>,
+}
+
+const _: () = assert!(size_of::<Row>() <= 208, "an analysis keeps a row for each of a million messages");
 
 impl Row {
     /// The index of the input that contains the message.
     pub fn input(&self) -> usize {
-        self.input
+        self.profile.input
     }
 
     /// Its position in that input. Numbers continue from one input to the next.
@@ -41,7 +55,7 @@ impl Row {
 
     /// The system that wrote it.
     pub fn system(&self) -> System {
-        self.system
+        self.profile.system
     }
 
     /// The operation ID, if its path is set and has a value.
@@ -56,17 +70,47 @@ impl Row {
 
     /// The SHA-256 of the body in hexadecimal, if the export preserves its exact bytes.
     pub fn sha256(&self) -> Option<String> {
-        self.fingerprint.body.filter(|_| self.has_exact_body).map(|digest| hexadecimal(&digest))
+        self.fingerprint.body.filter(|_| self.profile.has_exact_body).map(|digest| hexadecimal(&digest))
     }
 
     /// The number of earlier redrives, if known.
     pub fn redrives(&self) -> Option<u32> {
-        self.redrives
+        self.profile.redrives
     }
 
     /// The first gate that does not pass, and why; `None` if the message can be redriven.
     pub fn stopped(&self) -> Option<(Gate, Reason)> {
         self.states().find(|(_, state)| state.passes != Some(true)).map(|(gate, state)| (gate, state.reason))
+    }
+
+    /// The hold to report: one that no answer can lift, or else the first open question with approval last.
+    pub fn deciding(&self) -> Option<(Gate, Reason)> {
+        self.deciding_state().map(|(gate, state)| (gate, state.reason))
+    }
+
+    /// The category of [`Row::deciding`].
+    pub fn cause(&self) -> Cause {
+        self.deciding_state().map_or(Cause::Redrive, |(_, it)| Cause::of_hold(it.reason, it.is_open()))
+    }
+
+    /// Why a gate passes or not; `None` if it is not a redrive gate.
+    pub fn reason(&self, gate: Gate) -> Option<Reason> {
+        self.states().find(|(it, _)| *it == gate).map(|(_, state)| state.reason)
+    }
+
+    /// Its index in [`Overview::groups`](crate::Overview::groups).
+    pub fn group(&self) -> usize {
+        self.group
+    }
+
+    /// The broker's ID of the message.
+    pub fn message_id(&self) -> Option<&str> {
+        self.message_id.as_deref()
+    }
+
+    /// The creation time that its age is counted from, in microseconds since the Unix epoch.
+    pub fn created(&self) -> Option<i64> {
+        self.created
     }
 
     /// The questions that can still change the result.
@@ -76,22 +120,43 @@ impl Row {
 
     /// Each warning's code and the path of its field.
     pub fn warnings(&self) -> impl Iterator<Item = (&'static str, &str)> {
-        self.warnings.iter().map(|(code, path)| (*code, &**path))
+        self.profile.warnings.iter().map(|(code, path)| (*code, &**path))
     }
 
     fn states(&self) -> impl Iterator<Item = (Gate, GateState)> + Clone {
-        REDRIVE_GATES.into_iter().zip(self.gates.iter().copied())
+        REDRIVE_GATES.into_iter().zip(self.profile.gates.iter().copied())
+    }
+
+    fn deciding_state(&self) -> Option<(Gate, GateState)> {
+        self.states().filter(|(_, state)| state.passes != Some(true)).min_by_key(|(gate, state)| {
+            let cause = if state.is_open() { Cause::Unanswered } else { Cause::of_hold(state.reason, false) };
+            // Nothing else matters about a message that is not dead-lettered.
+            (state.reason != Reason::NotDead, cause, *gate == Gate::Approval)
+        })
+    }
+
+    /// The open questions of [`Row::inquiry`], without allocating.
+    pub(crate) fn questions(&self) -> impl Iterator<Item = Question> {
+        let is_open = self.states().all(|(_, state)| state.passes == Some(true) || state.is_open());
+        self.states().filter(move |_| is_open).flat_map(|(_, state)| state.questions).flatten()
     }
 
     /// Applies what is known only after all messages are read. It can fail a gate, never pass one.
-    pub(crate) fn set_context(&mut self, context: BatchContext, interner: &mut Interner<[GateState]>) {
+    pub(crate) fn set_context(
+        &mut self,
+        context: BatchContext,
+        copies: Option<Reason>,
+        profiles: &mut Interner<Profile>,
+    ) {
         self.context = context;
-        for (index, gate) in REDRIVE_GATES.into_iter().enumerate() {
-            if let Some(reason) = context.sibling.fails(gate) {
-                let mut gates = self.gates.to_vec();
-                gates[index] = GateState::failed(reason);
-                self.gates = interner.intern(&gates);
+        let mut gates = self.profile.gates;
+        for (gate, state) in REDRIVE_GATES.into_iter().zip(&mut gates) {
+            if let Some(reason) = context.sibling.fails(gate, state.reason, copies) {
+                *state = GateState::failed(reason);
             }
+        }
+        if gates != self.profile.gates {
+            self.profile = profiles.share(Profile { gates, copies, ..Profile::clone(&self.profile) });
         }
     }
 }

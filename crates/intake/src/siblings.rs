@@ -27,11 +27,22 @@ pub enum Sibling {
 }
 
 impl Sibling {
-    /// Why this relation fails `gate`, if it does.
-    pub(crate) fn fails(self, gate: Gate) -> Option<Reason> {
-        match (self, gate) {
-            (Sibling::SecondCopy, Gate::KnownEffect) => Some(Reason::SecondCopy),
-            (Sibling::OtherBody, Gate::Body) => Some(Reason::TwoBodies),
+    /// Why the other copies of an operation fail `gate`, if they do.
+    ///
+    /// `own` is the message's own reason at that gate, and `copies` the worst evidence of a side effect among all copies.
+    pub(crate) fn fails(self, gate: Gate, own: Reason, copies: Option<Reason>) -> Option<Reason> {
+        match (gate, own) {
+            (Gate::Body, _) if self == Sibling::OtherBody => Some(Reason::TwoBodies),
+            (
+                _,
+                Reason::EffectHappened
+                | Reason::ConflictingRows
+                | Reason::ConflictingRules
+                | Reason::RedrivePending,
+            ) => None,
+            (Gate::KnownEffect, _) if copies == Some(Reason::CopyTookEffect) => copies,
+            (Gate::KnownEffect, _) if self == Sibling::SecondCopy => Some(Reason::SecondCopy),
+            (Gate::KnownEffect, Reason::EffectKnown) => copies,
             _ => None,
         }
     }
@@ -111,17 +122,23 @@ impl Fingerprint {
     }
 }
 
+/// Each set of two or more messages that are one operation at one consumer.
+pub(crate) fn copies(messages: &[&Fingerprint]) -> Vec<Vec<usize>> {
+    let mut copies = groups(messages, |it| Some((it.operation.as_deref()?, &*it.consumer)));
+    // A job ID does not distinguish identical jobs, so those are grouped by content.
+    copies.extend(groups(messages, |it| {
+        Some((it.body.as_ref().filter(|_| it.is_job_id)?, &it.schema, &it.consumer))
+    }));
+    copies
+}
+
 /// The context of each message, in order.
 pub(crate) fn compare(messages: &[&Fingerprint]) -> Vec<BatchContext> {
     let mut contexts = vec![BatchContext::default(); messages.len()];
     // If a copy has finished or is still live, the dead one is the duplicate, whatever their order.
     let original =
         |group: &[usize]| group.iter().copied().find(|at| messages[*at].is_live).unwrap_or(group[0]);
-    let operations = groups(messages, |it| Some((it.operation.as_deref()?, &*it.consumer)));
-    // A job ID does not distinguish identical jobs, so those are grouped by content.
-    let jobs =
-        groups(messages, |it| Some((it.body.as_ref().filter(|_| it.is_job_id)?, &it.schema, &it.consumer)));
-    for group in operations.into_iter().chain(jobs) {
+    for group in copies(messages) {
         let bodies_differ = group.iter().any(|at| messages[*at].body != messages[group[0]].body);
         let original = original(&group);
         for at in group {

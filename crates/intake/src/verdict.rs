@@ -19,6 +19,12 @@ pub struct Verdict {
     pub operation: Option<String>,
     /// The age in seconds, if the creation time is known; negative if that is in the future.
     pub age_seconds: Option<i64>,
+    /// When it becomes too old to redrive, in microseconds since the Unix epoch.
+    #[serde(skip)]
+    pub deadline: Option<i64>,
+    /// The creation time that the age is counted from.
+    #[serde(skip)]
+    pub(crate) created: Option<i64>,
     /// The number of earlier redrives, if known.
     pub redrives: Option<u32>,
     /// The number including this redrive, if every gate passes.

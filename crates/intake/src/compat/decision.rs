@@ -3,6 +3,7 @@
 use crate::decide::{evaluate, operation_of};
 use crate::intern::Interner;
 use crate::question::GateState;
+use crate::scope::Scope;
 use crate::siblings::{Fingerprint, compare};
 use crate::{
     Basis, Batch, Beside, Deletion, Inquiry, Ledger, LedgerMatches, Message, Policy, Record, Statement,
@@ -100,7 +101,8 @@ pub fn decide(
     ledger: &Ledger,
     beside: Beside,
 ) -> Decision {
-    evaluate(&Message::from(record), policy, said, Some(ledger), beside).into()
+    let scope = Scope { statement: said.clone(), ..Scope::default() };
+    evaluate(&Message::from(record), policy, &scope, Some(ledger), beside, None).into()
 }
 
 /// The questions that can still change `decision`, which must come from the same record, policy and statements.

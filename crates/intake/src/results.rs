@@ -1,0 +1,268 @@
+//! The single pass of an analysis: decides on each message, and keeps its row and the totals.
+
+use crate::analyze::refused;
+use crate::decide::{evaluate, operation_of};
+use crate::error::{Error, ErrorKind};
+use crate::grouping::{Grouper, Grouping};
+use crate::intern::Interner;
+use crate::join::JoinTally;
+use crate::options::Settings;
+use crate::path::{Field, Path, Target, queue};
+use crate::question::GateState;
+use crate::row::Profile;
+use crate::scope::Scope;
+use crate::siblings::{BatchContext, Fingerprint, compare, copies};
+use crate::{
+    Broken, Doubt, ExportSummary, JoinSummary, Message, Place, ReadErrorCode, Reason, Row, Source, Unreadable,
+};
+use lifecycle::Gate;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// How many messages are read between two progress reports.
+const PROGRESS_INTERVAL: usize = 20_000;
+
+/// How many combinations of rules are cached.
+const MAX_SCOPES: usize = 1_024;
+
+/// What one pass over the inputs yields.
+#[derive(Debug, Default)]
+pub(crate) struct Results {
+    pub(crate) rows: Vec<Row>,
+    pub(crate) unreadable: Vec<Unreadable>,
+    /// For each input, the number of records in the inputs before it.
+    pub(crate) records_before: Vec<u32>,
+    pub(crate) summary: Option<ExportSummary>,
+    pub(crate) operation_paths: BTreeMap<String, CandidateStats>,
+    pub(crate) grouping: Grouping,
+    pub(crate) joins: Vec<JoinSummary>,
+    pub(crate) rule_matches: Vec<usize>,
+    /// The paths in the terms at which no message has a value.
+    pub(crate) unknown_paths: Vec<String>,
+}
+
+/// What the messages show about a candidate path of the operation ID.
+#[derive(Debug, Default)]
+pub(crate) struct CandidateStats {
+    pub(crate) messages: usize,
+    /// Its worst position among a message's candidates, which are sorted by likelihood.
+    rank: usize,
+    doubt: Option<Doubt>,
+}
+
+impl Results {
+    pub(crate) fn read(
+        sources: &[Source<'_>],
+        settings: &Settings,
+        progress: &mut dyn FnMut(usize),
+    ) -> Result<Self, Error> {
+        let mut results =
+            Results { rule_matches: vec![0; settings.terms.rules().len()], ..Results::default() };
+        let mut pass = Pass::new(settings);
+        let mut last_number = 0_u32;
+        for (input, source) in sources.iter().enumerate() {
+            let before = last_number;
+            results.records_before.push(before);
+            let mut renumber = |place: Place| {
+                last_number = before.saturating_add(place.number);
+                Place { number: last_number, ..place }
+            };
+            let mut messages = source.export.messages();
+            for record in &mut messages {
+                match record {
+                    Ok(mut message) => {
+                        message.place = renumber(message.place);
+                        pass.push(input, message, source.export.text(), &mut results);
+                        if results.rows.len() % PROGRESS_INTERVAL == 0 {
+                            progress(results.rows.len());
+                        }
+                    }
+                    Err(Broken { place, flaw }) => {
+                        results.unreadable.push(Unreadable { input, place: renumber(place), flaw });
+                    }
+                }
+            }
+            // A paged export ends with an empty list.
+            let may_be_empty = !results.rows.is_empty() || input + 1 < sources.len();
+            match messages.finish() {
+                Ok(summary) => results.summary = results.summary.or(Some(summary)),
+                Err(error) if may_be_empty && error.code == ReadErrorCode::NO_RECORDS => {}
+                Err(error) => return Err(refused(&source.name, error)),
+            }
+        }
+        pass.finish(results)
+    }
+
+    /// The likeliest candidate that survives a redrive, preferring those that most messages have.
+    pub(crate) fn likely_operation_path(&self) -> Option<&str> {
+        let stable = self.operation_paths.iter().filter(|(_, it)| {
+            !matches!(
+                it.doubt,
+                Some(Doubt::ChangesOnRedrive | Doubt::ChangesOnEdit | Doubt::ReplacedOnTheMove)
+            )
+        });
+        let best = stable.min_by_key(|(_, it)| {
+            (
+                it.messages * 2 <= self.rows.len(),
+                it.doubt == Some(Doubt::MayBeShared),
+                it.rank,
+                Reverse(it.messages),
+            )
+        });
+        best.map(|(path, _)| path.as_str())
+    }
+
+    /// The row with this message number, or all rows.
+    pub(crate) fn find(&self, number: Option<u32>) -> Result<Range<usize>, Error> {
+        let Some(number) = number else { return Ok(0..self.rows.len()) };
+        match self.rows.binary_search_by_key(&number, |row| row.place.number) {
+            Ok(index) => Ok(index..index + 1),
+            Err(_) => Err(Error::new(ErrorKind::UnknownMessage, number.to_string())),
+        }
+    }
+}
+
+/// The state that is needed only while messages are read.
+struct Pass<'a> {
+    settings: &'a Settings,
+    strings: Interner<str>,
+    profiles: Interner<Profile>,
+    /// The combined statements of each set of matching rules.
+    scopes: BTreeMap<Vec<usize>, Scope>,
+    grouper: Grouper<'a>,
+    joins: Vec<JoinTally<'a>>,
+    unseen_paths: Vec<&'a Path>,
+}
+
+impl<'a> Pass<'a> {
+    fn new(settings: &'a Settings) -> Self {
+        Pass {
+            settings,
+            strings: Interner::default(),
+            profiles: Interner::default(),
+            scopes: BTreeMap::new(),
+            grouper: Grouper::new(&settings.by, &settings.joins),
+            joins: settings.joins.iter().map(JoinTally::new).collect(),
+            unseen_paths: settings.rules.paths.iter().collect(),
+        }
+    }
+
+    fn push(&mut self, input: usize, mut message: Message, export: &str, results: &mut Results) {
+        let (settings, index) = (self.settings, results.rows.len());
+        let Settings { policy, rules, ledger, .. } = settings;
+        settings.decode(index, &mut message, export);
+        let fields = settings.fields(&message, export);
+        self.grouper.push(&fields);
+        self.unseen_paths.retain(|path| matches!(fields.get(path), Field::Absent | Field::NoRow));
+        for (join, tally) in self.joins.iter_mut().enumerate() {
+            tally.add(fields.ids(), &fields.rows[join], rules.rows_conflict(&fields, join));
+        }
+        let matching = rules.matching(&fields);
+        for rule in &matching {
+            results.rule_matches[*rule] += 1;
+        }
+        if self.scopes.len() == MAX_SCOPES {
+            self.scopes.clear();
+        }
+        let shared = self.scopes.entry(matching).or_insert_with_key(|it| rules.combine(it));
+        let scope = settings.scope(index, &fields, shared);
+        let verdict = evaluate(&message, policy, &scope, ledger.as_ref(), BatchContext::default(), None);
+        let strings = &mut self.strings;
+        let profile = Profile {
+            gates: std::array::from_fn(|at| {
+                let it = &verdict.gates[at];
+                GateState::new(it.gate, it.passes, it.reason, &message, policy, &scope.statement)
+            }),
+            input,
+            has_exact_body: message.body().is_some_and(|body| body.is_exact && body.is_complete),
+            redrives: verdict.redrives,
+            fixed: scope.stated_fix(),
+            effect: scope.stated_effect(),
+            copies: None,
+            system: message.system,
+            queue: queue(&message).map(|name| strings.intern(name)),
+            warnings: message
+                .warnings
+                .iter()
+                .map(|it| (it.code.as_str(), strings.intern(&it.path)))
+                .collect(),
+        };
+        results.rows.push(Row {
+            place: message.place,
+            fingerprint: Fingerprint::new(&message, operation_of(&message, policy), strings),
+            message_id: message.broker_id.map(|id| id.value.into()),
+            created: verdict.created,
+            context: BatchContext::default(),
+            group: 0,
+            profile: self.profiles.share(profile),
+        });
+        for (rank, candidate) in message.operations.into_iter().enumerate() {
+            let stats = results.operation_paths.entry(candidate.path).or_default();
+            stats.messages += 1;
+            stats.rank = stats.rank.max(rank);
+            stats.doubt = stats.doubt.or(candidate.warning);
+        }
+    }
+
+    fn finish(mut self, mut results: Results) -> Result<Results, Error> {
+        let Settings { policy, rules, terms, .. } = self.settings;
+        // A word that names no field, such as `yesterday`, was meant as a time.
+        if let Some(path) = rules.blanket.created_path.as_ref().map(|it| &it.value)
+            && path.target == Target::Record
+            && !path.text.contains('.')
+            && self.unseen_paths.contains(&path)
+        {
+            return Err(Error::new(ErrorKind::Timestamp, format!("created={}", path.text))
+                .at(terms.location("created")));
+        }
+        results.joins = self.joins.into_iter().map(JoinTally::finish).collect::<Result<_, _>>()?;
+        results.unknown_paths = self.unseen_paths.iter().map(|path| path.text.clone()).collect();
+        if results.rows.iter().all(|row| row.operation().is_none()) {
+            results.unknown_paths.extend(policy.operation.clone());
+        }
+        let (grouping, groups) = self.grouper.finish();
+        results.grouping = grouping;
+        for (row, group) in results.rows.iter_mut().zip(groups) {
+            row.group = group;
+        }
+        let fingerprints: Vec<_> = results.rows.iter().map(|row| &row.fingerprint).collect();
+        let contexts = compare(&fingerprints);
+        let evidence = evidence_of_copies(&results.rows, &fingerprints, rules.has_effect_rules());
+        for ((row, context), copies) in results.rows.iter_mut().zip(contexts).zip(evidence) {
+            row.set_context(context, copies, &mut self.profiles);
+        }
+        Ok(results)
+    }
+}
+
+/// For each row, the worst evidence of a side effect among the copies of its operation: an attempt at any copy may have had it.
+fn evidence_of_copies(
+    rows: &[Row],
+    fingerprints: &[&Fingerprint],
+    has_effect_rules: bool,
+) -> Vec<Option<Reason>> {
+    let own = |row: &Row| match row.reason(Gate::KnownEffect)? {
+        Reason::EffectHappened | Reason::PartlyDone => Some(Reason::CopyTookEffect),
+        Reason::EffectNotKnown
+        | Reason::MayHaveRun
+        | Reason::RedrivePending
+        | Reason::ConflictingRows
+        | Reason::ConflictingRules => Some(Reason::CopyEffectUnknown),
+        // Without rules, the answer about the first copy is about the operation.
+        Reason::EffectUnknown | Reason::NoResult => has_effect_rules.then_some(Reason::CopyEffectUnknown),
+        _ => None,
+    };
+    let mut evidence: Vec<_> = rows.iter().map(own).collect();
+    let mut shared = vec![None; rows.len()];
+    if evidence.iter().any(Option::is_some) {
+        for group in copies(fingerprints) {
+            let worst =
+                group.iter().filter_map(|at| evidence[*at]).max_by_key(|it| *it == Reason::CopyTookEffect);
+            for at in group {
+                (evidence[at], shared[at]) = (worst, worst);
+            }
+        }
+    }
+    shared
+}
