@@ -157,8 +157,8 @@ impl Ledger {
         if ledger_events::detect(&text) {
             return Ledger::from_events(&text).map_err(|ParseError { line, version }| {
                 let error = match version {
-                    Some(version) => Error::new(ErrorKind::Ledger, version),
-                    None => Error::new(ErrorKind::Ledger, line.to_string()),
+                    Some(version) => Error::new(ErrorKind::LedgerVersion, version),
+                    None => Error::new(ErrorKind::LedgerEvent, line.to_string()),
                 };
                 error.at(Location::new(input.name, Some(line)))
             });

@@ -59,11 +59,9 @@ impl History {
                 self.redrives = self.redrives.max(redrive - 1);
             }
             Kind::Sent | Kind::Deleted => {
-                self.open_intents.retain(|(open, _)| *open != redrive);
-                // A resumed run can delete the copy long after the send.
-                if matches!(kind, Kind::Sent) || self.redrives < redrive {
-                    self.last_sent = self.last_sent.max(Some(at));
-                }
+                // The intent dates the send: an operator or a resumed run can record the result much later.
+                let intent = self.open_intents.pop_if(|(open, _)| *open == redrive).map(|(_, at)| at);
+                self.last_sent = self.last_sent.max(intent.or((self.redrives < redrive).then_some(at)));
                 self.redrives = self.redrives.max(redrive);
             }
         }
@@ -92,11 +90,13 @@ pub(crate) struct ParseError {
 
 /// Whether the text has a header or an event, even a damaged one.
 pub(crate) fn detect(text: &str) -> bool {
-    text.split(['\n', '\r']).filter(|line| line.trim_start_matches(['\u{feff}', '"']).starts_with('{')).any(
-        |line| {
-            line.contains(FORMAT) || ["event", "operation_id", "redrive"].iter().all(|key| line.contains(key))
-        },
-    )
+    text.split(['\n', '\r']).any(|line| {
+        let Some(members) = line.trim_start_matches(['\u{feff}', '"']).strip_prefix('{') else {
+            return false;
+        };
+        let is_event = members.trim_start_matches('"').starts_with("event\"") && line.contains("redrive\"");
+        is_event || line.contains(FORMAT)
+    })
 }
 
 /// The history of each operation. Concatenated ledgers are read as one.

@@ -23,7 +23,7 @@ pub struct Route {
     pub broker: Broker,
     /// The SQS `MessageId` or AMQP `message_id`, which can differ from a framework's own ID.
     pub message_id: Option<String>,
-    /// The source queue's ARN or name, if the broker recorded it.
+    /// The source queue's ARN or name, if the export has it.
     pub source: Option<String>,
 }
 
@@ -43,11 +43,11 @@ impl Message {
         let is_from_broker = |path: &str| path.ends_with("QueueSourceArn") || path.contains("-death");
         // A message can expire in a delay queue, which has no consumer.
         let has_expired = self.failure.condition.as_ref().is_some_and(|it| it.value == "expired");
-        let source = self.source.iter().find(|it| it.part == Part::Queue && is_from_broker(&it.path));
+        let source = self.source.iter().find(|it| {
+            it.part == Part::Queue && (self.system == System::RABBITMQ || is_from_broker(&it.path))
+        });
         let source = source.filter(|_| !has_expired).map(|it| it.value.clone());
-        if matches!(self.system, System::SQS | System::SNS | System::RABBITMQ)
-            && self.variant != VariantId::REBUS
-        {
+        if matches!(self.system, System::SQS | System::SNS | System::RABBITMQ) {
             let message_id = self.broker_id.as_ref().map(|id| id.value.clone());
             return Some(Route { broker, message_id, source });
         }

@@ -4,6 +4,7 @@ mod command;
 mod csv;
 mod json;
 mod note;
+pub mod plan;
 mod text;
 
 pub use command::{Unavailable, body, command};
