@@ -170,7 +170,7 @@ fn a_call_is_held_when_an_identical_one_succeeded() {
     let result = json!({"type": "tool_result", "tool_use_id": "b", "content": "paid"});
     assert_eq!(holds(&json!([call("a"), call("b"), result])), both);
     assert_eq!(holds(&json!([call("b"), result, call("c")]))[1], Some(Why::SecondCopy));
-    assert_eq!(holds(&fixture("langgraph-paidagain-state")), [Some(Why::SecondCopy)]);
+    assert_eq!(holds(&fixture("langgraph-paidagain-state")), [Some(Why::HasResult), Some(Why::SecondCopy)]);
 }
 
 #[test]

@@ -6,11 +6,18 @@ use crate::json::{Node, Object};
 use crate::message::Message;
 use crate::origin::Part;
 use crate::veto::Veto;
+use crate::{CallOutcome, Found};
 use std::collections::BTreeMap;
 
 /// How frameworks tell the model that a person refused a call.
-const REJECTIONS: [&str; 5] =
-    ["was not approved", "user rejected", "user denied", "tool use was rejected", "rejected by the user"];
+const REJECTIONS: [&str; 6] = [
+    "was not approved",
+    "user rejected",
+    "user denied",
+    "tool use was rejected",
+    "rejected by the user",
+    "tool call was denied",
+];
 
 const ERROR_PREFIXES: [&str; 8] =
     ["error", "an error occurred", "mcp error", "exception", "traceback", "failed", "timeout", "timed out"];
@@ -18,18 +25,72 @@ const ERROR_PREFIXES: [&str; 8] =
 /// How many wrappers around a result's text are opened.
 const MAX_DEPTH: usize = 4;
 
-/// The veto that a tool result implies; `None` for an error, after which a retry may be right.
-pub(crate) fn of_result(result: &Object<'_>) -> Option<Veto> {
+/// Members that hold a result's text, or a wrapper around it.
+const TEXT_FIELDS: [&str; 3] = ["output", "content", "text"];
+
+/// The same for a result whose outcome is stated. In other results these can be a successful tool's own data.
+const ERROR_FIELDS: [&str; 7] = ["output", "content", "text", "errorText", "value", "reason", "result"];
+
+/// The outcome that a tool result shows, with its text unless it is a success.
+pub(crate) fn of_result(result: &Object<'_>) -> (CallOutcome, Option<Found>) {
+    let stated = stated_outcome(result);
     let inner = result.object("result");
     let result = inner.as_ref().unwrap_or(result);
-    let text = text(result.node(), MAX_DEPTH).unwrap_or_default().to_ascii_lowercase();
+    let output = text(result, if stated.is_some() { &ERROR_FIELDS } else { &TEXT_FIELDS }, MAX_DEPTH);
+    let words = output.as_ref().map_or(result.node().span(), |it| it.value.trim()).to_ascii_lowercase();
     let is_declared_success =
         has(result, &["is_error", "isError"], &["false"]) || has(result, &["status"], &["success"]);
-    let is_error = is_flagged(result) || !is_declared_success && reads_as_error(text.trim());
-    if !is_declared_success && REJECTIONS.iter().any(|it| text.contains(it)) {
-        return Some(Veto::Rejected);
+    let outcome = match stated {
+        None | Some(CallOutcome::Failed)
+            if !is_declared_success && REJECTIONS.iter().any(|it| words.contains(it)) =>
+        {
+            CallOutcome::Rejected
+        }
+        Some(outcome) => outcome,
+        None if is_flagged(result) || !is_declared_success && reads_as_error(&words) => CallOutcome::Failed,
+        None => CallOutcome::Succeeded,
+    };
+    let error = result
+        .found("error")
+        .or_else(|| result.object("error")?.found("message"))
+        .or(output.filter(|it| !it.value.is_empty()));
+    match outcome {
+        CallOutcome::Succeeded => (outcome, None),
+        CallOutcome::Failed if error.as_ref().is_some_and(|it| is_timeout(&it.value)) => {
+            (CallOutcome::TimedOut, error)
+        }
+        _ => (outcome, error),
     }
-    (!is_error).then_some(Veto::Succeeded)
+}
+
+/// The outcome in a framework's own status field.
+fn stated_outcome(result: &Object<'_>) -> Option<CallOutcome> {
+    // Pydantic AI.
+    if let Some(kind) = result.value("part_kind") {
+        return Some(match &*result.value("outcome").unwrap_or(kind) {
+            "success" => CallOutcome::Succeeded,
+            "failed" | "retried" | "retry-prompt" => CallOutcome::Failed,
+            "denied" => CallOutcome::Rejected,
+            "skipped" => CallOutcome::Cancelled,
+            "interrupted" => CallOutcome::NoResult,
+            _ => return None,
+        });
+    }
+    // The AI SDK. Beside `input`, the output is the tool's own value and not a typed wrapper.
+    if result.has("toolCallId") {
+        let wrapper = result.object("output").filter(|_| !result.has("input"));
+        return Some(
+            match &*result.value("state").or_else(|| wrapper.as_ref().unwrap_or(result).value("type"))? {
+                "output-error" | "tool-error" | "error-text" | "error-json" => CallOutcome::Failed,
+                "output-denied" | "tool-output-denied" | "execution-denied" => CallOutcome::Rejected,
+                _ if has(result, &["isError"], &["true"]) => CallOutcome::Failed,
+                _ => CallOutcome::Succeeded,
+            },
+        );
+    }
+    // LangChain.
+    let review = result.object("additional_kwargs")?.object("lc_data")?;
+    has(&review, &["decision"], &["reject"]).then_some(CallOutcome::Rejected)
 }
 
 fn has(object: &Object<'_>, names: &[&str], values: &[&str]) -> bool {
@@ -57,16 +118,26 @@ fn reads_as_error(text: &str) -> bool {
     is_class || clause.contains(" timed out") || ERROR_PREFIXES.iter().any(starts)
 }
 
-fn text(node: Node<'_>, depth: usize) -> Option<String> {
-    let inner = match (node.items(), node.object("")) {
-        (Some(items), _) => items.first().copied(),
-        (_, Some(object)) => ["output", "content", "text"].iter().find_map(|name| object.get(name)),
-        _ => return node.scalar().map(Into::into),
-    };
-    inner.filter(|_| depth > 0).map_or_else(|| Some(node.span().to_owned()), |it| text(it, depth - 1))
+fn text(object: &Object<'_>, fields: &[&str], depth: usize) -> Option<Found> {
+    let (mut node, mut path) =
+        fields.iter().find_map(|name| Some((object.get(name)?, object.path_of(name))))?;
+    if let Some(items) = node.items() {
+        node = *items.first()?;
+        path.push_str("[0]");
+    }
+    let inner = node.object(&path).and_then(|it| text(&it, fields, depth.checked_sub(1)?));
+    inner.or_else(|| Some(Found { value: node.scalar().unwrap_or(node.span().into()).into_owned(), path }))
 }
 
-/// Whether a cancellation only reports the client's timeout, and not a decision to stop the work.
+/// JSON without white space, or any other text unchanged.
+pub(crate) fn compact(arguments: &str) -> String {
+    let Some(json) = Node::of(arguments) else { return arguments.to_owned() };
+    let mut text = String::new();
+    json.write(&mut text);
+    text
+}
+
+/// Whether an error or a cancellation reports a timeout.
 pub(crate) fn is_timeout(reason: &str) -> bool {
     let reason = reason.to_ascii_lowercase();
     ["timed out", "timeout", "deadline"].iter().any(|it| reason.contains(it))
@@ -74,7 +145,8 @@ pub(crate) fn is_timeout(reason: &str) -> bool {
 
 /// Arguments in a form that ignores key order and white space.
 pub(crate) fn comparable(arguments: &[u8]) -> Vec<u8> {
-    canonical::canonical_json(arguments).map_or_else(|_| arguments.to_vec(), Vec::from)
+    canonical::canonical_json(arguments)
+        .map_or_else(|_| compact(&String::from_utf8_lossy(arguments)).into_bytes(), Vec::from)
 }
 
 /// The veto, by message number, of every call for which another with the same tool and arguments succeeded.

@@ -8,6 +8,7 @@ open_ids! {
     /// A broker or framework. For a format nested in a transport, such as Celery in SQS, it is the inner one.
     System {
         ACTIVEMQ = "activemq",
+        AI_SDK = "ai_sdk",
         ANTHROPIC = "anthropic",
         ASYNQ = "asynq",
         AZURE_SERVICE_BUS = "azure_service_bus",
@@ -24,6 +25,7 @@ open_ids! {
         IBM_MQ = "ibm_mq",
         KAFKA = "kafka",
         LAMBDA = "lambda",
+        LANGCHAIN = "langchain",
         LANGGRAPH = "langgraph",
         LARAVEL = "laravel",
         MASSTRANSIT = "masstransit",
@@ -33,8 +35,10 @@ open_ids! {
         OBAN = "oban",
         OPENAI = "openai",
         OPENAI_AGENTS = "openai_agents",
+        OPENTELEMETRY = "opentelemetry",
         PUBSUB = "pubsub",
         PULSAR = "pulsar",
+        PYDANTIC_AI = "pydantic_ai",
         RABBITMQ = "rabbitmq",
         REDIS_STREAM = "redis_stream",
         RESQUE = "resque",

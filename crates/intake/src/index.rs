@@ -27,19 +27,26 @@ impl Index {
             let first = pieces.iter().find(|piece| piece.flaw.is_none());
             let calls = first
                 .filter(|first| tool_calls::may_have_calls(first))
-                .and_then(|_| tool_calls::paired(&pieces));
+                .and_then(|_| tool_calls::paired(&pieces, None));
             return Some(Index {
                 form,
                 has_tool_calls: calls.is_some(),
                 pieces: detach(calls.unwrap_or(pieces), source),
             });
         }
-        let (first, _) = Splitter::new(&source.text).find(|(piece, _)| piece.flaw.is_none())?;
-        if !tool_calls::may_have_calls(&first) {
+        let may_have_calls = match Splitter::new(&source.text).find(|(piece, _)| piece.flaw.is_none()) {
+            Some((first, _)) => tool_calls::may_have_calls(&first),
+            None => tool_calls::is_tuple_dump(&source.text),
+        };
+        if !may_have_calls {
             return None;
         }
         let (form, pieces) = paste::split_json(&source.text);
-        Some(Index { form, has_tool_calls: true, pieces: detach(tool_calls::paired(&pieces)?, source) })
+        Some(Index {
+            form,
+            has_tool_calls: true,
+            pieces: detach(tool_calls::paired(&pieces, Some(&source.text))?, source),
+        })
     }
 
     pub(crate) fn get<'a>(&'a self, position: usize, text: &'a str) -> Option<Piece<'a>> {

@@ -1,8 +1,7 @@
 //! The summary of an agent run: each tool call with its outcome, and which calls repeat an earlier one.
 
-use crate::call_outcome::comparable;
+use crate::call_outcome::{compact, comparable};
 use crate::families::tool_calls::SYSTEMS;
-use crate::json::Node;
 use crate::{Analysis, Message, Part, WarningCode};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -27,6 +26,8 @@ pub enum CallOutcome {
     AwaitingApproval,
     /// The call is approved and had not run when the export was saved.
     Approved,
+    /// The run paused for input, possibly after the tool had started.
+    Paused,
     /// Approval was refused.
     Rejected,
 }
@@ -34,7 +35,7 @@ pub enum CallOutcome {
 impl CallOutcome {
     /// Whether the side effect may or may not have happened. A tool can fail after its side effect.
     pub fn has_unknown_effect(self) -> bool {
-        matches!(self, Self::Failed | Self::TimedOut | Self::Cancelled | Self::NoResult)
+        matches!(self, Self::Failed | Self::TimedOut | Self::Cancelled | Self::NoResult | Self::Paused)
     }
 }
 
@@ -79,13 +80,6 @@ impl ToolCall {
             approved_by_name: message.warnings.iter().any(|it| it.code == WarningCode::APPROVED_BY_NAME),
         })
     }
-}
-
-fn compact(arguments: &str) -> String {
-    let Some(json) = Node::of(arguments) else { return arguments.to_owned() };
-    let mut text = String::new();
-    json.write(&mut text);
-    text
 }
 
 impl Analysis<'_> {

@@ -1,6 +1,6 @@
 //! A tool call in a log of the Model Context Protocol: a request, and the answer of the same id.
 
-use super::tool_calls::{self, Call, TIME, Turn};
+use super::tool_calls::{self, CANCELLED, Call, TIME, Turn};
 use super::{Again, Family};
 use crate::body::{Body, Loss};
 use crate::json::{Object, write_string};
@@ -24,7 +24,7 @@ pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> 
     if let Some(method) = object.value("method") {
         let params = object.object("params");
         if method == "notifications/cancelled" {
-            return Some((params?.value("requestId")?, Turn::Cancelled(object.node())));
+            return Some((params?.value("requestId")?, Turn::Note((CANCELLED, object.node()))));
         }
         let id = object.value("id")?;
         let Some(params) = params.filter(|_| method == CALL) else { return Some((id, Turn::Request)) };

@@ -10,6 +10,7 @@ use crate::{Absence, Console, Found, Message, NoCommand, Place, Resend, System, 
 
 mod active_job;
 mod activemq;
+mod ai_sdk;
 mod anthropic;
 mod asynq;
 mod azure_service_bus;
@@ -27,7 +28,9 @@ mod ibm_mq;
 pub(crate) mod kafka;
 mod lambda;
 pub(crate) mod lambda_event;
+mod langchain;
 mod langgraph;
+mod langgraph_state;
 mod laravel;
 mod masstransit;
 mod mcp;
@@ -36,8 +39,11 @@ pub(crate) mod nservicebus;
 mod oban;
 mod openai;
 mod openai_agents;
+mod opentelemetry;
+mod otel_span;
 mod pubsub;
 mod pulsar;
+mod pydantic_ai;
 mod rabbitmq;
 pub(crate) mod rabbitmq_page;
 pub(crate) mod redis_stream;
@@ -93,6 +99,10 @@ pub(crate) static FAMILIES: [Family; System::ALL.len()] = [
     redis_stream::FAMILY,
     ibm_mq::FAMILY,
     river::FAMILY,
+    langchain::FAMILY,
+    pydantic_ai::FAMILY,
+    ai_sdk::FAMILY,
+    opentelemetry::FAMILY,
 ];
 
 /// A system: how its records are known, read and sent again.
