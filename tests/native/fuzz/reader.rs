@@ -39,7 +39,7 @@ impl Reader {
     /// What is broken: the files of this reader.
     pub(crate) fn samples(self, tests: &Path) -> Vec<Vec<u8>> {
         let folders: &[&str] = match self {
-            Reader::Letters => &["intake/samples", "intake/exports", "intake/faults"],
+            Reader::Letters => &["intake/samples", "intake/exports", "intake/faults", "intake/agents"],
             Reader::Crontabs => &["crontabs"],
             Reader::Settings(_) => &["settings"],
         };
