@@ -61,7 +61,7 @@ fn each_row_agrees_with_its_reread_message() {
         let path = entry.unwrap().path();
         let Ok(bytes) = std::fs::read(&path) else { continue };
         let inputs = [Input::new("a", SQS.as_bytes()), Input::new("b", &bytes)];
-        let Ok(analysis) = analyze(&inputs, &options()) else { continue };
+        let Ok(mut analysis) = analyze(&inputs, &options()) else { continue };
         for (index, row) in analysis.rows().iter().enumerate() {
             let detail = analysis.message(index).unwrap();
             let stopped = detail.verdict.gates.iter().find(|it| Some(it.gate) == detail.verdict.stopped);
@@ -74,7 +74,15 @@ fn each_row_agrees_with_its_reread_message() {
             );
         }
         let note = render(&analysis, Format::Markdown, report::Options::default());
-        assert_eq!(note.matches("- **Operation ID**").count(), analysis.rows().len(), "{path:?}");
+        let headings = note.lines().filter(|line| line.starts_with("### "));
+        let listed: usize = headings.map(|it| it.rsplit(' ').nth(1).unwrap().parse::<usize>().unwrap()).sum();
+        assert_eq!(listed, reasons(&analysis).iter().flatten().count(), "{path:?}");
+        assert!(render(&analysis, Format::Text, report::Options::default()).starts_with("Amazon SQS"));
+        for number in analysis.rows().iter().map(|row| row.place().number).take(20).collect::<Vec<_>>() {
+            analysis.select(Some(number)).unwrap();
+            let note = render(&analysis, Format::Markdown, report::Options::default());
+            assert_eq!(note.matches("- **Operation ID**").count(), 1, "{path:?}");
+        }
         checked += 1;
     }
     assert!(checked > 100, "{checked}");

@@ -59,6 +59,11 @@ impl<'a> Context<'a> {
 
     /// Reads each named file once, or standard input if there is none. Long input starts the progress display.
     pub(super) fn read_inputs(&self, arguments: &Arguments) -> Result<Vec<Source>, Error> {
+        self.read_inputs_within(arguments, MAX_INPUT_BYTES)
+    }
+
+    /// Like [`Context::read_inputs`], with a lower limit in bytes for all inputs together.
+    pub(super) fn read_inputs_within(&self, arguments: &Arguments, limit: usize) -> Result<Vec<Source>, Error> {
         let mut seen = std::collections::BTreeSet::new();
         let mut paths: Vec<&str> = arguments.files().filter(|path| seen.insert(*path)).collect();
         if paths.is_empty() {
@@ -66,7 +71,7 @@ impl<'a> Context<'a> {
         }
         let (mut sources, mut total) = (Vec::new(), 0);
         for path in paths {
-            let source = self.read((path != "-").then_some(path), MAX_INPUT_BYTES.saturating_sub(total))?;
+            let source = self.read((path != "-").then_some(path), limit, total)?;
             total += source.bytes.len();
             sources.push(source);
             if total >= LONG_INPUT_BYTES {
@@ -78,16 +83,16 @@ impl<'a> Context<'a> {
 
     /// Reads the file that a flag names.
     pub(super) fn read_file(&self, path: &str) -> Result<Source, Error> {
-        self.read(Some(path), MAX_INPUT_BYTES)
+        self.read(Some(path), MAX_INPUT_BYTES, 0)
     }
 
-    fn read(&self, path: Option<&str>, max_bytes: usize) -> Result<Source, Error> {
+    fn read(&self, path: Option<&str>, limit: usize, used: usize) -> Result<Source, Error> {
         if path.is_none() && self.host.is_terminal(Stream::Stdin) {
             self.eprint(&(self.message("progress.waiting", &[]) + "\n"));
         }
         let shown = path.unwrap_or(STDIN);
-        let bytes = self.host.read(path, max_bytes).map_err(|error| match error.kind() {
-            ErrorKind::FileTooLarge => Error::new("too_large", shown).with("limit", MAX_INPUT_BYTES / MIB),
+        let bytes = self.host.read(path, limit.saturating_sub(used)).map_err(|error| match error.kind() {
+            ErrorKind::FileTooLarge => Error::new("too_large", shown).with("limit", limit / MIB),
             _ => Error::io("cannot_read", shown, &error),
         })?;
         Ok(Source { name: path.unwrap_or_default().to_owned(), bytes })

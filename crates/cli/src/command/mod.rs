@@ -8,6 +8,7 @@ mod context;
 mod error;
 mod flag;
 mod parser;
+mod plan_directory;
 mod time;
 
 mod config;

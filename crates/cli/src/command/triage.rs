@@ -1,10 +1,16 @@
 //! `dlq-lab triage`: decides which dead letters can be redriven.
 
 use super::context::Source;
+use super::plan_directory::PlanDirectory;
 use super::{Arguments, Context, Error, Status, Subcommand, flag};
-use intake::{Ledger, Options, Terms};
-use report::triage::{self, Unavailable};
+use crate::host::Stream;
+use intake::{Analysis, Join, Ledger, Options, Terms};
+use report::triage::{self, plan};
 use report::{Catalog, Format};
+use std::collections::BTreeSet;
+
+/// The limit for all exports of one run. An analysis needs a few times as much memory, and wasm has 4 GiB.
+const MAX_EXPORT_BYTES: usize = 1 << 30;
 
 pub(super) static COMMAND: Subcommand = Subcommand {
     name: "triage",
@@ -36,49 +42,67 @@ fn flags() -> Vec<clap::Arg> {
         flag::yes_no("schema-supported").help_heading("statements"),
         flag::yes_no("effect-known").help_heading("statements"),
         flag::value("redrives", "NUMBER").help_heading("statements"),
-        flag::value("created", "TIMESTAMP").help_heading("statements"),
+        flag::value("created", "TIMESTAMP|PATH").help_heading("statements"),
+flag::yes_no("unedited").help_heading("statements"),
         flag::value("original", "HASH").help_heading("statements"),
         flag::value("encoding", "text|base64").help_heading("statements"),
         flag::value("terms", "FILE").help_heading("input"),
-        flag::value("message", "NUMBER").alias("letter").help_heading("input"),
+flag::value("join", "FILE").help_heading("input"),
+flag::value("message", "NUMBER").alias("letter").help_heading("input"),
         flag::value("system", "CODE").help_heading("input"),
-        flag::switch("command").help_heading("output"),
+flag::value("by", "PATH").help_heading("output"),
+flag::value("plan", "DIR").conflicts_with_all(["script", "command", "body"]).help_heading("output"),
+flag::switch("script").help_heading("output"),
+flag::switch("command").help_heading("output"),
         flag::switch("body").help_heading("output"),
     ]
 }
 
 fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
+    if arguments.has("script") {
+        context.print(|output| output.write_all(plan::SCRIPT.as_bytes()))?;
+        return Ok(Status::Success);
+    }
     let options = options(arguments, context)?;
-    let sources = context.read_inputs(arguments)?;
+    let directory = options.terms.get("plan").map(|path| PlanDirectory::new(path, context)).transpose()?;
+    let sources = context.read_inputs_within(arguments, MAX_EXPORT_BYTES)?;
     let inputs: Vec<_> = sources.iter().map(Source::input).collect();
     let mut progress =
         |count| context.host.progress(Some(&context.message("progress.messages", &[("count", &count)])));
     let analysis = intake::analyze_with_progress(&inputs, &options, &mut progress)
         .map_err(|error| diagnostic(&error, &sources, context))?;
 
-    let language = context.options.language;
-    let unavailable = |error: Unavailable| translated(error.code(), &error.to_string());
-    if arguments.has("body") {
-        let body = triage::body(&analysis, language).map_err(unavailable)?;
-        context.print(|output| output.write_all(&body))?;
-        return Ok(Status::findings_if(analysis.rows()[analysis.selection().start].stopped().is_some()));
+    let next_steps = directory.map(|directory| directory.save(&analysis, context)).transpose()?;
+    for line in print(&analysis, arguments, context)? {
+        context.eprint(&(line + "\n"));
     }
-    if arguments.has("command") {
-        let command = triage::command(&analysis, language).map_err(unavailable)?;
-        context.print(|output| output.write_all(command.as_bytes()))?;
-    } else {
-        context.print(|output| triage::write(&analysis, arguments.format(), &context.options, output))?;
+    let can_redrive = analysis.rows()[analysis.selection()].iter().any(|row| row.stopped().is_none());
+    if let Some(next_steps) = next_steps {
+        context.eprint(&format!("\n{next_steps}\n"));
+    } else if can_redrive && analysis.selection().len() > 1 && context.host.is_terminal(Stream::Stdout) {
+        context.eprint(&format!("\n{}\n", context.message("plan.hint", &[])));
     }
-    // These outputs have no place for the ledger summary.
-    if (arguments.has("command") || arguments.format() == Format::Csv)
-        && let Some(summary) = triage::ledger_summary(&analysis, language)
-    {
-        context.eprint(&(summary + "\n"));
-    }
-    Ok(Status::findings_if(analysis.has_holds()))
+    Ok(Status::findings_if(if arguments.has("body") { !can_redrive } else { analysis.has_holds() }))
 }
 
-/// The terms file overridden by the flags, with the ledger and the current time.
+/// Prints the requested output, and returns the lines that it has no place for.
+fn print(analysis: &Analysis<'_>, arguments: &Arguments, context: &Context<'_>) -> Result<Vec<String>, Error> {
+    let options = &context.options;
+    let bytes = if arguments.has("body") {
+        triage::body(analysis, options.language)
+    } else if arguments.has("command") {
+        triage::command(analysis, options.language).map(String::into_bytes)
+    } else {
+        let format = arguments.format();
+        context.print(|output| triage::write(analysis, format, options, output))?;
+        return Ok(if format == Format::Csv { triage::remarks(analysis, options) } else { Vec::new() });
+    };
+    let bytes = bytes.map_err(|error| translated(error.code(), &error.to_string()))?;
+    context.print(|output| output.write_all(&bytes))?;
+    Ok(triage::diagnostics(analysis, options))
+}
+
+/// The terms file overridden by the flags, with the evidence, the ledger and the current time.
 fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<Options, Error> {
     let file = arguments.get("terms").map(|path| context.read_file(path)).transpose()?;
     let invalid = |error| diagnostic(&error, file.as_slice(), context);
@@ -92,11 +116,21 @@ fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<Options, 
     arguments.add_defaults(
         output.filter_map(|name| Some((name.into(), options.terms.get(name)?.into()))).collect(),
     )?;
+    arguments.add_defaults(options.terms.values("join").iter().map(|path| ("join".into(), path.clone())).collect())?;
+    let mut seen = BTreeSet::new();
+    for path in arguments.all("join").filter(|path| seen.insert(*path)) {
+        let file = context.read_file(path)?;
+        options.joins.push(Join::parse(file.input()).map_err(|error| diagnostic(&error, &[file], context))?);
+    }
+    // Using only the last ledger would forget the redrives in the others.
+    if arguments.all("ledger").collect::<BTreeSet<_>>().len() > 1 {
+        return Err(Error::new("bad_option", "--ledger").explained_by("one_ledger"));
+    }
     for flag in flags() {
         let name = flag.get_id().as_str();
         let value = match arguments.get(name) {
             None => continue,
-            Some(_) if name == "supports" => &arguments.all(name).collect::<Vec<_>>().join(","),
+            Some(_) if matches!(name, "supports" | "by") => &arguments.all(name).collect::<Vec<_>>().join(","),
             Some(value) => value,
         };
         options.terms.set(name, value).map_err(invalid)?;

@@ -5,7 +5,7 @@ use crate::CsvWriter;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-const HEADER: [&str; 12] = [
+const HEADER: [&str; 14] = [
     "number",
     "line",
     "format",
@@ -18,6 +18,8 @@ const HEADER: [&str; 12] = [
     "reason",
     "warnings",
     "file",
+"message_id",
+"cause",
 ];
 
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
@@ -50,6 +52,8 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
             reason.map_or("", intake::Reason::id),
             &warnings.join(" "),
             report.file(row.input()),
+row.message_id().unwrap_or_default(),
+row.cause().id(),
         ])?;
     }
     for record in report.analysis.unreadable() {
@@ -68,6 +72,8 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
             &reason,
             "",
             report.file(record.input),
+"",
+"unreadable",
         ])?;
     }
     csv.finish()

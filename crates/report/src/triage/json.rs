@@ -4,15 +4,22 @@ use super::command::BODY_FILE;
 use super::{Report, decision};
 use crate::write_json;
 use intake::{
-    Decision, Detail, Detection, Flaw, Inquiry, LedgerMatches, Message, NoCommand, Place, Resend, Verdict,
+    Cause, Overview, ToolCall, Decision, Detail, Detection, Flaw, Inquiry, LedgerMatches, Message, NoCommand, Place, Resend, Verdict,
 };
 use serde::ser::{Error as _, SerializeSeq as _};
 use serde::{Serialize, Serializer};
 use std::io::{self, Write};
 
+/// The version of the JSON report.
+const VERSION: u32 = 1;
+
 #[derive(Serialize)]
 struct Document<'a> {
+    version: u32,
     recognition: Option<&'a Detection>,
+    #[serde(flatten)]
+    overview: Overview,
+    tool_calls: Vec<ToolCall>,
     broken: Vec<Unreadable<'a>>,
     letters: Entries<'a>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -35,6 +42,9 @@ struct Unreadable<'a> {
 #[derive(Serialize)]
 struct Entry<'a> {
     decided: String,
+    cause: Cause,
+    /// The index in `groups`.
+    group: usize,
     decision: Verdict,
     inquiry: Inquiry,
     command: Option<Resend>,
@@ -48,12 +58,14 @@ struct Entries<'a>(&'a Report<'a>);
 impl Serialize for Entries<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut entries = serializer.serialize_seq(None)?;
-        for detail in self.0.details() {
+        for (row, detail) in self.0.rows().iter().zip(self.0.details()) {
             let Detail { input, message, verdict, inquiry, .. } = detail.map_err(S::Error::custom)?;
             let command = message.resend(&Decision::from(&verdict), BODY_FILE);
             entries.serialize_element(&Entry {
                 decided: decision(verdict.stopped),
-                decision: verdict,
+cause: row.cause(),
+group: row.group(),
+decision: verdict,
                 inquiry,
                 no_command: command.as_ref().err().copied(),
                 command: command.ok(),
@@ -71,8 +83,11 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     let only = if report.rows().len() == 1 { report.details().next().transpose()? } else { None };
     let (decision, record) = only.map(|detail| (detail.verdict, detail.message)).unzip();
     let document = Document {
+version: VERSION,
         recognition: analysis.summary().map(|summary| &summary.detection),
-        broken: unreadable
+overview: analysis.overview(),
+tool_calls: analysis.tool_calls(),
+broken: unreadable
             .map(|it| Unreadable { place: it.place, flaw: it.flaw, file: report.file(it.input) })
             .collect(),
         letters: Entries(report),

@@ -2,9 +2,12 @@
 
 mod command;
 mod csv;
+mod incident;
 mod json;
 mod note;
 pub mod plan;
+mod questions;
+mod summary;
 mod text;
 
 pub use command::{Unavailable, body, command};
@@ -22,7 +25,7 @@ static MESSAGES: Catalog = Catalog::new(
     include_str!("../../messages/triage.th.json"),
 );
 
-/// Streams a report on the selected messages. Text and CSV use only the rows; JSON and Markdown reread each message.
+/// Streams a report on the selected messages. Markdown is a decision note for one message and an incident note for several.
 ///
 /// # Errors
 /// When `output` fails, or the format is SARIF.
@@ -37,7 +40,8 @@ pub fn write(
         Format::Text => text::write(&report, output),
         Format::Json => json::write(&report, output),
         Format::Csv => csv::write(&report, output),
-        Format::Markdown => note::write(&report, output),
+        Format::Markdown if report.rows().len() == 1 => note::write(&report, output),
+Format::Markdown => incident::write(&report, output),
         Format::Sarif => Err(io::ErrorKind::Unsupported.into()),
     }
 }
@@ -68,6 +72,20 @@ pub fn ledger_summary(analysis: &Analysis<'_>, language: Language) -> Option<Str
     ))
 }
 
+/// The lines to show beside output that has no place for them, such as CSV: how the evidence matched, and warnings about the options.
+pub fn remarks(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
+    let (report, overview) = (Report { analysis, options }, analysis.overview());
+    let quote = |value: &str| options.display(value);
+    [report.evidence(&overview, &quote), report.notices(&overview, &quote)].concat()
+}
+
+/// The [`remarks`], the messages' warnings and the unreadable records, to show beside a [`command()`] or a [`body`].
+pub fn diagnostics(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
+    let (report, overview) = (Report { analysis, options }, analysis.overview());
+    let quote = |value: &str| options.display(value);
+    [report.evidence(&overview, &quote), report.warnings(&overview, &quote), report.unreadable(&quote)].concat()
+}
+
 fn lookup(kind: &str, code: impl Serialize, language: Language) -> String {
     MESSAGES.get(language, &format!("{kind}.{}", id(code))).to_owned()
 }
@@ -96,6 +114,11 @@ impl Report<'_> {
         &self.analysis.rows()[self.analysis.selection()]
     }
 
+    /// Whether the report covers every message.
+    fn is_whole(&self) -> bool {
+        self.rows().len() == self.analysis.rows().len()
+    }
+
     fn details(&self) -> impl Iterator<Item = io::Result<Detail>> {
         self.analysis
             .selection()
@@ -107,9 +130,9 @@ impl Report<'_> {
     }
 
     /// `line 7`, or `FILE:7` if there are several inputs.
-    fn location(&self, input: usize, line: u32) -> String {
+    fn location(&self, input: usize, line: u32, quote: summary::Quote<'_>) -> String {
         if self.analysis.sources().len() > 1 {
-            format!("{}:{line}", printable(self.file(input)))
+            quote(&format!("{}:{line}", self.file(input)))
         } else {
             self.format("report.line", &[("line", &line)])
         }

@@ -1,6 +1,6 @@
-//! The decision note for a ticket, in Markdown. Of a body it contains only the operation ID and the hash.
+//! The decision note on one message, in Markdown. Of a queue message's body it contains only the operation ID and the hash.
 
-use super::{Report, id, ledger_summary};
+use super::{Report, id, tool_calls};
 use crate::markdown;
 use intake::message::Body;
 use intake::{Detail, GateResult};
@@ -8,40 +8,35 @@ use jiff::Timestamp;
 use std::io::{self, Write};
 
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
-    for (index, detail) in report.details().enumerate() {
-        let detail = detail?;
-        if index > 0 {
-            writeln!(output)?;
-        }
-        match detail.verdict.hold_code {
-            Some(code) => writeln!(output, "# HOLD: {code}\n")?,
-            None => writeln!(output, "# REDRIVE\n")?,
-        }
-        for (label, value) in fields(report, &detail) {
-            if let Some(value) = value {
-                writeln!(output, "- **{}**: {value}", report.lookup("note", label))?;
-            }
-        }
-        writeln!(output)?;
-        for (number, result) in (1..).zip(&detail.verdict.gates) {
-            writeln!(output, "{number}. {}", gate(report, result))?;
+    let detail = report.details().next().ok_or(io::ErrorKind::InvalidData)??;
+    match detail.verdict.hold_code {
+        Some(code) => writeln!(output, "# HOLD: {code}\n")?,
+        None => writeln!(output, "# REDRIVE\n")?,
+    }
+    for (label, value) in fields(report, &detail) {
+        if let Some(value) = value {
+            writeln!(output, "- **{}**: {value}", report.lookup("note", label))?;
         }
     }
-    if !report.analysis.unreadable().is_empty() {
-        writeln!(output, "\n# {}\n", report.lookup("report", "unreadable"))?;
+    writeln!(output)?;
+    tool_calls::write_markdown(report, output)?;
+    writeln!(output, "## {}\n", report.lookup("note", "gates"))?;
+    for (number, result) in (1..).zip(&detail.verdict.gates) {
+        writeln!(output, "{number}. {}", gate(report, result))?;
     }
-    for record in report.analysis.unreadable() {
-        writeln!(
-            output,
-            "- {}: {}",
-            location(report, record.input, record.place.line),
-            report.lookup("flaw", record.flaw)
-        )?;
+    let overview = report.analysis.overview();
+    let code = |value: &str| quote(report, value);
+    write_list(report, "summary.evidence", &report.evidence(&overview, &code), output)?;
+    write_list(report, "report.warnings", &report.notices(&overview, &code), output)?;
+    write_list(report, "report.unreadable", &report.unreadable(&code), output)
+}
+
+/// Writes a section with a bulleted list, or nothing if the list is empty.
+pub(super) fn write_list(report: &Report<'_>, heading: &str, items: &[String], output: &mut dyn Write) -> io::Result<()> {
+    if !items.is_empty() {
+        writeln!(output, "\n## {}\n", report.format(heading, &[]))?;
     }
-    if let Some(ledger) = ledger_summary(report.analysis, report.options.language) {
-        writeln!(output, "\n{ledger}")?;
-    }
-    Ok(())
+    items.iter().try_for_each(|item| writeln!(output, "- {item}"))
 }
 
 /// Each field's label and value; `None` if it does not apply.
@@ -52,7 +47,7 @@ fn fields(
     let or_unknown = |value: Option<String>| value.or_else(|| Some(report.lookup("note", "unknown")));
     let list = |items: Vec<String>| or_unknown((!items.is_empty()).then(|| items.join("; ")));
     let number = report.format("report.message", &[("number", &message.place.number)]);
-    let location = location(report, *input, message.place.line);
+    let location = report.location(*input, message.place.line, &|name| quote(report, name));
     let created = message.clocks.created.as_ref().map(|time| {
         let caveat = time.trap.map(|trap| format!(", {}", report.lookup("trap", trap))).unwrap_or_default();
         format!("{} ({}{caveat})", timestamp(time.micros_since_epoch), quote(report, &time.source))
@@ -68,6 +63,7 @@ fn fields(
     let mut fields = vec![
         ("system", Some(format!("{}, {number}, {location}", message.system.name()))),
         ("now", Some(timestamp(report.analysis.now()))),
+        ("message_id", report.rows().first().and_then(|row| report.message_id(row)).as_deref().map(markdown::code)),
         ("operation", or_unknown(verdict.operation.as_deref().map(|id| quote(report, id)))),
         ("hash", or_unknown(message.body().and_then(Body::digest).as_deref().map(markdown::code))),
         ("created", or_unknown(created)),
@@ -108,16 +104,11 @@ fn gate(report: &Report<'_>, result: &GateResult) -> String {
     )
 }
 
-fn quote(report: &Report<'_>, value: &str) -> String {
+pub(super) fn quote(report: &Report<'_>, value: &str) -> String {
     markdown::code(&report.options.display(value))
 }
 
-fn location(report: &Report<'_>, input: usize, line: u32) -> String {
-    let location = report.location(input, line);
-    if report.analysis.sources().len() > 1 { markdown::code(&location) } else { location }
-}
-
-fn timestamp(micros: i64) -> String {
+pub(super) fn timestamp(micros: i64) -> String {
     Timestamp::from_microsecond(micros).map_or_else(|_| format!("{micros} µs"), |time| format!("{time:.0}"))
 }
 

@@ -1,153 +1,111 @@
-//! The triage report for a terminal: a summary, one line per message, then warnings and open questions.
+//! The triage report for a terminal: what is in the export, why messages are held, and what to answer next.
 
-use super::{Report, id, ledger_summary};
+use super::summary::MAX_GROUPS;
+use super::{Report, questions, tool_calls};
+use crate::text::truncate;
 use crate::{Color, Table};
-use intake::{Question, Row};
-use lifecycle::REDRIVE_GATES;
-use std::collections::{BTreeMap, BTreeSet};
+use intake::{Cause, MessageGroup, Overview};
 use std::io::{self, Write};
 
-/// How many rows are aligned together, which bounds memory on a large export.
-const ROWS_PER_TABLE: usize = 10_000;
+/// Up to this many messages are also listed one by one.
+const MAX_ITEMIZED: usize = 10;
 
-/// How many message numbers are listed with a warning.
-const MAX_LISTED: usize = 5;
+/// How many characters of a sample body are shown.
+const MAX_SAMPLE: usize = 90;
 
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
-    writeln!(output, "{}\n", summary(report))?;
-    for rows in report.rows().chunks(ROWS_PER_TABLE) {
-        let mut table = Table::default();
-        for row in rows {
-            table.row(cells(report, row));
-        }
-        write!(output, "{table}")?;
+    let overview = report.analysis.overview();
+    let quote = |value: &str| report.options.display(value);
+    writeln!(output, "{}", report.options.paint(Color::Bold, &report.headline()))?;
+    for (label, value) in report.facts(&overview, &quote) {
+        writeln!(output, "{label}: {value}")?;
     }
-    for (heading, table) in
-        [("unreadable", unreadable(report)), ("warnings", warnings(report)), ("questions", questions(report))]
-    {
-        let table = table.to_string();
-        if !table.is_empty() {
-            write!(
-                output,
-                "\n{}\n{table}",
-                report.options.paint(Color::Bold, &report.lookup("report", heading))
-            )?;
+    writeln!(output)?;
+    let mut calls = Vec::new();
+    tool_calls::write_text(report, &mut calls)?;
+    output.write_all(&calls)?;
+
+    let is_short = report.rows().len() <= MAX_ITEMIZED;
+    // The list of calls already describes a short agent run.
+    let shows_groups = calls.is_empty() || !is_short || report.analysis.terms().get("by").is_some();
+    let sections = [
+        ("summary.groups", if shows_groups && report.is_whole() { groups(report, &overview) } else { Vec::new() }),
+        if is_short { ("summary.decisions", decisions(report)) } else { ("summary.held", causes(report, &overview)) },
+        ("summary.evidence", report.evidence(&overview, &quote)),
+        ("report.unreadable", report.unreadable(&quote)),
+        ("report.warnings", report.warnings(&overview, &quote)),
+        ("report.questions", questions::lines(report, &overview)?),
+    ];
+    for (index, (heading, lines)) in sections.iter().filter(|(_, lines)| !lines.is_empty()).enumerate() {
+        if index > 0 {
+            writeln!(output)?;
         }
-    }
-    if let Some(ledger) = ledger_summary(report.analysis, report.options.language) {
-        writeln!(output, "\n{ledger}")?;
+        writeln!(output, "{}", report.options.paint(Color::Bold, &report.format(heading, &[])))?;
+        for line in lines.join("\n").lines() {
+            writeln!(output, "{}{line}", if line.is_empty() { "" } else { "  " })?;
+        }
     }
     Ok(())
 }
 
-fn count(report: &Report<'_>, count: usize) -> String {
-    report.format(if count == 1 { "report.one_message" } else { "report.messages" }, &[("count", &count)])
-}
-
-fn summary(report: &Report<'_>) -> String {
-    let rows = report.rows();
-    let held = rows.iter().filter(|row| row.stopped().is_some()).count();
-    let mut seen = BTreeSet::new();
-    let systems: Vec<&str> =
-        rows.iter().map(|row| row.system().name()).filter(|name| seen.insert(*name)).collect();
-    report.format(
-        "report.summary",
-        &[
-            ("systems", &systems.join(", ")),
-            ("messages", &count(report, rows.len())),
-            ("redrive", &(rows.len() - held)),
-            ("held", &held),
-        ],
-    )
-}
-
-fn cells(report: &Report<'_>, row: &Row) -> Vec<String> {
+fn groups(report: &Report<'_>, overview: &Overview) -> Vec<String> {
     let options = report.options;
-    let mut cells = vec![row.place().number.to_string()];
-    if report.analysis.sources().len() > 1 {
-        cells.push(report.location(row.input(), row.place().line));
-    }
-    let operation = options.display(row.operation().unwrap_or("–"));
-    match row.stopped() {
-        None => cells.extend([options.paint(Color::Green, "REDRIVE"), operation]),
-        Some((gate, reason)) => {
-            let number = REDRIVE_GATES.iter().take_while(|it| **it != gate).count() + 1;
-            let gate = format!("{number} {}", report.lookup("gate", gate));
-            cells.extend([
-                options.paint(Color::Yellow, "HOLD"),
-                operation,
-                gate,
-                report.lookup("why", reason),
-            ]);
+    let mut lines = Vec::new();
+    for group in overview.groups.iter().take(MAX_GROUPS) {
+        let mut table = Table::default();
+        if group.redrive > 0 {
+            table.row(["", &options.paint(Color::Green, "REDRIVE"), &group.redrive.to_string()]);
         }
+        if let Some(holds) = report.holds(&group.outcomes) {
+            table.row(["", &options.paint(Color::Yellow, "HOLD"), &holds]);
+        }
+        table.row(["", &report.lookup("note", "age"), &report.age_range(group)]);
+        if let Some(sample) = sample(report, group) {
+            table.row(["", &report.lookup("summary", "sample"), &options.paint(Color::Dim, &sample)]);
+        }
+        let name = report.group_name(group, &|value| options.display(value));
+        lines.push(format!("{}: {name}\n{table}", options.paint(Color::Bold, &report.count(group.count))));
     }
-    cells
+    lines.extend(report.omitted_groups(overview));
+    lines
 }
 
-fn unreadable(report: &Report<'_>) -> Table {
+/// The number of a group's sample message, and the start of its body or else its ID.
+fn sample(report: &Report<'_>, group: &MessageGroup) -> Option<String> {
+    let message = report.analysis.message(group.sample)?.message;
+    let body = message.body().and_then(intake::message::Body::text).map(|text| {
+        report.options.display(&text.split_whitespace().collect::<Vec<_>>().join(" "))
+    });
+    let text = body.or_else(|| report.message_id(&report.analysis.rows()[group.sample])).unwrap_or_default();
+    Some(format!("#{} {}", message.place.number, truncate(&text, MAX_SAMPLE)))
+}
+
+fn decisions(report: &Report<'_>) -> Vec<String> {
+    let options = report.options;
     let mut table = Table::default();
-    for record in report.analysis.unreadable() {
-        table.row([
-            String::new(),
-            report.location(record.input, record.place.line),
-            report.lookup("flaw", record.flaw),
-        ]);
-    }
-    table
-}
-
-fn warnings(report: &Report<'_>) -> Table {
-    let mut affected: BTreeMap<(&str, &str), Vec<u32>> = BTreeMap::new();
     for row in report.rows() {
-        for warning in row.warnings() {
-            affected.entry(warning).or_default().push(row.place().number);
+        let mut cells = vec![format!("#{}", row.place().number)];
+        if report.analysis.sources().len() > 1 {
+            cells.push(report.location(row.input(), row.place().line, &|name| options.display(name)));
         }
+        let id = row.operation().map(|id| options.display(id)).or_else(|| report.message_id(row));
+        let id = id.unwrap_or_else(|| "–".to_owned());
+        match row.deciding() {
+            None => cells.extend([options.paint(Color::Green, "REDRIVE"), id]),
+            Some(hold) => cells.extend([options.paint(Color::Yellow, "HOLD"), id, report.explain(hold)]),
+        }
+        table.row(cells);
     }
-    let mut table = Table::default();
-    for ((code, path), numbers) in affected {
-        let mut listed: Vec<String> =
-            numbers.iter().take(MAX_LISTED).map(|number| format!("#{number}")).collect();
-        listed.extend((numbers.len() > MAX_LISTED).then(|| "…".to_owned()));
-        let messages = format!("{} ({})", count(report, numbers.len()), listed.join(", "));
-        table.row([String::new(), messages, report.options.display(path), report.lookup("caution", code)]);
-    }
-    table
+    vec![table.to_string()]
 }
 
-fn questions(report: &Report<'_>) -> Table {
-    let mut waiting: BTreeMap<(Question, &str), usize> = BTreeMap::new();
-    for row in report.rows() {
-        if let Some(question) = row.inquiry().next {
-            *waiting.entry((question, flag(question, row))).or_default() += 1;
+/// The holds that the open questions do not already explain.
+fn causes(report: &Report<'_>, overview: &Overview) -> Vec<String> {
+    let mut table = Table::default();
+    for outcome in overview.outcomes.iter().filter(|it| it.cause != Cause::Unanswered) {
+        if let Some(hold) = outcome.gate.zip(outcome.reason) {
+            table.row([outcome.count.to_string(), report.lookup("cause", outcome.cause), report.explain(hold)]);
         }
     }
-    let mut table = Table::default();
-    for ((question, flag), messages) in waiting {
-        let text = match question {
-            // The flag means yes, so the question must ask for the safe case.
-            Question::Effect => report.lookup("report", "confirm_effect"),
-            _ => report.lookup("question", format!("{}.ask", id(question))),
-        };
-        table.row(["", &count(report, messages), &text, flag]);
-    }
-    table
-}
-
-/// The command-line option that answers a question.
-fn flag(question: Question, row: &Row) -> &'static str {
-    match question {
-        Question::Dead => "--dead",
-        Question::Approval => "--approved",
-        Question::Fix => "--fixed",
-        Question::Schema if row.schema().is_some() => "--supports",
-        Question::Schema => "--schema-supported",
-        Question::Effect => "--effect-known",
-        Question::Creation => "--created",
-        Question::TimeToLive => "--ttl",
-        Question::Operation => "--operation",
-        Question::Encoding => "--encoding",
-        Question::Original => "--original",
-        Question::Redrives => "--redrives",
-        Question::RedriveBudget => "--budget",
-    }
+    table.to_string().lines().map(str::to_owned).collect()
 }

@@ -1,0 +1,143 @@
+//! The incident note on several messages, in Markdown: the groups, what was stated, and the held messages by cause.
+
+use super::note::{quote, timestamp, write_list};
+use super::summary::{MAX_GROUPS, abbreviate};
+use super::{Report, tool_calls};
+use crate::markdown;
+use intake::{Overview, Row};
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, Write};
+
+/// The terms that set limits.
+const POLICY: &[&str] = &["ttl", "budget", "supports", "retention", "dedupe"];
+
+/// The terms that state a fact.
+const STATEMENTS: &[&str] = &[
+    "dead", "fixed", "schema-supported", "effect", "effect-known", "redrives", "created", "unedited", "original",
+    "encoding", "approved",
+];
+
+pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
+    let overview = report.analysis.overview();
+    let code = |value: &str| quote(report, value);
+    writeln!(output, "# {}\n", report.headline())?;
+    let files = report.analysis.sources().iter().filter(|it| !it.name.is_empty()).map(|it| code(&it.name));
+    let mut facts = vec![
+        (report.lookup("note", "now"), timestamp(report.analysis.now())),
+        (report.lookup("incident", "export"), abbreviate(files)),
+    ];
+    facts.extend(report.facts(&overview, &code));
+    facts.push((report.lookup("incident", "policy"), terms(report, POLICY)));
+    for (label, value) in facts.iter().filter(|(_, value)| !value.is_empty()) {
+        writeln!(output, "- **{label}**: {value}")?;
+    }
+    writeln!(output)?;
+    tool_calls::write_markdown(report, output)?;
+    write!(output, "## {}\n\n{}", report.lookup("summary", "groups"), groups(report, &overview))?;
+    if let Some(omitted) = report.omitted_groups(&overview) {
+        writeln!(output, "\n{omitted}")?;
+    }
+    let bases = overview.body_bases.iter();
+    let bases = bases.map(|(reason, count)| format!("{}: {}", report.count(*count), report.lookup("why", reason)));
+    for (heading, items) in [
+        ("incident.statements", statements(report, &overview)?),
+        ("summary.evidence", report.evidence(&overview, &code)),
+        ("incident.body", bases.collect()),
+        ("report.warnings", report.warnings(&overview, &code)),
+        ("report.unreadable", report.unreadable(&code)),
+    ] {
+        write_list(report, heading, &items, output)?;
+    }
+    write_held(report, output)
+}
+
+fn groups(report: &Report<'_>, overview: &Overview) -> String {
+    let header = ["group", "messages", "age", "redrive", "hold"].map(|it| report.lookup("incident", it));
+    let mut rows = vec![header.to_vec()];
+    rows.extend(overview.groups.iter().take(MAX_GROUPS).map(|group| {
+        vec![
+            report.group_name(group, &|value| quote(report, value)),
+            group.count.to_string(),
+            report.age_range(group),
+            group.redrive.to_string(),
+            report.holds(&group.outcomes).unwrap_or_else(|| "0".to_owned()),
+        ]
+    }));
+    markdown::table(&rows)
+}
+
+/// Those of the named terms that are set, with their values.
+fn terms(report: &Report<'_>, names: &[&str]) -> String {
+    let values = names.iter().map(|name| (name, report.analysis.terms().values(name)));
+    let set = values.filter(|(_, values)| !values.is_empty());
+    set.map(|(name, values)| quote(report, &format!("{name}={}", values.join(",")))).collect::<Vec<_>>().join(", ")
+}
+
+/// Who vouched for which gates, then the statements on all messages and the rules.
+fn statements(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String>> {
+    // The verdicts also name the authors of statements that a program made without a terms file.
+    let mut authors: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for detail in report.details() {
+        for (position, result) in detail?.verdict.gates.into_iter().enumerate() {
+            if let Some(author) = result.author {
+                authors.entry((author.who, author.source)).or_default().insert(position);
+            }
+        }
+    }
+    let mut lines = Vec::new();
+    for ((who, source), positions) in authors.into_iter().filter(|((who, _), _)| !who.is_empty()) {
+        let gates: Vec<_> = positions.iter().map(|it| report.lookup("gate", lifecycle::REDRIVE_GATES[*it])).collect();
+        lines.push(report.format(
+            "incident.author",
+            &[("who", &markdown::code(&who)), ("source", &quote(report, &source)), ("gates", &gates.join(", "))],
+        ));
+    }
+    let common = terms(report, STATEMENTS);
+    if !common.is_empty() {
+        lines.push(format!("{}: {common}", report.lookup("summary", "all")));
+    }
+    for (rule, matches) in report.analysis.terms().rules().iter().zip(&overview.rule_matches) {
+        let stated: Vec<_> = rule.statements().map(|(name, value)| quote(report, &format!("{name}={value}"))).collect();
+        lines.push(report.format(
+            "incident.rule",
+            &[
+                ("messages", &report.count(*matches)),
+                ("selector", &quote(report, &rule.selector().to_string())),
+                ("statements", &stated.join(", ")),
+            ],
+        ));
+    }
+    Ok(lines)
+}
+
+/// Lists every held message once, by its ID or else by its position.
+fn write_held(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
+    let mut causes: BTreeMap<_, BTreeMap<_, (_, Vec<&Row>)>> = BTreeMap::new();
+    for row in report.rows() {
+        if let Some((gate, reason)) = row.deciding() {
+            let (_, rows) = causes.entry(row.cause()).or_default().entry(reason).or_insert((gate, Vec::new()));
+            rows.push(row);
+        }
+    }
+    if !causes.is_empty() {
+        writeln!(output, "\n## {}", report.lookup("summary", "held"))?;
+    }
+    for (cause, reasons) in causes {
+        let count = reasons.values().map(|(_, rows)| rows.len()).sum();
+        writeln!(output, "\n### {}: {}", report.lookup("cause", cause), report.count(count))?;
+        for (reason, (gate, rows)) in reasons {
+            let names: Vec<String> = rows.into_iter().map(|row| name(report, row)).collect();
+            writeln!(output, "\n{}\n\n{}", report.explain((gate, reason)), names.join(", "))?;
+        }
+    }
+    Ok(())
+}
+
+fn name(report: &Report<'_>, row: &Row) -> String {
+    if let Some(id) = report.message_id(row) {
+        return markdown::code(&id);
+    }
+    let code = |value: &str| quote(report, value);
+    let detail = row.operation().map_or_else(|| report.location(row.input(), row.place().line, &code), code);
+    format!("{} ({detail})", report.format("report.message", &[("number", &row.place().number)]))
+}

@@ -1,0 +1,107 @@
+//! The open questions for a terminal, each with the flag or rule that answers it.
+
+use super::summary::{MAX_GROUPS, abbreviate};
+use super::{Report, id};
+use crate::{Color, Table, redact, write_json};
+use intake::{Overview, Question};
+use std::collections::BTreeSet;
+use std::io;
+
+/// The questions in the order to answer them, then a rule for each group whose effect is not stated.
+pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String>> {
+    let selected = report.rows().first().filter(|_| !report.is_whole()).map(|row| row.inquiry().open);
+    let rules = effect_rules(report, overview)?;
+    let mut table = Table::default();
+    for open in &overview.questions {
+        let count = match &selected {
+            Some(questions) if questions.contains(&open.question) => 1,
+            Some(_) => continue,
+            None => open.count,
+        };
+        // A flag means yes, so its question must ask for the safe case.
+        let (question, answer) = match (open.question, open.term) {
+            (Question::Effect, _) => (report.lookup("report", "confirm_effect"), effect_answer(report, &rules)),
+            (_, "unedited") => (report.lookup("answer", "ask_unedited"), report.lookup("answer", "unedited")),
+            (question, term) => {
+                (report.lookup("question", format!("{}.ask", id(question))), answer(report, overview, term))
+            }
+        };
+        table.row([report.count(count), question, report.options.paint(Color::Cyan, &answer)]);
+    }
+    let mut lines: Vec<String> = table.to_string().lines().map(str::to_owned).collect();
+    if !lines.is_empty() && report.analysis.terms().get("who").is_none() {
+        lines.push(report.lookup("answer", "author"));
+    }
+    if !rules.is_empty() {
+        let exact = format!("  {{\"rules\": [\n    {}\n  ]}}", rules.join(",\n    "));
+        let shown = if report.options.redact { redact(&exact, report.options.language) } else { (&exact).into() };
+        lines.extend([String::new(), report.lookup("answer", "rules"), shown.to_string()]);
+        lines.extend((shown != exact).then(|| report.lookup("answer", "redacted")));
+        lines.extend(overview.joins.is_empty().then(|| report.lookup("answer", "join")));
+    }
+    Ok(lines)
+}
+
+fn answer(report: &Report<'_>, overview: &Overview, term: &str) -> String {
+    match term {
+        "operation" => {
+            let likely = overview.likely_operation_path.as_deref();
+            let path = likely.filter(|path| overview.operation_path.as_deref() != Some(path));
+            format!("--operation {}", argument(report, path.unwrap_or("PATH")))
+        }
+        "supports" => {
+            let schemas = abbreviate(overview.schemas.iter().map(|(name, _)| argument(report, name)));
+            report.format("answer.supports", &[("schemas", &schemas)])
+        }
+        "ttl" | "redrives" | "created" => report.lookup("answer", term),
+        "budget" => "--budget NUMBER".to_owned(),
+        "original" => "--original HASH".to_owned(),
+        "encoding" => "--encoding text|base64".to_owned(),
+        "approved" => "--approved --who NAME --source TICKET".to_owned(),
+        _ => format!("--{term}"),
+    }
+}
+
+/// A value from the export as one shell word.
+fn argument(report: &Report<'_>, value: &str) -> String {
+    let value = report.options.display(value);
+    if value.chars().all(|it| it.is_alphanumeric() || "._-/:".contains(it)) {
+        value
+    } else {
+        format!("'{}'", value.replace('\'', r"'\''"))
+    }
+}
+
+/// `--effect-known` is offered only without effect rules, because together they are an error.
+fn effect_answer(report: &Report<'_>, suggested: &[String]) -> String {
+    match (has_effect_rules(report), suggested.is_empty()) {
+        (true, _) => report.lookup("answer", "effect_rule"),
+        (false, false) => report.lookup("answer", "effect"),
+        (false, true) => "--effect-known".to_owned(),
+    }
+}
+
+fn has_effect_rules(report: &Report<'_>) -> bool {
+    report.analysis.terms().rules().iter().any(|rule| rule.get("effect").or(rule.get("effect-known")).is_some())
+}
+
+/// Each rule says `unknown`, so that pasting it unchanged releases nothing.
+fn effect_rules(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String>> {
+    if report.rows().len() == 1 && !has_effect_rules(report) {
+        return Ok(Vec::new());
+    }
+    let mut open = BTreeSet::new();
+    for row in report.rows() {
+        if !open.contains(&row.group()) && row.inquiry().open.contains(&Question::Effect) {
+            open.insert(row.group());
+        }
+    }
+    let groups = open.into_iter().filter_map(|index| overview.groups.get(index));
+    let selectors = groups.filter(|group| group.effect.is_none()).filter_map(|group| group.selector.as_ref());
+    let rules = selectors.take(MAX_GROUPS).map(|selector| {
+        let mut json = Vec::new();
+        write_json(selector, false, &mut json)?;
+        Ok(format!(r#"{{"effect": "unknown", "where": {}}}"#, String::from_utf8_lossy(&json).trim_end()))
+    });
+    rules.collect()
+}
