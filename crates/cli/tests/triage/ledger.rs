@@ -4,7 +4,7 @@ use dlq_lab::command::{Around, Output, run};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-const EXPORT: &[u8] = include_bytes!("../../../tests/intake/redrives/incident.jsonl");
+const EXPORT: &[u8] = include_bytes!("../../../../tests/intake/redrives/incident.jsonl");
 const COMMAND: &str = "letters --operation body.operation_id --ttl 3d --budget 1 --supports order.v2 \
                        --who on-call --source INC-1 --approved --fixed --redrives 0";
 
