@@ -92,9 +92,7 @@ def incident(seed: int, now: datetime, scale: int) -> list[dict[str, Any]]:
     for count, kind, schema, error, hours, provider, action, why in GROUPS:
         for index in range(count * scale):
             operation = f"op-{next(numbers)}"
-            created = now - timedelta(
-                seconds=rng.randrange(hours[0] * 3600, hours[1] * 3600)
-            )
+            created = now - timedelta(seconds=rng.randrange(hours[0] * 3600, hours[1] * 3600))
             body = json.dumps(
                 {
                     "operation_id": operation,
@@ -112,20 +110,14 @@ def incident(seed: int, now: datetime, scale: int) -> list[dict[str, Any]]:
                 message = {
                     "MessageId": str(uuid.UUID(int=rng.getrandbits(128), version=4)),
                     "ReceiptHandle": f"{rng.getrandbits(192):048x}",
-                    "MD5OfBody": hashlib.md5(
-                        body.encode(), usedforsecurity=False
-                    ).hexdigest(),
+                    "MD5OfBody": hashlib.md5(body.encode(), usedforsecurity=False).hexdigest(),
                     "Body": body,
                     "Attributes": {
-                        "SentTimestamp": str(
-                            int(created.timestamp() * 1000) + 40 + 2000 * copy
-                        ),
+                        "SentTimestamp": str(int(created.timestamp() * 1000) + 40 + 2000 * copy),
                         "ApproximateReceiveCount": "4",
                         "DeadLetterQueueSourceArn": SOURCE,
                     },
-                    "MessageAttributes": {
-                        "tenant": {"StringValue": tenant, "DataType": "String"}
-                    },
+                    "MessageAttributes": {"tenant": {"StringValue": tenant, "DataType": "String"}},
                 }
                 records.append(
                     {
@@ -160,11 +152,7 @@ def main() -> None:
     # ReceiveMessage returns at most ten messages, so an export is many responses.
     with (args.folder / "export.json").open("w", encoding="utf-8") as file:
         for start in range(0, len(records), 10):
-            response = {
-                "Messages": [
-                    record["message"] for record in records[start : start + 10]
-                ]
-            }
+            response = {"Messages": [record["message"] for record in records[start : start + 10]]}
             print(json.dumps(response, indent=4, ensure_ascii=False), file=file)
     write_csv(
         args.folder / "consumer-log.csv",
@@ -179,10 +167,7 @@ def main() -> None:
     write_csv(
         args.folder / "truth.csv",
         ["letter", "message_id", "operation_id", "action", "why"],
-        [
-            (n, x["message"]["MessageId"], x["operation"], x["action"], x["why"])
-            for n, x in enumerate(records, 1)
-        ],
+        [(n, x["message"]["MessageId"], x["operation"], x["action"], x["why"]) for n, x in enumerate(records, 1)],
     )
     redriven = sum(x["action"] == "redrive" for x in records)
     print(f"{len(records)} messages; {redriven} operations must be redriven, once each")

@@ -63,7 +63,11 @@ impl<'a> Context<'a> {
     }
 
     /// Like [`Context::read_inputs`], with a lower limit in bytes for all inputs together.
-    pub(super) fn read_inputs_within(&self, arguments: &Arguments, limit: usize) -> Result<Vec<Source>, Error> {
+    pub(super) fn read_inputs_within(
+        &self,
+        arguments: &Arguments,
+        limit: usize,
+    ) -> Result<Vec<Source>, Error> {
         let mut seen = std::collections::BTreeSet::new();
         let mut paths: Vec<&str> = arguments.files().filter(|path| seen.insert(*path)).collect();
         if paths.is_empty() {

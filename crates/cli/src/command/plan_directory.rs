@@ -18,7 +18,9 @@ impl<'a> PlanDirectory<'a> {
         match context.host.read_dir(path).map(|entries| entries.is_empty()) {
             Ok(true) => Ok(PlanDirectory(path)),
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(PlanDirectory(path)),
-            Err(error) if error.kind() != ErrorKind::NotADirectory => Err(Error::io("cannot_write", path, &error)),
+            Err(error) if error.kind() != ErrorKind::NotADirectory => {
+                Err(Error::io("cannot_write", path, &error))
+            }
             _ => Err(Error::new("plan_exists", path)),
         }
     }
@@ -39,7 +41,10 @@ impl<'a> PlanDirectory<'a> {
 
         let redrive = summary.scripted + summary.manual;
         let mut lines =
-            vec![context.message("plan.saved", &[("directory", &shown), ("redrive", &redrive), ("held", &summary.held)])];
+            vec![context.message(
+                "plan.saved",
+                &[("directory", &shown), ("redrive", &redrive), ("held", &summary.held)],
+            )];
         if summary.scripted > 0 {
             let is_sqs = analysis.rows().iter().any(|row| row.system().as_str() == "sqs");
             let queue = if is_sqs { "DLQ_URL" } else { "DLQ_NAME --amqp-url URL --management-url URL" };

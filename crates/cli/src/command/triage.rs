@@ -43,17 +43,17 @@ fn flags() -> Vec<clap::Arg> {
         flag::yes_no("effect-known").help_heading("statements"),
         flag::value("redrives", "NUMBER").help_heading("statements"),
         flag::value("created", "TIMESTAMP|PATH").help_heading("statements"),
-flag::yes_no("unedited").help_heading("statements"),
+        flag::yes_no("unedited").help_heading("statements"),
         flag::value("original", "HASH").help_heading("statements"),
         flag::value("encoding", "text|base64").help_heading("statements"),
         flag::value("terms", "FILE").help_heading("input"),
-flag::value("join", "FILE").help_heading("input"),
-flag::value("message", "NUMBER").alias("letter").help_heading("input"),
+        flag::value("join", "FILE").help_heading("input"),
+        flag::value("message", "NUMBER").alias("letter").help_heading("input"),
         flag::value("system", "CODE").help_heading("input"),
-flag::value("by", "PATH").help_heading("output"),
-flag::value("plan", "DIR").conflicts_with_all(["script", "command", "body"]).help_heading("output"),
-flag::switch("script").help_heading("output"),
-flag::switch("command").help_heading("output"),
+        flag::value("by", "PATH").help_heading("output"),
+        flag::value("plan", "DIR").conflicts_with_all(["script", "command", "body"]).help_heading("output"),
+        flag::switch("script").help_heading("output"),
+        flag::switch("command").help_heading("output"),
         flag::switch("body").help_heading("output"),
     ]
 }
@@ -86,7 +86,11 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
 }
 
 /// Prints the requested output, and returns the lines that it has no place for.
-fn print(analysis: &Analysis<'_>, arguments: &Arguments, context: &Context<'_>) -> Result<Vec<String>, Error> {
+fn print(
+    analysis: &Analysis<'_>,
+    arguments: &Arguments,
+    context: &Context<'_>,
+) -> Result<Vec<String>, Error> {
     let options = &context.options;
     let bytes = if arguments.has("body") {
         triage::body(analysis, options.language)
@@ -116,7 +120,9 @@ fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<Options, 
     arguments.add_defaults(
         output.filter_map(|name| Some((name.into(), options.terms.get(name)?.into()))).collect(),
     )?;
-    arguments.add_defaults(options.terms.values("join").iter().map(|path| ("join".into(), path.clone())).collect())?;
+    arguments.add_defaults(
+        options.terms.values("join").iter().map(|path| ("join".into(), path.clone())).collect(),
+    )?;
     let mut seen = BTreeSet::new();
     for path in arguments.all("join").filter(|path| seen.insert(*path)) {
         let file = context.read_file(path)?;
@@ -130,7 +136,9 @@ fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<Options, 
         let name = flag.get_id().as_str();
         let value = match arguments.get(name) {
             None => continue,
-            Some(_) if matches!(name, "supports" | "by") => &arguments.all(name).collect::<Vec<_>>().join(","),
+            Some(_) if matches!(name, "supports" | "by") => {
+                &arguments.all(name).collect::<Vec<_>>().join(",")
+            }
             Some(value) => value,
         };
         options.terms.set(name, value).map_err(invalid)?;

@@ -12,7 +12,11 @@ fn the_first_output_has_each_call_and_its_outcome() {
         ("redrives/openai-agents-repeat-items.json", &["timed_out", "succeeded"][..], &["epeats call 1"][..]),
         ("redrives/langgraph-paidagain-state.json", &["succeeded", "awaiting_approval"], &["epeats call 1"]),
         ("redrives/openai-agents-rejected-state.json", &["rejected"], &["Gate 2"]),
-        ("regressions/openai-agents-always-state.json", &["approved"], &["Every call of this tool is approved"]),
+        (
+            "regressions/openai-agents-always-state.json",
+            &["approved"],
+            &["Every call of this tool is approved"],
+        ),
         ("regressions/openai-agents-approval-state.json", &["awaiting_approval"], &["had not run"]),
         ("regressions/langgraph-timeout-state.json", &["no_result"], &["TimeoutError", "ticket-7"]),
         ("regressions/langgraph-raise-messages.json", &["timed_out"], &["payment provider"]),
@@ -23,7 +27,8 @@ fn the_first_output_has_each_call_and_its_outcome() {
         ("regressions/otel-raise-otlp.json", &["timed_out"], &["payment provider"]),
     ] {
         let report = Run::new("", &format!("{file} --json"), &[]).json();
-        let found: Vec<_> = report["tool_calls"].as_array().unwrap().iter().map(|it| it["outcome"].clone()).collect();
+        let found: Vec<_> =
+            report["tool_calls"].as_array().unwrap().iter().map(|it| it["outcome"].clone()).collect();
         assert_eq!(found, outcomes, "{file}");
         Run::new("", file, &[]).assert_prints(1, &[&["refund", "A-1042"], phrases].concat());
     }
@@ -31,13 +36,18 @@ fn the_first_output_has_each_call_and_its_outcome() {
 
 #[test]
 fn no_statement_releases_a_repeated_or_rejected_call() {
-    for file in ["openai-agents-repeat-items.json", "langgraph-paidagain-state.json", "openai-agents-rejected-state.json"] {
+    for file in [
+        "openai-agents-repeat-items.json",
+        "langgraph-paidagain-state.json",
+        "openai-agents-rejected-state.json",
+    ] {
         Run::new("redrives", &format!("{file} {ALL_STATED}"), &[]).assert_prints(1, &[": 0 can be redriven"]);
     }
 }
 
 #[test]
 fn a_given_hash_is_not_asked_for_again() {
-    let report = Run::new("regressions", &format!("langgraph-timeout-state.json {ALL_STATED} --json"), &[]).json();
+    let report =
+        Run::new("regressions", &format!("langgraph-timeout-state.json {ALL_STATED} --json"), &[]).json();
     assert!(report["decision"]["gates"][6]["holds"].is_boolean(), "{}", report["decision"]);
 }

@@ -22,7 +22,9 @@ fn the_first_report_has_the_groups_and_every_question_with_approval_last() {
         let text = triage(&format!("--lang {language}"), &[]).stdout;
         assert!(text.lines().count() <= 50, "{text}");
         let (before_approval, _) = text.split_once("--approved").unwrap();
-        for flag in ["--operation body.operation_id", "--ttl", "--budget", "--supports", "--fixed", "--redrives"] {
+        for flag in
+            ["--operation body.operation_id", "--ttl", "--budget", "--supports", "--fixed", "--redrives"]
+        {
             assert!(before_approval.contains(flag), "{flag}: {text}");
         }
     }
@@ -37,8 +39,10 @@ fn the_suggested_rules_release_nothing_until_they_are_edited() {
     let text = triage(&line, &[]).stdout;
     let rules = &text[text.find(r#"{"rules""#).unwrap()..text.rfind("]}").unwrap() + 2];
     let is_safe = |rule: &str| rule.contains("invoice.create") || rule.contains("not_charged");
-    let edited: String =
-        rules.lines().map(|it| if is_safe(it) { it.replace("unknown", "none") } else { it.to_owned() }).collect();
+    let edited: String = rules
+        .lines()
+        .map(|it| if is_safe(it) { it.replace("unknown", "none") } else { it.to_owned() })
+        .collect();
     let file = tempfile::NamedTempFile::new().unwrap();
     for (terms, result) in [(rules, ": 0 can be redriven"), (&edited, ": 170 can be redriven")] {
         fs::write(&file, terms).unwrap();
@@ -70,7 +74,13 @@ fn the_right_operations_are_redriven_and_the_note_lists_the_rest() {
     assert_eq!(redriven, expected);
     assert_eq!(
         Vec::from_iter(causes),
-        [("duplicate", 40), ("effect_happened", 10), ("effect_unknown", 15), ("expired", 40), ("unsupported_schema", 25)]
+        [
+            ("duplicate", 40),
+            ("effect_happened", 10),
+            ("effect_unknown", 15),
+            ("expired", 40),
+            ("unsupported_schema", 25)
+        ]
     );
 }
 

@@ -18,11 +18,17 @@ fn message(line: &str) -> Value {
 fn an_operation_in_the_ledger_is_held_as_already_redriven() {
     for name in ["ledger-quoted-id", "ledger-id-with-hash", "ledger-hit-told-as-age"] {
         triage(&format!("{name}.json")).assert_prints(0, &["REDRIVE"]);
-        assert_eq!(message(&format!("{name}.json --ledger {name}.ledger"))["cause"], "already_redriven", "{name}");
+        assert_eq!(
+            message(&format!("{name}.json --ledger {name}.ledger"))["cause"],
+            "already_redriven",
+            "{name}"
+        );
     }
     for format in ["text", "csv", "markdown"] {
-        triage(&format!("ledger-hit-told-as-age.json --ledger ledger-hit-told-as-age.ledger --format {format}"))
-            .assert_prints(1, &["already redriven"]);
+        triage(&format!(
+            "ledger-hit-told-as-age.json --ledger ledger-hit-told-as-age.ledger --format {format}"
+        ))
+        .assert_prints(1, &["already redriven"]);
     }
 }
 
@@ -40,7 +46,11 @@ fn a_statement_does_not_override_the_export() {
         ("solid-queue-finished.json --operation arguments.job_id", "quarantined"),
         ("river-cancelled.json", "quarantined"),
     ] {
-        assert_eq!(message(&format!("../redrives/{line} --dead --unedited"))["decision"]["stopped"], gate, "{line}");
+        assert_eq!(
+            message(&format!("../redrives/{line} --dead --unedited"))["decision"]["stopped"],
+            gate,
+            "{line}"
+        );
     }
     triage("../redrives/river-cancelled.json").assert_prints(1, &["cancelled"]);
 }
@@ -48,9 +58,21 @@ fn a_statement_does_not_override_the_export() {
 #[test]
 fn a_job_is_retried_by_its_own_id_with_or_without_its_hash() {
     for (line, hash, command) in [
-        ("sidekiq-canonical-hash.json --operation jid --dead", "bf4ab4c726484c4d61513a6feb423b00041531bb73d77ac59a2cc34d36e623a1", "Sidekiq::DeadSet"),
-        ("good-job-canonical-hash.json --operation serialized_params.job_id", "6463460767ef3a15ca02d936f2820082180861a1083b057b9adea8fcf5e76016", "retry_job"),
-        ("../redrives/solid-queue-join.json --operation arguments.job_id", "fd22d206b22cf5a3f4664d755ff97b6616beac2a48982b91b6cee9fc964bfb55", "job_id: '5120'"),
+        (
+            "sidekiq-canonical-hash.json --operation jid --dead",
+            "bf4ab4c726484c4d61513a6feb423b00041531bb73d77ac59a2cc34d36e623a1",
+            "Sidekiq::DeadSet",
+        ),
+        (
+            "good-job-canonical-hash.json --operation serialized_params.job_id",
+            "6463460767ef3a15ca02d936f2820082180861a1083b057b9adea8fcf5e76016",
+            "retry_job",
+        ),
+        (
+            "../redrives/solid-queue-join.json --operation arguments.job_id",
+            "fd22d206b22cf5a3f4664d755ff97b6616beac2a48982b91b6cee9fc964bfb55",
+            "job_id: '5120'",
+        ),
     ] {
         triage(&format!("{line} --command")).assert_prints(0, &[command]);
         triage(&format!("{line} --command --original {hash}")).assert_prints(0, &[command]);
@@ -62,7 +84,8 @@ fn a_rabbitmq_publish_needs_a_verified_body_and_checks_the_routing() {
     let line = "../redrives/rabbit-failed-publish.json --dead";
     triage(line).assert_prints(1, &["--unedited"]);
     triage(&format!("{line} --unedited=no")).assert_prints(1, &["Gate 7"]);
-    for basis in ["--unedited", "--original fdab0731fea5bf7c3cbc60aae8c02502c61fd51ecc14c046f5c745f23f28b17c"] {
+    for basis in ["--unedited", "--original fdab0731fea5bf7c3cbc60aae8c02502c61fd51ecc14c046f5c745f23f28b17c"]
+    {
         triage(&format!("{line} {basis} --command")).assert_prints(0, &["routed", "%2F"]);
     }
 }
@@ -81,7 +104,8 @@ fn the_move_to_a_symfony_failure_transport_does_not_reset_the_retries() {
 
 #[test]
 fn a_laravel_job_past_its_deadline_is_held() {
-    triage("laravel-retry-until.json --operation uuid --unedited --markdown").assert_prints(1, &["retryUntil"]);
+    triage("laravel-retry-until.json --operation uuid --unedited --markdown")
+        .assert_prints(1, &["retryUntil"]);
 }
 
 #[test]
@@ -113,7 +137,8 @@ fn reports_show_the_error_message() {
         let run = |files: &str| Run::new("regressions", &format!("{files} {output}"), &[]);
         run("note-error-is-200.json").assert_prints(1, &["Task timed out after"]);
         run("note-error-unknown.json").assert_prints(1, &["carrier answered 503"]);
-        run("note-error-is-200.json note-error-unknown.json").assert_prints(1, &["Task timed out", "carrier answered"]);
+        run("note-error-is-200.json note-error-unknown.json")
+            .assert_prints(1, &["Task timed out", "carrier answered"]);
     }
 }
 

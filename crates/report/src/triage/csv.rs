@@ -18,8 +18,8 @@ const HEADER: [&str; 14] = [
     "reason",
     "warnings",
     "file",
-"message_id",
-"cause",
+    "message_id",
+    "cause",
 ];
 
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
@@ -52,8 +52,8 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
             reason.map_or("", intake::Reason::id),
             &warnings.join(" "),
             report.file(row.input()),
-row.message_id().unwrap_or_default(),
-row.cause().id(),
+            row.message_id().unwrap_or_default(),
+            row.cause().id(),
         ])?;
     }
     for record in report.analysis.unreadable() {
@@ -72,8 +72,8 @@ row.cause().id(),
             &reason,
             "",
             report.file(record.input),
-"",
-"unreadable",
+            "",
+            "unreadable",
         ])?;
     }
     csv.finish()

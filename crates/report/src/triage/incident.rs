@@ -13,8 +13,17 @@ const POLICY: &[&str] = &["ttl", "budget", "supports", "retention", "dedupe"];
 
 /// The terms that state a fact.
 const STATEMENTS: &[&str] = &[
-    "dead", "fixed", "schema-supported", "effect", "effect-known", "redrives", "created", "unedited", "original",
-    "encoding", "approved",
+    "dead",
+    "fixed",
+    "schema-supported",
+    "effect",
+    "effect-known",
+    "redrives",
+    "created",
+    "unedited",
+    "original",
+    "encoding",
+    "approved",
 ];
 
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
@@ -38,12 +47,13 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
         writeln!(output, "\n{omitted}")?;
     }
     let bases = overview.body_bases.iter();
-    let bases = bases.map(|(reason, count)| format!("{}: {}", report.count(*count), report.lookup("why", reason)));
+    let bases =
+        bases.map(|(reason, count)| format!("{}: {}", report.count(*count), report.lookup("why", reason)));
     for (heading, items) in [
         ("incident.statements", statements(report, &overview)?),
         ("summary.evidence", report.evidence(&overview, &code)),
         ("incident.body", bases.collect()),
-        ("report.warnings", report.warnings(&overview, &code)),
+        ("report.warnings", report.warnings(&code)),
         ("report.unreadable", report.unreadable(&code)),
     ] {
         write_list(report, heading, &items, output)?;
@@ -70,7 +80,9 @@ fn groups(report: &Report<'_>, overview: &Overview) -> String {
 fn terms(report: &Report<'_>, names: &[&str]) -> String {
     let values = names.iter().map(|name| (name, report.analysis.terms().values(name)));
     let set = values.filter(|(_, values)| !values.is_empty());
-    set.map(|(name, values)| quote(report, &format!("{name}={}", values.join(",")))).collect::<Vec<_>>().join(", ")
+    set.map(|(name, values)| quote(report, &format!("{name}={}", values.join(","))))
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 /// Who vouched for which gates, then the statements on all messages and the rules.
@@ -86,10 +98,15 @@ fn statements(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String
     }
     let mut lines = Vec::new();
     for ((who, source), positions) in authors.into_iter().filter(|((who, _), _)| !who.is_empty()) {
-        let gates: Vec<_> = positions.iter().map(|it| report.lookup("gate", lifecycle::REDRIVE_GATES[*it])).collect();
+        let gates: Vec<_> =
+            positions.iter().map(|it| report.lookup("gate", lifecycle::REDRIVE_GATES[*it])).collect();
         lines.push(report.format(
             "incident.author",
-            &[("who", &markdown::code(&who)), ("source", &quote(report, &source)), ("gates", &gates.join(", "))],
+            &[
+                ("who", &markdown::code(&who)),
+                ("source", &quote(report, &source)),
+                ("gates", &gates.join(", ")),
+            ],
         ));
     }
     let common = terms(report, STATEMENTS);
@@ -97,7 +114,8 @@ fn statements(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String
         lines.push(format!("{}: {common}", report.lookup("summary", "all")));
     }
     for (rule, matches) in report.analysis.terms().rules().iter().zip(&overview.rule_matches) {
-        let stated: Vec<_> = rule.statements().map(|(name, value)| quote(report, &format!("{name}={value}"))).collect();
+        let stated: Vec<_> =
+            rule.statements().map(|(name, value)| quote(report, &format!("{name}={value}"))).collect();
         lines.push(report.format(
             "incident.rule",
             &[
@@ -115,7 +133,8 @@ fn write_held(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
     let mut causes: BTreeMap<_, BTreeMap<_, (_, Vec<&Row>)>> = BTreeMap::new();
     for row in report.rows() {
         if let Some((gate, reason)) = row.deciding() {
-            let (_, rows) = causes.entry(row.cause()).or_default().entry(reason).or_insert((gate, Vec::new()));
+            let (_, rows) =
+                causes.entry(row.cause()).or_default().entry(reason).or_insert((gate, Vec::new()));
             rows.push(row);
         }
     }

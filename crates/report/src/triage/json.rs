@@ -4,7 +4,8 @@ use super::command::BODY_FILE;
 use super::{Report, decision};
 use crate::write_json;
 use intake::{
-    Cause, Overview, ToolCall, Decision, Detail, Detection, Flaw, Inquiry, LedgerMatches, Message, NoCommand, Place, Resend, Verdict,
+    Cause, Decision, Detail, Detection, Flaw, Inquiry, LedgerMatches, Message, NoCommand, Overview, Place,
+    Resend, ToolCall, Verdict,
 };
 use serde::ser::{Error as _, SerializeSeq as _};
 use serde::{Serialize, Serializer};
@@ -63,9 +64,9 @@ impl Serialize for Entries<'_> {
             let command = message.resend(&Decision::from(&verdict), BODY_FILE);
             entries.serialize_element(&Entry {
                 decided: decision(verdict.stopped),
-cause: row.cause(),
-group: row.group(),
-decision: verdict,
+                cause: row.cause(),
+                group: row.group(),
+                decision: verdict,
                 inquiry,
                 no_command: command.as_ref().err().copied(),
                 command: command.ok(),
@@ -83,11 +84,11 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     let only = if report.rows().len() == 1 { report.details().next().transpose()? } else { None };
     let (decision, record) = only.map(|detail| (detail.verdict, detail.message)).unzip();
     let document = Document {
-version: VERSION,
+        version: VERSION,
         recognition: analysis.summary().map(|summary| &summary.detection),
-overview: analysis.overview(),
-tool_calls: analysis.tool_calls(),
-broken: unreadable
+        overview: analysis.overview(),
+        tool_calls: analysis.tool_calls(),
+        broken: unreadable
             .map(|it| Unreadable { place: it.place, flaw: it.flaw, file: report.file(it.input) })
             .collect(),
         letters: Entries(report),

@@ -9,6 +9,7 @@ pub mod plan;
 mod questions;
 mod summary;
 mod text;
+mod tool_calls;
 
 pub use command::{Unavailable, body, command};
 
@@ -41,7 +42,7 @@ pub fn write(
         Format::Json => json::write(&report, output),
         Format::Csv => csv::write(&report, output),
         Format::Markdown if report.rows().len() == 1 => note::write(&report, output),
-Format::Markdown => incident::write(&report, output),
+        Format::Markdown => incident::write(&report, output),
         Format::Sarif => Err(io::ErrorKind::Unsupported.into()),
     }
 }
@@ -72,18 +73,17 @@ pub fn ledger_summary(analysis: &Analysis<'_>, language: Language) -> Option<Str
     ))
 }
 
-/// The lines to show beside output that has no place for them, such as CSV: how the evidence matched, and warnings about the options.
+/// The lines to show beside output that has no place for them, such as CSV: how the ledger matched, and warnings about the options.
 pub fn remarks(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
-    let (report, overview) = (Report { analysis, options }, analysis.overview());
-    let quote = |value: &str| options.display(value);
-    [report.evidence(&overview, &quote), report.notices(&overview, &quote)].concat()
+    let notices = Report { analysis, options }.notices(&|value| options.display(value));
+    ledger_summary(analysis, options.language).into_iter().chain(notices).collect()
 }
 
 /// The [`remarks`], the messages' warnings and the unreadable records, to show beside a [`command()`] or a [`body`].
 pub fn diagnostics(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
     let (report, overview) = (Report { analysis, options }, analysis.overview());
     let quote = |value: &str| options.display(value);
-    [report.evidence(&overview, &quote), report.warnings(&overview, &quote), report.unreadable(&quote)].concat()
+    [report.evidence(&overview, &quote), report.warnings(&quote), report.unreadable(&quote)].concat()
 }
 
 fn lookup(kind: &str, code: impl Serialize, language: Language) -> String {

@@ -27,12 +27,17 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     let overview = report.analysis.overview();
     let code = |value: &str| quote(report, value);
     write_list(report, "summary.evidence", &report.evidence(&overview, &code), output)?;
-    write_list(report, "report.warnings", &report.notices(&overview, &code), output)?;
+    write_list(report, "report.warnings", &report.notices(&code), output)?;
     write_list(report, "report.unreadable", &report.unreadable(&code), output)
 }
 
 /// Writes a section with a bulleted list, or nothing if the list is empty.
-pub(super) fn write_list(report: &Report<'_>, heading: &str, items: &[String], output: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write_list(
+    report: &Report<'_>,
+    heading: &str,
+    items: &[String],
+    output: &mut dyn Write,
+) -> io::Result<()> {
     if !items.is_empty() {
         writeln!(output, "\n## {}\n", report.format(heading, &[]))?;
     }
@@ -63,7 +68,10 @@ fn fields(
     let mut fields = vec![
         ("system", Some(format!("{}, {number}, {location}", message.system.name()))),
         ("now", Some(timestamp(report.analysis.now()))),
-        ("message_id", report.rows().first().and_then(|row| report.message_id(row)).as_deref().map(markdown::code)),
+        (
+            "message_id",
+            report.rows().first().and_then(|row| report.message_id(row)).as_deref().map(markdown::code),
+        ),
         ("operation", or_unknown(verdict.operation.as_deref().map(|id| quote(report, id)))),
         ("hash", or_unknown(message.body().and_then(Body::digest).as_deref().map(markdown::code))),
         ("created", or_unknown(created)),

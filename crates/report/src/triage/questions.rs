@@ -20,7 +20,9 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
         };
         // A flag means yes, so its question must ask for the safe case.
         let (question, answer) = match (open.question, open.term) {
-            (Question::Effect, _) => (report.lookup("report", "confirm_effect"), effect_answer(report, &rules)),
+            (Question::Effect, _) => {
+                (report.lookup("report", "confirm_effect"), effect_answer(report, &rules))
+            }
             (_, "unedited") => (report.lookup("answer", "ask_unedited"), report.lookup("answer", "unedited")),
             (question, term) => {
                 (report.lookup("question", format!("{}.ask", id(question))), answer(report, overview, term))
@@ -34,7 +36,8 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
     }
     if !rules.is_empty() {
         let exact = format!("  {{\"rules\": [\n    {}\n  ]}}", rules.join(",\n    "));
-        let shown = if report.options.redact { redact(&exact, report.options.language) } else { (&exact).into() };
+        let shown =
+            if report.options.redact { redact(&exact, report.options.language) } else { (&exact).into() };
         lines.extend([String::new(), report.lookup("answer", "rules"), shown.to_string()]);
         lines.extend((shown != exact).then(|| report.lookup("answer", "redacted")));
         lines.extend(overview.joins.is_empty().then(|| report.lookup("answer", "join")));
@@ -82,7 +85,12 @@ fn effect_answer(report: &Report<'_>, suggested: &[String]) -> String {
 }
 
 fn has_effect_rules(report: &Report<'_>) -> bool {
-    report.analysis.terms().rules().iter().any(|rule| rule.get("effect").or(rule.get("effect-known")).is_some())
+    report
+        .analysis
+        .terms()
+        .rules()
+        .iter()
+        .any(|rule| rule.get("effect").or(rule.get("effect-known")).is_some())
 }
 
 /// Each rule says `unknown`, so that pasting it unchanged releases nothing.

@@ -91,8 +91,11 @@ impl Report<'_> {
 
     /// The ages of a group's newest and oldest message.
     pub(super) fn age_range(&self, group: &MessageGroup) -> String {
-        let mut ages: Vec<String> =
-            [group.min_age_seconds, group.max_age_seconds].into_iter().flatten().map(|it| self.age(it)).collect();
+        let mut ages: Vec<String> = [group.min_age_seconds, group.max_age_seconds]
+            .into_iter()
+            .flatten()
+            .map(|it| self.age(it))
+            .collect();
         ages.dedup();
         if ages.is_empty() { self.lookup("note", "unknown") } else { ages.join(" – ") }
     }
@@ -126,7 +129,11 @@ impl Report<'_> {
         let number = REDRIVE_GATES.iter().take_while(|it| **it != gate).count() + 1;
         self.format(
             "summary.gate",
-            &[("number", &number), ("gate", &self.lookup("gate", gate)), ("why", &self.lookup("why", reason))],
+            &[
+                ("number", &number),
+                ("gate", &self.lookup("gate", gate)),
+                ("why", &self.lookup("why", reason)),
+            ],
         )
     }
 
@@ -154,20 +161,22 @@ impl Report<'_> {
     }
 
     /// Warnings about the options and the evidence files.
-    pub(super) fn notices(&self, overview: &Overview, quote: Quote<'_>) -> Vec<String> {
-        let notices = overview.notices.iter();
-        notices.map(|it| self.format(&format!("notice.{}", it.code), &[("subject", &quote(&it.subject))])).collect()
+    pub(super) fn notices(&self, quote: Quote<'_>) -> Vec<String> {
+        let notices = self.analysis.notices().into_iter();
+        notices
+            .map(|it| self.format(&format!("notice.{}", it.code), &[("subject", &quote(&it.subject))]))
+            .collect()
     }
 
     /// The notices, then each warning once with the messages that have it.
-    pub(super) fn warnings(&self, overview: &Overview, quote: Quote<'_>) -> Vec<String> {
+    pub(super) fn warnings(&self, quote: Quote<'_>) -> Vec<String> {
         let mut affected: BTreeMap<(&str, &str), Vec<u32>> = BTreeMap::new();
         for row in self.rows() {
             for warning in row.warnings() {
                 affected.entry(warning).or_default().push(row.place().number);
             }
         }
-        let mut lines = self.notices(overview, quote);
+        let mut lines = self.notices(quote);
         for ((code, path), mut numbers) in affected {
             numbers.dedup();
             let mut subject = self.count(numbers.len());
@@ -186,7 +195,9 @@ impl Report<'_> {
     pub(super) fn unreadable(&self, quote: Quote<'_>) -> Vec<String> {
         let records = self.analysis.unreadable().iter();
         records
-            .map(|it| format!("{}: {}", self.location(it.input, it.place.line, quote), self.lookup("flaw", it.flaw)))
+            .map(|it| {
+                format!("{}: {}", self.location(it.input, it.place.line, quote), self.lookup("flaw", it.flaw))
+            })
             .collect()
     }
 }

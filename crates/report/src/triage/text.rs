@@ -29,11 +29,18 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     // The list of calls already describes a short agent run.
     let shows_groups = calls.is_empty() || !is_short || report.analysis.terms().get("by").is_some();
     let sections = [
-        ("summary.groups", if shows_groups && report.is_whole() { groups(report, &overview) } else { Vec::new() }),
-        if is_short { ("summary.decisions", decisions(report)) } else { ("summary.held", causes(report, &overview)) },
+        (
+            "summary.groups",
+            if shows_groups && report.is_whole() { groups(report, &overview) } else { Vec::new() },
+        ),
+        if is_short {
+            ("summary.decisions", decisions(report))
+        } else {
+            ("summary.held", causes(report, &overview))
+        },
         ("summary.evidence", report.evidence(&overview, &quote)),
         ("report.unreadable", report.unreadable(&quote)),
-        ("report.warnings", report.warnings(&overview, &quote)),
+        ("report.warnings", report.warnings(&quote)),
         ("report.questions", questions::lines(report, &overview)?),
     ];
     for (index, (heading, lines)) in sections.iter().filter(|(_, lines)| !lines.is_empty()).enumerate() {
@@ -73,9 +80,10 @@ fn groups(report: &Report<'_>, overview: &Overview) -> Vec<String> {
 /// The number of a group's sample message, and the start of its body or else its ID.
 fn sample(report: &Report<'_>, group: &MessageGroup) -> Option<String> {
     let message = report.analysis.message(group.sample)?.message;
-    let body = message.body().and_then(intake::message::Body::text).map(|text| {
-        report.options.display(&text.split_whitespace().collect::<Vec<_>>().join(" "))
-    });
+    let body = message
+        .body()
+        .and_then(intake::message::Body::text)
+        .map(|text| report.options.display(&text.split_whitespace().collect::<Vec<_>>().join(" ")));
     let text = body.or_else(|| report.message_id(&report.analysis.rows()[group.sample])).unwrap_or_default();
     Some(format!("#{} {}", message.place.number, truncate(&text, MAX_SAMPLE)))
 }
@@ -104,7 +112,11 @@ fn causes(report: &Report<'_>, overview: &Overview) -> Vec<String> {
     let mut table = Table::default();
     for outcome in overview.outcomes.iter().filter(|it| it.cause != Cause::Unanswered) {
         if let Some(hold) = outcome.gate.zip(outcome.reason) {
-            table.row([outcome.count.to_string(), report.lookup("cause", outcome.cause), report.explain(hold)]);
+            table.row([
+                outcome.count.to_string(),
+                report.lookup("cause", outcome.cause),
+                report.explain(hold),
+            ]);
         }
     }
     table.to_string().lines().map(str::to_owned).collect()
