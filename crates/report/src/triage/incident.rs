@@ -11,21 +11,6 @@ use std::io::{self, Write};
 /// The terms that set limits.
 const POLICY: &[&str] = &["ttl", "budget", "supports", "retention", "dedupe"];
 
-/// The terms that state a fact.
-const STATEMENTS: &[&str] = &[
-    "dead",
-    "fixed",
-    "schema-supported",
-    "effect",
-    "effect-known",
-    "redrives",
-    "created",
-    "unedited",
-    "original",
-    "encoding",
-    "approved",
-];
-
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
     let overview = report.analysis.overview();
     let code = |value: &str| quote(report, value);
@@ -36,7 +21,7 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
         (report.lookup("incident", "export"), abbreviate(files)),
     ];
     facts.extend(report.facts(&overview, &code));
-    facts.push((report.lookup("incident", "policy"), terms(report, POLICY)));
+    facts.push((report.lookup("incident", "policy"), policy(report)));
     for (label, value) in facts.iter().filter(|(_, value)| !value.is_empty()) {
         writeln!(output, "- **{label}**: {value}")?;
     }
@@ -76,13 +61,16 @@ fn groups(report: &Report<'_>, overview: &Overview) -> String {
     markdown::table(&rows)
 }
 
-/// Those of the named terms that are set, with their values.
-fn terms(report: &Report<'_>, names: &[&str]) -> String {
-    let values = names.iter().map(|name| (name, report.analysis.terms().values(name)));
-    let set = values.filter(|(_, values)| !values.is_empty());
-    set.map(|(name, values)| quote(report, &format!("{name}={}", values.join(","))))
-        .collect::<Vec<_>>()
-        .join(", ")
+fn policy(report: &Report<'_>) -> String {
+    let terms = report.analysis.terms();
+    assignments(
+        report,
+        POLICY.iter().flat_map(|name| terms.values(name).iter().map(|value| (*name, value.as_str()))),
+    )
+}
+
+fn assignments<'a>(report: &Report<'_>, terms: impl Iterator<Item = (&'a str, &'a str)>) -> String {
+    terms.map(|(name, value)| quote(report, &format!("{name}={value}"))).collect::<Vec<_>>().join(", ")
 }
 
 /// Who vouched for which gates, then the statements on all messages and the rules.
@@ -109,19 +97,17 @@ fn statements(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String
             ],
         ));
     }
-    let common = terms(report, STATEMENTS);
+    let common = assignments(report, report.analysis.terms().statements());
     if !common.is_empty() {
         lines.push(format!("{}: {common}", report.lookup("summary", "all")));
     }
     for (rule, matches) in report.analysis.terms().rules().iter().zip(&overview.rule_matches) {
-        let stated: Vec<_> =
-            rule.statements().map(|(name, value)| quote(report, &format!("{name}={value}"))).collect();
         lines.push(report.format(
             "incident.rule",
             &[
                 ("messages", &report.count(*matches)),
                 ("selector", &quote(report, &rule.selector().to_string())),
-                ("statements", &stated.join(", ")),
+                ("statements", &assignments(report, rule.statements())),
             ],
         ));
     }
