@@ -24,6 +24,7 @@ import signal
 import sys
 import time
 import urllib.request
+import warnings
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, suppress
@@ -375,7 +376,7 @@ class Broker(Protocol):
         """Receives each available message once."""
 
     def match(self, plan: Plan, ledger: Ledger) -> Iterator[Match]:
-        """Receives each available message once, and finds its entry."""
+        """Receives the queue and yields every message. A message may repeat, with its entry."""
 
     def is_original(self, message: Message, attempt: Attempt) -> bool:
         """Whether a message with the attempt's fingerprint is the undeleted copy that was sent."""
@@ -594,7 +595,9 @@ class RabbitMq:
         self.login = unquote(f"{login.username or 'guest'}:{login.password or 'guest'}")
         self.queue: str = options.queue
         self.vhost = parameters.virtual_host
-        self.connection = pika.BlockingConnection(parameters)
+        # Its replacement is only needed for pika 2, which the dependency range excludes.
+        with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
+            self.connection = pika.BlockingConnection(parameters)
         stack.callback(self.close)
         self.channel = self.connection.channel()
         self.publisher: pika.adapters.blocking_connection.BlockingChannel | None = None
@@ -877,22 +880,25 @@ class Redrive:
 
     def execute(self) -> None:
         operations = {entry.operation_id for entry in self.plan.entries}
+        earlier = {
+            fingerprint: attempt
+            for fingerprint, attempt in self.ledger.by_fingerprint.items()
+            if attempt.event != "intent" and attempt.operation_id in operations
+        }
         blockers: dict[str, str | None] = {}
+        received = 0
         for message, entry, doubt in self.broker.match(self.plan, self.ledger):
             group = message.fifo_group
-            is_pending = entry is not None and entry not in self.outcomes
-            attempt = self.ledger.by_fingerprint.get(message.fingerprint)
-            is_sent = attempt is not None and attempt.event != "intent"
-            if attempt and is_sent and attempt.operation_id in operations:
-                operations.remove(attempt.operation_id)
-                self.finish_delete(message, attempt)
-            if entry and is_pending:
+            received += 1
+            is_sent = message.fingerprint in earlier
+            if is_sent:
+                self.finish_delete(message, earlier.pop(message.fingerprint))
+            if entry and entry not in self.outcomes:
                 if doubt:
                     self.report(entry, doubt)
                 elif group in blockers:
                     self.report(entry, "blocked", blocker=blockers[group])
                 else:
-                    operations.discard(entry.operation_id)
                     self.redrive(entry, message)
                     is_sent = is_sent or self.outcomes[entry] == "sent"
                 if self.sends == self.options.max or self.outcomes[entry] == "unconfirmed":
@@ -902,6 +908,9 @@ class Redrive:
                 self.console.warn("blocks_group", blocker=message.message_id, group=group)
         for entry in self.pending():
             self.report(entry, "not_found")
+        for attempt in earlier.values():
+            if attempt.event == "sent" and received < self.broker.depth:
+                self.warn("delete_pending", operation=attempt.operation_id)
 
     def redrive(self, entry: Entry, message: Message) -> None:
         # Wait first, so that the deadline cannot pass between the check and the send.
@@ -1202,6 +1211,11 @@ TEXT: dict[str, tuple[str, str]] = {
         "Review it and remove it manually.",
         "operation {operation} ส่งแล้ว แต่สำเนาใน DLQ อาจเป็นข้อความซ้ำอีกฉบับ จึงไม่ได้ลบ ให้ตรวจสอบแล้วลบด้วยตนเอง",
     ),
+    "delete_pending": (
+        "Operation {operation} was sent but may still be in the DLQ, in flight. Run again after the visibility "
+        "timeout to delete it.",
+        "operation {operation} ส่งแล้ว แต่อาจยัง in flight อยู่ใน DLQ ให้รันอีกครั้งหลังพ้น visibility timeout เพื่อลบ",
+    ),
     "delete_failed": (
         "Operation {operation} was sent but not deleted from the DLQ ({detail}). Run again to delete it; it will "
         "not be resent.",
@@ -1298,8 +1312,8 @@ TEXT: dict[str, tuple[str, str]] = {
         "ซึ่งอาจต้องรอสักครู่จึงจะมีข้อมูล",
     ),
     "dependency": (
-        "{name} is not installed. Use uv run redrive.py, or pip install boto3 pika.",
-        "ยังไม่ได้ติดตั้ง {name} ให้ใช้ uv run redrive.py หรือ pip install boto3 pika",
+        "{name} is not installed. Use uv run redrive.py, or pip install boto3 'pika>=1.5.2,<2'.",
+        "ยังไม่ได้ติดตั้ง {name} ให้ใช้ uv run redrive.py หรือ pip install boto3 'pika>=1.5.2,<2'",
     ),
     "interrupted": ("Run the same command again to resume.", "รันคำสั่งเดิมอีกครั้งเพื่อทำต่อ"),
     "stopped": (

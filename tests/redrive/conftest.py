@@ -1,0 +1,149 @@
+# Starts moto and RabbitMQ on loopback, and gives each test its own queues and ledger folder.
+
+import importlib.util
+import os
+import signal
+import socket
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, closing, contextmanager, suppress
+from pathlib import Path
+
+import pytest
+
+from brokers import Queues, RabbitQueues, SqsQueues, wait_until
+from operator_shell import ROOT, Shell
+
+
+def require(is_available: object, instruction: str) -> None:
+    if not is_available:
+        if os.environ.get("DLQ_LAB_REQUIRE_BROKERS") == "1":
+            pytest.fail(instruction)
+        pytest.skip(instruction)
+
+
+def free_ports(count: int) -> list[int]:
+    with ExitStack() as stack:
+        return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for _ in range(count)]
+
+
+@contextmanager
+def server(command: list[str], log: Path, ports: list[int], env: dict[str, str]) -> Iterator[None]:
+    with log.open("wb") as output:
+        process = subprocess.Popen(
+            command, cwd=log.parent, env=os.environ | env, stdout=output, stderr=output, start_new_session=True
+        )
+
+    def is_listening(port: int) -> bool:
+        assert process.poll() is None, log.read_text()
+        with socket.socket() as client:
+            return client.connect_ex(("127.0.0.1", port)) == 0
+
+    try:
+        wait_until(lambda: all(map(is_listening, ports)), seconds=300)
+        yield
+    finally:
+        with suppress(ProcessLookupError):
+            os.killpg(process.pid, signal.SIGKILL)
+        process.wait()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def isolated_environment() -> Iterator[None]:
+    with pytest.MonkeyPatch.context() as patch:
+        for name in list(os.environ):
+            if name.startswith(("AWS_", "RABBITMQ_", "DLQ_LAB_AMQP")):
+                patch.delenv(name)
+        for name, value in {
+            "AWS_ACCESS_KEY_ID": "testing",
+            "AWS_SECRET_ACCESS_KEY": "testing",
+            "AWS_DEFAULT_REGION": "eu-west-1",
+            "AWS_EC2_METADATA_DISABLED": "true",
+            "AWS_CONFIG_FILE": os.devnull,
+            "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
+            "no_proxy": "127.0.0.1,localhost",
+        }.items():
+            patch.setenv(name, value)
+        yield
+
+
+@pytest.fixture(scope="session")
+def cli() -> Path:
+    path = Path(os.environ.get("DLQ_LAB_BIN", ROOT / "target/debug/dlq-lab")).absolute()
+    require(path.exists(), "Run cargo build -p dlq-lab, or set DLQ_LAB_BIN")
+    return path
+
+
+@pytest.fixture(scope="session")
+def moto_port(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
+    require(importlib.util.find_spec("moto"), "Install tests/redrive/requirements.txt")
+    [port] = free_ports(1)
+    command = [sys.executable, "-m", "moto.server", "-H", "127.0.0.1", "-p", str(port)]
+    with server(command, tmp_path_factory.mktemp("moto") / "log", [port], {}):
+        yield port
+
+
+@pytest.fixture(scope="session")
+def rabbitmq_ports(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[int, int]]:
+    require(importlib.util.find_spec("pika"), "Install tests/redrive/requirements.txt")
+    require(os.environ.get("DLQ_LAB_RABBITMQ"), "Set DLQ_LAB_RABBITMQ to a conda environment with rabbitmq-server 4")
+    prefix = Path(os.environ["DLQ_LAB_RABBITMQ"]).absolute()
+    home = tmp_path_factory.mktemp("rabbitmq")
+    amqp, management, epmd, distribution = free_ports(4)
+    (home / "plugins").write_text("[rabbitmq_management].\n")
+    (home / "rabbitmq.conf").write_text(
+        f"listeners.tcp.1 = 127.0.0.1:{amqp}\n"
+        "management.tcp.ip = 127.0.0.1\n"
+        f"management.tcp.port = {management}\n"
+        "distribution.listener.interface = 127.0.0.1\n"
+    )
+    env = {
+        "HOME": str(home),
+        "PATH": f"{prefix / 'bin'}{os.pathsep}{os.environ['PATH']}",
+        "ERL_EPMD_ADDRESS": "127.0.0.1",
+        "ERL_EPMD_PORT": str(epmd),
+        # These flags also reach the helper nodes that RabbitMQ starts.
+        "ERL_AFLAGS": "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none -start_epmd false"
+        " -kernel inet_dist_use_interface {127,0,0,1}",
+        "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+stbt u -rabbit quorum_tick_interval 500",
+        "RABBITMQ_NODENAME": "redrive@localhost",
+        "RABBITMQ_DIST_PORT": str(distribution),
+        "RABBITMQ_CONFIG_FILE": str(home / "rabbitmq.conf"),
+        "RABBITMQ_CONF_ENV_FILE": str(home / "env"),
+        "RABBITMQ_ENABLED_PLUGINS_FILE": str(home / "plugins"),
+        "RABBITMQ_MNESIA_BASE": str(home / "data"),
+        "RABBITMQ_LOG_BASE": str(home),
+    }
+    with (
+        server([str(prefix / "bin/epmd")], home / "epmd.log", [epmd], env),
+        server([str(prefix / "lib/rabbitmq/sbin/rabbitmq-server")], home / "server.log", [amqp, management], env),
+    ):
+        yield amqp, management
+
+
+@pytest.fixture
+def sqs(moto_port: int) -> SqsQueues:
+    return SqsQueues(moto_port)
+
+
+@pytest.fixture
+def fifo(moto_port: int) -> SqsQueues:
+    return SqsQueues(moto_port, is_fifo=True)
+
+
+@pytest.fixture
+def rabbitmq(rabbitmq_ports: tuple[int, int]) -> Iterator[RabbitQueues]:
+    with closing(RabbitQueues(*rabbitmq_ports)) as queues:
+        yield queues
+
+
+@pytest.fixture(params=["sqs", "rabbitmq"])
+def queues(request: pytest.FixtureRequest) -> Queues:
+    value: Queues = request.getfixturevalue(request.param)
+    return value
+
+
+@pytest.fixture
+def shell(tmp_path: Path) -> Shell:
+    return Shell(tmp_path)

@@ -1,0 +1,99 @@
+# Runs redrive.py as a separate process, as an operator does.
+
+import hashlib
+import json
+import os
+import subprocess
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+from brokers import Message, Queues
+from proxy import Phase, Proxy
+
+ROOT = Path(__file__).parents[2]
+EXECUTE = ("run", "plan", "--execute", "--rate", "10000")
+
+
+def finish(process: subprocess.Popen[str], status: int) -> str:
+    output = process.communicate()[0]
+    assert process.returncode == status, output
+    assert "Traceback" not in output, output
+    return output
+
+
+@dataclass
+class Shell:
+    folder: Path
+    script: Path = ROOT / "crates/report/redrive/redrive.py"
+
+    def start(self, options: list[str], command: str, *arguments: str) -> subprocess.Popen[str]:
+        return subprocess.Popen(
+            [sys.executable, self.script, command, *options, *arguments],
+            cwd=self.folder,
+            env=os.environ | {"DLQ_LAB_STATE_DIR": str(self.folder / "state")},
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            encoding="utf-8",
+        )
+
+    def run(self, queues: Queues, *arguments: str, status: int = 0) -> str:
+        return finish(self.start(queues.options(), *arguments), status)
+
+    @contextmanager
+    def paused(
+        self, queues: Queues, marker: bytes, phase: Phase, *arguments: str, nth: int = 1
+    ) -> Iterator[tuple[subprocess.Popen[str], Proxy]]:
+        """Executes the plan up to one request. Sends SIGKILL if the process outlives the block."""
+        with (
+            Proxy(queues.port, marker, phase, nth) as proxy,
+            self.start(queues.options(proxy.port), *EXECUTE, *arguments) as process,
+        ):
+            try:
+                while not proxy.paused.wait(0.1):
+                    assert process.poll() is None, process.communicate()[0]
+                yield process, proxy
+            finally:
+                process.kill()
+
+    def kill_at(self, queues: Queues, marker: bytes, phase: Phase, *arguments: str, nth: int = 1) -> None:
+        with self.paused(queues, marker, phase, "--visibility-timeout", "1", *arguments, nth=nth):
+            pass
+
+    @property
+    def ledger(self) -> Path:
+        [path] = (self.folder / "state").glob("*.jsonl")
+        return path
+
+    def events(self) -> list[str]:
+        return [json.loads(line)["event"] for line in self.ledger.read_bytes().splitlines()[1:]]
+
+    def plan(
+        self,
+        queues: Queues,
+        messages: Sequence[Message],
+        held: Sequence[Message] = (),
+        folder: str = "plan",
+        **overrides: object,
+    ) -> None:
+        """Writes a plan without the CLI, so that it can also be one that triage would not approve."""
+        records = [
+            {
+                "number": number,
+                "broker": queues.broker,
+                "message_id": message.id,
+                "operation_id": message.attributes.get("operation") or json.loads(message.body)["operation_id"],
+                "sha256": hashlib.sha256(message.body).hexdigest(),
+                "source": queues.source_id,
+                "deadline": "2999-01-01T00:00:00Z",
+                "redrives": 0,
+                **overrides,
+            }
+            for number, message in enumerate([*messages, *held], 1)
+        ]
+        count = len(messages)
+        plan = {"format": "dlq-lab-redrive-plan", "version": 1, "messages": records[:count], "held": records[count:]}
+        (self.folder / folder).mkdir(exist_ok=True)
+        (self.folder / folder / "plan.json").write_text(json.dumps(plan))
