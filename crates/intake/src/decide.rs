@@ -382,6 +382,9 @@ fn dead<'a>(message: &'a Message, said: &'a Statement) -> (Fact<StateName>, Grou
 fn support<'a>(message: &'a Message, policy: &Policy, said: &'a Statement) -> Option<(bool, Grounds<'a>)> {
     // Only a schema that can be looked up in a list is; a person's word fills what is left.
     match (message.schemas.first().filter(|_| !policy.supported.is_empty()), &said.schema_supported) {
+        (_, Some(stated)) if !stated.value => {
+            Some((false, Grounds::given(Reason::SchemaNotSupported, stated)))
+        }
         (Some(schema), _) => {
             let is_listed =
                 |listed: &String| *listed == schema.value || Some(listed) == schema.version.as_ref();
