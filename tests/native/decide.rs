@@ -255,14 +255,14 @@ fn a_body_that_is_not_the_same_bytes_holds_and_says_in_which_way() {
 }
 
 #[test]
-fn a_body_that_the_export_has_lost_cannot_be_checked() {
+fn a_job_stored_as_data_passes_by_id_or_by_canonical_hash() {
     let policy = Policy { supported: vec!["2".to_owned()], ..policy("args.id") };
-    // The arguments are kept as data: the bytes that were sent are gone.
+    // The arguments are kept as data: a retry by ID leaves them in the store.
     let oban = r#"{"id":7,"worker":"W","queue":"q","state":"discarded","args":{"id":"a-1","schema_version":2},"attempt":3,"max_attempts":3,"errors":[{"at":"2026-03-14T11:00:00Z","attempt":3,"error":"boom"}],"inserted_at":"2026-03-14T10:00:00Z"}"#;
     let found = decided(oban, &policy, &yes(), "");
     let body = found[0].gates.iter().find(|judged| judged.gate == Gate::Body).unwrap();
-    assert_eq!((body.holds, body.basis, body.why), (None, Basis::Unknown, Why::KeptAsData));
-    // Unless its canonical hash was approved.
+    assert_eq!((body.holds, body.basis, body.why), (Some(true), Basis::Shown, Why::BodyIsTheOriginal));
+    // An approved canonical hash is still checked.
     let canonical =
         Statement { original_canonical: said(sha256(br#"{"id":"a-1","schema_version":2}"#)), ..yes() };
     let found = decided(oban, &policy, &canonical, "");

@@ -604,6 +604,9 @@ fn body<'a>(message: &'a Message, scope: &'a Scope, was_sent_again: bool) -> (Fa
     match (&scope.unedited, edit) {
         (Some(_), Some(edit)) => (Fact::Known(false), Grounds::shown(Reason::Edited, &edit.path)),
         (Some(unedited), None) if is_whole => (Fact::Known(true), Grounds::given(Reason::Unedited, unedited)),
+        (Some(_), None) if grounds.why == Reason::BytesLost => {
+            (Fact::Known(false), Grounds { basis: Basis::Shown, ..grounds })
+        }
         _ => (intact, grounds),
     }
 }
@@ -689,7 +692,8 @@ fn compared(message: &Message, body: &Body, original: &str) -> (Fact<bool>, Reas
     if is(body.digest().as_deref()) || is(envelope.as_deref()) {
         return (Fact::Known(true), Reason::BodyIsTheOriginal);
     }
-    if is_data(message, body) {
+    // An event's data was sent as bytes, which the broker may have serialized again.
+    if is_data(message, body) && ![System::CLOUDEVENTS, System::EVENT_GRID].contains(&message.system) {
         let is_same = is(canonical_hash(body).as_deref()) || is(body.span_digest().as_deref());
         return (
             Fact::Known(is_same),

@@ -290,12 +290,16 @@ fn created_can_be_a_path() {
 #[test]
 fn the_body_gate_names_its_basis_and_no_statement_outweighs_a_hash() {
     let (job, message) = (fixture!("regressions/sidekiq-canonical-hash.json"), &*operations(&["a"]));
+    let event = r#"{"specversion":"1.0","id":"1","source":"/a","type":"t","data":{}}"#;
+    let empty_object = "44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a";
     let hash = "bf4ab4c726484c4d61513a6feb423b00041531bb73d77ac59a2cc34d36e623a1";
     for (export, terms, reason) in [
         (job, json!({"unedited": null}), Reason::RetryById),
         (job, json!({"original": hash}), Reason::CanonicalIsTheOriginal),
         (job, json!({"original": "0".repeat(64)}), Reason::CanonicalIsAnother),
         (message, json!({}), Reason::Unedited),
+        (event, json!({}), Reason::Unedited),
+        (event, json!({"original": empty_object}), Reason::BytesLost),
         (message, json!({"unedited": null}), Reason::OriginalUnknown),
         (message, json!({"original": hash}), Reason::BodyIsAnother),
         (fixture!("redrives/langgraph-paidagain-state.json"), json!({}), Reason::Unedited),
