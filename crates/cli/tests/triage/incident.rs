@@ -53,7 +53,10 @@ fn the_suggested_rules_release_nothing_until_they_are_edited() {
 #[test]
 fn the_right_operations_are_redriven_and_the_note_lists_the_rest() {
     let (report, note) = (decide("--json", &[]).json(), decide("--markdown", &[]));
-    note.assert_prints(1, &["`on-call`", "`INC-1`", "`effect=happened`", "matches the digest"]);
+    note.assert_prints(
+        1,
+        &["`on-call`", "`INC-1`", "`effect=happened`", "(`op-100279`)", "matches the digest"],
+    );
     assert!(note.stdout.lines().count() <= 75, "{}", note.stdout);
     let (mut redriven, mut causes) = (Vec::new(), BTreeMap::new());
     for message in report["letters"].as_array().unwrap() {

@@ -4,7 +4,7 @@ use super::note::{quote, timestamp, write_list};
 use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, tool_calls};
 use crate::markdown;
-use intake::{Overview, Row};
+use intake::{Cause, Overview, Row};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
@@ -140,7 +140,12 @@ fn write_held(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
 
 fn name(report: &Report<'_>, row: &Row) -> String {
     if let Some(id) = report.message_id(row) {
-        return markdown::code(&id);
+        // Resolving an unknown effect means asking the downstream system, which knows only the operation ID.
+        let operation = row
+            .operation()
+            .filter(|_| row.cause() == Cause::EffectUnknown && row.operation() != row.message_id());
+        return markdown::code(&id)
+            + &operation.map(|it| format!(" ({})", quote(report, it))).unwrap_or_default();
     }
     let code = |value: &str| quote(report, value);
     let detail = row.operation().map_or_else(|| report.location(row.input(), row.place().line, &code), code);

@@ -28,7 +28,9 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
                 (report.lookup("question", format!("{}.ask", id(question))), answer(report, overview, term))
             }
         };
-        table.row([report.count(count), question, report.options.paint(Color::Cyan, &answer)]);
+        let scope =
+            if count < report.rows().len() { format!(" ({})", report.count(count)) } else { String::new() };
+        table.row([question + &scope, report.options.paint(Color::Cyan, &answer)]);
     }
     let mut lines: Vec<String> = table.to_string().lines().map(str::to_owned).collect();
     if !lines.is_empty() && report.analysis.terms().get("who").is_none() {
