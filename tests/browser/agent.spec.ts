@@ -94,10 +94,11 @@ pasting('a saved run shows the call alone: what stands around it may hold secret
   const words = benchTexts.en;
   await opened();
   const sample = readFileSync(fileURLToPath(new URL('../intake/samples/openai-agents-1-run-state.json', import.meta.url)), 'utf8');
-  await replace(page.getByRole('textbox', { name: words.paste, exact: true }), sample);
-  await press(page, words.read);
-  const pasted = page.getByRole('region', { name: words.guide.pasted });
-  await expect(pasted).toContainText('refund_order');
+  await replace(page.getByRole('textbox', { name: words.input.label, exact: true }), sample);
+  await press(page, words.input.analyze);
+  await expect(page.getByRole('region', { name: words.findings.calls })).toContainText('refund_order');
+  await expect(page.locator('.message')).toBeVisible();
+  const pasted = page.locator('.triage');
   await expect(pasted).not.toContainText('not-a-real-key');
   await expect(pasted).not.toContainText('api_key');
 });

@@ -43,9 +43,8 @@ letters('before the paste it is told that a look at a quorum queue can delete th
   await opened();
   for (const language of languages) {
     await speak(page, language);
-    const { beforeLooking, paste } = benchTexts[language];
-    expect(beforeLooking).toMatch(/RabbitMQ 4.*quorum.*-1/);
-    await page.getByRole('textbox', { name: paste, exact: true }).focus();
-    await expect(page.getByText(beforeLooking)).toBeVisible();
+    const { rabbitmq } = benchTexts[language].help;
+    expect(rabbitmq).toMatch(/RabbitMQ 4.*quorum.*-1/);
+    await expect(page.getByText(rabbitmq)).toBeVisible();
   }
 });

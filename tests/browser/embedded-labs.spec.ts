@@ -50,7 +50,7 @@ const policy = (source: string) => ({
 /** The main control of labs that do not start with an action in their control bar. */
 const controls: Partial<Record<LabName, string>> = {
   check: 'input[type=checkbox]:checked',
-  bench: '[data-side=hold]',
+  bench: '[data-action=sample]',
   settings: '[data-action=apply], .ways [aria-pressed=false]',
   class: '.steps > :last-child button',
 };
@@ -194,7 +194,7 @@ test('a sandboxed frame submits forms, and does not grow with its own height', a
   await expectReady(page);
   const lab = framed(page);
   await lab.locator('.paste textarea').fill('resource "aws_sqs_queue" "orders" {\n  visibility_timeout_seconds = 30\n}\n');
-  await expect(lab.locator('.ask h2')).toContainText('longest run time');
+  await expect(lab.locator('.triage')).toContainText('longest run time');
   await lab.getByRole('button', { name: words.use, exact: true }).press('Enter');
   await expect(lab.getByRole('alert')).toHaveText(words.notWhole);
   await lab.locator('.ask input').fill('30');
@@ -214,9 +214,8 @@ test('compact triage reads an export within one screen, and shares none of it', 
   await page.goto(host);
   await expectReady(page);
   const lab = page.locator('dlq-lab');
-  await lab.getByText(words.title, { exact: true }).click();
-  await lab.getByRole('button', { name: words.guide.sample, exact: true }).click();
-  await expect(lab.locator('.ask h2')).toBeFocused();
+  await lab.getByRole('button', { name: words.input.sample, exact: true }).click();
+  await expect(lab.locator('.triage')).toBeFocused();
   expect((await lab.boundingBox())?.height).toBeLessThanOrEqual(800);
   expect((await share(lab, 'en')).url).toBe(`${host}/embed.html?lab=bench&lang=en`);
 });

@@ -46,18 +46,17 @@ const moments: Partial<Record<LabName, Moment[]>> = {
       reach: async (page) => {
         const words = benchTexts.en;
         const sample = fileURLToPath(new URL('../intake/samples/rabbitmq-1-get-string.json', import.meta.url));
-        await replace(page.getByRole('textbox', { name: words.paste, exact: true }), readFileSync(sample, 'utf8'));
-        await press(page, words.read);
-        await page.getByText(words.guide.all, { exact: true }).click();
-        await press(page, words.show);
-        await choose(page, words.realCase, 'ten-reminders');
-        await expect(page.getByRole('heading', { name: words.caseAsk })).toBeVisible();
+        await replace(page.getByLabel(words.input.label), readFileSync(sample, 'utf8'));
+        await press(page, words.input.analyze);
+        await expect(page.locator('.message')).toBeVisible();
+        await unfold(page);
       },
     },
     {
       reach: async (page) => {
-        await press(page, benchTexts.en.caseShow);
-        await expect(page.getByRole('status', { name: benchTexts.en.decision })).toBeVisible();
+        await press(page, benchTexts.en.files.another);
+        await press(page, benchTexts.en.input.sample);
+        await expect(page.locator('.group')).toHaveCount(5);
       },
     },
   ],

@@ -121,12 +121,12 @@ for (const [tool, input, place, result] of [
     await field.focus();
     await replace(field, input);
     await expect(page.getByText(texts.en.chrome.loading)).toBeVisible();
-    if (tool === 'bench') await page.getByRole('button', { name: benchTexts.en.read, exact: true }).click();
+    if (tool === 'bench') await page.getByRole('button', { name: benchTexts.en.input.analyze, exact: true }).click();
     release();
     await whole(page);
     await expect(page.locator(place)).toContainText(result);
     await expect(field).toHaveValue(input);
-    // Triage moves the focus to its first question.
+    // Triage moves the focus to its result.
     if (tool !== 'bench') await expect(field).toBeFocused();
   });
 }

@@ -25,7 +25,7 @@ test('a large export in Chromium', async ({ page }, info) => {
   for (let from = 0; from < RECORDS; from += 100) appendFileSync(file, `${Array.from({ length: 100 }, (_, at) => record(from + at)).join('\n')}\n`);
   const { size } = statSync(file);
   await page.goto('./bench.html?lang=en');
-  await page.getByRole('button', { name: words.read, exact: true }).waitFor();
+  await page.getByRole('button', { name: words.input.analyze, exact: true }).waitFor();
   await page.evaluate(() => {
     const seen = { tasks: [] as number[] };
     new PerformanceObserver((list) => seen.tasks.push(...list.getEntries().map(({ duration }) => duration))).observe({ type: 'longtask' });
@@ -36,18 +36,18 @@ test('a large export in Chromium', async ({ page }, info) => {
     return `${Math.max(0, ...tasks).toFixed(0)} ms`;
   };
   const start = Date.now();
-  await page.locator('input[type=file]').setInputFiles(file);
-  await page.getByText(words.records(RECORDS)).waitFor({ timeout: 200_000 });
+  await page.getByLabel(words.input.open).setInputFiles(file);
+  await page.getByRole('region', { name: words.messages(RECORDS.toLocaleString('en')) }).waitFor({ timeout: 200_000 });
   const seconds = (Date.now() - start) / 1000;
   console.log(`an export of ${(size / 1e6).toFixed(0)} MB and ${RECORDS} records: ${(size / 1e6 / seconds).toFixed(0)} MB/s (budget 25), longest task of the page ${await longest()} (budget 50)`);
   rmSync(file);
-  await page.getByText(words.guide.all, { exact: true }).click();
-  await page.locator('.decision').waitFor();
+  await page.locator('.group th button').click();
+  await page.locator('.message').waitFor();
   await longest();
-  for (let part = 0; part < PAGE_TURNS; part++) await page.getByRole('button', { name: words.later }).click();
-  await expect(page.getByText(words.page(PAGE_TURNS + 1, RECORDS / 50))).toBeVisible();
-  await page.getByRole('textbox', { name: words.ttl, exact: true }).fill('24');
+  for (let part = 0; part < PAGE_TURNS; part++) await page.getByRole('button', { name: words.groups.next }).click();
+  await expect(page.getByText(words.groups.page(PAGE_TURNS + 1, RECORDS / 10))).toBeVisible();
+  await page.getByRole('textbox', { name: words.terms.ttl, exact: true }).fill('24h');
   await page.keyboard.press('Tab');
-  await page.locator('.records .held').first().click();
+  await page.getByText(words.result.expired).waitFor({ timeout: 200_000 });
   console.log(`${PAGE_TURNS} page turns, one change of the terms, one group: longest task ${await longest()} (budget 50)`);
 });

@@ -53,28 +53,25 @@ test('the page saves the reports of the CLI and the package', async ({ page, ope
   const words = benchTexts[language];
   await page.addInitScript(hearsReady);
   await opened();
-  await page.getByText(words.guide.all, { exact: true }).click();
-  await page.locator('input[type=file]').setInputFiles({ name: first.name, mimeType: 'application/json', buffer: first.content });
-  const note = page.getByRole('textbox', { name: words.take });
-  await expect(note).toBeVisible();
-  await page.getByRole('combobox', { name: words.operation }).selectOption(terms.operation);
-  const now = page.locator('.fields').getByRole('textbox', { name: words.now, exact: true });
-  await now.fill(terms.now);
-  await now.blur();
-
-  const one = { ...terms, message: 1 };
-  await expect(note).toHaveValue(cli(one, first.name, '--format', 'markdown', '--lang', language));
-  for (const format of ['markdown', 'json', 'csv'] as const) {
-    const scope = format === 'csv' ? terms : one;
-    const report = cli(scope, first.name, '--format', format, '--lang', language);
-    expect((await (await engine()).analyzeDeadLetters(first, { terms: scope })).report(format, { language })).toBe(report);
+  const files = [first, second, { name: 'terms.json', content: JSON.stringify(terms) }];
+  await page
+    .getByLabel(words.input.open)
+    .setInputFiles(files.map(({ name, content }) => ({ name, mimeType: 'application/json', buffer: Buffer.from(content) })));
+  const saved = async (name: string) => {
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: words[format] }).click();
+    await page.getByRole('button', { name, exact: true }).click();
+    return readFileSync(await (await download).path(), 'utf8');
+  };
+  const printed = (...args: string[]) => cli(terms, first.name, second.name, '--lang', language, ...args);
+  const analysis = await (await engine()).analyzeDeadLetters([first, second], { terms });
+  for (const format of ['markdown', 'json', 'csv'] as const) {
+    const report = printed('--format', format);
+    expect(analysis.report(format, { language })).toBe(report);
     // A saved CSV file starts with a byte order mark, for spreadsheets.
-    expect(readFileSync(await (await download).path(), 'utf8')).toBe(format === 'csv' ? `\ufeff${report}` : report);
+    expect(await saved(words.files[format])).toBe(format === 'csv' ? `\ufeff${report}` : report);
   }
-  await page.getByRole('checkbox', { name: words.mask }).uncheck();
-  await expect(note).toHaveValue(cli(one, first.name, '--format', 'markdown', '--lang', language, '--no-redact'));
+  await page.getByLabel(words.files.redact).uncheck();
+  expect(await saved(words.files.markdown)).toBe(printed('--format', 'markdown', '--no-redact'));
 });
 
 test('body and resend take a record or its index, also after an unreadable record', async () => {

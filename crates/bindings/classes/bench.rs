@@ -1,12 +1,12 @@
-//! The JavaScript class behind the triage page and `readDeadLetters`: one export, in the released types.
+//! The JavaScript class behind `readDeadLetters`: one export, in the released types.
 
 use crate::triage::failure;
-use bindings::{error, from_js, to_js, tool};
+use bindings::{error, from_js, to_js};
 use intake::message::Body;
 use intake::{
     Analysis, BadLine, Batch, Broken, Decision, Detail, Encoding, Form, Format, Inquiry, Ledger,
     LedgerMatches, Message, NoCommand, Options, Piece, Policy, Reading, Recognition, Record, Refusal, Resend,
-    Row, Statement, System, analyze, crowd,
+    Row, Statement, System, analyze,
 };
 use js_sys::Error;
 use lifecycle::REDRIVE_GATES;
@@ -129,11 +129,6 @@ impl BenchLab {
         Ok(BenchLab { analysis: None, summary: Summary::refused(intake::read(bytes, wanted)) })
     }
 
-    /// Ten thousand letters to try, as an export that was made at `now`: seconds since 1970-01-01T00:00:00Z.
-    pub fn crowd(now: u32) -> Vec<u8> {
-        crowd(u64::from(now) * 1000).into_bytes()
-    }
-
     /// What was recognised, and what could not be read.
     ///
     /// # Errors
@@ -170,28 +165,6 @@ impl BenchLab {
             batch: analysis.batch(),
             ledger: analysis.ledger_matches(),
         })
-    }
-
-    /// A report on the message at this index, or on all messages; undefined if there is none.
-    ///
-    /// # Errors
-    /// Throws for an invalid format or option.
-    pub fn report(
-        &mut self,
-        format: JsValue,
-        options: JsValue,
-        at: Option<u32>,
-    ) -> Result<Option<String>, Error> {
-        let Some(analysis) = &mut self.analysis else { return Ok(None) };
-        let number = match at.map(|at| analysis.rows().get(at as usize)) {
-            Some(None) => return Ok(None),
-            row => row.flatten().map(|row| row.place().number),
-        };
-        analysis.select(number).map_err(failure)?;
-        tool::report(format, options, |format, options, output| {
-            report::triage::write(analysis, format, options, output)
-        })
-        .map(Some)
     }
 
     /// The index of the message with this `place.number`. Unreadable records have a number but no index.
@@ -259,15 +232,6 @@ impl BenchLab {
         let record = self.message(at)?;
         let body: Option<&Body> = if envelope { record.envelope.as_ref() } else { record.body() };
         Ok(body.map(|body| body.bytes.clone()))
-    }
-
-    /// What a record's body says as base64, where a person says that it is that; none when it is none.
-    ///
-    /// # Errors
-    /// As [`BenchLab::body`].
-    pub fn decoded(&self, at: u32) -> Result<Option<Vec<u8>>, Error> {
-        let record = self.message(at)?;
-        Ok(record.body().and_then(Body::as_base64).map(|body| body.bytes))
     }
 }
 

@@ -4,3 +4,5 @@
 pub mod bench;
 #[path = "../classes/triage.rs"]
 pub mod triage;
+#[path = "../classes/triage_page/mod.rs"]
+pub mod triage_page;

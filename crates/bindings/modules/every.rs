@@ -4,6 +4,8 @@
 pub mod bench;
 #[path = "../classes/triage.rs"]
 pub mod triage;
+#[path = "../classes/triage_page/mod.rs"]
+pub mod triage_page;
 #[path = "../classes/bulk.rs"]
 pub mod bulk;
 #[path = "../classes/check.rs"]

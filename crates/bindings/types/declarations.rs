@@ -16,6 +16,7 @@ const FILES: &[(&str, &str)] = &[
     ("intake::", "intake"),
     ("types::bench::", "intake"),
     ("types::triage::", "intake"),
+    ("types::triage_page::", "intake"),
     ("bindings::named_levels::", "levels"),
     ("levels::outside::", "outside"),
     ("levels::crash::", "crash-levels"),

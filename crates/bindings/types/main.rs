@@ -10,6 +10,8 @@ mod layout;
 pub mod config;
 #[path = "../classes/triage.rs"]
 mod triage;
+#[path = "../classes/triage_page/mod.rs"]
+pub mod triage_page;
 
 use bindings::GradeView;
 use declarations::Declarations;
@@ -133,6 +135,9 @@ fn intake(to: &mut Declarations) {
     to.add::<bench::Sending>();
     to.add::<triage::TriageResult<'static>>();
     to.add::<triage::TriageGate>();
+    to.add::<triage_page::screen::TriageScreen>();
+    to.add::<triage_page::screen::GroupFilter>();
+    to.add::<triage_page::setup::TermEdit>();
     to.add::<intake::Record>();
     to.add::<intake::Decision>();
     to.add::<report::Format>();

@@ -125,6 +125,9 @@ export type Broken = {
   flaw: Flaw;
 };
 
+/** An agent's tool call. */
+export type CallView = { number: number; tool: string; arguments: string; outcome: string; error: string; flags: Array<string> };
+
 /** A name that the business operation may have. */
 export type Candidate = {
   /** The name. */
@@ -357,6 +360,16 @@ export type Found = {
 /** Where a field stands. */
 export type FoundIn = 'body' | 'header' | 'broker';
 
+/** One gate's result for a message. */
+export type GateView = {
+  gate: Gate;
+  /** Null if unknown. */
+  passes: boolean | null;
+  reason: string;
+  /** The field or the author that the result is based on. */
+  source: string | null;
+};
+
 /** Records that the same thing stops. */
 export type Group = {
   /** How their decisions stand. */
@@ -367,6 +380,38 @@ export type Group = {
   why: Why | null;
   /** How many they are. */
   count: number;
+};
+
+/** The expanded group, and which of its messages are shown. */
+export type GroupFilter = {
+  group: number;
+  /** The ID of a cause; null for all. */
+  cause: string | null;
+  /** From 0. */
+  page: number;
+  /** The number of the selected message; null for the first on the page. */
+  message: number | null;
+};
+
+/** One page of a group's messages. */
+export type GroupPage = {
+  page: number;
+  pages: number;
+  /** Each message's number, ID and cause. */
+  messages: Array<[number, string | null, TriageCause]>;
+  selected: MessageView | null;
+};
+
+/** What a group's messages have at one path. */
+export type GroupValue = {
+  /** The path. */
+  path: string;
+  /** The value, if there is exactly one. */
+  value: string | null;
+  /** The evidence file that has no row for these messages. */
+  no_row_in: string | null;
+  /** Whether each message has rows that disagree. */
+  is_conflict: boolean;
 };
 
 /** What an earlier try may have done outside, so that a redrive would do harm. */
@@ -388,6 +433,26 @@ export type Inquiry = {
   why: Why | null;
   /** The eight gates, in order. */
   lights: Array<Light>;
+};
+
+/** How well an evidence file matches the export. */
+export type JoinSummary = {
+  /** The first segment of its paths. */
+  name: string;
+  /** The file name. */
+  file: string;
+  /** The path of each column after the first. */
+  paths: Array<string>;
+  /** The rows below the header. */
+  rows: number;
+  /** The rows that name an exported message. */
+  matched_rows: number;
+  /** The messages that have a row. */
+  matched_messages: number;
+  /** The messages that have none. */
+  unmatched_messages: number;
+  /** The messages that are held because their rows disagree. */
+  conflicts: number;
 };
 
 /** A gate, what became of it, and what it stands on. */
@@ -424,7 +489,7 @@ export type Layer =
 
 /** How many entries of a ledger name an operation in an export. */
 export type LedgerMatches = {
-  /** The entries that were read, one per line. */
+  /** The entries that were read, one per CSV line or per operation in the script's ledger. */
   entries: number;
   /** Those whose operation ID is in the export. */
   matched: number;
@@ -495,6 +560,57 @@ export type Meaning =
   | 'limit'
   | 'batch_size';
 
+/** Messages with the same values at the grouping paths. */
+export type MessageGroup = {
+  /** One value per path; empty for the group of all remaining messages. */
+  values: Array<GroupValue>;
+  /** The `where` that selects exactly these messages, if there is one. */
+  selector: Selector | null;
+  /** The messages in the group. */
+  count: number;
+  /** Those that can be redriven. */
+  redrive: number;
+  /** Those that lack only the approval. */
+  ready: number;
+  /** The lowest known age. */
+  min_age_seconds: number | null;
+  /** The highest known age. */
+  max_age_seconds: number | null;
+  /** The index of its first row. */
+  sample: number;
+  /** The results: redrives first, and then the most common holds. */
+  outcomes: Array<TriageOutcome>;
+  /** Whether the cause is stated to be fixed, if that is the same for every message. */
+  fixed: boolean | null;
+  /** The stated side effect, if it is the same for every message. */
+  effect: StatedEffect | null;
+};
+
+/** One message with its evidence. */
+export type MessageView = {
+  number: number;
+  file: string;
+  line: number;
+  /** Selects it in a rule; null if it has no ID. */
+  selector: { [key in string]: string } | null;
+  gates: Array<GateView>;
+  operation_id: string | null;
+  sha256: string | null;
+  age_seconds: number | null;
+  error: string;
+  /** Its origin and attempt counts, each with a label. */
+  facts: Array<[string, string]>;
+  warnings: Array<string>;
+  body: string | null;
+  /** The body decoded from base64, if that gives text. */
+  decoded: string | null;
+  /** Why the exact body cannot be downloaded. */
+  no_body: string | null;
+  command: string | null;
+  /** Why there is no command. */
+  no_command: string | null;
+};
+
 /** What kind of thing a record is. */
 export type Nature = 'message' | 'pointer' | 'related';
 
@@ -515,6 +631,16 @@ export type NoCommand =
 
 /** Why a redrive would be dropped, refused or lost by the destination. */
 export type Obstacle = 'lock_held' | 'cycle_dropped' | 'count_not_reset' | 'route_not_proven' | 'moves_others_too';
+
+/** A question whose answer can change a result. */
+export type OpenQuestion = {
+  /** What is asked. */
+  question: Question;
+  /** The term that answers it. */
+  term: string;
+  /** How many messages wait for the answer. */
+  count: number;
+};
 
 /** One part of where a record came from. */
 export type Origin = {
@@ -721,6 +847,9 @@ export type Resend = {
   caveats: Array<Caveat>;
 };
 
+/** A rule of the terms file. */
+export type RuleView = { selector: Selector; label: string; statements: Array<[string, string]> };
+
 /** A fact that a person states: a yes or no, a whole number, a text or a code. */
 export type Said<T> = {
   /** What is stated. */
@@ -746,6 +875,9 @@ export type Schema = {
   /** Where the field stands. */
   found_in: FoundIn;
 };
+
+/** A rule's `where`. Every path must match: a list matches any of its values, and `null` a missing or empty field. */
+export type Selector = { [path: string]: string | null | (string | null)[] };
 
 /** The command that sends a record again, or why there is none. */
 export type Sending = { command: Resend } | { no_command: NoCommand };
@@ -777,6 +909,9 @@ export type Sorted = {
 
 /** How a decision stands. */
 export type Standing = 'redrive' | 'open' | 'hold';
+
+/** Whether an earlier attempt had its side effect. */
+export type StatedEffect = 'none' | 'happened' | 'unknown';
 
 /** What a person states of a record. */
 export type Statement = {
@@ -825,6 +960,15 @@ export type Summary = {
 /** Who says why a message failed. */
 export type Teller = 'consumer' | 'broker' | 'transport';
 
+/** A change to one term. */
+export type TermEdit = {
+  term: string;
+  /** An empty value removes the term. */
+  value: string;
+  /** The rule to change; null for all messages. */
+  selector: Selector | null;
+};
+
 /** What a decision rests on beside the export. */
 export type Terms = {
   policy: Policy;
@@ -860,6 +1004,32 @@ export type Trap =
   | 'accepted_by_the_broker'
   | 'not_observed_in_the_dead_letter_queue';
 
+/** A message's result in a few words. Of several holds that no answer can lift, the first in this order is reported. */
+export type TriageCause =
+  | 'redrive'
+  | 'awaiting_approval'
+  | 'already_redriven'
+  | 'effect_happened'
+  | 'conflict'
+  | 'duplicate'
+  | 'expired'
+  | 'unsupported_schema'
+  | 'not_fixed'
+  | 'effect_unknown'
+  | 'other'
+  | 'unanswered';
+
+/** One gate's result for one message. */
+export type TriageGate = {
+  gate: Gate;
+  /** Whether its condition is met, even if an earlier gate holds the message; null if unknown. */
+  passes: boolean | null;
+  /** Why, as a code. Later versions add reasons. */
+  reason: string;
+  /** Why, as a sentence. */
+  explanation: string;
+};
+
 /** The decision on one message. */
 export type TriageMessage = {
   file: string;
@@ -875,12 +1045,95 @@ export type TriageMessage = {
   warnings: Array<string>;
 };
 
+/** A likely mistake in the options that does not stop the analysis. */
+export type TriageNotice = {
+  /** `unknown_path`, `unmatched_rule`, `unmatched_join` or `conflicting_rows`. */
+  code: string;
+  /** The path, the rule's `where` or the file name. */
+  subject: string;
+};
+
+/** How many messages have one result. */
+export type TriageOutcome = {
+  /** The category. */
+  cause: TriageCause;
+  /** The gate that holds them. */
+  gate: Gate | null;
+  /** Why it does. */
+  reason: string | null;
+  /** The number of messages. */
+  count: number;
+};
+
+/** The summary of all messages, whatever is selected. */
+export type TriageOverview = {
+  /** The readable messages. */
+  total: number;
+  /** Those that can be redriven. */
+  redrive: number;
+  /** Those that lack only the approval. */
+  ready: number;
+  /** The paths that define the groups. */
+  by: Array<string>;
+  /** The largest first. If there are too many, the last has all remaining messages. */
+  groups: Array<MessageGroup>;
+  /** The results: redrives first, and then the most common holds. */
+  outcomes: Array<TriageOutcome>;
+  /** Every question that can still change a result, in gate order with approval last. */
+  questions: Array<OpenQuestion>;
+  /** The chosen path of the operation ID. */
+  operation_path: string | null;
+  /** The likeliest path among those that survive a redrive. */
+  likely_operation_path: string | null;
+  /** The candidate paths with their message counts, the most common first. */
+  operation_paths: Array<[string, number]>;
+  /** The declared schemas with their message counts, the most common first. */
+  schemas: Array<[string, number]>;
+  /** The source queues with their message counts, the most common first. */
+  queues: Array<[string, number]>;
+  /** Suggestions for `by`. */
+  paths: Array<string>;
+  /** How each evidence file matches. */
+  joins: Array<JoinSummary>;
+  /** How many messages each rule selects. */
+  rule_matches: Array<number>;
+  /** Likely mistakes in the options. */
+  notices: Array<TriageNotice>;
+  /** Why the Body gate passed for the messages that can be redriven or await approval. */
+  body_bases: Array<[string, number]>;
+};
+
 /** The decisions, without bodies or evidence. */
 export type TriageResult = {
   messages: Array<TriageMessage>;
   unreadable: Array<UnreadableRecord>;
   ledger: LedgerMatches | null;
   has_holds: boolean;
+};
+
+/** The result of one action on the triage page. */
+export type TriageScreen = {
+  overview: TriageOverview;
+  systems: Array<string>;
+  /** The terms that are set. Lists are separated by commas. */
+  terms: { [key in string]: string };
+  rules: Array<RuleView>;
+  /** The label of each cause in the overview. */
+  causes: { [key in string]: string };
+  /** The sentence for each reason in the overview. */
+  reasons: { [key in string]: string };
+  /** The hold code of the selected or first message, or `redrive`. */
+  answer: string;
+  ledger: string | null;
+  notices: Array<string>;
+  /** Each warning's sentence, field and number of messages. */
+  warnings: Array<[string, string, number]>;
+  /** The file, line and problem of the first unreadable records. */
+  unreadable: Array<[string, number, string]>;
+  unreadable_count: number;
+  calls: Array<CallView>;
+  call_count: number;
+  expanded: GroupPage | null;
 };
 
 /** How a field's text was read as a time. */

@@ -1,57 +1,88 @@
-// The worker for real dead letters: it reads a large paste while the page stays responsive.
+// The triage worker: it reads files, runs the analysis and writes downloads while the page stays responsive.
 import source from 'core:dead_letter';
-import initBench, { BenchLab } from 'bindings/dead_letter.js';
+import init, { TriageSession, TriageSetup } from 'bindings/dead_letter.js';
+import { type Zippable, zipSync } from 'fflate';
+import { isRefused } from '../../engine/refused.ts';
+import type { TermEdit, TriageScreen } from '../../engine/types/intake.ts';
 import { answering } from '../../engine/worker-replies.ts';
-import type { Record } from '../../engine/types/intake.ts';
-import type { ReportFormat, ReportOptions } from '../../engine/types/report.ts';
-import { isConversation } from './systems.ts';
+import { bytesOf, changeFiles, Rejection } from './files.ts';
+import { type Bytes, type Display, encode, type Inputs, ofKind, type Progress, type State, type TriageRequest } from './protocol.ts';
 
-export type NoteOptions = Pick<ReportOptions, 'language' | 'redact'>;
+/** The limit of a zip archive without the ZIP64 extension. */
+const MAX_ZIP_ENTRIES = 65_535;
 
-/** What a page asks, one after the other; the answer has the same id. */
-export type Question = { id: number } & (
-  | { ask: 'read'; from: Blob | Uint8Array; wanted: string | null }
-  | { ask: 'decide'; terms: unknown }
-  | { ask: 'record' | 'decision'; at: number }
-  | { ask: 'letter'; at: number; options: NoteOptions }
-  | { ask: 'resend'; at: number; file: string }
-  | { ask: 'body'; at: number; envelope: boolean }
-  | { ask: 'decoded'; at: number }
-  | { ask: 'report'; format: ReportFormat; options: NoteOptions; at: number | undefined }
-  | { ask: 'crowd'; now: number }
-);
+/** The latest analysis, and the keys of what it was computed from. */
+let cache: { session: TriageSession; exportsKey: string; inputsKey: string } | undefined;
 
-let lab: BenchLab | undefined;
+const keyOf = ({ files, terms, now }: Inputs) => JSON.stringify([files.map(({ id }) => id), terms, now]);
 
-/** A file is read here, so that the page's thread has nothing to do with its bytes. */
-async function read(from: Blob | Uint8Array, wanted: string | null): Promise<unknown> {
-  const bytes = from instanceof Blob ? new Uint8Array(await from.arrayBuffer()) : from;
-  lab?.free();
-  lab = undefined;
-  lab = new BenchLab(bytes, wanted, from instanceof File ? from.name : undefined);
-  return lab.summary();
+/** Analyzes the inputs. A terms file among them, and the edits, become part of the returned terms. */
+async function analyze(given: Inputs, edits: TermEdit[], { language }: Display): Promise<{ inputs: Inputs; session?: TriageSession }> {
+  if (edits.length === 0 && cache?.inputsKey === keyOf(given)) return { inputs: given, session: cache.session };
+  const setup = new TriageSetup(given.now, language);
+  try {
+    const [termsFile] = ofKind(given.files, 'terms');
+    const terms = setup.terms(termsFile?.name ?? '', termsFile ? await bytesOf(termsFile) : encode(given.terms), edits);
+    const inputs = { ...given, terms, files: given.files.filter((file) => file !== termsFile) };
+    for (const kind of ['evidence', 'ledger'] as const)
+      for (const file of ofKind(inputs.files, kind)) setup[kind](file.name, await bytesOf(file));
+    const exported = ofKind(inputs.files, 'export');
+    const exportsKey = JSON.stringify([exported.map(({ id }) => id), setup.system()]);
+    if (cache?.exportsKey === exportsKey) {
+      cache.session.update(setup);
+      cache.inputsKey = keyOf(inputs);
+    } else {
+      cache?.session.free();
+      cache = undefined;
+      if (exported.length === 0) return { inputs };
+      const names = exported.map(({ name }) => name);
+      const contents = await Promise.all(exported.map((file) => bytesOf(file)));
+      const session = new TriageSession(names, contents, setup, (messages: number) => postMessage({ messages } satisfies Progress));
+      cache = { session, exportsKey, inputsKey: keyOf(inputs) };
+    }
+    return { inputs, session: cache.session };
+  } finally {
+    setup.free();
+  }
 }
 
-/** An agent's conversation can contain secrets, so its text is redacted like the note. */
-function letter(lab: BenchLab, at: number, { redact, language }: NoteOptions): unknown {
-  const record = lab.record(at) as Record | null;
-  return lab.letter(at, redact && record && isConversation(record.format) ? language : null);
+async function screen({ inputs: before, change, expanded, display }: TriageRequest & { ask: 'screen' }): Promise<State> {
+  const changed = change ? { ...(await changeFiles(before, change)), now: Math.floor(Date.now() / 1000) } : before;
+  const edits = change?.edits ?? [];
+  // An approval covers the result that was on screen. Only a terms file brings its own.
+  const keepsApproval = !change || ofKind(before.files, 'export').length === 0 || ofKind(changed.files, 'terms').length > 0;
+  const { inputs, session } = await analyze(
+    changed,
+    keepsApproval ? edits : [{ term: 'approved', value: '', selector: null }, ...edits],
+    display,
+  );
+  return { inputs, expanded, screen: session ? (session.screen(expanded, display) as TriageScreen) : null };
 }
 
-function answer(question: Question): unknown {
-  if (question.ask === 'crowd') return BenchLab.crowd(question.now);
-  if (question.ask === 'read') return read(question.from, question.wanted);
-  if (!lab) return null;
-  if (question.ask === 'decide') return lab.decide(question.terms);
-  if (question.ask === 'body') return lab.body(question.at, question.envelope);
-  if (question.ask === 'decoded') return lab.decoded(question.at);
-  if (question.ask === 'report') return lab.report(question.format, question.options, question.at);
-  if (question.ask === 'resend') return lab.resend(question.at, question.file);
-  if (question.ask === 'letter') return letter(lab, question.at, question.options);
-  return question.ask === 'record' ? lab.record(question.at) : lab.decision(question.at);
+function zipPlan(session: TriageSession, display: Display): Uint8Array {
+  const files: Zippable = {};
+  session.plan(display, (path: string, bytes: Bytes) => {
+    files[`redrive-plan/${path}`] = bytes;
+  });
+  if (Object.keys(files).length > MAX_ZIP_ENTRIES) throw new Rejection({ code: 'planTooLarge' });
+  return zipSync(files);
 }
 
-/** One after the other: reading a file takes a while, and what is asked behind it is asked of what was read. */
-let turn: Promise<unknown> = Promise.resolve();
+async function write({ inputs, output, display }: TriageRequest & { ask: 'output' }): Promise<string | Uint8Array | undefined> {
+  if (output.kind === 'script') return TriageSession.script();
+  const { session } = await analyze(inputs, [], display);
+  if (output.kind === 'plan') return session && zipPlan(session, display);
+  if (output.kind === 'body') return session?.body(output.number);
+  return output.kind === 'ids' ? session?.ids(output.filter) : session?.report(output.kind, display);
+}
 
-answering<Question>(initBench({ module_or_path: source() }), (question) => (turn = turn.catch(() => undefined).then(() => answer(question))));
+answering<{ id: number } & TriageRequest>(init({ module_or_path: source() }), async (request) => {
+  if (request.ask === 'systems') return TriageSession.systems();
+  try {
+    return { ok: await (request.ask === 'screen' ? screen(request) : write(request)) };
+  } catch (error) {
+    if (error instanceof Rejection) return { problem: error.problem };
+    if (isRefused(error) && error.code !== 'bad_argument') return { problem: { ...error.detail, message: error.message } };
+    throw error;
+  }
+});

@@ -1,325 +1,190 @@
-// Leads what was pasted: asks the core about each thing that a person does, and keeps the answer for the screen.
-//
-// What is stated has effect on one export only. For another one it is laid aside until a person says that it holds there, too.
-import { Bench } from './bench-client.ts';
-import type { NoteOptions } from './bench-worker.ts';
-import type { Decision, Format, Letter, Record, Said, Sending, Sorted, Statement, Summary } from '../../engine/types/intake.ts';
-import type { ReportFormat } from '../../engine/types/report.ts';
-import type { Gate } from '../../engine/view.ts';
+// The triage page's state and undo history. Actions run in order; one that fails or is cancelled changes nothing.
 import { NotLoaded } from '../../engine/remote.ts';
-import type { Change } from './answers.ts';
-import { situations, stated } from './situations.ts';
-import type { Stating } from './stated-panel.ts';
-import { momentOf, noTerms, type Typed, termsOf } from './terms-panel.ts';
-import type { CaseName } from './texts.ts';
+import type { GroupFilter, TermEdit, TriageScreen } from '../../engine/types/intake.ts';
+import { TriageClient } from './bench-client.ts';
+import {
+  type Bytes,
+  type Change,
+  type Display,
+  type Inputs,
+  noInputs,
+  type Output,
+  type Problem,
+  type State,
+  type Systems,
+} from './protocol.ts';
 
-/** The most bytes that are read; a browser holds a few times that. */
-const MOST = 200_000_000;
+export type Selector = TermEdit['selector'];
 
-/** The name of a record's saved bytes, without its ending. */
-export const fileOf = (at: number): string => `dlq-lab-body-${at + 1}`;
-
-/** All that a decision rests on beside the export. */
-interface Answers {
-  typed: Typed;
-  common: Statement;
-  own: Map<number, Statement>;
-}
-
-const none = (): Answers => ({ typed: noTerms, common: {}, own: new Map() });
-
-/** What the element is told. */
-interface Listener {
-  noteOptions(): NoteOptions;
+interface Host {
+  display(): Display;
   changed(): void;
-  decided(decision: Decision): void;
+  decided(screen: TriageScreen): void;
   failed(error: unknown): void;
   crashed(error: unknown): void;
 }
 
-/** Whether two exports are the same file, or the same bytes. */
-const isSame = (one: Blob | Uint8Array, other: Blob | Uint8Array | undefined): boolean =>
-  one === other || (one instanceof Uint8Array && other instanceof Uint8Array && one.length === other.length && one.every((byte, at) => byte === other[at]));
+/** An edit that the core has not accepted: it is in progress, or has an error. */
+interface Draft {
+  edit: TermEdit;
+  error?: string;
+}
 
-const isEmpty = ({ typed, common }: Answers): boolean => Object.keys(common).length === 0 && Object.values(typed).every((text) => text === '');
+const draftKey = (term: string, selector: Selector) => JSON.stringify([term, selector]);
 
-const defined = (statement: Statement): Statement => Object.fromEntries(Object.entries(statement).filter(([, said]) => said !== undefined)) as Statement;
+export class Session {
+  state: State = { inputs: noInputs, screen: null, expanded: null };
+  systems: Systems = [];
+  problem: Problem | undefined;
+  /** How many messages the running action has read. */
+  progress = 0;
 
-export class BenchSession {
-  wanted: Format | null = null;
-  isReading = false;
-  isTooLarge = false;
-  summary: Summary | undefined;
-  sorted: Sorted | undefined;
-  answers: Answers = none();
-  stating: Stating = { who: '', source: '', scope: 'common' };
-  /** Who answered last, and from what. */
-  lastStating: Stating | undefined;
-  /** What was answered for another export. */
-  aside: Answers | undefined;
-  at = 0;
-  record: Record | undefined;
-  decision: Decision | undefined;
-  letter: Letter | undefined;
-  sending: Sending | null = null;
-  /** The decision note of the shown message, in Markdown. */
-  note = '';
-  /** The prepared case that is open. */
-  open: CaseName | undefined;
-  /** The gate that holds it as it was prepared, whatever is changed afterwards. */
-  holding: Gate | null | undefined;
-  /** What was read last: a file, or the bytes of the pasted text. */
-  from: Blob | Uint8Array | undefined;
+  readonly #host: Host;
+  readonly #history: Inputs[] = [];
+  readonly #drafts = new Map<string, Draft>();
+  readonly #tasks = new Set<unknown>();
+  #queue: Promise<unknown> = Promise.resolve();
+  #client: TriageClient | undefined;
 
-  readonly #listener: Listener;
-  #bench: Bench | undefined;
-  /** The answers before each change, the last one at the end. */
-  #history: Answers[] = [];
-  /** What a prepared case replaces, for it brings its own. */
-  #before: { from: Blob | Uint8Array | undefined; answers: Answers; stating: Stating; history: Answers[] } | undefined;
-  /** Counts what was asked, so that an answer that is no longer wanted is left aside. */
-  #asked = 0;
-
-  constructor(listener: Listener) {
-    this.#listener = listener;
+  constructor(host: Host) {
+    this.#host = host;
   }
 
-  start(): void {
-    this.#bench = new Bench();
-  }
-
-  close(): void {
-    this.#bench?.close();
-    this.#bench = undefined;
-  }
-
-  get hasOwn(): boolean {
-    return this.#before?.from !== undefined;
+  get isBusy(): boolean {
+    return this.#tasks.size > 0;
   }
 
   get canUndo(): boolean {
     return this.#history.length > 0;
   }
 
-  /** An answer of the worker; none when it was given up, or a fault was told. */
-  async #ask<Answer>(ask: (bench: Bench) => Promise<Answer>): Promise<Answer | undefined> {
-    if (!this.#bench) return undefined;
-    try {
-      return await ask(this.#bench);
-    } catch (error) {
-      if (error instanceof DOMException) return undefined;
-      if (error instanceof NotLoaded) this.#listener.failed(error);
-      else this.#crash(error);
-      return undefined;
-    }
+  /** The error of a field whose value was rejected, so that the result does not reflect it. */
+  get fieldError(): string | undefined {
+    return [...this.#drafts.values()].find(({ error }) => error)?.error;
   }
 
-  /** A fault of the core ends its worker, not what was pasted. */
-  #crash(error: unknown): void {
-    this.cancel();
-    this.#forget();
-    this.#listener.crashed(error);
+  draft(term: string, selector: Selector = null): Draft | undefined {
+    return this.#drafts.get(draftKey(term, selector));
   }
 
-  /** Opens a prepared case: its export, its terms and what it states. */
-  async openCase(name: CaseName, who: string, source: string): Promise<void> {
-    const situation = situations.find((one) => one.name === name)?.level;
-    if (!situation) return;
-    const { paste, at, typed, statement } = situation;
-    this.#before ??= { from: this.from, answers: this.answers, stating: this.stating, history: this.#history };
-    this.open = name;
-    this.holding = undefined;
-    this.stating = { who, source, scope: 'common' };
-    this.answers = { typed, common: stated(statement, who, source, momentOf(typed.now) ?? 0), own: new Map() };
-    this.#history = [];
-    await this.#read(new TextEncoder().encode(paste.join('\n')), null, at);
-    if (this.open === name) this.holding = this.decision?.stopped;
-    this.#listener.changed();
+  /** A term as the user last entered it; empty if it is not set. */
+  value(term: string, selector: Selector = null): string {
+    const { screen } = this.state;
+    const rule = screen?.rules.find((rule) => draftKey(term, rule.selector) === draftKey(term, selector));
+    const accepted = selector ? rule?.statements.find(([name]) => name === term)?.[1] : screen?.terms[term];
+    return this.draft(term, selector)?.edit.value ?? accepted ?? '';
   }
 
-  /** Gives back what was answered before; nothing of a prepared case may speak for a real message. */
-  #closeCase(): void {
-    if (!this.#before) return;
-    this.open = undefined;
-    this.answers = this.#before.answers;
-    this.stating = this.#before.stating;
-    this.from = this.#before.from;
-    this.#history = this.#before.history;
-    this.#before = undefined;
+  async connect(): Promise<void> {
+    this.#client = new TriageClient(({ messages }) => {
+      this.progress = messages;
+      this.#host.changed();
+    });
+    this.systems = (await this.#client.systems()).sort(([, a], [, b]) => a.localeCompare(b, 'en'));
+    this.#host.changed();
   }
 
-  /** Leaves a prepared case for what was there before it. */
-  async leaveCase(): Promise<void> {
-    this.#closeCase();
-    if (this.from) await this.#read(this.from, null);
-    else this.#forget();
-    this.#listener.changed();
-  }
-
-  /** Reads an export of one's own. */
-  async read(from: Blob | Uint8Array, wanted: Format | null): Promise<void> {
-    this.#closeCase();
-    if (!isSame(from, this.from)) {
-      this.#history = [];
-      if (!isEmpty(this.answers)) this.aside = this.answers;
-      this.answers = none();
-    }
-    await this.#read(from, wanted);
-  }
-
-  /** Reads the same export as one of another system. */
-  async want(wanted: Format | null): Promise<void> {
-    this.#closeCase();
-    await this.#read(this.from ?? new Uint8Array(), wanted);
-  }
-
-  /** Ten thousand letters to try. */
-  async crowd(): Promise<void> {
-    const letters = await this.#ask((bench) => bench.crowd());
-    if (letters) await this.read(letters, null);
-  }
-
-  /** Nothing is read. */
-  #forget(): void {
-    this.#asked += 1;
-    this.from = undefined;
-    this.#clear();
-  }
-
-  #clear(): void {
-    this.summary = undefined;
-    this.sorted = undefined;
-    this.record = undefined;
-    this.decision = undefined;
-    this.letter = undefined;
-  }
-
-  async #read(from: Blob | Uint8Array, wanted: Format | null, at = 0): Promise<void> {
-    this.isTooLarge = (from instanceof Blob ? from.size : from.length) > MOST;
-    if (this.isTooLarge) return this.#listener.changed();
-    this.from = from;
-    this.wanted = wanted;
-    this.isReading = true;
-    this.#clear();
-    this.answers = { ...this.answers, own: new Map() };
-    this.at = at;
-    const asked = ++this.#asked;
-    this.#listener.changed();
-    const summary = await this.#ask((bench) => bench.read(from, wanted));
-    if (asked !== this.#asked) return;
-    this.isReading = false;
-    this.summary = summary;
-    if (summary && summary.records > 0) await this.#decide();
-    this.#listener.changed();
+  disconnect(): void {
+    this.#client?.close();
+    this.#client = undefined;
+    this.#dropTasks();
   }
 
   cancel(): void {
-    this.#asked += 1;
-    this.#bench?.cancel();
-    this.isReading = false;
-    this.#listener.changed();
+    this.#dropTasks();
+    this.#client?.cancel();
   }
 
-  /** Changes what the decision rests on, so that it can be taken back. */
-  async #change(answers: Partial<Answers>): Promise<void> {
-    this.#history = [...this.#history, this.answers];
-    this.answers = { ...this.answers, ...answers };
-    // A field shows at once what it holds, not when the core has answered: by then its next text may be there.
-    this.#listener.changed();
-    await this.#decide();
+  /** Changes the files or several terms. Resolves to true if the core accepted the change. */
+  change(change: Change): Promise<boolean | undefined> {
+    return this.#enqueue(async (client) => {
+      const changesFiles = Boolean(change.start ?? change.add ?? change.remove);
+      this.problem = await this.#show(client, changesFiles ? { expanded: null } : {}, change);
+      if (!this.problem && changesFiles) this.#drafts.clear();
+      return !this.problem;
+    });
   }
 
-  type(typed: Typed): Promise<void> {
-    return this.#change({ typed });
+  /** Sets a term for all messages, or in the rule with this selector. An empty value removes it. */
+  set(term: string, value: string, selector: Selector = null): void {
+    const key = draftKey(term, selector);
+    const draft: Draft = { edit: { term, value, selector } };
+    this.#drafts.set(key, draft);
+    void this.#enqueue(async (client) => {
+      const problem = await this.#show(client, term === 'by' ? { expanded: null } : {}, { edits: [draft.edit] });
+      // A rule's field can be out of view, so its error is shown with the result.
+      const isFieldError = problem && 'message' in problem && !selector;
+      this.problem = isFieldError ? undefined : problem;
+      if (isFieldError) draft.error = problem.message;
+      else if (this.#drafts.get(key) === draft) this.#drafts.delete(key);
+    });
   }
 
-  /** States facts of every record, or of the one that is shown. */
-  state(change: Statement, scope: Stating['scope']): Promise<void> {
-    const { common, own } = this.answers;
-    if (scope === 'common') return this.#change({ common: defined({ ...common, ...change }) });
-    return this.#change({ own: new Map(own).set(this.at, defined({ ...own.get(this.at), ...change })) });
-  }
-
-  /** Answers a question. */
-  answer({ states = {}, sets }: Change, scope: Stating['scope']): Promise<void> {
-    if (sets) return this.type({ ...this.answers.typed, ...sets });
-    const { who, source } = this.stating;
-    const said = <Value>(value: Value): Said<Value> => ({ value, who: who.trim(), source: source.trim(), when: Date.now() * 1000 });
-    const change = Object.fromEntries(Object.entries(states).map(([fact, value]) => [fact, value === undefined ? undefined : said(value)]));
-    // Nobody vouches for a fact unasked: each answer has its own name.
-    this.lastStating = this.stating;
-    this.stating = { ...this.stating, who: '', source: '' };
-    return this.state(change as Statement, scope);
+  /** Expands a group, or collapses it with null. Without an argument, renders again with the current display options. */
+  async view(expanded?: GroupFilter | null): Promise<void> {
+    await this.#enqueue(async (client) => {
+      this.problem = await this.#show(client, expanded === undefined ? {} : { expanded }, null);
+    });
   }
 
   async undo(): Promise<void> {
-    const before = this.#history.at(-1);
-    if (!before) return;
-    this.#history = this.#history.slice(0, -1);
-    this.answers = before;
-    await this.#decide();
+    await this.#enqueue(async (client) => {
+      const inputs = this.#history.at(-1);
+      if (!inputs) return;
+      this.problem = await this.#show(client, { inputs, expanded: null }, null);
+      this.#history.pop();
+      this.#drafts.clear();
+    });
   }
 
-  /** Says that what was answered for another export holds for this one, too. */
-  async takeOver(): Promise<void> {
-    const { aside, answers } = this;
-    if (!aside) return;
-    this.aside = undefined;
-    const typed = Object.fromEntries(Object.entries(answers.typed).map(([name, text]) => [name, text || aside.typed[name as keyof Typed]])) as unknown as Typed;
-    await this.#change({ typed, common: { ...aside.common, ...answers.common } });
+  /** Resolves when the actions so far have finished. */
+  async settled(): Promise<void> {
+    await this.#queue;
   }
 
-  async #decide(): Promise<void> {
-    const { typed, common, own } = this.answers;
-    // What is being mended decides nothing: the decision of before stands, with its time.
-    if (momentOf(typed.now) === undefined) return this.#listener.changed();
-    const asked = this.#asked;
-    const terms = { ...termsOf(typed), common, own: [...own] };
-    const sorted = await this.#ask((bench) => bench.decide(terms));
-    if (asked !== this.#asked || !sorted) return;
-    this.sorted = sorted;
-    await this.show(this.at);
+  output(output: Output): Promise<string | Bytes | undefined> {
+    return this.#enqueue(async (client) => {
+      const result = await client.output(this.state.inputs, output, this.#host.display());
+      if ('ok' in result) return result.ok;
+      this.problem = result.problem;
+      return undefined;
+    });
   }
 
-  async show(at: number): Promise<void> {
-    const decision = await this.#load(at);
-    if (decision) this.#listener.decided(decision);
+  async #show(client: TriageClient, from: Partial<State>, change: Change | null): Promise<Problem | undefined> {
+    const result = await client.screen({ ...this.state, ...from }, change, this.#host.display());
+    if ('problem' in result) return result.problem;
+    if (change) this.#history.push(this.state.inputs);
+    this.state = result.ok;
+    if (this.state.screen) this.#host.decided(this.state.screen);
+    return undefined;
   }
 
-  /** Loads the shown message again after its note options have changed. */
-  async refresh(): Promise<void> {
-    if (this.sorted) await this.#load(this.at);
+  #enqueue<Value>(task: (client: TriageClient) => Promise<Value>): Promise<Value | undefined> {
+    this.#tasks.add(task);
+    this.#host.changed();
+    const result = this.#queue
+      .then(() => (this.#client && this.#tasks.has(task) ? task(this.#client) : undefined))
+      .catch((error: unknown) => {
+        if (error instanceof NotLoaded) this.#host.failed(error);
+        else if (this.#tasks.has(task)) {
+          this.cancel();
+          this.#host.crashed(error);
+        }
+        return undefined;
+      })
+      .finally(() => {
+        this.#tasks.delete(task);
+        this.progress = 0;
+        this.#host.changed();
+      });
+    this.#queue = result;
+    return result;
   }
 
-  async #load(at: number): Promise<Decision | null | undefined> {
-    const asked = this.#asked;
-    this.at = at;
-    const [record, decision, letter, sending, note] = await Promise.all([
-      this.#ask((bench) => bench.record(at)),
-      this.#ask((bench) => bench.decision(at)),
-      this.#ask((bench) => bench.letter(at, this.#listener.noteOptions())),
-      this.#ask((bench) => bench.resend(at, `${fileOf(at)}.bin`)),
-      this.report('markdown', at),
-    ]);
-    if (asked !== this.#asked || this.at !== at) return undefined;
-    this.record = record ?? undefined;
-    this.decision = decision ?? undefined;
-    this.letter = letter ?? undefined;
-    this.sending = sending ?? null;
-    this.note = note ?? '';
-    this.#listener.changed();
-    return decision;
-  }
-
-  body(isEnvelope: boolean): Promise<Uint8Array<ArrayBuffer> | undefined> {
-    return this.#ask((bench) => bench.body(this.at, isEnvelope));
-  }
-
-  decoded(): Promise<Uint8Array<ArrayBuffer> | undefined> {
-    return this.#ask((bench) => bench.decoded(this.at));
-  }
-
-  report(format: ReportFormat, at?: number): Promise<string | null | undefined> {
-    return this.#ask((bench) => bench.report(format, this.#listener.noteOptions(), at));
+  #dropTasks(): void {
+    this.#tasks.clear();
+    this.#drafts.clear();
+    this.#queue = Promise.resolve();
   }
 }

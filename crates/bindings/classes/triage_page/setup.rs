@@ -1,0 +1,112 @@
+//! Collects the triage page's terms, evidence and ledger into the options of an analysis.
+
+use bindings::{from_js, tool};
+use intake::{Join, Ledger, Options, Selector, Terms};
+use js_sys::Error;
+use report::Language;
+use scanner::Input;
+use serde::Deserialize;
+use wasm_bindgen::prelude::*;
+
+/// A change to one term.
+#[derive(Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(deny_unknown_fields)]
+pub(crate) struct TermEdit {
+    term: String,
+    /// An empty value removes the term.
+    value: String,
+    /// The rule to change; null for all messages.
+    selector: Option<Selector>,
+}
+
+/// The options of an analysis, and the language of their errors.
+#[wasm_bindgen]
+pub struct TriageSetup {
+    pub(super) options: Options,
+    language: Language,
+}
+
+#[wasm_bindgen]
+impl TriageSetup {
+    /// Starts with no terms. `now` is in seconds since the Unix epoch.
+    ///
+    /// # Errors
+    /// Throws for an unknown language.
+    #[wasm_bindgen(constructor)]
+    pub fn new(now: u32, language: JsValue) -> Result<TriageSetup, Error> {
+        let mut options = Options::default();
+        options.now = Some(i64::from(now) * 1_000_000);
+        options.draft = true;
+        Ok(TriageSetup { options, language: from_js(language)? })
+    }
+
+    /// Whether a file that starts with these bytes is a ledger.
+    #[wasm_bindgen(js_name = isLedger)]
+    pub fn is_ledger(bytes: &[u8]) -> bool {
+        Ledger::detect(bytes)
+    }
+
+    /// Whether these bytes are a terms file with at least one term.
+    #[wasm_bindgen(js_name = isTerms)]
+    pub fn is_terms(bytes: &[u8]) -> bool {
+        Terms::parse(Input::new("", bytes)).is_ok_and(|terms| terms != Terms::default())
+    }
+
+    /// Reads a terms file, applies the edits, and returns the edited file.
+    ///
+    /// # Errors
+    /// Throws when the file or an edit is invalid.
+    pub fn terms(&mut self, name: &str, bytes: &[u8], edits: JsValue) -> Result<String, Error> {
+        let mut terms = Terms::parse(Input::new(name, bytes)).map_err(|error| self.failure(&error))?;
+        for TermEdit { term, value, selector } in from_js::<Vec<TermEdit>>(edits)? {
+            let result = match (selector, Some(value.as_str()).filter(|value| !value.is_empty())) {
+                (Some(selector), value) => terms.set_for(&selector, &term, value),
+                (None, Some(value)) => terms.set(&term, value),
+                (None, None) => {
+                    terms.remove(&term);
+                    Ok(())
+                }
+            };
+            result.map_err(|error| self.failure(&error))?;
+        }
+        self.options.terms = terms;
+        Ok(self.options.terms.to_json())
+    }
+
+    /// The system that the terms select, if any.
+    pub fn system(&self) -> Option<String> {
+        self.options.terms.get("system").map(str::to_owned)
+    }
+
+    /// Adds an evidence file.
+    ///
+    /// # Errors
+    /// Throws when it cannot be read.
+    pub fn evidence(&mut self, name: &str, bytes: &[u8]) -> Result<(), Error> {
+        let join = Join::parse(Input::new(name, bytes)).map_err(|error| self.failure(&error))?;
+        self.options.joins.push(join);
+        Ok(())
+    }
+
+    /// Sets the ledger.
+    ///
+    /// # Errors
+    /// Throws when it cannot be read.
+    pub fn ledger(&mut self, name: &str, bytes: &[u8]) -> Result<(), Error> {
+        self.options.ledger =
+            Some(Ledger::parse(Input::new(name, bytes)).map_err(|error| self.failure(&error))?);
+        Ok(())
+    }
+}
+
+impl TriageSetup {
+    pub(super) fn failure(&self, error: &intake::Error) -> Error {
+        let mut message = report::triage::error(error, self.language);
+        // The CLI appends a refusal's code for scripts.
+        if let Some(refusal) = error.refusal() {
+            message = message.replace(&format!(" ({})", refusal.code.as_str()), "");
+        }
+        tool::failure(error.code(), &message, error.file(), error.line())
+    }
+}
