@@ -79,7 +79,7 @@ def cli() -> Path:
 def moto_port(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
     require(importlib.util.find_spec("moto"), "Install tests/redrive/requirements.txt")
     [port] = free_ports(1)
-    command = [sys.executable, "-m", "moto.server", "-H", "127.0.0.1", "-p", str(port)]
+    command = [sys.executable, str(Path(__file__).with_name("serve_moto.py")), "-H", "127.0.0.1", "-p", str(port)]
     with server(command, tmp_path_factory.mktemp("moto") / "log", [port], {}):
         yield port
 

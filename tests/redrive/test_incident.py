@@ -44,11 +44,11 @@ def contents(messages: list[Message]) -> Counter[tuple[bytes, str]]:
 def test_incident(cli: Path, shell: Shell, queues: Queues) -> None:
     truth = seed_incident(shell.folder, queues)
     # moto omits DeadLetterQueueSourceArn, and RabbitMQ has no body digest.
-    statement, source = ("--dead", ["--to", queues.source]) if queues.broker == "sqs" else ("--unedited", [])
+    unedited, source = ([], ["--to", queues.source]) if queues.broker == "sqs" else (["--unedited"], [])
 
     def triage(export: str, plan: str, *arguments: str) -> int:
         evidence = ["--join", "consumer-log.csv", "--join", "provider.csv", "--created", "body.created_at"]
-        command = [str(cli), "triage", export, *evidence, "--terms", "terms.json", statement, "--plan", plan]
+        command = [str(cli), "triage", export, *evidence, "--terms", "terms.json", "--dead", *unedited, "--plan", plan]
         assert subprocess.run([*command, *arguments], cwd=shell.folder).returncode == 1
         shell.script = shell.folder / plan / "redrive.py"
         return len(json.loads((shell.folder / plan / "plan.json").read_bytes())["messages"])
