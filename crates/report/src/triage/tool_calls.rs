@@ -50,7 +50,7 @@ pub(super) fn write_markdown(report: &Report<'_>, output: &mut dyn Write) -> io:
         rows.push(vec![call.number.to_string(), tool, arguments, status(report, call), error]);
     }
     let heading = report.lookup("tool_calls", "heading");
-    writeln!(output, "# {heading}\n\n{}\n", markdown::table(&rows).trim_end())?;
+    writeln!(output, "## {heading}\n\n{}\n", markdown::table(&rows).trim_end())?;
     write_advice(report, &calls, output)
 }
 
