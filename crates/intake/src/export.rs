@@ -157,6 +157,7 @@ impl<'a> Export<'a> {
         if piece.is_damaged || self.source.invalid_at.is_some() && piece.text.contains('\u{fffd}') {
             message.lose_replaced();
         }
+        families::interruption::check_failure(&mut message);
         if message.vetoed(Veto::NotDead).is_some() {
             message.put_aside = None;
         }

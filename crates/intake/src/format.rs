@@ -93,6 +93,7 @@ open_ids! {
         QUARKUS = "quarkus",
         STREAMS = "streams",
         SHARE_GROUP = "share_group",
+        DOTNET_SDK = "dotnet_sdk",
         SDK_PEEK = "sdk_peek",
         SERVICE_BUS_EXPLORER = "service_bus_explorer",
         PULL = "pull",

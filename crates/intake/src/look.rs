@@ -15,6 +15,7 @@ const MARKS: &[(&str, ReadErrorCode)] = &[
     ("received_messages {", ReadErrorCode::GCLOUD_TEXT),
     ("ack_id: \"", ReadErrorCode::GCLOUD_TEXT),
     (" on Subject ", ReadErrorCode::NATS_TEXT),
+    ("] Received on \"", ReadErrorCode::NATS_TEXT),
     ("] Subject: ", ReadErrorCode::NATS_TEXT),
     ("] Received JetStream message: ", ReadErrorCode::NATS_TEXT),
     ("payload_bytes", ReadErrorCode::RABBITMQADMIN_TEXT),
@@ -29,7 +30,10 @@ const MARKS: &[(&str, ReadErrorCode)] = &[
 pub(crate) fn detect(text: &str) -> Option<ReadErrorCode> {
     let head = head(text);
     let marked = || MARKS.iter().find(|(mark, _)| head.contains(mark)).map(|(_, look)| *look);
-    value(head).or_else(|| log_line(head)).or_else(marked).or_else(|| form(head))
+    value(head).or_else(|| log_line(head)).or_else(marked).or_else(|| match form(head) {
+        None | Some(ReadErrorCode::CSV) if has_log_prefix(head) => Some(ReadErrorCode::LOG_LINE),
+        form => form,
+    })
 }
 
 /// The beginning of a text.
@@ -107,6 +111,14 @@ fn log_line(head: &str) -> Option<ReadErrorCode> {
     let is_dated = date == b"0000-00-00" || date == b"0000/00/00";
     let levels = ["DEBUG", "INFO", "WARN", "ERROR", "FATAL"];
     (is_dated || levels.iter().any(|level| start.starts_with(level))).then_some(ReadErrorCode::LOG_LINE)
+}
+
+/// Whether the first line is logfmt, or has a time of day before any data, as in syslog, Docker Compose and Ruby's logger.
+fn has_log_prefix(head: &str) -> bool {
+    let line = head.get(1..).and_then(|rest| rest.strip_prefix(", [")).unwrap_or(head);
+    let prefix = line.split(['\n', '\t', '{', '"', ',', ';']).next().unwrap_or_default();
+    prefix.replace(|it: char| it.is_ascii_digit(), "0").contains("00:00:00")
+        || ["time=", "ts=", "level="].iter().any(|key| line.starts_with(key))
 }
 
 /// The form by itself, where no mark tells the tool.

@@ -33,6 +33,7 @@ open_ids! {
         NOT_JSON = "not_json",
         BROKEN_JSON = "broken_json",
         NOT_RECOGNIZED = "not_recognized",
+        SYSTEM_MISMATCH = "system_mismatch",
         ENDS_TOO_EARLY = "ends_too_early",
         BODY_ALONE = "body_alone",
         SQS_TEXT = "sqs_text",
@@ -97,10 +98,11 @@ impl ReadError {
             | ReadErrorCode::BODY_ALONE => system,
             _ => None,
         };
-        ReadError {
-            code: kafka::unsupported_output(source.content().1, system).unwrap_or(error.code),
-            ..error
-        }
+        let code = match kafka::unsupported_output(source.content().1, system).unwrap_or(error.code) {
+            ReadErrorCode::NOT_RECOGNIZED if system.is_some() => ReadErrorCode::SYSTEM_MISMATCH,
+            code => code,
+        };
+        ReadError { code, ..error }
     }
 
     fn of_record(source: &Source<'_>, Broken { place, flaw }: Broken) -> Self {

@@ -1,5 +1,6 @@
 //! Evidence in an export that holds a message whatever an operator states.
 
+use crate::WarningCode;
 use crate::found::Found;
 use crate::message::Message;
 
@@ -29,8 +30,20 @@ impl Message {
         self.veto(Veto::NotDead, field.map(|it| it.path));
     }
 
+    /// Records that a field, if present, shows that the job was cancelled on purpose.
+    pub(crate) fn cancelled(&mut self, field: Option<Found>) {
+        if let Some(field) = &field {
+            self.warn(WarningCode::JOB_CANCELLED, field.path.as_str());
+        }
+        self.not_dead(field);
+    }
+
     /// Holds a job whose state is anything but its system's dead state.
     pub(crate) fn require_state(&mut self, state: Option<Found>, dead: &[&str]) {
+        const CANCELLED: [&str; 4] = ["cancelled", "canceled", "stopped", "deleted"];
+        if state.as_ref().is_some_and(|it| CANCELLED.iter().any(|name| it.value.eq_ignore_ascii_case(name))) {
+            return self.cancelled(state);
+        }
         self.not_dead(state.filter(|it| !dead.iter().any(|dead| it.value.eq_ignore_ascii_case(dead))));
     }
 

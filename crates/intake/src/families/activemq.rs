@@ -101,7 +101,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
-    let object = item.json()?;
+    let object = item.json().filter(|it| it.has("JMSMessageID") || it.has("messageID"))?;
     let is_classic = object.has("JMSMessageID");
     let variant = if is_classic { VariantId::PLAIN } else { VariantId::ARTEMIS };
     let mut record = Message::new(place, System::ACTIVEMQ, variant);

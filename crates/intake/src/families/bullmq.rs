@@ -1,6 +1,6 @@
 //! A failed BullMQ job: the hash as Redis holds it, the row of its `PostgreSQL` store, or the answer of a board that has parsed it.
 
-use super::{Again, Family};
+use super::{Again, Family, interruption, look_in_column};
 use crate::body::{Body, Loss};
 use crate::json::{Node, Object};
 use crate::message::Content;
@@ -21,6 +21,8 @@ pub(super) const FAMILY: Family = Family {
     again: Again::Job(again),
     pieces: None,
 };
+
+const STALLS: [&str; 3] = ["stc", "stalledCounter", "stalled_count"];
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let counts = ["atm", "attemptsMade", "attempts"];
@@ -73,7 +75,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     };
     let made = count(&["atm", "attemptsMade", "attempts", "attempts_made"], Meaning::AttemptsMade);
     let started = count(&["ats", "attemptsStarted", "attempts_started"], Meaning::AttemptsStarted);
-    let stalls = count(&["stc", "stalledCounter", "stalled_count"], Meaning::Stalls).unwrap_or(0);
+    let stalls = count(&STALLS, Meaning::Stalls).unwrap_or(0);
+    interruption::check_count(STALLS.iter().find_map(|name| object.found(name)), &mut record);
     if let (Some(made), Some(started)) = (made, started)
         && started > made.saturating_add(stalls)
     {
@@ -103,7 +106,43 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.failure.message = shown(object, reason);
     record.failure.stack = stack(object);
     record.failure.told_by = Some(Teller::Consumer);
+    if record.put_aside.is_some() && object.get("state").or_else(|| object.get("status")).is_none() {
+        infer_outcome(object, &mut record);
+    }
     Some(record)
+}
+
+/// Holds a finished job that succeeded on a retry and returned nothing. Its state is in a separate Redis set.
+fn infer_outcome(job: &Object<'_>, record: &mut Message) {
+    let reason = job.value("failedReason").unwrap_or_default();
+    // Only completion adds `returnvalue` to the hash. `Job.asJSON` always has it, and quotes the reason.
+    if job.get("opts").is_some_and(Node::is_string) && !Node::of(&reason).is_some_and(Node::is_string) {
+        return record.not_dead(job.found_even_empty("returnvalue"));
+    }
+    let count = |meaning| record.attempts.iter().find(|it| it.meaning == meaning).map(|it| it.value);
+    let (Some(made), Some(traces)) = (count(Meaning::AttemptsMade), trace_count(job)) else { return };
+    // Each failed attempt adds a stack trace, except for a stall.
+    if traces >= made || reason.starts_with("job stalled") {
+        return;
+    }
+    let mut is_capped = false;
+    look_in_column(job, "opts", &mut |options| {
+        is_capped = options.value("stackTraceLimit").and_then(|it| it.parse().ok()) == Some(traces)
+    });
+    if !is_capped && traces > 0 && traces + 1 == made {
+        record.veto(Veto::NotDead, Some(job.path_of("stacktrace")));
+    } else if made > 1 && (is_capped || traces == 0 || Some(made) < count(Meaning::Limit)) {
+        record.put_aside = None;
+    } else {
+        return;
+    }
+    record.warn(WarningCode::JOB_MAY_HAVE_SUCCEEDED, job.path_of("stacktrace"));
+}
+
+fn trace_count(job: &Object<'_>) -> Option<u64> {
+    let node = job.get("stacktrace")?;
+    let text = node.text().map(|text| text.value);
+    text.as_deref().map_or(Some(node), Node::of)?.items()?.len().try_into().ok()
 }
 
 fn read_options(options: &Object<'_>, record: &mut Message) {

@@ -2,9 +2,10 @@
 
 use super::{Again, Family};
 use crate::body::{Body, Loss};
-use crate::message::Content;
+use crate::json::Object;
+use crate::message::{Content, LARGEST};
 use crate::recognize::{DetectionReason, Item};
-use crate::time::Unit;
+use crate::time::{Time, Unit};
 use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId};
 
 pub(super) const FAMILY: Family = Family {
@@ -33,6 +34,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.origin(Part::Queue, object.found("queue_name"));
     record.origin(Part::Worker, object.found("actor_name"));
     let Some(options) = object.object("options") else { return Some(record) };
+    record.expires_at = record.clocks.created.as_ref().and_then(|created| expiry(created, &options));
     record.count(&options, "retries", Meaning::Retries);
     record.count(&options, "max_retries", Meaning::Limit);
     if let Some(stack) = options.found("traceback") {
@@ -43,4 +45,16 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         record.failure.told_by = Some(Teller::Consumer);
     }
     Some(record)
+}
+
+/// When the `AgeLimit` middleware starts to skip the message. A `max_age` of zero sets no limit.
+fn expiry(created: &Time, options: &Object<'_>) -> Option<Time> {
+    let max_age = options.found("max_age")?;
+    let millis = max_age.value.split('.').next()?.parse::<i64>().ok().filter(|millis| *millis > 0)?;
+    let micros_since_epoch = created.micros_since_epoch.checked_add(millis.checked_mul(1000)?)?;
+    (micros_since_epoch.unsigned_abs() <= LARGEST).then_some(Time {
+        micros_since_epoch,
+        source: max_age.path,
+        ..*created
+    })
 }

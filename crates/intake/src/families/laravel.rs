@@ -52,6 +52,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         record.clocks.created = record
             .time(&payload, "createdAt", None, None)
             .or_else(|| record.time(&payload, "pushedAt", None, Some(Trap::AcceptedByTheBroker)));
+        // `queue:retry` computes a new deadline, so Laravel would run an expired job. Before version 8 the key is `timeoutAt`.
+        record.expires_at =
+            ["retryUntil", "timeoutAt"].iter().find_map(|name| record.time(&payload, name, None, None));
         record.count(&payload, "maxTries", Meaning::Limit);
         if let Some(before) = payload.scalar("attempts") {
             // The payload is that from before the last try, which did not begin where the job was given up at once.

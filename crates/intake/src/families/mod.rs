@@ -25,6 +25,7 @@ mod eventbridge;
 mod good_job;
 mod hangfire;
 mod ibm_mq;
+pub(crate) mod interruption;
 pub(crate) mod kafka;
 mod lambda;
 pub(crate) mod lambda_event;
@@ -67,6 +68,8 @@ pub(crate) static FAMILIES: [Family; System::ALL.len()] = [
     lambda::FAMILY,
     masstransit::FAMILY,
     celery::FAMILY,
+    // The .NET SDKs write `MessageId` and `Body`, as SQS does.
+    azure_service_bus::FAMILY,
     sqs::FAMILY,
     rabbitmq::FAMILY,
     kafka::FAMILY,
@@ -77,7 +80,6 @@ pub(crate) static FAMILIES: [Family; System::ALL.len()] = [
     cloudevents::FAMILY,
     nats::FAMILY,
     temporal::FAMILY,
-    azure_service_bus::FAMILY,
     asynq::FAMILY,
     laravel::FAMILY,
     activemq::FAMILY,

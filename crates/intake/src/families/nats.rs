@@ -5,11 +5,12 @@ use crate::body::{Body, Layer, standard_base64};
 use crate::inside::look_at_header;
 use crate::json::Object;
 use crate::message::Content;
+use crate::paste::Piece;
 use crate::recognize::{DetectionReason, Item};
 use crate::resend::{Caveat, NoCommand, Resend, part, quoted};
 use crate::time::{Time, Trap, Unit};
 use crate::{
-    Absence, Doubt, Found, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId,
+    Absence, Doubt, Flaw, Found, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId,
     WarningCode,
 };
 
@@ -19,7 +20,7 @@ pub(super) const FAMILY: Family = Family {
     recognizes,
     read,
     again: Again::Bytes { command: resend, takes_along: &["body", "subject", "message.subject"] },
-    pieces: None,
+    pieces: Some(subscription),
 };
 
 const TYPE: &str = "io.nats.jetstream.";
@@ -71,6 +72,28 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.warn(WarningCode::POINTER_ONLY, "stream_seq");
     record.warn(WarningCode::JOIN_BY_STREAM_AND_SEQUENCE, "stream_seq");
     Some(record)
+}
+
+/// The advisories that `nats sub` printed, each after a `[#1] Received on "SUBJECT"` line and any headers.
+fn subscription(text: &str) -> Option<Vec<Piece<'_>>> {
+    let start = text.trim_start();
+    if start.starts_with(['{', '[']) && !start.starts_with("[#") {
+        return None;
+    }
+    let line_starts =
+        text.match_indices("[#").map(|(at, _)| at).filter(|at| *at == 0 || text[..*at].ends_with('\n'));
+    let mut bounds: Vec<_> = line_starts.collect();
+    // Only a prompt and a banner may precede the first message.
+    bounds.first().filter(|first| !text[..**first].contains('{'))?;
+    bounds.push(text.len());
+    let pieces = bounds.windows(2).map(|bound| {
+        let block = text[bound[0]..bound[1]].trim_end().trim_end_matches("^C").trim_end();
+        match block.find("\n{").filter(|at| block[*at..].contains(TYPE)) {
+            Some(at) => Piece::of(&block[at + 1..], bound[0] + at + 1, None),
+            None => Piece::of(block, bound[0], Some(Flaw::NotRecognized)),
+        }
+    });
+    Some(pieces.collect::<Vec<_>>()).filter(|pieces| pieces.iter().any(|piece| piece.flaw.is_none()))
 }
 
 fn stored(message: &Object<'_>, mut record: Message) -> Message {

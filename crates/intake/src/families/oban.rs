@@ -1,6 +1,6 @@
 //! An Oban job as its table holds it.
 
-use super::{Again, Family, look_at_headers};
+use super::{Again, Family, interruption, look_at_headers};
 use crate::body::{Body, Loss};
 use crate::json::{Node, Object};
 use crate::message::Content;
@@ -33,7 +33,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         .or_else(|| record.time(object, "cancelled_at", None, None));
     // A job that was tried again by hand keeps its old time of death: its state tells where it is now.
     match object.found("state") {
-        None => record.not_dead(object.found("cancelled_at").or_else(|| object.found("completed_at"))),
+        None => {
+            record.cancelled(object.found("cancelled_at"));
+            record.not_dead(object.found("completed_at"));
+        }
         state => record.require_state(state, &["discarded"]),
     }
     record.put_aside = record.clocks.dead_lettered.as_ref().map(|time| time.source.clone());
@@ -44,6 +47,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.schema(object.found("worker"), FoundIn::Header);
     record.origin(Part::Worker, object.found("worker"));
     if let Some(meta) = object.object("meta") {
+        interruption::check_count(meta.found("rescued"), &mut record);
         look_at_headers(&mut record, &meta);
     }
     if let Some(errors) = object.get("errors").and_then(Node::items) {
@@ -55,6 +59,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         });
         let last = errors.len().checked_sub(1).and_then(|at| errors[at].object(format!("errors[{at}]")));
         failure(last.as_ref(), &mut record);
+        interruption::check_history(&errors, &mut record);
+        // The Lifeline plugin discards an orphaned job without recording an error.
+        if errors.is_empty() && object.value("discarded_at").is_some() {
+            interruption::check_count(object.found("attempt"), &mut record);
+        }
     }
     Some(record)
 }

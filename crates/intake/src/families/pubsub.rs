@@ -22,6 +22,9 @@ const DEAD: &str = "CloudPubSubDeadLetterSource";
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     let object = item.json()?;
+    if let Some(name) = client_marker(object) {
+        return Some(DetectionReason::fields(name));
+    }
     let message = object.object("message")?;
     let has_id = message.has("messageId") || message.has("message_id");
     let is_known = object.has("ackId")
@@ -32,22 +35,34 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     (has_id && is_known).then(|| DetectionReason::fields("message.messageId"))
 }
 
+/// The publish time's key, if this is a client library's message without the response around it.
+fn client_marker(object: &Object<'_>) -> Option<&'static str> {
+    let name = ["PublishTime", "publishTime", "publish_time"].into_iter().find(|name| object.has(name))?;
+    object.has_in_any_case("attributes").then_some(name)
+}
+
 /// The member under either of its two spellings.
 fn name<'n>(message: &Object<'_>, camel: &'n str, snake: &'n str) -> &'n str {
     if message.has(camel) { camel } else { snake }
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
-    let object = item.json()?;
-    let message = object.object("message")?;
-    let variant = if object.has("ackId") { VariantId::PULL } else { VariantId::PUSH };
+    let object = &item.json()?.clone().ignoring_case();
+    let message = object.object("message").or_else(|| client_marker(object).map(|_| object.clone()))?;
+    let variant =
+        if object.has("ackId") || !object.has("message") { VariantId::PULL } else { VariantId::PUSH };
     let mut record = Message::new(place, System::PUBSUB, variant);
     // Protobuf's JSON leaves out what is empty.
     record.body = match message.get("data") {
-        Some(node) => content(Body::any_base64(node).map(|body| body.at("message.data"))),
-        None => Content::Body(Body::exact(Vec::new(), vec![Layer::Base64]).at("message.data")),
+        Some(node) => content(
+            Body::any_base64(node)
+                .or_else(|| Body::buffer(node))
+                .map(|body| body.at(message.path_of("data"))),
+        ),
+        None => Content::Body(Body::exact(Vec::new(), vec![Layer::Base64]).at(message.path_of("data"))),
     };
-    record.broker_id = message.found(name(&message, "messageId", "message_id"));
+    record.broker_id =
+        message.found(name(&message, "messageId", "message_id")).or_else(|| message.found("id"));
     record.ordering_key = message.found(name(&message, "orderingKey", "ordering_key"));
     let attempt = name(object, "deliveryAttempt", "delivery_attempt");
     // Zero says that the subscription counts none.

@@ -1,6 +1,6 @@
 //! A row of the table `river_job`.
 
-use super::{Again, Family, look_at_headers};
+use super::{Again, Family, interruption, look_at_headers};
 use crate::body::{Body, Loss};
 use crate::json::Node;
 use crate::message::Content;
@@ -25,6 +25,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.clocks.dead_lettered = record.time(object, "finalized_at", None, None);
     // A job that was done has a time of its end, too.
     record.require_state(object.found("state"), &["discarded"]);
+    record.failure.condition = object.found("state").filter(|it| it.value == "cancelled");
     let death = record.clocks.dead_lettered.as_ref().filter(|_| object.found("state").is_some());
     record.put_aside = death.map(|time| time.source.clone());
     record.count(object, "attempt", Meaning::AttemptsMade);
@@ -34,10 +35,12 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.schema(object.found("kind"), FoundIn::Header);
     record.origin(Part::Worker, object.found("kind"));
     if let Some(metadata) = object.object("metadata") {
-        record.not_dead(metadata.found("cancel_attempted_at"));
+        record.cancelled(metadata.found("cancel_attempted_at"));
+        interruption::check_count(metadata.found("river:rescue_count"), &mut record);
         look_at_headers(&mut record, &metadata);
     }
     let errors = object.get("errors").and_then(Node::items).unwrap_or_default();
+    interruption::check_history(&errors, &mut record);
     let last = errors.len().checked_sub(1).and_then(|at| errors[at].object(format!("errors[{at}]")));
     if let Some(error) = last {
         record.failure.message = error.found("error");

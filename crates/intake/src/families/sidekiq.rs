@@ -1,6 +1,6 @@
 //! A Sidekiq job of the dead set.
 
-use super::{Again, Family, active_job};
+use super::{Again, Family, active_job, interruption};
 use crate::body::{Body, Loss};
 use crate::json::{Node, Object};
 use crate::message::Content;
@@ -64,6 +64,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         .or_else(|| record.time(object, "failed_at", None, None));
     // It is not used, but a damaged one must be told: the same writer may have damaged others.
     record.time(object, "enqueued_at", None, None);
+    record.expires_at = record.time(object, "expires_at", None, None);
+    interruption::check_count(object.found("interrupted_count"), &mut record);
     if let Some(retries) = object.scalar("retry_count") {
         // The first run is no retry.
         match retries.value.parse::<u64>().ok().filter(|count| *count < LARGEST) {

@@ -6,6 +6,7 @@ use crate::json::Object;
 use crate::message::Content;
 use crate::recognize::{DetectionReason, Item};
 use crate::resend::{quoted_in_a_program, row_id};
+use crate::time::Time;
 use crate::veto::Veto;
 use crate::{
     Absence, Console, Message, Nature, NoCommand, Part, Place, System, Teller, VariantId, WarningCode,
@@ -60,16 +61,27 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.broker_id = job_id.or_else(|| object.found("id"));
     record.not_dead(object.found("finished_at"));
     record.veto(Veto::NotDead, object.null_path("error"));
-    let mut is_first_run = false;
     look_in_column(object, "arguments", &mut |job| {
         active_job::read(job, &mut record);
-        is_first_run = active_job::is_first_run(job);
+        record.clocks.created = created(object, job, &mut record);
     });
-    // A retry is a new row.
-    let created = record.time(object, "created_at", None, None);
-    record.clocks.created = created.filter(|_| is_first_run);
     record.origin(Part::Queue, object.found("queue_name"));
     Some(record)
+}
+
+/// When the job was first enqueued; `None` if the row may be an automatic retry, which has new timestamps.
+fn created(row: &Object<'_>, job: &Object<'_>, record: &mut Message) -> Option<Time> {
+    let created = record.time(row, "created_at", None, None).filter(|_| active_job::is_first_run(job))?;
+    // A manual retry resets `executions`. That updates the row, and leaves the previous row's ID in the job.
+    let updated = record.time(row, "updated_at", None, None);
+    let own_id = record.broker_id.as_ref().map(|id| id.value.as_str());
+    let was_reset = updated.is_some_and(|it| it.micros_since_epoch > created.micros_since_epoch)
+        || job.value("provider_job_id").is_some_and(|id| Some(&*id) != own_id);
+    record.warn(WarningCode::MANUAL_RETRIES_ARE_INVISIBLE, job.path_of("executions"));
+    // In a joined row, `created_at` can be the time of the failure.
+    let enqueued = record.time(job, "enqueued_at", None, None);
+    let earlier = enqueued.filter(|it| it.micros_since_epoch < created.micros_since_epoch);
+    (!was_reset).then_some(earlier.unwrap_or(created))
 }
 
 /// Retries the failed execution. A bare `id` column is first checked against the job's Active Job ID.

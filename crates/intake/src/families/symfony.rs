@@ -5,15 +5,18 @@ use crate::body::{Body, Loss};
 use crate::json::{Node, Object};
 use crate::message::Content;
 use crate::recognize::{DetectionReason, Item};
-use crate::{Console, Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
+use crate::resend::{quoted, row_id};
+use crate::{
+    Console, Doubt, FoundIn, Meaning, Message, NoCommand, Part, Place, Sign, System, Teller, VariantId,
+    WarningCode,
+};
 
 pub(super) const FAMILY: Family = Family {
     system: System::SYMFONY,
     name: "Symfony Messenger",
     recognizes,
     read,
-    // It handles the message at once, in the command itself.
-    again: Again::Row(Console::Shell, ["php bin/console messenger:failed:retry ", " --force"]),
+    again: Again::Job(again),
     pieces: None,
 };
 
@@ -72,11 +75,38 @@ fn stamp(name: &str, node: Node<'_>, path: &str, record: &mut Message) {
             record.put_aside = Some(path.to_owned());
             record.origin(Part::Queue, sent.found("originalReceiverName"));
         }
-        Some("RedeliveryStamp") => {
-            let Some(redelivery) = last() else { return };
-            record.count(&redelivery, "retryCount", Meaning::Retries);
-            record.clocks.last_attempt = record.time(&redelivery, "redeliveredAt", None, None);
-        }
+        Some("RedeliveryStamp") => redeliveries(&text, path, record),
         _ => {}
     }
+}
+
+/// Each retry appends a stamp with its number, and the move to the failure transport appends one with 0.
+fn redeliveries(json: &str, path: &str, record: &mut Message) {
+    let nodes = Node::of(json).and_then(Node::items).unwrap_or_default();
+    let stamps = || nodes.iter().filter_map(|node| node.object(path));
+    let number = |stamp: &Object<'_>| stamp.value("retryCount")?.parse::<u64>().ok();
+    if let Some(highest) = stamps().max_by_key(number) {
+        record.count(&highest, "retryCount", Meaning::Retries);
+    }
+    for stamp in stamps() {
+        record.clocks.last_attempt = record.time(&stamp, "redeliveredAt", None, None);
+    }
+    // A stamp after the move shows a retry from the failure transport.
+    let after_move = stamps().skip_while(|stamp| number(stamp) != Some(0)).nth(1);
+    if let Some(count) = after_move.and_then(|stamp| stamp.found("retryCount")) {
+        record.sign(Sign::Replay, count.path, count.value);
+    }
+}
+
+/// Handles the message in the command itself. In another failure transport, the same ID can be another message.
+///
+/// A transport is named after its queue by convention. For an unknown name, the command fails and lists the valid ones.
+fn again(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
+    let queue = record.source.iter().find(|it| it.path == "queue_name").ok_or(NoCommand::NameMissing)?;
+    let transport = quoted(&queue.value).ok_or(NoCommand::UnsafeName)?;
+    let id = row_id(id)?;
+    Ok((
+        Console::Shell,
+        format!("php bin/console messenger:failed:retry {id} --force --transport={transport}"),
+    ))
 }
