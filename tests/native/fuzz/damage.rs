@@ -1,7 +1,12 @@
 //! Samples that are broken at random; chance is a seed.
 
+use crate::corpus::Sample;
+
 /// Texts that readers look for, and that break texts.
-const WORDS: [&str; 61] = [
+const WORDS: &[&str] = &[
+    "\u{1b}[2J",
+    "\\u001b",
+    ";",
     "{",
     "}",
     "[",
@@ -83,9 +88,39 @@ impl Chance {
     }
 }
 
+/// Replaces one word or number with a boundary value.
+fn replace_token(chance: &mut Chance, bytes: &mut Vec<u8>) {
+    const VALUES: &[&str] = &[
+        "",
+        "0",
+        "-1",
+        "4294967295",
+        "9223372036854775807",
+        "18446744073709551615",
+        "null",
+        "{}",
+        "[]",
+        "กำ",
+        "\\u001b",
+        "\\ud800",
+    ];
+    let at = chance.below(bytes.len());
+    let Some(start) = (at..bytes.len()).find(|at| bytes[*at].is_ascii_alphanumeric()) else { return };
+    let before = bytes[..start].iter().rev().take_while(|byte| byte.is_ascii_alphanumeric()).count();
+    let after = bytes[start..].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
+    bytes.splice(start - before..start + after, VALUES[chance.below(VALUES.len())].bytes());
+}
+
 /// A sample that was cut, joined, nested and overwritten in a few places.
-pub(crate) fn changed(chance: &mut Chance, samples: &[Vec<u8>]) -> Vec<u8> {
-    let mut bytes = samples[chance.below(samples.len())].clone();
+pub(crate) fn changed(chance: &mut Chance, samples: &[Sample]) -> Sample {
+    let Sample { name, mut bytes } = samples[chance.below(samples.len())].clone();
+    // Half of the inputs keep their syntax, so that they get past the parser.
+    if chance.below(2) == 0 {
+        for _ in 0..=chance.below(3) {
+            replace_token(chance, &mut bytes);
+        }
+        return Sample { name, bytes };
+    }
     for _ in 0..=chance.below(6) {
         let at = chance.below(bytes.len() + 1);
         match chance.below(11) {
@@ -101,7 +136,7 @@ pub(crate) fn changed(chance: &mut Chance, samples: &[Vec<u8>]) -> Vec<u8> {
                 bytes.splice(at..at, word.iter().copied());
             }
             6 => {
-                let other = &samples[chance.below(samples.len())];
+                let other = &samples[chance.below(samples.len())].bytes;
                 let from = chance.below(other.len());
                 let to = from + chance.below(other.len() - from);
                 bytes.splice(at..at, other[from..to].iter().copied());
@@ -120,11 +155,11 @@ pub(crate) fn changed(chance: &mut Chance, samples: &[Vec<u8>]) -> Vec<u8> {
                 drop(bytes.drain(at..to));
             }
             _ => {
-                let other = &samples[chance.below(samples.len())];
+                let other = &samples[chance.below(samples.len())].bytes;
                 bytes.push(b'\n');
                 bytes.extend_from_slice(other);
             }
         }
     }
-    bytes
+    Sample { name, bytes }
 }

@@ -11,37 +11,37 @@
 )]
 
 mod damage;
-mod reader;
+mod corpus;
+mod target;
+mod triage;
 
+use corpus::Sample;
 use damage::{Chance, changed};
 use peak_alloc::PeakAlloc;
-use reader::Reader;
 use std::path::Path;
 use std::sync::mpsc;
 use std::time::{Duration, Instant};
+use target::{TARGETS, Target};
 
 #[global_allocator]
 static MEMORY: PeakAlloc = PeakAlloc;
 
-/// Bytes of memory that reading may take in any case.
-const ANYWAY: usize = 1 << 20;
-
 const LONGEST: Duration = Duration::from_secs(10);
 
-/// Reads a paste; the most memory that took.
-fn tried(reader: Reader, bytes: &[u8], chance: &mut Chance) -> usize {
+/// The peak memory of the analysis, and whether the sample was accepted.
+fn measure(target: Target, sample: &Sample, chance: &mut Chance) -> (usize, bool) {
     let before = MEMORY.current_usage();
     MEMORY.reset_peak_usage();
-    let rest = reader.read(bytes, chance);
-    let peak = MEMORY.peak_usage().saturating_sub(before);
-    rest();
-    peak
+    let mut peak = 0;
+    let is_accepted = target.run(sample, chance, || peak = MEMORY.peak_usage().saturating_sub(before));
+    (peak, is_accepted)
 }
 
-fn keep(folder: &Path, bytes: &[u8], what: &str) -> ! {
+/// Saves the failing input under its sample's file name, and exits.
+fn fail(folder: &Path, sample: &Sample, what: &str) -> ! {
     std::fs::create_dir_all(folder).expect("target/ is writable");
-    let file = folder.join("found");
-    std::fs::write(&file, bytes).expect("target/ is writable");
+    let file = folder.join(Path::new(&sample.name).file_name().expect("a sample is a file"));
+    std::fs::write(&file, &sample.bytes).expect("target/ is writable");
     eprintln!("{what}: {}", file.display());
     std::process::exit(1);
 }
@@ -52,44 +52,47 @@ fn main() {
     // Cargo adds flags of its own.
     let is_name = |argument: &&String| !argument.starts_with('-') && argument.parse::<u64>().is_err();
     let name = arguments.iter().skip(1).find(is_name).map_or("letters", String::as_str);
-    let Some(reader) = Reader::named(name) else {
-        eprintln!("`{name}` is no reader: say letters, crontabs, or a format of settings");
+    let Some(&(_, target)) = TARGETS.iter().find(|it| it.0 == name) else {
+        let names: Vec<_> = TARGETS.iter().map(|it| it.0).collect();
+        eprintln!("Unknown target `{name}`. Use one of: {}.", names.join(", "));
         std::process::exit(1);
     };
-    let here = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let found = here.join("../target/fuzz").join(name);
-    let samples = reader.samples(here);
-    assert!(!samples.is_empty(), "there is a sample for each reader");
+    let found = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/fuzz").join(name);
+    let samples = target.samples();
+    assert!(!samples.is_empty(), "every target has a sample");
     let mut chance = Chance(0x9e37_79b9_7f4a_7c15);
     let began = Instant::now();
-    let (ask, asked) = mpsc::channel::<(Vec<u8>, u64)>();
-    let (tell, told) = mpsc::channel::<usize>();
+    let (send_job, jobs) = mpsc::channel::<(Sample, u64)>();
+    let (send_result, results) = mpsc::channel();
     let worker = std::thread::spawn(move || {
-        for (bytes, seed) in asked {
-            if tell.send(tried(reader, &bytes, &mut Chance(seed))).is_err() {
+        for (sample, seed) in jobs {
+            if send_result.send(measure(target, &sample, &mut Chance(seed))).is_err() {
                 return;
             }
         }
     });
-    let (mut inputs, mut most) = (0_u64, 0);
+    let (mut inputs, mut accepted, mut max_peak) = (0_u64, 0_u64, 0);
     while began.elapsed() < Duration::from_secs(60 * minutes) {
-        let bytes = changed(&mut chance, &samples);
-        if ask.send((bytes.clone(), chance.seed())).is_err() {
-            keep(&found, &bytes, "the reading panicked");
-        }
-        match told.recv_timeout(LONGEST) {
-            Ok(peak) if peak > reader.multiple() * bytes.len() + ANYWAY => {
-                keep(&found, &bytes, &format!("{peak} bytes of memory for {} of paste", bytes.len()))
+        let sample = changed(&mut chance, &samples);
+        let length = sample.bytes.len();
+        send_job.send((sample.clone(), chance.seed())).expect("the worker is waiting");
+        match results.recv_timeout(LONGEST) {
+            Ok((peak, _)) if peak > target.max_memory(length) => {
+                fail(&found, &sample, &format!("{peak} bytes of memory for {length} bytes of input"))
             }
-            Ok(peak) => most = most.max(peak / bytes.len().max(4_096)),
-            Err(mpsc::RecvTimeoutError::Timeout) => keep(&found, &bytes, "longer than ten seconds"),
-            Err(mpsc::RecvTimeoutError::Disconnected) => keep(&found, &bytes, "the reading panicked"),
+            Ok((peak, is_accepted)) => {
+                max_peak = max_peak.max(peak);
+                accepted += u64::from(is_accepted);
+            }
+            Err(mpsc::RecvTimeoutError::Timeout) => fail(&found, &sample, "longer than ten seconds"),
+            Err(mpsc::RecvTimeoutError::Disconnected) => fail(&found, &sample, "panic"),
         }
         inputs += 1;
     }
-    drop(ask);
+    drop(send_job);
     worker.join().expect("each input was answered");
     println!(
-        "{name}: {inputs} inputs in {minutes} minutes, no panic, none that hangs, at most {most} bytes of memory for each of a paste"
+        "{name}: no failure in {minutes} min; {inputs} inputs from {} samples, {accepted} accepted; peak memory {max_peak} bytes",
+        samples.len()
     );
 }

@@ -1,0 +1,143 @@
+//! The fuzz targets: each tool's `analyze`, followed by its report writers.
+
+use crate::corpus::{self, Sample};
+use crate::damage::Chance;
+use crate::triage::{self, Role};
+use report::{Format, Language};
+use std::io::{self, Write};
+
+/// A tool and the samples that it is given.
+#[derive(Clone, Copy)]
+pub(crate) enum Target {
+    Triage,
+    /// Agent runs, Service Bus exports, evidence files, ledgers and terms files.
+    TriageNew,
+    Cron,
+    /// All config samples, or those of one format.
+    Config(Option<settings::Format>),
+}
+
+pub(crate) const TARGETS: &[(&str, Target)] = &[
+    ("letters", Target::Triage),
+    ("triage-new", Target::TriageNew),
+    ("crontabs", Target::Cron),
+    ("config", Target::Config(None)),
+    ("terraform", Target::Config(Some(settings::Format::Terraform))),
+    ("cloudformation", Target::Config(Some(settings::Format::Cloudformation))),
+    ("attributes", Target::Config(Some(settings::Format::Attributes))),
+    ("rabbitmq", Target::Config(Some(settings::Format::Rabbitmq))),
+    ("celery", Target::Config(Some(settings::Format::Celery))),
+    ("kafka-connect", Target::Config(Some(settings::Format::KafkaConnect))),
+    ("spring-kafka", Target::Config(Some(settings::Format::SpringKafka))),
+    ("bullmq", Target::Config(Some(settings::Format::Bullmq))),
+    ("sidekiq", Target::Config(Some(settings::Format::Sidekiq))),
+];
+
+/// 2026-03-14T12:00:00Z.
+const NOW: i64 = 1_773_489_600;
+
+/// Parts of the names of the exports that [`Target::TriageNew`] uses.
+const NEW_EXPORTS: [&str; 7] = ["agents", "ai-sdk", "langgraph", "otel", "pydantic", "service-bus", "azure"];
+
+impl Target {
+    pub(crate) fn samples(self) -> Vec<Sample> {
+        let mut samples = match self {
+            Target::Triage | Target::TriageNew => corpus::load("intake"),
+            Target::Cron => [corpus::load("crontabs"), corpus::schedule_cases()].concat(),
+            Target::Config(_) => corpus::load("settings"),
+        };
+        samples.retain(|sample| self.uses(sample));
+        samples
+    }
+
+    fn uses(self, sample: &Sample) -> bool {
+        let name = &sample.name;
+        match self {
+            // Test tables and their statements are not inputs of the tool.
+            Target::Triage => {
+                name.matches('/').count() > 1
+                    && !name.starts_with("intake/commands/")
+                    && (Role::of(sample) != Role::Terms || intake::Terms::parse(sample.input()).is_ok())
+            }
+            Target::TriageNew => {
+                Target::Triage.uses(sample)
+                    && (Role::of(sample) != Role::Export
+                        || NEW_EXPORTS.iter().any(|part| name.contains(part)))
+            }
+            Target::Config(Some(format)) => {
+                settings::judge(&sample.bytes, &settings::Answers::default(), settings::Bounds::default())
+                    .is_ok_and(|it| it.format == format)
+            }
+            Target::Cron | Target::Config(None) => true,
+        }
+    }
+
+    /// The most memory that analyzing `length` bytes may take.
+    pub(crate) fn max_memory(self, length: usize) -> usize {
+        match self {
+            Target::Triage | Target::TriageNew => (1 << 20) + 32 * length,
+            Target::Config(_) => (1 << 20) + 512 * length,
+            // A line of a dozen bytes can run in every minute of the week.
+            Target::Cron => (16 << 20) + 2048 * length,
+        }
+    }
+
+    /// Analyzes a sample, calls `analyzed`, and writes every report. Returns whether the tool accepted the sample.
+    pub(crate) fn run(self, sample: &Sample, chance: &mut Chance, analyzed: impl FnOnce()) -> bool {
+        let mut style = report::Options::default();
+        style.language = [Language::En, Language::Th][chance.below(2)];
+        style.redact = chance.below(2) == 0;
+        match self {
+            Target::Triage | Target::TriageNew => {
+                let result = triage::analyze(sample, chance);
+                analyzed();
+                let Ok(analysis) = result.map_err(|it| report::triage::error(&it, style.language)) else {
+                    return false;
+                };
+                write_all(|format, output| report::triage::write(&analysis, format, &style, output));
+                let _ = report::triage::command(&analysis, style.language);
+                let _ = report::triage::body(&analysis, style.language);
+                let _ = report::triage::plan::write(&analysis, &style, &mut |_, _| Ok(()));
+            }
+            Target::Cron => {
+                let mut options = crontab::Options::default();
+                options.now = NOW;
+                options.has_user = chance.below(4) == 0;
+                options.debian = chance.below(2) == 0;
+                options.spread = chance.below(16) == 0;
+                // Every named zone changes its clocks in the analyzed week.
+                let zones = |_: &str, from: i64, to: i64| {
+                    let change = (from < NOW && NOW < to).then_some((NOW, 7200));
+                    Some([(from, if from < NOW { 3600 } else { 7200 })].into_iter().chain(change).collect())
+                };
+                let result = crontab::analyze(&[sample.input()], &options, &zones);
+                analyzed();
+                let Ok(analysis) = result else { return false };
+                write_all(|format, output| report::cron::write(&analysis, format, &style, output));
+            }
+            Target::Config(_) => {
+                let result = settings::analyze(&[sample.input()], &settings::Options::default());
+                analyzed();
+                let Ok(analysis) = result else { return false };
+                write_all(|format, output| report::config::write(&analysis, format, &style, output));
+            }
+        }
+        true
+    }
+}
+
+/// Writes each format that a tool supports, and checks that it is well formed and has no terminal escape.
+fn write_all(write: impl Fn(Format, &mut dyn Write) -> io::Result<()>) {
+    for format in [Format::Text, Format::Json, Format::Csv, Format::Markdown, Format::Sarif] {
+        let mut output = Vec::new();
+        if let Err(error) = write(format, &mut output) {
+            assert_eq!(error.kind(), io::ErrorKind::Unsupported, "{format:?}: {error}");
+            continue;
+        }
+        let text = String::from_utf8(output).expect("a report is UTF-8");
+        assert!(!text.contains('\u{1b}'), "{format:?} has a terminal escape");
+        if matches!(format, Format::Json | Format::Sarif) {
+            serde_json::from_str::<serde::de::IgnoredAny>(&text).expect("the report is JSON");
+        }
+    }
+}

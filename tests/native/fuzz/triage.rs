@@ -1,0 +1,54 @@
+//! Runs triage on a mutated export, evidence file, ledger or terms file.
+
+use crate::corpus::Sample;
+use crate::damage::Chance;
+use intake::{Analysis, Error, Join, Ledger, Options, System, Terms};
+use scanner::Input;
+
+/// Statements that favor a redrive, so that messages reach the later gates and the plan.
+const TERMS: &[u8] = include_bytes!("../../intake/regressions/terms.json");
+const RULES: &[u8] = include_bytes!("../../intake/fuzz/rules.terms.json");
+const PROVIDER: &[u8] = include_bytes!("../../intake/incident/provider.csv");
+const INCIDENT: &[u8] = include_bytes!("../../intake/incident/export.json");
+
+/// How much of the incident accompanies a file that is not an export, in bytes.
+const INCIDENT_HEAD: usize = 12_000;
+
+/// What a sample is passed as.
+#[derive(PartialEq)]
+pub(crate) enum Role {
+    Export,
+    Evidence,
+    Ledger,
+    Terms,
+}
+
+impl Role {
+    pub(crate) fn of(sample: &Sample) -> Self {
+        match sample.name.rsplit_once('.') {
+            Some((_, "csv")) => Role::Evidence,
+            Some((_, "ledger")) => Role::Ledger,
+            Some((stem, "json")) if stem.ends_with("terms") => Role::Terms,
+            _ => Role::Export,
+        }
+    }
+}
+
+pub(crate) fn analyze<'a>(sample: &'a Sample, chance: &mut Chance) -> Result<Analysis<'a>, Error> {
+    let terms = |bytes| Terms::parse(Input::new("terms.json", bytes)).expect("the fixed terms are valid");
+    let mut options = Options::default();
+    let role = Role::of(sample);
+    if role == Role::Export {
+        options.system = System::all().nth(chance.below(4 * System::ALL.len())).map(|it| it.to_string());
+        if chance.below(4) > 0 {
+            options.terms = terms(TERMS);
+            options.policy.operation = Some("body.operation_id".to_owned());
+        }
+        return intake::analyze(&[sample.input()], &options);
+    }
+    let evidence = if role == Role::Evidence { &sample.bytes } else { PROVIDER };
+    options.joins.push(Join::parse(Input::new("provider.csv", evidence))?);
+    options.terms = if role == Role::Terms { Terms::parse(sample.input())? } else { terms(RULES) };
+    options.ledger = (role == Role::Ledger).then(|| Ledger::parse(sample.input())).transpose()?;
+    intake::analyze(&[Input::new("export.json", &INCIDENT[..INCIDENT_HEAD])], &options)
+}
