@@ -48,7 +48,7 @@ usage: cargo xtask COMMAND
   conformance FILE...   compare files of vectors with the core
   bench                 measure, as ratios within one run
   bench --smoke         run each benchmark once at a tiny size, checking results and not times
-  fuzz MINUTES [READER] read files that are broken at random: letters, crontabs, or settings of one format, such as terraform
+  fuzz MINUTES [TARGET] fuzz letters, triage-new, crontabs, config, or one config format such as terraform
   commands              run the commands that the page prints for dead letters, and record what arrives
   map                   print what each file is, folder by folder
 ";
