@@ -39,6 +39,15 @@ const moments: Partial<Record<LabName, Moment[]>> = {
   levels: ['way-back', 'hold-note', 'foretell', 'repair-rules'].map((at) => ({ at, reach: unfold })),
   walls: [{ at: '1.lifecycle.c~t3~s1-2~a~f~d~t2~u~k', reach: (page) => press(page, wallsTexts.en.table) }],
   'walls-levels': ['yes-then-no', 'one-gate-out', 'where-to'].map((at) => ({ at })),
+  cases: [
+    {
+      at: 'death-count',
+      reach: async (page) => {
+        await press(page, texts.en.actions.hold);
+        await expect(page.locator('.lesson')).toBeVisible();
+      },
+    },
+  ],
   delivery: [{ at: '1.delivery.s4...dlq-row-with-offset' }],
   'crash-levels': ['poison-gone', 'two-crashes', 'safe-dlq'].map((at) => ({ at })),
   bench: [

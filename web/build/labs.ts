@@ -36,9 +36,9 @@ export function pageOf(lab: string, language: string): Page {
 
 const files = (): string[] => readdirSync(labs, { recursive: true, encoding: 'utf8' }).filter((file) => /[\\/]page\.\w+\.json$/.test(file));
 
-/** The files of `levels` are in `web/levels`, those of `crash-levels` in its folder `crash`. */
-export const exerciseNames = (set: ExerciseSet): string[] =>
-  readdirSync(`${levels}/${set.replace(/-?levels$/, '')}`)
+/** The files of `levels` are in `web/levels`, those of `crash-levels` in its folder `crash`, and the triage cases in `web/cases`. */
+export const exerciseNames = (set: ExerciseSet | 'cases'): string[] =>
+  readdirSync(set === 'cases' ? `${levels}/../cases` : `${levels}/${set.replace(/-?levels$/, '')}`)
     .sort()
     .flatMap((file) => /^\d+-(.+)\.json$/.exec(file)?.[1] ?? []);
 

@@ -2,8 +2,8 @@
 
 use bindings::tool::{self, Files};
 use bindings::{error, from_js, to_js};
-use intake::{Analysis, Flaw, Ledger, LedgerMatches, Options, Place, Terms};
-use js_sys::{Error, Uint8Array};
+use intake::{Analysis, Flaw, Join, Ledger, LedgerMatches, Options, Place, Terms};
+use js_sys::{Error, Map, Uint8Array};
 use lifecycle::Gate;
 use report::Language;
 use scanner::Input;
@@ -65,7 +65,8 @@ struct UnreadableRecord<'a> {
 
 #[wasm_bindgen]
 impl TriageAnalyzer {
-    /// Analyzes exports. The terms and the ledger cross as files, so that their errors are those of the CLI.
+    /// Analyzes exports. The terms, ledger and joins cross as files, so that their errors are those of the CLI.
+    /// Terms in `options` replace those of the file, as flags do.
     ///
     /// # Errors
     /// Throws when an option is invalid, or an export has no readable message.
@@ -76,11 +77,15 @@ impl TriageAnalyzer {
         options: JsValue,
         terms: &[u8],
         ledger: Option<Vec<u8>>,
+        join_names: Vec<String>,
+        join_contents: Vec<Uint8Array>,
     ) -> Result<TriageAnalyzer, Error> {
         let mut options: Options = from_js(options)?;
         options.terms = Terms::parse(Input::new("terms", terms)).map_err(failure)?;
         options.ledger =
             ledger.map(|bytes| Ledger::parse(Input::new("ledger", &bytes))).transpose().map_err(failure)?;
+        let joins = Files::new(join_names, join_contents);
+        options.joins = joins.inputs().into_iter().map(Join::parse).collect::<Result<_, _>>().map_err(failure)?;
         let files = Files::new(names, contents);
         Ok(TriageAnalyzer(intake::analyze(&files.inputs(), &options).map_err(failure)?.into_owned()))
     }
@@ -140,6 +145,28 @@ impl TriageAnalyzer {
         tool::report(format, options, |format, options, output| {
             report::triage::write(&self.0, format, options, output)
         })
+    }
+
+    /// The groups, outcomes and open questions.
+    ///
+    /// # Errors
+    /// When JavaScript runs out of memory.
+    pub fn overview(&self) -> Result<JsValue, Error> {
+        to_js(&self.0.overview())
+    }
+
+    /// The files of the redrive plan: their bytes by relative path.
+    ///
+    /// # Errors
+    /// Throws for an invalid option, or when the plan cannot be written.
+    pub fn plan(&self, options: JsValue) -> Result<Map, Error> {
+        let files = Map::new();
+        report::triage::plan::write(&self.0, &from_js(options)?, &mut |path, bytes| {
+            files.set(&path.into(), &Uint8Array::from(bytes));
+            Ok(())
+        })
+        .map_err(|error| tool::failure("no_plan", &error.to_string(), None, None))?;
+        Ok(files)
     }
 
     /// The exact bytes of the message with this number, from 1.

@@ -26,10 +26,11 @@ export function catalog(site: SiteContext): TemplateResult {
   const toolEntries = tools
     .filter((tool) => labs.includes(tool))
     .map((tool) => entry(href(tool), namesIn(language)[tool], words.tools[tool]));
+  const caseEntries = labs.includes('cases') ? [entry(href('cases'), namesIn(language).cases, words.cases)] : [];
   return html`<div class="site-cards">
     ${card('learn', chapterEntries)}
     <div>
-      ${card('practice', [entry(href('practice'), words.exercises(total), words.practice)])}
+      ${card('practice', [entry(href('practice'), words.exercises(total), words.practice), ...caseEntries])}
       ${card('teach', [entry(href('teach'), words.teach.name, words.teach.summary)])}
     </div>
     ${card('tools', toolEntries)}

@@ -1,5 +1,7 @@
 // The Practice page: every exercise, whether it is solved, and where to continue.
 import { html, nothing, type TemplateResult } from 'lit';
+import { outline } from '../../build/outline.ts';
+import { namesIn } from '../labs/names.ts';
 import { navigationTexts } from '../text/navigation.ts';
 import { overviewTexts } from '../text/overview.ts';
 import { type Completion, countSolved, type Exercise, exercisesOf } from './completion.ts';
@@ -28,6 +30,17 @@ export function progressSummary(site: SiteContext, completion: Completion | unde
   </div>`;
 }
 
+/** The triage cases have no completion codes, so they do not count toward progress. */
+function triageCases({ language, labs, href }: SiteContext): TemplateResult | typeof nothing {
+  const { cases } = outline[language];
+  if (!cases || !labs.includes('cases')) return nothing;
+  return html`<section class="site-card" id="cases">
+    <div class="card-title"><h2>${namesIn(language).cases}</h2><span class="badge">${overviewTexts[language].notCounted}</span></div>
+    <p>${cases.description}</p>
+    <ol class="exercises">${cases.exercises.map(({ name, title }) => html`<li><a href="${href('cases')}#${name}"><span>${title}</span></a></li>`)}</ol>
+  </section>`;
+}
+
 export function practicePage(site: SiteContext, completion: Completion | undefined): TemplateResult {
   const exercises = exercisesOf(site, completion);
   const mark = html`<span class="badge solved">✓ ${overviewTexts[site.language].solved}</span>`;
@@ -39,5 +52,6 @@ export function practicePage(site: SiteContext, completion: Completion | undefin
         <div class="card-title"><h2>${stepName(site, set)}</h2>${setBadge(site, set, completion)}</div>
         <ol class="exercises">${exercises.filter((it) => it.set === set).map(item)}</ol>
       </section>`,
-    )}`;
+    )}
+    ${triageCases(site)}`;
 }

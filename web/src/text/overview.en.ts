@@ -21,6 +21,7 @@ export const words = {
   completed: 'Completed',
   solved: 'Solved',
   solvedOf: (solved: number, total: number) => `${solved} of ${total} solved`,
+  notCounted: 'Not counted in your progress',
   allSolved: 'You have solved every exercise.',
   verifierFailed:
     'Completion codes could not be verified. Check your connection and that WebAssembly is allowed, then reload. Stored progress is unchanged.',

@@ -21,6 +21,7 @@ export const words: typeof en = {
   completed: 'ทำครบแล้ว',
   solved: 'ผ่านแล้ว',
   solvedOf: (solved, total) => `ผ่าน ${solved} จาก ${total} ข้อ`,
+  notCounted: 'ไม่นับรวมในความคืบหน้า',
   allSolved: 'คุณผ่านแบบฝึกหัดครบทุกข้อแล้ว',
   verifierFailed: 'ตรวจรหัสยืนยันไม่ได้ โปรดตรวจการเชื่อมต่อและอนุญาต WebAssembly แล้วโหลดหน้าใหม่ ความคืบหน้าที่บันทึกไว้ยังอยู่ครบ',
   questions: {

@@ -1,0 +1,52 @@
+// The panels of a case: its evidence, its export with the team's policy, and the gates.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { TriageGate } from '../../engine/types/intake.ts';
+import { icon } from '../../shell/icon.ts';
+import { gates } from '../../story/gates.ts';
+import { signs } from '../../story/signs.ts';
+import type { Text } from '../../text/en.ts';
+import type { TriageCase } from './cases.ts';
+import type { CaseStory, CasesText } from './texts.ts';
+
+const file = (name: string, lines: string[]): TemplateResult =>
+  html`<figure><figcaption class="note">${name}</figcaption><pre>${lines.join('\n')}</pre></figure>`;
+
+export const evidencePanel = ({ joins = {}, ledger }: TriageCase, { evidence }: CaseStory, words: CasesText): TemplateResult =>
+  html`<h4>${words.evidence}</h4>
+    <ul>${evidence.map((fact) => html`<li>${fact}</li>`)}</ul>
+    ${Object.entries(joins).map(([name, lines]) => file(name, lines))}
+    ${ledger ? file(words.ledger, ledger) : nothing}`;
+
+const POLICY = ['now', 'ttl', 'budget', 'supports', 'operation'] as const;
+
+export const exportPanel = ({ system, export: lines, terms }: TriageCase, words: CasesText): TemplateResult =>
+  html`<section class="card export">
+    <h3>${words.export(system)}</h3>
+    <pre tabindex="0" role="group" aria-label=${words.export(system)}>${lines.join('\n')}</pre>
+    <dl>${POLICY.map((name) => html`<dt>${words.policy[name]}</dt><dd><code>${[terms[name]].flat().join(', ')}</code></dd>`)}</dl>
+  </section>`;
+
+function statusOf(result: TriageGate | undefined): keyof CasesText['statuses'] {
+  if (!result) return 'hidden';
+  if (result.passes === null) return 'unknown';
+  return result.passes ? 'passes' : 'fails';
+}
+
+/** Without `results` the gates are a checklist that gives nothing away. */
+export function gatesPanel(results: TriageGate[] | undefined, text: Text, words: CasesText): TemplateResult {
+  const rows = gates
+    .filter((gate) => gate !== 'final')
+    .map((gate, index) => {
+      const result = results?.find((it) => it.gate === gate);
+      const status = statusOf(result);
+      return html`<li data-gate=${gate} data-status=${status}>
+        ${icon(signs[gate])}<b>${index + 1}. ${text.gates.names[gate]}</b>
+        ${result ? html`<span>${words.statuses[status]}</span><small>${result.explanation}</small>` : nothing}
+      </li>`;
+    });
+  return html`<section class="card gates">
+    <h3>${text.gates.title}</h3>
+    <ol>${rows}</ol>
+    ${results ? nothing : html`<p class="note">${words.statuses.hidden}</p>`}
+  </section>`;
+}

@@ -1,0 +1,27 @@
+// The triage cases' interface text, in English.
+export const words = {
+  heading: 'Triage cases: hold or redrive?',
+  setup: 'Read the message and the evidence, then decide. The eight gates check your answer.',
+  case: 'Case',
+  evidence: 'Evidence',
+  assumptions: 'Unless the case says otherwise, this first redrive is approved, the cause is fixed and no side effect has happened.',
+  export: (system: string) => `Export from ${system}`,
+  ledger: 'Redrive ledger (operation ID, redrives, last redrive)',
+  policy: {
+    now: 'Current time',
+    ttl: 'Time to live',
+    budget: 'Redrive budget',
+    supports: 'Consumer supports',
+    operation: 'Operation ID field',
+  },
+  statuses: { hidden: 'Each gate’s result appears after you decide.', passes: 'passes', fails: 'fails', unknown: 'unknown' },
+  prompt: 'Would you hold this message or redrive it?',
+  correct: 'Correct.',
+  incorrect: 'Incorrect.',
+  hold: (gate: string, explanation: string) => `The ${gate} gate holds this message. ${explanation}`,
+  redrive: 'All eight gates pass, so this message can be redriven.',
+  score: (correct: number, answered: number) => `${correct} of ${answered} correct`,
+  finished: (correct: number, total: number) => `You have finished, with ${correct} of ${total} correct.`,
+  next: 'Next case',
+  triage: 'Triage your own dead letters',
+};

@@ -1,0 +1,29 @@
+// The triage cases' interface text, in Thai.
+import type { CasesText } from './texts.ts';
+
+export const words: CasesText = {
+  heading: 'ฝึกคัดแยก: hold หรือ redrive',
+  setup: 'อ่านข้อความและหลักฐานแล้วตัดสินใจ จากนั้นตรวจคำตอบด้วย gate ทั้ง 8',
+  case: 'กรณี',
+  evidence: 'หลักฐาน',
+  assumptions: 'หากโจทย์ไม่ได้ระบุเป็นอย่างอื่น ให้ถือว่าเป็นการ redrive ครั้งแรก ได้รับอนุมัติแล้ว แก้ต้นเหตุแล้ว และยังไม่เกิด side effect',
+  export: (system) => `ไฟล์ export จาก ${system}`,
+  ledger: 'Ledger (operation ID, จำนวนครั้งที่ redrive, ครั้งล่าสุด)',
+  policy: {
+    now: 'เวลาปัจจุบัน',
+    ttl: 'อายุสูงสุด (TTL)',
+    budget: 'โควตา redrive',
+    supports: 'consumer รองรับ',
+    operation: 'ฟิลด์ operation ID',
+  },
+  statuses: { hidden: 'ผลของแต่ละ gate จะแสดงหลังคุณตอบ', passes: 'ผ่าน', fails: 'ไม่ผ่าน', unknown: 'ยังไม่ทราบ' },
+  prompt: 'คุณจะ hold หรือ redrive ข้อความนี้',
+  correct: 'ถูกต้อง',
+  incorrect: 'ยังไม่ถูก',
+  hold: (gate, explanation) => `ต้อง hold เพราะไม่ผ่าน gate “${gate}” ${explanation}`,
+  redrive: 'ข้อความนี้ผ่านครบ 8 gate จึง redrive ได้',
+  score: (correct, answered) => `ถูก ${correct} จาก ${answered} ข้อ`,
+  finished: (correct, total) => `ทำครบแล้ว ตอบถูก ${correct} จาก ${total} ข้อ`,
+  next: 'กรณีถัดไป',
+  triage: 'คัดแยก dead letter ของคุณเอง',
+};
