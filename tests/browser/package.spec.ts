@@ -109,6 +109,14 @@ test('in Node the example of docs/library.md decides on dead letters, and a code
   expect(printed('letters.js')).toEqual(['1 pay-7f31 approval_required', 'student right']);
 });
 
+test('in Node the example of docs/library.md writes the plan of an incident', () => {
+  const [, example] = /```js incident\n(.*?)```/s.exec(contract) ?? [];
+  writeFileSync(`${project}/incident.js`, example as string);
+  for (const name of ['export.json', 'provider.csv']) writeFileSync(`${project}/${name}`, sample(`../incident/${name}`));
+  expect(printed('incident.js')).toEqual(['170 of 300']);
+  expect(Object.keys(contents(`${project}/plan/bodies`))).toHaveLength(170);
+});
+
 test("a link of a lab with other rules or a message of its own leads to the same moment", () => {
   writeFileSync(
     `${project}/links.js`,

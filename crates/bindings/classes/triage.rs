@@ -38,6 +38,10 @@ struct TriageMessage<'a> {
     hold: Option<&'static str>,
     /// The specific reason for the hold. Later versions add reasons.
     reason: Option<&'static str>,
+    /// Its outcome in the overview, such as `duplicate`. Later versions add causes.
+    cause: &'static str,
+    /// The index of its group in the overview.
+    group: usize,
     warnings: Vec<&'static str>,
 }
 
@@ -66,7 +70,7 @@ struct UnreadableRecord<'a> {
 #[wasm_bindgen]
 impl TriageAnalyzer {
     /// Analyzes exports. The terms, ledger and joins cross as files, so that their errors are those of the CLI.
-    /// Terms in `options` replace those of the file, as flags do.
+    /// A `by` among the terms of `options` replaces that of the file.
     ///
     /// # Errors
     /// Throws when an option is invalid, or an export has no readable message.
@@ -81,11 +85,17 @@ impl TriageAnalyzer {
         join_contents: Vec<Uint8Array>,
     ) -> Result<TriageAnalyzer, Error> {
         let mut options: Options = from_js(options)?;
+        let by = options.terms.values("by").join(",");
         options.terms = Terms::parse(Input::new("terms", terms)).map_err(failure)?;
+        if !by.is_empty() {
+            options.terms.set("by", &by).map_err(failure)?;
+        }
         options.ledger =
             ledger.map(|bytes| Ledger::parse(Input::new("ledger", &bytes))).transpose().map_err(failure)?;
         let joins = Files::new(join_names, join_contents);
-        options.joins = joins.inputs().into_iter().map(Join::parse).collect::<Result<_, _>>().map_err(failure)?;
+        options.joins =
+            joins.inputs().into_iter().map(Join::parse).collect::<Result<_, _>>().map_err(failure)?;
+        require_named_files(&options)?;
         let files = Files::new(names, contents);
         Ok(TriageAnalyzer(intake::analyze(&files.inputs(), &options).map_err(failure)?.into_owned()))
     }
@@ -105,6 +115,8 @@ impl TriageAnalyzer {
             sha256: row.sha256(),
             hold: row.stopped().map(|(gate, _)| gate.reason().code()),
             reason: row.stopped().map(|(_, reason)| reason.id()),
+            cause: row.cause().id(),
+            group: row.group(),
             warnings: row.warnings().map(|(code, _)| code).collect(),
         });
         let unreadable = analysis.unreadable().iter().map(|it| UnreadableRecord {
@@ -203,6 +215,19 @@ impl TriageAnalyzer {
         self.0.select(selected).map_err(failure)?;
         result.map_err(|error| tool::failure(error.code(), &error.to_string(), None, None))
     }
+}
+
+/// The CLI opens the files that the terms name. Deciding without them here could release a message that they hold.
+fn require_named_files(options: &Options) -> Result<(), Error> {
+    let ledgers = usize::from(options.ledger.is_some());
+    for (term, option, given) in [("ledger", "ledger", ledgers), ("join", "joins", options.joins.len())] {
+        let named = options.terms.values(term);
+        if named.len() > given {
+            let message = format!("The terms name {}. Pass the contents in `{option}`.", named.join(", "));
+            return Err(tool::failure("bad_argument", &message, Some("terms"), None));
+        }
+    }
+    Ok(())
 }
 
 fn no_such_message() -> Error {

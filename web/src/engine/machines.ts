@@ -63,7 +63,7 @@ export type { DecidedLetter, PartialTerms } from './dead-letters.ts';
 export const readDeadLetters = async (from: Uint8Array | string, system?: Format): Promise<DeadLetters> =>
   (await import('./dead-letters.ts')).DeadLetters.read(from, system);
 
-export type { DeadLetterAnalysis, TriageMessage, TriageOptions } from './triage.ts';
+export type { DeadLetterAnalysis, TriageGate, TriageMessage, TriageOptions, TriageOverview, TriageRule } from './triage.ts';
 
 /** Decides which dead letters can be redriven, as `dlq-lab triage` does. Rejects an invalid option, or an export without a readable message. */
 export const analyzeDeadLetters = async (inputs: Inputs, options: TriageOptions = {}): Promise<DeadLetterAnalysis> =>

@@ -3,15 +3,30 @@ import source from 'core:dead_letter';
 import init, { TriageAnalyzer } from 'bindings/dead_letter.js';
 import { compile } from './core.ts';
 import { defined, type Inputs, toFiles } from './inputs.ts';
-import type { TriageMessage, TriageResult } from './types/intake.ts';
+import type { TriageGate, TriageMessage, TriageOverview, TriageResult } from './types/intake.ts';
 import type { ReportFormat, ReportOptions } from './types/report.ts';
 
-export type { TriageMessage };
+export type { TriageGate, TriageMessage, TriageOverview };
+
+type FieldValue = string | number | boolean | null;
+
+/** Statements about the messages that `where` selects. */
+export interface TriageRule {
+  /** Every path must match. A list matches any of its values, and `null` a missing or empty field. */
+  where: { [path: string]: FieldValue | readonly FieldValue[] };
+  /** Whether an earlier attempt had its side effect. Only `none` passes. */
+  effect?: 'none' | 'happened' | 'unknown';
+  [statement: string]: unknown;
+}
 
 /** Whatever is not set is unknown, and an unknown fact holds a message. */
 export interface TriageOptions {
   /** A `--terms` file, as an object or as its contents: `{ ttl: '10d', fixed: true, who: 'on-call', source: 'INC-1' }`. */
-  terms?: { [name: string]: unknown } | string | Uint8Array | undefined;
+  terms?: { rules?: readonly TriageRule[]; [name: string]: unknown } | string | Uint8Array | undefined;
+  /** `--join` files. The column `status` of `provider.csv` becomes the path `provider.status`. */
+  joins?: readonly { name: string; content: string | Uint8Array }[] | undefined;
+  /** The paths to group by, in place of those in `terms`. */
+  by?: string | readonly string[] | undefined;
   /** The contents of a `--ledger` file. */
   ledger?: string | Uint8Array | undefined;
   /** A system's ID, such as `sqs`, to skip detection. */
@@ -25,6 +40,8 @@ export class DeadLetterAnalysis {
   readonly #analyzer: TriageAnalyzer;
   /** The readable messages, in input order. */
   readonly messages: readonly TriageMessage[];
+  /** The groups, the count of each outcome, the open questions, and how the joins and rules matched. */
+  readonly overview: TriageOverview;
   readonly unreadable: TriageResult['unreadable'];
   /** How many ledger entries matched; null without a ledger. */
   readonly ledger: TriageResult['ledger'];
@@ -36,6 +53,7 @@ export class DeadLetterAnalysis {
     const result = analyzer.result() as TriageResult;
     this.#analyzer = analyzer;
     this.messages = result.messages;
+    this.overview = analyzer.overview() as TriageOverview;
     this.unreadable = result.unreadable;
     this.ledger = result.ledger;
     this.hasHolds = result.has_holds;
@@ -44,6 +62,16 @@ export class DeadLetterAnalysis {
   /** Text and Markdown are redacted unless `redact` is false. JSON and CSV keep exact values. */
   report(format: Exclude<ReportFormat, 'sarif'> = 'text', options: Partial<ReportOptions> = {}): string {
     return this.#analyzer.report(format, defined(options));
+  }
+
+  /** The files that `--plan` writes, by relative path. `options` apply to the incident note; bodies are always exact. */
+  plan(options: Partial<ReportOptions> = {}): Map<string, Uint8Array> {
+    return this.#analyzer.plan(defined(options));
+  }
+
+  /** Each gate's result for a message, or for the one at this index, from 0. */
+  gates(message: TriageMessage | number, language: ReportOptions['language'] = 'en'): TriageGate[] {
+    return this.#analyzer.gates(this.#number(message), language) as TriageGate[];
   }
 
   /** The exact bytes of a message, or of the one at this index, from 0. Throws `no_body` if the export lacks them. */
@@ -66,12 +94,28 @@ export class DeadLetterAnalysis {
   }
 }
 
+function termsFile(terms: TriageOptions['terms'] = {}): Uint8Array {
+  if (typeof terms === 'string' || terms instanceof Uint8Array) return encode(terms);
+  // JSON drops an undefined condition, which would widen its rule to other messages.
+  const json = JSON.stringify(terms, (key, value) => {
+    if (
+      key === 'where' &&
+      Object.values(value ?? {})
+        .flat()
+        .includes(undefined)
+    ) {
+      throw new TypeError('A value in `where` is undefined. Use null to match a missing field.');
+    }
+    return value;
+  });
+  return encode(json);
+}
+
 /** @internal */
-export async function analyze(inputs: Inputs, { terms = {}, ledger, ...rest }: TriageOptions): Promise<DeadLetterAnalysis> {
+export async function analyze(inputs: Inputs, { terms, ledger, joins = [], by = [], ...rest }: TriageOptions): Promise<DeadLetterAnalysis> {
   await compile(init, source);
-  const termsFile = encode(typeof terms === 'string' || terms instanceof Uint8Array ? terms : JSON.stringify(terms));
-  const options = { now: Date.now() * 1000, ...defined(rest) };
+  const options = { now: Date.now() * 1000, terms: { by }, ...defined(rest) };
   return new DeadLetterAnalysis(
-    new TriageAnalyzer(...toFiles(inputs), options, termsFile, ledger === undefined ? undefined : encode(ledger)),
+    new TriageAnalyzer(...toFiles(inputs), options, termsFile(terms), ledger === undefined ? undefined : encode(ledger), ...toFiles(joins)),
   );
 }

@@ -1,0 +1,101 @@
+// The triage cases: every verdict, the way from Practice, links and events.
+import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
+import { exerciseNames } from '../../web/build/labs.ts';
+import type { Gate } from '../../web/src/engine/view.ts';
+import type { CaseName, CaseStory } from '../../web/src/labs/cases/texts.ts';
+import { words } from '../../web/src/labs/cases/words.en.ts';
+import { type Language, texts } from '../../web/src/text/language.ts';
+import { dist } from './elsewhere.ts';
+import { expect, speak, testOf } from './lab.ts';
+
+const test = testOf('cases');
+
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url));
+const stories = (language: Language): Record<CaseName, CaseStory> => JSON.parse(`${read(`web/src/labs/cases/stories.${language}.json`)}`);
+const reasons = (language: Language): Record<string, string> => JSON.parse(`${read(`crates/report/messages/triage.${language}.json`)}`).why;
+const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
+
+/** The one gate that holds each case, and why; null where a redrive is right. */
+const expected: Record<CaseName, [Gate, string] | null> = {
+  'charge-timeout': ['known_effect', 'may_have_run'],
+  'consumer-upgrade': null,
+  'retry-all': ['approval', 'approval_unknown'],
+  'rejected-shipment': ['quarantined', 'not_dead'],
+  'provider-report': null,
+  'weekend-release': ['remediation', 'schema_not_supported'],
+  'ten-reminders': ['known_effect', 'second_copy'],
+  'arrived-today': ['age', 'too_old'],
+  'receive-count': null,
+  'second-redrive': ['remediation', 'within_dedupe_window'],
+  'message-id': ['identity', 'id_changes_on_redrive'],
+  'json-viewer': ['body', 'body_is_another'],
+  'management-api': ['body', 'body_cut'],
+  'four-day-outage': null,
+  'second-fix': null,
+  'edit-and-retry': ['body', 'two_bodies'],
+  'death-count': ['redrive_budget', 'budget_used_up'],
+  'tool-timeout': ['known_effect', 'may_have_run'],
+  'workflow-history': ['quarantined', 'no_message'],
+  'rate-limit': null,
+  'pending-approval': ['age', 'too_old'],
+  'tool-call-id': ['identity', 'id_changes_on_redrive'],
+};
+
+test('every case has the same evidence count in both languages', () => {
+  const counts = (language: Language) => Object.entries(stories(language)).map(([name, { evidence }]) => [name, evidence.length]);
+  expect(Object.keys(stories('en'))).toEqual(exerciseNames('cases'));
+  expect(counts('th')).toEqual(counts('en'));
+});
+
+test('always holding is wrong six times, and every other case fails exactly one gate', async ({ page, opened }) => {
+  test.slow();
+  await opened();
+  const why = reasons('en');
+  for (const [name, hold] of Object.entries(expected)) {
+    await action(page, 'hold').press('Enter');
+    await expect(page.locator('.lesson p')).toHaveText(stories('en')[name as CaseName].takeaway);
+    const failing = await page
+      .locator('[data-gate]:not([data-status=passes])')
+      .evaluateAll((rows) => rows.map((row) => [row.getAttribute('data-gate'), row.querySelector('small')?.textContent]));
+    expect.soft(failing, name).toEqual(hold ? [[hold[0], why[hold[1]]]] : []);
+    await action(page, 'next').press('Enter');
+  }
+  await expect(page.locator('.banner')).toContainText(words.finished(16, 22));
+  await action(page, 'reset').press('Enter');
+  await expect(page.getByRole('heading', { name: stories('en')['charge-timeout'].title })).toBeFocused();
+  await expect(page.locator('.banner')).toHaveText(words.prompt);
+});
+
+test('a case opens from Practice, hides its verdict until the choice, and reports the step', async ({ page }) => {
+  await page.goto('./practice.html?lang=en');
+  await page.getByRole('link', { name: stories('en')['provider-report'].title }).click();
+  await expect(page.locator('.case pre')).toContainText('chg-318,not_charged');
+  await expect(page.locator('[data-status=hidden]')).toHaveCount(8);
+  await expect(page.locator('.lesson')).toHaveCount(0);
+  const steps = await page.evaluateHandle(() => {
+    const steps: unknown[] = [];
+    addEventListener('dlq-lab-step', (event) => steps.push((event as CustomEvent).detail));
+    return steps;
+  });
+  await action(page, 'redrive').click();
+  await expect(page.locator('.banner')).toHaveText(`${words.correct} ${words.redrive}`);
+
+  await page.getByRole('combobox', { name: words.case }).selectOption('arrived-today');
+  await action(page, 'redrive').click();
+  await expect(page.locator('.banner')).toContainText(words.incorrect);
+  await expect(page).toHaveURL(/#arrived-today$/);
+  expect(await steps.jsonValue()).toEqual([
+    { answer: 'redrive', link: 'provider-report', predicted: 'redrive' },
+    { answer: 'expired', link: 'arrived-today', predicted: 'redrive' },
+  ]);
+  await speak(page, 'th');
+  await expect(page.locator('[data-status=fails] b')).toContainText(texts.th.gates.names.age);
+  await expect(page.locator('.banner')).toContainText(`${reasons('th')['too_old']}`);
+});
+
+test('the single file with every lab contains the triage module once', () => {
+  const packed = gzipSync(read('target/bindings/dead_letter_bg.wasm'), { level: 9 }).toString('base64');
+  expect(readFileSync(`${dist}/dlq-lab-course.html`, 'utf8').split(packed).length - 1).toBe(1);
+});
