@@ -19,7 +19,7 @@ const action = (page: Page, name: string) => page.locator(`[data-action=${name}]
 
 /** The one gate that holds each case, and why; null where a redrive is right. */
 const expected: Record<CaseName, [Gate, string] | null> = {
-  'charge-timeout': ['known_effect', 'may_have_run'],
+  'charge-timeout': ['known_effect', 'effect_unknown'],
   'consumer-upgrade': null,
   'retry-all': ['approval', 'approval_unknown'],
   'rejected-shipment': ['quarantined', 'not_dead'],
@@ -36,7 +36,7 @@ const expected: Record<CaseName, [Gate, string] | null> = {
   'second-fix': null,
   'edit-and-retry': ['body', 'two_bodies'],
   'death-count': ['redrive_budget', 'budget_used_up'],
-  'tool-timeout': ['known_effect', 'may_have_run'],
+  'tool-timeout': ['known_effect', 'effect_unknown'],
   'workflow-history': ['quarantined', 'no_message'],
   'rate-limit': null,
   'pending-approval': ['age', 'too_old'],
