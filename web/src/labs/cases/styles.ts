@@ -17,9 +17,15 @@ const caseStyles = css`
     flex: none;
   }
   .panels {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
+    display: flex;
+    flex-wrap: wrap;
     gap: 0.75rem;
+  }
+  .panels > * {
+    flex: 1 1 18rem;
+  }
+  .panels > .case {
+    flex-grow: 3;
   }
   .card {
     display: flex;

@@ -4,7 +4,7 @@ export const words = {
   setup: 'Read the message and the evidence, then decide. The eight gates check your answer.',
   case: 'Case',
   evidence: 'Evidence',
-  assumptions: 'Unless the case says otherwise, this first redrive is approved, the cause is fixed and no side effect has happened.',
+  assumptions: 'Unless the case says otherwise, the cause is fixed, the redrive is approved, and it would be the first.',
   export: (system: string) => `Export from ${system}`,
   ledger: 'Redrive ledger (operation ID, redrives, last redrive)',
   policy: {
