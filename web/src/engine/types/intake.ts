@@ -1042,6 +1042,10 @@ export type TriageMessage = {
   hold: string | null;
   /** The specific reason for the hold. Later versions add reasons. */
   reason: string | null;
+  /** Its outcome in the overview, such as `duplicate`. Later versions add causes. */
+  cause: string;
+  /** The index of its group in the overview. */
+  group: number;
   warnings: Array<string>;
 };
 

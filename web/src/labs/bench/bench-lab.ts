@@ -167,7 +167,7 @@ export class BenchLabElement extends ToolShell {
       @dragover=${this.#drag} @dragleave=${this.#drag} @drop=${this.#drag}>
       ${this.#heading(context)}
       <div class="start" ?hidden=${screen !== null}>
-        ${inputPanel(context, actions, feedback)}${this.collapsible(words.help.title, exportHelp(context, undefined))}
+        ${inputPanel(context, actions, feedback)}${this.collapsible(words.help.title, exportHelp(context, this.compact ? undefined : this.way?.('cases')))}
       </div>
       ${screen ? this.#results(context, screen) : nothing}
       ${controlBar({ undo, share: { run: this.share } }, this.text)}

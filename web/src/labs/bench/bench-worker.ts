@@ -5,6 +5,7 @@ import { type Zippable, zipSync } from 'fflate';
 import { isRefused } from '../../engine/refused.ts';
 import type { TermEdit, TriageScreen } from '../../engine/types/intake.ts';
 import { answering } from '../../engine/worker-replies.ts';
+import { type CaseRequest, decideCase } from '../cases/decide-case.ts';
 import { bytesOf, changeFiles, Rejection } from './files.ts';
 import { type Bytes, type Display, encode, type Inputs, ofKind, type Progress, type State, type TriageRequest } from './protocol.ts';
 
@@ -76,7 +77,8 @@ async function write({ inputs, output, display }: TriageRequest & { ask: 'output
   return output.kind === 'ids' ? session?.ids(output.filter) : session?.report(output.kind, display);
 }
 
-answering<{ id: number } & TriageRequest>(init({ module_or_path: source() }), async (request) => {
+answering<{ id: number } & (TriageRequest | CaseRequest)>(init({ module_or_path: source() }), async (request) => {
+  if (request.ask === 'case') return decideCase(request);
   if (request.ask === 'systems') return TriageSession.systems();
   try {
     return { ok: await (request.ask === 'screen' ? screen(request) : write(request)) };
