@@ -80,7 +80,10 @@ impl Terms {
 
     fn from_object(mut object: Map<String, Value>, origin: Origin<'_>) -> Result<Self, Error> {
         let locate = |name: &str| origin.member(name).location();
-        if let Some(version) = object.remove("version").filter(|version| *version != VERSION) {
+        let is_supported = |version: &Value| {
+            version.to_string().trim_matches('"').trim_end_matches(".0").parse() == Ok(VERSION)
+        };
+        if let Some(version) = object.remove("version").filter(|version| !is_supported(version)) {
             return Err(Error::new(ErrorKind::TermsVersion, version.to_string()).at(locate("version")));
         }
         let mut terms = Terms::default();

@@ -19,12 +19,12 @@ fn the_first_output_has_each_call_and_its_outcome() {
         ),
         ("regressions/openai-agents-approval-state.json", &["awaiting_approval"], &["had not run"]),
         ("regressions/langgraph-timeout-state.json", &["no_result"], &["TimeoutError", "ticket-7"]),
-        ("regressions/langgraph-raise-messages.json", &["timed_out"], &["payment provider"]),
+        ("regressions/langgraph-raise-messages.json", &["failed"], &["card account is closed"]),
         ("regressions/pydantic-ai-timeout-messages.json", &["timed_out"], &["Timed out after 0.5"]),
         ("regressions/ai-sdk-timeout-messages.json", &["timed_out"], &["payment provider timed out"]),
         ("regressions/ai-sdk-approval-ui.json", &["awaiting_approval"], &["had not run"]),
         ("regressions/otel-timeout-console.txt", &["timed_out"], &["Timed out after 0.5"]),
-        ("regressions/otel-raise-otlp.json", &["timed_out"], &["payment provider"]),
+        ("regressions/otel-raise-otlp.json", &["failed"], &["card account is closed"]),
     ] {
         let report = Run::new("", &format!("{file} --json"), &[]).json();
         let found: Vec<_> =

@@ -126,3 +126,14 @@ fn an_export_over_the_stated_limit_is_refused() {
     sparse.as_file().set_len(1 << 30).unwrap();
     triage("", &[sparse.path()]).assert_prints(2, &["too_large", "1024 MiB"]);
 }
+
+#[test]
+fn a_terms_file_may_name_its_evidence_and_quote_its_version() {
+    let mut terms: serde_json::Value =
+        serde_json::from_slice(&fs::read(fixture("incident/terms.json")).unwrap()).unwrap();
+    terms["version"] = "1".into();
+    terms["join"] = ["consumer-log.csv", "provider.csv"].into();
+    let file = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&file, terms.to_string()).unwrap();
+    triage("--terms", &[file.path()]).assert_prints(1, &[": 170 can be redriven"]);
+}

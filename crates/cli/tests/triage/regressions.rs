@@ -52,7 +52,7 @@ fn a_statement_does_not_override_the_export() {
             "{line}"
         );
     }
-    triage("../redrives/river-cancelled.json").assert_prints(1, &["cancelled"]);
+    triage("../redrives/river-cancelled.json").assert_prints(1, &["cancelled on purpose"]);
 }
 
 #[test]
@@ -162,7 +162,19 @@ fn a_journal_line_is_reported_as_a_log_entry() {
 
 #[test]
 fn a_refusal_does_not_ask_for_the_system_that_was_selected() {
-    let [detected, selected] = ["", "--system sqs"].map(|flag| triage(&format!("terms.json {flag}")));
-    assert_eq!((detected.status, selected.status), (2, 2));
-    assert!(!selected.stderr.contains("could not be detected"), "{}", selected.stderr);
+    triage("terms.json --system sqs").assert_prints(2, &["omit `--system`"]);
+}
+
+#[test]
+fn every_output_reports_evidence_that_matches_nothing() {
+    for (output, notice) in [
+        ("", "No row"),
+        ("--markdown", "No row"),
+        ("--csv", "No row"),
+        ("--body", "No row"),
+        ("--json", "unmatched_join"),
+    ] {
+        triage(&format!("ledger-quoted-id.json --join ../incident/provider.csv {output}"))
+            .assert_prints(0, &[notice]);
+    }
 }
