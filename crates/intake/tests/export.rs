@@ -2,7 +2,9 @@
 
 #![expect(clippy::disallowed_methods, reason = "the tests read sample files")]
 
-use intake::{Export, Flaw, Format, Message, ReadErrorCode, Record, System, read, read_and_keep};
+use intake::{
+    Export, Flaw, Format, Message, ReadErrorCode, Record, System, WarningCode, read, read_and_keep,
+};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -37,9 +39,12 @@ fn bodies(text: &str) -> Vec<(u32, Result<String, Flaw>)> {
 fn every_message_can_be_read_again_and_matches_its_record() {
     for (path, bytes) in samples() {
         let export = Export::from_vec(bytes, None).unwrap();
-        for message in export.messages().flatten() {
+        for mut message in export.messages().flatten() {
             assert_eq!(export.message_at(message.place).as_ref(), Some(&message), "{path:?}");
             let record = Record::from_message(message.clone()).unwrap();
+            // The released `Caution` enum cannot gain variants, so a record omits newer warnings.
+            let newer = [WarningCode::JOB_CANCELLED, WarningCode::JOB_ID_MISSING];
+            message.warnings.retain(|it| !newer.contains(&it.code));
             assert_eq!(serde_json::to_string(&message).unwrap(), serde_json::to_string(&record).unwrap());
             assert_eq!(Message::from(&record), message, "{path:?}");
         }
