@@ -15,6 +15,12 @@ pub struct Analysis {
     pub queues: Vec<QueueReport>,
     /// The inputs that were not checked.
     pub errors: Vec<Error>,
+    /// Problems that do not fail a run, such as a skipped binary file or a misspelt ignore comment.
+    pub warnings: Vec<Error>,
+    /// How many findings were suppressed by ignore comments.
+    pub ignored: usize,
+    /// How many findings were suppressed by the baseline.
+    pub baselined: usize,
 }
 
 impl Analysis {
@@ -81,10 +87,11 @@ impl QueueReport {
     /// Derives the status. Call it after changing the diagnostics or questions.
     pub(crate) fn update_status(&mut self) {
         let missing: Vec<_> = self.questions.iter().filter_map(|it| it.missing.clone()).collect();
-        self.status = match (self.diagnostics.is_empty(), missing.is_empty()) {
-            (false, _) => QueueStatus::Findings,
-            (true, true) => QueueStatus::Clean,
-            (true, false) => QueueStatus::Undecidable { missing },
+        self.status = match self.diagnostics.iter().map(|it| it.severity).max() {
+            // A note must not hide that the queue could not be decided.
+            None | Some(Severity::Note) if !missing.is_empty() => QueueStatus::Undecidable { missing },
+            None => QueueStatus::Clean,
+            Some(_) => QueueStatus::Findings,
         };
     }
 }
@@ -99,6 +106,8 @@ pub struct Diagnostic {
     pub rule: &'static Rule,
     /// The ID of the case, for a rule that has several.
     pub reason: Option<&'static str>,
+    /// Identifies the finding within its file. It does not depend on line numbers, values or the file's name.
+    pub fingerprint: String,
     /// The severity, which may differ from the rule's default.
     pub severity: Severity,
     /// The responsible setting, or the definition that lacks it.
@@ -154,6 +163,30 @@ pub struct Assumption {
     pub id: &'static str,
     /// The assumed duration, if it has one.
     pub duration: Option<i64>,
+    /// The sentence that states it; `None` for the assumptions in [`Options`](crate::Options).
+    #[serde(skip)]
+    pub text: Option<Text>,
+}
+
+impl Assumption {
+    pub(crate) const DEFAULT_INSTALLATION: Self = Self::new(
+        "default_installation",
+        Text {
+            en: "This holds for every default installation.", th: "ข้อนี้เกิดกับทุกระบบที่ใช้ค่า default"
+        },
+    );
+
+    pub(crate) const EXPLICIT_CHOICE: Self = Self::new(
+        "explicit_choice",
+        Text {
+            en: "This is set explicitly, so it is assumed to be intended.",
+            th: "ค่านี้ถูกกำหนดไว้อย่างชัดเจน จึงถือว่าเป็นความตั้งใจ",
+        },
+    );
+
+    pub(crate) const fn new(id: &'static str, text: Text) -> Self {
+        Assumption { id, duration: None, text: Some(text) }
+    }
 }
 
 /// A setting as it was read.

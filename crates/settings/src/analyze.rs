@@ -5,11 +5,11 @@ use crate::error::SyntaxError;
 use crate::order::Searches;
 use crate::readers::{Context, Reader, Scope, detect};
 use crate::source::{SourceFile, Sources};
-use crate::{Analysis, Answers, Bounds, Error, ErrorKind, Input, unknowns};
+use crate::{Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, unknowns};
 use serde::Deserialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// What the config does not say.
+/// What to report, and what the config does not say.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ConfigOptions"))]
 #[serde(default, deny_unknown_fields)]
@@ -23,6 +23,15 @@ pub struct Options {
     pub dlq_review_seconds: Option<u32>,
     /// The longest time that a function is throttled. The default is one hour.
     pub throttling_seconds: Option<u32>,
+    /// The IDs of the rules to report. If it is empty, all are reported.
+    pub select: Vec<String>,
+    /// The IDs of the rules not to report. It takes precedence over `select`.
+    pub ignore: Vec<String>,
+    /// Known findings, which are counted but not reported.
+    #[cfg_attr(feature = "types", ts(skip))]
+    pub baseline: Option<Baseline>,
+    /// The inputs that were found in a directory, rather than named by the user. Unrelated ones are skipped silently.
+    pub discovered: BTreeSet<String>,
 }
 
 /// Checks every queue that the inputs define. Inputs that cannot be read are listed in [`Analysis::errors`].
@@ -49,6 +58,9 @@ pub(crate) fn run(inputs: &[Input], answers: &Answers, bounds: Bounds) -> Result
     let mut analysis = Analysis {
         files: inputs.iter().map(|it| it.name.to_owned()).collect(),
         queues: Vec::new(),
+        warnings: Vec::new(),
+        ignored: 0,
+        baselined: 0,
         errors: inputs.iter().filter_map(|it| sources.add(it).err()).collect(),
     };
     let context = Context { sources: &sources, answers, bounds };

@@ -1,5 +1,6 @@
 //! Runs the rules on a queue's model and builds its report.
 
+use crate::baseline::fingerprint;
 use crate::fact::Fact;
 use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Searches};
@@ -74,10 +75,13 @@ impl Checker<'_> {
     }
 
     fn diagnostic(&self, model: &QueueModel, rule: &'static Rule, violation: Violation) -> Diagnostic {
+        let qualifiers = model.qualifiers.iter().filter(|(it, _)| *it == rule).map(|(_, it)| it);
+        let violation = qualifiers.fold(violation, Violation::qualified);
         let (file, span) = self.resolve(model, violation.span);
         Diagnostic {
             rule,
             reason: violation.reason,
+            fingerprint: fingerprint(rule, violation.reason, model),
             severity: violation.severity.unwrap_or(rule.severity),
             location: file.locate(span),
             source_line: file.quote(span.from),

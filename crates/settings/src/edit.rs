@@ -1,5 +1,6 @@
 //! Builds edits in the syntax and style of the file that they change.
 
+use crate::Applicability;
 use crate::source::{FileId, Span};
 use crate::tree::Node;
 
@@ -34,6 +35,8 @@ pub(crate) struct Patch {
     pub(crate) command: Option<String>,
     /// The new value in milliseconds, if it is a duration.
     pub(crate) duration: Option<i64>,
+    /// It takes precedence if the rule considers the remedy safe.
+    pub(crate) applicability: Applicability,
 }
 
 /// How a file writes a member.
@@ -157,11 +160,28 @@ impl Patch {
     pub(crate) fn of(remedy: Remedy, mut edits: Vec<Edit>, duration: Option<i64>) -> Option<Self> {
         edits.sort_by_key(|it| (it.at.file, it.at.from));
         let is_disjoint = edits.is_sorted_by(|a, b| a.at.file != b.at.file || a.at.to <= b.at.from);
-        (is_disjoint && !edits.is_empty()).then_some(Patch { remedy, edits, command: None, duration })
+        (is_disjoint && !edits.is_empty()).then_some(Patch {
+            remedy,
+            edits,
+            command: None,
+            duration,
+            applicability: Applicability::Safe,
+        })
     }
 
     /// A shell command, for input that describes a live queue.
     pub(crate) fn command(remedy: Remedy, command: String, duration: Option<i64>) -> Self {
-        Patch { remedy, edits: Vec::new(), command: Some(command), duration }
+        Patch {
+            remedy,
+            edits: Vec::new(),
+            command: Some(command),
+            duration,
+            applicability: Applicability::Manual,
+        }
+    }
+
+    /// Marks the patch as one that must be reviewed.
+    pub(crate) fn needs(self, applicability: Applicability) -> Self {
+        Patch { applicability, ..self }
     }
 }

@@ -20,6 +20,8 @@ pub struct Error {
     pub line: u32,
     /// The column in characters, from 1.
     pub column: u32,
+    /// The rule or answer ID that the error is about.
+    pub subject: Option<String>,
     /// The start of that line. It is not serialized, because it may contain secrets.
     #[serde(skip)]
     pub source_line: String,
@@ -51,6 +53,18 @@ pub enum ErrorKind {
     UnexpectedEnd,
     /// The input defines no queue of a supported system.
     NotRecognized,
+    /// The input is AWS CDK code, whose synthesized templates can be checked.
+    CdkSource,
+    /// The input is a Helm, Jinja or ERB template that must be rendered first.
+    UnrenderedTemplate,
+    /// An option or an ignore comment names a rule that does not exist.
+    UnknownRule,
+    /// An answer has the ID of no question.
+    UnknownAnswer,
+    /// An answer names a value or queue that no input has.
+    UnusedAnswer,
+    /// A `dlq-lab:` comment is malformed.
+    InvalidDirective,
 }
 
 impl ErrorKind {
@@ -67,6 +81,12 @@ impl ErrorKind {
         Self::CurlyQuote,
         Self::UnexpectedEnd,
         Self::NotRecognized,
+        Self::CdkSource,
+        Self::UnrenderedTemplate,
+        Self::UnknownRule,
+        Self::UnknownAnswer,
+        Self::UnusedAnswer,
+        Self::InvalidDirective,
     ];
 
     /// The stable code.
@@ -83,12 +103,27 @@ impl ErrorKind {
             Self::CurlyQuote => "curly_quote",
             Self::UnexpectedEnd => "ends_too_early",
             Self::NotRecognized => "not_recognized",
+            Self::CdkSource => "cdk_source",
+            Self::UnrenderedTemplate => "unrendered_template",
+            Self::UnknownRule => "unknown_rule",
+            Self::UnknownAnswer => "unknown_answer",
+            Self::UnusedAnswer => "unused_answer",
+            Self::InvalidDirective => "invalid_directive",
         }
     }
 
     /// Whether the error is at one position, rather than about the whole input.
     pub fn is_syntax(self) -> bool {
-        !matches!(self, Self::Empty | Self::TooLarge | Self::NotText | Self::NotRecognized)
+        matches!(
+            self,
+            Self::TooDeep
+                | Self::InvalidJson
+                | Self::InvalidYaml
+                | Self::Tab
+                | Self::InvalidHcl
+                | Self::CurlyQuote
+                | Self::UnexpectedEnd
+        )
     }
 
     /// Whether the input simply is no queue config, so that skipping it hides nothing.
@@ -105,7 +140,11 @@ impl Serialize for ErrorKind {
 
 impl Error {
     pub(crate) fn new(kind: ErrorKind, file: &str) -> Self {
-        Error { kind, file: file.to_owned(), line: 1, column: 1, source_line: String::new() }
+        Error { kind, file: file.to_owned(), line: 1, column: 1, subject: None, source_line: String::new() }
+    }
+
+    pub(crate) fn about(self, subject: &str) -> Self {
+        Error { subject: Some(subject.to_owned()), ..self }
     }
 
     /// The stable code, such as `broken_yaml`.
@@ -144,6 +183,13 @@ impl SyntaxError {
         let is_code = self.kind.is_syntax() || text.contains(['=', '{']);
         let is_curly = is_code && self.kind != ErrorKind::TooDeep && text.contains(['“', '”', '‘', '’']);
         let kind = if is_curly { ErrorKind::CurlyQuote } else { self.kind };
-        Error { kind, file: file.name.clone(), line, column, source_line: text.chars().take(1000).collect() }
+        Error {
+            kind,
+            file: file.name.clone(),
+            line,
+            column,
+            subject: None,
+            source_line: text.chars().take(1000).collect(),
+        }
     }
 }

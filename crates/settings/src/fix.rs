@@ -83,11 +83,30 @@ impl Fix {
             changes.push(FileChange::new(file, edits)?);
         }
         let applicability = match applicability {
+            Applicability::Safe if patch.applicability != Applicability::Safe => patch.applicability,
             Applicability::Safe if !is_editable => Applicability::Manual,
+            Applicability::Safe if patch.edits.iter().any(|it| overwrites_expression(it, sources)) => {
+                Applicability::NeedsDecision
+            }
             other => other,
         };
         Some(Fix { rule, applicability, changes, command: patch.command.clone(), duration: patch.duration })
     }
+}
+
+/// Whether an edit discards a reference such as `var.timeout`, whose value may differ between deployments.
+fn overwrites_expression(edit: &Edit, sources: &Sources) -> bool {
+    const LITERALS: [&str; 5] = ["true", "false", "null", "none", "nil"];
+    fn names(text: &str) -> impl Iterator<Item = &str> {
+        text.split(|it: char| !it.is_alphanumeric() && it != '_')
+            .filter(|word| word.starts_with(|it: char| !it.is_ascii_digit()))
+    }
+    let old = sources.text(edit.at.file).get(edit.at.from..edit.at.to).unwrap_or_default();
+    let is_string = old.starts_with(['"', '\'']) && !old.contains(['$', '{']);
+    !is_string
+        && names(old).any(|name| {
+            !LITERALS.iter().any(|it| name.eq_ignore_ascii_case(it)) && names(&edit.text).all(|it| it != name)
+        })
 }
 
 impl FileChange {

@@ -25,6 +25,8 @@ mod analysis;
 mod error;
 mod source;
 mod setting;
+mod relevance;
+mod baseline;
 
 mod tree;
 mod json;
@@ -57,10 +59,12 @@ pub use analysis::{
     OpenQuestion, Origin, QueueReport, QueueStatus,
 };
 pub use analyze::{Options, analyze};
+pub use baseline::Baseline;
 pub use error::{Error, ErrorKind};
 pub use fix::{Applicability, FileChange, Fix, TextEdit};
 pub use link::text_of;
 pub use order::{Event, Step};
+pub use relevance::{is_candidate, is_relevant};
 pub use replay::Margins;
 pub use rules::{Harm, Rule, Severity, Text};
 pub use scanner::Input;

@@ -5,7 +5,7 @@ use crate::fact::Fact;
 use crate::order::{Behavior, Hazard};
 use crate::rules::deploy_refused::Constraint;
 use crate::source::Span;
-use crate::{Adjustable, Answer, AnswerKind, Margins, Measure, Rule, SettingId};
+use crate::{Adjustable, Answer, AnswerKind, Assumption, Margins, Measure, Rule, SettingId, Severity};
 
 #[derive(Clone, Debug)]
 pub(crate) struct QueueModel {
@@ -29,6 +29,16 @@ pub(crate) struct QueueModel {
     pub(crate) asks: Vec<Ask>,
     pub(crate) adjustable: Vec<Adjustable>,
     pub(crate) adjustments: Vec<(&'static Rule, Patch)>,
+    pub(crate) qualifiers: Vec<(&'static Rule, Qualifier)>,
+}
+
+/// What a reader knows about a rule's finding, should there be one.
+#[derive(Clone, Debug)]
+pub(crate) enum Qualifier {
+    Note(Assumption),
+    Severity(Severity),
+    Assumption(Assumption),
+    Span(Span),
 }
 
 impl QueueModel {
@@ -49,7 +59,28 @@ impl QueueModel {
             asks: Vec::new(),
             adjustable: Vec::new(),
             adjustments: Vec::new(),
+            qualifiers: Vec::new(),
         }
+    }
+
+    /// Lowers a rule's finding to a note, and says why.
+    pub(crate) fn note(&mut self, rule: &'static Rule, why: Assumption) {
+        self.qualifiers.push((rule, Qualifier::Note(why)));
+    }
+
+    /// Sets the severity of a rule's finding.
+    pub(crate) fn rate(&mut self, rule: &'static Rule, severity: Severity) {
+        self.qualifiers.push((rule, Qualifier::Severity(severity)));
+    }
+
+    /// States what a rule's finding depends on.
+    pub(crate) fn assume(&mut self, rule: &'static Rule, assumption: Assumption) {
+        self.qualifiers.push((rule, Qualifier::Assumption(assumption)));
+    }
+
+    /// Sets where a rule's finding is reported.
+    pub(crate) fn point(&mut self, rule: &'static Rule, span: Span) {
+        self.qualifiers.push((rule, Qualifier::Span(span)));
     }
 
     pub(crate) fn fact(&self, id: SettingId) -> &Fact {

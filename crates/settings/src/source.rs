@@ -7,6 +7,7 @@ use crate::{json, yaml};
 use scanner::{Input, blank_fences, decode};
 use serde::Serialize;
 use std::cell::{Cell, OnceCell};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The largest input that is read, in bytes.
@@ -128,14 +129,22 @@ impl SourceFile {
 
     /// Where the JSON begins, if this is JSON. The command that printed it may have been copied too.
     pub(crate) fn json_start(&self) -> Option<usize> {
-        let text = self.text();
-        let has_prompt =
-            ["$ ", "% ", "> ", "PS ", "#", "//", "aws "].iter().any(|it| text.trim_start().starts_with(it));
-        if has_prompt {
-            text.find("\n{").or_else(|| text.find("\n[")).map(|it| it + 1)
-        } else {
-            text.trim_start().starts_with(['{', '[']).then_some(0)
+        let (mut offset, mut is_command) = (0, false);
+        for line in self.text.split_inclusive('\n') {
+            let content = line.trim();
+            // An indented bracket after a command is one of its arguments.
+            if (if is_command { line } else { content }).starts_with(['{', '[']) {
+                return Some(offset);
+            }
+            is_command |=
+                ["$ ", "% ", "> ", "PS ", "aws ", "# aws "].iter().any(|it| content.starts_with(it))
+                    && (!content.starts_with('#') || content.ends_with('\\'));
+            if !(is_command || content.is_empty() || content.starts_with('#') || content.starts_with("//")) {
+                return None;
+            }
+            offset += line.len();
         }
+        None
     }
 
     /// The index and byte range of the line that contains an offset.
@@ -178,15 +187,23 @@ pub(crate) struct Documents {
 #[derive(Default)]
 pub(crate) struct Sources {
     files: Vec<SourceFile>,
+    by_path: BTreeMap<String, FileId>,
     /// Detection and reading share one parse. Keeping only the latest bounds the memory.
     parsed: Cell<Option<Rc<Documents>>>,
 }
 
 impl Sources {
     pub(crate) fn add(&mut self, input: &Input) -> Result<(), Error> {
-        let file = SourceFile::decode(FileId(self.files.len()), input);
+        let id = FileId(self.files.len());
+        let file = SourceFile::decode(id, input);
         self.files.push(file.map_err(|kind| Error::new(kind, input.name))?);
+        self.by_path.insert(normalize(input.name), id);
         Ok(())
+    }
+
+    /// The input at a path that is relative to the directory of `from`.
+    pub(crate) fn find(&self, from: &SourceFile, path: &str) -> Option<&SourceFile> {
+        self.get(*self.by_path.get(&normalize(&format!("{}/../{path}", from.name)))?)
     }
 
     pub(crate) fn files(&self) -> &[SourceFile] {
@@ -218,6 +235,20 @@ impl Sources {
         self.parsed.set(Some(Rc::clone(&documents)));
         documents
     }
+}
+
+/// A path with forward slashes and without redundant `.` and `..` components.
+pub(crate) fn normalize(path: &str) -> String {
+    let mut parts = Vec::new();
+    for part in path.split(['/', '\\']) {
+        match part {
+            "" | "." => {}
+            ".." if parts.last().is_some_and(|it| *it != "..") => parts.truncate(parts.len() - 1),
+            _ => parts.push(part),
+        }
+    }
+    let root = if path.starts_with('/') { "/" } else { "" };
+    [root, &parts.join("/")].concat()
 }
 
 /// The new side of a unified diff: what a pull request shows.

@@ -1,7 +1,8 @@
-//! Detects which systems a file configures, from its contents.
+//! Detects which systems a file configures, from its name and structure.
 
 use super::{Reader, bullmq, celery, cloudformation, connect, rabbitmq, sidekiq, spring, terraform};
 use crate::error::{ErrorKind, SyntaxError};
+use crate::relevance::{FileType, is_cdk};
 use crate::source::{SourceFile, Sources};
 use crate::tree::Node;
 use crate::{hcl, properties};
@@ -9,8 +10,34 @@ use crate::{hcl, properties};
 /// The readers for a file: usually one, but each document of a YAML stream may need its own.
 pub(crate) fn detect(file: &SourceFile, sources: &Sources) -> Result<Vec<&'static Reader>, SyntaxError> {
     let text = file.text();
+    let reader = match FileType::of(&file.name) {
+        Some(FileType::Terraform) => Some(&terraform::READER),
+
+        Some(FileType::Python) => celery::is_celery(text).then_some(&celery::READER),
+        Some(FileType::JavaScript) => bullmq::is_program(text).then_some(&bullmq::READER),
+        Some(FileType::Ruby) => sidekiq::is_program(text).then_some(&sidekiq::READER),
+
+        Some(FileType::Jvm) => spring::is_program(text).then_some(&spring::READER),
+
+        Some(FileType::OtherCode) => None,
+        file_type => return by_structure(file, sources, file_type == Some(FileType::Document)),
+    };
+    reader.map(|it| vec![it]).ok_or_else(|| unrecognized(text))
+}
+
+fn unrecognized(text: &str) -> SyntaxError {
+    SyntaxError { kind: if is_cdk(text) { ErrorKind::CdkSource } else { ErrorKind::NotRecognized }, at: 0 }
+}
+
+/// `is_document`: the name says JSON or YAML, so code in it is only the content of a string.
+fn by_structure(
+    file: &SourceFile,
+    sources: &Sources,
+    is_document: bool,
+) -> Result<Vec<&'static Reader>, SyntaxError> {
+    let text = file.text();
     let is_json = file.json_start().is_some();
-    if !is_json && is_terraform(text) {
+    if !is_json && !is_document && is_terraform(text) {
         return Ok(vec![&terraform::READER]);
     }
     let documents = sources.documents(file);
@@ -20,14 +47,23 @@ pub(crate) fn detect(file: &SourceFile, sources: &Sources) -> Result<Vec<&'stati
     if readers.is_empty() && documents.roots.iter().any(cloudformation::has_attributes) {
         readers.push(&cloudformation::ATTRIBUTES);
     }
-    if readers.is_empty() && !is_json {
+    if readers.is_empty() && !is_json && !is_document {
         readers.extend(of_text(file));
     }
     match documents.error {
         _ if !readers.is_empty() => Ok(readers),
-        Some(error) if is_json || resembles_yaml(text) => Err(error),
+        _ if !is_json && !is_document && is_cdk(text) => Err(unrecognized(text)),
+        Some(error) if is_document && is_templated(text) => {
+            Err(SyntaxError { kind: ErrorKind::UnrenderedTemplate, ..error })
+        }
+        Some(error) if is_json || is_document || resembles_yaml(text) => Err(error),
         _ => Err(SyntaxError { kind: ErrorKind::NotRecognized, at: 0 }),
     }
+}
+
+/// Whether a text has Helm, Jinja or ERB tags. CloudFormation's `{{resolve:…}}` is none.
+fn is_templated(text: &str) -> bool {
+    ["{{-", "{{ ", "{{.", "{%", "<%"].iter().any(|tag| text.contains(tag))
 }
 
 fn of_document(root: &Node) -> Option<&'static Reader> {

@@ -2,7 +2,7 @@
 
 use crate::edit::{Patch, Remedy};
 use crate::fact::Fact;
-use crate::model::QueueModel;
+use crate::model::{Qualifier, QueueModel};
 use crate::order::{Found, Hazard};
 use crate::source::Span;
 use crate::{Applicability, Assumption, Bounds, Measure, SettingId, Severity, Step, Text};
@@ -28,6 +28,28 @@ pub(crate) struct Violation {
     pub(crate) trace: Vec<Step>,
     pub(crate) fix: Option<(Patch, Applicability)>,
     pub(crate) adjustable: Option<SettingId>,
+}
+
+impl Violation {
+    /// Lowers the violation to a note if the condition holds, and says why.
+    pub(crate) fn note_if(mut self, condition: bool, why: Assumption) -> Self {
+        if condition {
+            self.severity = Some(Severity::Note);
+            self.assumptions.push(why);
+        }
+        self
+    }
+
+    /// Applies what the reader knows about this finding.
+    pub(crate) fn qualified(mut self, qualifier: &Qualifier) -> Self {
+        match qualifier {
+            Qualifier::Note(why) => return self.note_if(true, why.clone()),
+            Qualifier::Severity(severity) => self.severity = Some(*severity),
+            Qualifier::Assumption(assumption) => self.assumptions.push(assumption.clone()),
+            Qualifier::Span(span) => self.span = Some(*span),
+        }
+        self
+    }
 }
 
 impl Queue<'_> {
@@ -57,14 +79,14 @@ impl Queue<'_> {
     }
 
     pub(super) fn outage(&self) -> Assumption {
-        Assumption { id: "outage", duration: Some(self.bounds.unread) }
+        Assumption { id: "outage", duration: Some(self.bounds.unread), text: None }
     }
 
     pub(super) fn dlq_review(&self) -> Assumption {
-        Assumption { id: "dlq_review", duration: Some(self.bounds.look) }
+        Assumption { id: "dlq_review", duration: Some(self.bounds.look), text: None }
     }
 
     pub(super) fn throttling(&self) -> Assumption {
-        Assumption { id: "throttling", duration: Some(self.bounds.busy) }
+        Assumption { id: "throttling", duration: Some(self.bounds.busy), text: None }
     }
 }

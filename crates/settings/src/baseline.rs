@@ -1,0 +1,109 @@
+//! The baseline: known findings that a project has accepted, so that only new ones fail a run.
+
+use crate::model::QueueModel;
+use crate::source::normalize;
+use crate::{Analysis, QueueReport, Rule, Severity};
+use serde::{Deserialize, Deserializer, Serialize, de};
+use std::collections::BTreeMap;
+
+const VERSION: u32 = 1;
+
+/// Known findings. They are sorted and have no line numbers, so the serialized form changes only when the findings do.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Baseline {
+    #[serde(deserialize_with = "supported_version")]
+    version: u32,
+    findings: Vec<Entry>,
+}
+
+/// `rule` and `queue` are for people who review the file.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+struct Entry {
+    /// The file that defines the queue.
+    file: String,
+    queue: String,
+    rule: String,
+    severity: Severity,
+    fingerprint: String,
+}
+
+fn supported_version<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
+    match u32::deserialize(deserializer)? {
+        VERSION => Ok(VERSION),
+        other => {
+            Err(de::Error::custom(format_args!("unsupported baseline version {other}, expected {VERSION}")))
+        }
+    }
+}
+
+impl Baseline {
+    /// Accepts every finding of an analysis, which should itself have been run without a baseline.
+    pub fn of(analysis: &Analysis) -> Self {
+        let findings = analysis.diagnostics().map(|(queue, it)| Entry {
+            file: queue.location.file.clone(),
+            queue: queue.name.clone(),
+            rule: it.rule.id.to_owned(),
+            severity: it.severity,
+            fingerprint: it.fingerprint.clone(),
+        });
+        Baseline { version: VERSION, findings: findings.collect() }.map_files(str::to_owned)
+    }
+
+    /// The number of findings.
+    pub fn len(&self) -> usize {
+        self.findings.len()
+    }
+
+    /// Whether it has no findings.
+    pub fn is_empty(&self) -> bool {
+        self.findings.is_empty()
+    }
+
+    /// Renames the files, for example to make them relative to another directory.
+    #[must_use]
+    pub fn map_files(mut self, mut rename: impl FnMut(&str) -> String) -> Self {
+        for entry in &mut self.findings {
+            entry.file = normalize(&rename(&entry.file));
+        }
+        self.findings.sort();
+        self
+    }
+
+    /// Removes the known findings and returns their number. An entry covers one finding, unless that became more severe.
+    pub(crate) fn suppress(&self, queues: &mut [QueueReport]) -> usize {
+        let mut unused: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for entry in &self.findings {
+            unused
+                .entry((normalize(&entry.file), entry.fingerprint.clone()))
+                .or_default()
+                .push(entry.severity);
+        }
+        let mut count = 0;
+        for queue in queues {
+            let file = normalize(&queue.location.file);
+            let known = queue.diagnostics.extract_if(.., |it| {
+                let Some(accepted) = unused.get_mut(&(file.clone(), it.fingerprint.clone())) else {
+                    return false;
+                };
+                accepted
+                    .iter()
+                    .position(|severity| *severity >= it.severity)
+                    .map(|at| accepted.remove(at))
+                    .is_some()
+            });
+            count += known.count();
+        }
+        count
+    }
+}
+
+/// The 64-bit FNV-1a hash of what identifies a finding. Stored baselines depend on it: a change needs a new version.
+pub(crate) fn fingerprint(rule: &Rule, reason: Option<&str>, model: &QueueModel) -> String {
+    let parts =
+        [rule.id, reason.unwrap_or_default(), &model.queue, model.consumer.as_deref().unwrap_or_default()];
+    let bytes = parts.iter().flat_map(|it| it.bytes().chain([0]));
+    let hash = bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
+        (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+    });
+    format!("{hash:016x}")
+}

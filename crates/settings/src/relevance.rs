@@ -1,0 +1,138 @@
+//! Decides, without parsing, whether a file in a directory may be part of a queue's config.
+
+use crate::{Input, MAX_FILE_SIZE};
+use scanner::decode;
+
+/// What a file's name says about its syntax.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum FileType {
+    Terraform,
+    /// JSON or YAML.
+    Document,
+    Properties,
+    Python,
+    JavaScript,
+    Ruby,
+    Jvm,
+    /// A language that has a CDK but no reader.
+    OtherCode,
+}
+
+impl FileType {
+    pub(crate) fn of(name: &str) -> Option<Self> {
+        let name = base_name(name).to_ascii_lowercase();
+        let (stem, extension) = name.rsplit_once('.')?;
+        Some(match extension {
+            "tf" | "tfvars" | "tofu" => Self::Terraform,
+            "json" if Self::is_terraform_stem(stem) => Self::Terraform,
+            "json" | "yaml" | "yml" | "template" => Self::Document,
+            "properties" => Self::Properties,
+            "py" => Self::Python,
+            "js" | "cjs" | "mjs" | "ts" | "cts" | "mts" => Self::JavaScript,
+            "rb" => Self::Ruby,
+            "java" | "kt" => Self::Jvm,
+            "cs" | "go" => Self::OtherCode,
+            _ => return None,
+        })
+    }
+
+    fn is_terraform_stem(stem: &str) -> bool {
+        matches!(stem.rsplit_once('.'), Some((_, "tf" | "tfvars")))
+    }
+
+    /// A file of this type that configures a queue has one of these, in any case, in its name or text.
+    fn keywords(self) -> &'static [&'static str] {
+        match self {
+            Self::Terraform => &["sqs", "redrive", "visibility_timeout", "aws_lambda", "aws_sns"],
+            Self::Document => &[
+                // AWS
+                "aws::sqs::",
+                "aws::lambda::",
+                "aws::serverless::",
+                "aws::sns::",
+                "aws::events::",
+                "aws_sqs_",
+                "aws_lambda_",
+                "queuearn",
+                "visibilitytimeout",
+                "messageretentionperiod",
+                "redrivepolicy",
+                "eventsourcearn",
+                "- sqs:",
+                "serverless.y",
+                "serverless.json",
+                // RabbitMQ
+                "rabbit_version",
+                "rabbitmq_version",
+                "\"queues\"",
+                "\"vhost\"",
+                "apply-to",
+                "x-queue-type",
+                "dead-letter-exchange",
+                "rabbitmq.com/v",
+                // Kafka Connect and Spring
+                "connector.class",
+                "kafkaconnector",
+                "errors.tolerance",
+                "spring.kafka",
+                "kafka:",
+                // Sidekiq
+                "sidekiq.y",
+                ":queues:",
+                ":max_retries:",
+            ],
+            Self::Properties => &["connector.class", "errors.tolerance", "kafka"],
+            Self::Python => &[
+                "celery",
+                "acks_late",
+                "broker_url",
+                "broker_transport_options",
+                "shared_task",
+                ".task",
+                "task_time_limit",
+                "reject_on_worker_lost",
+            ],
+            Self::JavaScript => {
+                &["bullmq", "bull'", "bull\"", "joboptions", "removeonfail", "attempts", "lockduration"]
+            }
+            Self::Ruby => &["sidekiq"],
+            Self::Jvm => &["kafka", "retryabletopic", "defaulterrorhandler"],
+            Self::OtherCode => &[],
+        }
+    }
+}
+
+pub(crate) fn base_name(path: &str) -> &str {
+    path.rsplit(['/', '\\']).next().unwrap_or(path)
+}
+
+/// Whether a file of this name is worth reading when a directory is checked.
+pub fn is_candidate(name: &str) -> bool {
+    const GENERATED: [&str; 6] =
+        ["package-lock.json", "pnpm-lock.yaml", "npm-shrinkwrap.json", ".min.js", ".bundle.js", ".d.ts"];
+    FileType::of(name).is_some() && !GENERATED.iter().any(|it| name.ends_with(it))
+}
+
+/// Whether a file found in a directory should be passed to [`analyze`](crate::analyze()).
+///
+/// Binary and oversized candidates are relevant, so that they are reported as skipped.
+pub fn is_relevant(input: &Input) -> bool {
+    // Any file of a Terraform module may define a variable that a queue uses.
+    is_candidate(input.name)
+        && (input.bytes.len() > MAX_FILE_SIZE || FileType::of(input.name) == Some(FileType::Terraform) || {
+            let text = decode(input.bytes).text;
+            text.contains('\0') || mentions_queue(input.name, &text) || is_cdk(&text)
+        })
+}
+
+pub(crate) fn mentions_queue(name: &str, text: &str) -> bool {
+    let (name, text) = (base_name(name).to_ascii_lowercase(), text.to_ascii_lowercase());
+    FileType::of(&name)
+        .is_some_and(|it| it.keywords().iter().any(|it| name.contains(it) || text.contains(it)))
+}
+
+/// Whether source code uses the SQS module of the AWS CDK, in any of its languages.
+pub(crate) fn is_cdk(text: &str) -> bool {
+    ["aws-cdk", "aws_cdk", "awscdk", "Amazon.CDK"].iter().any(|it| text.contains(it))
+        && ["aws-sqs", "aws_sqs", "awssqs", "services.sqs", "AWS.SQS"].iter().any(|it| text.contains(it))
+}
