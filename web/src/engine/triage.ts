@@ -114,7 +114,7 @@ function termsFile(terms: TriageOptions['terms'] = {}): Uint8Array {
 /** @internal */
 export async function analyze(inputs: Inputs, { terms, ledger, joins = [], by = [], ...rest }: TriageOptions): Promise<DeadLetterAnalysis> {
   await compile(init, source);
-  const options = { now: Date.now() * 1000, terms: { by }, ...defined(rest) };
+  const options = { now: Date.now() * 1000, terms: by.length > 0 ? { by: [by].flat().join(',') } : {}, ...defined(rest) };
   return new DeadLetterAnalysis(
     new TriageAnalyzer(...toFiles(inputs), options, termsFile(terms), ledger === undefined ? undefined : encode(ledger), ...toFiles(joins)),
   );
