@@ -1,5 +1,6 @@
 //! Collects the triage page's terms, evidence and ledger into the options of an analysis.
 
+use bindings::error::bad_argument;
 use bindings::{from_js, tool};
 use intake::{Join, Ledger, Options, Selector, Terms};
 use js_sys::Error;
@@ -11,7 +12,6 @@ use wasm_bindgen::prelude::*;
 /// A change to one term.
 #[derive(Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(deny_unknown_fields)]
 pub(crate) struct TermEdit {
     term: String,
     /// An empty value removes the term.
@@ -59,7 +59,10 @@ impl TriageSetup {
     /// Throws when the file or an edit is invalid.
     pub fn terms(&mut self, name: &str, bytes: &[u8], edits: JsValue) -> Result<String, Error> {
         let mut terms = Terms::parse(Input::new(name, bytes)).map_err(|error| self.failure(&error))?;
-        for TermEdit { term, value, selector } in from_js::<Vec<TermEdit>>(edits)? {
+        // `from_js` cannot read a selector, whose values have no fixed type.
+        let edits: Vec<TermEdit> =
+            serde_wasm_bindgen::from_value(edits).map_err(|error| bad_argument(&error.to_string()))?;
+        for TermEdit { term, value, selector } in edits {
             let result = match (selector, Some(value.as_str()).filter(|value| !value.is_empty())) {
                 (Some(selector), value) => terms.set_for(&selector, &term, value),
                 (None, Some(value)) => terms.set(&term, value),
