@@ -24,6 +24,17 @@ pub struct Analysis {
 }
 
 impl Analysis {
+    pub(crate) fn empty() -> Self {
+        Analysis {
+            files: Vec::new(),
+            queues: Vec::new(),
+            errors: Vec::new(),
+            warnings: Vec::new(),
+            ignored: 0,
+            baselined: 0,
+        }
+    }
+
     /// Every diagnostic, with its queue.
     pub fn diagnostics(&self) -> impl Iterator<Item = (&QueueReport, &Diagnostic)> {
         self.queues.iter().flat_map(|queue| queue.diagnostics.iter().map(move |it| (queue, it)))

@@ -5,7 +5,10 @@ use crate::error::SyntaxError;
 use crate::order::Searches;
 use crate::readers::{Context, Reader, Scope, detect};
 use crate::source::{SourceFile, Sources};
-use crate::{Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, unknowns};
+use crate::{
+    Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, Rule, Severity, answers, filter,
+    is_candidate, units, unknowns,
+};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,7 +31,7 @@ pub struct Options {
     /// The IDs of the rules not to report. It takes precedence over `select`.
     pub ignore: Vec<String>,
     /// Known findings, which are counted but not reported.
-    #[cfg_attr(feature = "types", ts(skip))]
+    #[serde(skip)]
     pub baseline: Option<Baseline>,
     /// The inputs that were found in a directory, rather than named by the user. Unrelated ones are skipped silently.
     pub discovered: BTreeSet<String>,
@@ -37,65 +40,120 @@ pub struct Options {
 /// Checks every queue that the inputs define. Inputs that cannot be read are listed in [`Analysis::errors`].
 ///
 /// # Errors
-/// When no queue was read, which is never a clean result. A syntax error takes precedence over an unrelated file.
+/// When no queue was read, which is never a clean result; a syntax error takes precedence over an unrelated file. Also when the
+/// options name a rule or question that does not exist.
 pub fn analyze(inputs: &[Input], options: &Options) -> Result<Analysis, Error> {
-    let mut answers = Answers::default();
-    for (id, answer) in &options.answers {
-        answers.give(id, *answer);
-    }
-    let defaults = Bounds::default();
-    let millis = |seconds: u32| i64::from(seconds) * 1000;
-    let bounds = Bounds {
-        unread: options.outage_seconds.map_or(defaults.unread, millis),
-        look: options.dlq_review_seconds.map_or(defaults.look, millis),
-        busy: options.throttling_seconds.map_or(defaults.busy, millis),
-    };
-    run(inputs, &answers, bounds)
+    let mut engine = Engine::new(options)?;
+    let analysis = engine.run(inputs)?;
+    engine.validate(analysis)
 }
 
+/// The released entry point accepts any answer ID.
 pub(crate) fn run(inputs: &[Input], answers: &Answers, bounds: Bounds) -> Result<Analysis, Error> {
-    let mut sources = Sources::default();
-    let mut analysis = Analysis {
-        files: inputs.iter().map(|it| it.name.to_owned()).collect(),
-        queues: Vec::new(),
-        warnings: Vec::new(),
-        ignored: 0,
-        baselined: 0,
-        errors: inputs.iter().filter_map(|it| sources.add(it).err()).collect(),
-    };
-    let context = Context { sources: &sources, answers, bounds };
-    let mut searches = Searches::default();
-    let mut deferred = BTreeMap::new();
-    for file in sources.files() {
-        let readers = detect(file, &sources).unwrap_or_else(|error| {
-            analysis.errors.push(error.in_file(file));
-            Vec::new()
-        });
-        for reader in readers {
-            if let Scope::Project { group, .. } = reader.scope {
-                let (_, _, files) = deferred.entry(reader.system).or_insert((reader, group, Vec::new()));
-                files.push(file);
-            } else {
-                check_project(reader, &[file], context, &mut searches, &mut analysis);
+    Engine { answers: answers.clone(), bounds, ..Engine::new(&Options::default())? }.run(inputs)
+}
+
+/// What the units of one run share.
+pub(crate) struct Engine<'a> {
+    options: &'a Options,
+    answers: Answers,
+    bounds: Bounds,
+    searches: Searches,
+}
+
+impl<'a> Engine<'a> {
+    pub(crate) fn new(options: &'a Options) -> Result<Self, Error> {
+        if let Some(id) = options.select.iter().chain(&options.ignore).find(|id| Rule::find(id).is_none()) {
+            return Err(Error::new(ErrorKind::UnknownRule, "").about(id));
+        }
+        let mut answers = Answers::default();
+        for (id, answer) in &options.answers {
+            answers.give(id, *answer);
+        }
+        let defaults = Bounds::default();
+        let millis = |seconds: u32| i64::from(seconds) * 1000;
+        let bounds = Bounds {
+            unread: options.outage_seconds.map_or(defaults.unread, millis),
+            look: options.dlq_review_seconds.map_or(defaults.look, millis),
+            busy: options.throttling_seconds.map_or(defaults.busy, millis),
+        };
+        Ok(Engine { options, answers, bounds, searches: Searches::default() })
+    }
+
+    fn run(&mut self, inputs: &[Input]) -> Result<Analysis, Error> {
+        let parts = self.units(inputs).iter().map(|unit| self.check(unit)).collect();
+        self.merge(inputs, parts)
+    }
+
+    pub(crate) fn units<'i>(&self, inputs: &[Input<'i>]) -> Vec<Vec<Input<'i>>> {
+        let is_wanted = |it: &Input| !self.options.discovered.contains(it.name) || is_candidate(it.name);
+        units::partition(inputs.iter().copied().filter(is_wanted))
+    }
+
+    /// Checks one unit. The result may have no queues.
+    pub(crate) fn check(&mut self, unit: &[Input]) -> Analysis {
+        let (mut sources, mut analysis) = (Sources::default(), Analysis::empty());
+        analysis.errors.extend(unit.iter().filter_map(|it| sources.add(it).err()));
+        let context = Context { sources: &sources, answers: &self.answers, bounds: self.bounds };
+        let mut deferred = BTreeMap::new();
+        for file in sources.files() {
+            let readers = detect(file, &sources).unwrap_or_else(|error| {
+                analysis.errors.push(error.in_file(file));
+                Vec::new()
+            });
+            for reader in readers {
+                if let Scope::Project { group, .. } = reader.scope {
+                    let (_, _, files) = deferred.entry(reader.system).or_insert((reader, group, Vec::new()));
+                    files.push(file);
+                } else {
+                    check_project(reader, &[file], context, &mut self.searches, &mut analysis);
+                }
             }
         }
-    }
-    for (reader, group, files) in deferred.into_values() {
-        for project in group(files) {
-            check_project(reader, &project, context, &mut searches, &mut analysis);
+        for (reader, group, files) in deferred.into_values() {
+            for project in group(files) {
+                check_project(reader, &project, context, &mut self.searches, &mut analysis);
+            }
         }
+        filter::errors(&mut analysis, &sources, self.options);
+        filter::findings(&mut analysis, &sources, self.options);
+        analysis.queues.shrink_to_fit();
+        analysis
     }
-    if analysis.queues.is_empty() {
-        let error = analysis.errors.into_iter().min_by_key(|it| it.kind.is_unrelated());
-        return Err(error.unwrap_or_else(|| Error::new(ErrorKind::Empty, "")));
+
+    pub(crate) fn merge(&self, inputs: &[Input], parts: Vec<Analysis>) -> Result<Analysis, Error> {
+        let mut all =
+            Analysis { files: inputs.iter().map(|it| it.name.to_owned()).collect(), ..Analysis::empty() };
+        for part in parts {
+            all.queues.extend(part.queues);
+            all.errors.extend(part.errors);
+            all.warnings.extend(part.warnings);
+            all.ignored += part.ignored;
+            all.baselined += part.baselined;
+        }
+        if all.queues.is_empty() {
+            let hints = all.warnings.into_iter().filter(|it| it.subject.is_none() && !it.kind.is_unrelated());
+            let error = all.errors.into_iter().chain(hints).min_by_key(|it| it.kind.is_unrelated());
+            let kind =
+                if self.options.discovered.is_empty() { ErrorKind::Empty } else { ErrorKind::NotRecognized };
+            return Err(error.unwrap_or_else(|| Error::new(kind, "")));
+        }
+        // `cdk synth` writes STACK.template.json.
+        if all.queues.iter().any(|it| it.location.file.ends_with(".template.json")) {
+            all.warnings.retain(|it| it.kind != ErrorKind::CdkSource);
+        }
+        all.queues.sort_by_cached_key(|queue| {
+            let findings = queue.diagnostics.iter().map(|it| (it.severity == Severity::Note, it.rule.rank()));
+            findings.min().unwrap_or((true, usize::MAX))
+        });
+        Ok(all)
     }
-    for queue in &mut analysis.queues {
-        queue.update_status();
+
+    /// Reports the answers that no reader asked for.
+    pub(crate) fn validate(&self, mut analysis: Analysis) -> Result<Analysis, Error> {
+        analysis.warnings.extend(answers::validate(&self.answers)?);
+        Ok(analysis)
     }
-    analysis
-        .queues
-        .sort_by_cached_key(|queue| queue.diagnostics.first().map_or(usize::MAX, |it| it.rule.rank()));
-    Ok(analysis)
 }
 
 fn check_project(

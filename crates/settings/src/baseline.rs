@@ -4,7 +4,7 @@ use crate::model::QueueModel;
 use crate::source::normalize;
 use crate::{Analysis, QueueReport, Rule, Severity};
 use serde::{Deserialize, Deserializer, Serialize, de};
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 const VERSION: u32 = 1;
 
@@ -13,10 +13,10 @@ const VERSION: u32 = 1;
 pub struct Baseline {
     #[serde(deserialize_with = "supported_version")]
     version: u32,
+    #[serde(deserialize_with = "sorted")]
     findings: Vec<Entry>,
 }
 
-/// `rule` and `queue` are for people who review the file.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 struct Entry {
     /// The file that defines the queue.
@@ -34,6 +34,13 @@ fn supported_version<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, 
             Err(de::Error::custom(format_args!("unsupported baseline version {other}, expected {VERSION}")))
         }
     }
+}
+
+/// A merge or an edit may have reordered the file.
+fn sorted<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Entry>, D::Error> {
+    let mut findings = Vec::<Entry>::deserialize(deserializer)?;
+    findings.sort_unstable();
+    Ok(findings)
 }
 
 impl Baseline {
@@ -65,35 +72,27 @@ impl Baseline {
         for entry in &mut self.findings {
             entry.file = normalize(&rename(&entry.file));
         }
-        self.findings.sort();
+        self.findings.sort_unstable();
         self
     }
 
     /// Removes the known findings and returns their number. An entry covers one finding, unless that became more severe.
     pub(crate) fn suppress(&self, queues: &mut [QueueReport]) -> usize {
-        let mut unused: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for entry in &self.findings {
-            unused
-                .entry((normalize(&entry.file), entry.fingerprint.clone()))
-                .or_default()
-                .push(entry.severity);
-        }
-        let mut count = 0;
+        let mut used = BTreeSet::new();
         for queue in queues {
             let file = normalize(&queue.location.file);
-            let known = queue.diagnostics.extract_if(.., |it| {
-                let Some(accepted) = unused.get_mut(&(file.clone(), it.fingerprint.clone())) else {
-                    return false;
-                };
-                accepted
-                    .iter()
-                    .position(|severity| *severity >= it.severity)
-                    .map(|at| accepted.remove(at))
-                    .is_some()
+            let key = (&file, &queue.name);
+            let start = self.findings.partition_point(|it| (&it.file, &it.queue) < key);
+            queue.diagnostics.retain(|finding| {
+                let entries = self.findings[start..].iter().take_while(|it| (&it.file, &it.queue) == key);
+                !entries.zip(start..).any(|(it, index)| {
+                    it.fingerprint == finding.fingerprint
+                        && it.severity >= finding.severity
+                        && used.insert(index)
+                })
             });
-            count += known.count();
         }
-        count
+        used.len()
     }
 }
 

@@ -3,6 +3,8 @@
 use crate::expression::MISSING;
 use crate::source::Span;
 use crate::tree::{Node, Value};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Beyond every valid setting, and small enough for arithmetic in milliseconds.
 const MAX_ANSWER: i64 = 1_000_000_000_000;
@@ -20,13 +22,25 @@ pub(crate) enum Fact {
 
 /// What a person answered, by the id of the question: a number in the unit of the setting, or 1 for yes and 0 for no.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Answers(Vec<(String, i64)>);
+pub struct Answers(Vec<(String, i64, Usage)>);
+
+/// Whether a reader looked an answer up. Clones share it, and it is not part of the answer's value.
+#[derive(Clone, Debug, Default)]
+struct Usage(Arc<AtomicBool>);
+
+impl PartialEq for Usage {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for Usage {}
 
 impl Answers {
     /// Keeps an answer; a later one to the same question counts.
     pub fn give(&mut self, id: &str, answer: i64) {
-        self.0.retain(|(it, _)| it != id);
-        self.0.push((id.to_owned(), answer.clamp(-MAX_ANSWER, MAX_ANSWER)));
+        self.0.retain(|(it, ..)| it != id);
+        self.0.push((id.to_owned(), answer.clamp(-MAX_ANSWER, MAX_ANSWER), Usage::default()));
     }
 
     /// The setting as a person tries it, and the number where they do; [`Adjustable`](crate::Adjustable) has the id.
@@ -37,7 +51,14 @@ impl Answers {
     }
 
     pub(crate) fn number(&self, id: &str) -> Option<i64> {
-        self.0.iter().find(|(it, _)| it == id).map(|it| it.1)
+        let (_, answer, usage) = self.0.iter().find(|(it, ..)| it == id)?;
+        usage.0.store(true, Ordering::Relaxed);
+        Some(*answer)
+    }
+
+    /// The IDs that no reader has looked up.
+    pub(crate) fn unused(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().filter(|(.., usage)| !usage.0.load(Ordering::Relaxed)).map(|(id, ..)| id.as_str())
     }
 
     pub(crate) fn truth(&self, id: &str) -> Option<bool> {

@@ -26,6 +26,10 @@ mod error;
 mod source;
 mod setting;
 mod relevance;
+mod units;
+mod answers;
+mod filter;
+mod directives;
 mod baseline;
 
 mod tree;
@@ -46,6 +50,8 @@ mod edit;
 mod rules;
 mod checker;
 mod fix;
+mod rewrite;
+mod autofix;
 mod bounds;
 mod order;
 mod replay;
@@ -59,6 +65,7 @@ pub use analysis::{
     OpenQuestion, Origin, QueueReport, QueueStatus,
 };
 pub use analyze::{Options, analyze};
+pub use autofix::{Fixed, apply_fixes};
 pub use baseline::Baseline;
 pub use error::{Error, ErrorKind};
 pub use fix::{Applicability, FileChange, Fix, TextEdit};
@@ -66,6 +73,7 @@ pub use link::text_of;
 pub use order::{Event, Step};
 pub use relevance::{is_candidate, is_relevant};
 pub use replay::Margins;
+pub use rewrite::FixedFile;
 pub use rules::{Harm, Rule, Severity, Text};
 pub use scanner::Input;
 pub use setting::SettingId;

@@ -2,6 +2,7 @@
 
 use crate::edit::Syntax;
 use crate::error::{Error, ErrorKind, SyntaxError};
+use crate::relevance::{FileType, base_name};
 use crate::tree::Node;
 use crate::{json, yaml};
 use scanner::{Input, blank_fences, decode};
@@ -94,7 +95,10 @@ impl SourceFile {
             is_editable &= !text.contains(INVISIBLE);
             text = text.replace(['\u{a0}', '\u{2007}', '\u{202f}'], " ").replace(INVISIBLE, "");
         }
-        if let Some(new) = new_side(&text) {
+        // A source file may quote a diff in a string.
+        let may_be_diff = FileType::of(input.name).is_none()
+            || ["diff ", "--- ", "@@ -"].iter().any(|it| text.trim_start().starts_with(it));
+        if may_be_diff && let Some(new) = new_side(&text) {
             (text, is_editable) = (new, false);
         }
         if text.trim().is_empty() {
@@ -109,6 +113,11 @@ impl SourceFile {
             is_ascii,
             line_starts: OnceCell::new(),
         })
+    }
+
+    /// Decodes an input that is not among the [`Sources`].
+    pub(crate) fn detached(input: &Input) -> Option<Self> {
+        Self::decode(FileId::DETACHED, input).ok()
     }
 
     pub(crate) fn text(&self) -> &str {
@@ -203,7 +212,11 @@ impl Sources {
 
     /// The input at a path that is relative to the directory of `from`.
     pub(crate) fn find(&self, from: &SourceFile, path: &str) -> Option<&SourceFile> {
-        self.get(*self.by_path.get(&normalize(&format!("{}/../{path}", from.name)))?)
+        self.named(&format!("{}{path}", &from.name[..from.name.len() - base_name(&from.name).len()]))
+    }
+
+    pub(crate) fn named(&self, path: &str) -> Option<&SourceFile> {
+        self.get(*self.by_path.get(&normalize(path))?)
     }
 
     pub(crate) fn files(&self) -> &[SourceFile] {

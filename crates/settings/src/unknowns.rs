@@ -8,7 +8,7 @@ use crate::readers::{Context, Reader};
 use crate::rules::deploy_refused::{self, Constraint};
 use crate::source::SourceFile;
 use crate::{Answer, AnswerKind, Consequence, Diagnostic, Measure, OpenQuestion, QueueReport, Rule};
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 /// Booleans, counts and seconds, in ascending order.
 const VALUES: [i64; 10] = [0, 1, 2, 5, 10, 60, 600, 3600, 86_400, 1_209_600];
@@ -16,9 +16,9 @@ const VALUES: [i64; 10] = [0, 1, 2, 5, 10, 60, 600, 3600, 86_400, 1_209_600];
 /// What the other unknowns are while one varies.
 const BASELINES: [i64; 2] = [10, 600];
 
-/// Each sample reads the project again, so beyond these limits every value is asked for.
+/// Each sample reads the project again, so beyond these limits every value is asked for. The first is per queue.
 const MAX_UNKNOWNS: usize = 4;
-const MAX_PROJECT_SIZE: usize = 20_000;
+const MAX_PROJECT_SIZE: usize = 250_000;
 
 /// The result for one queue with one value of one unknown.
 struct Sample<'a> {
@@ -35,28 +35,25 @@ pub(crate) fn sample(
     files: &[&SourceFile],
     checker: &mut Checker,
 ) {
-    let questions = queues.iter().flat_map(|it| &it.questions);
-    let ids: BTreeSet<_> = questions
-        .filter(|it| it.kind == AnswerKind::Number && it.id.starts_with("value:"))
-        .map(|it| it.id.clone())
-        .collect();
+    let slots = assign_slots(queues);
     let size: usize = files.iter().map(|it| it.text().len()).sum();
-    if ids.is_empty() || ids.len() > MAX_UNKNOWNS || size > MAX_PROJECT_SIZE {
+    if slots.is_empty() || size > MAX_PROJECT_SIZE {
         return;
     }
     let context = checker.context;
-    let read = |value_of: &dyn Fn(&str) -> i64| {
+    let read = |value_of: &dyn Fn(usize) -> i64| {
         let mut answers = context.answers.clone();
-        for id in &ids {
-            answers.give(id, value_of(id));
+        for (id, slot) in &slots {
+            answers.give(id, value_of(*slot));
         }
         reader.read(files, &Context { answers: &answers, ..context }).unwrap_or_default()
     };
     let mut samples: Vec<Vec<Sample>> = queues.iter().map(|_| Vec::new()).collect();
-    for id in &ids {
+    for slot in (0..MAX_UNKNOWNS).filter(|slot| slots.values().any(|it| it == slot)) {
         for (baseline, value) in BASELINES.into_iter().flat_map(|it| VALUES.map(|value| (it, value))) {
-            let models = read(&|it| if it == id { value } else { baseline });
+            let models = read(&|it| if it == slot { value } else { baseline });
             for (queue, samples) in queues.iter().zip(&mut samples) {
+                let Some(id) = varied(queue, &slots, slot) else { continue };
                 let Some(model) = model_of(queue, &models) else { continue };
                 if model.violated.iter().all(|(it, _)| *it != Constraint::OutOfRange) {
                     let is_resolved = model.asks.iter().all(|it| it.id != *id);
@@ -76,8 +73,40 @@ pub(crate) fn sample(
             let diagnostics = model_of(queue, models).map(|it| checker.diagnostics(it));
             add_invariant(queue, diagnostics.unwrap_or_default(), samples);
         }
-        queue.questions.retain_mut(|it| !ids.contains(&it.id) || refine(it, samples));
+        queue.questions.retain_mut(|it| !slots.contains_key(&it.id) || refine(it, samples));
     }
+}
+
+fn unknowns(queue: &QueueReport) -> impl Iterator<Item = &String> {
+    queue
+        .questions
+        .iter()
+        .filter(|it| it.kind == AnswerKind::Number && it.id.starts_with("value:"))
+        .map(|it| &it.id)
+}
+
+/// Unknowns that share no queue can share a slot and vary together, so the number of samples does not grow with the project.
+fn assign_slots(queues: &[QueueReport]) -> BTreeMap<String, usize> {
+    let mut neighbors: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for queue in queues.iter().filter(|it| unknowns(it).count() <= MAX_UNKNOWNS) {
+        for id in unknowns(queue) {
+            neighbors.entry(id).or_default().extend(unknowns(queue));
+        }
+    }
+    let mut slots = BTreeMap::new();
+    for (index, (id, others)) in neighbors.into_iter().enumerate() {
+        let mut candidates = (index..index + MAX_UNKNOWNS).map(|it| it % MAX_UNKNOWNS);
+        if let Some(slot) = candidates.find(|slot| others.iter().all(|it| slots.get(*it) != Some(slot))) {
+            slots.insert(id.clone(), slot);
+        }
+    }
+    slots
+}
+
+/// The queue's unknown in a slot. A queue is sampled only if each of its unknowns has a slot of its own.
+fn varied<'a>(queue: &QueueReport, slots: &'a BTreeMap<String, usize>, slot: usize) -> Option<&'a str> {
+    let own: Vec<_> = unknowns(queue).map(|id| slots.get_key_value(id)).collect::<Option<_>>()?;
+    own.iter().find(|(_, it)| **it == slot && own.len() <= MAX_UNKNOWNS).map(|(id, _)| id.as_str())
 }
 
 fn model_of<'a>(queue: &QueueReport, models: &'a [QueueModel]) -> Option<&'a QueueModel> {
@@ -106,7 +135,7 @@ fn add_invariant(queue: &mut QueueReport, candidates: Vec<Diagnostic>, samples: 
 /// Fills in what a higher or lower value would add, and returns whether the question is still needed.
 fn refine(question: &mut OpenQuestion, samples: &[Sample]) -> bool {
     let own: Vec<_> = samples.iter().filter(|it| it.id == question.id).collect();
-    if own.iter().any(|it| !it.is_resolved) {
+    if own.is_empty() || own.iter().any(|it| !it.is_resolved) {
         return true;
     }
     let consequence = |answer| {

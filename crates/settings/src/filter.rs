@@ -1,0 +1,71 @@
+//! Decides which findings and errors are reported.
+
+use crate::directives::Directives;
+use crate::relevance::{FileType, mentions_queue};
+use crate::source::{SourceFile, Sources};
+use crate::{Analysis, ErrorKind, Options};
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
+
+/// Applies the rule selection, then the ignore comments, then the baseline.
+pub(crate) fn findings(analysis: &mut Analysis, sources: &Sources, options: &Options) {
+    let is_selected = |id: &str| {
+        (options.select.is_empty() || options.select.iter().any(|it| it == id))
+            && options.ignore.iter().all(|it| it != id)
+    };
+    let directives = Directives::read(sources, &mut analysis.warnings);
+    for queue in &mut analysis.queues {
+        let is_ignored = |id: &str| directives.cover(id, &queue.location);
+        queue.diagnostics.retain(|it| is_selected(it.rule.id));
+        let ignored = queue
+            .diagnostics
+            .extract_if(.., |it| is_ignored(it.rule.id) || directives.cover(it.rule.id, &it.location));
+        analysis.ignored += ignored.count();
+        // A question is moot if none of the findings that it could add would be reported.
+        queue.questions.retain_mut(|question| {
+            let is_open_ended = question.consequences.is_empty();
+            question.consequences.retain_mut(|it| {
+                it.rules.retain(|id| is_selected(id) && !is_ignored(id));
+                !it.rules.is_empty()
+            });
+            is_open_ended || !question.consequences.is_empty()
+        });
+    }
+    analysis.baselined = options.baseline.as_ref().map_or(0, |it| it.suppress(&mut analysis.queues));
+    for queue in &mut analysis.queues {
+        queue.update_status();
+    }
+}
+
+/// A file that the user named is always reported. One that was discovered is an error only if it may hide a queue.
+pub(crate) fn errors(analysis: &mut Analysis, sources: &Sources, options: &Options) {
+    let is_terraform = |file: &SourceFile| FileType::of(&file.name) == Some(FileType::Terraform);
+    let has_queue = |file: &SourceFile| mentions_queue(&file.name, file.text());
+    let modules_with_queues = LazyCell::new(|| {
+        sources
+            .files()
+            .iter()
+            .filter(|it| is_terraform(it) && has_queue(it))
+            .map(SourceFile::directory)
+            .collect::<BTreeSet<_>>()
+    });
+    // A file may be part of several projects.
+    let mut seen = BTreeSet::new();
+    for error in std::mem::take(&mut analysis.errors) {
+        let list = match (error.kind, sources.named(&error.file)) {
+            _ if !seen.insert((error.file.clone(), error.code())) => continue,
+            (ErrorKind::CdkSource, _) => &mut analysis.warnings,
+            _ if !options.discovered.contains(&error.file) => &mut analysis.errors,
+            (ErrorKind::Empty | ErrorKind::NotRecognized, _) => continue,
+            (_, Some(file)) if is_terraform(file) && modules_with_queues.contains(file.directory()) => {
+                &mut analysis.errors
+            }
+            // It may still call a module that has queues.
+            (_, Some(file)) if is_terraform(file) => &mut analysis.warnings,
+            (_, Some(file)) if !has_queue(file) => continue,
+            (kind, _) if kind.is_syntax() => &mut analysis.errors,
+            _ => &mut analysis.warnings,
+        };
+        list.push(error);
+    }
+}

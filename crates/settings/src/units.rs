@@ -1,0 +1,35 @@
+//! Divides the inputs into units that do not refer to each other. Only one unit is decoded at a time.
+
+use crate::relevance::{FileType, base_name};
+use crate::{Input, MAX_FILE_SIZE};
+use scanner::decode;
+use std::collections::BTreeSet;
+
+/// How `serverless.yml` includes another file.
+const INCLUDE: &str = "{file(";
+
+/// Each CloudFormation template is a unit, and so is all Terraform. The readers divide a unit further into projects.
+pub(crate) fn partition<'a>(inputs: impl Iterator<Item = Input<'a>>) -> Vec<Vec<Input<'a>>> {
+    let (mut templates, mut terraform, mut rest) = (Vec::new(), Vec::new(), Vec::new());
+    let mut included = BTreeSet::new();
+    for input in inputs {
+        match FileType::of(input.name) {
+            Some(FileType::Terraform) => terraform.push(input),
+            Some(FileType::Document) | None if input.bytes.len() <= MAX_FILE_SIZE => {
+                let text = decode(input.bytes).text;
+                if text.contains(INCLUDE) {
+                    let paths = text.split(INCLUDE).skip(1).filter_map(|it| it.split(')').next());
+                    included.extend(paths.map(|it| base_name(it.trim_matches([' ', '"', '\''])).to_owned()));
+                    rest.push(input);
+                } else if text.contains("AWS::") {
+                    templates.push(input);
+                } else {
+                    rest.push(input);
+                }
+            }
+            _ => rest.push(input),
+        }
+    }
+    rest.extend(templates.extract_if(.., |it| included.contains(base_name(it.name))));
+    templates.into_iter().map(|it| vec![it]).chain([terraform, rest]).filter(|it| !it.is_empty()).collect()
+}
