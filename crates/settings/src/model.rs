@@ -20,6 +20,7 @@ pub(crate) struct QueueModel {
     /// The input of the model checker.
     pub(crate) behavior: Behavior,
     pub(crate) margins: Margins,
+    pub(crate) aws: crate::aws::Details,
     /// The threshold of each hazard, should it be reachable.
     pub(crate) measures: Vec<(Hazard, Measure)>,
     /// The provider's constraints that the config violates.
@@ -53,6 +54,7 @@ impl QueueModel {
             facts: Vec::new(),
             behavior,
             margins: Margins::default(),
+            aws: crate::aws::Details::default(),
             measures: Vec::new(),
             violated: Vec::new(),
             patches: Vec::new(),

@@ -42,11 +42,11 @@ pub(crate) fn read(text: &str) -> Result<Vec<Node>, SyntaxError> {
                     items: Vec::new(),
                 });
             }
-            Event::SequenceEnd | Event::MappingEnd => tree.close(to),
+            Event::SequenceEnd | Event::MappingEnd => tree.close(text, from, to),
             Event::Alias(anchor) => {
                 let known =
                     tree.anchors.iter().rev().find(|(it, _)| *it == anchor).map(|(_, node)| node.clone());
-                let node = known.unwrap_or(Node::new(Value::Null, from, to));
+                let node = Node::new(known.map_or(Value::Null, |it| it.value), from, to);
                 tree.repeated += node.weight();
                 if tree.repeated > MOST_REPEATED {
                     return Err(SyntaxError { kind: ErrorKind::TooDeep, at: from });
@@ -98,10 +98,12 @@ impl Tree {
         }
     }
 
-    fn close(&mut self, to: usize) {
+    fn close(&mut self, text: &str, end: usize, to: usize) {
         let Some(Open { anchor, tag, from, is_map, items }) = self.open.pop() else { return };
         // A block ends where its last value does; the parser tells the start of what follows.
         let to = items.last().map_or(to, |last| if to > last.span.to { last.span.to } else { to });
+        let is_flow = text[from..].starts_with(['{', '[']) && text[end..].starts_with(['}', ']']);
+        let to = if is_flow { end + 1 } else { to };
         let value = if is_map { Value::Map(members(items)) } else { Value::List(items) };
         self.push(anchor, tag.as_ref(), Node::new(value, from, to));
     }

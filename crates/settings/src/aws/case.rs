@@ -60,7 +60,7 @@ impl Known<'_> {
             tries,
             retention: self.retention.known()?,
             run: if is_lambda { self.window.known().zip(self.run.known()) } else { None },
-            letters: letters.map(|it| (it, self.is_fifo())),
+            letters: letters.map(|it| (it, self.fifo.known() != Some(0))),
         })
     }
 }
@@ -72,6 +72,10 @@ impl<'a> Case<'a> {
         let mut margins = timing.map(|it| it.margins(self.bounds.unread)).unwrap_or_default();
         // A run that is too long needs the lease alone, whatever else is not known.
         margins.run_doubled_after = margins.run_doubled_after.or(known.lease.known());
+        if timing.is_none() {
+            // A retention period this short is too short whatever the source queue's settings are.
+            margins.letter_kept = known.letters.known().filter(|it| *it < self.bounds.look);
+        }
         let behavior = self.behavior(&known, timing, margins);
         let consumer = self.mapping.and_then(|it| it.group.as_ref()).map(|it| it.whole);
         let span = self.queue.map(|it| it.span).or(consumer).unwrap_or(Span::DETACHED);
@@ -84,6 +88,8 @@ impl<'a> Case<'a> {
         });
         model.consumer = self.mapping.map(|it| it.name.clone());
         model.margins = margins;
+        model.aws.out_of_range = self.out_of_range(&known);
+        model.aws.has_dlq_consumer = self.index.readers(known.dlq).next().is_some();
         model.measures = vec![
             (Hazard::RedeliveredWhileRunning, Measure::after(margins.run_doubled_after)),
             (Hazard::RedeliveredWhileWaiting, Measure::after(margins.wait_doubled_after)),
@@ -130,9 +136,11 @@ impl<'a> Case<'a> {
         let dlq = dlq_name.and_then(|it| index.queue(it));
         let letters = match (dlq_name, dlq, answers.number("dlq_attributes")) {
             (None, ..) => Fact::Absent,
-            (_, Some(dlq), _) => dlq.retention.clone(),
-            (_, None, Some(seconds)) => Fact::default(seconds.saturating_mul(1000)),
-            (Some(name), None, None) => elsewhere(name),
+            (_, Some(dlq), answer) if answer.is_none() || dlq.retention.known().is_some() => {
+                dlq.retention.clone()
+            }
+            (.., Some(seconds)) => Fact::default(seconds.saturating_mul(1000)),
+            (Some(name), _, None) => elsewhere(name),
         };
         let (letters, new_letters) = turn("letters", 1000, letters);
         let run = match (function, answers.number("longest_run")) {
@@ -235,17 +243,6 @@ impl<'a> Case<'a> {
         let most = if is_fifo { 10 } else { 10_000 };
         let concurrency = mapping.and_then(|it| it.max_concurrency.known());
         let kinds = queue.zip(known.dlq).map(|(queue, dlq)| (queue.fifo.known(), dlq.fifo.known()));
-        let kept = |queue: Option<&Queue>| queue.and_then(|it| it.retention.known());
-        let ranges = [
-            (lease, 0, LONGEST_LEASE * 1000),
-            (kept(queue), 60_000, LONGEST_RETENTION * 1000),
-            (kept(known.dlq), 60_000, LONGEST_RETENTION * 1000),
-            (known.tries.known(), 1, 1000),
-            (run, 1000, 900_000),
-        ];
-        let is_out = |(value, least, most): &(Option<i64>, i64, i64)| {
-            value.is_some_and(|it| !(*least..=*most).contains(&it))
-        };
         let is_own = |it: &String| {
             let named = index.queue(it).map(|it| &it.name);
             named.is_none() || named == queue.map(|it| &it.name)
@@ -261,7 +258,7 @@ impl<'a> Case<'a> {
             ),
             (is_fifo && window.is_some_and(|it| it > 0), Constraint::WindowOnFifo),
             (matches!(kinds, Some((Some(queue), Some(dlq))) if queue != dlq), Constraint::DlqOfOtherType),
-            (ranges.iter().any(is_out), Constraint::OutOfRange),
+            (self.out_of_range(known).is_some(), Constraint::OutOfRange),
             (sources.is_some_and(|it| it.len() > 10 || !it.iter().any(is_own)), Constraint::NotAllowed),
         ];
         why.into_iter().filter(|it| it.0).map(|it| it.1).collect()
@@ -285,9 +282,11 @@ impl<'a> Case<'a> {
         if function.is_none() && is_open("longest_run") {
             let longer = Behavior { run_may_outlive: true, ..reaching };
             let after = margins.run_doubled_after.or(known.lease.known());
-            asks.push(Ask::new("longest_run", AnswerKind::Seconds, vec![(Answer::More, longer, after)]));
+            let ask = Ask::new("longest_run", AnswerKind::Seconds, vec![(Answer::More, longer, after)]);
+            asks.push(Ask { missing: mapping.map(|it| format!("Timeout ({})", it.function)), ..ask });
         }
-        if let Fact::Unknown(_) = known.letters {
+        if let Fact::Unknown(name) = &known.letters {
+            let missing = if known.dlq.is_some() { name } else { "MessageRetentionPeriod (DLQ)" };
             let oldest = known.timing(Some(0), false).and_then(|it| it.oldest_letter(bounds.unread));
             let oldest = if known.is_fifo() { Some(0) } else { oldest };
             // Up to the tenth of a second: the last millisecond before the age ends is its end.
@@ -295,18 +294,19 @@ impl<'a> Case<'a> {
             let shorter = Behavior { letters_may_age: true, ..behavior };
             asks.push(
                 Ask::new("dlq_attributes", AnswerKind::Seconds, vec![(Answer::Less, shorter, below)])
-                    .missing("MessageRetentionPeriod (DLQ)"),
+                    .missing(missing),
             );
         }
         if known.is_fifo() && known.redrive != Redrive::None && is_open("order_matters") {
             let models = Behavior { order_matters: true, ..reaching };
             asks.push(Ask::new("order_matters", AnswerKind::Truth, vec![(Answer::Yes, models, None)]));
         }
-        if matches!(known.redrive, Redrive::Unknown(_)) && is_open("has_dlq") {
+        if let Redrive::Unknown(name) = &known.redrive
+            && is_open("has_dlq")
+        {
             let without = Behavior { tries: 0, has_letters: false, ages_first: true, ..behavior };
             asks.push(
-                Ask::new("has_dlq", AnswerKind::Truth, vec![(Answer::No, without, None)])
-                    .missing("RedrivePolicy"),
+                Ask::new("has_dlq", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing(name),
             );
         }
         let tries = Some(&known.tries).filter(|_| !matches!(known.redrive, Redrive::Unknown(_)));
@@ -314,7 +314,7 @@ impl<'a> Case<'a> {
         let of_mapping =
             mapping.into_iter().flat_map(|it| [&it.batch, &it.window, &it.partial, &it.max_concurrency]);
         let reserved = function.map(|it| &it.reserved);
-        let facts = [&known.lease, &known.retention]
+        let facts = [&known.lease, &known.retention, &known.fifo]
             .into_iter()
             .chain(run)
             .chain(tries)

@@ -15,10 +15,13 @@ use crate::setting::SettingId;
 /// Whether a name denotes a DLQ, as `orders-dlq.fifo` and `DeadLetterTargetArn` do and `QueueWithDlq` does not.
 pub(crate) fn is_dlq_name(name: &str) -> bool {
     const FILLERS: [&str; 9] = ["this", "fifo", "arn", "url", "name", "config", "target", "queue", "sqs"];
-    let letters: String = name.chars().filter(char::is_ascii_alphabetic).map(|it| it.to_ascii_lowercase()).collect();
+    let letters: String =
+        name.chars().filter(char::is_ascii_alphabetic).map(|it| it.to_ascii_lowercase()).collect();
     let stem = FILLERS.iter().fold(letters.as_str(), |rest, it| rest.strip_suffix(it).unwrap_or(rest));
     let owner = ["dlq", "deadletter", "deadletters"].iter().find_map(|it| stem.strip_suffix(it));
-    owner.is_some_and(|owner| !["with", "without", "no", "and", "missing"].iter().any(|it| owner.ends_with(it)))
+    owner.is_some_and(|owner| {
+        !["with", "without", "no", "and", "missing"].iter().any(|it| owner.ends_with(it))
+    })
 }
 
 impl Case<'_> {
@@ -38,7 +41,12 @@ impl Case<'_> {
         model.patches.extend(retain(LONGEST_RETENTION));
         model.adjustments.extend(adjusted.and_then(retain).map(|it| (&letters_expire::RULE, it)));
         let setting = SettingId::DLQ_RETENTION;
-        model.adjustable.extend(kept.map(|it| Adjustable { id, setting, value: it / 1000, max: LONGEST_RETENTION }));
+        model.adjustable.extend(kept.map(|it| Adjustable {
+            id,
+            setting,
+            value: it / 1000,
+            max: LONGEST_RETENTION,
+        }));
         if let Fact::Unknown(name) = &retention {
             model.asks.push(Ask::value(name));
         }

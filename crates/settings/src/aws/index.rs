@@ -1,7 +1,7 @@
 //! What the references of a stack mean, looked up once: a large file has thousands of them.
 
-use super::{Function, Mapping, Queue, Redrive, Stack};
-use std::collections::BTreeMap;
+use super::{Function, Mapping, Queue, Redrive, Stack, is_dlq_name};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Places by name.
 type Names<'a> = BTreeMap<&'a str, usize>;
@@ -20,10 +20,19 @@ pub(super) struct Index<'a> {
     of_functions: Vec<Vec<usize>>,
     /// Queues that hold the dead letters of something else.
     letterboxes: Vec<bool>,
+    /// The DLQs that a redrive policy names.
+    redrive_targets: BTreeSet<usize>,
 }
 
 /// A reference is a name, or has one with a member: `${a.b.arn}` means `a.b`.
 fn place(reference: &str, names: &Names, own: &Names) -> Option<usize> {
+    // The name at the end of an ARN may contain colons of its own, as `${AWS::StackName}` does.
+    let mut tails = reference.match_indices(':').map(|(at, _)| &reference[at + 1..]);
+    if let Some(found) =
+        tails.find_map(|it| own.get(it)).or_else(|| names.get(reference.strip_suffix(".Arn")?))
+    {
+        return Some(*found);
+    }
     let reference = reference.trim_start_matches("${").trim_end_matches('}');
     if let Some(exact) = names.get(reference) {
         return Some(*exact);
@@ -62,8 +71,13 @@ impl<'a> Index<'a> {
             of_functions: vec![Vec::new(); functions.len()],
             letterboxes: queues
                 .iter()
-                .map(|it| it.sources.as_ref().is_some_and(|it| !it.is_empty()))
+                .map(|it| {
+                    it.sources.as_ref().is_some_and(|it| !it.is_empty())
+                        || is_dlq_name(&it.name)
+                        || it.own_name.as_deref().is_some_and(is_dlq_name)
+                })
                 .collect(),
+            redrive_targets: BTreeSet::new(),
         };
         for (alias, function) in &stack.aliases {
             if let Some(function) = place(function, &index.functions, &index.own_functions) {
@@ -84,6 +98,8 @@ impl<'a> Index<'a> {
         let dlqs = queues
             .iter()
             .filter_map(|it| if let Redrive::To { dlq, .. } = &it.redrive { Some(dlq) } else { None });
+        index.redrive_targets =
+            dlqs.clone().filter_map(|it| place(it, &index.queues, &index.own_queues)).collect();
         for letterbox in dlqs.chain(&stack.letterboxes) {
             if let Some(at) = place(letterbox, &index.queues, &index.own_queues) {
                 index.letterboxes[at] = true;
@@ -126,15 +142,23 @@ impl<'a> Index<'a> {
         self.letterboxes.get(self.place_of(queue)) == Some(&true)
     }
 
-    /// Functions that are called, and not waited for.
-    pub(super) fn pushed(&self) -> Vec<&'a Function> {
-        let functions = &self.stack.functions;
-        let mut is_called: Vec<bool> = functions.iter().map(|it| it.is_pushed).collect();
-        for call in &self.stack.calls {
-            if let Some(at) = place(call, &self.functions, &self.own_functions) {
-                is_called[at] = true;
-            }
-        }
-        functions.iter().zip(is_called).filter(|it| it.1).map(|it| it.0).collect()
+    pub(super) fn has_source_queue(&self, dlq: &Queue) -> bool {
+        self.redrive_targets.contains(&self.place_of(dlq))
+    }
+
+    /// The functions that consume a queue, each with its event source mapping.
+    pub(super) fn consumers(&self, queue: &Queue) -> impl Iterator<Item = (&'a Function, &'a Mapping)> {
+        let mappings = self.of_queues[self.place_of(queue)].iter();
+        mappings.filter_map(|at| Some((self.link(*at).1?, &self.stack.mappings[*at])))
+    }
+
+    /// The functions that are invoked asynchronously, and whether only schedules do so.
+    pub(super) fn pushed(&self) -> impl Iterator<Item = (&'a Function, bool)> {
+        let [called, scheduled]: [BTreeSet<_>; 2] = [&self.stack.calls, &self.stack.schedules]
+            .map(|all| all.iter().filter_map(|it| place(it, &self.functions, &self.own_functions)).collect());
+        self.stack.functions.iter().enumerate().filter_map(move |(at, function)| {
+            let is_called = function.is_pushed || called.contains(&at);
+            (is_called || scheduled.contains(&at)).then_some((function, !is_called))
+        })
     }
 }

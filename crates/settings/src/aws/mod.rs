@@ -1,9 +1,17 @@
 //! Queues of SQS, functions of Lambda and what connects them, from whatever format, and the rules that their settings make.
 
 mod case;
+mod dlq;
 mod index;
+mod limits;
 mod patches;
 mod pushed;
+mod template;
+mod values;
+
+pub(crate) use dlq::is_dlq_name;
+pub(crate) use limits::Limit;
+pub(crate) use values::{is_stream, partial, redrive, sources};
 
 use crate::edit::Group;
 use crate::fact::Fact;
@@ -37,6 +45,20 @@ pub(crate) struct Stack {
     pub(crate) calls: Vec<String>,
     /// Other names of functions: an alias or a version, and the function.
     pub(crate) aliases: Vec<(String, String)>,
+    /// References to functions that a schedule invokes. Those that are also in `calls` have other triggers.
+    pub(crate) schedules: Vec<String>,
+    /// The names of functions on Lambda Managed Instances, which may run longer.
+    pub(crate) managed_functions: Vec<String>,
+}
+
+/// What the rules need to know about an AWS queue besides its settings.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Details {
+    pub(crate) out_of_range: Option<limits::OutOfRange>,
+    /// Only schedules invoke the function.
+    pub(crate) is_scheduled: bool,
+    /// A function consumes the DLQ.
+    pub(crate) has_dlq_consumer: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -81,6 +103,8 @@ pub(crate) enum Declaration {
     Sam,
     /// A call of the public Terraform module.
     Module,
+    /// A function in `serverless.yml`.
+    Serverless,
 }
 
 #[derive(Clone, Debug)]
@@ -133,12 +157,19 @@ impl Stack {
             let (queue, function) = index.link(at);
             models.push(case(queue, function, Some(mapping)).model());
         }
-        for queue in &self.queues {
-            if index.readers(Some(queue)).next().is_none() && !index.is_letterbox(queue) {
-                models.push(case(Some(queue), None, None).model());
+        for queue in self.queues.iter().filter(|it| index.readers(Some(it)).next().is_none()) {
+            let case = case(Some(queue), None, None);
+            if !index.is_letterbox(queue) || matches!(queue.redrive, Redrive::To { .. }) {
+                models.push(case.model());
+            } else if !index.has_source_queue(queue) {
+                models.push(case.dlq_model(queue));
             }
         }
-        models.extend(index.pushed().into_iter().map(|it| pushed::model(it, sources)));
+        for (function, is_scheduled) in index.pushed() {
+            let mut model = pushed::model(function, sources);
+            model.aws.is_scheduled = is_scheduled;
+            models.push(model);
+        }
         models
     }
 }

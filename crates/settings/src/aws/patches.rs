@@ -1,8 +1,10 @@
 //! Writes each remedy for an SQS queue and its consumer, in the syntax of their files.
 
 use super::case::{Case, Known};
-use super::{LONGEST_RETENTION, Queue, Redrive};
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent, line_end};
+use super::template::{self, Literal};
+use super::{Declaration, LONGEST_RETENTION, Queue, Redrive};
+use crate::Applicability;
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax, line_end};
 use crate::replay::Margins;
 use crate::rules::deploy_refused::Constraint;
 use crate::rules::{Rule, backlog_expires, dead_untried, letters_expire, run_outlives_lease};
@@ -12,15 +14,33 @@ use crate::source::Span;
 type Names = [&'static str; 2];
 
 const LEASE: Names = ["visibility_timeout_seconds", "VisibilityTimeout"];
-const RETENTION: Names = ["message_retention_seconds", "MessageRetentionPeriod"];
+pub(super) const RETENTION: Names = ["message_retention_seconds", "MessageRetentionPeriod"];
 const CONCURRENCY: Names = ["maximum_concurrency", "MaximumConcurrency"];
 const WINDOW: Names = ["maximum_batching_window_in_seconds", "MaximumBatchingWindowInSeconds"];
 
 impl Case<'_> {
     fn setting(&self, group: Option<&Group>, names: Names, value: &str) -> Option<Edit> {
         let group = group?;
-        let name = if group.syntax == Syntax::Terraform { names[0] } else { names[1] };
-        group.set(self.sources.text(group.file()), name, value)
+        let text = self.sources.text(group.file());
+        if group.syntax == Syntax::Terraform {
+            return group.set(text, names[0], value);
+        }
+        let (name, value) = match names[1] {
+            name if !self.is_serverless_event() => (name, value),
+            "BatchSize" => ("batchSize", value),
+            "MaximumBatchingWindowInSeconds" => ("maximumBatchingWindow", value),
+            "MaximumConcurrency" => ("maximumConcurrency", value),
+            "FunctionResponseTypes" => ("functionResponseType", value.trim_matches(['[', ']'])),
+            name => (name, value),
+        };
+        template::set(group, text, name, Literal::Raw(value.to_owned()))
+    }
+
+    /// Whether the mapping is an `sqs` event of `serverless.yml`, which has its own setting names.
+    fn is_serverless_event(&self) -> bool {
+        let group = self.mapping.and_then(|it| it.group.as_ref());
+        self.function.is_some_and(|it| it.declaration == Declaration::Serverless)
+            && group.is_some_and(|it| it.members.iter().any(|(name, ..)| name == "arn"))
     }
 
     fn change(remedy: Remedy, edit: Edit) -> Option<Patch> {
@@ -28,7 +48,13 @@ impl Case<'_> {
     }
 
     /// A queue's attribute: a changed line, or a command where the queue was asked for its attributes.
-    fn attribute(&self, remedy: Remedy, queue: &Queue, names: Names, seconds: i64) -> Option<Patch> {
+    pub(super) fn attribute(
+        &self,
+        remedy: Remedy,
+        queue: &Queue,
+        names: Names,
+        seconds: i64,
+    ) -> Option<Patch> {
         let value = Some(seconds * 1000);
         if let Some(url) = &queue.url {
             let [_, name] = names;
@@ -58,16 +84,33 @@ impl Case<'_> {
     /// Six full runs and the window, as AWS advises.
     fn longer_lease(&self, remedy: Remedy, known: &Known) -> Option<Patch> {
         let window = known.window.known().unwrap_or_default();
-        let seconds = ((known.run.known()? * 6 + window) / 1000).min(super::LONGEST_LEASE);
+        let advised = |run: i64, window: i64| run.saturating_mul(6).saturating_add(window);
+        // The slowest consumer decides, so that the fixes for one queue agree.
+        let all = self.index.consumers(self.queue?).filter_map(|(function, mapping)| {
+            Some(advised(function.timeout.known()?, mapping.window.known()?))
+        });
+        let seconds =
+            (all.fold(advised(known.run.known()?, window), i64::max) / 1000).min(super::LONGEST_LEASE);
         let is_longer = seconds * 1000 > known.lease.known()?;
-        if is_longer { self.attribute(remedy, self.queue?, LEASE, seconds) } else { None }
+        let patch = self.attribute(remedy, self.queue?, LEASE, seconds).filter(|_| is_longer)?;
+        Some(Self::within_retention(patch, known, seconds * 1000))
+    }
+
+    /// A patch needs review if a failing message could then expire before its last attempt.
+    fn within_retention(patch: Patch, known: &Known, visibility: i64) -> Patch {
+        let attempts = visibility.saturating_mul(known.tries.known().unwrap_or(5));
+        let fits = known.retention.known().is_some_and(|it| it > attempts);
+        if fits { patch } else { patch.needs(Applicability::NeedsDecision) }
     }
 
     pub(super) fn make_valid(&self, why: Constraint, known: &Known) -> Option<Patch> {
         let mapping = self.mapping;
         let edit = match why {
             Constraint::TimeoutOverLease => return self.longer_lease(Remedy::UseValidValue, known),
-            Constraint::Concurrency => self.setting(mapping?.scaling.as_ref(), CONCURRENCY, "2"),
+            Constraint::Concurrency => {
+                let nearest = mapping?.max_concurrency.known()?.clamp(2, 1000);
+                self.setting(mapping?.scaling.as_ref(), CONCURRENCY, &nearest.to_string())
+            }
             Constraint::BatchWithoutWindow => self.setting(mapping?.group.as_ref(), WINDOW, "1"),
             Constraint::WindowOnFifo => self.setting(mapping?.group.as_ref(), WINDOW, "0"),
             _ => None,
@@ -107,7 +150,13 @@ impl Case<'_> {
             self.cap().or_else(|| self.tries(Remedy::SurviveThrottling, slots()?)),
             batch.and_then(|it| Self::change(Remedy::IsolateFailures, it)),
             partial.and_then(|it| Self::change(Remedy::ReportBatchFailures, it)),
-            self.add_dlq(Remedy::KeepFailures, known.is_fifo()),
+            self.add_dlq(Remedy::KeepFailures, known.is_fifo()).map(|patch| {
+                // With a DLQ, throttled deliveries use up the attempts of valid messages.
+                if self.function.is_some_and(|it| it.reserved.is_set()) {
+                    return patch.needs(Applicability::NeedsDecision);
+                }
+                Self::within_retention(patch, known, lease.unwrap_or(i64::MAX))
+            }),
             self.add_dlq(Remedy::DeadLetterPoison, known.is_fifo()),
         ];
         patches.into_iter().flatten().collect()
@@ -142,18 +191,33 @@ impl Case<'_> {
                 let text = format!("\n  scaling_config {{\n    maximum_concurrency = {reserved}\n  }}\n");
                 Edit { at: Span::new(group.whole.file, end, end), text }
             }
-            Syntax::Json => group.set(
-                self.sources.text(group.file()),
-                "ScalingConfig",
-                &format!("{{ \"MaximumConcurrency\": {reserved} }}"),
-            )?,
-            _ => group.set(
-                self.sources.text(group.file()),
-                "ScalingConfig",
-                &format!("{{ MaximumConcurrency: {reserved} }}"),
-            )?,
+            _ => {
+                let scaling = Literal::Map(vec![("MaximumConcurrency", Literal::number(reserved))]);
+                template::set(group, self.sources.text(group.file()), "ScalingConfig", scaling)?
+            }
         };
         Self::change(Remedy::SurviveThrottling, edit)
+    }
+
+    fn add_template_dlq(&self, remedy: Remedy, queue: &Queue, group: &Group) -> Option<Patch> {
+        let text = self.sources.text(group.file());
+        let is_fifo = queue.fifo.known()? == 1;
+        // A DLQ of the expected name may exist and only lack the policy.
+        let existing = ["Dlq", "DLQ", "DeadLetterQueue"]
+            .iter()
+            .find_map(|suffix| self.index.queue(&format!("{}{suffix}", queue.name)))
+            .filter(|it| it.fifo.known() == queue.fifo.known() && it.sources.is_none());
+        let name = match existing {
+            Some(dlq) => dlq.name.clone(),
+            None => super::pushed::unused_name(&format!("{}Dlq", queue.name), text)?,
+        };
+        let policy =
+            vec![("deadLetterTargetArn", Literal::Arn(&name)), ("maxReceiveCount", Literal::number(5))];
+        let policy = template::set(group, text, "RedrivePolicy", Literal::Map(policy))?;
+        if existing.is_some() {
+            return Some(Self::change(remedy, policy)?.needs(Applicability::NeedsDecision));
+        }
+        Patch::of(remedy, vec![policy, template::add_dlq(group, text, &name, is_fifo, None)], None)
     }
 
     /// A DLQ beside the queue, and the policy that leads to it.
@@ -174,26 +238,7 @@ impl Case<'_> {
                 );
                 (group.set(text, "redrive_policy", &policy)?, beside)
             }
-            Syntax::Yaml => {
-                let space = indent(text, group.whole.from)?;
-                let fifo = if is_fifo { "FifoQueue: true, " } else { "" };
-                let policy = format!("{{ deadLetterTargetArn: !GetAtt {name}Dlq.Arn, maxReceiveCount: 5 }}");
-                let beside = format!(
-                    "\n{space}{name}Dlq:\n{space}  Type: AWS::SQS::Queue\n{space}  Properties: {{ {fifo}MessageRetentionPeriod: {LONGEST_RETENTION} }}"
-                );
-                (group.set(text, "RedrivePolicy", &policy)?, beside)
-            }
-            Syntax::Json => {
-                let space = indent(text, group.whole.from)?;
-                let fifo = if is_fifo { "\"FifoQueue\": true, " } else { "" };
-                let policy = format!(
-                    "{{ \"deadLetterTargetArn\": {{ \"Fn::GetAtt\": [\"{name}Dlq\", \"Arn\"] }}, \"maxReceiveCount\": 5 }}"
-                );
-                let beside = format!(
-                    ",\n{space}\"{name}Dlq\": {{ \"Type\": \"AWS::SQS::Queue\", \"Properties\": {{ {fifo}\"MessageRetentionPeriod\": {LONGEST_RETENTION} }} }}"
-                );
-                (group.set(text, "RedrivePolicy", &policy)?, beside)
-            }
+            Syntax::Yaml | Syntax::Json => return self.add_template_dlq(remedy, queue, group),
             _ => return None,
         };
         let mut edits = vec![policy];

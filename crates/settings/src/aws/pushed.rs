@@ -1,5 +1,6 @@
 //! Functions that are called and not waited for: their messages lie in no queue.
 
+use super::template::{self, Literal};
 use super::{Declaration, Function, LONGEST_RETENTION};
 use crate::analysis::Measure;
 use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent, line_end};
@@ -36,7 +37,7 @@ fn add_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Edit>> 
 }
 
 /// A resource name that does not occur in the text yet.
-fn unused_name(base: &str, text: &str) -> Option<String> {
+pub(super) fn unused_name(base: &str, text: &str) -> Option<String> {
     let numbered = (2..100).map(|number| format!("{base}{number}"));
     std::iter::once(base.to_owned()).chain(numbered).find(|it| !text.contains(it))
 }
@@ -65,38 +66,16 @@ fn terraform_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<E
     Some(edits)
 }
 
-/// Inserts before the function and before its first property, which is valid however their values end.
 fn template_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Edit>> {
     let name = unused_name(&format!("{}Dlq", function.name), text)?;
-    let is_sam = function.declaration == Declaration::Sam;
-    let key = if is_sam { "DeadLetterQueue" } else { "DeadLetterConfig" };
-    if group.members.iter().any(|(it, ..)| it == key) {
-        return None;
-    }
-    // Properties that a YAML alias brings in belong to another resource.
-    let first = group.members.iter().map(|(_, at, _)| *at).find(|at| *at > group.whole.from)?;
-    let gap = |at| indent(text, at).map_or_else(|| " ".to_owned(), |it| format!("\n{it}"));
-    let (queue, property) = if group.syntax == Syntax::Json {
-        let kind = if is_sam { r#""Type": "SQS", "# } else { "" };
-        (
-            format!(
-                r#""{name}": {{ "Type": "AWS::SQS::Queue", "Metadata": {{ "Comment": "{PERMISSION}" }}, "Properties": {{ "MessageRetentionPeriod": {LONGEST_RETENTION} }} }},"#
-            ),
-            format!(r#""{key}": {{ {kind}"TargetArn": {{ "Fn::GetAtt": ["{name}", "Arn"] }} }},"#),
-        )
-    } else {
-        let space = indent(text, group.whole.from)?;
-        let kind = if is_sam { "Type: SQS, " } else { "" };
-        let comma = if group.is_braced(text) { "," } else { "" };
-        (
-            format!(
-                "{name}:\n{space}  # {PERMISSION}\n{space}  Type: AWS::SQS::Queue\n{space}  Properties: {{ MessageRetentionPeriod: {LONGEST_RETENTION} }}"
-            ),
-            format!("{key}: {{ {kind}TargetArn: !GetAtt {name}.Arn }}{comma}"),
-        )
+    let target = ("TargetArn", Literal::Arn(&name));
+    let (key, value) = match function.declaration {
+        Declaration::Resource => ("DeadLetterConfig", vec![target]),
+        Declaration::Sam => ("DeadLetterQueue", vec![("Type", Literal::Text("SQS")), target]),
+        Declaration::Module | Declaration::Serverless => return None,
     };
     Some(vec![
-        Edit::insert(group.whole.file, group.whole.from, queue + &gap(group.whole.from)),
-        Edit::insert(group.whole.file, first, property + &gap(first)),
+        template::set(group, text, key, Literal::Map(value))?,
+        template::add_dlq(group, text, &name, false, Some(PERMISSION)),
     ])
 }

@@ -25,7 +25,9 @@ impl Literal<'_> {
         let value = match self {
             Literal::Raw(text) => text.clone(),
             Literal::Text(text) => format!("{quote}{text}{quote}"),
-            Literal::Arn(name) if syntax == Syntax::Json => format!(r#"{{ "Fn::GetAtt": ["{name}", "Arn"] }}"#),
+            Literal::Arn(name) if syntax == Syntax::Json => {
+                format!(r#"{{ "Fn::GetAtt": ["{name}", "Arn"] }}"#)
+            }
             Literal::Arn(name) => format!("!GetAtt {name}.Arn"),
             Literal::Map(members) => {
                 let members: Vec<_> = members.iter().map(|(key, it)| it.inline(key, syntax)).collect();

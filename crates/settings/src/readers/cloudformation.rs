@@ -1,10 +1,10 @@
 //! Templates of AWS, in JSON and YAML, and SAM's shorter resources.
 
-use super::terraform::{is_stream, partial, redrive, sources};
 use super::{Reader, Scope};
 use crate::aws::{
     BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY,
 };
+use crate::aws::{is_stream, partial, redrive, sources};
 use crate::edit::{Group, Syntax};
 use crate::fact::{Answers, Fact};
 use crate::model::QueueModel;

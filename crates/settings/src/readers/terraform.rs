@@ -2,14 +2,14 @@
 
 use super::{Reader, Scope};
 use crate::aws::{
-    BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY,
+    BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY, is_stream,
+    partial, redrive, sources,
 };
 use crate::edit::{Group, Syntax};
 use crate::error::Error;
 use crate::expression::{MISSING, Names, evaluate, filled, member};
 use crate::fact::{Answers, Fact};
 use crate::hcl::{self, Attribute, Block, Body};
-use crate::json;
 use crate::model::QueueModel;
 use crate::readers::Context;
 use crate::source::{SourceFile, Sources, Span};
@@ -129,79 +129,6 @@ fn apply(stack: &mut Stack, policy: &str, target: &str, value: Option<&Node>, an
                 function.keeps_failures |= value.is_some_and(|it| it.get("on_failure").is_some());
             }
         }
-    }
-}
-
-/// A redrive policy: an object, or JSON in a string.
-pub(crate) fn redrive(node: Option<&Node>, answers: &Answers) -> Redrive {
-    let Some(node) = node else { return Redrive::None };
-    let mut parsed = None;
-    if let Some(text) = node.text() {
-        if text.trim().is_empty() {
-            return Redrive::None;
-        }
-        parsed = json::one(&quoted(text));
-    }
-    let policy = parsed.as_ref().unwrap_or(node);
-    if !policy.is_map() {
-        return Redrive::Unknown(node.name().unwrap_or("redrive_policy").to_owned());
-    }
-    let count = policy.get("maxReceiveCount");
-    let mut tries = Fact::count(count, "maxReceiveCount", None, answers);
-    // Within a string no place of its own can be told.
-    if let (Fact::Known { place, .. }, true) = (&mut tries, parsed.is_some()) {
-        *place = Some(node.span);
-    }
-    let place = count.map(|it| it.span).filter(|_| parsed.is_none() && tries.known().is_some());
-    match policy.get("deadLetterTargetArn") {
-        Some(dlq) => {
-            Redrive::To { dlq: dlq.name().unwrap_or("deadLetterTargetArn").to_owned(), tries, place }
-        }
-        None if policy.members().is_empty() => Redrive::None,
-        None => Redrive::To { dlq: "deadLetterTargetArn".to_owned(), tries, place },
-    }
-}
-
-/// JSON in which a value that stands elsewhere has no quotes: `"maxReceiveCount": ${var.tries}`.
-fn quoted(text: &str) -> String {
-    let mut result = String::new();
-    let mut in_string = false;
-    let mut rest = text;
-    while let Some(first) = rest.chars().next() {
-        if !in_string && rest.starts_with("${") {
-            let end = rest.find('}').map_or(rest.len(), |it| it + 1);
-            result.push('"');
-            result.push_str(&rest[..end].replace('"', "'"));
-            result.push('"');
-            rest = &rest[end..];
-            continue;
-        }
-        if first == '"' {
-            in_string = !in_string;
-        }
-        let length = if first == '\\' {
-            1 + rest[1..].chars().next().map_or(0, char::len_utf8)
-        } else {
-            first.len_utf8()
-        };
-        result.push_str(&rest[..length]);
-        rest = &rest[length..];
-    }
-    result
-}
-
-/// The queues that a DLQ accepts; none where all may send.
-pub(crate) fn sources(node: Option<&Node>) -> Option<Vec<String>> {
-    let node = node?;
-    let parsed = node.text().and_then(|it| json::one(&quoted(it)));
-    let policy = parsed.as_ref().unwrap_or(node);
-    match policy.get("redrivePermission")?.text()? {
-        "denyAll" => Some(Vec::new()),
-        "byQueue" => {
-            let queues = policy.get("sourceQueueArns")?.items().iter();
-            Some(queues.filter_map(|it| it.name().map(str::to_owned)).collect())
-        }
-        _ => None,
     }
 }
 
@@ -593,35 +520,5 @@ impl BlockReader<'_, '_> {
                 });
             }
         }
-    }
-}
-
-/// Whether a source is read from a position on, and is no queue.
-pub(crate) fn is_stream(source: &str) -> bool {
-    [
-        "aws_kinesis",
-        "aws_dynamodb",
-        "aws_msk",
-        "aws_mq",
-        ":kinesis:",
-        ":dynamodb:",
-        ":kafka:",
-        ":mq:",
-        "StreamArn",
-    ]
-    .iter()
-    .any(|it| source.contains(it))
-}
-
-/// Whether the answer may name the messages that failed.
-pub(crate) fn partial(node: Option<&Node>, answers: &Answers) -> Fact {
-    let Some(node) = node else { return Fact::default(0) };
-    let is_it = |it: &Node| it.text() == Some("ReportBatchItemFailures");
-    match &node.value {
-        Value::List(items) => {
-            Fact::Known { value: i64::from(items.iter().any(is_it)), place: Some(node.span) }
-        }
-        Value::Text(_) if is_it(node) => Fact::Known { value: 1, place: Some(node.span) },
-        _ => Fact::truth(Some(node), "function_response_types", None, answers),
     }
 }

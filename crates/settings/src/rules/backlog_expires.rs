@@ -1,6 +1,8 @@
 //! Rule: the backlog expires during an outage.
 
 use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::Assumption;
+use crate::bounds::Bounds;
 use crate::edit::Remedy;
 use crate::fix::Applicability;
 use crate::order::Hazard;
@@ -8,7 +10,7 @@ use crate::setting::SettingId;
 
 pub(crate) static RULE: Rule = Rule {
     id: "backlog_expires",
-    severity: Severity::Error,
+    severity: Severity::Warning,
     harm: Harm::Lost,
     title: Text {
         en: "the backlog expires during an outage", th: "backlog หมดอายุระหว่างระบบล่ม"
@@ -35,7 +37,13 @@ const AFTER: Text = Text {
     th: "ถ้า consumer ล่มนาน {after} ข้อความจะหมดอายุโดยไม่เข้า DLQ",
 };
 
+/// A retention period of at least a day, in milliseconds, outlasts most outages.
+const AMPLE_RETENTION: i64 = 86_400_000;
+
 fn check(queue: &Queue) -> Vec<Violation> {
+    // A queue with a DLQ is meant to lose nothing, and a stated outage length is a requirement.
+    let is_deliberate = queue.bounds.unread == Bounds::default().unread
+        && queue.model.fact(SettingId::RETENTION).known().is_some_and(|it| it >= AMPLE_RETENTION || !queue.model.behavior.has_letters);
     queue.if_reachable(Hazard::ExpiredUnread, |found| Violation {
         message: found.measure.after.and(Some(AFTER)),
         span: queue.span_of(SettingId::RETENTION),
@@ -43,5 +51,5 @@ fn check(queue: &Queue) -> Vec<Violation> {
         fix: queue.fix(Remedy::RetainThroughOutage, Applicability::NeedsDecision),
         adjustable: Some(SettingId::RETENTION),
         ..found
-    })
+    }.note_if(is_deliberate, Assumption::EXPLICIT_CHOICE))
 }

@@ -1,6 +1,7 @@
 //! Rule: one failure retries the batch.
 
 use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::Assumption;
 use crate::edit::Remedy;
 use crate::fix::Applicability;
 use crate::order::Hazard;
@@ -30,6 +31,11 @@ pub(crate) static RULE: Rule = Rule {
     check,
 };
 
+const NOT_IDEMPOTENT: Assumption = Assumption::new("not_idempotent", Text {
+ en: "Assumes that the handler throws on a failure and is not idempotent.",
+ th: "สมมติว่า handler throw error เมื่อล้มเหลว และไม่เป็น idempotent",
+});
+
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::RedeliveredWithBatch, |found| {
         let applicability = if queue.model.behavior.is_ordered {
@@ -37,10 +43,13 @@ fn check(queue: &Queue) -> Vec<Violation> {
         } else {
             Applicability::NeedsHandlerChange
         };
+        let is_partial = queue.model.fact(SettingId::PARTIAL_BATCH_RESPONSE).known() == Some(1);
+        let is_default = !is_partial && queue.model.fact(SettingId::BATCH_SIZE).is_default();
         Violation {
+ assumptions: if is_partial { Vec::new() } else { vec![NOT_IDEMPOTENT] },
             span: queue.span_of(SettingId::BATCH_SIZE).or(queue.model.consumer_span),
             fix: queue.fix(Remedy::IsolateFailures, applicability),
             ..found
-        }
+        }.note_if(is_default, Assumption::DEFAULT_INSTALLATION).note_if(is_partial, Assumption::EXPLICIT_CHOICE)
     })
 }

@@ -1,6 +1,7 @@
 //! Rule: AWS rejects the configuration.
 
 use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::aws::Limit;
 use crate::fix::Applicability;
 use crate::setting::SettingId;
 
@@ -56,10 +57,38 @@ const DLQ_OF_OTHER_TYPE: Text = Text {
     th: "AWS ไม่ยอมรับ DLQ ต่างชนิด ทั้งสองคิวต้องเป็น FIFO หรือ standard เหมือนกัน",
 };
 
-const OUT_OF_RANGE: Text = Text {
-    en: "AWS rejects a timeout, retention period or maxReceiveCount that is out of range.",
-    th: "AWS ไม่ยอมรับ timeout, retention period หรือ maxReceiveCount ที่อยู่นอกช่วงที่กำหนด",
-};
+fn out_of_range(limit: Limit) -> Text {
+    match limit {
+        Limit::VisibilityTimeout => Text {
+            en: "AWS rejects a visibility timeout outside 0 to 43,200 seconds.",
+            th: "AWS ไม่ยอมรับ visibility timeout ที่อยู่นอกช่วง 0 ถึง 43,200 วินาที",
+        },
+        Limit::Retention => Text {
+            en: "AWS rejects a retention period outside 60 to 1,209,600 seconds.",
+            th: "AWS ไม่ยอมรับ retention period ที่อยู่นอกช่วง 60 ถึง 1,209,600 วินาที",
+        },
+        Limit::Delay => Text {
+            en: "AWS rejects a delivery delay outside 0 to 900 seconds.",
+            th: "AWS ไม่ยอมรับ delivery delay ที่อยู่นอกช่วง 0 ถึง 900 วินาที",
+        },
+        Limit::ReceiveCount => Text {
+            en: "AWS rejects a maxReceiveCount outside 1 to 1,000.",
+            th: "AWS ไม่ยอมรับ maxReceiveCount ที่อยู่นอกช่วง 1 ถึง 1,000",
+        },
+        Limit::FunctionTimeout { is_managed: false } => Text {
+            en: "AWS rejects a function timeout outside 1 to 1,800 seconds.",
+            th: "AWS ไม่ยอมรับ function timeout ที่อยู่นอกช่วง 1 ถึง 1,800 วินาที",
+        },
+        Limit::FunctionTimeout { is_managed: true } => Text {
+            en: "AWS rejects a function timeout outside 1 to 5,400 seconds.",
+            th: "AWS ไม่ยอมรับ function timeout ที่อยู่นอกช่วง 1 ถึง 5,400 วินาที",
+        },
+        Limit::BatchWindow => Text {
+            en: "AWS rejects a batching window outside 0 to 300 seconds.",
+            th: "AWS ไม่ยอมรับ batching window ที่อยู่นอกช่วง 0 ถึง 300 วินาที",
+        },
+    }
+}
 
 const NOT_ALLOWED: Text = Text {
     en: "AWS rejects a DLQ whose redrive allow policy excludes this queue.",
@@ -100,7 +129,10 @@ fn check(queue: &Queue) -> Vec<Violation> {
             Constraint::DlqOfOtherType => {
                 ("dlq_of_other_type", DLQ_OF_OTHER_TYPE, queue.span_of(SettingId::FIFO))
             }
-            Constraint::OutOfRange => ("out_of_range", OUT_OF_RANGE, None),
+            Constraint::OutOfRange => {
+                let (limit, span) = queue.model.aws.out_of_range.unzip();
+                ("out_of_range", limit.map_or(RULE.message, out_of_range), span.flatten())
+            }
             Constraint::NotAllowed => ("not_allowed", NOT_ALLOWED, None),
         };
         let applicability = if *constraint == Constraint::Concurrency {

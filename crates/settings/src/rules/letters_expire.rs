@@ -1,6 +1,7 @@
 //! Rule: DLQ retention is too short.
 
 use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::Assumption;
 use crate::edit::Remedy;
 use crate::fix::Applicability;
 use crate::order::Hazard;
@@ -18,8 +19,8 @@ pub(crate) static RULE: Rule = Rule {
         th: "ข้อความอาจหมดอายุใน DLQ ก่อนมีคนมาตรวจ",
     },
     help: Text {
-        en: "Give the DLQ a longer retention period than its source queue.",
-        th: "ตั้ง retention period ของ DLQ ให้นานกว่าคิวต้นทาง",
+        en: "Increase the DLQ's retention period. It should be longer than the source queue's.",
+        th: "เพิ่ม retention period ของ DLQ โดยควรนานกว่าคิวต้นทาง",
     },
     explanation: Text {
         en: "A standard SQS message keeps its original timestamp in the DLQ, so its time in the source queue \
@@ -43,16 +44,25 @@ const ON_ARRIVAL: Text = Text {
     th: "หลัง consumer ล่ม ข้อความอาจหมดอายุทันทีที่ถึง DLQ",
 };
 
+const DLQ_CONSUMED: Assumption = Assumption::new("dlq_consumed", Text {
+ en: "A function consumes this DLQ, so messages expire only while it fails too.",
+ th: "มี function อ่าน DLQ นี้อยู่ ข้อความจึงหมดอายุเฉพาะเมื่อ function นั้นล้มเหลวด้วย",
+});
+
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::ExpiredInDlq, |found| {
-        let outage = (!queue.model.behavior.is_ordered).then(|| queue.outage());
+        // Only in SQS does the time in the source queue count against the DLQ's retention period.
+        let retention = queue.model.fact(SettingId::DLQ_RETENTION).known();
+        let outage = (retention > found.measure.kept).then(|| queue.outage());
+        let needs_outage = retention.is_some_and(|it| it >= queue.bounds.look);
         Violation {
+ severity: needs_outage.then_some(Severity::Warning),
             message: found.measure.kept.map(|kept| if kept == 0 { ON_ARRIVAL } else { KEPT }),
             span: queue.span_of(SettingId::DLQ_RETENTION).or(queue.model.dlq_span),
             assumptions: outage.into_iter().chain([queue.dlq_review()]).collect(),
             fix: queue.fix(Remedy::ExtendDlqRetention, Applicability::Safe),
             adjustable: Some(SettingId::DLQ_RETENTION),
             ..found
-        }
+        }.note_if(queue.model.aws.has_dlq_consumer, DLQ_CONSUMED)
     })
 }

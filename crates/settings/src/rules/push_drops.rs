@@ -1,13 +1,14 @@
 //! Rule: failed asynchronous events are discarded.
 
 use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::Assumption;
 use crate::edit::Remedy;
 use crate::fix::Applicability;
 use crate::order::Hazard;
 
 pub(crate) static RULE: Rule = Rule {
     id: "push_drops",
-    severity: Severity::Error,
+    severity: Severity::Warning,
     harm: Harm::Lost,
     title: Text {
         en: "failed asynchronous events are discarded", th: "event แบบ asynchronous ที่ล้มเหลวถูกทิ้ง"
@@ -35,10 +36,15 @@ const ATTEMPTS: Text = Text {
     th: "event แบบ asynchronous จะถูกทิ้งหลังล้มเหลว {attempts} ครั้ง",
 };
 
+const NEXT_RUN: Assumption = Assumption::new("next_run", Text {
+ en: "Only a schedule invokes this function. Assumes that the next run makes up for a failed one.",
+ th: "function นี้ถูกเรียกจาก schedule เท่านั้น สมมติว่ารอบถัดไปชดเชยรอบที่ล้มเหลวได้",
+});
+
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::EventDiscarded, |found| Violation {
         message: found.measure.attempts.filter(|it| *it > 1).and(Some(ATTEMPTS)),
         fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsPermission),
-        ..found
+        ..found.note_if(queue.model.aws.is_scheduled, NEXT_RUN)
     })
 }

@@ -1,9 +1,11 @@
 //! Rule: a delayed start causes duplicates.
 
 use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::Assumption;
 use crate::edit::Remedy;
 use crate::fix::Applicability;
 use crate::order::Hazard;
+use crate::readers::is_aws;
 use crate::setting::SettingId;
 
 pub(crate) static RULE: Rule = Rule {
@@ -35,10 +37,16 @@ const AFTER: Text = Text {
     th: "ถ้าข้อความที่รับมาแล้วรอ handler นานกว่า {after} อาจถูกประมวลผลซ้ำ",
 };
 
+const THROTTLED_BATCH: Assumption = Assumption::new("throttled_batch", Text {
+ en: "Assumes that a throttled batch can wait for one function timeout, and then run for as long.",
+ th: "สมมติว่า batch ที่ถูก throttle อาจรอนานเท่า timeout ของ function แล้วทำงานจนครบ timeout",
+});
+
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::RedeliveredWhileWaiting, |found| Violation {
         message: found.measure.after.filter(|it| *it > 0).and(Some(AFTER)),
         span: queue.span_of(SettingId::VISIBILITY_TIMEOUT),
+        assumptions: is_aws(queue.system).then_some(THROTTLED_BATCH).into_iter().collect(),
         fix: queue.fix(Remedy::CoverWaitTime, Applicability::Safe),
         adjustable: Some(SettingId::VISIBILITY_TIMEOUT),
         ..found
