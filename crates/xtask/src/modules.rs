@@ -186,6 +186,7 @@ fn optimised(command: &str, aim: &Optimisation) -> Command {
     // In one folder everything would be compiled anew each time: cargo does not tell flags apart once one of them shortens paths.
     optimised.arg("--target-dir").arg(folder(aim));
     optimised.args(["--config", &rustflags(aim.inline_threshold)]);
+    optimised.args(["--config", "profile.release.opt-level=\"s\""]);
     optimised.args(aim.settings.iter().flat_map(|setting| ["--config", setting]));
     optimised
 }
