@@ -16,6 +16,7 @@
 //! - **Two layers of search.** `order.rs` explores the orders of events without durations. `replay.rs` finds thresholds by
 //!   bisection. Closed formulas are only their tests.
 //! - **Unknown is not the default.** A value that is defined elsewhere raises a question, unless all sampled values agree.
+//! - **Fixes are verified.** [`apply_fixes`] checks each result again and keeps only the fixes that worked.
 //! - **Clean is relative** to the assumptions in [`Options`].
 
 #![forbid(unsafe_code)]

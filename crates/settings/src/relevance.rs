@@ -36,6 +36,10 @@ impl FileType {
         })
     }
 
+    pub(crate) fn is_code(self) -> bool {
+        !matches!(self, Self::Terraform | Self::Document | Self::Properties)
+    }
+
     fn is_terraform_stem(stem: &str) -> bool {
         matches!(stem.rsplit_once('.'), Some((_, "tf" | "tfvars")))
     }

@@ -7,16 +7,19 @@ use crate::test::{native_tests, playwright};
 use crate::{build, parts, setup};
 use std::process::Command;
 
+const BENCHES: [&str; 4] = ["--bench", "speed", "--bench", "config"];
+
 /// Measures natively, then in wasm and in the page.
 pub(crate) fn bench() -> Outcome {
-    run_all(&mut cargo(&["speed"]), "full")
+    let native = ["bench", "--quiet", "--package", "conformance", "--features", "speed"];
+    run_all(cargo(&native).args(BENCHES), "full")
 }
 
 /// Runs every benchmark once at a tiny size. It reuses what `test` compiled, so the times mean nothing. Stateright is left out: it
 /// enables features of serde, and every crate would be compiled again.
 pub(crate) fn smoke() -> Outcome {
     let mut native = native_tests(setup::find_postgres().as_deref(), setup::has_systemd());
-    run_all(native.args(["--bench", "speed", "--", "--smoke"]), "smoke")
+    run_all(native.args(BENCHES).args(["--", "--smoke"]), "smoke")
 }
 
 /// The browser benchmarks compare their results and speeds with the report of the native ones (`tests/browser/benchmark.ts`).

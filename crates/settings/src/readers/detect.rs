@@ -10,6 +10,9 @@ use crate::{hcl, properties};
 /// The readers for a file: usually one, but each document of a YAML stream may need its own.
 pub(crate) fn detect(file: &SourceFile, sources: &Sources) -> Result<Vec<&'static Reader>, SyntaxError> {
     let text = file.text();
+    if FileType::of(&file.name).is_some_and(FileType::is_code) && is_cdk(text) {
+        return Err(unrecognized(text));
+    }
     let reader = match FileType::of(&file.name) {
         Some(FileType::Terraform) => Some(&terraform::READER),
 
@@ -37,7 +40,11 @@ fn by_structure(
 ) -> Result<Vec<&'static Reader>, SyntaxError> {
     let text = file.text();
     let is_json = file.json_start().is_some();
-    if !is_json && !is_document && is_terraform(text) {
+    if !is_json
+        && !is_document
+        && is_terraform(text)
+        && !sources.documents(file).roots.iter().any(cloudformation::is_template)
+    {
         return Ok(vec![&terraform::READER]);
     }
     let documents = sources.documents(file);
@@ -47,7 +54,7 @@ fn by_structure(
     if readers.is_empty() && documents.roots.iter().any(cloudformation::has_attributes) {
         readers.push(&cloudformation::ATTRIBUTES);
     }
-    if readers.is_empty() && !is_json && !is_document {
+    if readers.is_empty() && !is_json && !is_document && !is_cdk(text) {
         readers.extend(of_text(file));
     }
     match documents.error {

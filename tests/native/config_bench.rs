@@ -1,0 +1,209 @@
+//! Benchmarks the queue config checker on generated trees. Results and memory are asserted; times are only printed.
+//!
+//! It is a program of its own, because peak memory is measured per process.
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    reason = "a benchmark needs a clock and files"
+)]
+
+use settings::{Analysis, Input, Options, analyze, is_candidate, is_relevant};
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+const MAX_MEMORY_MB: u64 = 200;
+
+/// The files of one service, and whether each defines a queue. `ID`, `SECONDS` and `COUNT` vary between services.
+const SERVICE: [(&str, bool, &str); 10] = [
+    ("orders.yaml", true, TEMPLATE),
+    ("billing.yaml", true, TEMPLATE),
+    ("infra/main.tf", true, TERRAFORM),
+    ("infra/variables.tf", false, "variable \"timeout\" {\n  default = SECONDS\n}\n"),
+    (
+        "worker/app.py",
+        true,
+        "from celery import Celery\n\napp = Celery('appID', broker='redis://localhost')\n\
+                             app.conf.task_acks_late = True\napp.conf.task_time_limit = SECONDS\n",
+    ),
+    (
+        "web/queue.ts",
+        true,
+        "import { Queue } from 'bullmq';\n\nexport const mail = new Queue('mailID', {\n  \
+                            defaultJobOptions: { attempts: COUNT, removeOnFail: true },\n});\n",
+    ),
+    (
+        "app/jobs/mail.rb",
+        true,
+        "class MailID\n  include Sidekiq::Job\n  sidekiq_options retry: COUNT, dead: false\nend\n",
+    ),
+    (
+        "rabbitmq.json",
+        true,
+        r#"{"rabbitmq_version": "4.1.0", "policies": [],
+        "queues": [{"name": "qID", "durable": true, "arguments": {"x-queue-type": "quorum"}}]}"#,
+    ),
+    (
+        "sink.properties",
+        true,
+        "name=sinkID\nconnector.class=FileStreamSink\ntopics=orders\nerrors.tolerance=all\n",
+    ),
+    ("web/package.json", false, r#"{"name": "serviceID", "private": true}"#),
+];
+
+const TEMPLATE: &str = r#"AWSTemplateFormatVersion: "2010-09-09"
+Parameters:
+  Role:
+    Type: String
+Resources:
+  QueueID:
+    Type: AWS::SQS::Queue
+    Properties:
+      VisibilityTimeout: SECONDS
+      RedrivePolicy:
+        deadLetterTargetArn: !GetAtt Dlq.Arn
+        maxReceiveCount: COUNT
+  Dlq:
+    Type: AWS::SQS::Queue
+    Properties:
+      MessageRetentionPeriod: 86400
+  Consumer:
+    Type: AWS::Lambda::Function
+    Properties:
+      PackageType: Image
+      Code:
+        ImageUri: consumer:ID
+      Role: !Ref Role
+      Timeout: 30
+  Mapping:
+    Type: AWS::Lambda::EventSourceMapping
+    Properties:
+      EventSourceArn: !GetAtt QueueID.Arn
+      FunctionName: !Ref Consumer
+      BatchSize: COUNT
+"#;
+
+const TERRAFORM: &str = r#"resource "aws_sqs_queue" "jobs" {
+  name                       = "jobsID"
+  visibility_timeout_seconds = 120
+}
+
+resource "aws_lambda_function" "worker" {
+  function_name = "workerID"
+  timeout       = var.timeout
+}
+
+resource "aws_lambda_event_source_mapping" "jobs" {
+  event_source_arn = aws_sqs_queue.jobs.arn
+  function_name    = aws_lambda_function.worker.arn
+  batch_size       = COUNT
+}
+"#;
+
+fn main() -> io::Result<()> {
+    let is_smoke = std::env::args().any(|it| it == "--smoke");
+    let (sizes, templates, runs) = if is_smoke { ([10, 100], 2, 1) } else { ([1_000, 10_000], 1_000, 3) };
+    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("config-{}", std::process::id()));
+    let (mut times, mut paths) = (Vec::new(), Vec::new());
+    for files in sizes {
+        let services = files / SERVICE.len();
+        paths = generate(&root, services)?;
+        let queues = services * SERVICE.iter().filter(|(_, has_queue, _)| *has_queue).count();
+        let time = best_time(runs, queues, || check(&walk(&root)?))?;
+        let peak = peak_memory_mb();
+        let memory = peak.map_or_else(|| "not measured".to_owned(), |it| format!("{it} MB"));
+        println!(
+            "config tree: {files} files, {queues} queues in {} ms; peak memory {memory}",
+            time.as_millis()
+        );
+        assert!(peak.is_none_or(|it| it < MAX_MEMORY_MB), "the budget is {MAX_MEMORY_MB} MB");
+        times.push(time);
+    }
+    println!("config tree: 10 times the files take {:.1} times as long", times[1].div_duration_f64(times[0]));
+    paths.retain(|path| path.extension().is_some_and(|it| it == "yaml"));
+    paths.truncate(templates);
+    let ours = best_time(runs, templates, || check(&paths))?;
+    match cfn_lint(&paths)? {
+        Some(theirs) => println!(
+            "config tree: {templates} templates in {} ms, cfn-lint in {} ms: {:.0} times as fast (budget: 50)",
+            ours.as_millis(),
+            theirs.as_millis(),
+            theirs.div_duration_f64(ours)
+        ),
+        None => println!("config tree: cfn-lint is not on the PATH, so it was not compared"),
+    }
+    fs::remove_dir_all(root)
+}
+
+fn generate(root: &Path, services: usize) -> io::Result<Vec<PathBuf>> {
+    let mut paths = Vec::new();
+    for service in 0..services {
+        for (name, _, text) in SERVICE {
+            let path = root.join(format!("service{service}/{name}"));
+            let text = text
+                .replace("ID", &paths.len().to_string())
+                .replace("SECONDS", &(30 + paths.len() * 7 % 600).to_string())
+                .replace("COUNT", &(1 + service % 10).to_string());
+            fs::create_dir_all(path.parent().unwrap_or(root))?;
+            fs::write(&path, text)?;
+            paths.push(path);
+        }
+    }
+    Ok(paths)
+}
+
+fn walk(directory: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut paths = Vec::new();
+    for entry in fs::read_dir(directory)? {
+        let entry = entry?;
+        paths.extend(if entry.file_type()?.is_dir() { walk(&entry.path())? } else { vec![entry.path()] });
+    }
+    Ok(paths)
+}
+
+/// Reads, filters and analyzes files as the CLI does.
+fn check(paths: &[PathBuf]) -> io::Result<Analysis> {
+    let (mut files, mut options) = (Vec::new(), Options::default());
+    for name in paths.iter().filter_map(|it| it.to_str()).filter(|it| is_candidate(it)) {
+        let bytes = fs::read(name)?;
+        if is_relevant(&Input::new(name, &bytes)) {
+            options.discovered.insert(name.to_owned());
+            files.push((name, bytes));
+        }
+    }
+    let inputs: Vec<_> = files.iter().map(|(name, bytes)| Input::new(name, bytes)).collect();
+    analyze(&inputs, &options).map_err(io::Error::other)
+}
+
+fn best_time(runs: u32, queues: usize, work: impl Fn() -> io::Result<Analysis>) -> io::Result<Duration> {
+    let mut best = Duration::MAX;
+    for _ in 0..runs {
+        let start = Instant::now();
+        let analysis = work()?;
+        best = best.min(start.elapsed());
+        assert_eq!(analysis.errors, []);
+        assert_eq!(analysis.queues.iter().filter(|it| !it.diagnostics.is_empty()).count(), queues);
+    }
+    Ok(best)
+}
+
+/// The peak resident set size, which only Linux reports.
+fn peak_memory_mb() -> Option<u64> {
+    let status = fs::read_to_string("/proc/self/status").ok()?;
+    let kibibytes: u64 = status.split_once("VmHWM:")?.1.split_whitespace().next()?.parse().ok()?;
+    Some(kibibytes * 1024 / 1_000_000)
+}
+
+/// Times one cfn-lint process for all templates. Returns `None` if it is not installed.
+fn cfn_lint(templates: &[PathBuf]) -> io::Result<Option<Duration>> {
+    let start = Instant::now();
+    let output =
+        match Command::new("cfn-lint").env("AWS_EC2_METADATA_DISABLED", "true").args(templates).output() {
+            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
+            other => other?,
+        };
+    assert!(output.status.success(), "cfn-lint rejects the generated templates: {output:?}");
+    Ok(Some(start.elapsed()))
+}
