@@ -21,6 +21,8 @@ pub struct Analysis {
     pub ignored: usize,
     /// How many findings were suppressed by the baseline.
     pub baselined: usize,
+    /// How many rules were selected.
+    pub rule_count: usize,
 }
 
 impl Analysis {
@@ -32,6 +34,7 @@ impl Analysis {
             warnings: Vec::new(),
             ignored: 0,
             baselined: 0,
+            rule_count: 0,
         }
     }
 

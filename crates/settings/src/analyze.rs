@@ -37,6 +37,13 @@ pub struct Options {
     pub discovered: BTreeSet<String>,
 }
 
+impl Options {
+    pub(crate) fn selects(&self, rule: &str) -> bool {
+        (self.select.is_empty() || self.select.iter().any(|it| it == rule))
+            && self.ignore.iter().all(|it| it != rule)
+    }
+}
+
 /// Checks every queue that the inputs define. Inputs that cannot be read are listed in [`Analysis::errors`].
 ///
 /// # Errors
@@ -122,8 +129,11 @@ impl<'a> Engine<'a> {
     }
 
     pub(crate) fn merge(&self, inputs: &[Input], parts: Vec<Analysis>) -> Result<Analysis, Error> {
-        let mut all =
-            Analysis { files: inputs.iter().map(|it| it.name.to_owned()).collect(), ..Analysis::empty() };
+        let mut all = Analysis {
+            files: inputs.iter().map(|it| it.name.to_owned()).collect(),
+            rule_count: Rule::all().iter().filter(|it| self.options.selects(it.id)).count(),
+            ..Analysis::empty()
+        };
         for part in parts {
             all.queues.extend(part.queues);
             all.errors.extend(part.errors);

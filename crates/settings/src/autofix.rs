@@ -44,8 +44,8 @@ pub fn apply_fixes(inputs: &[Input], options: &Options) -> Result<Fixed, Error> 
 /// The changed files, by name.
 type Contents = BTreeMap<String, Vec<u8>>;
 
-/// The file of a queue, and the fingerprint of a finding.
-type Key = (String, String);
+/// The files of a queue and of its finding, which differ in a shared module, and the fingerprint.
+type Key = [String; 3];
 
 #[derive(Clone, Copy, Default)]
 struct Attempts {
@@ -62,7 +62,7 @@ struct Candidate<'a> {
 }
 
 fn key(queue: &QueueReport, diagnostic: &Diagnostic) -> Key {
-    (queue.location.file.clone(), diagnostic.fingerprint.clone())
+    [&queue.location.file, &diagnostic.location.file, &diagnostic.fingerprint].map(String::clone)
 }
 
 fn is_automatic(diagnostic: &Diagnostic) -> bool {

@@ -9,14 +9,10 @@ use std::collections::BTreeSet;
 
 /// Applies the rule selection, then the ignore comments, then the baseline.
 pub(crate) fn findings(analysis: &mut Analysis, sources: &Sources, options: &Options) {
-    let is_selected = |id: &str| {
-        (options.select.is_empty() || options.select.iter().any(|it| it == id))
-            && options.ignore.iter().all(|it| it != id)
-    };
     let directives = Directives::read(sources, &mut analysis.warnings);
     for queue in &mut analysis.queues {
         let is_ignored = |id: &str| directives.cover(id, &queue.location);
-        queue.diagnostics.retain(|it| is_selected(it.rule.id));
+        queue.diagnostics.retain(|it| options.selects(it.rule.id));
         let ignored = queue
             .diagnostics
             .extract_if(.., |it| is_ignored(it.rule.id) || directives.cover(it.rule.id, &it.location));
@@ -25,7 +21,7 @@ pub(crate) fn findings(analysis: &mut Analysis, sources: &Sources, options: &Opt
         queue.questions.retain_mut(|question| {
             let is_open_ended = question.consequences.is_empty();
             question.consequences.retain_mut(|it| {
-                it.rules.retain(|id| is_selected(id) && !is_ignored(id));
+                it.rules.retain(|id| options.selects(id) && !is_ignored(id));
                 !it.rules.is_empty()
             });
             is_open_ended || !question.consequences.is_empty()

@@ -34,7 +34,7 @@ fn check(name: &str, text: &str, options: &Options) -> Analysis {
 }
 
 fn flagged(analysis: &Analysis) -> String {
-    analysis.diagnostics().map(|(queue, _)| queue.name.as_str()).collect()
+    analysis.diagnostics().map(|(queue, _)| queue.name.trim_start_matches("aws_sqs_queue.")).collect()
 }
 
 fn walk(files: &[(&str, &str)]) -> Result<Analysis, settings::Error> {
@@ -204,7 +204,7 @@ fn misspelt_ids_are_rejected() {
 
 #[test]
 fn a_stored_baseline_survives_moves_and_reports_new_findings() {
-    let stored = r#"{"version":1,"findings":[{"file":"x/a.tf","queue":"a","rule":"no_letters","severity":"error","fingerprint":"356e8e4e2dd09dd3"}]}"#;
+    let stored = r#"{"version":1,"findings":[{"file":"x/a.tf","queue":"aws_sqs_queue.a","rule":"no_letters","severity":"error","fingerprint":"6c694a8caecb44ea"}]}"#;
     let (first, second) = TERRAFORM.split_once("\n\n").unwrap();
     let mut options = only("no_letters");
     assert_eq!(serde_json::to_string(&Baseline::of(&check("./x/a.tf", first, &options))).unwrap(), stored);

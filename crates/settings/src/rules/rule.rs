@@ -56,6 +56,11 @@ impl Rule {
         self.references.iter().chain(GENERAL_REFERENCES).find(|(it, _)| *it == key).map(|(_, url)| *url)
     }
 
+    /// The documentation that is specific to this rule, as pairs of a system ID (or `aws`) and a URL.
+    pub fn references(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        self.references.iter().copied()
+    }
+
     pub(crate) fn rank(&self) -> usize {
         RULES.iter().take_while(|it| it.id != self.id).count()
     }
