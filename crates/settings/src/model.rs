@@ -4,6 +4,7 @@ use crate::edit::Patch;
 use crate::fact::Fact;
 use crate::order::{Behavior, Hazard};
 use crate::rules::deploy_refused::Constraint;
+use crate::rules::ignored_setting::IgnoredSetting;
 use crate::source::Span;
 use crate::{Adjustable, Answer, AnswerKind, Assumption, Margins, Measure, Rule, SettingId, Severity};
 
@@ -27,6 +28,8 @@ pub(crate) struct QueueModel {
     pub(crate) violated: Vec<(Constraint, Option<Patch>)>,
     /// The remedies that the reader can write for this queue.
     pub(crate) patches: Vec<Patch>,
+    /// The settings that have no effect.
+    pub(crate) ignored: Vec<IgnoredSetting>,
     pub(crate) asks: Vec<Ask>,
     pub(crate) adjustable: Vec<Adjustable>,
     pub(crate) adjustments: Vec<(&'static Rule, Patch)>,
@@ -58,6 +61,7 @@ impl QueueModel {
             measures: Vec::new(),
             violated: Vec::new(),
             patches: Vec::new(),
+            ignored: Vec::new(),
             asks: Vec::new(),
             adjustable: Vec::new(),
             adjustments: Vec::new(),

@@ -92,13 +92,23 @@ impl FileType {
                 "broker_url",
                 "broker_transport_options",
                 "shared_task",
+                ".apply_async(",
+                "settings",
+                "constants.py",
                 ".task",
                 "task_time_limit",
                 "reject_on_worker_lost",
             ],
-            Self::JavaScript => {
-                &["bullmq", "bull'", "bull\"", "joboptions", "removeonfail", "attempts", "lockduration"]
-            }
+            Self::JavaScript => &[
+                "bullmq",
+                "bull'",
+                "bull\"",
+                "joboptions",
+                "removeonfail",
+                "attempts",
+                "lockduration",
+                "queue.add",
+            ],
             Self::Ruby => &["sidekiq"],
             Self::Jvm => &["kafka", "retryabletopic", "defaulterrorhandler"],
             Self::OtherCode => &[],

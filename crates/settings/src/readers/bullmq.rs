@@ -1,16 +1,19 @@
 //! BullMQ: the options of queues, jobs and workers, as they stand in a program.
 
-use super::{Reader, Scope};
+use super::bullmq_project::{Queue, queues};
+use super::{Reader, Scope, applications, job_severity};
+use crate::Applicability;
 use crate::analysis::{Answer, AnswerKind, Measure};
-use crate::edit::{Edit, Patch, Remedy, beside};
+use crate::edit::{Edit, Patch, Remedy, indent};
 use crate::fact::{Answers, Fact};
 use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
 use crate::readers::Context;
-use crate::script::{Given, Language, read as statements, uncommented};
+use crate::rules::ignored_setting::{Cause, IgnoredSetting};
+use crate::script::{Language, SPREAD, option, uncommented};
 use crate::setting::SettingId;
-use crate::source::{SourceFile, Span};
-use crate::tree::{Member, Node, Value};
+use crate::source::{SourceFile, Sources};
+use crate::tree::{Node, Value};
 
 /// How long a worker holds a job before it has to renew its lock, in milliseconds.
 const LOCK: i64 = 30_000;
@@ -22,79 +25,39 @@ pub(crate) fn is_program(text: &str) -> bool {
         || has("\"bullmq\"")
         || has("@nestjs/bullmq")
         || has("BullModule.")
+        || has("@InjectQueue(")
+        || (has(".add(") && (has("removeOnFail") || has("attempts:") || has("Queue.add(")))
         || (has("new Queue(") && (has("removeOnFail") || has("defaultJobOptions")))
 }
 
-pub(super) static READER: Reader = Reader { system: "bullmq", scope: Scope::File(read) };
+pub(super) static READER: Reader = Reader {
+    system: "bullmq",
+    scope: Scope::Project {
+        group: |files| applications::group(files, |it| it.text().contains("BullModule.forRoot")),
+        read: |files, context| Ok(read(files, context)),
+    },
+};
 
-fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-    let (text, answers) = (file.text(), context.answers);
-    let all = statements(file, Language::Braces);
-    let calls = || {
-        all.iter().filter_map(|it| {
-            if let Given::Call(listed, _) = &it.given { Some((it.name.as_str(), listed)) } else { None }
-        })
-    };
-    let named = |wanted: &'static str| {
-        calls().filter(move |(name, _)| *name == wanted || name.rsplit('.').next() == Some(wanted))
-    };
-    let workers: Vec<_> = named("Worker").map(|(_, listed)| listed).collect();
-    let mut models = Vec::new();
-    let mut queues: Vec<_> = named("Queue")
-        .filter_map(|(_, listed)| {
-            Some((listed.first()?.name()?, listed.first()?.span, listed.get(1).and_then(job_options)))
-        })
-        .collect();
-    // In NestJS a queue without job options has those of `forRoot`, which may be in another file.
-    let unknown = Node::new(Value::Unknown("defaultJobOptions".to_owned()), 0, 0);
-    let inherited = |queue: &Node| {
-        let key = queue.get("configKey").and_then(Node::name);
-        let mut roots = calls().filter(|(name, _)| *name == "BullModule.forRoot");
-        let root = roots.find(|(_, listed)| listed.iter().rev().nth(1).and_then(Node::name) == key);
-        root.map_or(Some(&unknown), |(_, listed)| listed.last().and_then(job_options))
-    };
-    for queue in named("registerQueue").flat_map(|(_, listed)| listed) {
-        let options = job_options(queue).or_else(|| inherited(queue));
-        queues.extend(queue.get("name").and_then(Node::name).map(|name| (name, queue.span, options)));
-    }
-    for (queue, span, options) in queues {
-        let is_own = |worker: &&&Vec<Node>| worker.first().and_then(Node::name) == Some(queue);
-        let worker = workers.iter().find(is_own).and_then(|it| it.get(2));
-        // Where jobs are added here, their own options count.
-        let added: Vec<_> =
-            named("add").filter(|(_, listed)| listed.len() > 1).map(|(_, listed)| listed.get(2)).collect();
-        let own = if added.is_empty() { vec![None] } else { added };
-        let mut found: Vec<QueueModel> = Vec::new();
-        for job in own {
-            let model = model(text, queue, span, options, job, worker, answers);
-            if found.iter().all(|it| it.behavior != model.behavior) {
-                found.push(model);
+fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
+    let mut models: Vec<QueueModel> = Vec::new();
+    for queue in queues(files, context.sources) {
+        let first = models.len();
+        let jobs = if queue.jobs.is_empty() { &[None][..] } else { &queue.jobs };
+        for job in jobs {
+            let model = model(&queue, job.as_ref(), context);
+            let is_same = |it: &QueueModel| {
+                (it.behavior, it.asks.len(), it.qualifiers.len(), &it.ignored)
+                    == (model.behavior, model.asks.len(), model.qualifiers.len(), &model.ignored)
+            };
+            if !models[first..].iter().any(is_same) {
+                models.push(model);
             }
-        }
-        models.extend(found);
-    }
-    if models.is_empty() {
-        for worker in workers {
-            let queue = worker.first().and_then(Node::name).unwrap_or("queue");
-            let span = worker.first().map_or(file.start(), |it| it.span);
-            let mut model = model(text, queue, span, None, None, worker.get(2), answers);
-            // How often a job is tried stands where it is added.
-            if answers.value("attempts").is_none() {
-                model.behavior.tries = 2;
-                model.asks.push(Ask::value("attempts"));
-            }
-            models.push(model);
         }
     }
     models
 }
 
-/// The default job options in the options of a queue; unknown if those are.
-fn job_options(options: &Node) -> Option<&Node> {
-    if matches!(options.value, Value::Unknown(_)) { Some(options) } else { options.get("defaultJobOptions") }
-}
-
-/// Whether failed jobs are removed at once: `true`, or to keep none of them.
+/// Whether failed jobs are removed at once: `true`, or a count or age of zero.
 fn removes(node: Option<&Node>, answers: &Answers) -> Fact {
     let Some(node) = node else { return Fact::default(0) };
     let place = Some(node.span);
@@ -109,39 +72,42 @@ fn removes(node: Option<&Node>, answers: &Answers) -> Fact {
     }
 }
 
-fn model(
-    text: &str,
-    queue: &str,
-    span: Span,
-    options: Option<&Node>,
-    job: Option<&Node>,
-    worker: Option<&Node>,
-    answers: &Answers,
-) -> QueueModel {
-    let option = |name: &str| job.and_then(|it| it.get(name)).or_else(|| options?.get(name));
-    // Options that are defined elsewhere are unknown, not the defaults.
-    let imported = |name: &str| {
-        Some(Node { value: Value::Unknown(format!("{}.{name}", options?.name()?)), span: options?.span })
-    };
-    let attempts =
-        Fact::count(option("attempts").or(imported("attempts").as_ref()), "attempts", Some(1), answers);
-    let removal = option("removeOnFail").or_else(|| worker?.get("removeOnFail"));
-    let removed = removes(removal.or(imported("removeOnFail").as_ref()), answers);
-    let lock =
-        Fact::milliseconds(worker.and_then(|it| it.get("lockDuration")), "lockDuration", Some(LOCK), answers);
+fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
+    let (answers, worker) = (context.answers, queue.worker.as_ref());
+    let get = |name: &str| job.into_iter().chain(&queue.defaults).find_map(|it| option(it, name));
+    let written = |name: &str| job.into_iter().chain(&queue.defaults).find_map(|it| it.get(name));
+    let attempts = Fact::count(get("attempts").as_ref(), "attempts", Some(1), answers);
+    let removal = get("removeOnFail").or_else(|| option(worker?, "removeOnFail"));
+    let removed = removes(removal.as_ref(), answers);
+    let age = removal
+        .as_ref()
+        .filter(|it| it.is_map() && removed.known() == Some(0))
+        .and_then(|it| option(it, "age"));
+    let retention = Fact::seconds(age.as_ref(), "removeOnFail.age", None, answers);
+    let lock = Fact::milliseconds(
+        worker.and_then(|it| option(it, "lockDuration")).as_ref(),
+        "lockDuration",
+        Some(LOCK),
+        answers,
+    );
     let is_renewed = worker.and_then(|it| it.get("skipLockRenewal")).and_then(Node::truth) != Some(true);
     let tries = attempts.known();
     let run = answers.number(if is_renewed { "blocks_the_loop" } else { "longest_run" }).map(|it| it * 1000);
     let behavior = Behavior {
         tries: if tries.is_some_and(|it| it <= 1) { 1 } else { 2 },
         has_letters: removed.known() != Some(1),
+        letters_may_age: retention.known().is_some_and(|it| it < context.bounds.look),
         // A job that stalled comes again, however often it may be tried.
         lease_end_is_free: true,
         run_may_outlive: run.zip(lock.known()).is_some_and(|(run, lock)| run > lock),
         ..Behavior::default()
     };
-    let mut model = QueueModel::new(queue.to_owned(), span, behavior);
+    let mut model = QueueModel::new(queue.name.clone(), queue.span, behavior);
+    // A failed job that is kept blocks its ID, and a repeating job runs again anyway.
+    let is_discard_intended =
+        queue.has_listener || ["jobId", "repeat", "deduplication"].iter().any(|it| written(it).is_some());
     model.measures = vec![
+        (Hazard::ExpiredInDlq, Measure { kept: retention.known(), ..Measure::default() }),
         (Hazard::RedeliveredWhileRunning, Measure::after(lock.known())),
         (Hazard::FailureDiscarded, Measure { attempts: tries.filter(|it| *it > 1), ..Measure::default() }),
     ];
@@ -151,29 +117,57 @@ fn model(
         let longer = Behavior { run_may_outlive: true, ..behavior };
         model.asks.push(Ask::new(id, AnswerKind::Seconds, vec![(Answer::More, longer, lock.known())]));
     }
-    for fact in [&attempts, &removed, &lock] {
+    for fact in [&attempts, &removed, &retention].into_iter().chain(run.and(Some(&lock))) {
         if let Fact::Unknown(name) = fact {
             model.asks.push(Ask::value(name));
         }
     }
-    let kept =
-        option("removeOnFail").map(|it| Edit { at: it.span, text: "{ age: 14 * 24 * 3600 }".to_owned() });
-    model.patches.extend(kept.and_then(|it| Patch::of(Remedy::KeepFailures, vec![it], None)));
-    let more = match option("attempts") {
-        Some(said) => Some(Edit { at: said.span, text: "5".to_owned() }),
-        None => job.or(options).and_then(|it| it.members().iter().find_map(|like| line(text, like))),
+    let change = |remedy, name, node: Option<Node>, value: &str| {
+        let at = node?.span;
+        let is_shorthand = !context.sources.text(at.file).get(..at.from)?.trim_end().ends_with([':', '=']);
+        let text = if is_shorthand { format!("{name}: {value}") } else { value.to_owned() };
+        // Kept jobs use Redis memory and block their job IDs.
+        Some(Patch::of(remedy, vec![Edit { at, text }], None)?.needs(Applicability::NeedsDecision))
     };
-    model.patches.extend(more.and_then(|it| Patch::of(Remedy::AllowRetries, vec![it], None)));
+    let days = (context.bounds.look / 86_400_000 + 1).max(14);
+    let seconds = format!("{days} * 24 * 3600");
+    model.patches.extend(change(
+        Remedy::KeepFailures,
+        "removeOnFail",
+        removal,
+        &format!("{{ age: {seconds} }}"),
+    ));
+    model.patches.extend(change(Remedy::ExtendDlqRetention, "age", age, &seconds));
+    let retry = change(Remedy::AllowRetries, "attempts", get("attempts"), "5")
+        .or_else(|| add_attempts(job.or(queue.defaults.as_ref())?, context.sources));
+    // A default backoff also serves the jobs that set their own attempts.
+    let is_shared = queue.jobs.iter().flatten().any(|it| option(it, "attempts").is_some());
+    let backoff = if is_shared { job.and_then(|it| it.get("backoff")) } else { written("backoff") };
+    if let Some(backoff) = backoff.filter(|_| attempts.is_default()) {
+        model.ignored.push(IgnoredSetting {
+            cause: Cause::NeedsAttempts,
+            span: backoff.span,
+            patch: retry.clone(),
+        });
+    }
+    model.patches.extend(retry);
     model.facts = vec![
         (SettingId::MAX_ATTEMPTS, attempts),
         (SettingId::REMOVE_ON_FAIL, removed),
         (SettingId::VISIBILITY_TIMEOUT, lock),
     ];
+    if retention.is_set() {
+        model.facts.push((SettingId::DLQ_RETENTION, retention));
+    }
+    job_severity::rate_failures(&mut model, is_discard_intended);
     model
 }
 
-fn line(text: &str, like: &Member) -> Option<Edit> {
-    let quotes = if text[like.at..].starts_with(['"', '\'']) { 2 } else { 0 };
-    let name = Span::new(like.node.span.file, like.at, like.at + like.name.len() + quotes);
-    beside(text, name, like.node.span, "attempts", "5").filter(|it| it.text.ends_with(','))
+fn add_attempts(options: &Node, sources: &Sources) -> Option<Patch> {
+    let first = options.members().iter().find(|it| it.name != SPREAD)?;
+    let (file, text) = (first.node.span.file, sources.text(first.node.span.file));
+    // An entry that was assigned later is not inside the braces.
+    text.get(first.at..first.node.span.from).filter(|it| !it.contains('='))?;
+    let space = indent(text, first.at).map_or_else(|| " ".to_owned(), |it| format!("\n{it}"));
+    Patch::of(Remedy::AllowRetries, vec![Edit::insert(file, first.at, format!("attempts: 5,{space}"))], None)
 }

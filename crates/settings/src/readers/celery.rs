@@ -1,141 +1,318 @@
-//! Celery: settings of the app, in a module, in calls, or in Django's capital letters.
+//! Celery: one model for each configuration of an app, and one for each task that overrides it.
 
-use super::celery_config::{Found, NAMES, app_settings, task_options};
-use super::celery_fixes::fixes;
+use super::celery_config::{Found, Module, NAMES, Site, TRANSPORT_OPTIONS};
+use super::celery_fixes::Editor;
+use super::celery_project::{Config, annotations, configs, task_options};
 use super::rabbitmq::CONSUMER_TIMEOUT;
-use super::{Reader, Scope};
+use super::{Context, Reader, Scope, applications, job_severity};
+use crate::Applicability;
 use crate::analysis::{Answer, AnswerKind, Measure};
+use crate::edit::{Edit, Patch, Remedy};
 use crate::fact::{Answers, Fact};
 use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
-use crate::readers::Context;
-use crate::script::{Given, Language, read as statements};
+use crate::rules::ignored_setting::{Cause, IgnoredSetting};
+use crate::rules::wait_outlives_lease;
+use crate::script::{SPREAD, option};
 use crate::setting::SettingId;
 use crate::source::{SourceFile, Span};
-use crate::tree::Node;
+use crate::tree::{Node, Value};
 
-/// How long a task is hidden when nobody sets it, in milliseconds.
-const REDIS_LEASE: i64 = 3_600_000;
-const SQS_LEASE: i64 = 1_800_000;
+/// Default visibility timeouts, in milliseconds: the longest and the shortest of all brokers.
+const REDIS_TIMEOUT: i64 = 3_600_000;
+const SQS_TIMEOUT: i64 = 1_800_000;
+/// The limit of SQS. On Redis, a longer timeout would delay recovery from a crash too much to suggest it.
+const MAX_TIMEOUT: i64 = 43_200_000;
+/// The most task names that an app's report lists.
+const MAX_LISTED_TASKS: usize = 3;
 
-/// Whether a program has settings of Celery.
+/// Whether a program configures Celery, or defines or schedules its tasks.
 pub(crate) fn is_celery(text: &str) -> bool {
-    let all = text.to_ascii_lowercase();
-    let named = NAMES.iter().take(6).any(|it| all.contains(it.0) || text.contains(it.1))
-        || all.contains("shared_task")
-        || all.contains("celery(");
-    named && (all.contains('=') || all.contains("conf.update(")) && !all.contains("kafkalistener")
+    let lower = text.to_ascii_lowercase();
+    let has = |words: &[&str]| words.iter().any(|it| lower.contains(it));
+    let is_named =
+        NAMES[..6].iter().any(|it| lower.contains(it.0)) || has(&["acks_late", "reject_on_worker_lost"]);
+    (is_named && has(&["=", "conf.update("]) && !has(&["kafkalistener"]))
+        || has(&["shared_task", "celery(", "app.task", "config_from_object(", ".apply_async("])
+        || (has(&["celery"]) && has(&[".task(", ".task\n", "task):", "countdown="]))
 }
 
-pub(super) static READER: Reader = Reader { system: "celery", scope: Scope::File(read) };
+pub(super) static READER: Reader = Reader {
+    system: "celery",
+    scope: Scope::Project { group, read: |files, context| Ok(read(files, context)) },
+};
 
-fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-    let (text, answers) = (file.text(), context.answers);
-    let all = statements(file, Language::Python);
-    let app = app_settings(text, &all);
+fn group(files: Vec<&SourceFile>) -> Vec<Vec<&SourceFile>> {
+    let has_app = |file: &SourceFile| file.text().contains("Celery(");
+    if files.iter().any(|it| has_app(it)) {
+        return applications::group(files, has_app);
+    }
+    applications::group(files, |file| {
+        file.text().contains("BROKER_URL") || file.text().contains("broker_url")
+    })
+}
+
+fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
+    let modules: Vec<_> = files.iter().map(|it| Module::read(it, context.sources)).collect();
+    let classes: Vec<_> = modules.iter().flat_map(|it| &it.tasks).filter(|it| it.is_class).collect();
     let mut models = Vec::new();
-    // A task's own options count before those of the app.
-    for statement in &all {
-        let last = statement.name.rsplit('.').next().unwrap_or_default();
-        if let (Given::Call(_, named), "task" | "shared_task") = (&statement.given, last) {
-            let own = task_options(named);
-            if !own.is_empty() {
-                let rest = &text[statement.span.to..];
-                let task = rest.split("def ").nth(1).and_then(|it| it.split('(').next()).unwrap_or("task");
-                models.push(model(file, task.trim(), statement.span, &[app.clone(), own].concat(), answers));
+    for config in configs(&modules, context.sources) {
+        let for_all = annotations(&config, "*");
+        let with = |own: &[Found]| [&config.settings, own, &for_all].concat();
+        let delays = config.modules.iter().flat_map(|it| &it.delays);
+        let delay = delays.filter(|it| it.thousandths().is_some()).max_by_key(|it| it.thousandths());
+        let mut app = model("celery", config.span, &with(&[]), context);
+        add_countdown(&mut app, delay, &config.settings, context);
+        app.ignored = ignored(&config.settings, &config, files, context);
+        let is_configured = config.has_app || config.settings.iter().any(|it| it.key != SPREAD);
+        let (mut plain, mut tasks) = (Vec::new(), Vec::new());
+        for task in
+            config.modules.iter().flat_map(|it| &it.tasks).filter(|it| !it.is_class || !it.options.is_empty())
+        {
+            let own = task_options(task, &config, &classes);
+            if own.is_empty() && is_configured {
+                plain.push(task.name.as_str());
+                continue;
             }
+            let mut model = model(&task.name, task.span, &with(&own), context);
+            model.ignored = ignored(&own, &config, files, context);
+            if model.behavior.kill_loses && !task.is_class {
+                let rejects = get(&own, "task_reject_on_worker_lost").filter(|it| it.truth() == Some(true));
+                model.ignored.extend(rejects.map(|it| IgnoredSetting {
+                    cause: Cause::NeedsAcksLate,
+                    span: it.span,
+                    patch: None,
+                }));
+            }
+            omit_inherited(&mut model, &app);
+            tasks.push(model);
         }
+        if plain.len() > MAX_LISTED_TASKS {
+            plain.splice(MAX_LISTED_TASKS.., ["…"]);
+        }
+        app.consumer = (!plain.is_empty()).then(|| plain.join(", "));
+        models.extend(is_configured.then_some(app).into_iter().chain(tasks));
     }
-    if let Some(first) = app.first() {
-        models.insert(0, model(file, "celery", Span { from: first.at, ..first.node.span }, &app, answers));
-    }
+    // Environments often differ only in settings that no rule reads.
+    models.sort_by_key(|it| (it.span.file, it.span.from));
+    models.dedup_by(|a, b| a.span == b.span && a.facts == b.facts && a.ignored == b.ignored);
     models
 }
 
-/// How long a task may stay unacknowledged, and whether that is the broker's own limit.
-fn lease(found: &[Found], answers: &Answers) -> (Fact, bool) {
-    let get = |key: &str| found.iter().rev().find(|it| it.key == key).map(|it| &it.node);
-    let options = get("broker_transport_options");
-    let said = options.and_then(|it| it.get("visibility_timeout"));
-    let url = get("broker_url").and_then(Node::text).unwrap_or_default().to_ascii_lowercase();
-    let is = |names: &[&str]| names.iter().any(|it| url.starts_with(it));
-    let is_rabbitmq = is(&["amqp", "pyamqp", "librabbitmq"]);
-    if options.is_some_and(|it| it.get("predefined_queues").is_some()) {
-        return (Fact::Unknown("VisibilityTimeout".to_owned()), false);
+/// Hazards that a task merely inherits are reported once, on the app.
+fn omit_inherited(task: &mut QueueModel, app: &QueueModel) {
+    let [acks, rejects, limit] =
+        [SettingId::ACKS_LATE, SettingId::REJECT_ON_WORKER_LOST, SettingId::HANDLER_TIMEOUT]
+            .map(|id| task.fact(id) != app.fact(id));
+    task.behavior.kill_loses &= acks || !task.ignored.is_empty();
+    task.behavior.kill_settles &= acks || rejects;
+    task.behavior.run_may_outlive &= limit || !app.behavior.run_may_outlive;
+}
+
+/// The effective value of a setting. It is unknown if branches disagree about it.
+fn get(found: &[Found], key: &str) -> Option<Node> {
+    let mut candidates = found.iter().rev().filter(|it| {
+        !it.is_ignored
+            && (it.key == key || (it.key == SPREAD && (it.site != Site::Task || key.starts_with("task_"))))
+    });
+    let last = candidates.next()?;
+    if last.key == SPREAD {
+        return option(&last.node, key);
     }
-    // The option exists for Redis and SQS alone.
-    if !is_rabbitmq && let Some(said) = said {
-        return (Fact::seconds(Some(said), "visibility_timeout", None, answers), false);
+    let meaning = |node: &Node| match key {
+        "broker_url" => node.text().map(|it| Value::Text(it.chars().take(4).collect())),
+        TRANSPORT_OPTIONS => option(node, "visibility_timeout").map(|it| it.value),
+        _ => Some(node.value.clone()),
+    };
+    if last.is_conditional && candidates.any(|it| meaning(&it.node) != meaning(&last.node)) {
+        return Some(Node { value: Value::Unknown(last.written.clone()), span: last.node.span });
     }
-    match () {
-        () if is(&["redis", "rediss", "sentinel", "valkey"]) => (Fact::default(REDIS_LEASE), false),
-        () if is(&["sqs"]) => (Fact::default(SQS_LEASE), false),
-        () if is_rabbitmq => (Fact::default(CONSUMER_TIMEOUT), true),
-        () => (Fact::Unknown("broker_url".to_owned()), false),
+    (last.node.value != Value::Null).then(|| last.node.clone())
+}
+
+/// The settings that Celery ignores and that nothing else replaces or uses.
+fn ignored(
+    found: &[Found],
+    config: &Config,
+    files: &[&SourceFile],
+    context: &Context,
+) -> Vec<IgnoredSetting> {
+    let report = |setting: &Found| {
+        let (cause, effective) = match setting.key {
+            "visibility_timeout" => (
+                Cause::TransportOption,
+                get(&config.settings, TRANSPORT_OPTIONS).and_then(|it| option(&it, setting.key)),
+            ),
+            key if NAMES[..6].iter().any(|it| it.0 == key) => (Cause::Name, get(found, key)),
+            _ => return None,
+        };
+        let is_used = || {
+            files.iter().flat_map(|it| it.text().lines()).any(|it| {
+                it.contains(&setting.written)
+                    && !it.trim_start().starts_with(&setting.written)
+                    && !it.trim_start().starts_with('#')
+            })
+        };
+        let is_default = matches!(setting.node.value, Value::Null | Value::Bool(false));
+        if effective.is_some()
+            || is_default
+            || (setting.site != Site::Task && !config.has_app)
+            || (setting.site == Site::Module && is_used())
+        {
+            return None;
+        }
+        let file = setting.node.span.file;
+        let from = setting.at + context.sources.text(file).get(setting.at..)?.find(&setting.written)?;
+        let span = Span::new(file, from, from + setting.written.len());
+        let name = setting.naming.spell(setting.key).filter(|_| cause == Cause::Name);
+        let patch =
+            name.and_then(|text| Patch::of(Remedy::UseValidValue, vec![Edit { at: span, text }], None));
+        Some(IgnoredSetting { cause, span, patch })
+    };
+    found.iter().filter(|it| it.is_ignored).filter_map(report).collect()
+}
+
+/// How long a task may stay unacknowledged.
+struct Timeout {
+    fact: Fact,
+    /// Its least and greatest possible value.
+    range: (i64, i64),
+    /// Whether it is RabbitMQ's `consumer_timeout`, which Celery cannot change.
+    is_rabbitmq: bool,
+}
+
+impl Timeout {
+    fn of(found: &[Found], answers: &Answers) -> Self {
+        let options = get(found, TRANSPORT_OPTIONS);
+        let url = get(found, "broker_url");
+        let is = |schemes: &[&str]| {
+            url.as_ref().and_then(Node::text).is_some_and(|url| schemes.iter().any(|it| url.starts_with(it)))
+        };
+        let is_rabbitmq = is(&["amqp", "pyamqp", "librabbitmq"]);
+        let asked = |name: &str| {
+            Fact::seconds(Some(&Node::new(Value::Unknown(name.to_owned()), 0, 0)), name, None, answers)
+        };
+        let mut range = (0, i64::MAX);
+        let fact = match options.as_ref().and_then(|it| option(it, "visibility_timeout")) {
+            // From RabbitMQ 4.3 only quorum queues have this timeout, and Celery's are classic.
+            _ if is_rabbitmq && answers.number("broker_version").is_some_and(|it| it == 43 || it >= 403) => {
+                Fact::Absent
+            }
+            _ if is_rabbitmq => Fact::default(CONSUMER_TIMEOUT),
+            _ if is(&["memory", "filesystem"]) => Fact::Absent,
+            _ if options.is_some_and(|it| it.get("predefined_queues").is_some()) => {
+                asked("VisibilityTimeout")
+            }
+            Some(node) => Fact::seconds(Some(&node), "visibility_timeout", None, answers),
+            None if is(&["redis", "sentinel", "valkey"]) => Fact::default(REDIS_TIMEOUT),
+            None if is(&["sqs"]) => Fact::default(SQS_TIMEOUT),
+            None => {
+                range = (SQS_TIMEOUT, REDIS_TIMEOUT);
+                Fact::Unknown("broker_url".to_owned())
+            }
+        };
+        Timeout { range: fact.known().map_or(range, |it| (it, it)), fact, is_rabbitmq }
+    }
+
+    /// Whether a duration exceeds the timeout. If that depends on a missing value, the model asks for it.
+    fn is_exceeded(&self, duration: i64, model: &mut QueueModel) -> bool {
+        if duration > self.range.0 && duration <= self.range.1 {
+            ask(model, &self.fact);
+        }
+        duration > self.range.1
+    }
+
+    fn is_editable(&self) -> bool {
+        !self.is_rabbitmq && self.fact.known().is_some()
     }
 }
 
-fn model(file: &SourceFile, name: &str, span: Span, found: &[Found], answers: &Answers) -> QueueModel {
-    let get = |key: &str| found.iter().rev().find(|it| it.key == key).map(|it| &it.node);
-    let truth = |key: &'static str| Fact::truth(get(key), key, Some(false), answers);
-    let (late, rejects) = (truth("task_acks_late"), truth("task_reject_on_worker_lost"));
-    let limit = get("task_time_limit").or(get("task_soft_time_limit"));
-    let limit = Fact::seconds(limit, "task_time_limit", None, answers);
-    let (lease, is_broker) = lease(found, answers);
+fn ask(model: &mut QueueModel, fact: &Fact) {
+    if let Fact::Unknown(name) = fact
+        && model.asks.iter().all(|it| it.missing.as_ref() != Some(name))
+    {
+        model.asks.push(Ask::value(name));
+    }
+}
+
+fn model(name: &str, span: Span, found: &[Found], context: &Context) -> QueueModel {
+    let answers = context.answers;
+    let keys = ["task_acks_late", "task_reject_on_worker_lost"];
+    let [late, rejects] = keys.map(|key| Fact::truth(get(found, key).as_ref(), key, Some(false), answers));
+    // The soft limit ends a task first, unless the task catches the exception.
+    let limits = ["task_time_limit", "task_soft_time_limit"].into_iter().filter_map(|key| get(found, key));
+    let limit =
+        limits.filter(|it| it.thousandths() != Some(0)).min_by_key(|it| it.thousandths().unwrap_or(i64::MAX));
+    let limit = Fact::seconds(limit.as_ref(), "task_time_limit", None, answers);
+    let timeout = Timeout::of(found, answers);
     let is_late = late.known() == Some(1);
-    // Whatever the broker is, none hides a task for longer than this.
-    let shortest =
-        lease.known().or(matches!(&lease, Fact::Unknown(it) if it == "broker_url").then_some(REDIS_LEASE));
-    let outlives = match (&limit, shortest) {
-        (Fact::Absent, Some(_)) => true,
-        (Fact::Known { value, .. }, Some(lease)) => *value > lease,
-        _ => false,
-    };
-    // From RabbitMQ 4.3 on quorum queues alone have this timeout, and Celery's are classic.
-    let is_freed = is_broker && answers.number("broker_version").is_some_and(|it| it == 43 || it >= 403);
     let behavior = Behavior {
         tries: 2,
         has_letters: true,
         kill_loses: late.known() == Some(0),
         kill_settles: is_late && rejects.known() == Some(0),
-        run_may_outlive: is_late && outlives && !is_freed,
         ..Behavior::default()
     };
     let mut model = QueueModel::new(name.to_owned(), span, behavior);
-    model.margins.run_doubled_after = lease.known().filter(|_| is_late);
-    model.measures = vec![(Hazard::RedeliveredWhileRunning, Measure::after(lease.known()))];
-    if is_broker && is_late && answers.number("broker_version").is_none() {
-        model.asks.push(Ask::new("broker_version", AnswerKind::Number, Vec::new()));
-    }
-    let longest = answers.number("countdowns").map(|it| it * 1000);
-    if let Some(lease) = lease.known().filter(|_| !behavior.run_may_outlive) {
-        // A task for later waits in the worker's hands, acknowledged or not.
-        let waits = Behavior { wait_may_outlive: true, ..behavior };
-        match longest {
-            Some(longest) if longest > lease => {
-                model.behavior = waits;
-                model.measures.push((Hazard::RedeliveredWhileWaiting, Measure::after(Some(lease))));
-            }
-            Some(_) => {}
-            None => model.asks.push(Ask::new(
-                "countdowns",
-                AnswerKind::Seconds,
-                vec![(Answer::More, waits, Some(lease))],
-            )),
+    ask(&mut model, &late);
+    if is_late {
+        ask(&mut model, &rejects);
+        ask(&mut model, &limit);
+        model.behavior.run_may_outlive = !matches!(limit, Fact::Unknown(_))
+            && timeout.is_exceeded(limit.known().unwrap_or(i64::MAX), &mut model);
+        model.margins.run_doubled_after = timeout.fact.known();
+        if timeout.is_rabbitmq && answers.number("broker_version").is_none() {
+            model.asks.push(Ask::new("broker_version", AnswerKind::Number, Vec::new()));
         }
     }
-    for fact in [&late, &rejects, &limit, &lease] {
-        if let Fact::Unknown(name) = fact {
-            model.asks.push(Ask::value(name));
+    model.measures = [Hazard::RedeliveredWhileRunning, Hazard::RedeliveredWhileWaiting]
+        .map(|it| (it, Measure::after(timeout.fact.known())))
+        .into();
+    let editor = Editor { sources: context.sources, found };
+    model.patches.extend(editor.enable(Remedy::AcknowledgeLate, &keys));
+    model.patches.extend(editor.enable(Remedy::RequeueOnWorkerLost, &keys[1..]));
+    model.patches.extend(match limit.known() {
+        Some(limit) => {
+            editor.cover(Remedy::CoverRunTime, limit, MAX_TIMEOUT).filter(|_| timeout.is_editable())
         }
-    }
-    // A broker's own limit stands in its own file.
-    model.patches = fixes(file, found, lease.known().filter(|_| !is_broker || !limit.is_set()), &limit);
+        // Without a time limit no visibility timeout is long enough.
+        None => timeout.fact.known().and_then(|it| editor.limit_time(it)),
+    });
     model.facts = vec![
         (SettingId::ACKS_LATE, late),
         (SettingId::REJECT_ON_WORKER_LOST, rejects),
         (SettingId::HANDLER_TIMEOUT, limit),
-        (SettingId::VISIBILITY_TIMEOUT, lease),
+        (SettingId::VISIBILITY_TIMEOUT, timeout.fact),
     ];
+    job_severity::rate_redelivery(&mut model, SQS_TIMEOUT);
     model
+}
+
+/// A task with a countdown waits in a worker unacknowledged, with or without `acks_late`.
+fn add_countdown(app: &mut QueueModel, longest: Option<&Node>, found: &[Found], context: &Context) {
+    let timeout = Timeout::of(found, context.answers);
+    let written = Fact::seconds(longest, "countdown", None, context.answers);
+    let answer = context.answers.number("countdowns").map(|it| it * 1000);
+    if let Some(delay) = answer.max(written.known())
+        && timeout.is_exceeded(delay, app)
+    {
+        app.behavior.wait_may_outlive = true;
+        let editor = Editor { sources: context.sources, found };
+        let patch = editor.cover(Remedy::CoverWaitTime, delay, MAX_TIMEOUT).filter(|_| timeout.is_editable());
+        // A scheduler may suit a long delay better than slower crash recovery for every task.
+        app.patches.extend(patch.map(|it| it.needs(Applicability::NeedsDecision)));
+        if let Some(countdown) = longest.filter(|_| written.known() == Some(delay)) {
+            app.point(&wait_outlives_lease::RULE, countdown.span);
+        }
+    } else if answer.is_none() && timeout.fact.known().is_some() && !app.behavior.run_may_outlive {
+        let waits = Behavior { wait_may_outlive: true, ..app.behavior };
+        app.asks.push(Ask::new(
+            "countdowns",
+            AnswerKind::Seconds,
+            vec![(Answer::More, waits, timeout.fact.known())],
+        ));
+    }
+    if written.is_set() {
+        app.facts.push((SettingId::DELIVERY_DELAY, written));
+    }
 }

@@ -1,119 +1,114 @@
 //! Writes Celery fixes as valid Python, with the names that Celery honors at the place of the edit.
 
-use super::celery_config::{Found, IGNORED, Site, enclosing};
+use super::celery_config::{Found, Site, TRANSPORT_OPTIONS, enclosing, is_branch};
 use crate::edit::{Edit, Patch, Remedy, indent, line_end};
-use crate::fact::Fact;
-use crate::source::{FileId, SourceFile};
+use crate::script::{SPREAD, option};
+use crate::source::Sources;
 use crate::tree::{Node, Value};
 
-/// The fixes for an app or a task. `lease` is the visibility timeout in milliseconds.
-pub(super) fn fixes(file: &SourceFile, found: &[Found], lease: Option<i64>, limit: &Fact) -> Vec<Patch> {
-    let editor = Editor { file: file.id, text: file.text(), found };
-    let enable = |remedy, keys: &[&str]| {
-        let disabled = keys.iter().filter(|key| editor.get(key).and_then(|it| it.node.truth()) != Some(true));
-        Patch::of(remedy, disabled.map(|key| editor.set(key, "True")).collect::<Option<_>>()?, None)
-    };
-    let timeout = lease.and_then(|lease| {
-        let seconds = limit.known().map_or(lease / 1000 * 4 / 5, |limit| limit / 1000 * 6 / 5);
-        let edit = match limit.known() {
-            Some(_) => editor.set_visibility_timeout(&seconds.to_string()),
-            // Without a time limit no visibility timeout is long enough.
-            None => editor.set("task_time_limit", &seconds.to_string()),
-        };
-        Patch::of(Remedy::CoverRunTime, vec![edit?], Some(seconds.saturating_mul(1000)))
-    });
-    let crash = enable(Remedy::AcknowledgeLate, &["task_acks_late", "task_reject_on_worker_lost"]);
-    [crash, enable(Remedy::RequeueOnWorkerLost, &["task_reject_on_worker_lost"]), timeout]
-        .into_iter()
-        .flatten()
-        .collect()
-}
-
-struct Editor<'a> {
-    file: FileId,
-    text: &'a str,
-    found: &'a [Found],
+/// Edits the settings of an app or a task.
+pub(super) struct Editor<'a> {
+    pub(super) sources: &'a Sources,
+    pub(super) found: &'a [Found],
 }
 
 impl Editor<'_> {
+    pub(super) fn enable(&self, remedy: Remedy, keys: &[&str]) -> Option<Patch> {
+        let disabled = keys.iter().filter(|key| self.get(key).and_then(|it| it.node.truth()) != Some(true));
+        Patch::of(remedy, disabled.map(|key| self.set(key, "True")).collect::<Option<_>>()?, None)
+    }
+
+    /// Adds a time limit below the visibility timeout, which is in milliseconds.
+    pub(super) fn limit_time(&self, timeout: i64) -> Option<Patch> {
+        let seconds = Some(timeout / 1000 * 4 / 5).filter(|it| *it > 0)?;
+        Patch::of(
+            Remedy::CoverRunTime,
+            vec![self.set("task_time_limit", &seconds.to_string())?],
+            Some(seconds * 1000),
+        )
+    }
+
+    /// Raises the visibility timeout above a duration, unless the broker's maximum is too low. Both are in milliseconds.
+    pub(super) fn cover(&self, remedy: Remedy, duration: i64, maximum: i64) -> Option<Patch> {
+        let seconds = (duration <= maximum).then(|| (duration / 1000 * 6 / 5).min(maximum / 1000))?;
+        Patch::of(
+            remedy,
+            vec![self.set_visibility_timeout(&seconds.to_string())?],
+            Some(seconds.saturating_mul(1000)),
+        )
+    }
+
+    fn text(&self, node: &Node) -> &str {
+        self.sources.text(node.span.file)
+    }
+
     fn get(&self, key: &str) -> Option<&Found> {
-        self.found.iter().rev().find(|it| it.key == key)
+        self.found.iter().rev().find(|it| it.key == key && !it.is_ignored)
     }
 
     /// Changes a setting where it is defined, or adds it next to the setting that Celery most surely loads.
     fn set(&self, key: &str, value: &str) -> Option<Edit> {
-        let anchors =
-            self.found.iter().filter(|it| it.site != Site::Unloaded && it.naming.spell(key).is_some());
-        let anchor = anchors.max_by_key(|it| (!self.is_conditional(it), it.site, it.key != IGNORED))?;
+        let anchors = self.found.iter().filter(|it| it.key != SPREAD && it.naming.spell(key).is_some());
+        let anchor = anchors.max_by_key(|it| (!it.is_conditional, it.site, !it.is_ignored))?;
+        let (file, text) = (anchor.node.span.file, self.text(&anchor.node));
         // The fix for one task leaves the settings of the app alone.
-        if let Some(existing) =
-            self.get(key).filter(|it| anchor.site != Site::Decorator || it.site == Site::Decorator)
+        if let Some(existing) = self.get(key).filter(|it| anchor.site != Site::Task || it.site == Site::Task)
         {
             return Some(Edit { at: existing.node.span, text: value.to_owned() });
         }
         let name = anchor.naming.spell(key)?;
         let Some(target) = &anchor.target else {
-            return (!self.is_conditional(anchor))
-                .then(|| self.add_entry(anchor.at, &anchor.node, &name, value));
+            return (!anchor.is_conditional).then(|| self.add_entry(anchor.at, &anchor.node, &name, value));
         };
         let line = format!("{target}{name} = {value}");
-        if self.is_conditional(anchor) {
-            let is_global = enclosing(self.text, anchor.at).into_iter().all(is_branch);
-            return is_global
-                .then(|| Edit::insert(self.file, self.text.trim_end().len(), format!("\n{line}")));
+        if anchor.is_conditional {
+            let is_global = enclosing(text, anchor.at).into_iter().all(is_branch);
+            return is_global.then(|| Edit::insert(file, text.trim_end().len(), format!("\n{line}")));
         }
-        let space = indent(self.text, anchor.at)?;
+        let space = indent(text, anchor.at)?;
         Some(match self.end_of_line(&anchor.node, "") {
-            Some(end) => Edit::insert(self.file, end, format!("\n{space}{line}")),
-            None => Edit::insert(self.file, anchor.at, format!("{line}\n{space}")),
+            Some(end) => Edit::insert(file, end, format!("\n{space}{line}")),
+            None => Edit::insert(file, anchor.at, format!("{line}\n{space}")),
         })
     }
 
     /// Keeps the other transport options.
     fn set_visibility_timeout(&self, seconds: &str) -> Option<Edit> {
-        const OPTIONS: &str = "broker_transport_options";
         let dictionary = format!("{{\"visibility_timeout\": {seconds}}}");
-        let Some(Found { node, .. }) = self.get(OPTIONS) else { return self.set(OPTIONS, &dictionary) };
-        if let Some(existing) = node.members().iter().rev().find(|it| it.name == "visibility_timeout") {
-            return Some(Edit { at: existing.node.span, text: seconds.to_owned() });
+        let Some(Found { node, .. }) = self.get(TRANSPORT_OPTIONS) else {
+            return self.set(TRANSPORT_OPTIONS, &dictionary);
+        };
+        if let Some(existing) = option(node, "visibility_timeout") {
+            return existing.thousandths().map(|_| Edit { at: existing.span, text: seconds.to_owned() });
         }
-        if let Some(last) = node.members().last() {
+        if let Some(last) =
+            node.members().iter().rfind(|it| it.name != SPREAD && it.node.span.to <= node.span.to)
+        {
             return Some(self.add_entry(last.at, &last.node, "visibility_timeout", seconds));
         }
-        let is_empty = matches!(self.text.get(node.span.from..node.span.to)?, "{}" | "dict()" | "None");
+        let is_empty = matches!(self.text(node).get(node.span.from..node.span.to)?, "{}" | "dict()" | "None");
         is_empty.then_some(Edit { at: node.span, text: dictionary })
     }
 
     /// Adds a keyword argument or dictionary entry next to the one that starts at `at`.
     fn add_entry(&self, at: usize, neighbor: &Node, name: &str, value: &str) -> Edit {
-        let entry = match self.text[at..].chars().next() {
+        let (file, text) = (neighbor.span.file, self.text(neighbor));
+        let entry = match text[at..].chars().next() {
             Some(quote @ ('"' | '\'')) => format!("{quote}{name}{quote}: {value},"),
             _ => format!("{name}={value},"),
         };
-        match (indent(self.text, at), self.end_of_line(neighbor, ",")) {
-            (Some(space), Some(end)) => Edit::insert(self.file, end, format!("\n{space}{entry}")),
-            (Some(space), None) => Edit::insert(self.file, at, format!("{entry}\n{space}")),
-            (None, _) => Edit::insert(self.file, at, format!("{entry} ")),
+        match (indent(text, at), self.end_of_line(neighbor, ",")) {
+            (Some(space), Some(end)) => Edit::insert(file, end, format!("\n{space}{entry}")),
+            (Some(space), None) => Edit::insert(file, at, format!("{entry}\n{space}")),
+            (None, _) => Edit::insert(file, at, format!("{entry} ")),
         }
     }
 
     /// The end of the line of a fully parsed value, if only the separator and a comment follow it.
     fn end_of_line(&self, node: &Node, separator: &str) -> Option<usize> {
-        let end = line_end(self.text, node.span.to);
-        let rest = self.text[node.span.to..end].split('#').next()?;
+        let text = self.text(node);
+        let end = line_end(text, node.span.to);
+        let rest = text[node.span.to..end].split('#').next()?;
         (rest.trim() == separator && !matches!(node.value, Value::Unknown(_))).then_some(end)
     }
-
-    /// Whether a setting applies in one branch only, such as `if DEBUG:`.
-    fn is_conditional(&self, setting: &Found) -> bool {
-        !matches!(setting.site, Site::Decorator | Site::Constructor)
-            && enclosing(self.text, setting.at).into_iter().any(is_branch)
-    }
-}
-
-fn is_branch(line: &str) -> bool {
-    matches!(
-        line.split([' ', ':', '(']).next(),
-        Some("if" | "elif" | "else" | "try" | "except" | "match" | "case")
-    )
 }

@@ -7,10 +7,14 @@ mod rabbitmq;
 mod celery;
 mod celery_config;
 mod celery_fixes;
+mod celery_project;
 mod connect;
 mod spring;
 mod bullmq;
+mod bullmq_project;
 mod sidekiq;
+mod applications;
+mod job_severity;
 
 pub(crate) use detect::detect;
 

@@ -1,6 +1,7 @@
 //! Rule: a worker crash loses the task.
 
 use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::Assumption;
 use crate::edit::Remedy;
 use crate::fix::Applicability;
 use crate::order::Hazard;
@@ -8,7 +9,7 @@ use crate::setting::SettingId;
 
 pub(crate) static RULE: Rule = Rule {
     id: "crash_loses",
-    severity: Severity::Error,
+    severity: Severity::Note,
     harm: Harm::Lost,
     title: Text { en: "a worker crash loses the task", th: "งานหายเมื่อ worker crash" },
     message: Text {
@@ -32,6 +33,7 @@ fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::LostInCrash, |found| Violation {
         span: queue.span_of(SettingId::ACKS_LATE),
         fix: queue.fix(Remedy::AcknowledgeLate, Applicability::NeedsHandlerChange),
+        assumptions: vec![queue.span_of(SettingId::ACKS_LATE).map_or(Assumption::DEFAULT_INSTALLATION, |_| Assumption::EXPLICIT_CHOICE)],
         ..found
     })
 }

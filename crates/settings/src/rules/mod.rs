@@ -28,6 +28,7 @@ rules! {
     looking_deletes,
     crash_loses,
     worker_lost_acked,
+    ignored_setting,
     overflow_deletes,
     deploy_refused,
     poison_blocks,

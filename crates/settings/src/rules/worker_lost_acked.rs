@@ -1,6 +1,7 @@
 //! Rule: a crashed task is acknowledged.
 
 use super::{Harm, Queue, Rule, Severity, Text, Violation};
+use crate::Assumption;
 use crate::edit::Remedy;
 use crate::fix::Applicability;
 use crate::order::Hazard;
@@ -8,7 +9,7 @@ use crate::setting::SettingId;
 
 pub(crate) static RULE: Rule = Rule {
     id: "worker_lost_acked",
-    severity: Severity::Error,
+    severity: Severity::Note,
     harm: Harm::Lost,
     title: Text {
         en: "a crashed task is acknowledged", th: "งานที่ crash ถูก acknowledge"
@@ -35,6 +36,7 @@ fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::CrashAcknowledged, |found| Violation {
         span: queue.span_of(SettingId::REJECT_ON_WORKER_LOST).or(queue.span_of(SettingId::ACKS_LATE)),
         fix: queue.fix(Remedy::RequeueOnWorkerLost, Applicability::NeedsDecision),
+        assumptions: vec![queue.span_of(SettingId::REJECT_ON_WORKER_LOST).map_or(Assumption::DEFAULT_INSTALLATION, |_| Assumption::EXPLICIT_CHOICE)],
         ..found
     })
 }

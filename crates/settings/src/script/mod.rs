@@ -1,5 +1,9 @@
 //! Settings that stand in a program: what is assigned, and what functions are called with. Nothing is run.
 
+pub(crate) mod imports;
+mod scopes;
+
+use self::scopes::Scopes;
 use crate::source::{SourceFile, Span};
 use crate::tree::{DEEPEST, Member, Node, Value, number};
 use std::collections::BTreeMap;
@@ -28,51 +32,123 @@ pub(crate) enum Given {
     Call(Vec<Node>, Node),
 }
 
+impl Statement {
+    /// The last part of the name: `update` in `app.conf.update`.
+    pub(crate) fn method(&self) -> &str {
+        self.name.rsplit('.').next().unwrap_or_default()
+    }
+
+    /// What precedes the last part: `app.conf` in `app.conf.update`.
+    pub(crate) fn receiver(&self) -> &str {
+        self.name.rsplit_once('.').map_or("", |it| it.0)
+    }
+
+    /// The positional and keyword arguments, if this calls one of the methods.
+    pub(crate) fn call_of(&self, methods: &[&str]) -> Option<(&[Node], &Node)> {
+        let Given::Call(listed, named) = &self.given else { return None };
+        methods.contains(&self.method()).then_some((listed, named))
+    }
+
+    /// The assigned value, or all arguments.
+    pub(crate) fn nodes(&self) -> impl Iterator<Item = &Node> {
+        let (listed, last) = match &self.given {
+            Given::Value(node) => (&[][..], node),
+            Given::Call(listed, named) => (&listed[..], named),
+        };
+        listed.iter().chain([last])
+    }
+}
+
+/// The name of a map member that stands for unresolved entries: `...rest`, `**rest` or a computed key.
+pub(crate) const SPREAD: &str = "...";
+
+/// An entry of an options object. It is unknown if the object is, or if an unresolved spread can override it.
+pub(crate) fn option(options: &Node, name: &str) -> Option<Node> {
+    if let Value::Unknown(object) = &options.value {
+        return Some(Node { value: Value::Unknown(format!("{object}.{name}")), span: options.span });
+    }
+    let member = options.members().iter().rev().find(|it| it.name == name || it.name == SPREAD)?;
+    if member.name == SPREAD {
+        return option(&member.node, name);
+    }
+    (member.node.value != Value::Null).then(|| member.node.clone())
+}
+
+/// The members that spreading a value adds to a map.
+fn spread(node: Node) -> Vec<Member> {
+    match node.value {
+        Value::Map(members) => members,
+        Value::Unknown(_) => vec![Member { name: SPREAD.to_owned(), at: node.span.from, node }],
+        _ => Vec::new(),
+    }
+}
+
 /// Every assignment and call of a program, in its order; those within others too.
 pub(crate) fn read(file: &SourceFile, language: Language) -> Vec<Statement> {
+    read_with(file, language, BTreeMap::new())
+}
+
+/// Like [`read`], given the values of imported names.
+pub(crate) fn read_with(
+    file: &SourceFile,
+    language: Language,
+    names: BTreeMap<String, Value>,
+) -> Vec<Statement> {
     let text = file.text();
-    let mut reader =
-        Reader { text, bytes: text.as_bytes(), at: 0, language, depth: 0, names: BTreeMap::new(), work: 0 };
+    let mut reader = Reader { text, bytes: text.as_bytes(), at: 0, language, depth: 0, names, work: 0 };
+    let mut scopes = Scopes::default();
     let mut statements = Vec::new();
+    let mut is_declaration = false;
     while reader.at < text.len() {
+        let before = reader.at;
         reader.space(true);
         let from = reader.at;
         let Some(first) = reader.rest().chars().next() else { break };
+        if language == Language::Python
+            && let Some((_, indent)) = text[before..from].rsplit_once('\n')
+        {
+            scopes.start_line(indent.len(), &mut reader.names);
+        }
         if matches!(first, '"' | '\'' | '`') {
             reader.string();
             continue;
         }
         let mut name = reader.path();
         if name.is_empty() {
+            if language != Language::Ruby {
+                scopes.punctuation(first, &mut reader.names);
+            }
             reader.at = from + first.len_utf8();
             continue;
         }
-        // Celery's `conf["name"]` is `conf.name`.
-        if language == Language::Python
-            && name.ends_with("conf")
-            && reader.take_here("[")
-            && matches!(reader.peek(), b'"' | b'\'')
-            && let Value::Text(key) = reader.string()
-            && reader.take_here("]")
-        {
-            name = format!("{name}.{key}");
+        if language == Language::Python && name == "def" {
+            scopes.enter_function();
         }
+        reader.subscripts(&mut name);
         let span = Span::new(file.id, from, reader.at);
-        let after = reader.at;
-        if let Some(mut given) = reader.given(&name) {
-            match &mut given {
-                Given::Value(node) => {
-                    node.attach(file.id);
-                    reader.names.insert(name.clone(), node.value.clone());
+        let is_local = std::mem::replace(&mut is_declaration, matches!(&*name, "const" | "let" | "var"))
+            || language == Language::Python;
+        match reader.given(&name) {
+            // A keyword argument or a parameter's default.
+            Some(Given::Value(_)) if scopes.in_parentheses() && language == Language::Python => {}
+            Some(Given::Value(mut node)) => {
+                node.attach(file.id);
+                if !scopes.in_parentheses() {
+                    let shadowed = reader.assign(&name, from, &node);
+                    if is_local {
+                        scopes.declare(&name, shadowed);
+                    }
                 }
-                Given::Call(listed, named) => {
-                    listed.iter_mut().chain([named]).for_each(|it| it.attach(file.id));
-                }
+                statements.push(Statement { name, span, given: Given::Value(node) });
             }
-            statements.push(Statement { name, span, given });
+            Some(Given::Call(mut listed, mut named)) => {
+                listed.iter_mut().chain([&mut named]).for_each(|it| it.attach(file.id));
+                statements.push(Statement { name, span, given: Given::Call(listed, named) });
+            }
+            None => {}
         }
         // What stands within is looked at by itself.
-        reader.at = after;
+        reader.at = span.to;
     }
     statements
 }
@@ -102,6 +178,9 @@ pub(crate) fn uncommented(text: &str, language: Language) -> String {
 /// How much text is evaluated again because it stands within others, as a multiple of its length.
 const MOST_WORK: usize = 64;
 
+/// The largest value that a variable holds, in nodes. Variables that refer to each other can grow exponentially.
+const MAX_WEIGHT: usize = 512;
+
 struct Reader<'a> {
     text: &'a str,
     bytes: &'a [u8],
@@ -111,6 +190,11 @@ struct Reader<'a> {
     /// What was assigned so far.
     names: BTreeMap<String, Value>,
     work: usize,
+}
+
+pub(crate) fn is_identifier(text: &str) -> bool {
+    text.starts_with(|it: char| !it.is_ascii_digit())
+        && text.chars().all(|it| it.is_alphanumeric() || matches!(it, '_' | '$'))
 }
 
 fn unknown(name: &str) -> Value {
@@ -140,10 +224,116 @@ impl<'a> Reader<'a> {
                 self.at += rest.find('\n').unwrap_or(rest.len());
             } else if self.language == Language::Braces && rest.starts_with("/*") {
                 self.at += rest.find("*/").map_or(rest.len(), |it| it + 2);
+            } else if let Some(length) = self.ruby_block() {
+                self.at += length;
             } else if rest.starts_with("\\\n") {
                 self.at += 2;
             } else {
                 return;
+            }
+        }
+    }
+
+    /// The length of the `=begin` comment, heredoc or `__END__` section that starts here.
+    fn ruby_block(&self) -> Option<usize> {
+        let rest = (self.language == Language::Ruby).then(|| self.rest())?;
+        let starts_line = self.at == 0 || self.bytes.get(self.at - 1) == Some(&b'\n');
+        let end = if starts_line && rest.starts_with("=begin") {
+            "=end"
+        } else if starts_line && rest.starts_with("__END__") {
+            return Some(rest.len());
+        } else {
+            let tag = rest.strip_prefix("<<")?.strip_prefix(['~', '-'])?.trim_start_matches(['\'', '"']);
+            tag.split(|it: char| !it.is_ascii_uppercase() && it != '_').next().filter(|it| !it.is_empty())?
+        };
+        let body = rest.split_inclusive('\n').take_while(|it| !it.trim_start().starts_with(end));
+        Some(crate::edit::line_end(rest, body.map(str::len).sum()))
+    }
+
+    /// Appends literal subscripts to a path: `conf["name"]` is `conf.name`.
+    fn subscripts(&mut self, path: &mut String) {
+        while self.peek() == b'[' {
+            let before = self.at;
+            self.at += 1;
+            let is_literal = matches!(self.peek(), b'"' | b'\'' | b':');
+            match is_literal.then(|| self.value(true)) {
+                Some(Value::Text(key)) if self.take_here("]") => path.extend([".", &key]),
+                _ => {
+                    self.at = before;
+                    return;
+                }
+            }
+        }
+    }
+
+    /// Sets a variable or an entry of one, and returns the previous value.
+    fn assign(&mut self, name: &str, at: usize, node: &Node) -> Option<Value> {
+        let value = if node.weight() > MAX_WEIGHT { unknown(name) } else { node.value.clone() };
+        if let Some((object, key)) = name.rsplit_once('.')
+            && let Some(Value::Map(members)) = self.names.get_mut(object)
+        {
+            members.push(Member {
+                name: key.to_owned(),
+                at,
+                node: Node { value: value.clone(), span: node.span },
+            });
+        }
+        self.names.insert(name.to_owned(), value)
+    }
+
+    /// The value of a variable, or of a path into one.
+    fn variable(&mut self, path: &str) -> Option<Value> {
+        if !self.worth() {
+            return None;
+        }
+        let ends = path.match_indices('.').map(|it| it.0).chain([path.len()]).rev();
+        let (value, keys) = ends.take(DEEPEST as usize).find_map(|end| {
+            let own = || self.names.get(path[..end].strip_prefix("this.")?);
+            Some((self.names.get(&path[..end]).or_else(own)?, &path[end..]))
+        })?;
+        let root = Node::new(value.clone(), 0, 0);
+        self.work += root.weight() * size_of::<Node>() / 8;
+        Some(keys.split('.').skip(1).try_fold(root, |node, key| option(&node, key))?.value)
+    }
+
+    /// The object that a function with a single `return` produces, as in NestJS's `useFactory`.
+    fn returned(&mut self) -> Value {
+        let from = self.at;
+        self.skip(true);
+        let end = self.at;
+        let source = &self.text[from..end];
+        let mut returns = source.match_indices("return ").map(|(at, word)| at + word.len());
+        let start = match source.split_once("=>") {
+            Some((head, body)) if !body.trim_start().starts_with('{') => Some(head.len() + 2),
+            _ => returns.next().filter(|_| returns.next().is_none()),
+        };
+        let result = start.map(|start| {
+            self.at = from + start;
+            self.space(true);
+            self.expression(false)
+        });
+        self.at = end;
+        self.work += end - from;
+        result.filter(Node::is_map).map_or(unknown("useFactory"), |it| it.value)
+    }
+
+    /// Applies what follows a value and leaves it readable: `as const`, `.freeze`, `.merge(…)`.
+    fn suffixes(&mut self, mut value: Value) -> Value {
+        loop {
+            if self.language == Language::Braces && (self.take_here(" as ") || self.take_here(" satisfies "))
+            {
+                self.path();
+                if self.peek() == b'<' {
+                    self.at += self.rest().find(['>', '\n']).unwrap_or(self.rest().len());
+                    while self.take_here(">") {}
+                }
+            } else if self.take_here(".merge(") {
+                let from = self.at;
+                let Given::Call(listed, named) = self.arguments(from, Some(")")) else { return value };
+                let parts = [Node::new(value, from, from)].into_iter().chain(listed).chain([named]);
+                value = Value::Map(parts.flat_map(spread).collect());
+            } else if ![".freeze", ".to_i", ".total_seconds()"].iter().any(|it| self.take_here(it)) {
+                return value;
             }
         }
     }
@@ -197,9 +387,12 @@ impl<'a> Reader<'a> {
         self.space(false);
         if self.peek() == b'<' && self.language == Language::Braces {
             // Types between a name and its arguments.
-            let end = self.rest().find('(')?;
+            let end = self.rest().bytes().take(400).position(|it| it == b'(')?;
             let types = &self.rest()[..end];
-            if !types.trim_end().ends_with('>') || types.contains([';', '\n', '=']) {
+            if !types.trim_end().ends_with('>')
+                || types.contains('=')
+                || types.matches('{').count() != types.matches('}').count()
+            {
                 return None;
             }
             self.at += end;
@@ -214,7 +407,7 @@ impl<'a> Reader<'a> {
         }
         if self.peek() == b'=' && !matches!(self.bytes.get(self.at + 1), Some(b'=' | b'>' | b'~')) {
             self.at += 1;
-            self.space(false);
+            self.space(self.language == Language::Braces);
             return self.worth().then(|| Given::Value(self.expression(false)));
         }
         if self.peek() == b'(' {
@@ -228,7 +421,9 @@ impl<'a> Reader<'a> {
             let word = next.trim_start_matches([':', '\'', '"']);
             let end = word.find(|it: char| !(it.is_alphanumeric() || it == '_')).unwrap_or(word.len());
             let after = word[end..].trim_start_matches(['\'', '"']).trim_start();
-            end > 0 && (after.starts_with("=>") || (after.starts_with(':') && !after.starts_with("::")))
+            name == "sidekiq_options"
+                || end > 0
+                    && (after.starts_with("=>") || (after.starts_with(':') && !after.starts_with("::")))
         };
         (is_named && self.worth()).then(|| self.arguments(self.at, None))
     }
@@ -250,9 +445,24 @@ impl<'a> Reader<'a> {
             {
                 break;
             }
-            match self.member(close.is_some()) {
-                (Some((name, at)), node) => named.push(Member { name, at, node }),
-                (None, node) => listed.push(node),
+            let is_object = close == Some("}");
+            if self.take_here("**") || (is_object && self.take_here(SPREAD)) {
+                named.extend(spread(self.expression(close.is_some())));
+            } else {
+                match self.member(close.is_some()) {
+                    (Some((name, at)), node) => named.push(Member { name, at, node }),
+                    (None, node) if is_object => {
+                        let (at, source) = (node.span.from, &self.text[node.span.from..node.span.to]);
+                        if is_identifier(source) {
+                            named.push(Member { name: source.to_owned(), at, node });
+                        } else if matches!(node.value, Value::Unknown(_)) {
+                            named.extend(spread(node));
+                        } else {
+                            listed.push(node);
+                        }
+                    }
+                    (None, node) => listed.push(node),
+                }
             }
             self.space(close.is_some());
             if !self.take_here(",") && close.is_none() {
@@ -302,6 +512,11 @@ impl<'a> Reader<'a> {
         }
         self.at += sign;
         self.space(true);
+        if name == "useFactory" {
+            let from = self.at;
+            let value = self.returned();
+            return (Some((name, at)), Node::new(value, from, self.at));
+        }
         (Some((name, at)), self.expression(inside))
     }
 
@@ -331,6 +546,11 @@ impl<'a> Reader<'a> {
         let from = self.at;
         let mut depth = 0_u32;
         while let Some(next) = self.rest().chars().next() {
+            let before = self.at;
+            self.space(false);
+            if self.at > before {
+                continue;
+            }
             match next {
                 '"' | '\'' | '`' => {
                     self.string();
@@ -368,7 +588,12 @@ impl<'a> Reader<'a> {
 
     fn primary(&mut self, inside: bool) -> Value {
         self.depth += 1;
-        let value = if self.depth > DEEPEST { unknown("…") } else { self.value(inside) };
+        let value = if self.depth > DEEPEST {
+            unknown("…")
+        } else {
+            let value = self.value(inside);
+            self.suffixes(value)
+        };
         self.depth -= 1;
         value
     }
@@ -415,8 +640,22 @@ impl<'a> Reader<'a> {
             },
             b'{' => {
                 self.at += 1;
-                let Given::Call(_, map) = self.arguments(self.at - 1, Some("}")) else { return unknown("{") };
-                map.value
+                let Given::Call(items, map) = self.arguments(self.at - 1, Some("}")) else {
+                    return unknown("{");
+                };
+                // A Java array or a Python set.
+                if map.members().is_empty() && !items.is_empty() { Value::List(items) } else { map.value }
+            }
+            b'@' if self.language == Language::Braces => {
+                self.at += 1;
+                let name = self.path();
+                let Some(Given::Call(listed, named)) = self.given(&name) else { return unknown(&name) };
+                let unnamed = listed.into_iter().map(|node| Member {
+                    name: "value".to_owned(),
+                    at: node.span.from,
+                    node,
+                });
+                Value::Map(unnamed.chain(spread(named)).collect())
             }
             b':' if self.language == Language::Ruby => {
                 self.at += 1;
@@ -441,8 +680,15 @@ impl<'a> Reader<'a> {
     }
 
     fn name(&mut self) -> Value {
-        let name = self.path();
+        let mut name = self.path();
+        for suffix in [".merge", ".freeze", ".to_i", ".total_seconds"] {
+            if name != "Object.freeze" && name.ends_with(suffix) && self.text[..self.at].ends_with(suffix) {
+                name.truncate(name.len() - suffix.len());
+                self.at -= suffix.len();
+            }
+        }
         match name.as_str() {
+            "f" | "r" | "u" if matches!(self.peek(), b'"' | b'\'') => return self.string(),
             "" => return unknown("?"),
             "True" | "true" => return Value::Bool(true),
             "False" | "false" => return Value::Bool(false),
@@ -460,9 +706,10 @@ impl<'a> Reader<'a> {
             self.at += 1;
             let key = self.expression(true);
             self.take("]");
-            return Value::Unknown(key.text().unwrap_or(&name).to_owned());
+            let entry = key.text().and_then(|key| self.variable(&format!("{name}.{key}")));
+            return entry.unwrap_or_else(|| unknown(key.text().unwrap_or(&name)));
         }
-        self.names.get(&name).cloned().unwrap_or(Value::Unknown(name))
+        self.variable(&name).unwrap_or(Value::Unknown(name))
     }
 
     fn string(&mut self) -> Value {
@@ -497,11 +744,18 @@ impl<'a> Reader<'a> {
 fn operate(sign: &str, left: Value, right: Value) -> Value {
     if matches!(sign, "||" | "??" | "or ") {
         // What comes from outside has what stands behind it as its default.
-        return if matches!(left, Value::Unknown(_) | Value::Null) { right } else { left };
+        return match &left {
+            Value::Unknown(name) if name.contains("env") || !name.contains(char::is_lowercase) => right,
+            Value::Null => right,
+            Value::Bool(false) | Value::Number(0) if sign != "??" => right,
+            _ => left,
+        };
     }
     let (a, b) = match (&left, &right) {
         (Value::Number(a), Value::Number(b)) => (*a, *b),
         (Value::Text(a), Value::Text(b)) if sign == "+" => return Value::Text(format!("{a}{b}")),
+        // The scheme of a URL is known even if its host is not.
+        (Value::Text(url), _) if url.contains("://") => return left,
         (Value::Unknown(_), _) => return left,
         (_, Value::Unknown(_)) => return right,
         _ => return unknown(sign),
@@ -527,15 +781,16 @@ fn operate(sign: &str, left: Value, right: Value) -> Value {
 }
 
 /// Functions whose result can be told without running them.
-fn call(name: &str, listed: Vec<Node>, named: &Node) -> Value {
+pub(crate) fn call(name: &str, listed: Vec<Node>, named: &Node) -> Value {
     let last = name.rsplit('.').next().unwrap_or(name);
     let first = listed.first().map(|it| it.value.clone());
     let named_default = || named.get("default").map(|it| it.value.clone());
     match last {
-        "dict" | "OrderedDict" => {
-            let mut members = listed.into_iter().next().map_or(Vec::new(), |it| it.members().to_vec());
-            members.extend(named.members().to_vec());
-            Value::Map(members)
+        _ if matches!(name, "dict" | "OrderedDict" | "Object.assign" | "Object.freeze") => {
+            Value::Map(listed.into_iter().chain([named.clone()]).flat_map(spread).collect())
+        }
+        "timedelta" if listed.len() > 1 || listed.iter().any(|it| it.thousandths().is_none()) => {
+            unknown(name)
         }
         "timedelta" => {
             let units =

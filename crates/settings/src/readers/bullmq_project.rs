@@ -1,0 +1,191 @@
+//! Finds an application's BullMQ queues, and connects them with their workers and the calls that add jobs.
+
+use crate::script::imports::{self, nearest};
+use crate::script::{Given, Language, Statement, is_identifier, option, uncommented};
+use crate::source::{SourceFile, Sources, Span};
+use crate::tree::{Node, Value};
+use std::collections::BTreeMap;
+
+/// The calls and options whose imported values matter.
+const WANTED: [&str; 18] = [
+    "Queue",
+    "Worker",
+    "Processor",
+    "InjectQueue",
+    "registerQueue",
+    "registerQueueAsync",
+    "forRoot",
+    "forRootAsync",
+    "useFactory",
+    "add",
+    "name",
+    "defaultJobOptions",
+    "attempts",
+    "removeOnFail",
+    "age",
+    "count",
+    "lockDuration",
+    "opts",
+];
+
+pub(super) struct Queue {
+    pub(super) name: String,
+    pub(super) span: Span,
+    pub(super) defaults: Option<Node>,
+    pub(super) worker: Option<Node>,
+    /// The options of each call that adds a job.
+    pub(super) jobs: Vec<Option<Node>>,
+    /// Whether a `failed` listener sees the job before it is removed.
+    pub(super) has_listener: bool,
+}
+
+/// Indexes of queues by name, each with the file that defines the name.
+type Index<'a> = BTreeMap<String, Vec<(&'a SourceFile, usize)>>;
+
+#[derive(Default)]
+struct Project<'a> {
+    queues: Vec<Queue>,
+    names: Index<'a>,
+    variables: Index<'a>,
+    /// The key and options of each `BullModule.forRoot`.
+    roots: Vec<(&'a SourceFile, Option<&'a str>, Node)>,
+}
+
+pub(super) fn queues(files: &[&SourceFile], sources: &Sources) -> Vec<Queue> {
+    let read = |file| {
+        let mut all = imports::read(file, Language::Braces, sources, &|it| WANTED.contains(&it));
+        all.retain(|it| match &it.given {
+            Given::Value(node) => node.name().is_some_and(|it| it.ends_with("Queue")),
+            Given::Call(..) => WANTED.contains(&it.method()) || it.method() == "addBulk",
+        });
+        (file, all)
+    };
+    let programs: Vec<_> = files.iter().copied().map(read).collect();
+    let statements = || programs.iter().flat_map(|(file, all)| all.iter().map(move |it| (*file, it)));
+    let mut project = Project::default();
+    for (file, statement) in statements().filter(|it| it.1.receiver() == "BullModule") {
+        if let Some(([key @ .., options], _)) = statement.call_of(&["forRoot", "forRootAsync"]) {
+            project.roots.push((file, key.first().and_then(Node::name), provided(statement, options)));
+        }
+    }
+    let mut previous = None;
+    for (file, statement) in statements() {
+        project.define(file, statement, previous.replace(statement));
+    }
+    statements().for_each(|(file, it)| project.connect(file, it));
+    project.queues
+}
+
+fn unknown(name: &str, span: Span) -> Node {
+    Node { value: Value::Unknown(name.to_owned()), span }
+}
+
+/// The options that a NestJS registration provides, directly or through a factory.
+fn provided(call: &Statement, argument: &Node) -> Node {
+    let provider = ["useFactory", "useClass", "useExisting"].iter().find_map(|it| argument.get(it));
+    provider.filter(|_| call.name.ends_with("Async")).unwrap_or(argument).clone()
+}
+
+fn find(index: &Index, name: &str, file: &SourceFile) -> Vec<usize> {
+    let entries = index.get(name).map_or(&[][..], Vec::as_slice);
+    nearest(file, entries.iter().copied())
+}
+
+fn has_listener(file: &SourceFile) -> bool {
+    let code = uncommented(file.text(), Language::Braces).replace('"', "'");
+    ["on('failed'", "Event('failed'", "@OnQueueFailed"].iter().any(|it| code.contains(it))
+}
+
+impl<'a> Project<'a> {
+    fn add(&mut self, file: &'a SourceFile, name: &str, span: Span, defaults: Option<Node>) -> usize {
+        let index = self.queues.len();
+        self.names.entry(name.to_owned()).or_default().push((file, index));
+        self.queues.push(Queue {
+            name: name.to_owned(),
+            span,
+            defaults,
+            worker: None,
+            jobs: Vec::new(),
+            has_listener: false,
+        });
+        index
+    }
+
+    fn define(&mut self, file: &'a SourceFile, statement: &Statement, previous: Option<&Statement>) {
+        if let Some(([name, rest @ ..], _)) = statement.call_of(&["Queue"])
+            && !name.is_map()
+            && file.text()[name.span.from..name.span.to] != *"this"
+        {
+            let defaults = rest.last().and_then(|it| option(it, "defaultJobOptions"));
+            let index = self.add(file, name.name().unwrap_or("queue"), name.span, defaults);
+            if let Some(variable) = previous.filter(|it| matches!(it.given, Given::Value(_))) {
+                self.variables.entry(variable.method().to_owned()).or_default().push((file, index));
+            }
+        }
+        for argument in
+            statement.call_of(&["registerQueue", "registerQueueAsync"]).into_iter().flat_map(|it| it.0)
+        {
+            let options = provided(statement, argument);
+            // NestJS merges shallowly: a queue's `defaultJobOptions` replace those of `forRoot`.
+            let defaults = option(&options, "defaultJobOptions").or_else(|| {
+                let key = argument.get("configKey").and_then(Node::name);
+                match nearest(file, self.roots.iter().filter(|it| it.1 == key).map(|it| (it.0, &it.2)))[..] {
+                    [root] => option(root, "defaultJobOptions"),
+                    _ => Some(unknown("defaultJobOptions", argument.span)),
+                }
+            });
+            let name = argument.get("name").or(options.get("name")).and_then(Node::name);
+            self.add(file, name.unwrap_or("default"), argument.span, defaults);
+        }
+    }
+
+    fn connect(&mut self, file: &'a SourceFile, statement: &Statement) {
+        let Given::Call(arguments, named) = &statement.given else { return };
+        let Some(first) = arguments.first() else { return };
+        let name = first.get("name").unwrap_or(first).name().unwrap_or("queue");
+        match statement.method() {
+            // Web workers and worker threads take no processor.
+            "Worker" if arguments.get(1).is_none_or(Node::is_map) => {}
+            method @ ("Worker" | "Processor") => {
+                let mut queues = find(&self.names, name, file);
+                if queues.is_empty() {
+                    // Job options are set by the producer.
+                    queues.push(self.add(
+                        file,
+                        name,
+                        first.span,
+                        Some(unknown("defaultJobOptions", first.span)),
+                    ));
+                }
+                for index in queues {
+                    self.queues[index].worker =
+                        arguments.get(if method == "Worker" { 2 } else { 1 }).cloned();
+                    self.queues[index].has_listener |= has_listener(file);
+                }
+            }
+            "InjectQueue" => {
+                let declaration =
+                    file.text()[named.span.to..].split([':', ',', ')']).next().unwrap_or_default();
+                if let Some(variable) =
+                    declaration.split_whitespace().next_back().filter(|it| is_identifier(it))
+                {
+                    let queues = find(&self.names, name, file).into_iter().take(1).map(|it| (file, it));
+                    self.variables.entry(variable.to_owned()).or_default().extend(queues);
+                }
+            }
+            method @ ("add" | "addBulk") => {
+                let variable = statement.receiver().rsplit('.').next().unwrap_or_default();
+                let [index] = find(&self.variables, variable, file)[..] else { return };
+                let is_visible = self.variables[variable].iter().any(|it| it.0.id == file.id)
+                    || imports::import_of(file.text(), variable, Language::Braces).is_some();
+                let jobs = &mut self.queues[index].jobs;
+                match method {
+                    _ if !is_visible => {}
+                    "add" => jobs.push(arguments.get(if first.is_map() { 1 } else { 2 }).cloned()),
+                    _ => jobs.extend(first.items().iter().map(|it| option(it, "opts"))),
+                }
+            }
+            _ => {}
+        }
+    }
+}

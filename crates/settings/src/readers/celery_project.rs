@@ -1,0 +1,218 @@
+//! Combines a project's Python files into configurations: one for each app and each settings module that it can load.
+
+use super::celery_config::{Found, Module, NAMES, Naming, Site, Task, entries};
+use crate::script::imports::{import_of, is_module, nearest};
+use crate::script::{Language, SPREAD};
+use crate::source::{SourceFile, Sources, Span};
+use crate::tree::{Node, Value};
+use std::collections::BTreeSet;
+
+/// The most base classes or star imports that are followed.
+const MAX_ANCESTORS: usize = 16;
+
+/// The settings of an app, and the tasks that run with them.
+pub(super) struct Config<'a> {
+    file: &'a SourceFile,
+    pub(super) span: Span,
+    /// Whether the app's definition was read, so that its namespace is certain.
+    pub(super) has_app: bool,
+    /// In ascending precedence.
+    pub(super) settings: Vec<Found>,
+    pub(super) modules: Vec<&'a Module<'a>>,
+}
+
+impl<'a> Config<'a> {
+    fn new(module: &Module<'a>, written: &[Found]) -> Self {
+        let has_app = module.app.is_some() || module.source.is_some();
+        let namespace = if has_app { module.namespace.as_deref() } else { guess_namespace(written) };
+        let mut settings: Vec<_> = written.iter().filter_map(|it| it.in_namespace(namespace)).collect();
+        settings.sort_by_key(|it| (it.site, matches!(it.naming, Naming::Namespaced(_))));
+        let first =
+            settings.iter().find(|it| it.key != SPREAD).map(|it| Span { from: it.at, ..it.node.span });
+        Config {
+            file: module.file,
+            span: first.or(module.app).unwrap_or(module.file.start()),
+            has_app,
+            settings,
+            modules: Vec::new(),
+        }
+    }
+}
+
+/// Without the app, the names are the only evidence of a namespace.
+fn guess_namespace(settings: &[Found]) -> Option<&'static str> {
+    let has = |prefix: &str| settings.iter().any(|it| it.written.starts_with(prefix));
+    if has("celery_") {
+        return Some("celery");
+    }
+    (has("CELERY_BROKER_") || (has("CELERY_TASK_") && !has("BROKER_") && !has("CELERYD_")))
+        .then_some("CELERY")
+}
+
+/// Stands for settings that are defined outside the inputs.
+fn unresolved(name: &str, span: Span, site: Site) -> Vec<Found> {
+    entries(&Node { value: Value::Unknown(name.to_owned()), span }, site)
+}
+
+fn has_settings(module: &Module, namespace: Option<&str>) -> bool {
+    let namespace = namespace.or(guess_namespace(&module.settings));
+    let mut settings = module.settings.iter().filter_map(|it| it.in_namespace(namespace));
+    settings.any(|it| NAMES[..7].iter().any(|name| name.0 == it.key))
+}
+
+pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<Config<'a>> {
+    let (apps, others): (Vec<_>, Vec<_>) =
+        modules.iter().partition(|it| it.app.is_some() || it.source.is_some());
+    let mut loaded = BTreeSet::new();
+    let mut configs = Vec::new();
+    for app in &apps {
+        let mut own = app.settings.clone();
+        own.retain(|it| it.site != Site::Module || app.source.is_some());
+        if apps.len() == 1 {
+            for other in others.iter().filter(|it| it.settings.iter().any(|it| it.site == Site::Conf)) {
+                own.extend(other.settings.iter().filter(|it| it.site == Site::Conf).cloned());
+                loaded.insert(other.file.id);
+            }
+        }
+        let mut variants = Vec::new();
+        if let Some((name, span)) = app.source.as_ref().and_then(|it| Some((it.name()?, it.span))) {
+            let candidates =
+                others.iter().filter(|it| loads(app, name, it) && has_settings(it, app.namespace.as_deref()));
+            let candidates = nearest(app.file, candidates.map(|it| (it.file, *it)));
+            variants = environments(&candidates, &others, sources);
+            loaded.extend(variants.iter().flat_map(|it| &it.1).map(|it| it.node.span.file));
+            let is_local = name == "__name__"
+                || defines_class(app, name)
+                || own.iter().any(|it| it.site == Site::Module && it.key == "broker_url");
+            if variants.is_empty() && !is_local {
+                own.splice(..0, unresolved(name.rsplit(':').next().unwrap_or(name), span, Site::Module));
+            }
+        }
+        if variants.is_empty() {
+            configs.push(Config::new(app, &own));
+        }
+        configs.extend(
+            variants.into_iter().map(|(_, settings)| Config::new(app, &[settings, own.clone()].concat())),
+        );
+    }
+    let rest: Vec<_> =
+        others.iter().copied().filter(|it| !loaded.contains(&it.file.id) && has_settings(it, None)).collect();
+    configs.extend(
+        environments(&rest, &others, sources).iter().map(|(module, settings)| Config::new(module, settings)),
+    );
+    let users = modules.iter().filter(|it| !it.tasks.is_empty() || !it.delays.is_empty());
+    if configs.is_empty() {
+        let alone = |it: &'a Module<'a>| Config {
+            modules: vec![it],
+            ..Config::new(it, &unresolved("app.conf", it.file.start(), Site::Module))
+        };
+        return users.map(alone).collect();
+    }
+    for module in users {
+        for index in owners(module, &configs) {
+            configs[index].modules.push(module);
+        }
+    }
+    configs
+}
+
+/// The configurations of the app that a module imports, or else the nearest ones.
+fn owners(module: &Module, configs: &[Config]) -> Vec<usize> {
+    let text = module.file.text();
+    let import = module
+        .tasks
+        .iter()
+        .find_map(|it| import_of(text, text[it.span.from..it.span.to].split_once('.')?.0, Language::Python));
+    let select = |accepts: &dyn Fn(&Config) -> bool| {
+        let candidates = configs.iter().enumerate().filter(|it| accepts(it.1));
+        Some(nearest(module.file, candidates.map(|(index, it)| (it.file, index)))).filter(|it| !it.is_empty())
+    };
+    import
+        .and_then(|(path, _)| select(&|it| is_module(it.file, &path)))
+        .or_else(|| select(&|it| it.has_app || it.file.directory() == module.file.directory()))
+        .or_else(|| select(&|_| true))
+        .unwrap_or_default()
+}
+
+fn defines_class(module: &Module, path: &str) -> bool {
+    module.file.text().contains(&format!("class {}", path.rsplit(['.', ':']).next().unwrap_or(path)))
+}
+
+/// Whether `config_from_object(source)` can refer to a module.
+fn loads(app: &Module, source: &str, module: &Module) -> bool {
+    if source.ends_with("settings") && app.file.text().contains("django.conf") {
+        return ["settings", "conf", "env"].iter().any(|it| module.file.name.contains(it));
+    }
+    let path = source.split(':').next().unwrap_or(source).replace('.', "/");
+    let is_sibling = module.file.directory() == app.file.directory();
+    is_module(module.file, if is_sibling { path.rsplit('/').next().unwrap_or(&path) } else { &path })
+        || (defines_class(module, source) && !defines_class(app, source))
+}
+
+/// The settings of each candidate that no other one extends with `from base import *`.
+fn environments<'a>(
+    candidates: &[&'a Module<'a>],
+    all: &[&'a Module<'a>],
+    sources: &Sources,
+) -> Vec<(&'a Module<'a>, Vec<Found>)> {
+    let mut bases = BTreeSet::new();
+    let mut result = Vec::new();
+    for &candidate in candidates {
+        let (mut settings, mut seen, mut pending) = (Vec::new(), BTreeSet::new(), vec![candidate.file]);
+        while let Some(file) = pending.pop().filter(|_| seen.len() < MAX_ANCESTORS) {
+            if !seen.insert(file.id) {
+                continue;
+            }
+            let module = [&candidate].into_iter().chain(all).find(|it| it.file.id == file.id);
+            settings.splice(..0, module.into_iter().flat_map(|it| it.settings.clone()));
+            for (name, _) in
+                file.text().lines().filter_map(|it| it.strip_prefix("from ")?.split_once(" import *"))
+            {
+                let name = name.trim_start_matches('.');
+                let path = name.replace('.', "/");
+                let files = sources.files().iter().filter(|it| it.id != file.id && is_module(it, &path));
+                match nearest(file, files.map(|it| (it, it))).first() {
+                    Some(base) => pending.push(base),
+                    None => _ = settings.splice(..0, unresolved(name, file.start(), Site::Module)),
+                }
+            }
+        }
+        if !bases.contains(&candidate.file.id) {
+            bases.extend(seen.into_iter().filter(|it| *it != candidate.file.id));
+        }
+        result.push((candidate, settings));
+    }
+    result.retain(|it| !bases.contains(&it.0.file.id));
+    result
+}
+
+/// The options of a task's base classes, its own, and its annotations, in ascending precedence.
+pub(super) fn task_options(task: &Task, config: &Config, classes: &[&Task]) -> Vec<Found> {
+    let mut options = task.options.clone();
+    let mut current = task;
+    for _ in 0..MAX_ANCESTORS {
+        let base = current.base.as_ref().and_then(|it| it.name()?.rsplit('.').next());
+        let Some(name) = base.filter(|it| !matches!(*it, "Task" | "DjangoTask" | "AbortableTask")) else {
+            break;
+        };
+        let Some(class) = classes.iter().find(|it| it.name == name) else {
+            options.splice(..0, unresolved(name, current.span, Site::Task));
+            break;
+        };
+        options.splice(..0, class.options.clone());
+        current = class;
+    }
+    let mut options: Vec<_> = options.iter().filter_map(|it| it.in_namespace(None)).collect();
+    options.extend(annotations(config, &task.name));
+    options
+}
+
+/// The options that `task_annotations` gives a task, or `*`.
+pub(super) fn annotations(config: &Config, task: &str) -> Vec<Found> {
+    let setting = config.settings.iter().rfind(|it| it.key == "task_annotations" && !it.is_ignored);
+    let members = setting
+        .into_iter()
+        .flat_map(|it| it.node.members())
+        .filter(|it| it.name.rsplit('.').next() == Some(task));
+    members.flat_map(|it| entries(&it.node, Site::Task)).filter_map(|it| it.in_namespace(None)).collect()
+}
