@@ -21,6 +21,9 @@ pub enum Format {
     Markdown,
     /// SARIF 2.1.0, for code scanning.
     Sarif,
+    /// GitHub Actions annotations. Only the CLI offers it.
+    #[serde(skip)]
+    Github,
 }
 
 /// How a report is written.

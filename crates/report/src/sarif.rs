@@ -2,17 +2,49 @@
 
 use crate::write_json;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 use std::io::{self, Write};
 
 const ESCAPED_IN_PATH: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'/').remove(b'.').remove(b'-').remove(b'_').remove(b'~');
 
-/// Writes a log with one run.
-pub(crate) fn write(run: Value, output: &mut dyn Write) -> io::Result<()> {
-    let mut log = json!({ "$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0" });
-    log["runs"] = Value::Array(vec![run]);
-    write_json(&log, true, output)
+#[derive(Serialize)]
+struct Log<'a, R> {
+    #[serde(rename = "$schema")]
+    schema: &'a str,
+    version: &'a str,
+    runs: [Run<'a, R>; 1],
+}
+
+#[derive(Serialize)]
+struct Run<'a, R> {
+    #[serde(flatten)]
+    properties: &'a Value,
+    results: R,
+}
+
+/// An array whose elements are built as they are written.
+struct Streamed<F>(F);
+
+impl<F: Fn() -> I, I: IntoIterator<Item: Serialize>> Serialize for Streamed<F> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.0())
+    }
+}
+
+/// Writes a log with one run, which has `properties` and `results`.
+pub(crate) fn write<I: IntoIterator<Item: Serialize>>(
+    properties: &Value,
+    results: impl Fn() -> I,
+    output: &mut dyn Write,
+) -> io::Result<()> {
+    let runs = [Run { properties, results: Streamed(results) }];
+    write_json(
+        &Log { schema: "https://json.schemastore.org/sarif-2.1.0.json", version: "2.1.0", runs },
+        true,
+        output,
+    )
 }
 
 /// Escapes a message, in which brackets start a link and braces a placeholder.

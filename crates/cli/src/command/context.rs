@@ -16,7 +16,7 @@ const MAX_INPUT_BYTES: usize = (2 << 30) - MIB;
 /// Input of this size shows progress.
 const LONG_INPUT_BYTES: usize = 4 * MIB;
 
-const MIB: usize = 1 << 20;
+pub(super) const MIB: usize = 1 << 20;
 
 /// The contents of a file or of standard input.
 pub(super) struct Source {
@@ -90,7 +90,8 @@ impl<'a> Context<'a> {
         self.read(Some(path), MAX_INPUT_BYTES, 0)
     }
 
-    fn read(&self, path: Option<&str>, limit: usize, used: usize) -> Result<Source, Error> {
+    /// Reads a file, or standard input for `None`, within what is left of `limit` bytes.
+    pub(super) fn read(&self, path: Option<&str>, limit: usize, used: usize) -> Result<Source, Error> {
         if path.is_none() && self.host.is_terminal(Stream::Stdin) {
             self.eprint(&(self.message("progress.waiting", &[]) + "\n"));
         }
@@ -117,6 +118,11 @@ impl<'a> Context<'a> {
         self.host.progress(None);
         // There is nowhere left to report this failure.
         let _ = self.host.write(Stream::Stderr, text.as_bytes());
+    }
+
+    /// Writes a message as one line of standard error.
+    pub(super) fn notify(&self, key: &str, values: &[(&str, &dyn Display)]) {
+        self.eprint(&(self.message(key, values) + "\n"));
     }
 
     /// Writes a diagnostic to standard error.

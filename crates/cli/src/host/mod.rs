@@ -10,6 +10,7 @@ mod walk;
 pub use child::{Child, Process, ProcessEvent};
 #[cfg(feature = "terminal")]
 pub use native::NativeHost;
+pub(crate) use walk::walk_excluding;
 pub use walk::{WalkEntry, walk};
 
 use std::io;

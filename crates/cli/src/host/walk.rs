@@ -24,8 +24,17 @@ pub struct WalkEntry {
 /// # Errors
 /// If `root` cannot be listed: [`io::ErrorKind::NotADirectory`] for a file.
 pub fn walk(host: &dyn Host, root: &str) -> io::Result<Vec<WalkEntry>> {
+    walk_excluding(host, root, &|_, _| false)
+}
+
+/// Like [`walk`], but also skips what `is_excluded` selects, given an absolute path and whether it is a directory.
+pub(crate) fn walk_excluding(
+    host: &dyn Host,
+    root: &str,
+    is_excluded: &dyn Fn(&str, bool) -> bool,
+) -> io::Result<Vec<WalkEntry>> {
     let absolute = host.canonicalize(root)?;
-    let mut walker = Walker { host, rules: Vec::new(), entries: Vec::new() };
+    let mut walker = Walker { host, is_excluded, rules: Vec::new(), entries: Vec::new() };
     let absolute = with_slash(&absolute);
     let ancestors: Vec<&str> = absolute.match_indices('/').map(|(at, _)| &absolute[..=at]).collect();
     if let Some(top) = ancestors.iter().rposition(|it| host.canonicalize(&format!("{it}.git")).is_ok()) {
@@ -44,6 +53,7 @@ fn with_slash(directory: &str) -> String {
 /// Its methods take directory paths that end in a slash.
 struct Walker<'a> {
     host: &'a dyn Host,
+    is_excluded: &'a dyn Fn(&str, bool) -> bool,
     /// The rules in effect, outermost first, each with the length of its directory's absolute path.
     rules: Vec<(usize, Gitignore)>,
     entries: Vec<WalkEntry>,
@@ -85,6 +95,7 @@ impl Walker<'_> {
         let mut matches =
             self.rules.iter().map(|(base, rules)| rules.matched(&absolute[*base..], is_directory));
         matches.rfind(|it| !it.is_none()).is_some_and(|it| it.is_ignore())
+            || (self.is_excluded)(absolute, is_directory)
     }
 }
 

@@ -1,6 +1,7 @@
 //! JSON reports: the released shape for one input, and the versioned shape for several.
 
 use super::messages::DiagnosticText;
+use super::summary::Totals;
 use crate::{Language, write_json};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
@@ -12,8 +13,18 @@ const VERSION: u32 = 1;
 #[derive(Serialize)]
 #[serde(untagged)]
 enum Document<'a> {
-    File { format: &'a str, hearings: Queues<'a> },
-    Project { version: u32, files: &'a [String], queues: Queues<'a>, errors: &'a [Error] },
+    File {
+        format: &'a str,
+        hearings: Queues<'a>,
+    },
+    Project {
+        version: u32,
+        files: &'a [String],
+        queues: Queues<'a>,
+        errors: &'a [Error],
+        warnings: &'a [Error],
+        summary: Totals,
+    },
 }
 
 /// Converts one queue at a time, so that a large report is streamed.
@@ -30,12 +41,25 @@ impl Serialize for Queues<'_> {
 }
 
 pub(super) fn write(analysis: &Analysis, language: Language, output: &mut dyn Write) -> io::Result<()> {
-    let queues = |convert| Queues { reports: &analysis.queues, language, convert };
-    let document = match (&analysis.files[..], analysis.queues.first()) {
-        ([_], Some(first)) => Document::File { format: first.system, hearings: queues(released_queue) },
-        (files, _) => {
-            Document::Project { version: VERSION, files, queues: queues(queue), errors: &analysis.errors }
-        }
+    let ([_], Some(first)) = (&analysis.files[..], analysis.queues.first()) else {
+        return write_project_json(analysis, language, output);
+    };
+    let hearings = Queues { reports: &analysis.queues, language, convert: released_queue };
+    write_json(&Document::File { format: first.system, hearings }, true, output)
+}
+
+/// Writes the versioned shape, so that a directory's report does not depend on how many files it has.
+///
+/// # Errors
+/// When `output` fails.
+pub fn write_project_json(analysis: &Analysis, language: Language, output: &mut dyn Write) -> io::Result<()> {
+    let document = Document::Project {
+        version: VERSION,
+        files: &analysis.files,
+        queues: Queues { reports: &analysis.queues, language, convert: queue },
+        errors: &analysis.errors,
+        warnings: &analysis.warnings,
+        summary: Totals::of(analysis),
     };
     write_json(&document, true, output)
 }

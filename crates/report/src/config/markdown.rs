@@ -10,7 +10,7 @@ use std::io::{self, Write};
 pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Write) -> io::Result<()> {
     let language = options.language;
     let label = |key| MESSAGES.format(language, &format!("report.{key}"), &[]);
-    writeln!(output, "## {}\n\n{}", label("title"), messages::summary(analysis, language))?;
+    writeln!(output, "## {}\n\n{}", label("title"), super::summary::summary(analysis, language))?;
     let mut rows = vec![["severity", "queue", "location", "rule", "finding"].map(label).to_vec()];
     rows.extend(analysis.diagnostics().map(|(queue, diagnostic)| {
         let sentences = DiagnosticText::new(diagnostic, language);
@@ -30,7 +30,8 @@ pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Writ
         let (title, name) = (messages::fix_title(fix, language), code(&options.display(&queue.name)));
         write!(output, "\n{title} {name}, {}\n\n{block}", code(fix.rule))?;
     }
-    for gap in messages::gaps(analysis, options, code) {
+    let undecidable = messages::undecidable(analysis, options, code).map(|(_, sentence)| sentence);
+    for gap in undecidable.chain(messages::skipped(analysis, language, code)) {
         writeln!(output, "\n{gap}")?;
     }
     let questions = messages::questions(analysis);

@@ -1,10 +1,10 @@
-//! The sentences for diagnostics, questions, errors and totals.
+//! The sentences for diagnostics, questions and errors.
 
 use crate::{Catalog, Language, Options, interpolate, printable};
 use serde::Serialize;
 use settings::{
-    Analysis, AnswerKind, Applicability, Diagnostic, ErrorKind, Fix, Location, Measure, OpenQuestion,
-    QueueReport, QueueStatus, Rule, Text,
+    Analysis, AnswerKind, Applicability, Diagnostic, Error, ErrorKind, Fix, Location, Measure, OpenQuestion,
+    QueueReport, QueueStatus, Text,
 };
 use std::collections::BTreeSet;
 
@@ -31,7 +31,10 @@ impl DiagnosticText {
     pub fn new(diagnostic: &Diagnostic, language: Language) -> Self {
         let notes = diagnostic.assumptions.iter().map(|it| {
             let duration = duration(it.duration.unwrap_or_default(), language);
-            MESSAGES.format(language, &format!("assumptions.{}", it.id), &[("duration", &duration)])
+            let key = format!("assumptions.{}", it.id);
+            let template =
+                it.text.map_or_else(|| MESSAGES.get(language, &key), |text| localize(text, language));
+            interpolate(template, &[("duration", &duration)])
         });
         DiagnosticText {
             message: fill(localize(diagnostic.message, language), diagnostic.measure, language),
@@ -75,40 +78,55 @@ pub(super) fn questions(analysis: &Analysis) -> Vec<&OpenQuestion> {
     analysis.queues.iter().flat_map(|it| &it.questions).filter(|it| seen.insert(&it.id)).collect()
 }
 
-/// A sentence for each undecidable queue and each input that was not checked. `quote` formats text from the input.
-pub(super) fn gaps(analysis: &Analysis, options: Options, quote: fn(&str) -> String) -> Vec<String> {
-    let language = options.language;
-    let undecidable = analysis.queues.iter().filter_map(|queue| {
+/// A sentence for each undecidable queue. `quote` formats text from the input.
+pub(super) fn undecidable(
+    analysis: &Analysis,
+    options: Options,
+    quote: fn(&str) -> String,
+) -> impl Iterator<Item = (&QueueReport, String)> {
+    analysis.queues.iter().filter_map(move |queue| {
         let QueueStatus::Undecidable { missing } = &queue.status else { return None };
         let [name, missing] = [&queue.name, &missing.join(", ")].map(|it| quote(&options.display(it)));
-        let sentence =
-            MESSAGES.format(language, "report.undecidable", &[("queue", &name), ("missing", &missing)]);
-        Some(format!("{}: {sentence}", quote(&position(&queue.location))))
-    });
-    let skipped = analysis.errors.iter().map(|error| {
-        let line = if error.kind.is_syntax() { format!(":{}", error.line) } else { String::new() };
-        let sentence =
-            MESSAGES.format(language, "report.skipped", &[("reason", &error_message(error.kind, language))]);
-        format!("{}: {sentence}", quote(&(file_name(&error.file) + &line)))
-    });
-    undecidable.chain(skipped).collect()
+        let sentence = MESSAGES.format(
+            options.language,
+            "report.undecidable",
+            &[("queue", &name), ("missing", &missing)],
+        );
+        Some((queue, format!("{}: {sentence}", quote(&position(&queue.location)))))
+    })
 }
 
-/// The result, followed by what was checked.
-pub(super) fn summary(analysis: &Analysis, language: Language) -> String {
-    let is_undecidable = |it: &QueueReport| matches!(it.status, QueueStatus::Undecidable { .. });
-    let issues = analysis.diagnostics().count();
-    let key = match issues {
-        0 if !analysis.is_complete() || analysis.queues.iter().any(is_undecidable) => "report.incomplete",
-        0 => "report.clean",
-        _ => "report.found",
-    };
-    // A queue with several consumers has several reports.
-    let queues: BTreeSet<_> =
-        analysis.queues.iter().map(|it| (&it.location.file, it.location.line, &it.name)).collect();
-    let [issues, queues] =
-        [("issue", issues), ("queue", queues.len())].map(|(unit, it)| count(unit, &it.to_string(), language));
-    MESSAGES.format(language, key, &[("issues", &issues), ("queues", &queues), ("rules", &Rule::all().len())])
+/// A sentence for each input that was not checked, and for each warning.
+pub(super) fn skipped(
+    analysis: &Analysis,
+    language: Language,
+    quote: fn(&str) -> String,
+) -> impl Iterator<Item = String> {
+    analysis.errors.iter().chain(&analysis.warnings).map(move |it| problem_line(it, language, quote))
+}
+
+/// An error or warning on one line, with its position. `quote` formats text from the input.
+pub fn problem_line(error: &Error, language: Language, quote: fn(&str) -> String) -> String {
+    let (file, message) = (file_name(&error.file), with_subject(error, language, quote));
+    let position = format!("{file}:{}", error.line);
+    match error.kind {
+        ErrorKind::UnknownAnswer | ErrorKind::UnusedAnswer => message,
+        ErrorKind::UnknownRule | ErrorKind::InvalidDirective => format!("{}: {message}", quote(&position)),
+        kind => {
+            let sentence = MESSAGES.format(language, "report.skipped", &[("reason", &message)]);
+            format!("{}: {sentence}", quote(if kind.is_syntax() { &position } else { &file }))
+        }
+    }
+}
+
+/// Like [`error_message`], preceded by the rule or answer ID that the error is about.
+pub fn describe_error(error: &Error, language: Language) -> String {
+    with_subject(error, language, |id| format!("`{id}`"))
+}
+
+fn with_subject(error: &Error, language: Language, quote: fn(&str) -> String) -> String {
+    let subject = error.subject.as_ref().map(|id| quote(&printable(id)) + ": ");
+    subject.unwrap_or_default() + &error_message(error.kind, language)
 }
 
 pub(super) fn fix_title(fix: &Fix, language: Language) -> &'static str {
@@ -171,7 +189,7 @@ fn duration(millis: i64, language: Language) -> String {
     parts.join(" ")
 }
 
-fn count(unit: &str, number: &str, language: Language) -> String {
+pub(super) fn count(unit: &str, number: &str, language: Language) -> String {
     let form = if number == "1" { "one" } else { "other" };
     MESSAGES.format(language, &format!("units.{unit}.{form}"), &[("count", &number)])
 }

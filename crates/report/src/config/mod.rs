@@ -2,16 +2,22 @@
 
 mod csv;
 mod diff;
+mod explain;
+mod github;
 mod json;
 mod markdown;
 mod messages;
 mod sarif;
+mod summary;
 mod text;
 
-pub use messages::{DiagnosticText, error_message, localize, question_message};
+pub use explain::{explain, explain_all};
+pub use json::write_project_json;
+pub use messages::{DiagnosticText, describe_error, error_message, localize, problem_line, question_message};
+pub use text::{Detail, write_text};
 
 use crate::{Format, Options};
-use settings::Analysis;
+use settings::{Analysis, Diagnostic, QueueReport};
 use std::io::{self, Write};
 
 /// Writes the report in any [`Format`].
@@ -25,10 +31,18 @@ pub fn write(
     output: &mut dyn Write,
 ) -> io::Result<()> {
     match format {
-        Format::Text => text::write(analysis, *options, output),
+        Format::Text => write_text(analysis, Detail::default(), *options, output),
         Format::Json => json::write(analysis, options.language, output),
         Format::Csv => csv::write(analysis, options.language, output),
         Format::Markdown => markdown::write(analysis, *options, output),
+        Format::Github => github::write(analysis, *options, output),
         Format::Sarif => sarif::write(analysis, options.language, output),
     }
+}
+
+/// Every diagnostic, by file and line.
+fn by_location(analysis: &Analysis) -> Vec<(&QueueReport, &Diagnostic)> {
+    let mut diagnostics: Vec<_> = analysis.diagnostics().collect();
+    diagnostics.sort_by_key(|(_, it)| (&it.location.file, it.location.line));
+    diagnostics
 }

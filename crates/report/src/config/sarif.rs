@@ -1,7 +1,7 @@
 //! The config checker's diagnostics as SARIF 2.1.0, for code scanning.
 
-use crate::config::{DiagnosticText, error_message, localize};
-use crate::{Language, sarif};
+use crate::config::{DiagnosticText, describe_error, localize, messages};
+use crate::{Language, Options, sarif};
 use serde_json::{Value, json};
 use settings::{Analysis, Applicability, Diagnostic, Error, FileChange, Location, QueueReport, Rule};
 use std::collections::BTreeMap;
@@ -10,15 +10,12 @@ use std::io::{self, Write};
 pub(super) fn write(analysis: &Analysis, language: Language, output: &mut dyn Write) -> io::Result<()> {
     let rules: BTreeMap<_, _> = analysis.diagnostics().map(|(_, it)| (it.rule.id, it)).collect();
     let rules: Value = rules.values().map(|it| descriptor(it.rule, it.documentation, language)).collect();
-    let notifications: Value = analysis.errors.iter().map(|it| notification(it, language)).collect();
-    let mut run = json!({
+    let run = json!({
         "tool": { "driver": { "name": "DLQ Lab settings", "version": env!("CARGO_PKG_VERSION"), "rules": rules } },
-        "invocations": [{ "executionSuccessful": analysis.is_complete(), "toolExecutionNotifications": notifications }],
+        "invocations": [{ "executionSuccessful": analysis.is_complete(), "toolExecutionNotifications": notifications(analysis, language) }],
         "columnKind": "unicodeCodePoints",
     });
-    // Assigned afterwards, because `json!` would copy them.
-    run["results"] = analysis.diagnostics().map(|(queue, it)| result(queue, it, language)).collect();
-    sarif::write(run, output)
+    sarif::write(&run, || analysis.diagnostics().map(|(queue, it)| result(queue, it, language)), output)
 }
 
 fn descriptor(rule: &Rule, documentation: Option<&str>, language: Language) -> Value {
@@ -41,6 +38,7 @@ fn result(queue: &QueueReport, diagnostic: &Diagnostic, language: Language) -> V
     let mut result = json!({
         "ruleId": diagnostic.rule,
         "level": diagnostic.severity,
+        "partialFingerprints": { "dlqLab/v1": diagnostic.fingerprint },
         "message": { "text": format!("{name}: {} {}", text.statement(), text.help) },
         "locations": [{
             "physicalLocation": { "artifactLocation": artifact(&location.file), "region": region(location) },
@@ -62,13 +60,23 @@ fn change(change: &FileChange) -> Value {
     json!({ "artifactLocation": artifact(&change.file), "replacements": replacements.collect::<Value>() })
 }
 
-fn notification(error: &Error, language: Language) -> Value {
-    let location =
-        json!({ "artifactLocation": artifact(&error.file), "region": { "startLine": error.line } });
+/// What was not checked or could not be decided.
+fn notifications(analysis: &Analysis, language: Language) -> Value {
+    let problem = |level, it: &Error| notification(level, &describe_error(it, language), &it.file, it.line);
+    let errors =
+        analysis.errors.iter().map(|it| problem(if it.kind.is_unrelated() { "note" } else { "error" }, it));
+    let warnings = analysis.warnings.iter().map(|it| problem("warning", it));
+    let undecidable =
+        messages::undecidable(analysis, Options { language, ..Options::default() }, str::to_owned)
+            .map(|(queue, text)| notification("note", &text, &queue.location.file, queue.location.line));
+    errors.chain(warnings).chain(undecidable).collect()
+}
+
+fn notification(level: &str, text: &str, file: &str, line: u32) -> Value {
     json!({
-        "level": if error.kind.is_unrelated() { "note" } else { "error" },
-        "message": { "text": error_message(error.kind, language) },
-        "locations": [{ "physicalLocation": location }],
+        "level": level,
+        "message": { "text": sarif::escape(text) },
+        "locations": [{ "physicalLocation": { "artifactLocation": artifact(file), "region": { "startLine": line } } }],
     })
 }
 

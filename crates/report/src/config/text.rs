@@ -4,41 +4,105 @@ use super::diff::{self, source_text};
 use super::messages::{self, DiagnosticText, MESSAGES, file_name, question_message};
 use crate::{Color, Options};
 use annotate_snippets::{AnnotationKind, Group, Level, Origin, Renderer, Snippet};
-use settings::{Analysis, AnswerKind, Diagnostic, OpenQuestion, QueueReport, Severity};
+use settings::{Analysis, AnswerKind, Diagnostic, Fix, OpenQuestion, QueueReport, Rule, Severity};
 use std::io::{self, Write};
 use std::ops::Range;
 
-pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Write) -> io::Result<()> {
+/// The lines that a concise report gives to notes, to undecidable queues and to questions.
+const MAX_LISTED: usize = 5;
+
+/// What a text report shows in full. By default, a note takes one line and long lists are shortened.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Detail {
+    /// Whether notes are shown like other findings.
+    pub notes: bool,
+    /// Whether every undecidable queue and question is listed.
+    pub unknowns: bool,
+}
+
+/// Writes the terminal report.
+///
+/// # Errors
+/// When `output` fails.
+pub fn write_text(
+    analysis: &Analysis,
+    detail: Detail,
+    options: Options,
+    output: &mut dyn Write,
+) -> io::Result<()> {
     let language = options.language;
-    for (queue, diagnostic) in analysis.diagnostics() {
+    let (notes, findings): (Vec<_>, Vec<_>) = super::by_location(analysis)
+        .into_iter()
+        .partition(|(_, it)| !detail.notes && it.severity == Severity::Note);
+    for (queue, diagnostic) in findings {
         writeln!(output, "{}", render(queue, diagnostic, options))?;
         if let Some(fix) = &diagnostic.fix {
-            writeln!(output, "{}", options.paint(Color::Bold, messages::fix_title(fix, language)))?;
-            for line in diff::lines(fix, options) {
-                let color = match line.chars().next() {
-                    Some('-') => Color::Red,
-                    Some('@') => Color::Dim,
-                    _ => Color::Green,
-                };
-                writeln!(output, "  {}", options.paint(color, &line))?;
-            }
+            write_fix(fix, options, output)?;
         }
         writeln!(output)?;
     }
-    let gaps = messages::gaps(analysis, options, str::to_owned);
-    if !gaps.is_empty() {
-        writeln!(output, "{}\n", gaps.join("\n"))?;
-    }
-    let questions = messages::questions(analysis);
+
+    let shorten = |mut lines: Vec<String>| {
+        if !detail.unknowns && lines.len() > MAX_LISTED + 1 {
+            let hidden = lines.split_off(MAX_LISTED).len();
+            lines.push(MESSAGES.format(language, "report.more", &[("count", &hidden)]));
+        }
+        lines
+    };
+    let undecidable = messages::undecidable(analysis, options, str::to_owned).map(|(_, sentence)| sentence);
+    let questions = messages::questions(analysis).into_iter().map(|it| {
+        format!("  {}\n    {}", options.display(&question_message(it, language)), answer_flag(it, options))
+    });
+    let mut questions = shorten(questions.collect());
     if !questions.is_empty() {
-        writeln!(output, "{}", options.paint(Color::Bold, MESSAGES.get(language, "report.questions")))?;
-        for question in questions {
-            let sentence = options.display(&question_message(question, language));
-            writeln!(output, "  {sentence}\n    {}", answer_flag(question, options))?;
-        }
-        writeln!(output)?;
+        questions.insert(0, options.paint(Color::Bold, MESSAGES.get(language, "report.questions")));
     }
-    writeln!(output, "{}", options.paint(Color::Bold, &messages::summary(analysis, language)))
+    let skipped = messages::skipped(analysis, language, str::to_owned).collect();
+    for lines in [note_lines(&notes, options), shorten(undecidable.collect()), skipped, questions] {
+        if !lines.is_empty() {
+            writeln!(output, "{}\n", lines.join("\n"))?;
+        }
+    }
+    writeln!(output, "{}", options.paint(Color::Bold, &super::summary::summary(analysis, language)))
+}
+
+fn write_fix(fix: &Fix, options: Options, output: &mut dyn Write) -> io::Result<()> {
+    writeln!(output, "{}", options.paint(Color::Bold, messages::fix_title(fix, options.language)))?;
+    for line in diff::lines(fix, options) {
+        let color = match line.chars().next() {
+            Some('-') => Color::Red,
+            Some('@') => Color::Dim,
+            _ => Color::Green,
+        };
+        writeln!(output, "  {}", options.paint(color, &line))?;
+    }
+    Ok(())
+}
+
+/// One line per note, or per rule if there are many.
+fn note_lines(notes: &[(&QueueReport, &Diagnostic)], options: Options) -> Vec<String> {
+    let line = |&(queue, note): &(&QueueReport, &Diagnostic)| {
+        let label = options.paint(Color::Dim, &format!("note[{}]", note.rule.id));
+        let statement = DiagnosticText::new(note, options.language).statement();
+        format!(
+            "{}: {label} {}: {statement}",
+            messages::position(&note.location),
+            options.display(&queue.name)
+        )
+    };
+    if notes.len() <= MAX_LISTED {
+        return notes.iter().map(line).collect();
+    }
+    let mut lines = Vec::new();
+    for &rule in Rule::all() {
+        let mut notes = notes.iter().filter(|(_, it)| it.rule == rule);
+        lines.extend(notes.next().map(line));
+        if let hidden @ 1.. = notes.count() {
+            lines.push(MESSAGES.format(options.language, "report.more", &[("count", &hidden)]));
+        }
+    }
+    lines
 }
 
 fn render(queue: &QueueReport, diagnostic: &Diagnostic, options: Options) -> String {

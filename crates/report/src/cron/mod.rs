@@ -38,6 +38,7 @@ pub fn write(
         Format::Csv => data::write_csv(analysis, options.language, output),
         Format::Markdown => note::write(&summary, output),
         Format::Sarif => sarif::write(&summary, output),
+        Format::Github => Err(io::ErrorKind::Unsupported.into()),
     }
 }
 

@@ -41,5 +41,5 @@ pub(super) fn write(summary: &Summary, output: &mut dyn Write) -> io::Result<()>
         .map(|file| json!({ "location": artifact(&file.name, UNNAMED), "properties": { "system": file.system } }))
         .collect();
     let driver = json!({ "name": "DLQ Lab cron", "version": env!("CARGO_PKG_VERSION"), "rules": rules });
-    sarif::write(json!({ "tool": { "driver": driver }, "artifacts": artifacts, "results": results }), output)
+    sarif::write(&json!({ "tool": { "driver": driver }, "artifacts": artifacts }), || &results, output)
 }

@@ -43,7 +43,7 @@ pub fn write(
         Format::Csv => csv::write(&report, output),
         Format::Markdown if report.rows().len() == 1 => note::write(&report, output),
         Format::Markdown => incident::write(&report, output),
-        Format::Sarif => Err(io::ErrorKind::Unsupported.into()),
+        Format::Sarif | Format::Github => Err(io::ErrorKind::Unsupported.into()),
     }
 }
 

@@ -1,0 +1,71 @@
+//! `--fix` writes the fixed files, and `--diff` prints them as a patch.
+
+use super::project::Project;
+use super::{patch, paths};
+use crate::command::{Context, Error};
+use crate::host::Stream;
+use report::{Color, Options, printable};
+use settings::{Analysis, FixedFile, Severity};
+use std::io::{self, Write};
+
+/// Replaces each file atomically. One fix can span files, so a failed write restores the earlier ones.
+pub(super) fn write(files: &[FixedFile], project: &Project, context: &Context<'_>) -> Result<(), Error> {
+    let original = |file: &FixedFile| &project.files[&file.name].source.bytes;
+    let replace = |name: &str, bytes: &[u8]| {
+        context.host.write_file(name, bytes).map_err(|cause| Error::io("cannot_write", name, &cause))
+    };
+    for file in files {
+        if context.read_file(&file.name)?.bytes != *original(file) {
+            return Err(Error::new("cannot_write", &file.name).explained_by("changed"));
+        }
+    }
+    for (index, file) in files.iter().enumerate() {
+        if let Err(error) = replace(&file.name, &file.bytes) {
+            for written in &files[..index] {
+                replace(&written.name, original(written)).unwrap_or_else(|error| context.report(&error));
+            }
+            return Err(error);
+        }
+    }
+    for file in files {
+        context.notify("fixed", &[("path", &printable(&file.name))]);
+    }
+    Ok(())
+}
+
+/// A pipe gets the exact bytes, and a terminal gets text that is safe to show.
+pub(super) fn print_diff(
+    files: &[FixedFile],
+    remaining: &Analysis,
+    project: &Project,
+    context: &Context<'_>,
+) -> Result<(), Error> {
+    context.print(|output| {
+        for fixed in files {
+            let file = &project.files[&fixed.name];
+            let path = paths::below(&project.working_directory, &file.absolute).unwrap_or(&fixed.name);
+            if context.host.is_terminal(Stream::Stdout) {
+                let [old, new] = [&file.source.bytes, &fixed.bytes].map(|it| scanner::decode(it).text);
+                show(&patch::unified(path, old.as_bytes(), new.as_bytes()), context.options, output)?;
+            } else {
+                output.write_all(&patch::unified(path, &file.source.bytes, &fixed.bytes))?;
+            }
+        }
+        Ok(())
+    })?;
+    let count = remaining.diagnostics().filter(|(_, it)| it.severity > Severity::Note).count();
+    context.notify("diff_summary", &[("files", &files.len()), ("count", &count)]);
+    Ok(())
+}
+
+fn show(patch: &[u8], options: Options, output: &mut dyn Write) -> io::Result<()> {
+    for line in String::from_utf8_lossy(patch).lines() {
+        let color = match line.chars().next() {
+            Some('-') => Color::Red,
+            Some('+') => Color::Green,
+            _ => Color::Dim,
+        };
+        writeln!(output, "{}", options.paint(color, &options.display(&line.replace('\t', "    "))))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,160 @@
+//! `dlq-lab config`: the queue config checker.
+
+mod baseline;
+mod config_file;
+mod excludes;
+mod fixes;
+mod options;
+mod patch;
+mod paths;
+mod project;
+
+use super::{Arguments, Context, Error, Status, Subcommand};
+use config_file::ConfigFile;
+use project::Project;
+use report::Format;
+use report::config::{Detail, describe_error, explain, explain_all, write_project_json, write_text};
+use settings::{Analysis, Applicability, ErrorKind, Options, Severity, analyze};
+
+pub(super) static COMMAND: Subcommand = Subcommand {
+    name: "config",
+    aliases: &["settings"],
+    messages: report::Catalog::new(
+        include_str!("../../../messages/config.en.json"),
+        include_str!("../../../messages/config.th.json"),
+    ),
+    formats: &[Format::Text, Format::Json, Format::Csv, Format::Markdown, Format::Sarif, Format::Github],
+    flags: options::flags,
+    run,
+};
+
+fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
+    if let Some(id) = arguments.get("explain") {
+        let language = context.options.language;
+        let text = if id == "all" { explain_all(language) } else { explain(options::rule(id)?, language) };
+        return context.print(|output| output.write_all(text.as_bytes())).map(|()| Status::Success);
+    }
+    options::check_combinations(arguments)?;
+    let file = ConfigFile::load(arguments, context)?;
+    let mut options = options::parse(arguments, &file)?;
+    let project = Project::read(arguments, &file, context)?;
+    options.discovered.clone_from(&project.discovered);
+    if let Some(path) = arguments.get("baseline").filter(|_| !arguments.has("write-baseline")) {
+        options.baseline = Some(baseline::read(path, &project, context)?);
+    }
+    Check { arguments, context, project, options }.run()
+}
+
+/// One run of the checker, with its inputs loaded.
+struct Check<'a> {
+    arguments: &'a Arguments,
+    context: &'a Context<'a>,
+    project: Project,
+    options: Options,
+}
+
+impl Check<'_> {
+    fn run(&self) -> Result<Status, Error> {
+        let Check { arguments, context, project, options } = self;
+        let inputs = project.inputs();
+        let result = if arguments.has("fix") || arguments.has("diff") {
+            settings::apply_fixes(&inputs, options).map(|it| (it.analysis, it.files))
+        } else {
+            analyze(&inputs, options).map(|it| (it, Vec::new()))
+        };
+        let (analysis, fixed) = result.map_err(|cause| self.error(&cause))?;
+        self.reject_unused_answers(&analysis)?;
+
+        let (fails, is_listed) = if let Some(path) = arguments.get("write-baseline") {
+            baseline::write(path, &analysis, context)?;
+            (false, false)
+        } else if arguments.has("diff") {
+            fixes::print_diff(&fixed, &analysis, project, context)?;
+            (!fixed.is_empty() || self.fails(&analysis), false)
+        } else {
+            fixes::write(&fixed, project, context)?;
+            self.print(&analysis)?;
+            (self.fails(&analysis), matches!(arguments.format(), Format::Text | Format::Github))
+        };
+        let has_fatal_error = self.report_problems(&analysis, is_listed);
+        Ok(if has_fatal_error { Status::Error } else { Status::findings_if(fails) })
+    }
+
+    fn fails(&self, analysis: &Analysis) -> bool {
+        let is_incomplete = self.project.has_unreadable
+            || !analysis.is_complete()
+            || analysis.queues.iter().flat_map(|it| &it.questions).any(|it| it.missing.is_some());
+        let threshold = options::fail_on(self.arguments);
+        analysis.diagnostics().any(|(_, it)| it.severity >= threshold)
+            || (self.arguments.has("strict") && is_incomplete)
+    }
+
+    fn print(&self, analysis: &Analysis) -> Result<(), Error> {
+        let Check { arguments, context, .. } = self;
+        // Whatever can fail the run is shown in full.
+        let mut detail = Detail::default();
+        detail.notes = arguments.has("verbose") || options::fail_on(arguments) == Severity::Note;
+        detail.unknowns = arguments.has("verbose") || arguments.has("strict");
+        context.print(|output| match arguments.format() {
+            Format::Text => {
+                write_text(analysis, detail, context.options, output)?;
+                self.fix_hint(analysis).map_or(Ok(()), |hint| writeln!(output, "{hint}"))
+            }
+            Format::Json if self.project.has_directory => {
+                write_project_json(analysis, context.options.language, output)
+            }
+            format => report::config::write(analysis, format, &context.options, output),
+        })
+    }
+
+    fn fix_hint(&self, analysis: &Analysis) -> Option<String> {
+        let findings = analysis.diagnostics().filter(|(_, it)| it.severity > Severity::Note);
+        let fixes = findings.filter_map(|(_, it)| it.fix.as_ref());
+        let count = fixes.filter(|it| it.applicability == Applicability::Safe).count();
+        (count > 0 && !self.arguments.has("fix") && !options::reads_stdin(self.arguments))
+            .then(|| self.context.message("fixable", &[("count", &count)]))
+    }
+
+    /// An unused answer in the config file is only a warning, because it may be about another directory.
+    fn reject_unused_answers(&self, analysis: &Analysis) -> Result<(), Error> {
+        let is_flag =
+            |id: &str| self.arguments.all("answer").filter_map(options::answer).any(|it| it.0 == id);
+        let mut unused = analysis.warnings.iter().filter(|it| it.kind == ErrorKind::UnusedAnswer);
+        unused.find(|it| it.subject.as_deref().is_some_and(is_flag)).map_or(Ok(()), |it| Err(self.error(it)))
+    }
+
+    /// Reports what the output has not listed. Returns whether a file named by the user could not be checked.
+    fn report_problems(&self, analysis: &Analysis, is_listed: bool) -> bool {
+        let errors = analysis.errors.iter().filter(|it| !it.kind.is_unrelated());
+        let (skipped, fatal): (Vec<_>, Vec<_>) =
+            errors.partition(|it| self.project.discovered.contains(&it.file));
+        if !is_listed {
+            for problem in skipped.into_iter().chain(&analysis.warnings) {
+                let line =
+                    report::config::problem_line(problem, self.context.options.language, str::to_owned);
+                self.context.eprint(&(line + "\n"));
+            }
+        }
+        for cause in &fatal {
+            self.context.report(&self.error(cause));
+        }
+        !fatal.is_empty()
+    }
+
+    fn error(&self, cause: &settings::Error) -> Error {
+        let message = describe_error(cause, self.context.options.language);
+        if matches!(cause.kind, ErrorKind::UnknownAnswer | ErrorKind::UnusedAnswer) {
+            return Error::new("bad_answer", message).explained_by("refused");
+        }
+        if cause.kind.is_unrelated() && self.project.has_directory {
+            let paths: Vec<_> = self.arguments.files().collect();
+            return Error::new("refused", paths.join(", ")).explained_by("no_queues");
+        }
+        let error = Error::new("refused", format!("{message} ({})", cause.code()));
+        let line = (!cause.source_line.is_empty()).then_some(cause.line);
+        match self.project.files.get(&cause.file) {
+            Some(file) => error.at(file.source.input(), line, cause.kind.is_syntax().then_some(cause.column)),
+            None => error,
+        }
+    }
+}

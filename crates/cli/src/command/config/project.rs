@@ -1,0 +1,144 @@
+//! Reads the files to check: those that the user names, and the relevant ones in directories.
+
+use super::config_file::ConfigFile;
+use super::excludes::Excludes;
+use super::options;
+use crate::command::context::{MIB, Source};
+use crate::command::{Arguments, Context, Error};
+use crate::host::{FileKind, walk_excluding};
+use report::printable;
+use settings::{Input, MAX_FILE_SIZE, is_candidate, is_relevant};
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, ErrorKind};
+
+/// The limit for the files that stay in memory. Unrelated files are dropped as they are read.
+const MAX_PROJECT_BYTES: usize = 128 * MIB;
+
+/// A project with this many files shows progress.
+const MANY_FILES: usize = 500;
+
+pub(super) struct File {
+    pub(super) source: Source,
+    /// Its absolute path with links resolved, or else its name.
+    pub(super) absolute: String,
+}
+
+#[derive(Default)]
+pub(super) struct Project {
+    /// The files, by their name in reports.
+    pub(super) files: BTreeMap<String, File>,
+    /// The names of the files that were found in a directory.
+    pub(super) discovered: BTreeSet<String>,
+    pub(super) working_directory: String,
+    pub(super) has_directory: bool,
+    /// Whether something in a directory could not be opened.
+    pub(super) has_unreadable: bool,
+    /// Absolute paths, so that overlapping arguments check each file once.
+    seen: BTreeSet<String>,
+    total_bytes: usize,
+}
+
+/// What became of a directory entry.
+enum Entry {
+    Relevant(Vec<u8>),
+    Unrelated,
+    /// Skipped with the message that has this key.
+    Skipped(&'static str),
+}
+
+impl Project {
+    pub(super) fn read(
+        arguments: &Arguments,
+        file: &ConfigFile,
+        context: &Context<'_>,
+    ) -> Result<Self, Error> {
+        let host = context.host;
+        let working_directory = host.canonicalize(".").unwrap_or_default();
+        let excludes = Excludes::new(arguments, file, &working_directory)?;
+        let (directories, files): (Vec<_>, Vec<_>) =
+            arguments.files().filter(|it| *it != "-").partition(|it| host.read_dir(it).is_ok());
+        let mut project =
+            Project { working_directory, has_directory: !directories.is_empty(), ..Project::default() };
+        if options::reads_stdin(arguments) {
+            project.add(context.read(None, MAX_PROJECT_BYTES, 0)?, String::new())?;
+        }
+        for path in files {
+            let absolute = host.canonicalize(path).unwrap_or_else(|_| path.to_owned());
+            if project.seen.insert(absolute.clone()) {
+                let bytes = context.read(Some(path), MAX_PROJECT_BYTES, project.total_bytes)?.bytes;
+                project.add(Source { name: display_name(path).to_owned(), bytes }, absolute)?;
+            }
+        }
+        for root in directories {
+            project.add_directory(root, &excludes, context)?;
+        }
+        if project.files.len() >= MANY_FILES {
+            host.progress(Some(&context.message("progress.checking", &[("count", &project.files.len())])));
+        }
+        Ok(project)
+    }
+
+    pub(super) fn inputs(&self) -> Vec<Input<'_>> {
+        self.files.values().map(|it| it.source.input()).collect()
+    }
+
+    fn add(&mut self, source: Source, absolute: String) -> Result<(), Error> {
+        self.total_bytes += source.bytes.len();
+        if self.total_bytes > MAX_PROJECT_BYTES {
+            return Err(Error::new("too_large", source.name).with("limit", MAX_PROJECT_BYTES / MIB));
+        }
+        self.files.insert(source.name.clone(), File { source, absolute });
+        Ok(())
+    }
+
+    fn add_directory(&mut self, root: &str, excludes: &Excludes, context: &Context<'_>) -> Result<(), Error> {
+        let unreadable = |cause| Error::io("cannot_read", root, &cause);
+        let absolute_root = context.host.canonicalize(root).map_err(unreadable)?;
+        let is_excluded = |path: &str, is_directory| excludes.contains(path, is_directory);
+        for entry in walk_excluding(context.host, root, &is_excluded).map_err(unreadable)? {
+            let rest = entry.path.strip_prefix(root.trim_end_matches('/')).unwrap_or(&entry.path);
+            let absolute = [absolute_root.trim_end_matches('/'), rest].concat();
+            if self.seen.contains(&absolute) {
+                continue;
+            }
+            let name = display_name(&entry.path);
+            match entry.kind.and_then(|kind| load(name, kind, context)) {
+                Ok(Entry::Unrelated) => continue,
+                Ok(Entry::Relevant(bytes)) => {
+                    self.discovered.insert(name.to_owned());
+                    self.add(Source { name: name.to_owned(), bytes }, absolute.clone())?;
+                }
+                Ok(Entry::Skipped(key)) => {
+                    context.notify(key, &[("path", &printable(name)), ("limit", &(MAX_FILE_SIZE / MIB))]);
+                }
+                Err(cause) => {
+                    self.has_unreadable = true;
+                    context.report(&Error::io("cannot_read", name, &cause));
+                }
+            }
+            self.seen.insert(absolute);
+        }
+        Ok(())
+    }
+}
+
+fn load(path: &str, kind: FileKind, context: &Context<'_>) -> io::Result<Entry> {
+    let is_file = || context.host.read_dir(path).is_err_and(|it| it.kind() == ErrorKind::NotADirectory);
+    Ok(match kind {
+        FileKind::Symlink if is_candidate(path) || !is_file() => Entry::Skipped("skipped.link"),
+        _ if !is_candidate(path) => Entry::Unrelated,
+        FileKind::File => match context.host.read(Some(path), MAX_FILE_SIZE) {
+            Err(cause) if cause.kind() == ErrorKind::FileTooLarge => Entry::Skipped("skipped.large"),
+            Err(cause) => return Err(cause),
+            Ok(bytes) if !is_relevant(&Input::new(path, &bytes)) => Entry::Unrelated,
+            // UTF-16 text has zero bytes too, so this looks at characters.
+            Ok(bytes) if scanner::decode(&bytes).text.contains('\0') => Entry::Skipped("skipped.binary"),
+            Ok(bytes) => Entry::Relevant(bytes),
+        },
+        _ => Entry::Skipped("skipped.special"),
+    })
+}
+
+fn display_name(path: &str) -> &str {
+    path.strip_prefix("./").map_or(path, |rest| rest.trim_start_matches('/'))
+}

@@ -1,0 +1,49 @@
+//! The rules' documentation as Markdown, for `--explain` and `docs/rules.md`.
+
+use super::messages::{MESSAGES, id, localize};
+use crate::Language;
+use crate::markdown::table;
+use settings::Rule;
+
+/// One rule: what it finds, why that happens, how to fix it, and its sources.
+pub fn explain(rule: &Rule, language: Language) -> String {
+    let text = |text| localize(text, language);
+    let mut section = MESSAGES.format(
+        language,
+        "explain.rule",
+        &[
+            ("id", &rule.id),
+            ("severity", &id(rule.severity)),
+            ("harm", &harm(rule, language)),
+            ("message", &text(rule.message)),
+            ("explanation", &text(rule.explanation)),
+            ("help", &text(rule.help)),
+        ],
+    );
+    let sources: Vec<_> = ["terraform"]
+        .into_iter()
+        .filter_map(|it| Some((it, rule.documentation(it)?)))
+        .map(|(system, url)| format!("- {system}: <{url}>\n"))
+        .collect();
+    if !sources.is_empty() {
+        section.extend(["\n", &sources.concat()]);
+    }
+    section
+}
+
+/// A table of all rules, followed by each one's explanation.
+pub fn explain_all(language: Language) -> String {
+    let header = ["report.rule", "report.severity", "explain.harm", "report.finding"];
+    let mut rows = vec![header.map(|key| MESSAGES.get(language, key).to_owned()).to_vec()];
+    rows.extend(Rule::all().iter().map(|rule| {
+        let title = localize(rule.title, language).to_owned();
+        vec![format!("[`{0}`](#{0})", rule.id), id(rule.severity), harm(rule, language), title]
+    }));
+    let mut sections = vec![MESSAGES.get(language, "explain.introduction").to_owned(), table(&rows)];
+    sections.extend(Rule::all().iter().map(|rule| explain(rule, language)));
+    sections.join("\n")
+}
+
+fn harm(rule: &Rule, language: Language) -> String {
+    MESSAGES.format(language, &format!("harm.{}", id(rule.harm)), &[])
+}

@@ -1,0 +1,91 @@
+//! The totals of a run.
+
+use super::messages::{MESSAGES, count};
+use crate::Language;
+use serde::Serialize;
+use settings::{Analysis, QueueStatus, Severity};
+use std::collections::BTreeMap;
+
+/// Each queue is counted once, under the worst result among its consumers.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Outcome {
+    Clean,
+    Undecidable,
+    Findings,
+}
+
+#[derive(Serialize)]
+pub(super) struct Totals {
+    queues: usize,
+    /// The queues with a finding above note level.
+    with_findings: usize,
+    clean: usize,
+    undecidable: usize,
+    errors: usize,
+    warnings: usize,
+    notes: usize,
+    ignored: usize,
+    baselined: usize,
+}
+
+impl Totals {
+    pub(super) fn of(analysis: &Analysis) -> Self {
+        let mut outcomes = BTreeMap::new();
+        for queue in &analysis.queues {
+            let outcome = match queue.status {
+                QueueStatus::Undecidable { .. } => Outcome::Undecidable,
+                _ if queue.diagnostics.iter().any(|it| it.severity > Severity::Note) => Outcome::Findings,
+                _ => Outcome::Clean,
+            };
+            let worst =
+                outcomes.entry((&queue.location.file, queue.location.line, &queue.name)).or_insert(outcome);
+            *worst = outcome.max(*worst);
+        }
+        let queues = |outcome| outcomes.values().filter(|it| **it == outcome).count();
+        let findings = |severity| analysis.diagnostics().filter(|(_, it)| it.severity == severity).count();
+        Totals {
+            queues: outcomes.len(),
+            with_findings: queues(Outcome::Findings),
+            clean: queues(Outcome::Clean),
+            undecidable: queues(Outcome::Undecidable),
+            errors: findings(Severity::Error),
+            warnings: findings(Severity::Warning),
+            notes: findings(Severity::Note),
+            ignored: analysis.ignored,
+            baselined: analysis.baselined,
+        }
+    }
+}
+
+/// Two lines: the result, and what was checked.
+pub(super) fn summary(analysis: &Analysis, language: Language) -> String {
+    let totals = Totals::of(analysis);
+    let counts = |units: &[(&str, usize)]| {
+        let present = units.iter().filter(|(_, number)| *number > 0);
+        present
+            .map(|(unit, number)| count(unit, &number.to_string(), language))
+            .collect::<Vec<_>>()
+            .join(", ")
+    };
+    let issues = counts(&[("error", totals.errors), ("warning", totals.warnings)]);
+    let others =
+        counts(&[("note", totals.notes), ("ignored", totals.ignored), ("baselined", totals.baselined)]);
+    let others = if others.is_empty() { others } else { format!(" ({others})") };
+    let key = match totals.with_findings {
+        0 if totals.undecidable > 0 || !analysis.is_complete() => "report.incomplete",
+        0 => "report.clean",
+        _ => "report.found",
+    };
+    let checked = MESSAGES.format(
+        language,
+        "report.checked",
+        &[
+            ("queues", &count("queue", &totals.queues.to_string(), language)),
+            ("rules", &count("rule", &settings::Rule::all().len().to_string(), language)),
+            ("findings", &totals.with_findings),
+            ("clean", &totals.clean),
+            ("undecidable", &totals.undecidable),
+        ],
+    );
+    format!("{}\n{checked}", MESSAGES.format(language, key, &[("issues", &issues), ("others", &others)]))
+}
