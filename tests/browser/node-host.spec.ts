@@ -100,3 +100,21 @@ test('the npm command keeps its status when the pipe closes', async () => {
   child.stdout.once('data', () => child.stdout.destroy());
   expect(await Promise.all([text(child.stderr), once(child, 'exit')])).toEqual(['', [1, null]]);
 });
+
+test('the npm command walks a project and fixes it', () => {
+  const cwd = test.info().outputPath('project');
+  const module = new URL('../settings/findings/06-split-module', import.meta.url);
+  for (const name of ['infra', 'build']) fs.cpSync(module, `${cwd}/${name}`, { recursive: true });
+  const queues = fs.readFileSync(`${cwd}/infra/queues.tf`, 'utf8');
+  fs.writeFileSync(`${cwd}/infra/queues.tf`, queues.replace('var.visibility', '60'));
+  fs.mkdirSync(`${cwd}/.git`);
+  fs.writeFileSync(`${cwd}/.gitignore`, 'build/\n');
+  fs.symlinkSync('.', `${cwd}/loop`);
+  const npm = (flag: string) => spawnSync(process.execPath, [terminal, 'config', '.', flag], { cwd, encoding: 'utf8' });
+
+  const { stdout, stderr } = nativeCli(['config', '.', '--diff'], { cwd });
+  expect(stderr).toContain('loop: Skipped');
+  expect(npm('--diff')).toMatchObject({ stdout, stderr, status: 1 });
+  expect(npm('--fix')).toMatchObject({ stdout: expect.stringContaining('Checked 1 queue '), status: 0 });
+  expect(fs.readFileSync(`${cwd}/infra/queues.tf`, 'utf8')).toBe(queues.replace('var.visibility', '1800'));
+});

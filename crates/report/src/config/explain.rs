@@ -20,11 +20,7 @@ pub fn explain(rule: &Rule, language: Language) -> String {
             ("help", &text(rule.help)),
         ],
     );
-    let sources: Vec<_> = ["terraform"]
-        .into_iter()
-        .filter_map(|it| Some((it, rule.documentation(it)?)))
-        .map(|(system, url)| format!("- {system}: <{url}>\n"))
-        .collect();
+    let sources: Vec<_> = rule.references().map(|(system, url)| format!("- {system}: <{url}>\n")).collect();
     if !sources.is_empty() {
         section.extend(["\n", &sources.concat()]);
     }

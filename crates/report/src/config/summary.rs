@@ -81,7 +81,7 @@ pub(super) fn summary(analysis: &Analysis, language: Language) -> String {
         "report.checked",
         &[
             ("queues", &count("queue", &totals.queues.to_string(), language)),
-            ("rules", &count("rule", &settings::Rule::all().len().to_string(), language)),
+            ("rules", &count("rule", &analysis.rule_count.to_string(), language)),
             ("findings", &totals.with_findings),
             ("clean", &totals.clean),
             ("undecidable", &totals.undecidable),

@@ -8,10 +8,10 @@ use settings::{Analysis, AnswerKind, Diagnostic, Fix, OpenQuestion, QueueReport,
 use std::io::{self, Write};
 use std::ops::Range;
 
-/// The lines that a concise report gives to notes, to undecidable queues and to questions.
+/// How many notes, undecidable queues or questions a concise report lists.
 const MAX_LISTED: usize = 5;
 
-/// What a text report shows in full. By default, a note takes one line and long lists are shortened.
+/// What a text report shows in full. By default, a note has no source line or fix, and long lists are shortened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Detail {
@@ -80,16 +80,15 @@ fn write_fix(fix: &Fix, options: Options, output: &mut dyn Write) -> io::Result<
     Ok(())
 }
 
-/// One line per note, or per rule if there are many.
+/// Each note with its assumptions; if there are many, only the first of each rule.
 fn note_lines(notes: &[(&QueueReport, &Diagnostic)], options: Options) -> Vec<String> {
     let line = |&(queue, note): &(&QueueReport, &Diagnostic)| {
         let label = options.paint(Color::Dim, &format!("note[{}]", note.rule.id));
-        let statement = DiagnosticText::new(note, options.language).statement();
-        format!(
-            "{}: {label} {}: {statement}",
-            messages::position(&note.location),
-            options.display(&queue.name)
-        )
+        let DiagnosticText { message, notes, .. } = DiagnosticText::new(note, options.language);
+        let (position, name) = (messages::position(&note.location), options.display(&queue.name));
+        let assumptions =
+            (!notes.is_empty()).then(|| options.paint(Color::Dim, &format!("\n  {}", notes.join(" "))));
+        format!("{position}: {label} {name}: {message}{}", assumptions.unwrap_or_default())
     };
     if notes.len() <= MAX_LISTED {
         return notes.iter().map(line).collect();

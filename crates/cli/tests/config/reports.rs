@@ -72,7 +72,6 @@ fn every_rule_and_error_has_text_in_both_languages() {
 
 /// A missing message key panics in a debug build.
 #[test]
-#[expect(clippy::disallowed_methods, reason = "the test reads its inputs")]
 fn every_sample_is_reported_with_its_placeholders_filled() {
     for entry in std::fs::read_dir("../../tests/settings").unwrap() {
         let name = entry.unwrap().file_name().into_string().unwrap();

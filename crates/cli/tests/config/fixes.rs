@@ -1,0 +1,42 @@
+//! `--diff` and `--fix`.
+
+use crate::{CLEAN, Repository, SLOW_CONSUMER};
+
+#[test]
+fn the_patch_and_the_fix_change_only_the_value() {
+    let encodings: [fn(&str) -> Vec<u8>; 3] = [
+        |text| text.into(),
+        |text| format!("\u{feff}{text}\n").replace('\n', "\r\n").into(),
+        |text| {
+            format!("\u{feff}{text}")
+                .replace('\n', "\r\n")
+                .encode_utf16()
+                .flat_map(u16::to_le_bytes)
+                .collect()
+        },
+    ];
+    for encode in encodings {
+        let (repository, name) = (Repository::new(&[("a/lambda.tf", SLOW_CONSUMER)]), "a/my คิว.tf");
+        let (before, after) = (encode(CLEAN), encode(&CLEAN.replace("= 60", "= 1800")));
+        repository.write(name, &before);
+        let diff = repository.run(". --diff");
+        assert_eq!((diff.status, &repository.read(name)), (1, &before));
+        repository.write("fix.patch", diff.stdout);
+        repository.git(&["apply", "fix.patch"]);
+        assert_eq!(repository.read(name), after);
+
+        repository.write(name, &before);
+        repository.run(". --fix").assert_prints(0, &["Fixed a/my คิว.tf", "No issues found"]);
+        assert_eq!(repository.read(name), after);
+        let again = repository.run(". --diff");
+        assert_eq!((again.status, again.stdout.len()), (0, 0));
+    }
+}
+
+#[test]
+fn a_fix_that_needs_review_is_shown_and_not_applied() {
+    let text = CLEAN.replace("= 5", "= 1");
+    let repository = Repository::new(&[("main.tf", &text)]);
+    repository.run(". --fix --fail-on note").assert_prints(1, &["one_try", "Fix ("]);
+    assert_eq!(repository.read("main.tf"), text.as_bytes());
+}

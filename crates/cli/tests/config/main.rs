@@ -1,0 +1,121 @@
+//! Acceptance tests of `dlq-lab config`.
+
+#![expect(clippy::disallowed_methods, reason = "it runs the program on files")]
+
+mod ci;
+mod findings;
+mod fixes;
+mod reports;
+mod walk;
+
+use serde_json::Value;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use tempfile::TempDir;
+
+/// A queue with one error, `no_letters`.
+const NO_DLQ: &str = r#"resource "aws_sqs_queue" "mail" {
+  visibility_timeout_seconds = 60
+}
+"#;
+
+/// A queue without findings.
+const CLEAN: &str = r#"resource "aws_sqs_queue" "invoices" {
+  visibility_timeout_seconds = 60
+  redrive_policy = jsonencode({ deadLetterTargetArn = aws_sqs_queue.dlq.arn, maxReceiveCount = 5 })
+}
+resource "aws_sqs_queue" "dlq" { message_retention_seconds = 1209600 }"#;
+
+/// A consumer of [`CLEAN`] that outlasts its visibility timeout.
+const SLOW_CONSUMER: &str = include_str!("../../../../tests/settings/findings/06-split-module/functions.tf");
+
+/// A temporary Git repository.
+struct Repository(TempDir);
+
+impl Repository {
+    fn new(files: &[(&str, &str)]) -> Self {
+        let repository = Repository(TempDir::new().unwrap());
+        repository.git(&["init", "--quiet"]);
+        for (name, text) in files {
+            repository.write(name, text);
+        }
+        repository
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.0.path().join(name)
+    }
+
+    fn write(&self, name: &str, contents: impl AsRef<[u8]>) {
+        fs::create_dir_all(self.path(name).parent().unwrap()).unwrap();
+        fs::write(self.path(name), contents).unwrap();
+    }
+
+    fn read(&self, name: &str) -> Vec<u8> {
+        fs::read(self.path(name)).unwrap()
+    }
+
+    /// Runs Git without the user's config, or the variables that a Git hook inherits.
+    fn git(&self, arguments: &[&str]) {
+        let mut git = Command::new("git");
+        git.env_clear().env("PATH", std::env::var_os("PATH").unwrap());
+        let output = git.args(arguments).current_dir(&self.0).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+    }
+
+    fn run(&self, line: &str) -> Run {
+        Run::new(self.0.path(), line)
+    }
+}
+
+/// What one run of the program printed.
+struct Run {
+    status: i32,
+    stdout: Vec<u8>,
+    /// Standard output, then standard error.
+    text: String,
+}
+
+impl Run {
+    fn new(directory: &Path, line: &str) -> Self {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_dlq-lab"));
+        let output =
+            command.current_dir(directory).arg("config").args(line.split_whitespace()).output().unwrap();
+        let text = [&output.stdout, &output.stderr].map(|it| String::from_utf8_lossy(it)).concat();
+        Run { status: output.status.code().unwrap(), stdout: output.stdout, text }
+    }
+
+    #[track_caller]
+    fn json(&self) -> Value {
+        serde_json::from_slice(&self.stdout).expect(&self.text)
+    }
+
+    #[track_caller]
+    fn assert_prints(&self, status: i32, phrases: &[&str]) {
+        assert_eq!(self.status, status, "{}", self.text);
+        for phrase in phrases {
+            assert!(self.text.contains(phrase), "`{phrase}` is missing from:\n{}", self.text);
+        }
+    }
+}
+
+fn checkout(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
+}
+
+#[test]
+fn the_rule_reference_is_current() {
+    let page = fs::read_to_string(checkout("docs/rules.md")).unwrap();
+    let explain = |rule| Run::new(&checkout(""), &format!("--explain {rule}")).text;
+    assert!(page == explain("all"), "Run: cargo run -p dlq-lab -- config --explain all > docs/rules.md");
+    assert!(explain("one_try").starts_with("## one_try\n") && page.contains(&explain("one_try")));
+}
+
+#[test]
+fn the_readme_shows_real_output() {
+    let readme = fs::read_to_string(checkout("README.md")).unwrap();
+    let sample = readme.split_once("$ dlq-lab config ").unwrap().1.split_once("```").unwrap().0;
+    let (line, output) = sample.split_once('\n').unwrap();
+    assert_eq!(Run::new(&checkout(""), line).text, output);
+}
