@@ -26,6 +26,8 @@ pub(crate) struct Behavior {
     pub(crate) tries: u8,
     /// What is given up is kept as a letter.
     pub(crate) has_letters: bool,
+    /// The consumer can dead-letter a failed message before any delivery limit is reached.
+    pub(crate) may_reject: bool,
     /// The queue's age ends before the tries do.
     pub(crate) ages_first: bool,
     /// The age of a message that nobody read can end.
@@ -443,7 +445,7 @@ impl Behavior {
                 }
                 Some(0)
             }
-            _ => self.end(it, event, is_given_up),
+            _ => self.end(it, event, is_given_up || (self.may_reject && it.failed)),
         }
     }
 
@@ -542,6 +544,7 @@ mod tests {
         batch: Batch::Apart,
         tries: 2,
         has_letters: true,
+        may_reject: false,
         ages_first: false,
         unread_may_age: false,
         letters_may_age: false,

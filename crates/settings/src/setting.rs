@@ -44,6 +44,12 @@ impl SettingId {
     pub const MAX_POLL_RECORDS: Self = Self("poll_records");
     /// Whether failed jobs are deleted at once.
     pub const REMOVE_ON_FAIL: Self = Self("removes_failed");
+    /// Whether the queue survives a broker restart.
+    pub const DURABLE: Self = Self("durable");
+    /// Whether the queue is deleted when its last consumer disconnects.
+    pub const AUTO_DELETE: Self = Self("auto_delete");
+    /// How long the queue may be unused before it is deleted.
+    pub const QUEUE_EXPIRY: Self = Self("expires");
 
     /// The ID as it appears in JSON.
     pub fn as_str(self) -> &'static str {

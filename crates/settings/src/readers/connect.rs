@@ -8,9 +8,11 @@ use crate::model::{Ask, QueueModel};
 use crate::order::Behavior;
 use crate::properties;
 use crate::readers::Context;
+use crate::rules::{no_letters, poison_blocks};
 use crate::setting::SettingId;
 use crate::source::{SourceFile, Span};
 use crate::tree::{Member, Node, Value};
+use crate::{Assumption, Severity};
 
 pub(super) static READER: Reader = Reader { system: "kafka-connect", scope: Scope::File(read_file) };
 
@@ -20,12 +22,23 @@ fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
         let name = root.at(&["metadata", "name"]).or_else(|| root.get("name")).and_then(Node::text);
         Some(read(&config(root)?, name.unwrap_or("connector"), file.text(), syntax, context.answers))
     };
-    let mut models: Vec<_> =
-        documents.roots.iter().filter_map(|it| connector(it, documents.syntax)).collect();
+    let mut models: Vec<_> = documents
+        .roots
+        .iter()
+        .flat_map(connectors)
+        .filter_map(|it| connector(it, documents.syntax))
+        .collect();
     if models.is_empty() {
         models.extend(connector(&properties::read(file), Syntax::Assignment));
     }
     models
+}
+
+/// The connectors of a document: itself, the items of a list, or the response of `GET /connectors?expand=info`.
+pub(super) fn connectors(root: &Node) -> impl Iterator<Item = &Node> {
+    let list = root.get("connectors").or_else(|| root.get("items")).unwrap_or(root);
+    let expanded = root.members().iter().filter_map(|it| it.node.get("info"));
+    [root].into_iter().chain(list.items()).chain(expanded).filter(|it| config(it).is_some())
 }
 
 /// The settings themselves, which `POST /connectors` has under `config` and Strimzi under `spec.config`.
@@ -69,6 +82,26 @@ fn is_sink(config: &Node) -> Option<bool> {
     (has_topics || class.is_some()).then_some(has_topics)
 }
 
+/// Stopping at a bad record loses nothing, so it is a note unless a DLQ topic shows that it is unintended.
+fn rate(model: &mut QueueModel, config: &Node, skips: bool) {
+    let topic = config.get("errors.deadletterqueue.topic.name");
+    match topic.filter(|it| it.name().is_some_and(|it| !it.trim().is_empty())) {
+        _ if skips => {}
+        Some(topic) => {
+            model.dlq_span = Some(topic.span);
+            model.point(&poison_blocks::RULE, topic.span);
+        }
+        None if config.get("errors.tolerance").is_some() => {
+            model.note(&poison_blocks::RULE, Assumption::EXPLICIT_CHOICE)
+        }
+        None => model.note(&poison_blocks::RULE, Assumption::DEFAULT_INSTALLATION),
+    }
+    let is_on = |key| config.get(key).and_then(Node::truth) == Some(true);
+    if is_on("errors.log.enable") && is_on("errors.log.include.messages") {
+        model.rate(&no_letters::RULE, Severity::Warning);
+    }
+}
+
 pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answers: &Answers) -> QueueModel {
     let get = |key: &str| config.get(key);
     let tolerance = get("errors.tolerance");
@@ -86,19 +119,22 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
     let is_sink = is_sink(config).or(answers.truth("sink_connector"));
     let is_source = is_sink == Some(false);
     let topic = topic.filter(|_| !is_source);
+    // Confluent Cloud creates a DLQ topic for each managed sink.
+    let is_managed = !is_source && (get("kafka.auth.mode").is_some() || get("kafka.api.key").is_some());
     let goes_on = tolerates.known() == Some(1);
     let reports = answers.truth("connector_reports").filter(|_| !is_source);
     let behavior = Behavior {
         tries: 2,
         has_letters: true,
         failure_stops: tolerates.known() == Some(0) || (goes_on && reports == Some(false)),
-        failure_drops: goes_on && topic.is_none(),
+        failure_drops: goes_on && topic.is_none() && !is_managed,
         ..Behavior::default()
     };
     let span = get("connector.class").unwrap_or(config).span;
     let mut model =
         QueueModel::new(get("name").and_then(Node::text).unwrap_or(name).to_owned(), span, behavior);
     model.dlq = topic.map(str::to_owned);
+    rate(&mut model, config, goes_on);
     if is_sink.is_none() && goes_on {
         let drops = Behavior { failure_drops: true, ..behavior };
         model.asks.push(
@@ -125,11 +161,11 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
         model.patches.extend(stop.and_then(|it| Patch::of(Remedy::KeepFailures, vec![it], None)));
         return model;
     }
-    let own = model.queue.clone();
+    let own = model.queue.replace(|it: char| !it.is_ascii_alphanumeric() && !"._-".contains(it), "-");
     let group = Group::of(config, syntax, config.span);
     let line = |key: &str, value: &str| match syntax {
         // Properties have no style but that of their lines.
-        Syntax::Assignment => config.members().iter().rev().find_map(|like| {
+        Syntax::Assignment if get(key).is_none() => config.members().iter().rev().find_map(|like| {
             beside(
                 text,
                 Span::new(like.node.span.file, like.at, like.at + like.name.len()),

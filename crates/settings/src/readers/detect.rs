@@ -76,7 +76,7 @@ fn is_templated(text: &str) -> bool {
 fn of_document(root: &Node) -> Option<&'static Reader> {
     match root {
         _ if cloudformation::is_template(root) => Some(&cloudformation::READER),
-        _ if connect::config(root).is_some() => Some(&connect::READER),
+        _ if connect::connectors(root).next().is_some() => Some(&connect::READER),
         _ if rabbitmq::is_definitions(root) => Some(&rabbitmq::READER),
         _ if spring::is_properties(root) => Some(&spring::READER),
         _ if sidekiq::is_config(root) => Some(&sidekiq::READER),

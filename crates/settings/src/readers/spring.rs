@@ -1,39 +1,53 @@
-//! Spring for Apache Kafka: properties of the application, and the error handler where it stands in the program.
+//! Spring for Apache Kafka: a module's properties, listeners and error handlers, read together.
 
 use super::detect::is_source_code;
-use super::{Reader, Scope};
-use crate::analysis::{Answer, AnswerKind, Measure};
-use crate::edit::{Edit, Patch, Remedy};
+use super::spring_code::{
+    Attempts, ErrorHandling, HANDLER_ATTEMPTS, Program, RETRY_TOPIC_ATTEMPTS, Recovery,
+};
+use super::{Context, Reader, Scope};
+use crate::edit::{Patch, Remedy};
 use crate::fact::{Answers, Fact};
 use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
-use crate::readers::Context;
-use crate::script::{Given, Language, read as statements, uncommented};
-use crate::setting::SettingId;
+use crate::rules::{no_letters, one_try, poison_loops};
+use crate::script::{Language, uncommented};
 use crate::source::{SourceFile, Span};
 use crate::tree::{Node, Value};
+use crate::{Answer, AnswerKind, Assumption, Measure, SettingId, Severity, Text};
+use std::collections::BTreeMap;
 
-pub(super) static READER: Reader = Reader { system: "spring-kafka", scope: Scope::File(read_file) };
-
-fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-    let documents = context.sources.documents(file);
-    let configs = documents.roots.iter().filter(|it| is_properties(it));
-    let models: Vec<_> = configs.map(|it| properties(it, context.answers)).collect();
-    if !models.is_empty() {
-        models
-    } else if is_source_code(file.text()) && is_program(file.text()) {
-        vec![program(file, context.answers)]
-    } else {
-        vec![properties(&crate::properties::read(file), context.answers)]
-    }
-}
+pub(super) static READER: Reader = Reader {
+    system: "spring-kafka",
+    scope: Scope::Project { group, read: |files, context| Ok(Application::new(files, context).models()) },
+};
 
 /// How long a consumer may take for one poll, and how many records that brings.
 const POLL_INTERVAL: i64 = 300_000;
 const POLL_RECORDS: i64 = 500;
 
-/// Attempts of the handler that Spring takes by itself.
-const ATTEMPTS: i64 = 10;
+const NO_OTHER_HANDLER: Assumption = Assumption::new(
+    "no_other_handler",
+    Text {
+        en: "No error handler is defined outside this module's checked files.",
+        th: "ไม่มี error handler อยู่นอกไฟล์ที่ตรวจของ module นี้",
+    },
+);
+
+const FATAL_EXCEPTION: Assumption = Assumption::new(
+    "fatal_exception",
+    Text {
+        en: "This affects only exceptions that are never retried, such as DeserializationException.",
+        th: "เกิดเฉพาะกับ exception ที่ไม่มีการ retry เช่น DeserializationException",
+    },
+);
+
+const TEST_CODE: Assumption = Assumption::new(
+    "test_code",
+    Text {
+        en: "Code under src/test does not run in production.",
+        th: "โค้ดใน src/test ไม่ได้ทำงานบน production",
+    },
+);
 
 /// Words by which people call the time between two tries in settings of their own.
 const PAUSES: [&str; 8] =
@@ -59,7 +73,7 @@ fn at<'a>(node: &'a Node, path: &str) -> Option<&'a Node> {
 pub(crate) fn is_properties(node: &Node) -> bool {
     // A producer alone has no consumer settings to check.
     let has = |section: &str| has_section(node, &format!("spring.kafka{section}"));
-    has(".consumer") || has(".listener") || (has("") && !has(".producer"))
+    has(".consumer") || has(".listener") || has(".retry") || (has("") && !has(".producer"))
 }
 
 /// Whether anything is set at or below a dotted path.
@@ -74,50 +88,14 @@ fn has_section(node: &Node, path: &str) -> bool {
 pub(crate) fn is_program(text: &str) -> bool {
     let code = uncommented(text, Language::Braces);
     let has = |names: &[&str]| names.iter().any(|it| code.contains(it));
-    has(&["DefaultErrorHandler", "@KafkaListener", "@RetryableTopic", "SeekToCurrentErrorHandler"])
-        || (has(&["springframework.kafka"])
-            && has(&[
-                "kafka.listener",
-                "ListenerContainer",
-                "ConsumerFactory",
-                "ConsumerConfig",
-                "RetryTopic",
-            ]))
-}
-
-/// The application's properties.
-pub(crate) fn properties(node: &Node, answers: &Answers) -> QueueModel {
-    let get = |path: &str| at(node, path);
-    let interval = get("spring.kafka.consumer.properties.max.poll.interval.ms")
-        .or_else(|| get("spring.kafka.properties.max.poll.interval.ms"))
-        .or_else(|| get("spring.kafka.consumer.max-poll-interval"));
-    let interval = Fact::milliseconds(interval, "max.poll.interval.ms", Some(POLL_INTERVAL), answers);
-    let records = get("spring.kafka.consumer.max-poll-records")
-        .or_else(|| get("spring.kafka.consumer.properties.max.poll.records"));
-    let records = Fact::count(records, "max-poll-records", Some(POLL_RECORDS), answers);
-    let mut model = judged(at(node, "spring.kafka").unwrap_or(node).span, interval, records, None, answers);
-    let after = model.margins.run_doubled_after;
-    let longer = Behavior { run_may_outlive: true, ..model.behavior };
-    for (name, pause) in own_pauses(node) {
-        // What reads these names stands in the program.
-        let left = after.map(|it| (it - pause).max(0));
-        if answers.value(&name).is_none() {
-            model.asks.push(Ask::new(
-                &format!("value:{name}"),
-                AnswerKind::Truth,
-                vec![(Answer::Yes, longer, left)],
-            ));
-        }
-    }
-    let without = Behavior { has_letters: false, ..model.behavior };
-    match answers.truth("recoverer") {
-        Some(recovers) => model.behavior.has_letters = recovers,
-        None => model.asks.push(
-            Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)])
-                .missing("DefaultErrorHandler"),
-        ),
-    }
-    model
+    has(&[
+        "DefaultErrorHandler",
+        "@KafkaListener",
+        "@RetryableTopic",
+        "SeekToCurrentErrorHandler",
+        "RetryTopicConfigurationBuilder",
+    ]) || (has(&["springframework.kafka"])
+        && has(&["kafka.listener", "ListenerContainer", "ConsumerFactory", "ConsumerConfig", "RetryTopic"]))
 }
 
 /// Maps outside Spring's own that hold a pause between tries, in milliseconds.
@@ -148,102 +126,289 @@ fn own_pauses(node: &Node) -> Vec<(String, i64)> {
     found
 }
 
-/// The error handler of a program.
-pub(crate) fn program(file: &SourceFile, answers: &Answers) -> QueueModel {
-    let text = file.text();
-    let all = statements(file, Language::Braces);
-    let code = uncommented(text, Language::Braces);
-    let call = |name: &str| all.iter().find(|it| it.name.rsplit('.').next() == Some(name));
-    let number = |name: &str, at: usize| {
-        let statement = call(name)?;
-        let Given::Call(listed, _) = &statement.given else { return None };
-        listed.get(at).map(|it| (it.thousandths().map(|it| it / 1000), it.span))
-    };
-    // A fixed pause has retries as its second argument; the first attempt comes before them.
-    let attempts = match number("FixedBackOff", 1) {
-        Some((Some(retries), place)) => Fact::Known { value: retries.saturating_add(1), place: Some(place) },
-        Some((None, _)) => Fact::Unknown("FixedBackOff".to_owned()),
-        None if call("ExponentialBackOff").is_some()
-            || call("ExponentialBackOffWithMaxRetries").is_some() =>
-        {
-            match number("ExponentialBackOffWithMaxRetries", 0) {
-                Some((Some(retries), place)) => {
-                    Fact::Known { value: retries.saturating_add(1), place: Some(place) }
-                }
-                _ => Fact::Unknown("ExponentialBackOff".to_owned()),
-            }
-        }
-        None => Fact::default(ATTEMPTS),
-    };
-    let keeps = call("DeadLetterPublishingRecoverer").is_some()
-        || code.contains("@RetryableTopic")
-        || code.contains("DeadLetterPublishingRecoverer ");
-    // With a handler made elsewhere, this program does not say what becomes of a record.
-    let has_handler =
-        ["DefaultErrorHandler", "SeekToCurrentErrorHandler"].iter().any(|it| call(it).is_some());
-    let custom = call("DefaultErrorHandler").is_some_and(|it| match &it.given {
-        Given::Call(listed, _) => listed.iter().any(|it| matches!(&it.value, Value::Unknown(name) if !name.contains("BackOff") && !name.contains("backOff"))),
-        Given::Value(_) => false,
-    });
-    let interval = Fact::default(POLL_INTERVAL);
-    let anchors = ["DefaultErrorHandler", "SeekToCurrentErrorHandler", "RetryableTopic", "KafkaListener"];
-    let span = anchors.into_iter().find_map(call).map_or(file.start(), |it| it.span);
-    let mut model = judged(span, interval, Fact::default(POLL_RECORDS), Some(&attempts), answers);
-    let is_known = keeps || (has_handler && !custom);
-    let without = Behavior { has_letters: false, ..model.behavior };
-    match (is_known, answers.truth("recoverer")) {
-        (true, _) => model.behavior.has_letters = keeps,
-        (false, Some(recovers)) => model.behavior.has_letters = recovers,
-        (false, None) => {
-            model.asks.push(
-                Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)])
-                    .missing("DefaultErrorHandler"),
-            );
-        }
-    }
-    // What cannot be handled goes to the dead-letter topic; the template is that of the program.
-    let handler = call("DefaultErrorHandler").filter(|_| !keeps);
-    let edit = handler.and_then(|it| {
-        let at = it.span.to + text.get(it.span.to..)?.find('(')? + 1;
-        let comma = if text[at..].trim_start().starts_with(')') { "" } else { ", " };
-        Some(Edit {
-            at: Span::new(file.id, at, at),
-            text: format!("new DeadLetterPublishingRecoverer(template){comma}"),
-        })
-    });
-    model.patches.extend(edit.and_then(|it| Patch::of(Remedy::KeepFailures, vec![it], None)));
-    model.facts.push((SettingId::MAX_ATTEMPTS, attempts));
-    model
+/// The path up to a Maven or Gradle source set, or else the file's directory.
+fn source_set(file: &SourceFile) -> String {
+    let path = format!("/{}/", file.directory().replace('\\', "/"));
+    let end = ["/src/main/", "/src/test/"].iter().filter_map(|it| Some(path.rfind(it)? + it.len())).max();
+    path[..end.unwrap_or(path.len())].to_owned()
 }
 
-/// A consumer that must come back in time, or its records go to another.
-fn judged(
-    span: Span,
-    interval: Fact,
-    records: Fact,
-    attempts: Option<&Fact>,
-    answers: &Answers,
-) -> QueueModel {
-    // All records of one poll share its time.
-    let each = interval.known().zip(records.known()).map(|(interval, records)| interval / records.max(1));
-    let run = answers.number("longest_run").map(|it| it * 1000);
-    let tries = attempts.and_then(Fact::known);
-    let behavior = Behavior {
-        tries: if tries == Some(1) { 1 } else { 2 },
-        has_letters: true,
-        run_may_outlive: run.zip(each).is_some_and(|(run, each)| run > each),
-        ..Behavior::default()
-    };
-    let mut model = QueueModel::new("spring.kafka".to_owned(), span, behavior);
-    model.margins.run_doubled_after = each;
-    model.measures = vec![
-        (Hazard::RedeliveredWhileRunning, Measure::after(each)),
-        (Hazard::FailureDiscarded, Measure { attempts: tries.filter(|it| *it > 1), ..Measure::default() }),
-    ];
-    if run.is_none() {
-        let longer = Behavior { run_may_outlive: true, ..behavior };
-        model.asks.push(Ask::new("longest_run", AnswerKind::Seconds, vec![(Answer::More, longer, each)]));
+fn group(files: Vec<&SourceFile>) -> Vec<Vec<&SourceFile>> {
+    let mut modules = BTreeMap::<_, Vec<_>>::new();
+    for file in files {
+        modules.entry(source_set(file)).or_default().push(file);
     }
-    model.facts = vec![(SettingId::VISIBILITY_TIMEOUT, interval), (SettingId::MAX_POLL_RECORDS, records)];
-    model
+    modules.into_values().collect()
+}
+
+/// The value that all candidates share. If they differ, it depends on the profile or the container.
+fn agreed(name: &str, mut candidates: impl Iterator<Item = Node>) -> Option<Node> {
+    let first = candidates.next()?;
+    let is_shared = candidates.all(|it| {
+        it.value == first.value || it.thousandths().is_some_and(|it| Some(it) == first.thousandths())
+    });
+    Some(if is_shared { first } else { Node { value: Value::Unknown(name.to_owned()), span: first.span } })
+}
+
+/// Converts Spring Boot's `30s` or `10m` to milliseconds, and leaves any other value as it is.
+fn in_milliseconds(node: Node) -> Node {
+    let units = [("ms", 1), ("s", 1000), ("m", 60_000), ("h", 3_600_000)];
+    let value = units
+        .iter()
+        .find_map(|(unit, scale)| crate::tree::number(node.text()?.strip_suffix(unit)?)?.checked_mul(*scale));
+    Node { value: value.map_or(node.value, Value::Number), span: node.span }
+}
+
+fn config_span(config: &Node) -> Span {
+    let flat = || config.members().iter().find(|it| it.name.starts_with("spring.kafka")).map(|it| &it.node);
+    at(config, "spring.kafka").or_else(flat).unwrap_or(config).span
+}
+
+struct Application<'a> {
+    /// One for each file or profile.
+    configs: Vec<Node>,
+    programs: Vec<Program<'a>>,
+    answers: &'a Answers,
+    is_test: bool,
+}
+
+impl<'a> Application<'a> {
+    fn new(files: &[&'a SourceFile], context: &Context<'a>) -> Self {
+        let (mut configs, mut programs) = (Vec::new(), Vec::new());
+        for file in files {
+            if matches!(file.extension(), Some("java" | "kt")) {
+                programs.push(Program::new(file));
+                continue;
+            }
+            let documents = context.sources.documents(file);
+            if documents.roots.iter().any(is_properties) {
+                configs.extend(documents.roots.iter().cloned());
+            } else if is_source_code(file.text()) && is_program(file.text()) {
+                programs.push(Program::new(file));
+            } else {
+                configs.push(crate::properties::read(file));
+            }
+        }
+        let is_test = files.first().is_some_and(|it| source_set(it).ends_with("/src/test/"));
+        Application { configs, programs, answers: context.answers, is_test }
+    }
+
+    fn models(&self) -> Vec<QueueModel> {
+        if self.programs.is_empty() {
+            return self
+                .configs
+                .iter()
+                .filter(|it| is_properties(it))
+                .map(|it| self.config_alone(it))
+                .collect();
+        }
+        let polling = self.polling();
+        let mut models = Vec::new();
+        let mut has_handler = false;
+        for program in &self.programs {
+            let handlers = program.handlers();
+            has_handler |= !handlers.is_empty();
+            for handling in handlers.into_iter().chain(program.retryable_topics()) {
+                models.push(self.model(handling, &polling));
+            }
+        }
+        let listener = self.programs.iter().find_map(Program::plain_listener);
+        if !has_handler && (listener.is_some() || models.is_empty()) {
+            // A listener alone does not show how its application is configured.
+            let is_default = listener.is_some()
+                && (!self.configs.is_empty() || self.mentions(&["ListenerContainerFactory"]))
+                && !self.mentions(&["ErrorHandler", "errorHandler", "RetryTopicConfiguration"]);
+            let span = listener.unwrap_or(self.programs[0].file.start());
+            let mut model = self.model(self.implicit_handling(span, is_default), &polling);
+            if is_default {
+                model.note(&no_letters::RULE, Assumption::DEFAULT_INSTALLATION);
+                model.assume(&no_letters::RULE, NO_OTHER_HANDLER);
+            }
+            models.push(model);
+        }
+        // Baselines and sampling identify a queue by its name.
+        let mut counts = BTreeMap::new();
+        for model in &mut models {
+            let count = counts.entry(model.queue.clone()).or_insert(0);
+            *count += 1;
+            if *count > 1 {
+                model.queue = format!("{} ({count})", model.queue);
+            }
+        }
+        models
+    }
+
+    fn mentions(&self, names: &[&str]) -> bool {
+        self.programs.iter().any(|program| names.iter().any(|it| program.code.contains(it)))
+    }
+
+    fn config_alone(&self, config: &Node) -> QueueModel {
+        let alone = Application { configs: vec![config.clone()], programs: Vec::new(), ..*self };
+        let mut model = alone.model(alone.implicit_handling(config_span(config), false), &alone.polling());
+        let longer = Behavior { run_may_outlive: true, ..model.behavior };
+        for (name, pause) in
+            own_pauses(config).into_iter().filter(|(name, _)| self.answers.value(name).is_none())
+        {
+            // Only the code shows whether this key is a backoff.
+            let left = model.margins.run_doubled_after.map(|it| (it - pause).max(0));
+            model.asks.push(Ask::new(
+                &format!("value:{name}"),
+                AnswerKind::Truth,
+                vec![(Answer::Yes, longer, left)],
+            ));
+        }
+        model
+    }
+
+    /// The handling of listeners for which no handler was found.
+    fn implicit_handling(&self, span: Span, is_default: bool) -> ErrorHandling {
+        const ENABLED: &str = "spring.kafka.retry.topic.enabled";
+        let unknown = |name: &str| (Attempts::Unknown(name.to_owned()), Recovery::Unknown(name.to_owned()));
+        let (attempts, recovery) = match self.property(ENABLED).map(|it| self.resolve(it).truth()) {
+            Some(Some(true)) => {
+                let attempts = self.property("spring.kafka.retry.topic.attempts");
+                (
+                    attempts.map_or(Attempts::Default(RETRY_TOPIC_ATTEMPTS), Attempts::Total),
+                    Recovery::Publishes,
+                )
+            }
+            Some(None) => unknown(ENABLED),
+            _ if is_default => (Attempts::Default(HANDLER_ATTEMPTS), Recovery::Discards),
+            _ => unknown("DefaultErrorHandler"),
+        };
+        ErrorHandling::new(span, attempts, recovery)
+    }
+
+    fn property(&self, path: &str) -> Option<Node> {
+        agreed(path, self.configs.iter().filter_map(|it| at(it, path).cloned()))
+    }
+
+    /// Resolves `${key}` and `${key:default}`.
+    fn resolve(&self, mut node: Node) -> Node {
+        const MAX_DEPTH: usize = 8;
+        for _ in 0..MAX_DEPTH {
+            let Some(inner) = node.text().and_then(|it| it.strip_prefix("${")?.strip_suffix('}')) else {
+                break;
+            };
+            let (key, fallback) = match inner.split_once(':') {
+                Some((key, default)) => (key, Value::Text(default.to_owned())),
+                None => (inner, Value::Unknown(inner.to_owned())),
+            };
+            node = self.property(key).unwrap_or(Node { value: fallback, span: node.span });
+        }
+        node
+    }
+
+    /// `max.poll.interval.ms` and `max.poll.records`. Code takes precedence over properties.
+    fn polling(&self) -> [Fact; 2] {
+        let get = |name: &str, boot_name: &str| {
+            let in_code = self.programs.iter().flat_map(|it| it.consumer_property(name));
+            agreed(name, in_code.map(|it| self.resolve(it)))
+                .or_else(|| self.property(&format!("spring.kafka.consumer.properties.{name}")))
+                .or_else(|| self.property(&format!("spring.kafka.consumer.properties.[{name}]")))
+                .or_else(|| self.property(&format!("spring.kafka.consumer.properties[{name}]")))
+                .or_else(|| self.property(&format!("spring.kafka.consumer.{boot_name}")))
+                .or_else(|| self.property(&format!("spring.kafka.properties.{name}")))
+                .map(|it| self.resolve(it))
+        };
+        let interval = get("max.poll.interval.ms", "max-poll-interval").map(in_milliseconds);
+        let records = get("max.poll.records", "max-poll-records");
+        [
+            Fact::milliseconds(interval.as_ref(), "max.poll.interval.ms", Some(POLL_INTERVAL), self.answers),
+            Fact::count(records.as_ref(), "max.poll.records", Some(POLL_RECORDS), self.answers),
+        ]
+    }
+
+    fn attempts(&self, attempts: &Attempts) -> Fact {
+        let count =
+            |node: &Node| Fact::count(Some(&self.resolve(node.clone())), "attempts", None, self.answers);
+        match attempts {
+            Attempts::Default(value) => Fact::default(*value),
+            Attempts::Total(node) => count(node),
+            Attempts::Retries(node) => match count(node) {
+                Fact::Known { value, place } => Fact::Known { value: value.max(0) + 1, place },
+                fact => fact,
+            },
+            Attempts::Unlimited { .. } => Fact::Absent,
+            Attempts::Timed => Fact::Unknown("maxElapsedTime".to_owned()),
+            Attempts::Unknown(name) => {
+                self.answers.value(name).map_or(Fact::Unknown(name.clone()), Fact::default)
+            }
+        }
+    }
+
+    fn model(&self, handling: ErrorHandling, polling: &[Fact; 2]) -> QueueModel {
+        let attempts = self.attempts(&handling.attempts);
+        let answer = self.answers.truth("recoverer");
+        let has_letters = match handling.recovery {
+            Recovery::Publishes => true,
+            Recovery::Discards | Recovery::Disabled(_) => false,
+            Recovery::Unknown(_) => answer != Some(false),
+        };
+        let tries = match attempts {
+            Fact::Absent => 0,
+            Fact::Known { value: 1, .. } => 1,
+            _ => 2,
+        };
+        let behavior = Behavior { tries, has_letters, may_reject: tries == 0, ..Behavior::default() };
+        let mut model =
+            QueueModel::new(handling.topic.unwrap_or("spring.kafka".to_owned()), handling.span, behavior);
+        self.check_polling(&mut model, polling);
+        model.note(&one_try::RULE, Assumption::EXPLICIT_CHOICE);
+        match (&handling.recovery, &handling.attempts, &attempts) {
+            (Recovery::Disabled(span), ..) => {
+                model.point(&no_letters::RULE, *span);
+                model.rate(&no_letters::RULE, Severity::Warning);
+            }
+            (Recovery::Unknown(name), ..) if answer.is_none() => {
+                let without = Behavior { has_letters: false, ..model.behavior };
+                model.asks.push(
+                    Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing(name),
+                );
+            }
+            (Recovery::Unknown(_), ..) | (_, Attempts::Timed, _) => {}
+            (.., Fact::Unknown(name)) => model.asks.push(Ask::value(name)),
+            _ => {}
+        }
+        if let Attempts::Unlimited { span, is_explicit } = handling.attempts {
+            model.point(&poison_loops::RULE, span);
+            model.note(&no_letters::RULE, FATAL_EXCEPTION);
+            // Retrying transient errors without limit and dead-lettering fatal ones is a common design.
+            if is_explicit && self.mentions(&["NotRetryableException", "defaultFalse", "setClassifications"])
+            {
+                model.note(&poison_loops::RULE, Assumption::EXPLICIT_CHOICE);
+            }
+        }
+        if self.is_test {
+            model.note(&no_letters::RULE, TEST_CODE);
+            model.note(&poison_loops::RULE, TEST_CODE);
+        }
+        let measure = Measure { attempts: attempts.known().filter(|it| *it > 1), ..Measure::default() };
+        model.measures.push((Hazard::FailureDiscarded, measure));
+        model.patches.extend(handling.fix.and_then(|it| Patch::of(Remedy::KeepFailures, vec![it], None)));
+        model.facts.push((SettingId::MAX_ATTEMPTS, attempts));
+        model
+    }
+
+    /// All records of one poll must be processed within the interval, or the group rebalances.
+    fn check_polling(&self, model: &mut QueueModel, [interval, records]: &[Fact; 2]) {
+        let each = interval.known().zip(records.known()).map(|(interval, records)| interval / records.max(1));
+        model.margins.run_doubled_after = each;
+        model.measures.push((Hazard::RedeliveredWhileRunning, Measure::after(each)));
+        model.facts = vec![
+            (SettingId::VISIBILITY_TIMEOUT, interval.clone()),
+            (SettingId::MAX_POLL_RECORDS, records.clone()),
+        ];
+        let Some(seconds) = self.answers.number("longest_run") else {
+            let longer = Behavior { run_may_outlive: true, ..model.behavior };
+            model.asks.push(Ask::new("longest_run", AnswerKind::Seconds, vec![(Answer::More, longer, each)]));
+            return;
+        };
+        model.behavior.run_may_outlive = each.is_some_and(|it| seconds * 1000 > it);
+        for fact in [interval, records] {
+            if let Fact::Unknown(name) = fact {
+                model.asks.push(Ask::value(name));
+            }
+        }
+    }
 }

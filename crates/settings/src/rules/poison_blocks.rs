@@ -39,12 +39,31 @@ const CONNECT_HELP: Text = Text {
     th: "DLQ มีเฉพาะใน sink connector ถ้าให้ source ข้าม error record จะถูกทิ้ง จึงควรตั้ง alert เมื่อ task ล้มเหลวแทน",
 };
 
+const SINK_HELP: Text = Text {
+    en: "To skip bad records and keep them, set both errors.tolerance=all and a DLQ topic. That topic's \
+         replication factor defaults to 3.",
+    th: "ถ้าต้องการข้าม record ที่เสียและเก็บไว้ ให้ตั้งทั้ง errors.tolerance=all และ DLQ topic โดย replication factor ของ topic นี้มีค่า default เป็น 3",
+};
+
+const TASK_STOPS: Text = Text {
+    en: "One bad record stops the connector's task.",
+    th: "record ที่เสียเพียงรายการเดียวจะทำให้ task ของ connector หยุดทำงาน",
+};
+
+const DESPITE_DLQ: Text = Text {
+    en: "A DLQ topic is set, but one bad record still stops the connector's task.",
+    th: "ตั้ง DLQ topic ไว้แล้ว แต่ record ที่เสียเพียงรายการเดียวยังทำให้ task ของ connector หยุดทำงาน",
+};
+
 fn check(queue: &Queue) -> Vec<Violation> {
+    let is_connect = queue.system == "kafka-connect";
+    let stops = if queue.model.dlq_span.is_some() { DESPITE_DLQ } else { TASK_STOPS };
+    let fix = queue.fix(Remedy::DeadLetterPoison, Applicability::NeedsDecision);
     queue.if_reachable(Hazard::HeadOfLineBlocked, |found| Violation {
-        message: found.measure.after.and(Some(AFTER)),
-        help: (queue.system == "kafka-connect").then_some(CONNECT_HELP),
+        message: found.measure.after.and(Some(AFTER)).or(is_connect.then_some(stops)),
+        help: is_connect.then_some(if fix.is_some() { SINK_HELP } else { CONNECT_HELP }),
         span: queue.span_of(SettingId::ERROR_TOLERANCE),
-        fix: queue.fix(Remedy::DeadLetterPoison, Applicability::NeedsDecision),
+        fix,
         ..found
     })
 }

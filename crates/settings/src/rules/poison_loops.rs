@@ -29,8 +29,21 @@ pub(crate) static RULE: Rule = Rule {
     check,
 };
 
+const SPRING: Text = Text {
+    en: "The backoff has no limit, so a poison message is retried indefinitely and blocks its partition.",
+    th: "backoff ไม่มีขีดจำกัด poison message จึงถูก retry ไม่สิ้นสุดและขวาง partition",
+};
+
+const SPRING_HELP: Text = Text {
+    en: "Limit the backoff's attempts, and keep failed records with a DeadLetterPublishingRecoverer.",
+    th: "จำกัดจำนวนครั้งของ backoff และเก็บ record ที่ล้มเหลวด้วย DeadLetterPublishingRecoverer",
+};
+
 fn check(queue: &Queue) -> Vec<Violation> {
+    let is_spring = queue.system == "spring-kafka";
     queue.if_reachable(Hazard::RedeliveredForever, |found| Violation {
+        message: is_spring.then_some(SPRING),
+        help: is_spring.then_some(SPRING_HELP),
         fix: queue.fix(Remedy::LimitDeliveries, Applicability::NeedsDecision),
         ..found
     })
