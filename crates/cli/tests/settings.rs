@@ -95,10 +95,10 @@ fn celery_fixes_use_the_syntax_and_names_of_their_place() {
             "\n    task_acks_late = True",
         ),
         (
-            "@shared_task(\n    time_limit=60,\n)\ndef work(): pass\n",
+            "app = Celery()\n@shared_task(\n    acks_late=False,\n)\ndef work(): pass\n",
             "\n    acks_late=True,\n    reject_on_worker_lost=True,\n",
         ),
-        ("@shared_task(task_acks_late=True)\ndef work(): pass\n", "(acks_late=True, "),
+        ("app = Celery()\n@shared_task(task_acks_late=True)\ndef work(): pass\n", "(acks_late=True, "),
     ] {
         let result = fixed(text, "crash_loses");
         assert!(result.contains(expected), "{result}");

@@ -54,6 +54,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
             }
         }
     }
+    job_severity::rate_convention(&mut models);
     models
 }
 
@@ -141,7 +142,8 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
     let retry = change(Remedy::AllowRetries, "attempts", get("attempts"), "5")
         .or_else(|| add_attempts(job.or(queue.defaults.as_ref())?, context.sources));
     // A default backoff also serves the jobs that set their own attempts.
-    let is_shared = queue.jobs.iter().flatten().any(|it| option(it, "attempts").is_some());
+    let is_shared =
+        queue.may_get_attempts || queue.jobs.iter().flatten().any(|it| option(it, "attempts").is_some());
     let backoff = if is_shared { job.and_then(|it| it.get("backoff")) } else { written("backoff") };
     if let Some(backoff) = backoff.filter(|_| attempts.is_default()) {
         model.ignored.push(IgnoredSetting {

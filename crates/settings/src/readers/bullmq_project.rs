@@ -37,6 +37,8 @@ pub(super) struct Queue {
     pub(super) jobs: Vec<Option<Node>>,
     /// Whether a `failed` listener sees the job before it is removed.
     pub(super) has_listener: bool,
+    /// Whether a job with its own `attempts` is added to a queue that could not be identified.
+    pub(super) may_get_attempts: bool,
 }
 
 /// Indexes of queues by name, each with the file that defines the name.
@@ -47,6 +49,9 @@ struct Project<'a> {
     queues: Vec<Queue>,
     names: Index<'a>,
     variables: Index<'a>,
+    /// The class or function that creates a queue, as in `Mail.getInstance()`.
+    factories: Index<'a>,
+    has_untraced_attempts: bool,
     /// The key and options of each `BullModule.forRoot`.
     roots: Vec<(&'a SourceFile, Option<&'a str>, Node)>,
 }
@@ -55,7 +60,7 @@ pub(super) fn queues(files: &[&SourceFile], sources: &Sources) -> Vec<Queue> {
     let read = |file| {
         let mut all = imports::read(file, Language::Braces, sources, &|it| WANTED.contains(&it));
         all.retain(|it| match &it.given {
-            Given::Value(node) => node.name().is_some_and(|it| it.ends_with("Queue")),
+            Given::Value(node) => node.name().is_some_and(|it| it.contains("Queue")),
             Given::Call(..) => WANTED.contains(&it.method()) || it.method() == "addBulk",
         });
         (file, all)
@@ -73,6 +78,9 @@ pub(super) fn queues(files: &[&SourceFile], sources: &Sources) -> Vec<Queue> {
         project.define(file, statement, previous.replace(statement));
     }
     statements().for_each(|(file, it)| project.connect(file, it));
+    for queue in &mut project.queues {
+        queue.may_get_attempts = project.has_untraced_attempts;
+    }
     project.queues
 }
 
@@ -91,6 +99,12 @@ fn find(index: &Index, name: &str, file: &SourceFile) -> Vec<usize> {
     nearest(file, entries.iter().copied())
 }
 
+/// The name of the top-level class or function that contains an offset.
+fn enclosing_definition(text: &str, at: usize) -> Option<&str> {
+    let header = text[..at].lines().rfind(|it| it.starts_with(char::is_alphabetic))?;
+    header.split([' ', '(', '<', ':']).skip_while(|it| !matches!(*it, "class" | "function" | "const")).nth(1)
+}
+
 fn has_listener(file: &SourceFile) -> bool {
     let code = uncommented(file.text(), Language::Braces).replace('"', "'");
     ["on('failed'", "Event('failed'", "@OnQueueFailed"].iter().any(|it| code.contains(it))
@@ -107,6 +121,7 @@ impl<'a> Project<'a> {
             worker: None,
             jobs: Vec::new(),
             has_listener: false,
+            may_get_attempts: false,
         });
         index
     }
@@ -117,7 +132,11 @@ impl<'a> Project<'a> {
             && file.text()[name.span.from..name.span.to] != *"this"
         {
             let defaults = rest.last().and_then(|it| option(it, "defaultJobOptions"));
-            let index = self.add(file, name.name().unwrap_or("queue"), name.span, defaults);
+            let index =
+                self.add(file, name.name().filter(|it| *it != "$").unwrap_or("queue"), name.span, defaults);
+            if let Some(factory) = enclosing_definition(file.text(), statement.span.from) {
+                self.factories.entry(factory.to_owned()).or_default().push((file, index));
+            }
             if let Some(variable) = previous.filter(|it| matches!(it.given, Given::Value(_))) {
                 self.variables.entry(variable.method().to_owned()).or_default().push((file, index));
             }
@@ -140,7 +159,15 @@ impl<'a> Project<'a> {
     }
 
     fn connect(&mut self, file: &'a SourceFile, statement: &Statement) {
-        let Given::Call(arguments, named) = &statement.given else { return };
+        let Given::Call(arguments, named) = &statement.given else {
+            let factory = statement.nodes().find_map(|it| it.name()?.split('.').next());
+            if let [index] = find(&self.factories, factory.unwrap_or_default(), file)[..] {
+                let known = self.variables.entry(statement.method().to_owned()).or_default();
+                known.retain(|it| it.0.id != file.id);
+                known.push((file, index));
+            }
+            return;
+        };
         let Some(first) = arguments.first() else { return };
         let name = first.get("name").unwrap_or(first).name().unwrap_or("queue");
         match statement.method() {
@@ -173,19 +200,36 @@ impl<'a> Project<'a> {
                     self.variables.entry(variable.to_owned()).or_default().extend(queues);
                 }
             }
-            method @ ("add" | "addBulk") => {
-                let variable = statement.receiver().rsplit('.').next().unwrap_or_default();
-                let [index] = find(&self.variables, variable, file)[..] else { return };
-                let is_visible = self.variables[variable].iter().any(|it| it.0.id == file.id)
-                    || imports::import_of(file.text(), variable, Language::Braces).is_some();
-                let jobs = &mut self.queues[index].jobs;
-                match method {
-                    _ if !is_visible => {}
-                    "add" => jobs.push(arguments.get(if first.is_map() { 1 } else { 2 }).cloned()),
-                    _ => jobs.extend(first.items().iter().map(|it| option(it, "opts"))),
+            "add" => {
+                self.add_job(file, statement, arguments.get(if first.is_map() { 1 } else { 2 }).cloned())
+            }
+            "addBulk" => {
+                for job in first.items() {
+                    self.add_job(file, statement, option(job, "opts"));
                 }
             }
             _ => {}
         }
+    }
+
+    fn add_job(&mut self, file: &'a SourceFile, call: &Statement, options: Option<Node>) {
+        let variable = call.receiver().rsplit('.').next().filter(|it| !it.is_empty()).unwrap_or("queue");
+        let sets = |name: &str| options.as_ref().is_some_and(|it| it.get(name).is_some());
+        let is_visible = || {
+            self.variables[variable].iter().any(|it| it.0.id == file.id)
+                || imports::import_of(file.text(), variable, Language::Braces).is_some()
+        };
+        let index = match find(&self.variables, variable, file)[..] {
+            [index] if is_visible() => index,
+            _ => {
+                self.has_untraced_attempts |= sets("attempts");
+                if !sets("removeOnFail") {
+                    return;
+                }
+                // The job's own options apply whichever queue this is.
+                self.add(file, variable, call.span, Some(unknown("defaultJobOptions", call.span)))
+            }
+        };
+        self.queues[index].jobs.push(options);
     }
 }

@@ -84,7 +84,9 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
                     patch: None,
                 }));
             }
-            omit_inherited(&mut model, &app);
+            if is_configured {
+                omit_inherited(&mut model, &app);
+            }
             tasks.push(model);
         }
         if plain.len() > MAX_LISTED_TASKS {

@@ -306,7 +306,7 @@ impl<'a> Module<'a> {
                 }
                 return self.function(span, Some(named));
             }
-            _ if method.ends_with("Celery") => {
+            _ if method.ends_with("Celery") && method.starts_with(char::is_uppercase) => {
                 self.app = Some(span);
                 self.source = named.get("config_source").cloned();
                 Site::Constructor

@@ -149,7 +149,23 @@ fn loads(app: &Module, source: &str, module: &Module) -> bool {
         || (defines_class(module, source) && !defines_class(app, source))
 }
 
-/// The settings of each candidate that no other one extends with `from base import *`.
+/// The paths of the modules that a settings module builds on, and whether by `import *` rather than a base class.
+fn extended_modules(text: &str) -> impl Iterator<Item = (String, bool)> {
+    text.lines()
+        .filter_map(|line| {
+            if let Some(class) = line.strip_prefix("class ") {
+                return Some((
+                    import_of(text, class.split(['(', ',', ')']).nth(1)?, Language::Python)?.0,
+                    false,
+                ));
+            }
+            let (module, _) = line.strip_prefix("from ")?.split_once(" import *")?;
+            Some((module.trim_start_matches('.').replace('.', "/"), true))
+        })
+        .take(MAX_ANCESTORS)
+}
+
+/// The settings of each candidate that no other one extends.
 fn environments<'a>(
     candidates: &[&'a Module<'a>],
     all: &[&'a Module<'a>],
@@ -165,15 +181,15 @@ fn environments<'a>(
             }
             let module = [&candidate].into_iter().chain(all).find(|it| it.file.id == file.id);
             settings.splice(..0, module.into_iter().flat_map(|it| it.settings.clone()));
-            for (name, _) in
-                file.text().lines().filter_map(|it| it.strip_prefix("from ")?.split_once(" import *"))
-            {
-                let name = name.trim_start_matches('.');
-                let path = name.replace('.', "/");
+            for (path, is_star) in extended_modules(file.text()) {
                 let files = sources.files().iter().filter(|it| it.id != file.id && is_module(it, &path));
                 match nearest(file, files.map(|it| (it, it))).first() {
                     Some(base) => pending.push(base),
-                    None => _ = settings.splice(..0, unresolved(name, file.start(), Site::Module)),
+                    None if is_star => {
+                        _ = settings
+                            .splice(..0, unresolved(&path.replace('/', "."), file.start(), Site::Module))
+                    }
+                    None => {}
                 }
             }
         }

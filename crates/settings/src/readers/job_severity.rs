@@ -60,6 +60,16 @@ pub(super) fn rate_failures(model: &mut QueueModel, is_discard_intended: bool) {
     }
 }
 
+/// Lowers fire-and-forget jobs to notes where an application has several: that is a convention, not an oversight.
+pub(super) fn rate_convention(models: &mut [QueueModel]) {
+    let is_fire_and_forget = |it: &QueueModel| it.behavior.tries == 1 && !it.behavior.has_letters;
+    if models.iter().filter(|it| is_fire_and_forget(it)).count() > 1 {
+        for model in models.iter_mut().filter(|it| is_fire_and_forget(it)) {
+            model.note(&no_letters::RULE, Assumption::EXPLICIT_CHOICE);
+        }
+    }
+}
+
 /// Rates the redelivery of a Celery task. Without a time limit, only a timeout below `usual` milliseconds is a warning.
 pub(super) fn rate_redelivery(model: &mut QueueModel, usual: i64) {
     let timeout = model.fact(SettingId::VISIBILITY_TIMEOUT).clone();

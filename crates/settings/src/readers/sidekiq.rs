@@ -90,7 +90,9 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
         let lineage = std::iter::successors(Some(job), |it| classes.get(it.parent.as_deref()?).copied());
         model(&lineage.take(MAX_ANCESTORS).collect::<Vec<_>>(), &server, context.answers)
     };
-    defaults.iter().chain(&jobs).map(describe).collect()
+    let mut models: Vec<_> = defaults.iter().chain(&jobs).map(describe).collect();
+    job_severity::rate_convention(&mut models);
+    models
 }
 
 /// Reads a file's job classes, and adds its global settings to the server's.
@@ -201,8 +203,9 @@ fn model(lineage: &[&Job], server: &Server, answers: &Answers) -> QueueModel {
     let mut model = QueueModel::new(job.name.clone(), job.span, behavior);
     model.ignored.extend(misnamed_retry(job));
     // `retry: false` skips `sidekiq_retries_exhausted`, but not the death handlers.
-    let is_discard_intended =
-        server.has_death_handler || (!is_never && lineage.iter().any(|it| it.handles_exhaustion));
+    let is_discard_intended = server.has_death_handler
+        || ["Schedul", "Cron", "Periodic"].iter().any(|it| job.name.contains(it))
+        || (!is_never && lineage.iter().any(|it| it.handles_exhaustion));
     let tries = attempts.known().filter(|it| *it > 1);
     model.measures = vec![(Hazard::FailureDiscarded, Measure { attempts: tries, ..Measure::default() })];
     if fetches.is_none() {

@@ -141,7 +141,13 @@ pub(crate) fn import_of<'a>(text: &'a str, local: &str, language: Language) -> O
     imports.chain(requires).find_map(|(names, rest)| {
         let name = original(names)?;
         let path = rest.split(['\'', '"']).nth(1)?.trim_end_matches(".js").trim_end_matches(".ts");
-        let parts: Vec<_> = path.split('/').filter(|it| !it.starts_with(['.', '@', '~', '#'])).collect();
+        // The package in `@scope/package/module` is an alias, not a directory.
+        let is_aliased = path.starts_with('@') && !path.starts_with("@/") && path.matches('/').count() > 1;
+        let parts: Vec<_> = path
+            .split('/')
+            .skip(if is_aliased { 2 } else { 0 })
+            .filter(|it| !it.starts_with(['.', '@', '~', '#']))
+            .collect();
         Some((parts.join("/"), name))
     })
 }

@@ -1,0 +1,176 @@
+//! Celery, BullMQ and Sidekiq: what is read across files, what stays unknown, and what is above note level.
+
+use settings::{Analysis, Input, Options, QueueStatus, Severity, analyze, apply_fixes};
+
+macro_rules! case {
+    ($name:literal) => {
+        ($name, include_str!(concat!("../../../tests/settings/findings/", $name)))
+    };
+}
+
+fn check(files: &[(&str, &str)]) -> Analysis {
+    let inputs: Vec<_> = files.iter().map(|(name, text)| Input::new(name, text.as_bytes())).collect();
+    analyze(&inputs, &Options::default()).unwrap()
+}
+
+/// Compares the sorted findings. Notes are in parentheses, and `?` precedes a missing value.
+#[track_caller]
+fn expect(files: &[(&str, &str)], expected: &str) {
+    let mut found = std::collections::BTreeSet::new();
+    for queue in check(files).queues {
+        found.extend(queue.diagnostics.iter().map(|it| match it.severity {
+            Severity::Note => format!("({})", it.rule.id),
+            _ => it.rule.id.to_owned(),
+        }));
+        if let QueueStatus::Undecidable { missing } = queue.status {
+            found.extend(missing.iter().map(|it| format!("?{it}")));
+        }
+    }
+    assert_eq!(Vec::from_iter(found).join(" "), expected, "{files:#?}");
+}
+
+const DJANGO: &str =
+    "app = Celery('a')\napp.config_from_object('django.conf:settings', namespace='CELERY')\n";
+const RELIABLE: &str = case!("07-celery-project/settings.py").1;
+
+#[test]
+fn celery_tasks_inherit_from_the_app_only() {
+    let tasks = case!("07-celery-project/tasks.py");
+    expect(&[tasks, case!("07-celery-project/settings.py")], "");
+    expect(&[tasks], "?app.conf.task_acks_late");
+    expect(&[("celery.py", DJANGO)], "?settings.task_acks_late");
+    let analysis = check(&[case!("18-celery-task-leak.py")]);
+    let found: Vec<_> =
+        analysis.diagnostics().map(|(queue, it)| (queue.consumer.as_deref(), it.rule.id)).collect();
+    assert_eq!(found, [(Some("charge_card"), "crash_loses")]);
+}
+
+#[test]
+fn celery_reads_only_the_names_of_its_namespace() {
+    let (plain, custom) = (DJANGO.replace(", namespace='CELERY'", ""), DJANGO.replace("CELERY", "JOBS"));
+    expect(&[("celery.py", &plain), ("settings.py", RELIABLE)], "(crash_loses) ignored_setting");
+    expect(&[("celery.py", &custom), ("settings.py", &RELIABLE.replace("CELERY", "JOBS"))], "");
+    let misplaced = format!("{RELIABLE}CELERY_VISIBILITY_TIMEOUT = 9000\n");
+    expect(&[("celery.py", DJANGO), ("settings.py", &misplaced)], "ignored_setting");
+    let used = format!(
+        "{misplaced}CELERY_BROKER_TRANSPORT_OPTIONS = {{'visibility_timeout': CELERY_VISIBILITY_TIMEOUT}}\n"
+    );
+    expect(&[("celery.py", DJANGO), ("settings.py", &used)], "");
+}
+
+#[test]
+fn celery_apps_and_environments_are_separate() {
+    let slow = "@shared_task(time_limit=7200)\ndef work(): pass\n";
+    let longer = "from .base import *\nCELERY_BROKER_TRANSPORT_OPTIONS = {}\nCELERY_BROKER_TRANSPORT_OPTIONS['visibility_timeout'] = 9000\n";
+    let files = [
+        ("a/site/celery.py", DJANGO),
+        ("a/site/settings/base.py", RELIABLE),
+        ("a/site/settings/prod.py", longer),
+        ("b/site/celery.py", DJANGO),
+        ("b/site/settings.py", RELIABLE),
+    ];
+    for (path, expected) in [("a/shop/tasks.py", ""), ("b/shop/tasks.py", "run_outlives_lease")] {
+        expect(&[&files[..], &[(path, slow)]].concat(), expected);
+    }
+}
+
+#[test]
+fn celery_durations_are_compared_with_the_visibility_timeout() {
+    for (code, expected) in [
+        ("work.apply_async(countdown=600)", ""),
+        ("from .constants import HOUR\nwork.apply_async(countdown=2 * HOUR)", "wait_outlives_lease"),
+        ("work.apply_async(eta=now() + timedelta(days=1))", "wait_outlives_lease"),
+        ("def a():\n    wait = 9000\ndef b(wait):\n    work.apply_async(countdown=wait)", ""),
+        ("SLOW = {'time_limit': 9000}\n@shared_task(**SLOW)\ndef work(): pass", "run_outlives_lease"),
+        ("@shared_task(base=Other)\ndef work(): pass", "?Other.task_acks_late"),
+    ] {
+        expect(&[("settings.py", RELIABLE), ("constants.py", "HOUR = 3600"), ("tasks.py", code)], expected);
+    }
+}
+
+#[test]
+fn a_celery_fix_edits_the_settings_file_once() {
+    let tasks = Input::new("tasks.py", b"@shared_task(time_limit=5000)\ndef work(): pass\n");
+    let fix = |settings: &[u8]| {
+        apply_fixes(&[Input::new("settings.py", settings), tasks], &Options::default()).unwrap().files
+    };
+    let expected = format!("{RELIABLE}CELERY_BROKER_TRANSPORT_OPTIONS = {{\"visibility_timeout\": 6000}}\n");
+    assert_eq!(fix(RELIABLE.as_bytes())[0].bytes, expected.as_bytes());
+    assert_eq!(fix(expected.as_bytes()), []);
+}
+
+#[test]
+fn bullmq_options_are_resolved_or_unknown() {
+    expect(&[case!("13-nest-module.ts")], "(one_try) no_letters");
+    expect(&[case!("14-bullmq-spread.ts")], "no_letters");
+    let shared = ("lib/options.ts", "export const LOSSY = { attempts: 3, removeOnFail: true } as const;");
+    for (options, expected) in [
+        ("{ attempts }", ""),
+        ("lossy", "no_letters"),
+        ("{ ...lossy, removeOnFail: 100 } satisfies Partial<JobsOptions>", ""),
+        ("{ removeOnFail: true, ...other, attempts }", "?other.removeOnFail"),
+        ("{ attempts, removeOnFail: { age: 60 } }", "letters_expire"),
+        ("{ attempts, removeOnFail: { age: 24 * 3600 } }", "(letters_expire)"),
+        ("{ backoff: 1000 }", "(one_try) ignored_setting"),
+    ] {
+        let code = format!(
+            "import {{ Queue }} from 'bullmq';\nimport {{ LOSSY as lossy }} from './lib/options';\n\
+            const attempts = 3;\nconst defaultJobOptions = {options};\nnew Queue('a', {{ defaultJobOptions }});"
+        );
+        expect(&[shared, ("queue.ts", &code)], expected);
+    }
+}
+
+#[test]
+fn nestjs_modules_and_producers_are_connected() {
+    let root = (
+        "app.ts",
+        "BullModule.forRootAsync({ useFactory: async (c: Config) => ({ defaultJobOptions: { attempts: 3 } }) })",
+    );
+    let queue = (
+        "a/module.ts",
+        "BullModule.registerQueueAsync({ name: 'a', useFactory: () => { return { prefix: 'p' }; } })",
+    );
+    let producer = "class A { constructor(@InjectQueue('a') private jobs: Queue) {}\n run() { this.jobs.add('x', {}, { removeOnFail: true }); } }";
+    expect(&[root, queue], "");
+    expect(&[root, queue, ("a/service.ts", producer)], "no_letters");
+    expect(&[root, queue, ("a/service.ts", &producer.replace("true", "true, jobId"))], "(no_letters)");
+}
+
+#[test]
+fn sidekiq_options_are_resolved_or_unknown() {
+    expect(&[case!("19-sidekiq-hash.rb")], "(one_try) no_letters");
+    let base = ("base.rb", "class Base\n  LOSSY = { dead: false }.freeze\n  sidekiq_options retry: 3\nend\n");
+    for (body, expected) in [
+        ("OPTIONS = { 'dead' => false }.freeze\n  sidekiq_options OPTIONS", "no_letters"),
+        ("sidekiq_options Base::LOSSY.merge(queue: :low)", "no_letters"),
+        ("sidekiq_options(**OTHER, retry: 2)", "?OTHER.dead"),
+        ("include Sidekiq::Job\n=begin\n  sidekiq_options retry: false\n=end", ""),
+        ("sidekiq_options dead: false\n  sidekiq_retries_exhausted { |job| save(job) }", "(no_letters)"),
+        ("sidekiq_options retries: 3", "ignored_setting"),
+        (
+            "sidekiq_options retry: false\nend\nclass B\n  sidekiq_options retry: false",
+            "(no_letters) (one_try)",
+        ),
+    ] {
+        expect(&[base, ("a.rb", &format!("class A < Base\n  {body}\nend\n"))], expected);
+    }
+}
+
+#[test]
+fn truncated_programs_are_checked_or_refused() {
+    for (name, text) in [
+        (
+            "a.py",
+            "class T(Task):\n  acks_late = f'ก'\n@app.task(base=T, **{'ก': 1})\ndef a(): a.retry(eta=now() + timedelta(1))",
+        ),
+        ("a.ts", "BullModule.registerQueueAsync({ useFactory: () => ({ ...ก, b, c: d['ก'] as E<ก> }) })"),
+        ("a.rb", "class A < A\n sidekiq_options B.merge(ก: <<~C)\n C\n=begin ก\n=end"),
+    ] {
+        for (end, _) in text.char_indices() {
+            if let Err(error) = analyze(&[Input::new(name, &text.as_bytes()[..end])], &Options::default()) {
+                assert!(error.line as usize <= text.lines().count());
+            }
+        }
+    }
+}
