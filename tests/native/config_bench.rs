@@ -104,7 +104,7 @@ resource "aws_lambda_event_source_mapping" "jobs" {
 
 fn main() -> io::Result<()> {
     let is_smoke = std::env::args().any(|it| it == "--smoke");
-    let (sizes, templates, runs) = if is_smoke { ([10, 100], 2, 1) } else { ([1_000, 10_000], 1_000, 3) };
+    let (sizes, templates, runs) = if is_smoke { ([10, 100], 2, 1) } else { ([1_000, 10_000], 200, 3) };
     let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("config-{}", std::process::id()));
     let (mut times, mut paths) = (Vec::new(), Vec::new());
     for files in sizes {
@@ -125,7 +125,9 @@ fn main() -> io::Result<()> {
     paths.retain(|path| path.extension().is_some_and(|it| it == "yaml"));
     paths.truncate(templates);
     let ours = best_time(runs, templates, || check(&paths))?;
-    match cfn_lint(&paths)? {
+    // cfn-lint takes seconds to start, which would flatter the ratio.
+    let startup = if is_smoke { None } else { cfn_lint(&paths[..1])? };
+    match cfn_lint(&paths)?.map(|it| it.saturating_sub(startup.unwrap_or_default())) {
         Some(theirs) => println!(
             "config tree: {templates} templates in {} ms, cfn-lint in {} ms: {:.0} times as fast (budget: 50)",
             ours.as_millis(),

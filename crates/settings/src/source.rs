@@ -197,6 +197,8 @@ pub(crate) struct Documents {
 pub(crate) struct Sources {
     files: Vec<SourceFile>,
     by_path: BTreeMap<String, FileId>,
+    /// By file stem and by directory name, each list sorted by path. It is built after all inputs were added.
+    by_module: OnceCell<BTreeMap<String, Vec<FileId>>>,
     /// Detection and reading share one parse. Keeping only the latest bounds the memory.
     parsed: Cell<Option<Rc<Documents>>>,
 }
@@ -217,6 +219,30 @@ impl Sources {
 
     pub(crate) fn named(&self, path: &str) -> Option<&SourceFile> {
         self.get(*self.by_path.get(&normalize(path))?)
+    }
+
+    /// The files whose stem or directory has this name. Of many, only those next to `near` in path order are returned.
+    pub(crate) fn modules<'a>(
+        &'a self,
+        near: &SourceFile,
+        name: &str,
+    ) -> impl Iterator<Item = &'a SourceFile> + use<'a> {
+        const MAX_FILES: usize = 64;
+        let index = self.by_module.get_or_init(|| {
+            let mut index: BTreeMap<_, Vec<_>> = BTreeMap::new();
+            for (path, id) in &self.by_path {
+                let stem = base_name(path).rsplit_once('.').map(|(stem, _)| stem);
+                let directory = path.rsplit('/').nth(1).filter(|it| Some(*it) != stem);
+                for name in stem.into_iter().chain(directory) {
+                    index.entry(name.to_owned()).or_default().push(*id);
+                }
+            }
+            index
+        });
+        let (ids, near) = (index.get(name).map_or(&[][..], Vec::as_slice), normalize(&near.name));
+        let middle = ids.partition_point(|id| normalize(&self.files[id.0].name) < near);
+        let start = middle.saturating_sub(MAX_FILES / 2).min(ids.len().saturating_sub(MAX_FILES));
+        ids[start..].iter().take(MAX_FILES).map(|id| &self.files[id.0])
     }
 
     pub(crate) fn files(&self) -> &[SourceFile] {
