@@ -122,6 +122,7 @@ impl<'a> Engine<'a> {
                 check_project(reader, &project, context, &mut self.searches, &mut analysis);
             }
         }
+        filter::duplicates(&mut analysis);
         filter::errors(&mut analysis, &sources, self.options);
         filter::findings(&mut analysis, &sources, self.options);
         analysis.queues.shrink_to_fit();

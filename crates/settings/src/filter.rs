@@ -3,9 +3,26 @@
 use crate::directives::Directives;
 use crate::relevance::{FileType, mentions_queue};
 use crate::source::{SourceFile, Sources};
-use crate::{Analysis, ErrorKind, Options};
+use crate::{Analysis, ErrorKind, Options, Origin};
 use std::cell::LazyCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Keeps one of the identical reports about a module that several projects include.
+pub(crate) fn duplicates(analysis: &mut Analysis) {
+    let mut seen = BTreeMap::<_, Vec<usize>>::new();
+    for queue in std::mem::take(&mut analysis.queues) {
+        let origins = queue
+            .settings
+            .iter()
+            .filter_map(|it| if let Origin::File(at) = &it.origin { Some(at) } else { None });
+        let lines: Vec<_> = origins.chain([&queue.location]).map(|it| (it.file.clone(), it.line)).collect();
+        let similar = seen.entry((queue.name.clone(), lines)).or_default();
+        if similar.iter().all(|it| analysis.queues[*it] != queue) {
+            similar.push(analysis.queues.len());
+            analysis.queues.push(queue);
+        }
+    }
+}
 
 /// Applies the rule selection, then the ignore comments, then the baseline.
 pub(crate) fn findings(analysis: &mut Analysis, sources: &Sources, options: &Options) {

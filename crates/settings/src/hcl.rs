@@ -2,7 +2,7 @@
 
 use crate::error::{ErrorKind, SyntaxError};
 use crate::source::{FileId, SourceFile, Span};
-use crate::tree::DEEPEST;
+use crate::tree::{DEEPEST, Node};
 
 /// What stands between two braces, or in the whole file.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +18,8 @@ pub(crate) struct Attribute {
     /// Where the name begins.
     pub(crate) at: usize,
     pub(crate) expression: Span,
+    /// The value, if the file is in JSON syntax.
+    pub(crate) json: Option<Node>,
 }
 
 /// `kind "label" "label" { … }`.
@@ -36,15 +38,7 @@ impl Body {
     }
 
     pub(crate) fn blocks<'a>(&'a self, kind: &'a str) -> impl Iterator<Item = &'a Block> {
-        // `dynamic "kind" { content { … } }` makes blocks of that kind.
-        self.blocks.iter().filter_map(move |it| {
-            let is_dynamic = it.kind == "dynamic" && it.labels.first().is_some_and(|label| label == kind);
-            if is_dynamic {
-                it.body.blocks.iter().find(|it| it.kind == "content")
-            } else {
-                Some(it).filter(|it| it.kind == kind)
-            }
-        })
+        self.blocks.iter().filter(move |it| it.kind == kind)
     }
 }
 
@@ -104,7 +98,12 @@ impl Reader<'_> {
                     self.broken()
                 })?;
                 let to = from + self.text[from..self.at].trim_end().len();
-                body.attributes.push(Attribute { name, at, expression: Span::new(self.file, from, to) });
+                body.attributes.push(Attribute {
+                    name,
+                    at,
+                    expression: Span::new(self.file, from, to),
+                    json: None,
+                });
                 continue;
             }
             let mut labels = Vec::new();

@@ -44,7 +44,7 @@ impl FileId {
 }
 
 /// A byte range of [`SourceFile::text`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct Span {
     pub(crate) file: FileId,
     pub(crate) from: usize,

@@ -15,6 +15,7 @@ use crate::source::{Sources, Span};
 /// A queue and its reader, either of which may stand elsewhere.
 pub(super) struct Case<'a> {
     pub(super) index: &'a Index<'a>,
+    pub(super) editor: Option<&'a dyn super::Editor>,
     pub(super) sources: &'a Sources,
     pub(super) answers: &'a Answers,
     pub(super) bounds: Bounds,
@@ -214,7 +215,8 @@ impl<'a> Case<'a> {
             order_matters: answers.truth("order_matters") == Some(true),
             answer_ignored: answer.zip(partial).is_some_and(|(answer, partial)| answer != (partial == 1)),
             filter_deletes: siblings.len() > 1 && siblings.iter().any(|it| it.has_filter),
-            dlq_misplaced: function.is_some_and(|it| it.keeps_failures),
+            dlq_misplaced: function
+                .is_some_and(|it| it.keeps_failures && it.declaration != super::Declaration::Module),
             ..Behavior::default()
         }
     }

@@ -112,10 +112,6 @@ impl<'a> Index<'a> {
         place(reference, &self.queues, &self.own_queues).map(|it| &self.stack.queues[it])
     }
 
-    pub(super) fn has_queue(&self, name: &str) -> bool {
-        self.queues.contains_key(name)
-    }
-
     /// The queue and the function of a mapping, by its place.
     pub(super) fn link(&self, mapping: usize) -> (Option<&'a Queue>, Option<&'a Function>) {
         let (queue, function) = self.links[mapping];

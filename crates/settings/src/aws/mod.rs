@@ -2,6 +2,7 @@
 
 mod case;
 mod dlq;
+mod editor;
 mod index;
 mod limits;
 mod patches;
@@ -10,7 +11,9 @@ mod template;
 mod values;
 
 pub(crate) use dlq::is_dlq_name;
+pub(crate) use editor::Editor;
 pub(crate) use limits::Limit;
+pub(crate) use pushed::PERMISSION as DLQ_PERMISSION;
 pub(crate) use values::{is_stream, partial, redrive, sources};
 
 use crate::edit::Group;
@@ -31,7 +34,7 @@ pub(crate) const BATCH: i64 = 10;
 
 /// The longest time that SQS hides a message, and the longest that it keeps one, in seconds.
 const LONGEST_LEASE: i64 = 43_200;
-const LONGEST_RETENTION: i64 = 1_209_600;
+pub(crate) const LONGEST_RETENTION: i64 = 1_209_600;
 
 /// Everything of a text that has to do with queues.
 #[derive(Clone, Debug, Default)]
@@ -101,7 +104,7 @@ pub(crate) enum Declaration {
     Resource,
     /// `AWS::Serverless::Function`.
     Sam,
-    /// A call of the public Terraform module.
+    /// A call of a Terraform module whose source is not available.
     Module,
     /// A function in `serverless.yml`.
     Serverless,
@@ -141,10 +144,15 @@ pub(crate) struct Mapping {
 impl Stack {
     /// Each queue with each of its readers, then what is pushed; empty where there is none of them.
     pub(crate) fn models(&self, context: &Context) -> Vec<QueueModel> {
+        self.models_with(context, None)
+    }
+
+    pub(crate) fn models_with(&self, context: &Context, editor: Option<&dyn Editor>) -> Vec<QueueModel> {
         let Context { sources, answers, bounds } = *context;
         let index = Index::of(self);
         let case = |queue, function, mapping| Case {
             index: &index,
+            editor,
             sources,
             answers,
             bounds,
@@ -166,7 +174,7 @@ impl Stack {
             }
         }
         for (function, is_scheduled) in index.pushed() {
-            let mut model = pushed::model(function, sources);
+            let mut model = pushed::model(function, editor, sources);
             model.aws.is_scheduled = is_scheduled;
             models.push(model);
         }

@@ -4,11 +4,10 @@ use super::case::{Case, Known};
 use super::template::{self, Literal};
 use super::{Declaration, LONGEST_RETENTION, Queue, Redrive};
 use crate::Applicability;
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax, line_end};
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax};
 use crate::replay::Margins;
 use crate::rules::deploy_refused::Constraint;
 use crate::rules::{Rule, backlog_expires, dead_untried, letters_expire, run_outlives_lease};
-use crate::source::Span;
 
 /// What a setting is called in Terraform, and in everything else.
 type Names = [&'static str; 2];
@@ -20,11 +19,11 @@ const WINDOW: Names = ["maximum_batching_window_in_seconds", "MaximumBatchingWin
 
 impl Case<'_> {
     fn setting(&self, group: Option<&Group>, names: Names, value: &str) -> Option<Edit> {
-        let group = group?;
-        let text = self.sources.text(group.file());
-        if group.syntax == Syntax::Terraform {
-            return group.set(text, names[0], value);
+        if let Some(editor) = self.editor {
+            return editor.set_on_mapping(self.mapping?, names[0], value);
         }
+        let group = group.filter(|it| it.syntax != Syntax::Terraform)?;
+        let text = self.sources.text(group.file());
         let (name, value) = match names[1] {
             name if !self.is_serverless_event() => (name, value),
             "BatchSize" => ("batchSize", value),
@@ -63,7 +62,10 @@ impl Case<'_> {
                 format!("aws sqs set-queue-attributes --queue-url {url} --attributes {name}={seconds}");
             return Some(Patch::command(remedy, command, value));
         }
-        let edit = self.setting(queue.group.as_ref(), names, &seconds.to_string())?;
+        let edit = match self.editor {
+            Some(editor) => editor.set_on_queue(queue, names[0], &seconds.to_string())?,
+            None => self.setting(queue.group.as_ref(), names, &seconds.to_string())?,
+        };
         Patch::of(remedy, vec![edit], value)
     }
 
@@ -71,6 +73,9 @@ impl Case<'_> {
     fn tries(&self, remedy: Remedy, tries: i64) -> Option<Patch> {
         let queue = self.queue?;
         let Redrive::To { place, dlq, .. } = &queue.redrive else { return None };
+        if let Some(editor) = self.editor {
+            return Self::change(remedy, editor.set_receive_count(queue, tries)?);
+        }
         if let Some(url) = &queue.url {
             let policy = format!(r#"{{\"deadLetterTargetArn\":\"{dlq}\",\"maxReceiveCount\":\"{tries}\"}}"#);
             let attributes = quoted(&format!(r#"{{"RedrivePolicy":"{policy}"}}"#));
@@ -150,14 +155,14 @@ impl Case<'_> {
             self.cap().or_else(|| self.tries(Remedy::SurviveThrottling, slots()?)),
             batch.and_then(|it| Self::change(Remedy::IsolateFailures, it)),
             partial.and_then(|it| Self::change(Remedy::ReportBatchFailures, it)),
-            self.add_dlq(Remedy::KeepFailures, known.is_fifo()).map(|patch| {
+            self.add_dlq(Remedy::KeepFailures).map(|patch| {
                 // With a DLQ, throttled deliveries use up the attempts of valid messages.
                 if self.function.is_some_and(|it| it.reserved.is_set()) {
                     return patch.needs(Applicability::NeedsDecision);
                 }
                 Self::within_retention(patch, known, lease.unwrap_or(i64::MAX))
             }),
-            self.add_dlq(Remedy::DeadLetterPoison, known.is_fifo()),
+            self.add_dlq(Remedy::DeadLetterPoison),
         ];
         patches.into_iter().flatten().collect()
     }
@@ -180,22 +185,13 @@ impl Case<'_> {
     fn cap(&self) -> Option<Patch> {
         let reserved = self.function?.reserved.known().filter(|it| *it >= 2)?.min(1000);
         let mapping = self.mapping?;
-        if let Some(scaling) = &mapping.scaling {
-            let edit = self.setting(Some(scaling), CONCURRENCY, &reserved.to_string())?;
+        if self.editor.is_some() || mapping.scaling.is_some() {
+            let edit = self.setting(mapping.scaling.as_ref(), CONCURRENCY, &reserved.to_string())?;
             return Self::change(Remedy::SurviveThrottling, edit);
         }
-        let group = mapping.group.as_ref()?;
-        let edit = match group.syntax {
-            Syntax::Terraform => {
-                let end = group.whole.to - 1;
-                let text = format!("\n  scaling_config {{\n    maximum_concurrency = {reserved}\n  }}\n");
-                Edit { at: Span::new(group.whole.file, end, end), text }
-            }
-            _ => {
-                let scaling = Literal::Map(vec![("MaximumConcurrency", Literal::number(reserved))]);
-                template::set(group, self.sources.text(group.file()), "ScalingConfig", scaling)?
-            }
-        };
+        let group = mapping.group.as_ref().filter(|it| it.syntax != Syntax::Terraform)?;
+        let scaling = Literal::Map(vec![("MaximumConcurrency", Literal::number(reserved))]);
+        let edit = template::set(group, self.sources.text(group.file()), "ScalingConfig", scaling)?;
         Self::change(Remedy::SurviveThrottling, edit)
     }
 
@@ -221,36 +217,14 @@ impl Case<'_> {
     }
 
     /// A DLQ beside the queue, and the policy that leads to it.
-    fn add_dlq(&self, remedy: Remedy, is_fifo: bool) -> Option<Patch> {
+    fn add_dlq(&self, remedy: Remedy) -> Option<Patch> {
         let queue = self.queue.filter(|it| it.redrive == Redrive::None)?;
-        let group = queue.group.as_ref()?;
-        let is_plain = |it: &&str| it.chars().all(|it| it.is_alphanumeric() || it == '_' || it == '-');
-        let name = queue.name.rsplit('.').next().filter(is_plain)?;
-        let text = self.sources.text(group.file());
-        let (policy, beside) = match group.syntax {
-            Syntax::Terraform if queue.name.starts_with("aws_sqs_queue.") => {
-                let fifo = if is_fifo { "  name = \"dead-letters.fifo\"\n  fifo_queue = true\n" } else { "" };
-                let policy = format!(
-                    "jsonencode({{\n    deadLetterTargetArn = aws_sqs_queue.{name}_dlq.arn\n    maxReceiveCount     = 5\n  }})"
-                );
-                let beside = format!(
-                    "\n\nresource \"aws_sqs_queue\" \"{name}_dlq\" {{\n{fifo}  message_retention_seconds = {LONGEST_RETENTION}\n}}"
-                );
-                (group.set(text, "redrive_policy", &policy)?, beside)
-            }
-            Syntax::Yaml | Syntax::Json => return self.add_template_dlq(remedy, queue, group),
-            _ => return None,
-        };
-        let mut edits = vec![policy];
-        // One of this name may be there, and only lack the policy.
-        let dlqs = [format!("aws_sqs_queue.{name}_dlq"), format!("{name}Dlq")];
-        if !dlqs.iter().any(|it| self.index.has_queue(it)) {
-            // In JSON a comma may follow in the same line; elsewhere a comment.
-            let end =
-                if group.syntax == Syntax::Json { group.whole.to } else { line_end(text, group.whole.to) };
-            edits.push(Edit { at: Span::new(group.whole.file, end, end), text: beside });
+        if let Some(editor) = self.editor {
+            return editor.add_queue_dlq(queue, remedy);
         }
-        Patch::of(remedy, edits, None)
+        let group = queue.group.as_ref().filter(|it| it.syntax != Syntax::Terraform)?;
+        let is_plain = queue.name.chars().all(|it| it.is_alphanumeric() || it == '_' || it == '-');
+        self.add_template_dlq(remedy, queue, group).filter(|_| is_plain)
     }
 }
 

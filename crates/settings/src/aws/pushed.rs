@@ -1,16 +1,16 @@
 //! Functions that are called and not waited for: their messages lie in no queue.
 
 use super::template::{self, Literal};
-use super::{Declaration, Function, LONGEST_RETENTION};
+use super::{Declaration, Editor, Function};
 use crate::analysis::Measure;
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent, line_end};
+use crate::edit::{Edit, Group, Patch, Remedy, Syntax};
 use crate::model::QueueModel;
 use crate::order::{Behavior, Hazard};
 use crate::setting::SettingId;
 use crate::source::{Sources, Span};
 
 /// What fails is tried again a few times, and is then thrown away, unless the function has a place for it.
-pub(super) fn model(function: &Function, sources: &Sources) -> QueueModel {
+pub(super) fn model(function: &Function, editor: Option<&dyn Editor>, sources: &Sources) -> QueueModel {
     let tries = if function.retries.known() == Some(0) { 1 } else { 2 };
     let behavior =
         Behavior { is_pushed: true, tries, has_letters: function.keeps_failures, ..Behavior::default() };
@@ -19,20 +19,22 @@ pub(super) fn model(function: &Function, sources: &Sources) -> QueueModel {
     model.facts = vec![(SettingId::HANDLER_TIMEOUT, function.timeout.clone())];
     let count = function.retries.known().map(|it| it + 1);
     model.measures = vec![(Hazard::EventDiscarded, Measure { attempts: count, ..Measure::default() })];
-    let edits = function.group.as_ref().and_then(|it| add_dlq(function, it, sources.text(it.file())));
+    let edits = match editor {
+        Some(editor) => editor.add_function_dlq(function),
+        None => function.group.as_ref().and_then(|it| add_dlq(function, it, sources.text(it.file()))),
+    };
     model.patches.extend(edits.and_then(|it| Patch::of(Remedy::KeepFailures, it, None)));
     model
 }
 
 /// Lambda rejects a DLQ that the function may not send to.
-const PERMISSION: &str = "The function's execution role needs sqs:SendMessage on this queue.";
+pub(crate) const PERMISSION: &str = "The function's execution role needs sqs:SendMessage on this queue.";
 
 /// A DLQ for the function, and the queue that it is.
 fn add_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Edit>> {
     match group.syntax {
-        Syntax::Terraform => terraform_dlq(function, group, text),
         Syntax::Yaml | Syntax::Json => template_dlq(function, group, text),
-        Syntax::Assignment => None,
+        Syntax::Terraform | Syntax::Assignment => None,
     }
 }
 
@@ -40,30 +42,6 @@ fn add_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Edit>> 
 pub(super) fn unused_name(base: &str, text: &str) -> Option<String> {
     let numbered = (2..100).map(|number| format!("{base}{number}"));
     std::iter::once(base.to_owned()).chain(numbered).find(|it| !text.contains(it))
-}
-
-fn terraform_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Edit>> {
-    let name = unused_name(&format!("{}_dlq", function.name.split('.').nth(1)?), text)?;
-    let arn = format!("aws_sqs_queue.{name}.arn");
-    let mut edits = if function.declaration == Declaration::Module {
-        vec![
-            group.set(text, "dead_letter_target_arn", &arn)?,
-            group.set(text, "attach_dead_letter_policy", "true")?,
-        ]
-    } else {
-        // A single-line block cannot contain another block.
-        indent(text, group.whole.to - 1)?;
-        vec![Edit::insert(
-            group.whole.file,
-            group.whole.to - 1,
-            format!("\n  dead_letter_config {{\n    target_arn = {arn}\n  }}\n"),
-        )]
-    };
-    let queue = format!(
-        "\n\n# {PERMISSION}\nresource \"aws_sqs_queue\" \"{name}\" {{\n  message_retention_seconds = {LONGEST_RETENTION}\n}}"
-    );
-    edits.push(Edit::insert(group.whole.file, line_end(text, group.whole.to), queue));
-    Some(edits)
 }
 
 fn template_dlq(function: &Function, group: &Group, text: &str) -> Option<Vec<Edit>> {

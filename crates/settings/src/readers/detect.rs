@@ -75,6 +75,7 @@ fn is_templated(text: &str) -> bool {
 
 fn of_document(root: &Node) -> Option<&'static Reader> {
     match root {
+        _ if terraform::is_document(root) => Some(&terraform::READER),
         _ if cloudformation::is_template(root) => Some(&cloudformation::READER),
         _ if connect::connectors(root).next().is_some() => Some(&connect::READER),
         _ if rabbitmq::is_definitions(root) => Some(&rabbitmq::READER),

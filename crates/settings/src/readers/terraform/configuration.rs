@@ -1,0 +1,357 @@
+//! Expands a root module and its local modules into resource instances, resolving names on demand.
+
+use super::files::{self, Module};
+use super::resource::{Arguments, FUNCTION, QUEUE, Resource, Site, names_dlq};
+use crate::aws::{RETENTION, TIMEOUT, VISIBILITY};
+use crate::expression::{
+    Bindings, Evaluator, Expression, Scope, Trace, entries, integer, is_unknown, member, string, unknown,
+};
+use crate::hcl::{Attribute, Block, Body};
+use crate::readers::Context;
+use crate::source::{FileId, Span};
+use crate::tree::{Member, Node, Value};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// A larger `count` is treated as unknown.
+const MAX_COUNT: usize = 1024;
+
+/// What one instance costs of the evaluation budget.
+const INSTANCE_COST: usize = 16;
+
+/// Modules below this depth are treated as remote.
+const MAX_MODULE_DEPTH: usize = 16;
+
+/// One instance of a module.
+struct Frame<'a> {
+    directory: &'a str,
+    module: &'a Module,
+    /// Empty, or the address of the call and a dot.
+    prefix: String,
+    call: Option<Instance<'a>>,
+}
+
+/// One instance of a block.
+#[derive(Clone)]
+struct Instance<'a> {
+    frame: Rc<Frame<'a>>,
+    block: &'a Block,
+    address: String,
+    bindings: Bindings,
+}
+
+struct Configuration<'a> {
+    context: Context<'a>,
+    modules: &'a BTreeMap<String, Module>,
+    /// By address. A value is unknown while it is being evaluated, which ends cycles.
+    values: BTreeMap<String, Rc<Node>>,
+    instances: BTreeMap<String, Instance<'a>>,
+    trace: Trace,
+}
+
+/// Every block instance below a root module, other than the calls of local modules.
+pub(super) fn expand<'a>(
+    modules: &'a BTreeMap<String, Module>,
+    root: &str,
+    budget: usize,
+    context: Context<'a>,
+) -> (Vec<Resource<'a>>, Trace) {
+    let trace = Trace { budget, ..Trace::default() };
+    let mut configuration =
+        Configuration { context, modules, values: BTreeMap::new(), instances: BTreeMap::new(), trace };
+    let mut instances = Vec::new();
+    if let Some((directory, module)) = modules.get_key_value(root) {
+        configuration.collect(
+            &Rc::new(Frame { directory, module, prefix: String::new(), call: None }),
+            &mut instances,
+        );
+    }
+    // Queues and functions come first, so that unrelated resources cannot exhaust the budget.
+    let (first, rest): (Vec<_>, Vec<_>) = instances.iter().partition(|it| {
+        ["aws_sqs", "aws_lambda", "module"].iter().any(|prefix| kind(it.block).starts_with(prefix))
+    });
+    let resources = first.into_iter().chain(rest).map(|it| configuration.resource(it)).collect();
+    (resources, configuration.trace)
+}
+
+fn kind(block: &Block) -> &str {
+    block.labels.first().filter(|_| block.kind == "resource").unwrap_or(&block.kind)
+}
+
+fn iterator(name: &str, key: Node, value: Node) -> (String, Rc<Node>) {
+    let span = value.span;
+    let members = vec![member(if name == "count" { "index" } else { "key" }, key), member("value", value)];
+    (name.to_owned(), Rc::new(Node { value: Value::Map(members), span }))
+}
+
+impl<'a> Configuration<'a> {
+    fn collect(&mut self, frame: &Rc<Frame<'a>>, all: &mut Vec<Instance<'a>>) {
+        for (name, block) in &frame.module.blocks {
+            for instance in self.instantiate(frame, name, block).0 {
+                match self.callee(&instance) {
+                    Some(callee) => self.collect(&callee, all),
+                    None => all.push(instance),
+                }
+            }
+        }
+    }
+
+    fn resource(&mut self, instance: &Instance<'a>) -> Resource<'a> {
+        let Instance { frame, block, address, bindings } = instance;
+        let call = frame.call.as_ref().map(|it| it.block);
+        Resource {
+            kind: kind(block),
+            address: address.clone(),
+            values: self.object(frame, bindings, block),
+            site: Some(Site { block, module: frame.module, call, arguments: Arguments::Prefixed("") }),
+        }
+    }
+
+    /// The module that an instance calls, if it is among the files and does not call itself.
+    fn callee(&self, call: &Instance<'a>) -> Option<Rc<Frame<'a>>> {
+        let source = files::source(call.block, |it| self.context.sources.text(it));
+        let path = files::resolve(call.frame.directory, source)
+            .filter(|_| call.block.kind == "module" && self.trace.budget > 0)?;
+        let (directory, module) = self.modules.get_key_value(&path)?;
+        let callers = std::iter::successors(Some(&call.frame), |it| it.call.as_ref().map(|it| &it.frame));
+        let is_finite =
+            callers.enumerate().all(|(depth, it)| it.directory != path && depth < MAX_MODULE_DEPTH);
+        is_finite.then(|| {
+            Rc::new(Frame {
+                directory,
+                module,
+                prefix: format!("{}.", call.address),
+                call: Some(call.clone()),
+            })
+        })
+    }
+
+    /// The instances of a block, and the value of a reference to it.
+    fn instantiate(
+        &mut self,
+        frame: &Rc<Frame<'a>>,
+        name: &str,
+        block: &'a Block,
+    ) -> (Vec<Instance<'a>>, Node) {
+        let (address, span) = (format!("{}{name}", frame.prefix), block.span);
+        let [count, each] = ["count", "for_each"]
+            .map(|it| Some(self.evaluate(frame, &Vec::new(), block.body.attribute(it)?)));
+        let mut instances = Vec::new();
+        let mut add = |address: String, binding: Option<_>| {
+            instances.push(Instance {
+                frame: Rc::clone(frame),
+                block,
+                address: address.clone(),
+                bindings: Vec::from_iter(binding),
+            });
+            unknown(address, span)
+        };
+        let count =
+            count.and_then(|it| usize::try_from(it.thousandths()? / 1000).ok()).filter(|it| *it <= MAX_COUNT);
+        let value = if let Some(count) = count {
+            let items = (0..count).map(|index| {
+                let key = Node { value: integer(index), span };
+                add(
+                    if count == 1 { address.clone() } else { format!("{address}.{index}") },
+                    Some(iterator("count", key.clone(), key)),
+                )
+            });
+            Value::List(items.collect())
+        } else if let Some(entries) = each.as_ref().and_then(entries) {
+            let members = entries.into_iter().map(|(key, value)| {
+                let key = if key.text().is_none() && value.name().is_some() { value.clone() } else { key };
+                let name = string(&key).unwrap_or_default();
+                let address = format!("{address}.{}", name.replace(['$', '{', '}'], ""));
+                member(name, add(address, Some(iterator("each", key, value))))
+            });
+            Value::Map(members.collect())
+        } else {
+            add(address, each.map(|it| iterator("each", unknown("each.key", span), it))).value
+        };
+        self.trace.budget =
+            self.trace.budget.saturating_sub(instances.len() * (INSTANCE_COST + block.body.attributes.len()));
+        (instances, Node { value, span })
+    }
+
+    fn evaluate(&mut self, frame: &Rc<Frame<'a>>, bindings: &Bindings, attribute: &Attribute) -> Node {
+        let span = attribute.expression;
+        if self.trace.budget == 0 {
+            return unknown(&attribute.name, span);
+        }
+        let expression = match &attribute.json {
+            Some(node) => Expression::from_json(node),
+            None => Expression::parse(self.context.sources.text(span.file), span),
+        };
+        Evaluator { scope: &mut Names { configuration: self, frame, attribute }, bindings: bindings.clone() }
+            .evaluate(&expression)
+    }
+
+    /// Evaluates a block's arguments and nested blocks.
+    fn object(&mut self, frame: &Rc<Frame<'a>>, bindings: &Bindings, block: &Block) -> Node {
+        let is_argument = |it: &&Attribute| {
+            block.kind != "variable" && !matches!(it.name.as_str(), "count" | "for_each" | "depends_on")
+        };
+        let arguments = block.body.attributes.iter().filter(is_argument);
+        let mut members: Vec<_> = arguments
+            .map(|it| Member { name: it.name.clone(), at: it.at, node: self.evaluate(frame, bindings, it) })
+            .collect();
+        let mut nested = BTreeMap::<_, Vec<_>>::new();
+        for inner in &block.body.blocks {
+            match inner.labels.first().filter(|_| inner.kind == "dynamic") {
+                Some(name) => nested
+                    .entry(name)
+                    .or_default()
+                    .extend(self.dynamic(frame, bindings, name, &inner.body).unwrap_or_default()),
+                None => nested.entry(&inner.kind).or_default().push(self.object(frame, bindings, inner)),
+            }
+        }
+        members.extend(
+            nested
+                .into_iter()
+                .map(|(name, items)| member(name, Node { value: Value::List(items), span: block.span })),
+        );
+        Node { value: Value::Map(members), span: block.span }
+    }
+
+    fn dynamic(
+        &mut self,
+        frame: &Rc<Frame<'a>>,
+        bindings: &Bindings,
+        name: &str,
+        body: &Body,
+    ) -> Option<Vec<Node>> {
+        let content = body.blocks("content").next()?;
+        let collection = self.evaluate(frame, bindings, body.attribute("for_each")?);
+        let sources = self.context.sources;
+        let name = body
+            .attribute("iterator")
+            .map_or(name, |it| files::text(sources, it.expression).trim_matches('"'));
+        let mut generate = |(key, value)| {
+            self.object(frame, &[bindings.as_slice(), &[iterator(name, key, value)]].concat(), content)
+        };
+        if !is_unknown(&collection) {
+            return Some(entries(&collection)?.into_iter().map(generate).collect());
+        }
+        let possible = generate((collection.clone(), collection.clone()));
+        self.trace.alternatives.entry(content.span).or_default().push(possible);
+        Some(vec![Node { span: content.span, ..collection }])
+    }
+
+    fn variable(&mut self, frame: &Rc<Frame<'a>>, name: &str) -> Option<Node> {
+        let declaration = frame.module.block(&format!("var.{name}"));
+        let declared = |name| declaration?.body.attribute(name);
+        let sources = self.context.sources;
+        let given = match &frame.call {
+            Some(call) => {
+                call.block.body.attribute(name).map(|it| self.evaluate(&call.frame, &call.bindings, it))
+            }
+            None => frame.module.inputs.get(name).map(|it| self.evaluate(frame, &Vec::new(), it)),
+        };
+        let is_nullable =
+            declared("nullable").is_none_or(|it| files::text(sources, it.expression) != "false");
+        let given = given.filter(|it| is_nullable || it.value != Value::Null);
+        let mut node = given.or_else(|| Some(self.evaluate(frame, &Vec::new(), declared("default")?)))?;
+        if let Some(attribute) = declared("type") {
+            let constraint = match attribute.json.as_ref().and_then(Node::text) {
+                Some(text) => Expression::parse(text, Span::new(FileId::DETACHED, 0, text.len())),
+                None => Expression::parse(sources.text(attribute.expression.file), attribute.expression),
+            };
+            Evaluator { scope: &mut Names { configuration: self, frame, attribute }, bindings: Vec::new() }
+                .convert(&mut node, &constraint);
+        }
+        Some(node)
+    }
+
+    /// A module's output or a resource's argument. `None` if it is known only after apply.
+    fn exported(&mut self, instance: &Instance<'a>, name: &str, span: Span) -> Option<Node> {
+        if let Some(callee) = self.callee(instance) {
+            let value = callee.module.block(&format!("output.{name}"))?.body.attribute("value")?;
+            return Some(self.evaluate(&callee, &Vec::new(), value));
+        }
+        let default = match (kind(instance.block), name) {
+            // The DLQ of a remote module is not the queue that the module's address denotes.
+            ("module", _) => {
+                return names_dlq(name).then(|| unknown(format!("{}_dlq.arn", instance.address), span));
+            }
+            // The reference identifies the function even if its name is unknown.
+            (FUNCTION, "function_name") => return None,
+            (FUNCTION, "timeout") => Some(TIMEOUT),
+            (QUEUE, "visibility_timeout_seconds") => Some(VISIBILITY),
+            (QUEUE, "message_retention_seconds") => Some(RETENTION),
+            _ => None,
+        };
+        let given = instance
+            .block
+            .body
+            .attribute(name)
+            .map(|it| self.evaluate(&instance.frame, &instance.bindings, it));
+        given
+            .filter(|it| it.value != Value::Null)
+            .or_else(|| Some(Node { value: Value::Number(default? * 1000), span }))
+    }
+
+    fn memoize(
+        &mut self,
+        address: String,
+        span: Span,
+        compute: impl FnOnce(&mut Self) -> Option<Node>,
+    ) -> Rc<Node> {
+        if let Some(answer) = self.context.answers.value(&address) {
+            return Rc::new(Node { value: Value::Number(answer.saturating_mul(1000)), span });
+        }
+        if let Some(known) = self.values.get(&address) {
+            return Rc::clone(known);
+        }
+        let unresolved = Rc::new(unknown(&address, span));
+        self.values.insert(address.clone(), Rc::clone(&unresolved));
+        let Some(node) = compute(self).map(Rc::new) else {
+            self.values.remove(&address);
+            return unresolved;
+        };
+        self.values.insert(address, Rc::clone(&node));
+        node
+    }
+}
+
+/// The names that one attribute can refer to.
+struct Names<'s, 'a> {
+    configuration: &'s mut Configuration<'a>,
+    frame: &'s Rc<Frame<'a>>,
+    attribute: &'s Attribute,
+}
+
+impl Scope for Names<'_, '_> {
+    fn look_up(&mut self, root: &str, name: &str, span: Span) -> Rc<Node> {
+        let (frame, path) = (self.frame, format!("{root}.{name}"));
+        self.configuration.memoize(format!("{}{path}", frame.prefix), span, |configuration| match root {
+            "var" => configuration.variable(frame, name),
+            "local" => Some(configuration.evaluate(frame, &Vec::new(), frame.module.locals.get(name)?)),
+            _ => {
+                let (instances, node) = configuration.instantiate(frame, &path, frame.module.block(&path)?);
+                configuration.instances.extend(instances.into_iter().map(|it| (it.address.clone(), it)));
+                Some(node)
+            }
+        })
+    }
+
+    fn attribute(&mut self, object: &str, name: &str, span: Span) -> Rc<Node> {
+        self.configuration.memoize(format!("{object}.{name}"), span, |configuration| {
+            let instance = configuration.instances.get(object)?.clone();
+            configuration.exported(&instance, name, span)
+        })
+    }
+
+    fn is_instance(&self, address: &str) -> bool {
+        self.configuration.instances.contains_key(address)
+    }
+
+    fn describe(&self, span: Span) -> String {
+        let text = files::text(self.configuration.context.sources, span);
+        if (1..80).contains(&text.len()) && !text.contains('\n') { text } else { &self.attribute.name }
+            .to_owned()
+    }
+
+    fn trace(&mut self) -> &mut Trace {
+        &mut self.configuration.trace
+    }
+}

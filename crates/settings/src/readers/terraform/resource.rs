@@ -1,0 +1,86 @@
+//! A resource instance with evaluated arguments, from a configuration, a plan or a state.
+
+use super::files::Module;
+use crate::expression::{is_unknown, member};
+use crate::hcl::Block;
+use crate::source::Span;
+use crate::tree::{Node, Value};
+
+pub(super) const QUEUE: &str = "aws_sqs_queue";
+pub(super) const FUNCTION: &str = "aws_lambda_function";
+pub(super) const MAPPING: &str = "aws_lambda_event_source_mapping";
+pub(super) const INVOKE_CONFIG: &str = "aws_lambda_function_event_invoke_config";
+pub(super) const PERMISSION: &str = "aws_lambda_permission";
+
+#[derive(Clone)]
+pub(super) struct Resource<'a> {
+    /// The resource type, or the kind of any other block.
+    pub(super) kind: &'a str,
+    /// Such as `module.billing.aws_sqs_queue.jobs.KEY`.
+    pub(super) address: String,
+    /// An object, in which nested blocks are lists of objects. Its span is the resource's.
+    pub(super) values: Node,
+    /// `None` in a plan or state, which has no fixes.
+    pub(super) site: Option<Site<'a>>,
+}
+
+/// Where a resource is declared.
+#[derive(Clone, Copy)]
+pub(super) struct Site<'a> {
+    pub(super) block: &'a Block,
+    pub(super) module: &'a Module,
+    /// The call of `module`, unless that is the root.
+    pub(super) call: Option<&'a Block>,
+    pub(super) arguments: Arguments,
+}
+
+impl<'a> Site<'a> {
+    /// If a definition is the default of a variable that the module's call omits: that call and the variable.
+    pub(super) fn omitted_input(self, definition: Span) -> Option<(&'a Block, &'a str)> {
+        let call = self.call?;
+        let is_default =
+            |it: &&Block| it.body.attribute("default").is_some_and(|it| it.expression == definition);
+        let name = self.module.blocks_of("var.").find(is_default)?.labels.first()?;
+        call.body.attribute(name).is_none().then_some((call, name))
+    }
+}
+
+/// How a block's arguments relate to the resource's.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Arguments {
+    /// The block accepts all of them, with this prefix.
+    Prefixed(&'static str),
+    /// They are the members of an object within the block.
+    Nested,
+    /// The block calls an unknown module, which may accept no others.
+    Closed,
+}
+
+impl Resource<'_> {
+    pub(super) fn set(&mut self, name: &str, node: Node) {
+        if let Value::Map(members) = &mut self.values.value {
+            members.retain(|it| it.name != name);
+            members.push(member(name, node));
+        }
+    }
+
+    /// An argument within nested blocks. An unknown block makes it unknown.
+    pub(super) fn nested(&self, path: &[&str]) -> Option<&Node> {
+        let found = path.iter().try_fold(&self.values, |node, name| {
+            if is_unknown(node) { Some(node) } else { objects(node.get(name)?).first() }
+        });
+        found.filter(|it| it.text() != Some(""))
+    }
+}
+
+/// A nested block is written as an object or as a list of them.
+pub(super) fn objects(node: &Node) -> &[Node] {
+    if let Value::List(items) = &node.value { items } else { std::slice::from_ref(node) }
+}
+
+/// Whether an argument, block or output is named after a destination for failed messages.
+pub(super) fn names_dlq(name: &str) -> bool {
+    let name = name.to_ascii_lowercase().replace(['_', '-'], "");
+    ["deadletter", "dlq", "onfailure", "failuredestination"].iter().any(|it| name.contains(it))
+        && !["source", "allow", "with"].iter().any(|it| name.contains(it))
+}

@@ -1,0 +1,1 @@
+visibility = 20 # seconds
