@@ -63,6 +63,9 @@ impl FileType {
                 "redrivepolicy",
                 "eventsourcearn",
                 "- sqs:",
+                "- sns:",
+                "${self:",
+                "serverless-lift",
                 "serverless.y",
                 "serverless.json",
                 // RabbitMQ

@@ -118,6 +118,30 @@ impl Node {
         }
     }
 
+    /// A scalar as it reads inside a string; an unknown value is `${name}`.
+    pub(crate) fn interpolated(&self) -> Option<String> {
+        match &self.value {
+            Value::Text(text) => Some(text.clone()),
+            Value::Bool(truth) => Some(truth.to_string()),
+            Value::Number(number) if number % 1000 == 0 => Some((number / 1000).to_string()),
+            Value::Unknown(name) => Some(format!("${{{name}}}")),
+            _ => None,
+        }
+    }
+
+    /// Adds a member to a map that lacks it. Nested maps are merged.
+    pub(crate) fn inherit(&mut self, member: Member) {
+        let Value::Map(members) = &mut self.value else { return };
+        let Some(own) = members.iter_mut().rfind(|it| it.name == member.name) else {
+            return members.insert(0, member);
+        };
+        if let Value::Map(inherited) = member.node.value {
+            for member in inherited.into_iter().rev() {
+                own.node.inherit(member);
+            }
+        }
+    }
+
     /// How many values are in it.
     pub(crate) fn weight(&self) -> usize {
         match &self.value {

@@ -1,6 +1,9 @@
 //! Detects which systems a file configures, from its name and structure.
 
-use super::{Reader, bullmq, celery, cloudformation, connect, rabbitmq, sidekiq, spring, terraform};
+use super::{
+    Reader, attributes, bullmq, celery, cloudformation, connect, rabbitmq, serverless, sidekiq, spring,
+    terraform,
+};
 use crate::error::{ErrorKind, SyntaxError};
 use crate::relevance::{FileType, is_cdk};
 use crate::source::{SourceFile, Sources};
@@ -51,8 +54,8 @@ fn by_structure(
     let mut readers: Vec<_> = documents.roots.iter().filter_map(of_document).collect();
     readers.sort_by_key(|it| it.system);
     readers.dedup_by_key(|it| it.system);
-    if readers.is_empty() && documents.roots.iter().any(cloudformation::has_attributes) {
-        readers.push(&cloudformation::ATTRIBUTES);
+    if readers.is_empty() && documents.roots.iter().any(attributes::is_document) {
+        readers.push(&attributes::READER);
     }
     if readers.is_empty() && !is_json && !is_document && !is_cdk(text) {
         readers.extend(of_text(file));
@@ -78,6 +81,7 @@ fn of_document(root: &Node) -> Option<&'static Reader> {
         _ if terraform::is_document(root) => Some(&terraform::READER),
         _ if cloudformation::is_template(root) => Some(&cloudformation::READER),
         _ if connect::connectors(root).next().is_some() => Some(&connect::READER),
+        _ if serverless::is_service(root) => Some(&serverless::READER),
         _ if rabbitmq::is_definitions(root) => Some(&rabbitmq::READER),
         _ if spring::is_properties(root) => Some(&spring::READER),
         _ if sidekiq::is_config(root) => Some(&sidekiq::READER),

@@ -3,6 +3,8 @@
 mod detect;
 mod terraform;
 mod cloudformation;
+mod serverless;
+mod attributes;
 mod rabbitmq;
 mod rabbitmq_broker;
 mod rabbitmq_fixes;
@@ -63,5 +65,5 @@ impl Reader {
 
 /// Whether a config format describes SQS and Lambda.
 pub(crate) fn is_aws(system: &str) -> bool {
-    matches!(system, "terraform" | "cloudformation" | "attributes")
+    matches!(system, "terraform" | "cloudformation" | "serverless" | "attributes")
 }

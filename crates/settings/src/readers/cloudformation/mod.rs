@@ -1,0 +1,30 @@
+//! Reads CloudFormation and SAM templates, including those that the CDK synthesizes.
+
+mod intrinsics;
+mod origins;
+mod resources;
+mod review;
+mod sam;
+
+pub(super) use origins::Origins;
+pub(super) use resources::{Template, members, property, queue, reference};
+
+use super::{Context, Reader, Scope, serverless};
+use crate::model::QueueModel;
+use crate::source::SourceFile;
+use crate::tree::Node;
+
+pub(super) static READER: Reader = Reader { system: "cloudformation", scope: Scope::File(read) };
+
+pub(super) fn is_template(root: &Node) -> bool {
+    resources::all(root).iter().any(|it| resources::type_of(&it.node).contains("::"))
+}
+
+fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
+    if serverless::is_included(file, context.sources) {
+        return Vec::new();
+    }
+    let documents = context.sources.documents(file);
+    let templates = documents.roots.iter().filter(|it| is_template(it));
+    templates.flat_map(|root| Template::new(root, Origins::default(), *context).models()).collect()
+}

@@ -1,0 +1,49 @@
+//! Records where the value of each reference is defined, so that a fix changes the definition.
+
+use crate::source::{FileId, Span};
+use crate::tree::{DEEPEST, Node};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// How many values references may expand to, so that a small file cannot grow without limit.
+const MAX_EXPANSION: usize = 200_000;
+
+#[derive(Default)]
+pub(crate) struct Origins {
+    definitions: BTreeMap<(FileId, usize), Span>,
+    /// The references whose value a deployment can override.
+    overridable: BTreeSet<(FileId, usize)>,
+    /// How often a parameter's or variable's default was used so far.
+    pub(crate) defaults_used: usize,
+    expanded: usize,
+}
+
+impl Origins {
+    /// Puts a value in the place of its reference. `defaults_before` is the count before it was evaluated.
+    pub(crate) fn substitute(&mut self, usage: Span, value: Node, defaults_before: usize) -> Node {
+        if value.span != usage {
+            self.definitions.insert((usage.file, usage.from), value.span);
+        }
+        if self.defaults_used > defaults_before {
+            self.overridable.insert((usage.file, usage.from));
+        }
+        Node { span: usage, ..value }
+    }
+
+    /// Counts the expansion of a node, and returns whether it is within the limit.
+    pub(crate) fn may_expand(&mut self, node: &Node) -> bool {
+        if self.expanded < MAX_EXPANSION {
+            self.expanded += node.weight();
+        }
+        self.expanded < MAX_EXPANSION
+    }
+
+    pub(super) fn definition(&self, usage: Span) -> Span {
+        let chain =
+            std::iter::successors(Some(usage), |it| self.definitions.get(&(it.file, it.from)).copied());
+        chain.take(DEEPEST as usize).last().unwrap_or(usage)
+    }
+
+    pub(super) fn is_overridable(&self, usage: Span) -> bool {
+        self.overridable.contains(&(usage.file, usage.from))
+    }
+}

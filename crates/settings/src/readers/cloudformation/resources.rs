@@ -1,0 +1,293 @@
+//! Builds the AWS model from a template's resources.
+
+use super::Origins;
+use crate::aws::{self, BATCH, Declaration, Function, Mapping, Queue, RETENTION, Stack, TIMEOUT, VISIBILITY};
+use crate::edit::{Group, Syntax};
+use crate::fact::{Answers, Fact};
+use crate::model::QueueModel;
+use crate::readers::Context;
+use crate::source::{SourceFile, Span};
+use crate::tree::{Member, Node, Value};
+
+/// A template that is being read.
+pub(crate) struct Template<'a> {
+    pub(super) root: &'a Node,
+    pub(super) origins: Origins,
+    /// The condition of the current resource, which holds wherever that resource exists.
+    pub(super) assumed_condition: Option<&'a str>,
+    pub(crate) context: Context<'a>,
+    pub(crate) stack: Stack,
+}
+
+pub(crate) fn members(node: Option<&Node>) -> &[Member] {
+    node.map_or(&[], Node::members)
+}
+
+fn items(node: Option<&Node>) -> &[Node] {
+    node.map_or(&[], Node::items)
+}
+
+/// The resource that a value refers to.
+pub(crate) fn reference(node: Option<&Node>) -> Option<String> {
+    node?.name().map(str::to_owned)
+}
+
+/// A property. It is unknown, not absent, if the properties are unresolved or a macro may add to them.
+pub(crate) fn property(properties: &Node, name: &str) -> Option<Node> {
+    properties.get(name).cloned().or_else(|| {
+        let source =
+            properties.name().or_else(|| properties.get("Fn::Transform").and(Some("Fn::Transform")))?;
+        Some(Node { value: Value::Unknown(format!("{source}.{name}")), span: properties.span })
+    })
+}
+
+pub(super) fn type_of(resource: &Node) -> &str {
+    resource.get("Type").and_then(Node::text).unwrap_or_default()
+}
+
+/// Every resource. The body of an `Fn::ForEach` is read once, with its variable unknown.
+pub(super) fn all(root: &Node) -> Vec<&Member> {
+    fn expand(member: &Member) -> Vec<&Member> {
+        match member.node.items() {
+            [_, _, body] if member.name.starts_with("Fn::ForEach") => {
+                body.members().iter().flat_map(expand).collect()
+            }
+            _ => vec![member],
+        }
+    }
+    members(root.get("Resources")).iter().flat_map(expand).collect()
+}
+
+/// A queue from its resolved properties, which are also the names of its SQS attributes.
+pub(crate) fn queue(name: String, span: Span, properties: &Node, answers: &Answers) -> Queue {
+    let get = |name| property(properties, name);
+    let seconds = |name, default| Fact::seconds(get(name).as_ref(), name, Some(default), answers);
+    Queue {
+        span,
+        name,
+        own_name: properties.get("QueueName").and_then(Node::interpolated),
+        visibility: seconds("VisibilityTimeout", VISIBILITY),
+        retention: seconds("MessageRetentionPeriod", RETENTION),
+        delay: seconds("DelaySeconds", 0),
+        fifo: Fact::truth(get("FifoQueue").as_ref(), "FifoQueue", Some(false), answers),
+        redrive: aws::redrive(get("RedrivePolicy").as_ref(), answers),
+        sources: aws::sources(properties.get("RedriveAllowPolicy")),
+        group: None,
+        url: None,
+    }
+}
+
+impl<'a> Template<'a> {
+    pub(crate) fn new(root: &'a Node, origins: Origins, context: Context<'a>) -> Self {
+        Template { root, origins, assumed_condition: None, context, stack: Stack::default() }
+    }
+
+    pub(crate) fn models(mut self) -> Vec<QueueModel> {
+        let mut resources = all(self.root);
+        // An invoke config changes a function, which must be read first.
+        resources.sort_by_key(|it| type_of(&it.node) == "AWS::Lambda::EventInvokeConfig");
+        let has_rules = resources.iter().any(|it| type_of(&it.node) == "AWS::Events::Rule");
+        for resource in &resources {
+            self.assumed_condition = resource.node.get("Condition").and_then(Node::text);
+            self.find_dlqs(&resource.node, false);
+            self.read_resource(resource);
+            self.read_trigger(&resource.node, has_rules);
+        }
+        if let Some(globals) = self.root.get("Globals") {
+            self.find_dlqs(globals, false);
+        }
+        let mut models = self.stack.models(&self.context);
+        self.review(&mut models, &resources);
+        models
+    }
+
+    /// Collects what any service uses as a DLQ or failure destination, in every branch of a condition.
+    pub(crate) fn find_dlqs(&mut self, node: &Node, is_target: bool) {
+        if is_target {
+            let target = self.resolve(node);
+            self.stack.letterboxes.extend(reference(Some(&target)));
+        }
+        for item in node.items() {
+            self.find_dlqs(item, is_target);
+        }
+        for Member { name, node, .. } in node.members() {
+            let names_target =
+                ["RedrivePolicy", "OnFailure", "onFailure", "onError", "ErrorAction", "deadLetterTargetRef"]
+                    .contains(&name.as_str());
+            self.find_dlqs(node, is_target || names_target || aws::is_dlq_name(name));
+        }
+    }
+
+    /// The members of `settings` that a fix may add to; none if they are not written inside their owner.
+    pub(crate) fn group(&self, owner: &Member, settings: &Node) -> Group {
+        let whole = Span { from: owner.at, ..owner.node.span };
+        let is_json = self.context.sources.get(whole.file).and_then(SourceFile::json_start).is_some();
+        let mut group = Group::of(settings, if is_json { Syntax::Json } else { Syntax::Yaml }, whole);
+        let is_inside = group.members.last().is_some_and(|(_, at, _)| (whole.from..whole.to).contains(at));
+        if !is_inside
+            || group
+                .members
+                .iter()
+                .any(|(name, _, value)| value.file != whole.file || name.starts_with("Fn::"))
+        {
+            group.members.clear();
+        }
+        group
+    }
+
+    /// The group of a resource's properties, or of its own keys if it has no properties yet.
+    pub(super) fn properties_group(&self, resource: &Member) -> Group {
+        let properties = resource.node.get("Properties").filter(|it| it.value != Value::Map(Vec::new()));
+        self.group(resource, properties.unwrap_or(&resource.node))
+    }
+
+    pub(crate) fn properties(&mut self, resource: &Node) -> Node {
+        let empty = Node { value: Value::Map(Vec::new()), span: resource.span };
+        self.resolve(resource.get("Properties").unwrap_or(&empty))
+    }
+
+    fn read_resource(&mut self, resource: &Member) {
+        let kind = type_of(&resource.node);
+        if !["AWS::SQS::", "AWS::Lambda::", "AWS::Serverless::Function"].iter().any(|it| kind.starts_with(it))
+        {
+            return;
+        }
+        let (name, group) = (resource.name.clone(), self.properties_group(resource));
+        let properties = self.properties(&resource.node);
+        let function = reference(properties.get("FunctionName")).unwrap_or_default();
+        match kind {
+            "AWS::SQS::Queue" => {
+                // The CDK appends a hash to the construct's name.
+                let stem = name.get(..name.len().saturating_sub(8)).unwrap_or_default();
+                if name[stem.len()..].bytes().all(|it| it.is_ascii_hexdigit()) && aws::is_dlq_name(stem) {
+                    self.stack.letterboxes.push(name.clone());
+                }
+                let queue = queue(name, group.whole, &properties, self.context.answers);
+                self.stack.queues.push(Queue { group: Some(group), ..queue });
+            }
+            "AWS::Lambda::Function" => self.add_function(name, Declaration::Resource, &properties, group),
+            "AWS::Serverless::Function" => self.add_sam_function(resource, properties, group),
+            "AWS::Lambda::Alias" | "AWS::Lambda::Version" => self.stack.aliases.push((name, function)),
+            "AWS::Lambda::EventSourceMapping" => {
+                if let Some(queue) = reference(properties.get("EventSourceArn")) {
+                    self.add_mapping([name, queue, function], &properties, group);
+                }
+            }
+            "AWS::Lambda::EventInvokeConfig" => {
+                let id = function.split('.').next().unwrap_or_default();
+                let id = self.stack.aliases.iter().find(|it| it.0 == id).map_or(id, |it| &it.1);
+                let is_target = |it: &&mut Function| it.name == id || it.own_name.as_ref() == Some(&function);
+                if let Some(function) = self.stack.functions.iter_mut().find(is_target) {
+                    configure_invocation(function, &properties, self.context.answers);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Notes the functions that a resource invokes asynchronously.
+    fn read_trigger(&mut self, resource: &Node, has_rules: bool) {
+        let kind = type_of(resource);
+        let (list, key): (&[&str], _) = match kind {
+            "AWS::Events::Rule" => (&["Targets"], "Arn"),
+            "AWS::Lambda::Permission" => (&[], "FunctionName"),
+            "AWS::S3::Bucket" => (&["NotificationConfiguration", "LambdaConfigurations"], "Function"),
+            "AWS::Scheduler::Schedule" => (&["Target"], "Arn"),
+            "AWS::SNS::Subscription" => (&[], "Endpoint"),
+            "AWS::SNS::Topic" => (&["Subscription"], "Endpoint"),
+            _ => return,
+        };
+        let properties = self.properties(resource);
+        if kind == "AWS::Lambda::Permission" {
+            let service = properties.get("Principal").and_then(|it| it.text()?.split('.').next());
+            // A rule says more than its permission: whether it is a schedule.
+            if !(matches!(service, Some("s3" | "sns" | "logs")) || (service == Some("events") && !has_rules))
+            {
+                return;
+            }
+        }
+        let is_schedule =
+            properties.get("ScheduleExpression").is_some() && properties.get("EventPattern").is_none();
+        let targets = properties.at(list);
+        let functions = items(targets)
+            .iter()
+            .chain(targets)
+            .filter(|it| it.get("Protocol").is_none_or(|it| it.text() == Some("lambda")))
+            .filter_map(|it| reference(it.get(key)));
+        let invoked = if is_schedule { &mut self.stack.schedules } else { &mut self.stack.calls };
+        invoked.extend(functions);
+    }
+
+    pub(super) fn add_function(
+        &mut self,
+        name: String,
+        declaration: Declaration,
+        properties: &Node,
+        group: Group,
+    ) {
+        const RESERVED: &str = "ReservedConcurrentExecutions";
+        let (answers, get) = (self.context.answers, |name| property(properties, name));
+        self.stack.managed_functions.extend(get("CapacityProviderConfig").map(|_| name.clone()));
+        let dlq = if declaration == Declaration::Sam { "DeadLetterQueue" } else { "DeadLetterConfig" };
+        let mut function = Function {
+            name,
+            declaration,
+            own_name: properties.get("FunctionName").and_then(Node::interpolated),
+            timeout: Fact::seconds(get("Timeout").as_ref(), "Timeout", Some(TIMEOUT), answers),
+            reserved: Fact::count(get(RESERVED).as_ref(), RESERVED, None, answers),
+            keeps_failures: get(dlq).is_some(),
+            is_pushed: false,
+            retries: Fact::default(2),
+            group: Some(group),
+        };
+        if let Some(config) = properties.get("EventInvokeConfig") {
+            configure_invocation(&mut function, config, answers);
+        }
+        self.stack.functions.push(function);
+    }
+
+    pub(super) fn add_mapping(
+        &mut self,
+        [name, queue, function]: [String; 3],
+        properties: &Node,
+        group: Group,
+    ) {
+        const WINDOW: &str = "MaximumBatchingWindowInSeconds";
+        const CONCURRENCY: &str = "MaximumConcurrency";
+        let is_disabled = properties
+            .get("Enabled")
+            .is_some_and(|it| it.truth() == Some(false) && !self.origins.is_overridable(it.span));
+        let is_other_source = ["StartingPosition", "Queues", "Topics", "DocumentDBEventSourceConfig"]
+            .iter()
+            .any(|it| properties.get(it).is_some());
+        if is_disabled || is_other_source || aws::is_stream(&queue) {
+            return;
+        }
+        let (answers, get) = (self.context.answers, |name| property(properties, name));
+        let concurrency = get("ScalingConfig").and_then(|it| property(&it, CONCURRENCY));
+        let scaling = properties
+            .members()
+            .iter()
+            .find(|it| it.name == "ScalingConfig")
+            .map(|it| self.group(it, &it.node));
+        self.stack.mappings.push(Mapping {
+            name,
+            queue,
+            function,
+            batch: Fact::count(get("BatchSize").as_ref(), "BatchSize", Some(BATCH), answers),
+            window: Fact::seconds(get(WINDOW).as_ref(), WINDOW, Some(0), answers),
+            partial: aws::partial(get("FunctionResponseTypes").as_ref(), answers),
+            max_concurrency: Fact::count(concurrency.as_ref(), CONCURRENCY, None, answers),
+            has_filter: properties.get("FilterCriteria").is_some_and(Node::is_map),
+            group: Some(group),
+            scaling,
+        });
+    }
+}
+
+fn configure_invocation(function: &mut Function, config: &Node, answers: &Answers) {
+    const RETRIES: &str = "MaximumRetryAttempts";
+    function.retries = Fact::count(property(config, RETRIES).as_ref(), RETRIES, Some(2), answers);
+    function.keeps_failures |=
+        property(config, "DestinationConfig").is_some_and(|it| property(&it, "OnFailure").is_some());
+}

@@ -1,0 +1,80 @@
+//! Reads a Serverless Framework service: its functions, its resources and Lift's queues.
+
+mod functions;
+mod lift;
+mod variables;
+
+use super::cloudformation::{Template, members};
+use super::{Context, Reader, Scope};
+use crate::model::QueueModel;
+use crate::source::{SourceFile, Sources};
+use crate::tree::{Node, Value};
+use variables::Variables;
+
+pub(super) static READER: Reader = Reader { system: "serverless", scope: Scope::File(read) };
+
+/// How many directories above an included file its service is looked for.
+const MAX_INCLUDE_DEPTH: usize = 4;
+
+pub(super) fn is_service(root: &Node) -> bool {
+    let provider = root.at(&["provider", "name"]).and_then(Node::text);
+    let has_sections = ["functions", "resources", "constructs"].iter().any(|it| root.get(it).is_some());
+    let is_complete = root.get("service").and(root.get("provider")).is_some();
+    let is_excerpt = root.at(&["resources", "Resources"]).is_some()
+        || members(root.get("functions")).iter().any(|it| it.node.get("events").is_some());
+    has_sections && provider.map_or(is_complete || is_excerpt, |it| it == "aws")
+}
+
+/// Whether a service among the inputs includes this file, which is then checked as a part of it.
+pub(super) fn is_included(file: &SourceFile, sources: &Sources) -> bool {
+    let paths = (0..MAX_INCLUDE_DEPTH)
+        .flat_map(|depth| ["yml", "yaml"].map(|it| format!("{}serverless.{it}", "../".repeat(depth))));
+    paths.filter_map(|path| sources.find(file, &path)).filter(|it| it.id != file.id).any(|service| {
+        let lines = service.text().lines().filter_map(|it| it.split('#').next());
+        let mut included = lines.filter_map(|it| Some(it.split_once("${file(")?.1.split_once(')')?.0));
+        included.any(|path| variables::find_file(service, path, sources).is_some_and(|it| it.id == file.id))
+    })
+}
+
+fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
+    if is_included(file, context.sources) {
+        return Vec::new();
+    }
+    let documents = context.sources.documents(file);
+    documents
+        .roots
+        .iter()
+        .filter(|it| is_service(it))
+        .flat_map(|it| read_service(it, file, *context))
+        .collect()
+}
+
+fn read_service(root: &Node, file: &SourceFile, context: Context) -> Vec<QueueModel> {
+    let mut variables = Variables::new(root, file, context);
+    let [provider, functions, resources, constructs] = ["provider", "functions", "resources", "constructs"]
+        .map(|name| {
+            let empty = Node { value: Value::Map(Vec::new()), span: root.span };
+            merged(variables.resolve(root.get(name).unwrap_or(&empty), 0))
+        });
+    let mut template = Template::new(&resources, variables.origins, context);
+    let provider = template.resolve(&provider);
+    template.find_dlqs(&provider, false);
+    for function in functions.members() {
+        functions::add(&mut template, &function.name, function, &provider);
+    }
+    functions::extend(&mut template, &resources);
+    for construct in constructs.members() {
+        lift::add(&mut template, construct, &functions, &provider);
+    }
+    template.models()
+}
+
+/// A section may be a list of parts, in which later ones take precedence.
+fn merged(section: Node) -> Node {
+    let Value::List(parts) = &section.value else { return section };
+    let mut result = Node { value: Value::Map(Vec::new()), span: section.span };
+    for member in parts.iter().rev().flat_map(Node::members) {
+        result.inherit(member.clone());
+    }
+    result
+}

@@ -1,0 +1,178 @@
+//! Resolves `${source:address, fallback}` variables, for a deployment without options or environment variables.
+
+use crate::readers::Context;
+use crate::readers::cloudformation::Origins;
+use crate::source::{Documents, FileId, SourceFile, Sources, Span};
+use crate::tree::{DEEPEST, Member, Node, Value, number};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+pub(super) struct Variables<'a> {
+    root: &'a Node,
+    file: &'a SourceFile,
+    context: Context<'a>,
+    included: BTreeMap<FileId, Rc<Documents>>,
+    pub(super) origins: Origins,
+}
+
+/// Why a source has no value.
+#[derive(Clone, Copy)]
+enum Missing {
+    /// It is not set, so the fallback applies.
+    Unset,
+    /// It is defined outside the inputs.
+    Unknown,
+}
+
+pub(super) fn find_file<'a>(
+    service: &SourceFile,
+    path: &str,
+    sources: &'a Sources,
+) -> Option<&'a SourceFile> {
+    sources.find(service, path.trim_matches([' ', '"', '\'']))
+}
+
+/// Splits at the first delimiter outside quotes, braces and parentheses.
+fn split_outer(text: &str, delimiter: char) -> Option<(&str, &str)> {
+    let (mut depth, mut quote) = (0_usize, None);
+    text.split_once(|it: char| {
+        match it {
+            _ if quote.is_some() => quote = quote.filter(|quote| *quote != it),
+            _ if it == delimiter && depth == 0 => return true,
+            '"' | '\'' => quote = Some(it),
+            '{' | '(' => depth += 1,
+            '}' | ')' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        false
+    })
+}
+
+impl<'a> Variables<'a> {
+    pub(super) fn new(root: &'a Node, file: &'a SourceFile, context: Context<'a>) -> Self {
+        Variables { root, file, context, included: BTreeMap::new(), origins: Origins::default() }
+    }
+
+    pub(super) fn resolve(&mut self, node: &Node, depth: u32) -> Node {
+        let value = match &node.value {
+            Value::Text(text) if text.contains("${") => {
+                let before = self.origins.defaults_used;
+                let result = self.interpolate(text, node.span, depth);
+                return self.origins.substitute(node.span, result, before);
+            }
+            Value::List(items) => Value::List(items.iter().map(|it| self.resolve(it, depth + 1)).collect()),
+            Value::Map(members) => {
+                let member = |it: &Member| Member {
+                    name: it.name.clone(),
+                    at: it.at,
+                    node: self.resolve(&it.node, depth + 1),
+                };
+                Value::Map(members.iter().map(member).collect())
+            }
+            value => value.clone(),
+        };
+        Node { value, span: node.span }
+    }
+
+    /// A text that is one variable takes that variable's type. Unresolved variables stay as they are.
+    fn interpolate(&mut self, text: &str, span: Span, depth: u32) -> Node {
+        let (mut result, mut rest) = (String::new(), text);
+        while let Some((before, tail)) = rest.split_once("${")
+            && let Some((expression, after)) = split_outer(tail, '}')
+        {
+            let value = match self.variable(expression, span, depth + 1) {
+                Some(value) if expression.len() + "${}".len() == text.len() => return value,
+                value => value.and_then(|it| it.interpolated()),
+            };
+            result.extend([before, &value.unwrap_or_else(|| format!("${{{expression}}}"))]);
+            rest = after;
+        }
+        Node { value: Value::Text(result + rest), span }
+    }
+
+    fn variable(&mut self, expression: &str, span: Span, depth: u32) -> Option<Node> {
+        if depth > DEEPEST {
+            return None;
+        }
+        let (first, fallback) = split_outer(expression, ',').unzip();
+        match self.source(first.unwrap_or(expression).trim(), span, depth) {
+            Ok(value) => Some(value),
+            Err(Missing::Unset) => self.variable(fallback?, span, depth + 1),
+            Err(Missing::Unknown) => None,
+        }
+    }
+
+    fn source(&mut self, written: &str, span: Span, depth: u32) -> Result<Node, Missing> {
+        let new = |value| Ok(Node { value, span });
+        let resolved = self.interpolate(written.trim_matches(['"', '\'']), span, depth);
+        if written.starts_with(['"', '\'', '$']) || resolved.truth().is_some() {
+            return Ok(resolved);
+        }
+        if let Some(number) = number(written).or_else(|| Some(self.context.answers.value(written)? * 1000)) {
+            return new(Value::Number(number));
+        }
+        let text = resolved.text().filter(|it| !it.contains("${")).ok_or(Missing::Unknown)?;
+        match split_outer(text, ':').unwrap_or((text, "")) {
+            ("sls", "stage") | ("self", "provider.stage") => {
+                self.origins.defaults_used += 1;
+                match self.look_up(self.root, "provider.stage", depth) {
+                    Err(Missing::Unset) => new(Value::Text("dev".to_owned())),
+                    stage => stage,
+                }
+            }
+            ("self", address) => self.look_up(self.root, address.trim(), depth),
+            ("opt" | "env", _) => {
+                self.origins.defaults_used += 1;
+                Err(Missing::Unset)
+            }
+            ("param", name) => {
+                let places = ["${sls:stage}", "default"].map(|it| {
+                    [format!("self:stages.{it}.params.{name}"), format!("self:params.{it}.{name}")]
+                });
+                let mut values = places.iter().flatten().map(|it| self.source(it, span, depth + 1));
+                values.find(|it| !matches!(it, Err(Missing::Unset))).unwrap_or(Err(Missing::Unset))
+            }
+            ("construct", address) => {
+                new(Value::Unknown(address.replace(".dlqArn", "-dlq").replace(".dlqUrl", "-dlq")))
+            }
+            (source, address) => {
+                let documents = self.include(source).ok_or(Missing::Unknown)?;
+                self.look_up(documents.roots.first().ok_or(Missing::Unknown)?, address, depth)
+            }
+        }
+    }
+
+    /// The contents of a `file(PATH)` source, unless it is a script.
+    fn include(&mut self, source: &str) -> Option<Rc<Documents>> {
+        let sources = self.context.sources;
+        let file = find_file(self.file, source.strip_prefix("file(")?.strip_suffix(')')?, sources)?;
+        matches!(file.extension()?, "yml" | "yaml" | "json")
+            .then(|| Rc::clone(self.included.entry(file.id).or_insert_with(|| sources.documents(file))))
+    }
+
+    fn look_up(&mut self, node: &Node, address: &str, depth: u32) -> Result<Node, Missing> {
+        let (key, rest) = address.split_once('.').unwrap_or((address, ""));
+        if !address.is_empty() && node.name().is_none() {
+            let child = node.get(key).or_else(|| node.items().get(key.parse::<usize>().ok()?));
+            return self.look_up(child.ok_or(Missing::Unset)?, rest, depth + 1);
+        }
+        if depth > DEEPEST || !self.origins.may_expand(node) {
+            return Err(Missing::Unknown);
+        }
+        if address.is_empty() {
+            return Ok(self.resolve(node, depth + 1));
+        }
+        // Only the addressed part of an included file is resolved, because its other parts may refer to this one.
+        let expression = node.name().unwrap_or_default();
+        if expression.starts_with("file(") && !expression.contains(',') {
+            let separator = if expression.ends_with(')') { ':' } else { '.' };
+            return self.source(&format!("{expression}{separator}{address}"), node.span, depth + 1);
+        }
+        let parent = self.resolve(node, depth + 1);
+        if parent.name().is_some() {
+            Err(Missing::Unknown)
+        } else {
+            self.look_up(&parent, address, depth + 1)
+        }
+    }
+}

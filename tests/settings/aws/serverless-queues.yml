@@ -1,0 +1,6 @@
+Resources:
+  Orders:
+    Type: AWS::SQS::Queue
+    Properties:
+      QueueName: ${self:service}-orders
+      VisibilityTimeout: ${self:custom.visibility}
