@@ -128,6 +128,18 @@ fn a_shared_dlq_that_deletes_messages_is_reported_once() {
 }
 
 #[test]
+fn a_policy_with_a_key_of_another_queue_type_does_not_apply() {
+    for (kind, key, expected) in [
+        ("classic", "'delivery-limit': 3", "no_letters (poison_loops)"),
+        ("quorum", "'queue-mode': 'lazy'", "no_letters:21"),
+        ("quorum", "'delivery-limit': 3", ""),
+    ] {
+        let text = definitions(&format!("'type': '{kind}'"), &format!("{ROUTED}, {key}"), DLQ);
+        assert_eq!(summary(&check(&text)), expected, "{kind} {key}");
+    }
+}
+
+#[test]
 fn the_target_of_a_delay_queue_is_not_a_dlq() {
     let delay = ", {'name': 'mailRetry', 'arguments': {'x-message-ttl': 5000, 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'work'}}";
     assert_eq!(summary(&check(&definitions("'type': 'quorum'", "", delay))), "no_letters:21");
@@ -199,6 +211,12 @@ fn an_error_handler_is_read_from_its_own_arguments() {
         ("var b = new ExponentialBackOff(); b.setMaxElapsedTime(9000); HANDLER(DLT, b)", ""),
         ("HANDLER(DLT, injectedBackOff)", "?"),
         (
+            "Recoverer r = (it, e) -> {\n// don't drop it\nlog.warn(e);\ntemplate.send(it);\n};\nHANDLER(r, new FixedBackOff(5, 1))",
+            "",
+        ),
+        ("Recoverer r = (it, e) ->\nstore.save(it);\nHANDLER(r, new FixedBackOff(5, 1))", "?"),
+        ("var r =\nDLT;\nvar b =\nnew FixedBackOff(5, 1);\nHANDLER(r, b)", ""),
+        (
             "RetryTopicConfigurationBuilder\n.newInstance()\n.maxAttempts(5).doNotConfigureDlt().create(t)",
             "no_letters:5",
         ),
@@ -229,4 +247,25 @@ fn the_files_of_a_spring_module_are_read_together() {
     assert_eq!(summary(&whole), "no_letters:7");
     assert_eq!(whole.queues[0].margins.run_doubled_after, Some(3000));
     assert_eq!(summary(&project(&[listener, ("b/src/main/java/C.java", config)])), "? no_letters:2");
+}
+
+#[test]
+fn kotlin_is_read_and_unrelated_code_is_not() {
+    let kotlin = "fun a(): DefaultErrorHandler {\nval props = mapOf(ConsumerConfig.MAX_POLL_RECORDS_CONFIG to 10)\n\
+        val b = ExponentialBackOff(5, 2.0).apply { maxAttempts = 4 }\nreturn DefaultErrorHandler(b)\n}";
+    let analysis = project(&[
+        ("a/src/main/A.kt", kotlin),
+        ("a/src/test/T.java", "class T { @KafkaListener(topics = \"t\") void on() {} }"),
+        ("b/src/main/X.java", "import org.xml.sax.*;\nclass X { Object a = new DefaultErrorHandler(); }"),
+        ("b/src/main/resources/application.properties", "spring.kafka.bootstrap-servers=kafka:9092\n"),
+    ]);
+    assert_eq!(summary(&analysis), "no_letters:5");
+    assert_eq!(analysis.queues[0].margins.run_doubled_after, Some(30_000));
+}
+
+#[test]
+fn a_placeholder_is_resolved_from_a_file_without_consumer_settings() {
+    let code = sample!("findings/15-spring-no-dlt.java").replace("\"4\"", "\"${app.attempts:2}\"");
+    let config = ("src/main/resources/application.yml", "app:\n  attempts: 8\n");
+    assert_eq!(summary(&project(&[("src/main/java/A.java", &code), config])), "no_letters:8");
 }

@@ -9,7 +9,7 @@ use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
 use crate::rules::{
     auto_delete_queue, expiring_queue, letters_at_most_once, letters_expire, letters_nowhere,
-    looking_deletes, non_durable_queue, one_try, poison_loops,
+    looking_deletes, no_letters, non_durable_queue, one_try, poison_loops,
 };
 use crate::source::SourceFile;
 use crate::tree::Node;
@@ -36,6 +36,15 @@ const COMPLETE_TOPOLOGY: Assumption = Assumption::new(
     Text {
         en: "No application declares the missing exchange, queue or binding at runtime.",
         th: "ไม่มี application ใดประกาศ exchange คิว หรือ binding ที่ขาดไปตอน runtime",
+    },
+);
+
+const POLICY_IGNORED: Assumption = Assumption::new(
+    "policy_ignored",
+    Text {
+        en: "The queue's type does not support this key, so RabbitMQ ignores the whole policy, including its \
+             dead-letter exchange. Remove the key, or change the queue's type.",
+        th: "คิวชนิดนี้ไม่รองรับ key นี้ RabbitMQ จึงไม่ใช้ policy นี้เลย รวมถึง dead-letter exchange ด้วย ให้ลบ key หรือเปลี่ยนชนิดของคิว",
     },
 );
 
@@ -133,6 +142,7 @@ fn find_dlqs(broker: &Broker, routes: &[Option<Route>]) -> BTreeSet<usize> {
             dlqs.extend(route.iter().flat_map(Route::reachable).filter(|it| *it != index));
         }
     }
+    dlqs.extend(broker.bound_to_policy_dlx());
     // A broad policy often gives the DLQ a dead-letter exchange too, which leads back to it or nowhere.
     dlqs.retain(|index| {
         let is_inherited = broker.queues[*index].argument("dead-letter-exchange").is_none();
@@ -243,7 +253,13 @@ impl Definitions<'_> {
     }
 
     fn without_dlx(&self, model: &mut QueueModel, queue: &Queue, limit: &Fact) {
-        if !limit.is_set() {
+        if let Some(setting) = self.broker.disqualifying_setting(queue) {
+            model.behavior.failure_drops = true;
+            model.point(&no_letters::RULE, setting.span);
+            model.assume(&no_letters::RULE, POLICY_IGNORED);
+            // The policy already names a DLQ, so a second one is not the fix.
+            model.patches.clear();
+        } else if !limit.is_set() {
             self.unless(model, "requeues", None, |it| it.failure_drops = true);
         }
         let rejects = queue.text("overflow").is_some_and(|it| {

@@ -3,7 +3,7 @@
 use crate::fact::{Answers, Fact};
 use crate::pattern::{Pattern, routes};
 use crate::tree::Node;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The default delivery limit of a quorum queue since 4.0.
 pub(super) const DELIVERY_LIMIT: i64 = 20;
@@ -42,6 +42,36 @@ pub(super) enum QueueType {
     Quorum,
     Stream,
     Unknown,
+}
+
+impl QueueType {
+    /// The value of a key that this type does not support. The broker then ignores the whole policy for the queue.
+    fn unsupported(self, policy: &Node) -> Option<&Node> {
+        let keys: &[&str] = match self {
+            Self::Classic => &[
+                "delivery-limit",
+                "dead-letter-strategy",
+                "max-in-memory-length",
+                "max-in-memory-bytes",
+                "max-age",
+            ],
+            Self::Quorum => {
+                &["ha-mode", "ha-sync-mode", "queue-mode", "queue-master-locator", "max-priority", "max-age"]
+            }
+            Self::Stream | Self::Unknown => &[],
+        };
+        keys.iter().find_map(|key| policy.get("definition")?.get(key))
+    }
+
+    fn is_target_of(self, policy: &Node) -> bool {
+        match field(policy, "apply-to") {
+            "" | "all" | "queues" => true,
+            "classic_queues" => self == Self::Classic,
+            "quorum_queues" => self == Self::Quorum,
+            "streams" => self == Self::Stream,
+            _ => false,
+        }
+    }
 }
 
 /// Where a queue's dead letters go, as indexes into [`Broker::queues`].
@@ -195,13 +225,7 @@ impl<'a> Broker<'a> {
     ) -> (Option<&'a Node>, Vec<String>) {
         let (mut matching, mut unknown) = (Vec::new(), Vec::new());
         for (policy, pattern) in &self.policies {
-            let applies = match field(policy, "apply-to") {
-                "" | "all" | "queues" => true,
-                "classic_queues" => kind == QueueType::Classic,
-                "quorum_queues" => kind == QueueType::Quorum,
-                "streams" => kind == QueueType::Stream,
-                _ => false,
-            };
+            let applies = kind.is_target_of(policy) && kind.unsupported(policy).is_none();
             if !applies || vhost(policy) != host {
                 continue;
             }
@@ -215,6 +239,31 @@ impl<'a> Broker<'a> {
         let policy = matching.into_iter().max_by_key(|it| priority(it));
         unknown.retain(|(it, _)| Some(priority(it)) >= policy.map(priority));
         (policy, unknown.into_iter().map(|(_, id)| id).collect())
+    }
+
+    /// The setting that keeps a matching policy from giving the queue its dead-letter exchange.
+    pub(super) fn disqualifying_setting(&self, queue: &Queue) -> Option<&'a Node> {
+        self.policies.iter().find_map(|(policy, pattern)| {
+            policy.at(&["definition", "dead-letter-exchange"])?;
+            queue.kind.unsupported(policy).filter(|_| {
+                vhost(policy) == queue.vhost
+                    && queue.kind.is_target_of(policy)
+                    && pattern.matches(queue.name) == Some(true)
+            })
+        })
+    }
+
+    /// The queues behind a dead-letter exchange that a policy names, but that no queue in the file uses.
+    pub(super) fn bound_to_policy_dlx(&self) -> impl Iterator<Item = usize> {
+        let named = self
+            .policies
+            .iter()
+            .filter_map(|(it, _)| Some((vhost(it), it.at(&["definition", "dead-letter-exchange"])?.text()?)));
+        let used: BTreeSet<_> =
+            self.queues.iter().filter_map(|it| Some((it.vhost, it.text("dead-letter-exchange")?))).collect();
+        let bindings =
+            named.filter(move |it| !used.contains(it)).filter_map(|it| self.outgoing.get(&it)).flatten();
+        bindings.filter_map(|it| self.find(vhost(it), field(it, "destination")))
     }
 
     /// The most redeliveries of a message; absent if there is no limit.

@@ -88,6 +88,10 @@ fn has_section(node: &Node, path: &str) -> bool {
 pub(crate) fn is_program(text: &str) -> bool {
     let code = uncommented(text, Language::Braces);
     let has = |names: &[&str]| names.iter().any(|it| code.contains(it));
+    // Camel and XML parsers have a DefaultErrorHandler too.
+    if has(&["import ", "package "]) && !has(&["kafka", "Kafka"]) {
+        return false;
+    }
     has(&[
         "DefaultErrorHandler",
         "@KafkaListener",
@@ -169,7 +173,8 @@ struct Application<'a> {
     configs: Vec<Node>,
     programs: Vec<Program<'a>>,
     answers: &'a Answers,
-    is_test: bool,
+    /// `src/main/` or `src/test/` with its parents, or a plain directory.
+    source_set: String,
 }
 
 impl<'a> Application<'a> {
@@ -189,8 +194,18 @@ impl<'a> Application<'a> {
                 configs.push(crate::properties::read(file));
             }
         }
-        let is_test = files.first().is_some_and(|it| source_set(it).ends_with("/src/test/"));
-        Application { configs, programs, answers: context.answers, is_test }
+        let source_set = files.first().map(|it| source_set(it)).unwrap_or_default();
+        // A file without consumer settings may still define the keys of placeholders.
+        for extension in ["properties", "yml", "yaml"] {
+            let path =
+                format!("{}resources/application.{extension}", source_set.get(1..).unwrap_or_default());
+            match context.sources.named(&path).filter(|file| files.iter().all(|it| it.id != file.id)) {
+                Some(file) if extension == "properties" => configs.push(crate::properties::read(file)),
+                Some(file) => configs.extend(context.sources.documents(file).roots.iter().cloned()),
+                None => {}
+            }
+        }
+        Application { configs, programs, answers: context.answers, source_set }
     }
 
     fn models(&self) -> Vec<QueueModel> {
@@ -198,7 +213,7 @@ impl<'a> Application<'a> {
             return self
                 .configs
                 .iter()
-                .filter(|it| is_properties(it))
+                .filter(|it| self.has_consumer(it))
                 .map(|it| self.config_alone(it))
                 .collect();
         }
@@ -213,7 +228,7 @@ impl<'a> Application<'a> {
             }
         }
         let listener = self.programs.iter().find_map(Program::plain_listener);
-        if !has_handler && (listener.is_some() || models.is_empty()) {
+        if !has_handler && !self.is_test() && (listener.is_some() || models.is_empty()) {
             // A listener alone does not show how its application is configured.
             let is_default = listener.is_some()
                 && (!self.configs.is_empty() || self.mentions(&["ListenerContainerFactory"]))
@@ -238,12 +253,32 @@ impl<'a> Application<'a> {
         models
     }
 
+    fn is_test(&self) -> bool {
+        self.source_set.ends_with("/src/test/")
+    }
+
+    /// A module without listeners may only produce records, or use Kafka Streams.
+    fn has_consumer(&self, config: &Node) -> bool {
+        if self.source_set.ends_with("/src/main/") {
+            ["consumer", "listener", "retry"]
+                .iter()
+                .any(|it| has_section(config, &format!("spring.kafka.{it}")))
+        } else {
+            !self.is_test() && is_properties(config)
+        }
+    }
+
     fn mentions(&self, names: &[&str]) -> bool {
         self.programs.iter().any(|program| names.iter().any(|it| program.code.contains(it)))
     }
 
     fn config_alone(&self, config: &Node) -> QueueModel {
-        let alone = Application { configs: vec![config.clone()], programs: Vec::new(), ..*self };
+        let alone = Application {
+            configs: vec![config.clone()],
+            programs: Vec::new(),
+            answers: self.answers,
+            source_set: self.source_set.clone(),
+        };
         let mut model = alone.model(alone.implicit_handling(config_span(config), false), &alone.polling());
         let longer = Behavior { run_may_outlive: true, ..model.behavior };
         for (name, pause) in
@@ -379,7 +414,7 @@ impl<'a> Application<'a> {
                 model.note(&poison_loops::RULE, Assumption::EXPLICIT_CHOICE);
             }
         }
-        if self.is_test {
+        if self.is_test() {
             model.note(&no_letters::RULE, TEST_CODE);
             model.note(&poison_loops::RULE, TEST_CODE);
         }

@@ -15,7 +15,7 @@ const BACKOFFS: &[&str] = &["FixedBackOff", "ExponentialBackOff", "ExponentialBa
 const PUBLISHER: &str = "DeadLetterPublishingRecoverer";
 const LOG_METHODS: &[&str] = &["error", "warn", "info", "debug", "println", "printf", "printStackTrace"];
 const PURE_METHODS: &[&str] =
-    &["topic", "partition", "offset", "key", "value", "toString", "format", "getMessage", "getCause"];
+    &["topic", "partition", "offset", "key", "value", "toString", "format", "timestamp", "headers"];
 
 /// What happens to a record whose listener throws.
 pub(super) struct ErrorHandling {
@@ -314,7 +314,15 @@ impl<'a> Program<'a> {
     fn recovery(&self, node: &Node) -> Recovery {
         let definition = self.definition(node);
         let source = self.source(definition);
-        let inner = self.between(definition.span.from, definition.span.to);
+        let mut end = definition.span.to;
+        // A lambda's body may start on the next line.
+        let is_wrapped = source.ends_with("->");
+        let rest = self.file.text().get(end..).unwrap_or_default();
+        if is_wrapped {
+            end +=
+                rest.find(if rest.trim_start().starts_with('{') { "};" } else { ";" }).unwrap_or(rest.len());
+        }
+        let inner = self.between(definition.span.from, end);
         let calls = |names: &[&str]| inner.iter().any(|it| is_call(it, names));
         let name = source.trim_start_matches("this.").split(['(', ':']).next().unwrap_or_default();
         let is_declared = !name.is_empty()
@@ -323,7 +331,12 @@ impl<'a> Program<'a> {
                 .any(|it| self.code.contains(it));
         let only_logs = source.contains("->")
             && !source.contains("throw ")
-            && inner.iter().all(|it| is_call(it, LOG_METHODS) || is_call(it, PURE_METHODS));
+            && inner.iter().all(|it| {
+                is_call(it, LOG_METHODS)
+                    || is_call(it, PURE_METHODS)
+                    || last_segment(&it.name).starts_with("get")
+                    || matches!(it.given, Given::Value(_))
+            });
         if is_declared || calls(&[PUBLISHER, "send"]) || (calls(&["accept"]) && self.code.contains(PUBLISHER))
         {
             Recovery::Publishes
