@@ -109,7 +109,7 @@ impl Resolver<'_> {
             })
         };
         // A package commonly re-exports the files of its directory.
-        let files = self.sources.files().iter().filter(|it| {
+        let files = self.sources.modules(importer, module.rsplit('/').next()?).filter(|it| {
             it.id != importer.id
                 && (is_module(it, module) || ends_with(it.directory(), module))
                 && defines(it.text())
