@@ -182,7 +182,9 @@ fn environments<'a>(
             let module = [&candidate].into_iter().chain(all).find(|it| it.file.id == file.id);
             settings.splice(..0, module.into_iter().flat_map(|it| it.settings.clone()));
             for (path, is_star) in extended_modules(file.text()) {
-                let files = sources.modules(file, path.rsplit('/').next().unwrap_or_default()).filter(|it| it.id != file.id && is_module(it, &path));
+                let files = sources
+                    .modules(file, path.rsplit('/').next().unwrap_or_default())
+                    .filter(|it| it.id != file.id && is_module(it, &path));
                 match nearest(file, files.map(|it| (it, it))).first() {
                     Some(base) => pending.push(base),
                     None if is_star => {
