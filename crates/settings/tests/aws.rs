@@ -177,3 +177,8 @@ fn fixes_keep_quotes_comments_indentation_and_parameters() {
     }
     assert_eq!(apply_fixes(&[Input::new("a.yaml", text.as_bytes())], &Options::default()).unwrap().files, []);
 }
+
+#[test]
+fn a_retention_of_one_day_is_a_warning_on_a_queue_with_a_dlq() {
+    assert!(summary(&check(&[input!("07-pipeline-one-day.tf")]))[0].contains("backlog_expires:Warning"));
+}

@@ -37,13 +37,13 @@ const AFTER: Text = Text {
     th: "ถ้า consumer ล่มนาน {after} ข้อความจะหมดอายุโดยไม่เข้า DLQ",
 };
 
-/// A retention period of at least a day, in milliseconds, outlasts most outages.
+/// A retention period of more than a day, in milliseconds, outlasts most outages.
 const AMPLE_RETENTION: i64 = 86_400_000;
 
 fn check(queue: &Queue) -> Vec<Violation> {
     // A queue with a DLQ is meant to lose nothing, and a stated outage length is a requirement.
     let is_deliberate = queue.bounds.unread == Bounds::default().unread
-        && queue.model.fact(SettingId::RETENTION).known().is_some_and(|it| it >= AMPLE_RETENTION || !queue.model.behavior.has_letters);
+        && queue.model.fact(SettingId::RETENTION).known().is_some_and(|it| it > AMPLE_RETENTION || !queue.model.behavior.has_letters);
     queue.if_reachable(Hazard::ExpiredUnread, |found| Violation {
         message: found.measure.after.and(Some(AFTER)),
         span: queue.span_of(SettingId::RETENTION),
