@@ -152,7 +152,8 @@ impl<'a> Analysis<'a> {
         let shared = settings.rules.combine(&settings.rules.matching(&fields));
         let scope = settings.scope(index, &fields, &shared);
         let ledger = settings.ledger.as_ref();
-        let verdict = evaluate(&message, &settings.policy, &scope, ledger, row.context, row.profile.copies);
+        let verdict =
+            evaluate(&message, &settings.policy, &scope, ledger, row.context, row.profile.copies, true);
         Some(Detail { input: row.input(), message, verdict, inquiry: row.inquiry() })
     }
 

@@ -121,7 +121,7 @@ pub(crate) fn operation_of(message: &Message, policy: &Policy) -> Option<Candida
 /// Evaluates the redrive gates in order. The first that is not known to pass stops the message.
 ///
 /// A stated body encoding must already be applied ([`Message::answer`]). `copies` is the worst evidence of a side effect among
-/// the copies of the operation.
+/// the copies of the operation. Without `cites`, gate results omit their path and author, which a [`Row`](crate::Row) does not keep.
 pub(crate) fn evaluate(
     message: &Message,
     policy: &Policy,
@@ -129,6 +129,7 @@ pub(crate) fn evaluate(
     ledger: Option<&Ledger>,
     context: BatchContext,
     copies: Option<Reason>,
+    cites: bool,
 ) -> Verdict {
     let said = &scope.statement;
     let BatchContext { sibling, waiting } = context;
@@ -189,7 +190,8 @@ pub(crate) fn evaluate(
         if hold.is_some() {
             fail(&mut evidence, gate);
         }
-        hold.unwrap_or(*own(gate))
+        let grounds = hold.unwrap_or(*own(gate));
+        if cites { grounds } else { Grounds { path: None, said: None, ..grounds } }
     });
     let (gates, stopped) = gate_results(&evidence, &grounds);
     let created = created(message, said).map(|it| it.at());

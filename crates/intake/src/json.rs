@@ -231,7 +231,7 @@ impl<'a> Object<'a> {
         // A name with a dot of its own would make the path ambiguous.
         match self.path.as_str() {
             "" => name.to_owned(),
-            path if name.contains('.') => format!("{path}['{name}']"),
+            path if name.bytes().any(|it| it == b'.') => format!("{path}['{name}']"),
             path => {
                 let mut joined = String::with_capacity(path.len() + 1 + name.len());
                 joined.push_str(path);

@@ -74,7 +74,7 @@ impl Results {
                     Ok(mut message) => {
                         message.place = renumber(message.place);
                         pass.push(input, message, source.export.text(), &mut results);
-                        if results.rows.len() % PROGRESS_INTERVAL == 0 {
+                        if results.rows.len().is_multiple_of(PROGRESS_INTERVAL) {
                             progress(results.rows.len());
                         }
                     }
@@ -167,7 +167,8 @@ impl<'a> Pass<'a> {
         }
         let shared = self.scopes.entry(matching).or_insert_with_key(|it| rules.combine(it));
         let scope = settings.scope(index, &fields, shared);
-        let verdict = evaluate(&message, policy, &scope, ledger.as_ref(), BatchContext::default(), None);
+        let verdict =
+            evaluate(&message, policy, &scope, ledger.as_ref(), BatchContext::default(), None, false);
         let strings = &mut self.strings;
         let profile = Profile {
             gates: std::array::from_fn(|at| {
@@ -227,8 +228,9 @@ impl<'a> Pass<'a> {
             row.group = group;
         }
         let fingerprints: Vec<_> = results.rows.iter().map(|row| &row.fingerprint).collect();
-        let contexts = compare(&fingerprints);
-        let evidence = evidence_of_copies(&results.rows, &fingerprints, rules.has_effect_rules());
+        let copies = copies(&fingerprints);
+        let contexts = compare(&fingerprints, &copies);
+        let evidence = evidence_of_copies(&results.rows, &copies, rules.has_effect_rules());
         for ((row, context), copies) in results.rows.iter_mut().zip(contexts).zip(evidence) {
             row.set_context(context, copies, &mut self.profiles);
         }
@@ -237,11 +239,7 @@ impl<'a> Pass<'a> {
 }
 
 /// For each row, the worst evidence of a side effect among the copies of its operation: an attempt at any copy may have had it.
-fn evidence_of_copies(
-    rows: &[Row],
-    fingerprints: &[&Fingerprint],
-    has_effect_rules: bool,
-) -> Vec<Option<Reason>> {
+fn evidence_of_copies(rows: &[Row], copies: &[Vec<usize>], has_effect_rules: bool) -> Vec<Option<Reason>> {
     let own = |row: &Row| match row.reason(Gate::KnownEffect)? {
         Reason::EffectHappened | Reason::PartlyDone => Some(Reason::CopyTookEffect),
         Reason::EffectNotKnown
@@ -256,10 +254,10 @@ fn evidence_of_copies(
     let mut evidence: Vec<_> = rows.iter().map(own).collect();
     let mut shared = vec![None; rows.len()];
     if evidence.iter().any(Option::is_some) {
-        for group in copies(fingerprints) {
+        for group in copies {
             let worst =
                 group.iter().filter_map(|at| evidence[*at]).max_by_key(|it| *it == Reason::CopyTookEffect);
-            for at in group {
+            for &at in group {
                 (evidence[at], shared[at]) = (worst, worst);
             }
         }

@@ -10,6 +10,7 @@ use crate::{Candidate, Doubt, Message, Part, Reason};
 use lifecycle::Gate;
 use serde::Serialize;
 use sha2::{Digest as _, Sha256};
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher, Hash};
 use std::sync::Arc;
 
 /// How a message relates to the others with its operation ID.
@@ -132,16 +133,16 @@ pub(crate) fn copies(messages: &[&Fingerprint]) -> Vec<Vec<usize>> {
     copies
 }
 
-/// The context of each message, in order.
-pub(crate) fn compare(messages: &[&Fingerprint]) -> Vec<BatchContext> {
+/// The context of each message, in order, given their [`copies`].
+pub(crate) fn compare(messages: &[&Fingerprint], copies: &[Vec<usize>]) -> Vec<BatchContext> {
     let mut contexts = vec![BatchContext::default(); messages.len()];
     // If a copy has finished or is still live, the dead one is the duplicate, whatever their order.
     let original =
         |group: &[usize]| group.iter().copied().find(|at| messages[*at].is_live).unwrap_or(group[0]);
-    for group in copies(messages) {
+    for group in copies {
         let bodies_differ = group.iter().any(|at| messages[*at].body != messages[group[0]].body);
-        let original = original(&group);
-        for at in group {
+        let original = original(group);
+        for &at in group {
             if bodies_differ {
                 contexts[at].sibling = Sibling::OtherBody;
             } else if at != original && contexts[at].sibling == Sibling::Alone {
@@ -169,12 +170,18 @@ pub(crate) fn compare(messages: &[&Fingerprint]) -> Vec<BatchContext> {
 }
 
 /// The ascending indexes of each set of two or more messages that have the same key.
-fn groups<'a, K: Ord>(
+fn groups<'a, K: Ord + Hash>(
     messages: &[&'a Fingerprint],
     key: impl Fn(&'a Fingerprint) -> Option<K>,
 ) -> Vec<Vec<usize>> {
+    // Most keys are unique. Sorting their hashes rules those out without following pointers; the result does not depend on the hash.
+    let hasher = BuildHasherDefault::<DefaultHasher>::default();
+    let mut hashed: Vec<(u64, usize)> =
+        messages.iter().enumerate().filter_map(|(at, it)| Some((hasher.hash_one(key(it)?), at))).collect();
+    hashed.sort_unstable_by_key(|(hash, _)| *hash);
+    let candidates = hashed.chunk_by(|a, b| a.0 == b.0).filter(|group| group.len() > 1).flatten();
     let mut keyed: Vec<(K, usize)> =
-        messages.iter().enumerate().filter_map(|(at, it)| Some((key(it)?, at))).collect();
+        candidates.filter_map(|&(_, at)| Some((key(messages[at])?, at))).collect();
     keyed.sort_unstable();
     let shared = keyed.chunk_by(|a, b| a.0 == b.0).filter(|group| group.len() > 1);
     shared.map(|group| group.iter().map(|(_, at)| *at).collect()).collect()

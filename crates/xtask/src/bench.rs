@@ -7,11 +7,12 @@ use crate::test::{native_tests, playwright};
 use crate::{build, parts, setup};
 use std::process::Command;
 
-const BENCHES: [&str; 4] = ["--bench", "speed", "--bench", "config"];
+const BENCHES: [&str; 3] = ["--bench=speed", "--bench=config", "--bench=triage_csv"];
 
 /// Measures natively, then in wasm and in the page.
 pub(crate) fn bench() -> Outcome {
-    let native = ["bench", "--quiet", "--package", "conformance", "--features", "speed"];
+    let native =
+        ["bench", "--quiet", "--package=conformance", "--package=dlq-lab", "--features=conformance/speed"];
     run_all(cargo(&native).args(BENCHES), "full")
 }
 

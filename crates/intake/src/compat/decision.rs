@@ -4,7 +4,7 @@ use crate::decide::{evaluate, operation_of};
 use crate::intern::Interner;
 use crate::question::GateState;
 use crate::scope::Scope;
-use crate::siblings::{Fingerprint, compare};
+use crate::siblings::{Fingerprint, compare, copies};
 use crate::{
     Basis, Batch, Beside, Deletion, Inquiry, Ledger, LedgerMatches, Message, Policy, Record, Statement,
     Verdict, Why, Word,
@@ -102,7 +102,7 @@ pub fn decide(
     beside: Beside,
 ) -> Decision {
     let scope = Scope { statement: said.clone(), ..Scope::default() };
-    evaluate(&Message::from(record), policy, &scope, Some(ledger), beside, None).into()
+    evaluate(&Message::from(record), policy, &scope, Some(ledger), beside, None, true).into()
 }
 
 /// The questions that can still change `decision`, which must come from the same record, policy and statements.
@@ -119,7 +119,8 @@ pub fn siblings(records: &[Record], policy: &Policy) -> Vec<Beside> {
     let fingerprint =
         |message: Message| Fingerprint::new(&message, operation_of(&message, policy), &mut strings);
     let fingerprints: Vec<_> = records.iter().map(Message::from).map(fingerprint).collect();
-    compare(&Vec::from_iter(&fingerprints))
+    let fingerprints = Vec::from_iter(&fingerprints);
+    compare(&fingerprints, &copies(&fingerprints))
 }
 
 impl Batch {
