@@ -40,3 +40,16 @@ fn a_fix_that_needs_review_is_shown_and_not_applied() {
     repository.run(". --fix --fail-on note").assert_prints(1, &["one_try", "Fix ("]);
     assert_eq!(repository.read("main.tf"), text.as_bytes());
 }
+
+#[test]
+#[cfg(unix)]
+fn a_file_that_two_modules_share_is_fixed_only_if_they_agree() {
+    let slower = SLOW_CONSUMER.replace("300", "600");
+    let repository = Repository::new(&[("a/q.tf", CLEAN), ("a/f.tf", SLOW_CONSUMER), ("b/f.tf", &slower)]);
+    std::os::unix::fs::symlink("../a/q.tf", repository.path("b/q.tf")).unwrap();
+    repository.run(". b/q.tf --fix").assert_prints(2, &["are the same file"]);
+    assert_eq!(repository.read("a/q.tf"), CLEAN.as_bytes());
+    repository.write("b/f.tf", SLOW_CONSUMER);
+    repository.run(". b/q.tf --fix").assert_prints(0, &["Checked 2 queues"]);
+    assert!(repository.path("b/q.tf").is_symlink());
+}

@@ -91,3 +91,15 @@ fn every_sample_is_reported_with_its_placeholders_filled() {
         }
     }
 }
+
+#[test]
+fn a_setting_that_several_queues_share_is_printed_once() {
+    let queues = ["a", "b", "c", "d"].map(|name| format!("new Queue('{name}', {{ defaultJobOptions }});\n"));
+    let header =
+        "import { Queue } from 'bullmq';\nconst defaultJobOptions = { attempts: 3, removeOnFail: true };\n";
+    let analysis = check(&[("a.ts", &[header, &queues.concat()].concat())]);
+    for format in [Format::Text, Format::Github] {
+        let text = render(&analysis, format, Language::En);
+        assert!(text.matches("no_letters").count() == 1 && text.contains("a, b, c and 1 more"), "{text}");
+    }
+}

@@ -1,5 +1,6 @@
 //! GitHub Actions workflow commands, which annotate the lines of a pull request.
 
+use super::finding::Finding;
 use super::messages::{self, DiagnosticText, localize, problem_line};
 use super::summary::summary;
 use crate::{Options, printable};
@@ -8,7 +9,8 @@ use std::io::{self, Write};
 
 pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Write) -> io::Result<()> {
     let language = options.language;
-    for (queue, diagnostic) in super::by_location(analysis) {
+    for finding in Finding::all(analysis) {
+        let diagnostic = finding.diagnostic;
         let level = match diagnostic.severity {
             Severity::Error => "error",
             Severity::Warning => "warning",
@@ -17,7 +19,7 @@ pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Writ
         let (rule, text) = (diagnostic.rule, DiagnosticText::new(diagnostic, language));
         let title = property(&format!("{} ({})", localize(rule.title, language), rule.id));
         // The job's log shows only the message, so it repeats the position.
-        let (position, name) = (messages::position(&diagnostic.location), options.display(&queue.name));
+        let (position, name) = (messages::position(&diagnostic.location), finding.subject(options));
         let message = data(&format!("{position}: {name}: {}\n{}", text.statement(), text.help));
         writeln!(output, "::{level} {},title={title}::{message}", range(&diagnostic.location))?;
     }

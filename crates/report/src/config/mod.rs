@@ -3,6 +3,7 @@
 mod csv;
 mod diff;
 mod explain;
+mod finding;
 mod github;
 mod json;
 mod markdown;
@@ -17,7 +18,7 @@ pub use messages::{DiagnosticText, describe_error, error_message, localize, prob
 pub use text::{Detail, write_text};
 
 use crate::{Format, Options};
-use settings::{Analysis, Diagnostic, QueueReport};
+use settings::Analysis;
 use std::io::{self, Write};
 
 /// Writes the report in any [`Format`].
@@ -38,11 +39,4 @@ pub fn write(
         Format::Github => github::write(analysis, *options, output),
         Format::Sarif => sarif::write(analysis, options.language, output),
     }
-}
-
-/// Every diagnostic, by file and line.
-fn by_location(analysis: &Analysis) -> Vec<(&QueueReport, &Diagnostic)> {
-    let mut diagnostics: Vec<_> = analysis.diagnostics().collect();
-    diagnostics.sort_by_key(|(_, it)| (&it.location.file, it.location.line));
-    diagnostics
 }

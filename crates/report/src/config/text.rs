@@ -1,10 +1,11 @@
 //! The terminal report: each diagnostic with its source line and fix, then open questions and the totals.
 
 use super::diff::{self, source_text};
+use super::finding::Finding;
 use super::messages::{self, DiagnosticText, MESSAGES, file_name, question_message};
 use crate::{Color, Options};
 use annotate_snippets::{AnnotationKind, Group, Level, Origin, Renderer, Snippet};
-use settings::{Analysis, AnswerKind, Diagnostic, Fix, OpenQuestion, QueueReport, Rule, Severity};
+use settings::{Analysis, AnswerKind, Diagnostic, Fix, OpenQuestion, Rule, Severity};
 use std::io::{self, Write};
 use std::ops::Range;
 
@@ -32,12 +33,12 @@ pub fn write_text(
     output: &mut dyn Write,
 ) -> io::Result<()> {
     let language = options.language;
-    let (notes, findings): (Vec<_>, Vec<_>) = super::by_location(analysis)
+    let (notes, findings): (Vec<_>, Vec<_>) = Finding::all(analysis)
         .into_iter()
-        .partition(|(_, it)| !detail.notes && it.severity == Severity::Note);
-    for (queue, diagnostic) in findings {
-        writeln!(output, "{}", render(queue, diagnostic, options))?;
-        if let Some(fix) = &diagnostic.fix {
+        .partition(|it| !detail.notes && it.diagnostic.severity == Severity::Note);
+    for finding in &findings {
+        writeln!(output, "{}", render(finding, options))?;
+        if let Some(fix) = &finding.diagnostic.fix {
             write_fix(fix, options, output)?;
         }
         writeln!(output)?;
@@ -81,11 +82,12 @@ fn write_fix(fix: &Fix, options: Options, output: &mut dyn Write) -> io::Result<
 }
 
 /// Each note with its assumptions; if there are many, only the first of each rule.
-fn note_lines(notes: &[(&QueueReport, &Diagnostic)], options: Options) -> Vec<String> {
-    let line = |&(queue, note): &(&QueueReport, &Diagnostic)| {
+fn note_lines(notes: &[Finding], options: Options) -> Vec<String> {
+    let line = |finding: &Finding| {
+        let note = finding.diagnostic;
         let label = options.paint(Color::Dim, &format!("note[{}]", note.rule.id));
         let DiagnosticText { message, notes, .. } = DiagnosticText::new(note, options.language);
-        let (position, name) = (messages::position(&note.location), options.display(&queue.name));
+        let (position, name) = (messages::position(&note.location), finding.subject(options));
         let assumptions =
             (!notes.is_empty()).then(|| options.paint(Color::Dim, &format!("\n  {}", notes.join(" "))));
         format!("{position}: {label} {name}: {message}{}", assumptions.unwrap_or_default())
@@ -95,7 +97,7 @@ fn note_lines(notes: &[(&QueueReport, &Diagnostic)], options: Options) -> Vec<St
     }
     let mut lines = Vec::new();
     for &rule in Rule::all() {
-        let mut notes = notes.iter().filter(|(_, it)| it.rule == rule);
+        let mut notes = notes.iter().filter(|it| it.diagnostic.rule == rule);
         lines.extend(notes.next().map(line));
         if let hidden @ 1.. = notes.count() {
             lines.push(MESSAGES.format(options.language, "report.more", &[("count", &hidden)]));
@@ -104,7 +106,8 @@ fn note_lines(notes: &[(&QueueReport, &Diagnostic)], options: Options) -> Vec<St
     lines
 }
 
-fn render(queue: &QueueReport, diagnostic: &Diagnostic, options: Options) -> String {
+fn render(finding: &Finding, options: Options) -> String {
+    let diagnostic = finding.diagnostic;
     let text = DiagnosticText::new(diagnostic, options.language);
     let label = |key| MESSAGES.get(options.language, key);
     let level = match diagnostic.severity {
@@ -113,7 +116,7 @@ fn render(queue: &QueueReport, diagnostic: &Diagnostic, options: Options) -> Str
         _ => Level::NOTE,
     };
     let (file, line) = (file_name(&diagnostic.location.file), diagnostic.location.line as usize);
-    let name = options.display(&queue.name);
+    let name = finding.subject(options);
     let group = Group::with_title(level.primary_title(text.message).id(diagnostic.rule.id));
     let group = match excerpt(diagnostic, options) {
         Some((source, range)) => group.element(

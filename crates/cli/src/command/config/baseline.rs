@@ -25,10 +25,8 @@ pub(super) fn write(path: &str, analysis: &Analysis, context: &Context<'_>) -> R
         parse(path, &existing.bytes)?;
     }
     let directory = paths::directory_of(path, context.host);
-    let baseline = Baseline::of(analysis).map_files(|name| {
-        let absolute = context.host.canonicalize(name).ok().filter(|_| !name.is_empty());
-        stored_name(absolute.as_deref().unwrap_or(name), &directory)
-    });
+    let baseline = Baseline::of(analysis)
+        .map_files(|name| stored_name(&paths::absolute(name, context.host), &directory));
     let mut bytes = Vec::new();
     write_json(&baseline, true, &mut bytes)
         .and_then(|()| context.host.write_file(path, &bytes))

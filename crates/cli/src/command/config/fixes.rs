@@ -6,7 +6,23 @@ use crate::command::{Context, Error};
 use crate::host::Stream;
 use report::{Color, Options, printable};
 use settings::{Analysis, FixedFile, Severity};
+use std::collections::BTreeMap;
 use std::io::{self, Write};
+
+/// Keeps one version of a file that was read through several links. They must agree.
+pub(super) fn distinct(files: Vec<FixedFile>, context: &Context<'_>) -> Result<Vec<FixedFile>, Error> {
+    let mut by_target = BTreeMap::<_, FixedFile>::new();
+    for file in files {
+        let target = context.host.canonicalize(&file.name).unwrap_or_else(|_| file.name.clone());
+        if let Some(other) = by_target.get(&target).filter(|it| it.bytes != file.bytes) {
+            return Err(Error::new("cannot_write", &file.name)
+                .with("other", &other.name)
+                .explained_by("same_file"));
+        }
+        by_target.insert(target, file);
+    }
+    Ok(by_target.into_values().collect())
+}
 
 /// Replaces each file atomically. One fix can span files, so a failed write restores the earlier ones.
 pub(super) fn write(files: &[FixedFile], project: &Project, context: &Context<'_>) -> Result<(), Error> {
@@ -43,7 +59,9 @@ pub(super) fn print_diff(
     context.print(|output| {
         for fixed in files {
             let file = &project.files[&fixed.name];
-            let path = paths::below(&project.working_directory, &file.absolute).unwrap_or(&fixed.name);
+            // Git does not patch through a link.
+            let target = context.host.canonicalize(&fixed.name).unwrap_or_default();
+            let path = paths::below(&project.working_directory, &target).unwrap_or(&fixed.name);
             if context.host.is_terminal(Stream::Stdout) {
                 let [old, new] = [&file.source.bytes, &fixed.bytes].map(|it| scanner::decode(it).text);
                 show(&patch::unified(path, old.as_bytes(), new.as_bytes()), context.options, output)?;

@@ -64,6 +64,7 @@ impl Check<'_> {
         };
         let (analysis, fixed) = result.map_err(|cause| self.error(&cause))?;
         self.reject_unused_answers(&analysis)?;
+        let fixed = fixes::distinct(fixed, context)?;
 
         let (fails, is_listed) = if let Some(path) = arguments.get("write-baseline") {
             baseline::write(path, &analysis, context)?;

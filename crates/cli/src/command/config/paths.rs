@@ -7,6 +7,14 @@ pub(super) fn directory_of(path: &str, host: &dyn Host) -> String {
     host.canonicalize(path.rfind(['/', '\\']).map_or(".", |at| &path[..=at])).unwrap_or_default()
 }
 
+/// The absolute path of a file. A link keeps its own path, because it belongs to the module of its directory.
+pub(super) fn absolute(path: &str, host: &dyn Host) -> String {
+    match (directory_of(path, host).as_str(), path.rsplit(['/', '\\']).next().unwrap_or(path)) {
+        ("", _) | (_, "") => path.to_owned(),
+        (directory, name) => format!("{}/{name}", directory.trim_end_matches('/')),
+    }
+}
+
 /// Resolves `path` against `directory`, unless it is absolute.
 pub(super) fn join(directory: &str, path: &str) -> String {
     let is_absolute = matches!(path.as_bytes(), [b'/', ..] | [_, b':', b'/' | b'\\', ..]);

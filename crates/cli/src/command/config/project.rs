@@ -2,7 +2,7 @@
 
 use super::config_file::ConfigFile;
 use super::excludes::Excludes;
-use super::options;
+use super::{options, paths};
 use crate::command::context::{MIB, Source};
 use crate::command::{Arguments, Context, Error};
 use crate::host::{FileKind, walk_excluding};
@@ -19,7 +19,7 @@ const MANY_FILES: usize = 500;
 
 pub(super) struct File {
     pub(super) source: Source,
-    /// Its absolute path with links resolved, or else its name.
+    /// Its absolute path, or its name if that is unknown.
     pub(super) absolute: String,
 }
 
@@ -63,7 +63,7 @@ impl Project {
             project.add(context.read(None, MAX_PROJECT_BYTES, 0)?, String::new())?;
         }
         for path in files {
-            let absolute = host.canonicalize(path).unwrap_or_else(|_| path.to_owned());
+            let absolute = paths::absolute(path, host);
             if project.seen.insert(absolute.clone()) {
                 let bytes = context.read(Some(path), MAX_PROJECT_BYTES, project.total_bytes)?.bytes;
                 project.add(Source { name: display_name(path).to_owned(), bytes }, absolute)?;
