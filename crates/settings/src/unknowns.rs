@@ -4,7 +4,7 @@
 
 use crate::checker::Checker;
 use crate::model::QueueModel;
-use crate::readers::{Context, Reader};
+use crate::readers::{Context, Reader, is_aws};
 use crate::rules::deploy_refused::{self, Constraint};
 use crate::source::SourceFile;
 use crate::{Answer, AnswerKind, Consequence, Diagnostic, Measure, OpenQuestion, QueueReport, Rule};
@@ -19,6 +19,7 @@ const BASELINES: [i64; 2] = [10, 600];
 /// Each sample reads the project again, so beyond these limits every value is asked for. The first is per queue.
 const MAX_UNKNOWNS: usize = 4;
 const MAX_PROJECT_SIZE: usize = 250_000;
+const MAX_SOURCE_FILE_SIZE: usize = 20_000;
 
 /// The result for one queue with one value of one unknown.
 struct Sample<'a> {
@@ -37,7 +38,13 @@ pub(crate) fn sample(
 ) {
     let slots = assign_slots(queues);
     let size: usize = files.iter().map(|it| it.text().len()).sum();
-    if slots.is_empty() || size > MAX_PROJECT_SIZE {
+    // The readers of source code ask only for values that matter, and would parse a whole application for each sample.
+    let limit = match files {
+        _ if is_aws(reader.system) => MAX_PROJECT_SIZE,
+        [_] => MAX_SOURCE_FILE_SIZE,
+        _ => return,
+    };
+    if slots.is_empty() || size > limit {
         return;
     }
     let context = checker.context;
