@@ -3,25 +3,24 @@
 use crate::directives::Directives;
 use crate::relevance::{FileType, mentions_queue};
 use crate::source::{SourceFile, Sources};
-use crate::{Analysis, ErrorKind, Options, Origin};
+use crate::{Analysis, ErrorKind, Location, Options};
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Keeps one of the identical reports about a module that several projects include.
+/// Reports a finding once, although several projects include its module.
 pub(crate) fn duplicates(analysis: &mut Analysis) {
-    let mut seen = BTreeMap::<_, Vec<usize>>::new();
-    for queue in std::mem::take(&mut analysis.queues) {
-        let origins = queue
-            .settings
-            .iter()
-            .filter_map(|it| if let Origin::File(at) = &it.origin { Some(at) } else { None });
-        let lines: Vec<_> = origins.chain([&queue.location]).map(|it| (it.file.clone(), it.line)).collect();
-        let similar = seen.entry((queue.name.clone(), lines)).or_default();
-        if similar.iter().all(|it| analysis.queues[*it] != queue) {
-            similar.push(analysis.queues.len());
-            analysis.queues.push(queue);
-        }
-    }
+    let (mut queues, mut findings) = (BTreeMap::new(), BTreeSet::new());
+    analysis.queues.retain_mut(|queue| {
+        let position = |it: &Location| (it.file.clone(), it.line, it.column);
+        let (next, had_findings) = (queues.len(), !queue.diagnostics.is_empty());
+        let missing: Vec<_> = queue.questions.iter().filter_map(|it| it.missing.clone()).collect();
+        let key = (queue.name.clone(), queue.consumer.clone(), position(&queue.location), missing);
+        let id = *queues.entry((key, had_findings)).or_insert(next);
+        queue.diagnostics.retain(|it| {
+            findings.insert((id, it.rule.id, it.reason, it.severity as u8, position(&it.location)))
+        });
+        id == next || !queue.diagnostics.is_empty()
+    });
 }
 
 /// Applies the rule selection, then the ignore comments, then the baseline.

@@ -104,7 +104,7 @@ pub(crate) enum Declaration {
     Resource,
     /// `AWS::Serverless::Function`.
     Sam,
-    /// A call of a Terraform module whose source is not available.
+    /// A call of a Terraform module whose source is not available, so its DLQ is unknown.
     Module,
     /// A function in `serverless.yml`.
     Serverless,
@@ -174,7 +174,7 @@ impl Stack {
             }
         }
         for (function, is_scheduled) in index.pushed() {
-            let mut model = pushed::model(function, editor, sources);
+            let mut model = pushed::model(function, editor, sources, answers);
             model.aws.is_scheduled = is_scheduled;
             models.push(model);
         }

@@ -2,21 +2,34 @@
 
 use super::template::{self, Literal};
 use super::{Declaration, Editor, Function};
-use crate::analysis::Measure;
+use crate::analysis::{AnswerKind, Measure};
 use crate::edit::{Edit, Group, Patch, Remedy, Syntax};
-use crate::model::QueueModel;
+use crate::fact::Answers;
+use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
 use crate::setting::SettingId;
 use crate::source::{Sources, Span};
 
 /// What fails is tried again a few times, and is then thrown away, unless the function has a place for it.
-pub(super) fn model(function: &Function, editor: Option<&dyn Editor>, sources: &Sources) -> QueueModel {
+pub(super) fn model(
+    function: &Function,
+    editor: Option<&dyn Editor>,
+    sources: &Sources,
+    answers: &Answers,
+) -> QueueModel {
     let tries = if function.retries.known() == Some(0) { 1 } else { 2 };
     let behavior =
         Behavior { is_pushed: true, tries, has_letters: function.keeps_failures, ..Behavior::default() };
     let span = function.group.as_ref().map_or(Span::DETACHED, |it| it.whole);
     let mut model = QueueModel::new(function.name.clone(), span, behavior);
     model.facts = vec![(SettingId::HANDLER_TIMEOUT, function.timeout.clone())];
+    if function.declaration == Declaration::Module {
+        let ask = Ask::value(&format!("{}.dead_letter_config", function.name));
+        match answers.truth(&ask.id) {
+            Some(has_dlq) => model.behavior.has_letters = has_dlq,
+            None => model.asks.push(Ask { kind: AnswerKind::Truth, ..ask }),
+        }
+    }
     let count = function.retries.known().map(|it| it + 1);
     model.measures = vec![(Hazard::EventDiscarded, Measure { attempts: count, ..Measure::default() })];
     let edits = match editor {

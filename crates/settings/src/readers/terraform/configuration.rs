@@ -67,9 +67,9 @@ pub(super) fn expand<'a>(
         );
     }
     // Queues and functions come first, so that unrelated resources cannot exhaust the budget.
-    let (first, rest): (Vec<_>, Vec<_>) = instances.iter().partition(|it| {
-        ["aws_sqs", "aws_lambda", "module"].iter().any(|prefix| kind(it.block).starts_with(prefix))
-    });
+    let (first, rest): (Vec<_>, Vec<_>) = instances
+        .iter()
+        .partition(|it| super::RELEVANT.iter().any(|prefix| kind(it.block).starts_with(prefix)));
     let resources = first.into_iter().chain(rest).map(|it| configuration.resource(it)).collect();
     (resources, configuration.trace)
 }

@@ -125,6 +125,14 @@ impl Module {
         names.map(|(_, index)| &self.blocks[*index].1)
     }
 
+    /// Makes the variables that default to an empty collection unknown. Returns false if no queue could use them.
+    pub(super) fn require_collections(&mut self, sources: &Sources) -> bool {
+        for (_, block) in self.blocks.iter_mut().filter(|(_, it)| it.kind == "variable") {
+            block.body.attributes.retain(|it| !matches!(text(sources, it.expression), "{}" | "[]"));
+        }
+        self.blocks_of("aws_sqs_queue.").next().is_some()
+    }
+
     fn add(&mut self, block: Block, role: Role) {
         let labels = block.labels.join(".");
         let name = match block.kind.as_str() {

@@ -19,6 +19,9 @@ use std::collections::BTreeMap;
 /// How many values an evaluation may create, in addition to one per byte of input.
 const BUDGET: usize = 300_000;
 
+/// Prefixes of the blocks that may declare a queue or its consumer.
+const RELEVANT: [&str; 3] = ["aws_sqs", "aws_lambda", "module"];
+
 pub(super) static READER: Reader =
     Reader { system: "terraform", scope: Scope::Project { group: files::projects, read } };
 
@@ -37,13 +40,31 @@ fn read(files: &[&SourceFile], context: &Context) -> Result<Vec<QueueModel>, Err
                 .models(context));
         }
     }
-    let modules = files::load(files)?;
+    let mut modules = files::load(files)?;
+    if !modules.values().any(|module| RELEVANT.iter().any(|it| module.blocks_of(it).next().is_some())) {
+        return Ok(Vec::new());
+    }
     let budget = BUDGET + files.iter().map(|it| it.text().len()).sum::<usize>();
-    let (mut resources, trace) = configuration::expand(&modules, &files::directory(first), budget, *context);
+    let root = files::directory(first);
+    let found = models(&modules, &root, budget, context);
+    // A reusable module may create its queues only from a collection that a caller passes.
+    if found.is_empty() && modules.get_mut(&root).is_some_and(|it| it.require_collections(context.sources)) {
+        return Ok(models(&modules, &root, budget, context));
+    }
+    Ok(found)
+}
+
+fn models(
+    modules: &BTreeMap<String, files::Module>,
+    root: &str,
+    budget: usize,
+    context: &Context,
+) -> Vec<QueueModel> {
+    let (mut resources, trace) = configuration::expand(modules, root, budget, *context);
     let shared = fixes::shared_definitions(&resources, trace.operands);
     let created: Vec<_> =
         resources.iter().filter(|it| it.kind == "module").flat_map(remote::resources).collect();
     resources.extend(created);
     let (stack, origins) = stack::build(&resources, trace.alternatives, context.answers);
-    Ok(stack.models_with(context, Some(&fixes::Fixes { sources: context.sources, origins, shared })))
+    stack.models_with(context, Some(&fixes::Fixes { sources: context.sources, origins, shared }))
 }

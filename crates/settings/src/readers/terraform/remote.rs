@@ -133,8 +133,17 @@ fn other<'a>(call: &Resource<'a>, source: &str) -> Vec<Resource<'a>> {
     };
     let is_function = has("handler") || has("runtime") || has("function_name") && has("timeout");
     let is_function = mentions(&["lambda"]) || is_function;
-    let is_accessory =
-        mentions(&["alarm", "alarms", "monitor", "monitoring", "policy", "iam", "subscription"]);
+    let is_accessory = mentions(&[
+        "alarm",
+        "alarms",
+        "alerts",
+        "dashboard",
+        "monitor",
+        "monitoring",
+        "policy",
+        "iam",
+        "subscription",
+    ]);
     let mut all = Vec::new();
     if QUEUE_ARGUMENTS[..3].iter().any(|it| has(it))
         || !is_function

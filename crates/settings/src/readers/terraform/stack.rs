@@ -160,7 +160,10 @@ impl<'a> Builder<'a> {
         }
         let is_dlq_output =
             resource.kind == "output" && resource.address.rsplit('.').next().is_some_and(names_dlq);
-        self.find_dlqs(&resource.values, is_dlq_output, 0);
+        // The placeholders of an unknown module refer to the module itself, and its call is searched anyway.
+        if resource.site.is_none_or(|it| it.arguments != Arguments::Closed) {
+            self.find_dlqs(&resource.values, is_dlq_output, 0);
+        }
     }
 
     fn invoke(&mut self, function: Option<String>, rule: Option<&Node>) {
@@ -276,7 +279,11 @@ impl<'a> Builder<'a> {
         let has_destination =
             config.is_some_and(|it| it.nested(&["destination_config", "on_failure"]).is_some());
         Function {
-            declaration: if resource.site.is_some_and(|it| it.arguments == Arguments::Closed) {
+            declaration: if !has_destination
+                && resource.site.is_some_and(|it| {
+                    it.arguments == Arguments::Closed
+                        && it.block.body.attributes.iter().all(|it| !names_dlq(&it.name))
+                }) {
                 Declaration::Module
             } else {
                 Declaration::Resource
