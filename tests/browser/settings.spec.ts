@@ -1,81 +1,137 @@
-// The settings lab as a reviewer uses it: from the first accident to the changed line, and to their own settings.
-import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+// The queue config checker: from pasted text, files or a folder to a fixed file.
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import type { Page } from '@playwright/test';
+import { example } from '../../web/src/labs/settings/example.ts';
 import { en } from '../../web/src/text/en.ts';
 import { expect, replace, testOf } from './lab.ts';
 import { settingsTexts } from './words.ts';
 
 const words = settingsTexts.en;
+const test = testOf('settings', (page) => expect(page.locator('.verdict h2')).toBeVisible());
+const fixture = (name: string) => readFileSync(new URL(`../settings/${name}`, import.meta.url), 'utf8');
 
-const test = testOf('settings', (page, language) => expect(verdict(page, settingsTexts[language].verdict)).toBeVisible());
+const parts = (page: Page) => ({
+  field: page.locator('.paste textarea'),
+  result: page.getByRole('region', { name: words.result.title, exact: true }),
+  status: page.getByRole('status', { name: en.answer.title, exact: true }),
+  button: (name: string) => page.getByRole('button', { name, exact: true }),
+  marks: (kind: 'finding' | 'changed') => page.locator(`[data-kind=${kind}] mark`),
+});
 
-const verdict = (page: Page, name = words.verdict) => page.getByRole('region', { name, exact: true });
-
-const says = (page: Page) => verdict(page).getByRole('status', { name: en.answer.title, exact: true });
-
-const field = (page: Page) => page.getByRole('region', { name: words.title, exact: true }).getByRole('textbox');
-
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-
-const settings = (name: string) => readFileSync(fileURLToPath(new URL(`../settings/${name}`, import.meta.url)), 'utf8');
-
-test('the example is handled twice after a minute, and its changed line ends that; then one’s own settings are judged', async ({ page, opened }) => {
+test('a fix is applied, highlighted and undone', async ({ page, opened }) => {
+  const { field, result, status, button, marks } = parts(page);
   await opened();
-  const example = await field(page).inputValue();
-  await expect(says(page)).toHaveText('If the handler runs longer than 60 seconds, the message is processed twice.');
-  await expect(verdict(page).locator('ins')).toContainText('visibility_timeout_seconds = 1800');
-  await press(page, words.apply);
-  await expect(verdict(page).getByRole('heading')).toHaveText(words.none);
-  await expect(field(page)).toHaveValue(/visibility_timeout_seconds = 1800/);
-  await test.step('a longer lease on the slider ends the finding, and its line can be copied', async () => {
-    await replace(field(page), example);
-    const slider = page.getByRole('slider');
-    await slider.press('End');
-    await expect(says(page)).toHaveText(words.gone('12 hours'));
-    await expect(verdict(page).locator('ins')).toContainText('visibility_timeout_seconds = 43200');
+  await expect(page.locator('.paste h2')).toHaveText('Example');
+  await expect(page.getByText(words.input.formats)).toBeVisible();
+  await expect(result.getByRole('button', { expanded: true })).toHaveText(/Warning.*run_outlives_lease/s);
+  await expect(result).toContainText('If the handler runs longer than 60 seconds, the message is processed twice.');
+  await expect(marks('finding')).toHaveText('3');
+  await button(words.fix.apply).click();
+  await expect(status).toContainText('Changed line 3. No issues found. Checked 1 queue');
+  await expect(marks('changed')).toHaveText('3');
+  await expect(field).toHaveValue(example.replace('= 60', '= 1800'));
+  await expect(result.getByRole('row', { name: 'visibility_timeout_seconds 30 minutes line 3' })).toBeVisible();
+  await button(en.actions.undo).click();
+  await expect(field).toHaveValue(example);
+
+  await test.step('another value is previewed and applied', async () => {
+    await page.getByRole('slider').press('End');
+    await expect(status).toHaveText(words.finding.resolved('12 hours'));
+    await button(words.fix.applyValue).click();
+    await expect(field).toHaveValue(example.replace('= 60', '= 43200'));
   });
-  await test.step('one question is asked, and its answer adds what it said', async () => {
-    await replace(field(page), settings('13-answer-not-asked-for.tf'));
-    await expect(says(page)).toHaveText(/One failure also redelivers messages of the same batch/);
-    const question = page.getByRole('region', { name: words.ask, exact: true });
-    await expect(question.getByRole('heading')).toHaveText(words.questions['handler_answers'] ?? '');
-    await question.getByRole('button', { name: words.yes, exact: true }).click();
-    await expect(says(page)).toHaveText(/partial batch responses, so failed messages are deleted/);
+  await test.step('an answer adds a finding, and Undo restores what Reset replaced', async () => {
+    await replace(field, fixture('13-answer-not-asked-for.tf'));
+    await page.getByRole('group', { name: 'batchItemFailures?' }).getByRole('button', { name: words.questions.yes }).click();
+    await expect(result).toContainText('failures_ignored');
+    await expect(result).toBeFocused();
+    await button(en.actions.reset).click();
+    await expect(field).toHaveValue(example);
+    await expect(result).not.toContainText('failures_ignored');
+    await button(en.actions.undo).click();
+    await expect(result).toContainText('failures_ignored');
   });
-  await test.step('Undo restores what Reset replaced, and the config enters the address only on Share', async () => {
-    await press(page, en.actions.reset);
-    await expect(field(page)).toHaveValue(example);
-    await press(page, en.actions.undo);
-    await expect(field(page)).toHaveValue(settings('13-answer-not-asked-for.tf'));
-    await expect(says(page)).toHaveText(/One failure also redelivers messages of the same batch/);
+  await test.step('the config enters the address only on Share', async () => {
     await expect(page).not.toHaveURL(/#./);
-    await press(page, en.actions.share);
-    await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/settings\.html.*#./);
-    await press(page, en.actions.close);
-    await replace(field(page), example);
+    await button(en.actions.share).click();
+    await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/settings\.html.*#1\.settings\./);
+    await button(en.actions.close).click();
+    await replace(field, example);
     await expect(page).not.toHaveURL(/#./);
   });
-  await test.step('what is no settings says what is wrong, and keeps the text', async () => {
-    await replace(field(page), 'resource "aws_sqs_queue" "a" {\n  visibility_timeout_seconds = (30\n');
-    await expect(page.getByRole('alert')).toContainText(words.refusals.ends_too_early);
-    await expect(field(page)).toHaveValue(/aws_sqs_queue/);
+  await test.step('a missing value is named and can be entered', async () => {
+    await replace(field, example.replace('= 60', '= var.visibility'));
+    await expect(status).toContainText(words.result.incomplete);
+    await page.getByRole('textbox', { name: 'var.visibility' }).fill('1800');
+    await page.keyboard.press('Enter');
+    await expect(status).toContainText(words.result.clean);
   });
-  await test.step('another system is judged as well: a queue of RabbitMQ', async () => {
-    await replace(field(page), settings('31-quorum-meets-four.json'));
-    await expect(says(page)).toHaveText('A message is deleted after 21 failed attempts, and no DLQ keeps it.');
+  await test.step('an unsafe fix says why, and a source connector gets none', async () => {
+    await replace(field, fixture('advice/function-fix.yaml'));
+    await expect(result).toContainText(words.fix.unsafe.needs_permission);
+    await expect(button(words.fix.apply)).toHaveCount(0);
+    await button(words.fix.applyAnyway).click();
+    await expect(status).toContainText(words.result.clean);
+    await replace(field, fixture('advice/source-connector.json'));
+    await expect(result).toContainText('Only sink connectors have a DLQ.');
+    await expect(page.getByRole('button', { name: /^Apply/ })).toHaveCount(0);
+    await replace(field, fixture('31-quorum-meets-four.json'));
+    await expect(result).toContainText('A message is deleted after 21 failed attempts, and no DLQ keeps it.');
+  });
+  await test.step('input without a queue is kept, and is never clean', async () => {
+    await replace(field, 'resource "aws_sqs_queue" "a" {\n  visibility_timeout_seconds = (30\n');
+    await expect(page.getByRole('alert')).toContainText('ends unexpectedly');
+    await expect(field).toHaveValue(/aws_sqs_queue/);
+    await replace(field, "import { Job } from 'bullmq';\n");
+    await expect(result).toContainText('aws sqs get-queue-attributes');
+    await expect(status).toHaveText(words.result.nothingChecked);
   });
 });
 
-test('a source connector is not told to skip records, and a file without a queue is not clean', async ({ page, opened }) => {
+test('a folder is checked as a project, and a fixed file keeps its encoding', async ({ page, opened, context }) => {
+  const { field, result, status, button, marks } = parts(page);
+  const utf16 = (text: string) => Buffer.from(`\ufeff# คิว\n${text}`.replaceAll('\n', '\r\n'), 'utf16le');
+  const split = example.indexOf('resource "aws_lambda_function"');
+  const queues = example.slice(0, split);
+  const folder = test.info().outputPath('project');
+  const files = {
+    'infra/lambda.tf': example.slice(split),
+    'infra/queues.tf': utf16(queues),
+    'broken.json': '{"connector.class": }',
+    'node_modules/a/main.tf': example,
+    'package.json': '{}',
+  };
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(`${folder}/${name}`), { recursive: true });
+    writeFileSync(`${folder}/${name}`, content);
+  }
+  const expectProject = async () => {
+    await expect(page.locator('.paste option')).toHaveText(['broken.json', 'infra/lambda.tf', 'infra/queues.tf']);
+    await expect(button('infra/queues.tf:4')).toBeVisible();
+    await expect(result).toContainText('broken.json:1 Invalid JSON');
+  };
+  const downloaded = async () => {
+    const [download] = await Promise.all([page.waitForEvent('download'), button(words.input.download).click()]);
+    expect(download.suggestedFilename()).toBe('queues.tf');
+    return readFileSync(await download.path());
+  };
   await opened();
-  await replace(field(page), settings('advice/source-connector.json'));
-  await expect(verdict(page)).toContainText('Only sink connectors have a DLQ.');
-  await expect(page.getByRole('button', { name: words.apply, exact: true })).toHaveCount(0);
-  await replace(field(page), settings('advice/function-fix.yaml'));
-  await expect(verdict(page)).toContainText('execution role needs sqs:SendMessage');
-  await press(page, words.apply);
-  await expect(verdict(page).getByRole('heading')).toHaveText(words.none);
-  await replace(field(page), "import { Job } from 'bullmq';\n");
-  await expect(page.getByRole('alert')).toContainText(words.refusals.not_recognized);
+  await page.locator('input[webkitdirectory]').setInputFiles(folder);
+  await expectProject();
+  await button(words.fix.apply).click();
+  await expect(marks('changed')).toHaveText('4');
+  await expect(status).toContainText(words.result.incomplete);
+  expect(await downloaded()).toEqual(utf16(queues.replace('= 60', '= 1800')));
+  await replace(field, (await field.inputValue()).replace('1800', '1900'));
+  expect(await downloaded()).toEqual(utf16(queues.replace('= 60', '= 1900')));
+
+  await test.step('a dropped folder gives the same result', async () => {
+    await field.scrollIntoViewIfNeeded();
+    const { x = 0, y = 0 } = (await field.boundingBox()) ?? {};
+    const devtools = await context.newCDPSession(page);
+    const data = { items: [], files: [folder], dragOperationsMask: 1 };
+    for (const type of ['dragEnter', 'dragOver', 'drop'] as const) await devtools.send('Input.dispatchDragEvent', { type, x: x + 20, y: y + 20, data });
+    await expectProject();
+  });
 });

@@ -2,45 +2,53 @@
 
 use bindings::tool::{self, Files};
 use bindings::{from_js, to_js};
-use js_sys::{Error, Uint8Array};
+use js_sys::{Array, Error, Uint8Array};
 use report::Language;
-use report::config::{DiagnosticText, error_message, localize};
+use report::config::{DiagnosticText, describe_error, localize, question_message};
 use serde::Serialize;
-use settings::{Analysis, Measure, Refusal, Report, Rule};
+use settings::{Analysis, Fix, FixedFile, Input, Options, Refusal, Report, Rule, Severity};
+use std::collections::BTreeSet;
 use wasm_bindgen::prelude::*;
 
 /// Everything that the page shows.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct ConfigScreen {
-    /// In the released shape, which the element's step event carries.
+pub struct ConfigScreen<'a> {
+    analysis: Option<&'a Analysis>,
+    /// Why no queue was read.
+    error: Option<&'a settings::Error>,
+    /// The result in the released shape, which the element's step event carries.
     answer: Result<Report, Refusal>,
     en: ConfigMessages,
     th: ConfigMessages,
 }
 
+/// The sentences of an analysis. `diagnostics` and `questions` have one list per queue.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 struct ConfigMessages {
-    /// Each rule's ID and title.
-    titles: Vec<(&'static str, &'static str)>,
-    findings: Vec<FindingMessage>,
+    rules: Vec<ConfigRule>,
+    diagnostics: Vec<Vec<DiagnosticText>>,
+    questions: Vec<Vec<String>>,
 }
 
+/// A rule with its default severity.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-struct FindingMessage {
-    rule: &'static str,
-    reason: Option<&'static str>,
-    measure: Measure,
-    text: DiagnosticText,
+struct ConfigRule {
+    id: &'static str,
+    severity: Severity,
+    title: &'static str,
     explanation: &'static str,
-    documentation: Option<&'static str>,
 }
 
-/// The outcome of `settings::analyze`.
+/// The inputs and outcome of `settings::analyze`.
 #[wasm_bindgen]
-pub struct ConfigAnalyzer(Result<Analysis, settings::Error>);
+pub struct ConfigAnalyzer {
+    files: Files,
+    options: Options,
+    outcome: Result<Analysis, settings::Error>,
+}
 
 #[wasm_bindgen]
 impl ConfigAnalyzer {
@@ -50,12 +58,38 @@ impl ConfigAnalyzer {
     /// `bad_argument` for invalid options.
     #[wasm_bindgen(constructor)]
     pub fn new(names: Vec<String>, contents: Vec<Uint8Array>, options: JsValue) -> Result<Self, Error> {
-        Ok(ConfigAnalyzer(settings::analyze(&Files::new(names, contents).inputs(), &from_js(options)?)))
+        let (files, options) = (Files::new(names, contents), from_js(options)?);
+        Ok(ConfigAnalyzer { outcome: settings::analyze(&files.inputs(), &options), files, options })
     }
 
     /// The Terraform that a share link encodes, if the link is valid.
     pub fn text_of(link: &str) -> Option<String> {
         settings::text_of(link)
+    }
+
+    /// The size of the largest file that is checked, in bytes.
+    pub fn max_file_size() -> usize {
+        settings::MAX_FILE_SIZE
+    }
+
+    /// Whether a file in a folder is worth reading.
+    pub fn is_candidate(name: &str) -> bool {
+        settings::is_candidate(name)
+    }
+
+    /// Whether a file in a folder may be part of a queue's config.
+    pub fn is_relevant(name: &str, bytes: &[u8]) -> bool {
+        settings::is_relevant(&Input::new(name, bytes))
+    }
+
+    /// A file's text, as the checker reads it.
+    pub fn decode(bytes: &[u8]) -> String {
+        scanner::decode(bytes).text.into()
+    }
+
+    /// Edited text in the encoding of `original`, or in UTF-8 if that cannot represent it.
+    pub fn encode(text: &str, original: &[u8]) -> Vec<u8> {
+        scanner::decode(original).encode(text).unwrap_or_else(|| text.into())
     }
 
     /// The analysis.
@@ -66,15 +100,12 @@ impl ConfigAnalyzer {
         to_js(self.analysis()?)
     }
 
-    /// The sentences of each diagnostic of each queue.
+    /// The sentences of the rules, diagnostics and questions.
     ///
     /// # Errors
-    /// When no queue was read, or the language is unknown.
+    /// When the language is unknown.
     pub fn messages(&self, language: JsValue) -> Result<JsValue, Error> {
-        let language = from_js(language)?;
-        let text = |diagnostic| DiagnosticText::new(diagnostic, language);
-        let queues = self.analysis()?.queues.iter();
-        to_js(&queues.map(|it| it.diagnostics.iter().map(text).collect()).collect::<Vec<Vec<_>>>())
+        to_js(&self.translate(from_js(language)?))
     }
 
     /// The report that the CLI prints.
@@ -88,35 +119,82 @@ impl ConfigAnalyzer {
         })
     }
 
+    /// Applies a diagnostic's fix, or without a diagnostic the queue's adjustment. Returns the changed files as `[name, bytes]`.
+    ///
+    /// # Errors
+    /// When no queue was read, or two inputs have the same name.
+    pub fn apply_fix(&self, queue: usize, diagnostic: Option<usize>) -> Result<Array, Error> {
+        let inputs = self.distinct_inputs()?;
+        let fix: Option<&Fix> = self.analysis()?.queues.get(queue).and_then(|queue| match diagnostic {
+            Some(index) => queue.diagnostics.get(index)?.fix.as_ref(),
+            None => queue.adjustments.first(),
+        });
+        Ok(file_entries(&fix.and_then(|it| it.apply(&inputs)).unwrap_or_default()))
+    }
+
+    /// Applies every safe fix. Returns the changed files, the applied fixes and the analysis of the result.
+    ///
+    /// # Errors
+    /// When no queue was read, or two inputs have the same name.
+    pub fn apply_fixes(&self) -> Result<Array, Error> {
+        let fixed =
+            settings::apply_fixes(&self.distinct_inputs()?, &self.options).map_err(|it| failure(&it))?;
+        Ok(Array::of3(&file_entries(&fixed.files), &to_js(&fixed.applied)?, &to_js(&fixed.analysis)?))
+    }
+
     /// The page's view, which includes an input error as a value.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate.
     pub fn screen(&self) -> Result<JsValue, Error> {
-        let answer = self.0.as_ref().map_err(|it| Refusal::from(it.clone())).and_then(Report::try_from);
+        let outcome = self.outcome.as_ref();
         to_js(&ConfigScreen {
-            answer,
-            en: self.page_messages(Language::En),
-            th: self.page_messages(Language::Th),
+            analysis: outcome.ok(),
+            error: outcome.err(),
+            answer: outcome.map_err(|it| Refusal::from(it.clone())).and_then(Report::try_from),
+            en: self.translate(Language::En),
+            th: self.translate(Language::Th),
         })
     }
 
     fn analysis(&self) -> Result<&Analysis, Error> {
-        self.0.as_ref().map_err(|it| {
-            tool::failure(it.code(), &error_message(it.kind, Language::En), Some(&it.file), Some(it.line))
-        })
+        self.outcome.as_ref().map_err(failure)
     }
 
-    fn page_messages(&self, language: Language) -> ConfigMessages {
-        let findings = self.0.iter().flat_map(Analysis::diagnostics).map(|(_, it)| FindingMessage {
-            rule: it.rule.id,
-            reason: it.reason,
-            measure: it.measure,
-            text: DiagnosticText::new(it, language),
-            explanation: localize(it.rule.explanation, language),
-            documentation: it.documentation,
-        });
-        let titles = Rule::all().iter().map(|it| (it.id, localize(it.title, language)));
-        ConfigMessages { titles: titles.collect(), findings: findings.collect() }
+    /// A fix refers to its file by name.
+    fn distinct_inputs(&self) -> Result<Vec<Input<'_>>, Error> {
+        let (inputs, mut names) = (self.files.inputs(), BTreeSet::new());
+        if inputs.iter().all(|it| names.insert(it.name)) {
+            return Ok(inputs);
+        }
+        Err(tool::failure("bad_argument", "To apply fixes, give each input a different name.", None, None))
     }
+
+    fn translate(&self, language: Language) -> ConfigMessages {
+        let queues = || self.outcome.iter().flat_map(|it| &it.queues);
+        let rules = Rule::all().iter().map(|it| ConfigRule {
+            id: it.id,
+            severity: it.severity,
+            title: localize(it.title, language),
+            explanation: localize(it.explanation, language),
+        });
+        let diagnostic = |it| DiagnosticText::new(it, language);
+        let question = |it| question_message(it, language);
+        ConfigMessages {
+            rules: rules.collect(),
+            diagnostics: queues().map(|it| it.diagnostics.iter().map(diagnostic).collect()).collect(),
+            questions: queues().map(|it| it.questions.iter().map(question).collect()).collect(),
+        }
+    }
+}
+
+fn failure(error: &settings::Error) -> Error {
+    tool::failure(error.code(), &describe_error(error, Language::En), Some(&error.file), Some(error.line))
+}
+
+fn file_entries(files: &[FixedFile]) -> Array {
+    files
+        .iter()
+        .map(|it| Array::of2(&it.name.as_str().into(), &Uint8Array::from(it.bytes.as_slice())))
+        .collect()
 }

@@ -1,4 +1,4 @@
-//! The reader of settings, and the search for every way in which they do harm.
+//! The queue config checker's module.
 
 #[path = "../classes/settings.rs"]
 pub mod settings;

@@ -77,7 +77,7 @@ fn settings(to: &mut Declarations) {
     to.add::<settings::Refusal>();
     to.add::<settings::Analysis>();
     to.add::<settings::Options>();
-    to.add::<config::ConfigScreen>();
+    to.add::<config::ConfigScreen<'static>>();
 }
 
 fn crontab(to: &mut Declarations) {

@@ -72,15 +72,14 @@ export type ConfigError = {
   line: number;
   /** The column in characters, from 1. */
   column: number;
+  /** The rule or answer ID that the error is about. */
+  subject: string | null;
 };
 
-export type ConfigMessages = {
-  /** Each rule's ID and title. */
-  titles: Array<[string, string]>;
-  findings: Array<FindingMessage>;
-};
+/** The sentences of an analysis. `diagnostics` and `questions` have one list per queue. */
+export type ConfigMessages = { rules: Array<ConfigRule>; diagnostics: Array<Array<DiagnosticText>>; questions: Array<Array<string>> };
 
-/** What the config does not say. */
+/** What to report, and what the config does not say. */
 export type ConfigOptions = {
   /** Answers by question ID: seconds, a number in the setting's unit, or 1 and 0 for yes and no. */
   answers: { [key in string]: number };
@@ -90,6 +89,12 @@ export type ConfigOptions = {
   dlq_review_seconds: number | null;
   /** The longest time that a function is throttled. The default is one hour. */
   throttling_seconds: number | null;
+  /** The IDs of the rules to report. If it is empty, all are reported. */
+  select: Array<string>;
+  /** The IDs of the rules not to report. It takes precedence over `select`. */
+  ignore: Array<string>;
+  /** The inputs that were found in a directory, rather than named by the user. Unrelated ones are skipped silently. */
+  discovered: Array<string>;
 };
 
 /** The queues of all inputs. */
@@ -100,11 +105,25 @@ export type ConfigResult = {
   queues: Array<QueueReport>;
   /** The inputs that were not checked. */
   errors: Array<ConfigError>;
+  /** Problems that do not fail a run, such as a skipped binary file or a misspelt ignore comment. */
+  warnings: Array<ConfigError>;
+  /** How many findings were suppressed by ignore comments. */
+  ignored: number;
+  /** How many findings were suppressed by the baseline. */
+  baselined: number;
+  /** How many rules were selected. */
+  rule_count: number;
 };
+
+/** A rule with its default severity. */
+export type ConfigRule = { id: string; severity: Severity; title: string; explanation: string };
 
 /** Everything that the page shows. */
 export type ConfigScreen = {
-  /** In the released shape, which the element's step event carries. */
+  analysis: ConfigResult | null;
+  /** Why no queue was read. */
+  error: ConfigError | null;
+  /** The result in the released shape, which the element's step event carries. */
   answer: { Ok : Report } | { Err : Refusal };
   en: ConfigMessages;
   th: ConfigMessages;
@@ -136,6 +155,8 @@ export type Diagnostic = {
   rule: string;
   /** The ID of the case, for a rule that has several. */
   reason: string | null;
+  /** Identifies the finding within its file. It does not depend on line numbers, values or the file's name. */
+  fingerprint: string;
   /** The severity, which may differ from the rule's default. */
   severity: Severity;
   /** The responsible setting, or the definition that lacks it. */
@@ -216,15 +237,6 @@ export type Finding = {
   mend: Mend | null;
   /** The setting on which it depends, where that can be tried with other numbers. */
   turn: Turn | null;
-};
-
-export type FindingMessage = {
-  rule: string;
-  reason: string | null;
-  measure: Measure;
-  text: DiagnosticText;
-  explanation: string;
-  documentation: string | null;
 };
 
 /** A change that resolves a diagnostic. Apply all of its edits or none. */

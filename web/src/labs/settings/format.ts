@@ -1,54 +1,38 @@
-// Numbers of settings in words: durations in the largest unit that tells them whole.
-import type { ConfigMessages, Finding, FindingMessage, Name, Setting } from '../../engine/types/settings.ts';
+// Formats durations, positions, errors, and the names and values of settings.
+import type { ConfigError, Location, SettingId } from '../../engine/types/settings.ts';
 import type { Language } from '../../text/language.ts';
+import { settingNames } from './setting-names.ts';
 import type { SettingsText } from './texts.ts';
 
+/** Each unit, its length in milliseconds, and the smallest number of it that is shown. */
 const UNITS = [
   ['day', 86_400_000, 2],
   ['hour', 3_600_000, 1],
   ['minute', 60_000, 3],
 ] as const;
 
-const DURATIONS: readonly Name[] = ['lease', 'timeout', 'window', 'retention', 'dlq_retention', 'delay'];
-const TRUTHS: readonly Name[] = ['partial', 'fifo', 'acks_late', 'rejects_lost', 'tolerance', 'removes_failed'];
+const DURATIONS = ['lease', 'timeout', 'window', 'retention', 'dlq_retention', 'delay', 'expires'];
+const BOOLEANS = ['partial', 'fifo', 'acks_late', 'rejects_lost', 'removes_failed', 'durable', 'auto_delete'];
 
-export interface Format {
-  count(value: number): string;
-  /** Of milliseconds. */
-  time(value: number): string;
-  value(setting: Setting): string;
-  /** Of a setting that is tried: in seconds, or a count. */
-  tried(name: Name, value: number): string;
-  told(finding: Finding): string;
-  /** The core's text for a finding of the current report. */
-  message(finding: Finding): FindingMessage | undefined;
-  title(rule: string): string;
-}
+export type Formatter = ReturnType<typeof formatter>;
 
-export function formatOf(language: Language, words: SettingsText, messages: ConfigMessages | undefined): Format {
-  const number = new Intl.NumberFormat(language);
-  const count = (value: number) => number.format(value);
-  const time = (value: number) => {
-    const [unit, size] = UNITS.find(([, size, least]) => value % size === 0 && value / size >= least) ?? ['second', 1000];
-    return new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay: 'long' }).format(value / size);
+export function formatter(language: Language, words: SettingsText) {
+  const duration = (millis: number) => {
+    const [unit, size] = UNITS.find(([, size, least]) => millis % size === 0 && millis / size >= least) ?? ['second', 1000];
+    return (millis / size).toLocaleString(language, { style: 'unit', unit, unitDisplay: 'long' });
   };
-  const tried = (name: Name, value: number) => (DURATIONS.includes(name) ? time(value * 1000) : count(value));
-  const message = ({ code, after, kept, tries, refused }: Finding) =>
-    messages?.findings.find(
-      ({ rule, reason, measure }) => rule === code && reason === refused && measure.after === after && measure.kept === kept && measure.attempts === tries,
-    );
-  const title = (rule: string) => messages?.titles.find(([id]) => id === rule)?.[1] ?? rule;
+  const value = (id: SettingId, value: number) => {
+    if (id === 'tolerance') return value ? 'all' : 'none';
+    if (BOOLEANS.includes(id)) return String(value !== 0);
+    return DURATIONS.includes(id) ? duration(value) : value.toLocaleString(language);
+  };
   return {
-    count,
-    time,
-    tried,
-    value: ({ name, value }) => {
-      if (value === null) return words.nothing;
-      if (TRUTHS.includes(name)) return value === 1 ? words.truth.yes : words.truth.no;
-      return DURATIONS.includes(name) ? time(value) : count(value);
-    },
-    message,
-    title,
-    told: (finding) => message(finding)?.text.message ?? title(finding.code),
+    duration,
+    value,
+    /** An adjustable duration is in seconds. */
+    adjusted: (id: SettingId, number: number) => value(id, DURATIONS.includes(id) ? number * 1000 : number),
+    name: (system: string, id: SettingId) => settingNames[system]?.[id] ?? words.settings.names[id] ?? id,
+    position: ({ file, line }: Pick<Location, 'file' | 'line'>) => (file ? `${file}:${line}` : words.line(line)),
+    error: ({ code, subject }: ConfigError) => `${subject ? `${subject}: ` : ''}${words.errors[code] ?? code}`,
   };
 }

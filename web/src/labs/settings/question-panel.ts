@@ -1,72 +1,60 @@
-// The one question that decides most: what is not in the file, and what each answer adds.
-import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Question } from '../../engine/types/settings.ts';
-import type { Format } from './format.ts';
-import type { SettingsText } from './texts.ts';
+// Asks for the values that the config does not contain, and lists the answers in use.
+import { html, nothing, type TemplateResult } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import type { Consequence, OpenQuestion } from '../../engine/types/settings.ts';
+import { ruleTitle, type View } from './view.ts';
 
-export const askStyles = css`
-  .ask ul {
-    margin: 0;
-    padding-inline-start: 1.2rem;
-  }
-  .ask input {
-    font: inherit;
-    color: inherit;
-    background: var(--page);
-    border: 1.5px solid var(--line-strong);
-    border-radius: 8px;
-    padding: 0.45rem 0.6rem;
-    min-height: 44px;
-    width: 10rem;
-    max-width: 100%;
-    box-sizing: border-box;
-  }
-`;
-
-interface Actions {
-  answer(id: string, number: string): void;
-  /** To the next question: this one stays open. */
-  pass(id: string): void;
-  forget(): void;
+function consequence(view: View, { answer, rules, threshold }: Consequence): TemplateResult {
+  const { when } = view.words.questions;
+  const compared = (kind: 'more' | 'less') => (threshold === null ? when.depending : when[kind](view.format.duration(threshold)));
+  const condition = answer === 'yes' || answer === 'no' ? when[answer] : compared(answer);
+  return html`<p class="note">${condition} ${rules.map((id) => ruleTitle(view, id)).join(', ')}</p>`;
 }
 
-export function told({ id, kind }: Question, words: SettingsText): string {
-  const [prefix = id, ...name] = id.split(':');
-  const key = prefix === 'value' && kind === 'truth' ? 'backoff' : prefix;
-  return words.questions[key]?.replace('{name}', () => name.join(':')) ?? id;
-}
-
-export function questionPanel(question: Question | undefined, isWrong: boolean, hasAnswers: boolean, doing: Actions, words: SettingsText, say: Format): TemplateResult | typeof nothing {
-  const forget = hasAnswers ? html`<button @click=${doing.forget}>${words.forget}</button>` : nothing;
-  if (!question) return hasAnswers ? html`<section class="card ask" aria-label=${words.ask}><div class="buttons">${forget}</div></section>` : nothing;
-  const { id, kind, adds } = question;
-  const use = (event: Event) => {
+function question(view: View, { id, kind, consequences }: OpenQuestion, index: number): TemplateResult {
+  const { session, messages } = view;
+  const words = view.words.questions;
+  const answer = (value: number) => session.update({ answers: { ...session.project.answers, [id]: value } });
+  const submit = (event: Event) => {
     event.preventDefault();
-    doing.answer(id, new FormData(event.target as HTMLFormElement).get('answer') as string);
+    const form = event.currentTarget as HTMLFormElement;
+    const [input, error] = [form.querySelector('input'), form.querySelector('.problem')];
+    const isValid = /^\s*\d{1,12}\s*$/.test(input?.value ?? '');
+    input?.setAttribute('aria-invalid', String(!isValid));
+    error?.toggleAttribute('hidden', isValid);
+    if (isValid) answer(Number(input?.value));
   };
-  return html`<section class="card ask" aria-label=${words.ask}>
-    <h2>${told(question, words)}</h2>
-    ${kind === 'truth'
-      ? html`<div class="buttons">
-          <button @click=${() => doing.answer(id, '1')}>${words.yes}</button>
-          <button @click=${() => doing.answer(id, '0')}>${words.no}</button>
-          <button @click=${() => doing.pass(id)}>${words.unknown}</button>
-          ${forget}
-        </div>`
-      : html`<form class="buttons" @submit=${use}>
-          <input name="answer" inputmode="numeric" autocomplete="off" aria-label=${words.answer} aria-invalid=${isWrong ? 'true' : 'false'} />
-          <button type="submit">${words.use}</button>
-          <button type="button" @click=${() => doing.pass(id)}>${words.unknown}</button>
-          ${forget}
-        </form>`}
-    ${isWrong ? html`<p class="problem" role="alert">${words.notWhole}</p>` : nothing}
-    ${adds.length > 0
-      ? html`<ul>
-          ${adds.map(({ answer, codes, from }) => {
-            const when = answer === 'yes' || answer === 'no' ? words.adds[answer] : from === null ? words.adds.any : words.adds[answer](say.time(from));
-            return html`<li>${when} ${codes.map((code) => say.title(code)).join(', ')}</li>`;
-          })}
-        </ul>`
-      : nothing}
+  const yesOrNo = html`<div class="buttons">
+    <button @click=${() => answer(1)}>${words.yes}</button><button @click=${() => answer(0)}>${words.no}</button>
+  </div>`;
+  const number = html`<form class="buttons" @submit=${submit}>
+    <span class="field"><input inputmode="numeric" size="12" autocomplete="off" aria-labelledby="question-${index}" /></span>
+    <button>${words.submit}</button>
+    <p class="problem" role="alert" hidden>${words.invalid}</p>
+  </form>`;
+  return html`<fieldset>
+    <legend id="question-${index}">${messages?.questions[session.queueIndex]?.[index]}</legend>
+    ${kind === 'truth' ? yesOrNo : number}${consequences.map((it) => consequence(view, it))}
+  </fieldset>`;
+}
+
+export function questionPanel(view: View): TemplateResult | undefined {
+  const { session } = view;
+  const words = view.words.questions;
+  const questions = session.queue?.questions ?? [];
+  const answers = Object.entries(session.project.answers).map(([id, value]) => `${id}=${value}`);
+  if (questions.length + answers.length === 0) return undefined;
+  const open = repeat(
+    questions,
+    ({ id }) => id,
+    (it, index) => question(view, it, index),
+  );
+  const given = html`<header>
+    <p>${words.given} <code>${answers.join(', ')}</code></p>
+    <button @click=${() => session.update({ answers: {} })}>${words.clear}</button>
+  </header>`;
+  return html`<section class="card ask" aria-label=${words.title}>
+    <h2>${words.title}</h2>
+    ${open}${answers.length > 0 ? given : nothing}
   </section>`;
 }

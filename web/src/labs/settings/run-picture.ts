@@ -10,7 +10,7 @@ export const pictureStyles = css`
     border-collapse: collapse;
   }
   .run th {
-    width: 5.2rem;
+    width: 4.6rem;
     font-weight: 400;
     font-size: 0.85rem;
     text-align: start;
@@ -18,7 +18,7 @@ export const pictureStyles = css`
     padding: 0 0.3rem 0 0;
   }
   .run td {
-    height: 2.1rem;
+    height: 1.8rem;
     padding: 0;
     border: 0;
     text-align: center;
@@ -26,6 +26,17 @@ export const pictureStyles = css`
   }
   .run td.hidden {
     background: repeating-linear-gradient(90deg, var(--line-strong) 0 4px, transparent 4px 9px) center / 100% 2px no-repeat;
+  }
+  .run .labels td {
+    height: auto;
+    font-size: 0.75rem;
+    vertical-align: top;
+    color: var(--ink-soft);
+  }
+  @container (width < 560px) {
+    .run .labels span {
+      writing-mode: vertical-rl;
+    }
   }
   .run td.none {
     background: none;
@@ -124,7 +135,7 @@ function hidden(run: Step[]): boolean[] {
 }
 
 /** `shown` steps have happened; a run that `isGone` would have happened, and is drawn with a broken line. */
-export function runPicture(run: Step[], { shown, isGone }: { shown: number; isGone: boolean }, words: SettingsText, count: (value: number) => string): TemplateResult {
+export function runPicture(run: Step[], { shown, isGone }: { shown: number; isGone: boolean }, words: SettingsText['run']): TemplateResult {
   const deliveries = Math.max(...run.map(({ delivery }) => delivery));
   const away = hidden(run);
   const ahead = (at: number) => (at < shown ? '' : ' ahead');
@@ -132,7 +143,7 @@ export function runPicture(run: Step[], { shown, isGone }: { shown: number; isGo
     const own = run.flatMap((step, at) => (step.delivery === delivery ? [at] : []));
     const [from = 0, to = 0] = [own[0], own.at(-1)];
     return html`<tr class=${delivery > 1 ? 'again' : ''}>
-      <th>${words.delivery(count(delivery))}</th>
+      <th>${words.delivery(delivery)}</th>
       ${run.map((step, at) => html`<td class=${`${at < from || at > to ? 'none' : 'bar'}${ahead(at)}`}>${step.delivery === delivery ? sign(step.event, delivery > 1) : nothing}</td>`)}
     </tr>`;
   };
@@ -142,8 +153,12 @@ export function runPicture(run: Step[], { shown, isGone }: { shown: number; isGo
         ${run.map((step, at) => html`<td class=${`${away[at] ? 'hidden' : ''}${ahead(at)}`}>${step.delivery === 0 ? sign(step.event, false) : nothing}</td>`)}
       </tr>
       ${Array.from({ length: deliveries }, (_, at) => lane(at + 1))}
+      <tr class="labels">
+        <th></th>
+        ${run.map(({ event }, at) => html`<td class="none${ahead(at)}"><span>${words.labels[event]}</span></td>`)}
+      </tr>
     </table>
-    <ol class="unseen" aria-label=${isGone ? words.pictureGone : words.picture}>
-      ${run.map(({ event, delivery }) => html`<li>${delivery > 0 ? `${words.delivery(count(delivery))}: ` : ''}${words.events[event]}</li>`)}
+    <ol class="unseen" aria-label=${isGone ? words.prevented : words.title}>
+      ${run.map(({ event, delivery }) => html`<li>${delivery > 0 ? `${words.delivery(delivery)}: ` : ''}${words.events[event]}</li>`)}
     </ol>`;
 }

@@ -1,54 +1,88 @@
-// The worker of the settings lab: it reads settings and searches them, which may take a moment for a large file.
+// The queue config checker's worker. It reads files, applies fixes and runs the check, and keeps no state.
 import source from 'core:settings';
-import initSettings, { ConfigAnalyzer } from 'bindings/settings.js';
-import { answering } from '../../engine/worker-replies.ts';
+import init, { ConfigAnalyzer } from 'bindings/settings.js';
 import type { ReportFormat, ReportOptions } from '../../engine/types/report.ts';
-import type { ConfigOptions, ConfigScreen } from '../../engine/types/settings.ts';
+import type { ConfigScreen } from '../../engine/types/settings.ts';
+import { answering } from '../../engine/worker-replies.ts';
+import { newProject, type Project, type SourceFile, splitLines, toOptions } from './project.ts';
+import type { Selection } from './selection.ts';
 
-/** How bad it may get, in hours as they were typed. */
-export interface Limits {
-  unread: string;
-  look: string;
-  busy: string;
+/** What to do to the project before it is checked. A fix without a diagnostic writes the value in `overrides`. */
+export type Change =
+  | { kind: 'link'; link: string }
+  | { kind: 'open'; selection: Selection }
+  | { kind: 'fix'; queue: number; diagnostic?: number; overrides?: Record<string, number> };
+
+export type Request =
+  | { kind: 'check'; project: Project; change: Change | undefined }
+  | { kind: 'report'; project: Project; format: ReportFormat; options: Partial<ReportOptions> }
+  | { kind: 'encode'; file: SourceFile };
+
+export interface Checked {
+  screen: ConfigScreen;
+  /** Undefined if there was no change, or it could not be made. */
+  changed: Project | undefined;
 }
 
-export interface Judging {
-  /** What was pasted; a text is a link to settings. */
-  from: Blob | Uint8Array | string;
-  /** By the ids of the core; as they were typed. */
-  answers: ReadonlyMap<string, string>;
-  limits: Limits;
+const normalize = (text: string) => splitLines(text).join('\n');
+
+const decode = (bytes: Uint8Array) => ({ bytes, text: normalize(ConfigAnalyzer.decode(bytes)) });
+
+function encode({ text, bytes, isModified }: SourceFile): Uint8Array {
+  if (!bytes) return new TextEncoder().encode(text);
+  if (!isModified) return bytes;
+  const original = ConfigAnalyzer.decode(bytes);
+  if (normalize(original) === text) return bytes;
+  return ConfigAnalyzer.encode(text.replaceAll('\n', /\r\n?|\n/.exec(original)?.[0] ?? '\n'), bytes);
 }
 
-export interface ReportRequest {
-  format: ReportFormat;
-  options: Partial<ReportOptions>;
-}
-
-export type Question = { id: number; report?: ReportRequest } & Judging;
-
-/** What the core says: a report, or why there is none; and the text that a link stands for. */
-export type Judged = ConfigScreen & { text?: string };
-
-/** The most of a file that is read: more than the core takes, so that it says so itself. */
-const ENOUGH = 2_000_000;
-
-async function judge({ from, answers, limits, report }: Question): Promise<Judged | string> {
-  const text = typeof from === 'string' ? (ConfigAnalyzer.text_of(from) ?? '') : undefined;
-  const content = typeof from === 'string' ? new TextEncoder().encode(text) : from;
-  const bytes = content instanceof Blob ? new Uint8Array(await content.slice(0, ENOUGH).arrayBuffer()) : content;
-  const options: ConfigOptions = {
-    answers: Object.fromEntries([...answers].map(([id, number]) => [id, Number(number)])),
-    outage_seconds: Number(limits.unread) * 3600,
-    dlq_review_seconds: Number(limits.look) * 3600,
-    throttling_seconds: Number(limits.busy) * 3600,
-  };
-  const analyzer = new ConfigAnalyzer([from instanceof File ? from.name : ''], [bytes], options);
+function analyze<T>(project: Project, use: (analyzer: ConfigAnalyzer) => T): T {
+  const names = project.files.map(({ name }) => name);
+  const analyzer = new ConfigAnalyzer(names, project.files.map(encode), toOptions(project));
   try {
-    return report ? analyzer.report(report.format, report.options) : { ...analyzer.screen(), text };
+    return use(analyzer);
   } finally {
     analyzer.free();
   }
 }
 
-answering<Question>(initSettings({ module_or_path: source() }), judge);
+async function open({ files: selected, unreadable }: Selection, { hours }: Project): Promise<Project | undefined> {
+  const files = new Map<string, SourceFile>();
+  const limit = ConfigAnalyzer.max_file_size();
+  for (const { name: path, file, isDiscovered } of selected.sort((a, b) => (a.name < b.name ? -1 : 1))) {
+    if (isDiscovered && !ConfigAnalyzer.is_candidate(path)) continue;
+    // One byte over the limit lets the core report the size.
+    const start = file.slice(0, limit + 1);
+    const buffer = await start.arrayBuffer().catch(() => void unreadable.push(path));
+    const bytes = buffer && new Uint8Array(buffer);
+    if (!bytes || (isDiscovered && !ConfigAnalyzer.is_relevant(path, bytes))) continue;
+    // Files from different folders can have the same name.
+    const name = files.has(path) ? `${files.size}/${path}` : path;
+    files.set(name, { name, isDiscovered, isTruncated: file.size > limit, ...decode(bytes) });
+  }
+  return files.size > 0 ? { ...newProject([...files.values()], hours), unreadable } : undefined;
+}
+
+async function apply(change: Change, project: Project): Promise<Project | undefined> {
+  if (change.kind === 'open') return open(change.selection, project);
+  if (change.kind === 'link') {
+    const text = ConfigAnalyzer.text_of(change.link);
+    return text ? newProject([{ name: '', text }]) : undefined;
+  }
+  const answers = { ...project.answers, ...change.overrides };
+  const fixed = new Map<string, Uint8Array>(analyze({ ...project, answers }, (it) => it.apply_fix(change.queue, change.diagnostic)));
+  const files = project.files.map((file) => {
+    const bytes = fixed.get(file.name);
+    return bytes ? { ...file, ...decode(bytes), isModified: true } : file;
+  });
+  return fixed.size > 0 ? { ...project, files } : undefined;
+}
+
+async function handle(request: Request): Promise<Checked | string | Uint8Array> {
+  if (request.kind === 'encode') return encode(request.file);
+  if (request.kind === 'report') return analyze(request.project, (it) => it.report(request.format, request.options));
+  const changed = request.change && (await apply(request.change, request.project));
+  return { changed, screen: analyze(changed ?? request.project, (it) => it.screen()) };
+}
+
+answering<Request & { id: number }>(init({ module_or_path: source() }), handle);

@@ -1,5 +1,5 @@
-// A link to the flow lab, where ten thousand messages meet the same lease and the same number of tries.
-import type { Hearing, Name } from '../../engine/types/settings.ts';
+// A link to the flow lab, where ten thousand messages meet this queue's visibility timeout and attempt limit.
+import type { QueueReport, SettingId } from '../../engine/types/settings.ts';
 
 const MESSAGES = 10_000;
 
@@ -8,9 +8,9 @@ const WORKERS = 60;
 
 const MINUTE = 60_000;
 
-/** None where the lease is not known. */
-export function manyOf({ settings }: Hearing): string | undefined {
-  const known = (name: Name) => settings.find((it) => it.name === name)?.value ?? undefined;
+/** Undefined if the visibility timeout is unknown. */
+export function flowLink({ settings }: QueueReport): string | undefined {
+  const known = (id: SettingId) => settings.find((it) => it.id === id)?.value ?? undefined;
   const lease = known('lease');
   if (!lease) return undefined;
   // Runs of random length: some outlive the lease.
