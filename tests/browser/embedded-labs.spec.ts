@@ -51,7 +51,7 @@ const policy = (source: string) => ({
 const controls: Partial<Record<LabName, string>> = {
   check: 'input[type=checkbox]:checked',
   bench: '[data-action=sample]',
-  settings: '[data-action=apply], .ways [aria-pressed=false]',
+  settings: '[data-action=apply], .findings [aria-expanded=false]',
   class: '.steps > :last-child button',
 };
 
@@ -189,17 +189,17 @@ test('a missing or stale lab file names itself, and other labs still load from a
 });
 
 test('a sandboxed frame submits forms, and does not grow with its own height', async ({ page, elsewhere }) => {
-  const words = settingsTexts.en;
+  const words = settingsTexts.en.questions;
   await page.goto(await elsewhere.serve({ ...published(), '/': written(frame('embed.html?lab=settings')) }));
   await expectReady(page);
   const lab = framed(page);
   await lab.locator('.paste textarea').fill('resource "aws_sqs_queue" "orders" {\n  visibility_timeout_seconds = 30\n}\n');
-  await expect(lab.locator('.triage')).toContainText('longest run time');
-  await lab.getByRole('button', { name: words.use, exact: true }).press('Enter');
-  await expect(lab.getByRole('alert')).toHaveText(words.notWhole);
+  await expect(lab.locator('.ask')).toContainText('longest run time');
+  await lab.getByRole('button', { name: words.submit, exact: true }).press('Enter');
+  await expect(lab.getByRole('alert')).toHaveText(words.invalid);
   await lab.locator('.ask input').fill('30');
   await lab.locator('.ask input').press('Enter');
-  await expect(lab.getByRole('button', { name: words.forget })).toBeVisible();
+  await expect(lab.getByRole('button', { name: words.clear })).toBeVisible();
   await page.locator('iframe').evaluate((frame) => frame.setAttribute('height', '5000'));
   await expect.poll(() => lab.evaluate((lab) => innerHeight - lab.clientHeight)).toBeGreaterThan(2000);
   expect(elsewhere.said).toEqual([]);

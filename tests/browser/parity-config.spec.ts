@@ -1,5 +1,6 @@
 // The native CLI, the npm package and the page write the same config reports.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { example } from '../../web/src/labs/settings/example.ts';
 import { dist } from './elsewhere.ts';
 import { expect, speak, testOf, whole } from './lab.ts';
 import { nativeCli } from './native-cli.ts';
@@ -22,7 +23,7 @@ test('the CLI, the package and the page write the same report', async ({ page, o
   const { analyzeConfig } = await engine();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await opened();
-  await page.locator('input[type=file]').setInputFiles(`${cwd}/${queue.name}`);
+  await page.locator('input[type=file]').first().setInputFiles(`${cwd}/${queue.name}`);
   await expect(page.locator('.verdict')).toContainText('aws_sqs_queue.parity');
 
   for (const language of ['en', 'th'] as const) {
@@ -44,10 +45,10 @@ test('the CLI, the package and the page write the same report', async ({ page, o
 
     await speak(page, language);
     await whole(page);
-    const words = settingsTexts[language];
+    const words = settingsTexts[language].report;
     for (const redact of [false, true]) {
       await page.getByLabel(words.redact).setChecked(redact);
-      await page.getByRole('button', { name: words.copyTable }).click();
+      await page.getByRole('button', { name: words.markdown }).click();
       await expect
         .poll(() => page.evaluate(() => navigator.clipboard.readText()))
         .toBe(cli('markdown', ...(redact ? [] : ['--no-redact'])));
@@ -59,4 +60,26 @@ test('the CLI, the package and the page write the same report', async ({ page, o
   const error = await analyzeConfig({ name: 'a.json', content: '{\n"a": }' }).catch((error) => error);
   expect(error).toMatchObject({ code: 'broken_json', detail: { file: 'a.json', line: 2 } });
   expect(nativeCli(['config', '--lang', 'en'], { input: '{\n"a": }' }).stderr).toContain(error.message);
+});
+
+test('the package selects rules and applies the same fixes as the CLI', async () => {
+  const { analyzeConfig } = await engine();
+  const input = { name: 'main.tf', content: example.replaceAll('\n', '\r\n') };
+  const path = test.info().outputPath(input.name);
+  writeFileSync(path, input.content);
+  expect(nativeCli(['config', input.name, '--fix'], { cwd: test.info().outputDir }).status).toBe(0);
+  const { files, remaining } = (await analyzeConfig(input)).applyFixes();
+  expect(files).toEqual([{ name: input.name, content: new Uint8Array(readFileSync(path)) }]);
+  expect(remaining.queues.map(({ status }) => status.kind)).toEqual(['clean']);
+  expect((await analyzeConfig(files)).applyFixes().files).toEqual([]);
+
+  const select = ['run_outlives_lease'];
+  const selected = await analyzeConfig(input, { select });
+  const diagnostics = selected.queues.flatMap((it) => it.diagnostics);
+  expect(diagnostics.map(({ rule }) => rule)).toEqual(select);
+  expect(diagnostics.flatMap(selected.applyFix)).toEqual(files);
+  const ignore = selected.rules().map(({ id }) => id);
+  expect((await analyzeConfig(input, { ignore })).applyFixes().applied).toEqual([]);
+  await expect(analyzeConfig(input, { select: ['typo'] })).rejects.toMatchObject({ code: 'unknown_rule' });
+  expect((await analyzeConfig([example, example])).applyFixes).toThrow('different name');
 });

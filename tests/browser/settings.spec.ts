@@ -131,7 +131,8 @@ test('a folder is checked as a project, and a fixed file keeps its encoding', as
     const { x = 0, y = 0 } = (await field.boundingBox()) ?? {};
     const devtools = await context.newCDPSession(page);
     const data = { items: [], files: [folder], dragOperationsMask: 1 };
-    for (const type of ['dragEnter', 'dragOver', 'drop'] as const) await devtools.send('Input.dispatchDragEvent', { type, x: x + 20, y: y + 20, data });
+    for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+      await devtools.send('Input.dispatchDragEvent', { type, x: x + 20, y: y + 20, data });
     await expectProject();
   });
 });

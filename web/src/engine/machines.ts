@@ -3,7 +3,7 @@ import type { CronAnalysis } from './cron.ts';
 import type { CronOptions } from './cron-options.ts';
 import type { CrontabOptions, CrontabResult } from './read-crontab.ts';
 import type { DeadLetters } from './dead-letters.ts';
-import type { ConfigAnalysis, ConfigOptions } from './config.ts';
+import type { ConfigAnalysis, ConfigFixes, ConfigOptions, FixedFile } from './config.ts';
 import type { FlowEngine } from './flow-session.ts';
 import type { PeriodicEngine } from '../labs/periodic/periodic-client.ts';
 import type { Inputs } from './inputs.ts';
@@ -69,7 +69,7 @@ export type { DeadLetterAnalysis, TriageGate, TriageMessage, TriageOptions, Tria
 export const analyzeDeadLetters = async (inputs: Inputs, options: TriageOptions = {}): Promise<DeadLetterAnalysis> =>
   (await import('./triage.ts')).analyze(inputs, options);
 
-export type { ConfigAnalysis, ConfigOptions };
+export type { ConfigAnalysis, ConfigFixes, ConfigOptions, FixedFile };
 
 /** Checks queue config, as `dlq-lab config` does. Rejects if no input defines a queue. */
 export const analyzeConfig = async (inputs: Inputs, options: ConfigOptions = {}): Promise<ConfigAnalysis> =>

@@ -65,8 +65,8 @@ export function findingPanel(view: View, diagnostic: Diagnostic, step = diagnost
     ${text?.notes.map((note) => html`<p class="note">${note}</p>`)}
     ${trace.length > 0 ? runPicture(trace, { shown: step, isGone: !!session.preview?.isResolved }, words.run) : nothing}
     <p>${text?.help}</p>
-    ${session.fix ? suggestedFix(view, session.fix) : html`<p class="note">${words.fix.none}</p>`}
     ${view.compact ? nothing : adjust}
+    ${session.fix ? suggestedFix(view, session.fix) : html`<p class="note">${words.fix.none}</p>`}
     <details>
       <summary>${words.finding.explanation}</summary>
       <p>${messages?.rules.find(({ id }) => id === rule)?.explanation}</p>

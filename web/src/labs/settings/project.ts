@@ -40,13 +40,13 @@ export const toOptions = ({ files, answers, hours }: Project): Partial<ConfigOpt
   discovered: files.filter((file) => file.isDiscovered).map((file) => file.name),
 });
 
-/** Whether less than half of the text was kept, as when another config is pasted over it. */
+/** Whether at most half of the text was kept, as when another config is pasted over it. */
 export function isReplacement(before: string, after: string): boolean {
   const length = Math.min(before.length, after.length);
   let [prefix, suffix] = [0, 0];
   while (prefix < length && before[prefix] === after[prefix]) prefix++;
   while (prefix + suffix < length && before.at(-1 - suffix) === after.at(-1 - suffix)) suffix++;
-  return prefix + suffix < before.length / 2;
+  return prefix + suffix <= before.length / 2;
 }
 
 export const splitLines = (text: string): string[] => text.split(/\r\n?|\n/);

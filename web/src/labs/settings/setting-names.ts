@@ -40,7 +40,7 @@ export const settingNames: Record<string, Names> = {
     reserved: 'reserved_concurrent_executions',
     max_concurrency: 'maximum_concurrency',
   },
-  rabbitmq: { tries: 'delivery-limit', retention: 'message-ttl', dlq_retention: 'message-ttl (DLQ)' },
+  rabbitmq: { tries: 'delivery-limit', retention: 'message-ttl', dlq_retention: 'message-ttl (DLQ)', expires: 'x-expires' },
   celery: {
     lease: 'visibility_timeout',
     timeout: 'task_time_limit',

@@ -70,9 +70,9 @@ export class SettingsLabElement extends ToolShell {
   }
 
   protected override update(changed: PropertyValues): void {
-    const focused = this.shadowRoot?.activeElement?.closest('.results :is(button, input)');
+    const focused = this.shadowRoot?.activeElement?.closest('.results :is(button, input), [data-action=apply]');
     super.update(changed);
-    // An answered question and a fixed finding disappear.
+    // An answered question and an applied fix take their buttons with them.
     if (focused && !focused.isConnected) this.renderRoot.querySelector<HTMLElement>('.verdict')?.focus();
     if (this.#reveals !== this.#session.reveals) scrollToHighlight(this.renderRoot);
     this.#reveals = this.#session.reveals;

@@ -94,6 +94,9 @@ const own = css`
   .findings > li > [aria-expanded='true']::after {
     rotate: 45deg;
   }
+  .findings button strong:lang(en)::first-letter {
+    text-transform: uppercase;
+  }
   .severity {
     padding-inline: 0.5rem;
     font-size: 0.8rem;
@@ -132,7 +135,7 @@ const own = css`
     border-inline-start: 3px solid var(--aside);
   }
   .change {
-    max-height: 12rem;
+    max-height: 9rem;
     margin: 0;
     padding: 0.4rem 0.6rem;
     overflow: auto;

@@ -31,7 +31,7 @@ export const words: SettingsText = {
     nothingChecked: 'ยังไม่ได้ตรวจ queue ใด',
     summary: (headline, totals) => `${headline} ${totals}`,
     checked: (queues, rules, findings, clean, undecidable) =>
-      `ตรวจ ${queues} queue ด้วยกฎ ${rules} ข้อ: มีข้อตรวจพบ ${findings} ผ่าน ${clean} ยังสรุปไม่ได้ ${undecidable}`,
+      `ตรวจ ${queues} queue ด้วยกฎ ${rules} ข้อ: มีข้อควรดู ${findings} · ผ่าน ${clean} · ยังสรุปไม่ได้ ${undecidable}`,
     ignored: (count) => `ข้ามตาม comment ${count} รายการ`,
     queue: 'Queue',
     findings: (count) => `พบ ${count} รายการ`,
@@ -57,7 +57,7 @@ export const words: SettingsText = {
   },
   fix: {
     title: 'วิธีแก้ที่แนะนำ',
-    apply: 'แก้ไข',
+    apply: 'แก้ตามนี้',
     applyValue: 'ใช้ค่าที่ปรับ',
     applyAnyway: 'ยืนยันแก้ตามนี้',
     copy: 'คัดลอกส่วนที่แก้',
