@@ -95,7 +95,7 @@ fn celery_fixes_use_the_syntax_and_names_of_their_place() {
             "\n    task_acks_late = True",
         ),
         (
-            "app = Celery()\n@shared_task(\n    acks_late=False,\n)\ndef work(): pass\n",
+            "app = Celery(task_acks_late=True)\n@shared_task(\n    acks_late=False,\n)\ndef work(): pass\n",
             "\n    acks_late=True,\n    reject_on_worker_lost=True,\n",
         ),
         ("app = Celery()\n@shared_task(task_acks_late=True)\ndef work(): pass\n", "(acks_late=True, "),
