@@ -31,7 +31,8 @@ test('the CLI, the package and the page write the same report', async ({ page, o
       const { stdout, stderr, status } = nativeCli(['config', queue.name, ...args, '--format', format, '--lang', language], { cwd });
       expect(status, stderr).toBe(1);
       expect(stdout).not.toContain('\u001b');
-      return stdout;
+      // After the text report, the CLI adds a line about its own flag.
+      return format === 'text' ? stdout.replace(/.*--fix.*\n$/, '') : stdout;
     };
     const one = await analyzeConfig(queue);
     const both = await analyzeConfig([queue, job], { answers: { longest_run: 900 }, outage_seconds: 3600 });
