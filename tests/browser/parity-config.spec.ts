@@ -35,7 +35,8 @@ test('the CLI, the package and the page write the same report', async ({ page, o
       return format === 'text' ? stdout.replace(/.*--fix.*\n$/, '') : stdout;
     };
     const one = await analyzeConfig(queue);
-    const both = await analyzeConfig([queue, job], { answers: { longest_run: 900 }, outage_seconds: 3600 });
+    // The CLI sorts its inputs by name.
+    const both = await analyzeConfig([job, queue], { answers: { longest_run: 900 }, outage_seconds: 3600 });
     for (const format of ['text', 'json', 'csv', 'markdown', 'sarif'] as const) {
       expect(one.report(format, { language })).toBe(cli(format));
       expect(both.report(format, { language })).toBe(cli(format, job.name, '--answer', 'longest_run=900', '--unread', '1h'));

@@ -79,6 +79,11 @@ test('a fix is applied, highlighted and undone', async ({ page, opened }) => {
     await replace(field, fixture('31-quorum-meets-four.json'));
     await expect(result).toContainText('A message is deleted after 21 failed attempts, and no DLQ keeps it.');
   });
+  await test.step('a note is listed, but is not an issue', async () => {
+    await replace(field, 'class Mail\n  sidekiq_options retry: 0\nend\n');
+    await expect(result.getByRole('button', { expanded: true })).toHaveText(/Note.*one_try/s);
+    await expect(status).toHaveText(/No issues found.*0 with findings, 1 clean/);
+  });
   await test.step('input without a queue is kept, and is never clean', async () => {
     await replace(field, 'resource "aws_sqs_queue" "a" {\n  visibility_timeout_seconds = (30\n');
     await expect(page.getByRole('alert')).toContainText('ends unexpectedly');

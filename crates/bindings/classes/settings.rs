@@ -4,7 +4,7 @@ use bindings::tool::{self, Files};
 use bindings::{from_js, to_js};
 use js_sys::{Array, Error, Uint8Array};
 use report::Language;
-use report::config::{DiagnosticText, describe_error, localize, question_message};
+use report::config::{DiagnosticText, Totals, describe_error, localize, question_message};
 use serde::Serialize;
 use settings::{Analysis, Fix, FixedFile, Input, Options, Refusal, Report, Rule, Severity};
 use std::collections::BTreeSet;
@@ -15,6 +15,7 @@ use wasm_bindgen::prelude::*;
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ConfigScreen<'a> {
     analysis: Option<&'a Analysis>,
+    totals: Option<Totals>,
     /// Why no queue was read.
     error: Option<&'a settings::Error>,
     /// The result in the released shape, which the element's step event carries.
@@ -150,6 +151,7 @@ impl ConfigAnalyzer {
         let outcome = self.outcome.as_ref();
         to_js(&ConfigScreen {
             analysis: outcome.ok(),
+            totals: outcome.ok().map(Totals::of),
             error: outcome.err(),
             answer: outcome.map_err(|it| Refusal::from(it.clone())).and_then(Report::try_from),
             en: self.translate(Language::En),

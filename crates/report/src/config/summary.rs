@@ -14,8 +14,10 @@ enum Outcome {
     Findings,
 }
 
-#[derive(Serialize)]
-pub(super) struct Totals {
+/// The numbers of queues and findings, as in the `summary` of a JSON report.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ConfigTotals"))]
+pub struct Totals {
     queues: usize,
     /// The queues with a finding above note level.
     with_findings: usize,
@@ -29,7 +31,8 @@ pub(super) struct Totals {
 }
 
 impl Totals {
-    pub(super) fn of(analysis: &Analysis) -> Self {
+    /// Counts the queues and findings.
+    pub fn of(analysis: &Analysis) -> Self {
         let mut outcomes = BTreeMap::new();
         for queue in &analysis.queues {
             let outcome = match queue.status {

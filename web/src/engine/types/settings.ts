@@ -121,12 +121,27 @@ export type ConfigRule = { id: string; severity: Severity; title: string; explan
 /** Everything that the page shows. */
 export type ConfigScreen = {
   analysis: ConfigResult | null;
+  totals: ConfigTotals | null;
   /** Why no queue was read. */
   error: ConfigError | null;
   /** The result in the released shape, which the element's step event carries. */
   answer: { Ok : Report } | { Err : Refusal };
   en: ConfigMessages;
   th: ConfigMessages;
+};
+
+/** The numbers of queues and findings, as in the `summary` of a JSON report. */
+export type ConfigTotals = {
+  queues: number;
+  /** The queues with a finding above note level. */
+  with_findings: number;
+  clean: number;
+  undecidable: number;
+  errors: number;
+  warnings: number;
+  notes: number;
+  ignored: number;
+  baselined: number;
 };
 
 /** A setting as it was read. */

@@ -11,7 +11,8 @@ import { locationButton, ruleTitle, type View } from './view.ts';
 function queueList({ session, words }: View, queues: QueueReport[]): TemplateResult {
   const label = ({ name, consumer, location, status, diagnostics }: QueueReport) => {
     const details = queues.length > 1 ? [consumer, session.project.files.length > 1 && location.file] : [];
-    const state = status.kind === 'findings' ? words.result.findings(diagnostics.length) : words.result.status[status.kind];
+    const count = diagnostics.every(({ severity }) => severity === 'note') ? words.result.notes : words.result.findings;
+    const state = status.kind === 'findings' ? count(diagnostics.length) : words.result.status[status.kind];
     return [name, state, ...details].filter(Boolean).join(' · ');
   };
   if (queues.length === 1) return html`<p class="note">${queues.map(label)}</p>`;

@@ -59,6 +59,10 @@ export class Session {
     return this.#latest.isAsking;
   }
 
+  get isOpening(): boolean {
+    return this.isBusy && this.#pending?.kind === 'open';
+  }
+
   get canUndo(): boolean {
     return this.#history.length > 0;
   }

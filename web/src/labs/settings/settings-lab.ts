@@ -43,7 +43,8 @@ export class SettingsLabElement extends ToolShell {
     fail: (error) => this.fail(error),
     crash: (error) => this.#crash(error),
   });
-  #isShared = false;
+  /** Whether a link, or its error, is shown. */
+  #hasLink = false;
   #reveals = 0;
   #diagnostic: Diagnostic | undefined;
 
@@ -82,9 +83,9 @@ export class SettingsLabElement extends ToolShell {
     const link = change?.kind === 'link' ? change.link : '';
     const text = link && changed?.files[0]?.text;
     // The user's config enters the address only on Share, and leaves it with the next change.
-    if (link || this.#isShared) this.setLink(text ? link : '');
+    if (link || this.#hasLink) this.setLink(text ? link : '');
     if (link && !text) this.rejectLink(link, brokenLink());
-    this.#isShared = !!text;
+    this.#hasLink = !!link;
     this.copied = undefined;
     this.#pause();
     tell.step(this, { answer: text ? { ...answer, text } : answer, link: '' });
@@ -105,7 +106,7 @@ export class SettingsLabElement extends ToolShell {
   };
 
   #share(link: string): void {
-    this.#isShared = true;
+    this.#hasLink = true;
     this.setLink(link);
     this.share();
   }

@@ -36,6 +36,7 @@ export const words = {
     ignored: (count: number) => `Comments suppress ${plural(count, 'finding')}.`,
     queue: 'Queue',
     findings: (count: number) => plural(count, 'finding'),
+    notes: (count: number) => plural(count, 'note'),
     status: { clean: 'clean', undecidable: 'undecidable' },
     missing: (names: string) =>
       `This queue cannot be fully checked without ${names}. Answer below, or open the folder that has the rest of the config.`,
@@ -46,6 +47,7 @@ export const words = {
   },
   notices: {
     applied: (position: string) => `Changed ${position}.`,
+    opening: 'Reading and checking the files…',
     notApplied: 'This input cannot be edited in place. Copy the fix into the original file.',
     nothingToOpen: 'The selection has no readable file in a supported format. The previous input is still shown.',
   },

@@ -31,10 +31,11 @@ export const words: SettingsText = {
     nothingChecked: 'ยังไม่ได้ตรวจ queue ใด',
     summary: (headline, totals) => `${headline} ${totals}`,
     checked: (queues, rules, findings, clean, undecidable) =>
-      `ตรวจ ${queues} queue ด้วยกฎ ${rules} ข้อ: มีข้อควรดู ${findings} · ผ่าน ${clean} · ยังสรุปไม่ได้ ${undecidable}`,
+      `ตรวจ ${queues} queue ด้วยกฎ ${rules} ข้อ: มีปัญหา ${findings} · ผ่าน ${clean} · ยังสรุปไม่ได้ ${undecidable}`,
     ignored: (count) => `ข้ามตาม comment ${count} รายการ`,
     queue: 'Queue',
     findings: (count) => `พบ ${count} รายการ`,
+    notes: (count) => `หมายเหตุ ${count} ข้อ`,
     status: { clean: 'ผ่าน', undecidable: 'ยังสรุปไม่ได้' },
     missing: (names) => `ต้องทราบค่า ${names} จึงจะตรวจ queue นี้ได้ครบ ตอบคำถามด้านล่าง หรือเปิดโฟลเดอร์ที่มี config ส่วนที่เหลือ`,
     scope: 'ตรวจแล้วว่าค่าของ queue นี้ทำให้ข้อความหาย ซ้ำ ค้าง หรือ deploy ไม่ผ่านหรือไม่ แต่ไม่ได้ตรวจการทำงานของ handler',
@@ -43,6 +44,7 @@ export const words: SettingsText = {
   },
   notices: {
     applied: (position) => `แก้ไขแล้ว (${position})`,
+    opening: 'กำลังอ่านและตรวจไฟล์…',
     notApplied: 'แก้ input นี้โดยตรงไม่ได้ โปรดคัดลอกส่วนที่แก้ไปใส่ในไฟล์ต้นฉบับ',
     nothingToOpen: 'ไม่พบไฟล์ที่อ่านได้และอยู่ในรูปแบบที่รองรับ จึงยังแสดง input เดิม',
   },
