@@ -43,9 +43,9 @@ export class BenchLabElement extends ToolShell {
   readonly #session = new Session({
     display: () => ({ language: this.language, redact: this.redact }),
     changed: () => this.requestUpdate(),
-    decided: ({ answer }) => {
+    decided: ({ answer, overview }) => {
       // Removing a prompt for the approval would move the Approve button while it is being pressed.
-      if (!['needsApproval', ...authorTerms].includes(this.feedback ?? '')) this.feedback = undefined;
+      if (overview.redrive || !['needsApproval', ...authorTerms].includes(this.feedback ?? '')) this.feedback = undefined;
       tell.step(this, { answer, link: '' });
     },
     failed: (error) => this.fail(error),
@@ -129,12 +129,14 @@ export class BenchLabElement extends ToolShell {
 
   readonly #approve = async (): Promise<void> => {
     const session = this.#session;
+    const shown = session.state.screen?.overview.ready;
     await session.settled();
     this.feedback = undefined;
     const missing = authorTerms.find((term) => !session.value(term));
     if (session.fieldError) this.#refuse('invalidField', '[aria-invalid=true]');
     else if (missing) this.#refuse(missing, `[name=${missing}]`);
     else if (!session.state.screen?.overview.ready) this.#refuse('nothingReady', '.questions button');
+    else if (session.state.screen.overview.ready !== shown) this.feedback = 'resultChanged';
     else session.set('approved', 'yes');
   };
 

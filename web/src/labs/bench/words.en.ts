@@ -135,8 +135,9 @@ export const words = {
     invalidField: 'Correct the invalid setting first.',
     nothingReady: 'No message can be redriven yet. Answer the open questions, or expand a group to see why it is held.',
     needsApproval: 'The plan needs an approval. Enter the approver and the ticket, then select Approve.',
+    resultChanged: 'Not approved: your last answer changed the result. Check the totals, then approve again.',
     planSaved:
-      'Unzip the plan. In its folder, `uv run redrive.py run . --queue DLQ` is a dry run; add `--execute` to send. Messages that the script cannot send are in `commands.md`.',
+      'Unzip the plan. In its folder, `uv run redrive.py run . --queue DLQ_NAME` is a dry run; add `--execute` to send to the source queue. Held messages stay in the DLQ. If the plan has a `commands.md`, redrive the messages in it manually.',
     copied: 'Copied.',
     notCopied: 'The browser blocked copying. Download the note or the CSV instead.',
   },
