@@ -1,6 +1,5 @@
 // The triage cases: every verdict, the way from Practice, links and events.
 import { readFileSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { exerciseNames } from '../../web/build/labs.ts';
 import type { Gate } from '../../web/src/engine/view.ts';
@@ -93,9 +92,4 @@ test('a case opens from Practice, hides its verdict until the choice, and report
   await speak(page, 'th');
   await expect(page.locator('[data-status=fails] b')).toContainText(texts.th.gates.names.age);
   await expect(page.locator('.banner')).toContainText(`${reasons('th')['too_old']}`);
-});
-
-test('the single file with every lab contains the triage module once', () => {
-  const packed = gzipSync(read('target/bindings/dead_letter_bg.wasm'), { level: 9 }).toString('base64');
-  expect(readFileSync(`${dist}/dlq-lab-course.html`, 'utf8').split(packed).length - 1).toBe(1);
 });

@@ -29,6 +29,10 @@ export class Chunks {
     this.#table = `(globalThis[Symbol.for('dlq-lab ${build}')] ??= { chunks: {}, loaded: {} })`;
   }
 
+  get(name: string): Chunk {
+    return this.#all.get(name) as Chunk;
+  }
+
   /** The chunk that an import of a file of `web/src` loads. */
   of(file: string): string {
     const chunks = [...this.#all.values()];
@@ -44,10 +48,10 @@ export class Chunks {
     if (included.includes('lifecycle')) roots.push('story/story-element.ts');
     const needed = new Set(roots.map((file) => this.of(file)));
     for (const name of needed) {
-      const chunk = this.#all.get(name) as Chunk;
+      const chunk = this.get(name);
       const isRegistry = REGISTRIES.some((file) => contains(chunk, file));
       const isWanted = (other: string) => {
-        const { facadeModuleId, moduleIds } = this.#all.get(other) as Chunk;
+        const { facadeModuleId, moduleIds } = this.get(other);
         const [, lab] = /\/src\/(?:labs\/)?(story|(?<=labs\/)[\w-]+)\//.exec(facadeModuleId ?? moduleIds.at(-1) ?? '') ?? [];
         return !isRegistry || !lab || included.some((name) => name === lab);
       };
@@ -56,9 +60,9 @@ export class Chunks {
     return [...needed];
   }
 
-  /** A script, valid as a classic one and as a module, that registers these chunks. */
-  register(names: string[]): string {
-    const functions = names.map((name) => `'${name}'(require, exports, FORM) {\n${this.#all.get(name)?.code}\n}`);
+  /** A script, valid as a classic one and as a module, that registers these chunks. `code` replaces theirs. */
+  register(names: string[], code: Record<string, string> = {}): string {
+    const functions = names.map((name) => `'${name}'(require, exports, FORM) {\n${code[name] ?? this.get(name).code}\n}`);
     return `'use strict';\nObject.assign(${this.#table}.chunks, {\n${functions.join(',\n')}\n});\n`;
   }
 

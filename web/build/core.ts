@@ -9,8 +9,9 @@ export const bindings = (root: string): string => `${root}/target/bindings`;
 /** The sources `core:NAME` of the core's modules, and `core:LAB/NAME-worker` of its workers; `root` is the checkout. */
 export function core(root: string, isCarried: boolean): Plugin {
   const source = (name: string): string | Promise<string> => {
+    if (name.endsWith('.base64')) return packed(`${bindings(root)}/${name.replace('.base64', '_bg.wasm')}`);
     if (name.endsWith('-worker')) return isCarried ? carriedWorker(root, name) : address(`/src/labs/${name}.ts?worker&url`);
-    return isCarried ? carried(`${bindings(root)}/${name}_bg.wasm`) : address(`bindings/${name}_bg.wasm?url`);
+    return isCarried ? carried(name) : address(`bindings/${name}_bg.wasm?url`);
   };
   return {
     name: 'core',
@@ -25,25 +26,40 @@ export function core(root: string, isCarried: boolean): Plugin {
 /** A module that gives the address of a file of the build. */
 export const address = (file: string): string => `import url from '${file}'; export default () => url;`;
 
-function carried(file: string): string {
-  const packed = gzipSync(readFileSync(file), { level: 9 }).toString('base64');
-  return `import { unpack } from '/src/engine/unpack.ts'; const packed = '${packed}'; export default () => unpack(packed);`;
-}
+/** The wasm module whose bytes this module ID holds, if any. */
+export const wasmName = (id: string): string | undefined => /core:(\w+)\.base64$/.exec(id)?.[1];
 
-/** The worker as one script in a string, which needs nothing from anywhere. */
+const packed = (file: string): string => `export default () => '${gzipSync(readFileSync(file), { level: 9 }).toString('base64')}';`;
+
+const carried = (name: string): string =>
+  `import { unpack } from '/src/engine/unpack.ts'; import packed from 'core:${name}.base64'; export default () => unpack(packed());`;
+
+/** The worker as one script in a string, to which the page prepends its wasm modules, so that a file has each only once. */
 async function carriedWorker(root: string, name: string): Promise<string> {
+  const modules: string[] = [];
+  const prepended: Plugin = {
+    name: 'prepended',
+    enforce: 'pre',
+    load(id) {
+      const module = wasmName(id);
+      if (module) modules.push(module);
+      return module && `export default () => WASM_${module};`;
+    },
+  };
   const built = await build({
     configFile: false,
     root: `${root}/web`,
     logLevel: 'warn',
-    plugins: [core(root, true)],
+    plugins: [prepended, core(root, true)],
     resolve: { alias: { bindings: bindings(root) } },
     // A classic script: a page opened from a disk may start no other.
     build: { write: false, rollupOptions: { input: `${root}/web/src/labs/${name}.ts`, output: { format: 'iife' } } },
   });
   const code = [built].flat().flatMap((made) => ('output' in made ? made.output : [])).flatMap((file) => (file.type === 'chunk' ? [file.code] : []));
   if (code.length !== 1) throw new Error(`the worker is ${code.length} scripts, not one`);
-  return `const script = ${JSON.stringify(code[0])};
+  const imports = modules.sort().map((module) => `import ${module}_wasm from 'core:${module}.base64';`);
+  const parts = modules.map((module) => `'const WASM_${module} = "', ${module}_wasm(), '";', `);
+  return `${imports.join('')} const script = ${JSON.stringify(code[0])};
     let url;
-    export default () => (url ??= URL.createObjectURL(new Blob([script], { type: 'text/javascript' })));`;
+    export default () => (url ??= URL.createObjectURL(new Blob([${parts.join('')}script], { type: 'text/javascript' })));`;
 }

@@ -4,6 +4,7 @@ import { inForms, type LabName, names } from '../src/labs.ts';
 import { inFile } from '../src/pages/addresses.ts';
 import { overviews } from '../src/site/structure.ts';
 import { languages } from '../src/text/language.ts';
+import { registerArchived } from './archive.ts';
 import { type Chunks, digest } from './chunks.ts';
 import { inlinePage, readStyles } from './inline-page.ts';
 import { figureStyles } from './lesson.ts';
@@ -37,7 +38,8 @@ function allPages(web: string, shown: LabName[]): string {
 }
 
 /** The contents of each file, by its path in the build. */
-export function formFiles(web: string, chunks: Chunks): Record<string, string> {
+export async function formFiles(root: string, chunks: Chunks): Promise<Record<string, string>> {
+  const web = `${root}/web`;
   const written: Record<string, string> = {};
   const inModule = chunks.neededBy(entries.module, inForms);
   const inFrame = chunks.neededBy(entries.frame, inForms);
@@ -80,9 +82,10 @@ export function formFiles(web: string, chunks: Chunks): Record<string, string> {
     'dlq-lab.html': names.filter((name) => inForms.includes(name)),
     'dlq-lab-course.html': names,
   })) {
+    const needed = chunks.neededBy(entries.standalone, labs);
+    const registered = labs === names ? await registerArchived(root, chunks, needed) : chunks.register(needed);
     written[file] = inlinePage(web, {
-      code:
-        chunks.register(chunks.neededBy(entries.standalone, labs)) + chunks.start(entries.standalone, { file, labs, files: {}, integrity }),
+      code: registered + chunks.start(entries.standalone, { file, labs, files: {}, integrity }),
       css: `${readStyles(`${web}/src/pages/standalone.css`)}\n${figureStyles()}`,
       body: allPages(web, labs),
       loadsLabs: false,

@@ -9,8 +9,9 @@
 // - All forms come from one build. `form-files.ts` says which labs each contains; the modules and the frame load the others on demand.
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import type { Plugin, UserConfig } from 'vite';
+import { archiveReader } from './archive.ts';
 import { Chunks, digest } from './chunks.ts';
-import { bindings, core } from './core.ts';
+import { bindings, core, wasmName } from './core.ts';
 import { entries, formFiles } from './form-files.ts';
 import { labOutline } from './outline.ts';
 import { writePackage } from './package.ts';
@@ -51,9 +52,9 @@ const assemble = (root: string): Plugin => ({
   enforce: 'post',
   generateBundle: {
     order: 'post',
-    handler(_, bundle) {
+    async handler(_, bundle) {
       const chunks = new Chunks(Object.values(bundle).filter((file) => file.type === 'chunk'));
-      const files = formFiles(`${root}/web`, chunks);
+      const files = await formFiles(root, chunks);
       for (const file of Object.keys(bundle)) delete bundle[file];
       for (const [fileName, source] of Object.entries(files)) this.emitFile({ type: 'asset', fileName, source });
     },
@@ -75,8 +76,14 @@ export function forms(root: string, { plugins = [], resolve, ...common }: UserCo
       modulePreload: false,
       reportCompressedSize: false,
       rollupOptions: {
-        input: Object.values(entries).flat().map((entry) => `${root}/web/src/${entry}`),
-        output: { format: 'cjs', exports: 'named', entryFileNames: '[name].js', chunkFileNames: '[name].js' },
+        input: [...Object.values(entries).flat(), archiveReader].map((entry) => `${root}/web/src/${entry}`),
+        output: {
+          format: 'cjs',
+          exports: 'named',
+          entryFileNames: '[name].js',
+          chunkFileNames: '[name].js',
+          codeSplitting: { groups: [{ name: (id) => wasmName(id)?.concat('-wasm') }] },
+        },
         preserveEntrySignatures: 'strict',
       },
     },

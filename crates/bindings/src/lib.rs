@@ -30,7 +30,7 @@ pub mod lifecycle_arguments;
 #[cfg(feature = "later-labs")]
 mod named_levels;
 mod stepped;
-#[cfg(any(feature = "later-labs", feature = "readers"))]
+#[cfg(feature = "readers")]
 pub mod tool;
 
 pub use convert::{from_js, to_js};

@@ -35,6 +35,9 @@ const SMALL: Optimisation = Optimisation {
         "profile.release.package.dlq-lab.opt-level=\"z\"",
         "profile.release.package.clap_builder.opt-level=\"z\"",
         "profile.release.package.saphyr-parser.opt-level=\"z\"",
+        "profile.release.package.annotate-snippets.opt-level=\"z\"",
+        "profile.release.package.jiff.opt-level=\"z\"",
+        "profile.release.package.regex-lite.opt-level=\"z\"",
         "profile.release.package.regress.opt-level=\"z\"",
         "profile.release.package.bindings.opt-level=\"z\"",
         // What reads every character of a large export.
@@ -53,14 +56,18 @@ const FAST: Optimisation = Optimisation {
         "profile.release.package.machine.opt-level=3",
         "profile.release.package.lifecycle.opt-level=3",
         "profile.release.package.flow.opt-level=3",
-        "profile.release.package.crontab.opt-level=3",
+        // Dependencies of `levels` that these modules never call.
+        "profile.release.package.schedule.opt-level=0",
+        "profile.release.package.crontab.opt-level=0",
+        "profile.release.package.jiff.opt-level=0",
+        "profile.release.package.saphyr-parser.opt-level=0",
     ],
     inline_threshold: None,
     wasm_opt: &["-O3"],
 };
 
 /// The modules that count or simulate millions; every other one is small.
-const FAST_MODULES: [&str; 3] = ["check", "crontab", "flow"];
+const FAST_MODULES: [&str; 2] = ["check", "flow"];
 
 /// The module of the first page.
 const FIRST: &str = "lifecycle";

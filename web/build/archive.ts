@@ -1,0 +1,32 @@
+// Packs the wasm modules of the single file with every lab into one Zstandard archive.
+//
+// The modules share much code, which gzip, applied to each alone, cannot exploit.
+import { readFileSync } from 'node:fs';
+import type { Chunks } from './chunks.ts';
+import { bindings, wasmName } from './core.ts';
+
+/** The file of `web/src` that reads the archive. */
+export const archiveReader = 'engine/archive.ts';
+
+/** Like `chunks.register(names)`, but each wasm chunk reads its module from the archive. */
+export async function registerArchived(root: string, chunks: Chunks, names: string[]): Promise<string> {
+  const modules: Buffer[] = [];
+  const code: Record<string, string> = {};
+  let start = 0;
+  for (const name of names.toSorted()) {
+    const { moduleIds, exports } = chunks.get(name);
+    const module = moduleIds.map(wasmName).find(Boolean);
+    if (!module) continue;
+    if (exports.length !== 1) throw new Error(`${name} must export only its wasm module`);
+    const bytes = readFileSync(`${bindings(root)}/${module}_bg.wasm`);
+    code[name] = `exports.${exports[0]} = () => require('wasm-archive').read(${start}, ${start + bytes.length});`;
+    modules.push(bytes);
+    start += bytes.length;
+  }
+  // The development server starts before this package is installed.
+  const zstd = await import('@bokuweb/zstd-wasm');
+  await zstd.init();
+  const packed = Buffer.from(zstd.compress(Buffer.concat(modules), 19)).toString('base64');
+  code['wasm-archive'] = `exports.read = require('${chunks.of(archiveReader)}').openArchive('${packed}');`;
+  return chunks.register([...new Set([...names, ...chunks.neededBy([archiveReader], []), 'wasm-archive'])], code);
+}
