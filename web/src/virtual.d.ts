@@ -28,7 +28,7 @@ declare module 'virtual:forms' {
 /** Not yet in TypeScript's own DOM types. */
 interface Window {
   readonly trustedTypes?: {
-    createPolicy(name: string, rules: { createScriptURL(url: string): string }): { createScriptURL(url: string): unknown };
+    createPolicy<Rule extends string>(name: string, rules: Record<Rule, (input: string) => string>): Record<Rule, (input: string) => unknown>;
   };
 }
 

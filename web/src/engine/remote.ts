@@ -48,12 +48,12 @@ export class Remote<Question, Other = never> {
     this.#waiting.clear();
   }
 
-  protected ask(asked: Asked<Question>): Promise<unknown> {
+  protected ask(asked: Asked<Question>, transfer: Transferable[] = []): Promise<unknown> {
     this.#id += 1;
     const id = this.#id;
     return new Promise((done, failed) => {
       this.#waiting.set(id, { done, failed });
-      this.#worker.postMessage({ id, ...asked });
+      this.#worker.postMessage({ id, ...asked }, transfer);
     });
   }
 

@@ -1,0 +1,31 @@
+// Why the sandbox could not run the learner's code to the end. Each of these means "could not check".
+
+export const failureCodes = [
+  'syntax',
+  'import',
+  'exception',
+  'loop',
+  'memory',
+  'timeout',
+  'stray_output',
+  'too_large',
+  'blocked',
+] as const;
+
+export interface SandboxFailure {
+  code: (typeof failureCodes)[number];
+  /** In the learner's source, counted from 1. */
+  line?: number | undefined;
+  column?: number | undefined;
+  /** From the parser or the learner's code: untrusted text. */
+  message?: string | undefined;
+}
+
+export class SandboxError extends Error {
+  readonly failure: SandboxFailure;
+
+  constructor(failure: SandboxFailure) {
+    super(failure.code);
+    this.failure = failure;
+  }
+}
