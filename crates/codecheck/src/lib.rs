@@ -1,0 +1,8 @@
+//! Model checking of a learner's code.
+//!
+//! This crate owns the search, the invariants and the verdict. It does no I/O: a check hands out a batch of requests,
+//! the caller runs the learner's code, and the replies come back as untrusted bytes.
+
+#![forbid(unsafe_code)]
+
+pub mod lifecycle;

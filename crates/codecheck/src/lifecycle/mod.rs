@@ -1,0 +1,17 @@
+//! Checks an implementation of the course's state machine against invariants and against the `lifecycle` crate.
+
+mod report;
+
+pub use report::{
+    Bounds, CheckError, Counterexample, ErrorCode, FieldDifference, Invariant, InvariantResult, Outcome,
+    Progress, Record, Report, Status, Step, StepAction, Verdict,
+};
+
+/// The version of the JSON-lines protocol, which `docs/check.md` describes.
+pub const PROTOCOL_VERSION: u32 = 1;
+
+/// An ES module that exports `createRuntime` and `bodyHash`, for a worker or Node.js.
+pub const JAVASCRIPT_RUNTIME: &str = include_str!("../../runtime/lifecycle.js");
+
+/// A naive implementation whose comments describe the JavaScript interface.
+pub const JAVASCRIPT_STARTER: &str = include_str!("../../starters/lifecycle.js");
