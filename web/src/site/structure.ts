@@ -18,7 +18,7 @@ export type ExerciseSet = Extract<CourseStep, `${string}levels`>;
 export type Tool = (typeof tools)[number];
 export type Overview = (typeof overviews)[number];
 export type Section = 'lifecycle' | Overview;
-export type LabName = Exclude<CourseStep, 'tour' | 'lesson'> | 'cases' | Tool | 'class';
+export type LabName = Exclude<CourseStep, 'tour' | 'lesson'> | 'cases' | 'code' | Tool | 'class';
 
 /** Everything that has a page of its own. */
 export type PageName = LabName | Overview | 'lesson';
@@ -30,6 +30,7 @@ export type Destination = PageName | 'tour';
 export const order: LabName[] = [
   ...chapters.flatMap(({ steps }) => steps.filter((step) => step !== 'tour' && step !== 'lesson')),
   'cases',
+  'code',
   ...tools,
   'class',
 ];
@@ -44,7 +45,7 @@ export const isTourLink = (link: string): boolean => /^story(\d*|-[\w-]+)$/.test
 /** The section that the header marks as current. */
 export function sectionOf(page: Destination): Section {
   if (isOverview(page)) return page;
-  if (isExerciseSet(page) || page === 'cases') return 'practice';
+  if (isExerciseSet(page) || page === 'cases' || page === 'code') return 'practice';
   if (tools.some((tool) => tool === page)) return 'tools';
   if (page === 'class') return 'teach';
   return ['lifecycle', 'check', 'walls'].includes(page) ? 'lifecycle' : 'learn';
