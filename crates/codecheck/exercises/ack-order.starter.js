@@ -1,0 +1,6 @@
+// Starter of the `ack-order` exercise.
+export async function handler(msg, { payments, broker }) {
+  const { refundId } = msg.body;
+  await broker.ack();
+  await payments.refund(msg.body, { key: refundId });
+}

@@ -1,0 +1,9 @@
+// Solution of the `idempotency-key` exercise.
+export async function handler(msg, { db, payments, broker }) {
+  const { refundId } = msg.body;
+  if (!(await db.get(refundId))) {
+    await payments.refund(msg.body, { key: refundId });
+    await db.put(refundId, true);
+  }
+  await broker.ack();
+}

@@ -1,0 +1,6 @@
+// Starter of the `key-expiry` exercise.
+export async function handler(msg, { payments, broker }) {
+  const { refundId } = msg.body;
+  await payments.refund(msg.body, { key: refundId });
+  await broker.ack();
+}

@@ -1,0 +1,8 @@
+// Starter of the `no-keys` exercise.
+export async function handler(msg, { db, payments, broker }) {
+  const { refundId } = msg.body;
+  if (!(await payments.find(refundId))) {
+    await payments.refund(msg.body);
+  }
+  await broker.ack();
+}

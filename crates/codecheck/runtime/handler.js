@@ -1,0 +1,423 @@
+// Replays a learner's message handler for `codecheck::handler`. It executes code and decides nothing.
+// @ts-check
+
+/**
+ * @typedef {[call: number, status: 'ok' | 'timeout' | 'not_an_integer', value?: unknown]} Outcome
+ * @typedef {{ msg: unknown, seed: number, maxCalls: number, verify: boolean, outcomes: Outcome[] }} ReplayRequest
+ * @typedef {{ op: string, key?: string, value?: string, amount?: number, tx?: number | undefined }} Call
+ * @typedef {{ kind: string, message?: string, line?: number | undefined, limit?: number }} Problem
+ * @typedef {{ call: Call, due: number, resolve(value: unknown): void, reject(error: Error): void }} Waiting
+ * @typedef {(error: unknown) => number | undefined} LineOf
+ * @typedef {() => { handler?: unknown }} Load
+ */
+
+/** Microtask turns without a new call after which a handler is taken to be waiting. */
+const QUIET_TURNS = 32;
+/** The turns granted to a handler that has neither finished nor made a call. */
+const MAX_TURNS = 10_000;
+const MAX_TEXT_LENGTH = 1_000;
+const MAX_INTEGER = 2 ** 31 - 1;
+const EPOCH = Date.UTC(2030, 0, 1);
+/** 400 days, 1 h, 1 min and 1.001 s: a key made from any field of the date differs between deliveries. */
+const DELIVERY_GAP_MS = 400 * 86_400_000 + 3_661_001;
+const CALL_DURATION_MS = 10;
+
+const { parse, stringify } = JSON;
+const realSetTimeout = setTimeout;
+
+/** An injected fault. Left uncaught, it ends the delivery without an ack. */
+class TimeoutError extends Error {
+  /** @override */
+  name = 'TimeoutError';
+}
+
+/**
+ * Creates the function that answers the request lines of one check. Await each reply before the next request.
+ *
+ * Replies come from a fresh instance of the code, as after a restart. Each request also runs on one long-lived
+ * instance. If the two ever differ, the handler depends on memory that the search does not model, and the
+ * verification that precedes a pass reports it.
+ *
+ * @param {Load} load Evaluates the learner's source again.
+ * @param {LineOf} lineOf Finds the learner's line in an error's stack.
+ * @returns {(line: string) => Promise<string>}
+ */
+export function createRuntime(load, lineOf) {
+  /** @type {Replay} */
+  let current;
+  /** @type {ReturnType<Load> | undefined} */
+  let longLived;
+  /** @type {Problem | undefined} */
+  let doubt;
+  let verifying = false;
+  const overrides = deterministicGlobals(() => current);
+  const onLateCall = () => {
+    doubt ??= { kind: 'foreign_promise' };
+  };
+  const loadOnce = () => {
+    longLived ??= load();
+    return longLived;
+  };
+
+  /** @param {string} line @param {Load} instance @param {boolean} locate */
+  async function run(line, instance, locate) {
+    const globals = new Set(Object.keys(globalThis));
+    current = new Replay(parse(line), lineOf, onLateCall);
+    await current.run(instance, locate);
+    for (const name of Object.keys(globalThis).filter((name) => !globals.has(name))) {
+      Reflect.deleteProperty(globalThis, name);
+      doubt ??= { kind: 'shared_state' };
+    }
+    return current;
+  }
+
+  return async (line) => {
+    const { verify } = /** @type {ReplayRequest} */ (parse(line));
+    if (verify && !verifying) {
+      verifying = true;
+      // Lets any foreign promise that was not awaited make its late call.
+      await new Promise((resolve) => realSetTimeout(resolve));
+    }
+    const restore = install(overrides);
+    try {
+      const fresh = await run(line, load, !verify);
+      if (!doubt && !fresh.matches(await run(line, loadOnce, false))) {
+        doubt = { kind: 'shared_state' };
+        if (!fresh.matches(await run(line, load, false))) fresh.problem = { kind: 'nondeterministic' };
+      }
+      const problem = fresh.problem ?? (verify || doubt?.kind === 'foreign_promise' ? doubt : undefined);
+      return stringify({ calls: fresh.calls, pending: fresh.pending(), lines: fresh.lines, problem });
+    } finally {
+      restore();
+    }
+  };
+}
+
+/** One execution of a handler, from its start to the last known outcome. */
+class Replay {
+  /** @type {Call[]} */
+  calls = [];
+  /** @type {(number | undefined)[]} */
+  lines = [];
+  /** @type {Map<number, Waiting>} */
+  waiting = new Map();
+  /** The pending call of each active timer, by timer ID. @type {Map<number, number>} */
+  timers = new Map();
+  /** @type {Problem | undefined} */
+  problem;
+  /** The call whose line to report if the database rejects it. @type {Set<number>} */
+  rejected;
+  draws = 0;
+  locating = false;
+  finished = false;
+  closed = false;
+
+  /** @param {ReplayRequest} request @param {LineOf} lineOf @param {() => void} onLateCall */
+  constructor(request, lineOf, onLateCall) {
+    this.request = request;
+    this.lineOf = lineOf;
+    this.onLateCall = onLateCall;
+    this.now = EPOCH + request.seed * DELIVERY_GAP_MS;
+    this.rejected = new Set(request.outcomes.filter(([, status]) => status === 'not_an_integer').map(([call]) => call));
+  }
+
+  /** @param {Load} load @param {boolean} locate Whether to find the lines of the calls after the last outcome. */
+  async run(load, locate) {
+    const { outcomes } = this.request;
+    for (let step = 0; step <= outcomes.length && !this.problem; step++) {
+      this.locating = locate && step === outcomes.length;
+      const outcome = outcomes[step - 1];
+      if (outcome) this.complete(outcome);
+      else void this.start(load);
+      await this.drain();
+    }
+    this.closed = true;
+  }
+
+  /** @param {Load} load */
+  async start(load) {
+    try {
+      const { handler } = load();
+      if (typeof handler === 'function') await handler(this.request.msg, createApi(this));
+      else this.problem = { kind: 'no_handler' };
+    } catch (error) {
+      this.uncaught(error);
+    }
+    this.finished = true;
+  }
+
+  /** Runs microtasks until the handler waits. No task runs meanwhile, so real I/O cannot affect a replay. */
+  async drain() {
+    const stalled = () => !this.finished && this.waiting.size === 0;
+    for (let quiet = 0; quiet < (stalled() ? MAX_TURNS : QUIET_TURNS); quiet++) {
+      const before = this.calls.length;
+      await undefined;
+      if (this.calls.length !== before) quiet = 0;
+    }
+    if (stalled()) this.problem ??= { kind: 'foreign_promise' };
+  }
+
+  /** @param {Outcome} outcome */
+  complete([index, status, value]) {
+    const waiting = this.waiting.get(index);
+    if (!waiting) {
+      this.problem = { kind: 'nondeterministic' };
+      return;
+    }
+    this.waiting.delete(index);
+    this.now = Math.max(this.now + CALL_DURATION_MS, waiting.due);
+    if (status === 'ok') waiting.resolve(value);
+    else if (status === 'timeout') waiting.reject(new TimeoutError(`${waiting.call.op} timed out`));
+    else {
+      const message = `TypeError: add needs row ${waiting.call.key} to hold a 32-bit integer`;
+      this.problem = { kind: 'exception', message, line: this.lines[index] };
+    }
+  }
+
+  /** @param {Call} call @returns {Promise<unknown>} */
+  call(call) {
+    const index = this.calls.length;
+    if (this.closed) this.onLateCall();
+    else if (index === this.request.maxCalls) this.problem ??= { kind: 'too_many_calls', limit: index };
+    if (this.closed || this.problem) return new Promise(() => {});
+    this.calls.push(call);
+    this.lines.push(this.locating || this.rejected.has(index) ? this.lineOf(new Error()) : undefined);
+    const due = this.now + (call.op === 'sleep' ? (call.amount ?? 0) : 0);
+    return handled(new Promise((resolve, reject) => this.waiting.set(index, { call, due, resolve, reject })));
+  }
+
+  /** The calls that can complete next. Timers fire by deadline, and a transaction's statements run in order. */
+  pending() {
+    const all = [...this.waiting];
+    const [timer] = all.filter(([, { call }]) => call.op === 'sleep').sort(([, a], [, b]) => a.due - b.due);
+    const ready = all.filter((entry) => {
+      const { op, tx } = entry[1].call;
+      if (op === 'sleep') return entry === timer;
+      return tx === undefined || entry === all.find(([, { call }]) => call.tx === tx);
+    });
+    return ready.map(([index]) => index);
+  }
+
+  /** @param {Replay} other */
+  matches(other) {
+    const [a, b] = [this, other].map((run) => stringify([run.calls, run.pending(), run.problem?.kind]));
+    return a === b;
+  }
+
+  /** @param {unknown} error */
+  uncaught(error) {
+    if (isInjected(error)) return;
+    this.problem ??= { kind: 'exception', message: describe(error), line: this.lineOf(error) };
+  }
+
+  /** Reports an invalid argument even if the handler catches the error. @param {string} message @returns {never} */
+  misuse(message) {
+    const error = new TypeError(message);
+    this.uncaught(error);
+    throw error;
+  }
+
+  /** @param {unknown} ms */
+  sleep(ms) {
+    return this.call({ op: 'sleep', amount: Math.min(Math.max(Math.trunc(Number(ms)) || 0, 0), MAX_INTEGER) });
+  }
+
+  /** @param {() => unknown} callback @param {unknown} ms @param {boolean} repeat */
+  setTimer(callback, ms, repeat, id = this.calls.length + 1) {
+    this.timers.set(id, this.calls.length);
+    this.sleep(ms)
+      .then(() => {
+        if (repeat) this.setTimer(callback, ms, repeat, id);
+        return callback();
+      })
+      .catch((error) => this.uncaught(error));
+    return id;
+  }
+
+  /** @param {number} id */
+  clearTimer(id) {
+    const call = this.timers.get(id);
+    if (call !== undefined) this.waiting.delete(call);
+  }
+
+  /** 32 bits that depend only on the delivery and the number of earlier draws (MurmurHash3's finalizer). */
+  random() {
+    let bits = (this.request.seed << 24) + this.draws++;
+    bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
+    bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
+    return (bits ^ (bits >>> 16)) >>> 0;
+  }
+
+  uuid() {
+    return 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () => (this.random() % 16).toString(16));
+  }
+}
+
+/** Builds a handler's second argument. @param {Replay} replay */
+function createApi(replay) {
+  /** @param {unknown} value @param {string} name */
+  const text = (value, name) => {
+    const string = Number.isFinite(value) ? String(value) : value;
+    if (typeof string === 'string' && string && string.length <= MAX_TEXT_LENGTH) return string;
+    return replay.misuse(`${name} must be a string of 1 to ${MAX_TEXT_LENGTH} characters, got ${describe(value)}`);
+  };
+  /** @param {unknown} value @param {string} name */
+  const integer = (value, name) => {
+    if (typeof value === 'number' && Number.isInteger(value) && Math.abs(value) <= MAX_INTEGER) return value;
+    return replay.misuse(`${name} must be a 32-bit integer, got ${describe(value)}`);
+  };
+  /** @param {unknown} value */
+  const json = (value) => text(stringify(value), "the value's JSON");
+  /** @param {(call: Call) => Promise<unknown>} send */
+  const rows = (send) => ({
+    /** @param {unknown} key */
+    get: (key) => send({ op: 'get', key: text(key, 'key') }),
+    /** @param {unknown} key @param {unknown} value */
+    put: (key, value) => send({ op: 'put', key: text(key, 'key'), value: json(value) }),
+    /** @param {unknown} key @param {unknown} value */
+    insert: (key, value = true) => send({ op: 'insert', key: text(key, 'key'), value: json(value) }),
+    /** @param {unknown} key @param {unknown} amount */
+    add: (key, amount) => send({ op: 'add', key: text(key, 'key'), amount: integer(amount, 'amount') }),
+    /** @param {unknown} key */
+    delete: (key) => send({ op: 'delete', key: text(key, 'key') }),
+  });
+  /** @param {unknown} body */
+  async function transaction(body) {
+    if (typeof body !== 'function') return replay.misuse('db.transaction takes a function: async (tx) => { ... }');
+    const tx = replay.calls.length;
+    let open = true;
+    let op = 'rollback';
+    await replay.call({ op: 'begin', tx });
+    try {
+      const result = await body(
+        rows((call) => (open ? replay.call({ ...call, tx }) : replay.misuse('tx was used after its transaction ended'))),
+      );
+      op = 'commit';
+      return result;
+    } finally {
+      open = false;
+      await replay.call({ op, tx });
+    }
+  }
+  return {
+    db: { ...rows((call) => replay.call(call)), transaction },
+    payments: {
+      /** @param {{ refundId?: unknown, amount?: unknown } | undefined} body @param {{ key?: unknown }} options */
+      refund(body, options = {}) {
+        if (typeof options !== 'object' || !options || Object.keys(options).some((name) => name !== 'key')) {
+          replay.misuse('the second argument of payments.refund must be { key }');
+        }
+        return replay.call({
+          op: 'refund',
+          key: text(body?.refundId, 'body.refundId'),
+          amount: integer(body?.amount, 'body.amount'),
+          value: 'key' in options ? text(options.key, 'the idempotency key') : '',
+        });
+      },
+      /** @param {unknown} refundId */
+      find: (refundId) => replay.call({ op: 'find', key: text(refundId, 'refundId') }),
+    },
+    broker: {
+      ack: () => replay.call({ op: 'ack' }),
+      /** @param {unknown} reason */
+      hold: (reason = '') => replay.call({ op: 'hold', value: describe(reason) }),
+    },
+    uuid: () => replay.uuid(),
+    now: () => replay.now,
+    /** @param {unknown} ms */
+    sleep: (ms) => replay.sleep(ms),
+  };
+}
+
+/** @typedef {[target: object, name: string, value: unknown]} Override */
+
+/**
+ * Clocks, randomness and timers that are equal in every replay of a delivery and differ between deliveries.
+ * @param {() => Replay} current
+ * @returns {Override[]}
+ */
+function deterministicGlobals(current) {
+  const now = () => current().now;
+  /** @type {(repeat: boolean) => (callback: (...args: unknown[]) => unknown, ms: unknown, ...args: unknown[]) => number} */
+  const timer = (repeat) => (callback, ms, ...args) => current().setTimer(() => callback(...args), ms, repeat);
+  /** @param {number} id */
+  const clear = (id) => current().clearTimer(id);
+  const RealFormat = Intl.DateTimeFormat;
+  /** Without an argument, a real formatter reads the real clock. @param {ConstructorParameters<typeof RealFormat>} args */
+  function DateTimeFormat(...args) {
+    const real = new RealFormat(...args);
+    return Object.defineProperties(new RealFormat(...args), {
+      format: { value: (date = now()) => real.format(date) },
+      formatToParts: { value: (date = now()) => real.formatToParts(date) },
+    });
+  }
+  const globals = {
+    Date: new Proxy(Date, {
+      apply: (RealDate) => new RealDate(now()).toString(),
+      construct: (RealDate, args, target) => Reflect.construct(RealDate, args.length > 0 ? args : [now()], target),
+    }),
+    Temporal: undefined,
+    performance: {
+      now: () => now() - EPOCH,
+      get timeOrigin() {
+        return EPOCH + current().request.seed;
+      },
+    },
+    crypto: {
+      randomUUID: () => current().uuid(),
+      /** @param {ArrayBufferView} array */
+      getRandomValues(array) {
+        const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
+        bytes.set(bytes.map(() => current().random()));
+        return array;
+      },
+      get subtle() {
+        current().problem ??= { kind: 'foreign_promise' };
+        return undefined;
+      },
+    },
+    setTimeout: timer(false),
+    setInterval: timer(true),
+    clearTimeout: clear,
+    clearInterval: clear,
+  };
+  return [
+    ...Object.entries(globals).map(([name, value]) => /** @type {Override} */ ([globalThis, name, value])),
+    [Date, 'now', now],
+    [Math, 'random', () => current().random() / 2 ** 32],
+    [Intl, 'DateTimeFormat', DateTimeFormat],
+  ];
+}
+
+/** Applies the overrides and returns the function that undoes them. @param {Override[]} overrides */
+function install(overrides) {
+  const originals = overrides.map(([target, name, value]) => {
+    const original = Reflect.get(target, name);
+    Object.defineProperty(target, name, { value, configurable: true, writable: true });
+    return { target, name, original };
+  });
+  return () => {
+    for (const { target, name, original } of originals) Reflect.set(target, name, original);
+  };
+}
+
+/** A handler need not await a call, so its timeout is no unhandled rejection. @param {Promise<unknown>} promise */
+function handled(promise) {
+  promise.catch(() => {});
+  return promise;
+}
+
+/** Whether an error is an injected timeout, or wraps one. @param {unknown} error */
+function isInjected(error) {
+  if (error instanceof AggregateError) return error.errors.some((inner) => inner instanceof TimeoutError);
+  return error instanceof TimeoutError || (error instanceof Error && error.cause instanceof TimeoutError);
+}
+
+/** @param {unknown} value */
+function describe(value) {
+  try {
+    return String(value).slice(0, MAX_TEXT_LENGTH);
+  } catch {
+    return typeof value;
+  }
+}

@@ -1,0 +1,25 @@
+//! A model checker for message handlers written in JavaScript.
+//!
+//! Rust owns the broker, database, payment provider, faults and invariants. `runtime/handler.js` only executes: given a
+//! message and the results of the calls so far, it replays the handler from its start and reports the pending calls.
+//! Replays are cached in a tree, so a worker's state is one node and equal states merge.
+
+mod call;
+mod database;
+mod exercises;
+mod invariants;
+mod provider;
+mod replay;
+mod report;
+mod search;
+mod state;
+mod trace;
+mod world;
+
+pub use exercises::{EXERCISES, HandlerExercise, exercise};
+pub use report::{
+    HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerMoney, HandlerProblem, HandlerProgress,
+    HandlerReport, HandlerScope, HandlerService, HandlerStep, HandlerViolation,
+};
+pub use search::HandlerCheck;
+pub use world::HandlerWorld;

@@ -1,0 +1,141 @@
+//! The tree of cached replays, and the JSON lines exchanged with the runtime.
+
+use super::call::{Call, Operation, Outcome};
+use super::world::{MAX_DELIVERIES, MESSAGES, broker_id};
+use super::{HandlerProblem, HandlerWorld};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+
+pub(super) const MAX_CALLS: usize = 40;
+
+/// An index into the tree: a delivery and the outcomes of its calls so far.
+pub(super) type NodeId = usize;
+
+/// What the handler did in one replay.
+#[derive(Deserialize)]
+pub(super) struct Replay {
+    /// Every call since the delivery began.
+    pub(super) calls: Vec<Call>,
+    /// The calls that can complete next. Empty when the delivery is over.
+    pub(super) pending: Vec<usize>,
+    /// The source line of each call.
+    pub(super) lines: Vec<Option<u32>>,
+    pub(super) problem: Option<HandlerProblem>,
+}
+
+impl Replay {
+    fn parse(line: &[u8]) -> Option<Self> {
+        let replay: Self = serde_json::from_slice(line).ok()?;
+        // Stored values are sent back verbatim in later requests, so each must be one line of JSON.
+        let storable = |call: &Call| !call.value.contains('\n') && serde_json::from_slice::<IgnoredAny>(call.value.as_bytes()).is_ok();
+        let valid = replay.calls.len() <= MAX_CALLS
+            && replay.lines.len() == replay.calls.len()
+            && replay.pending.is_sorted_by(|a, b| a < b)
+            && replay.pending.iter().all(|&call| call < replay.calls.len())
+            && replay.calls.iter().filter(|call| matches!(call.op, Operation::Put | Operation::Insert)).all(storable);
+        valid.then_some(replay)
+    }
+}
+
+#[derive(PartialEq, Eq)]
+enum Edge {
+    Delivery { slot: usize, attempt: u8 },
+    Completion { parent: NodeId, call: usize, outcome: Outcome },
+}
+
+struct Node {
+    edge: Edge,
+    children: Vec<NodeId>,
+}
+
+/// Nodes are replayed in the order of their creation, so `replays` covers a prefix of `nodes`.
+#[derive(Default)]
+pub(super) struct ReplayTree {
+    roots: Vec<NodeId>,
+    nodes: Vec<Node>,
+    replays: Vec<Replay>,
+}
+
+impl ReplayTree {
+    pub(super) fn len(&self) -> usize {
+        self.nodes.len()
+    }
+
+    /// The nodes that still need a replay.
+    pub(super) fn unknown(&self) -> std::ops::Range<NodeId> {
+        self.replays.len()..self.nodes.len()
+    }
+
+    /// The nodes whose replays together cover the whole tree.
+    pub(super) fn leaves(&self) -> Vec<NodeId> {
+        (0..self.len()).filter(|&node| self.nodes[node].children.is_empty()).collect()
+    }
+
+    pub(super) fn replay(&self, node: NodeId) -> &Replay {
+        &self.replays[node]
+    }
+
+    pub(super) fn root(&mut self, slot: usize, attempt: u8) -> NodeId {
+        self.intern(None, Edge::Delivery { slot, attempt })
+    }
+
+    pub(super) fn child(&mut self, parent: NodeId, call: usize, outcome: Outcome) -> NodeId {
+        self.intern(Some(parent), Edge::Completion { parent, call, outcome })
+    }
+
+    fn intern(&mut self, parent: Option<NodeId>, edge: Edge) -> NodeId {
+        let siblings = parent.map_or(&self.roots, |parent| &self.nodes[parent].children);
+        if let Some(&node) = siblings.iter().find(|&&node| self.nodes[node].edge == edge) {
+            return node;
+        }
+        let node = self.len();
+        self.nodes.push(Node { edge, children: Vec::new() });
+        parent.map_or(&mut self.roots, |parent| &mut self.nodes[parent].children).push(node);
+        node
+    }
+
+    /// The request line for a node. A node that was replayed before is requested for verification.
+    pub(super) fn request(&self, mut node: NodeId, world: HandlerWorld) -> String {
+        let verify = node < self.replays.len();
+        let mut outcomes = Vec::new();
+        let (slot, attempt) = loop {
+            match &self.nodes[node].edge {
+                Edge::Delivery { slot, attempt } => break (*slot, *attempt),
+                Edge::Completion { parent, call, outcome } => {
+                    outcomes.push(match outcome {
+                        Outcome::Returned(None) => format!(r#"[{call},"ok"]"#),
+                        Outcome::Returned(Some(value)) => format!(r#"[{call},"ok",{value}]"#),
+                        Outcome::Timeout => format!(r#"[{call},"timeout"]"#),
+                        Outcome::NotAnInteger => format!(r#"[{call},"not_an_integer"]"#),
+                    });
+                    node = *parent;
+                }
+            }
+        };
+        outcomes.reverse();
+        let seed = slot * usize::from(MAX_DELIVERIES) + usize::from(attempt);
+        let (id, body, outcomes) = (broker_id(slot), world.body(slot % MESSAGES), outcomes.join(","));
+        let msg = format!(r#"{{"id":"{id}","attempt":{attempt},"body":{body}}}"#);
+        format!(r#"{{"msg":{msg},"seed":{seed},"maxCalls":{MAX_CALLS},"verify":{verify},"outcomes":[{outcomes}]}}"#) + "\n"
+    }
+
+    /// Stores the reply to [`Self::request`], or compares it with the stored one.
+    pub(super) fn record(&mut self, node: NodeId, line: &[u8]) -> Result<(), HandlerProblem> {
+        let mut replay = Replay::parse(line).ok_or(HandlerProblem::InvalidReply)?;
+        if let Some(earlier) = self.replays.get(node) {
+            let differs = earlier.calls != replay.calls || earlier.pending != replay.pending;
+            return replay.problem.or(differs.then_some(HandlerProblem::Nondeterministic)).map_or(Ok(()), Err);
+        }
+        if let Edge::Completion { parent, .. } = self.nodes[node].edge {
+            let parent = &self.replays[parent];
+            if replay.calls.starts_with(&parent.calls) {
+                // Stack traces are slow, so the runtime locates only the calls that are new in this replay.
+                replay.lines[..parent.lines.len()].copy_from_slice(&parent.lines);
+            } else {
+                replay.problem.get_or_insert(HandlerProblem::Nondeterministic);
+            }
+        }
+        self.replays.push(replay);
+        Ok(())
+    }
+}

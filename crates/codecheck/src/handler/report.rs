@@ -1,0 +1,268 @@
+//! The result of a handler check: verdict, counterexamples and bounds.
+
+use serde::{Deserialize, Serialize};
+
+/// The result of a finished check.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(tag = "verdict", rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum HandlerReport {
+    /// No run within the bounds breaks an invariant.
+    Passed {
+        /// What was searched.
+        bounds: HandlerBounds,
+        /// A run in which a fault leaves a message held or in the DLQ. This is not a failure.
+        held: Option<Vec<HandlerStep>>,
+    },
+    /// At least one run breaks an invariant.
+    Failed {
+        /// A shortest run for each violation and kind of fault, shortest first. Never empty.
+        counterexamples: Vec<HandlerCounterexample>,
+    },
+    /// There is no verdict.
+    CouldNotCheck {
+        /// Why the search stopped.
+        problem: HandlerProblem,
+        /// The run that led to the problem. Empty if no single run did.
+        steps: Vec<HandlerStep>,
+    },
+}
+
+/// The limits within which a pass holds.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct HandlerBounds {
+    /// The scopes that were searched exhaustively.
+    pub scopes: Vec<HandlerScope>,
+    /// The kinds of fault that were injected.
+    pub faults: Vec<HandlerFault>,
+    /// Concurrent workers. Each is a separate process that handles one message at a time.
+    pub workers: usize,
+    /// Deliveries before a message moves to the DLQ.
+    pub max_deliveries: u8,
+    /// Calls allowed in one delivery.
+    pub max_calls: usize,
+    /// States visited in all scopes.
+    pub states: usize,
+    /// Distinct replays of the handler.
+    pub replays: usize,
+}
+
+/// The size of one exhaustive search.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct HandlerScope {
+    /// Distinct messages in the queue.
+    pub messages: usize,
+    /// The maximum number of faults in a run.
+    pub faults: u8,
+}
+
+/// How far a check has got.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct HandlerProgress {
+    /// Finished phases.
+    pub done: usize,
+    /// The phases that a pass needs.
+    pub total: usize,
+    /// States visited so far.
+    pub states: usize,
+}
+
+/// A run that breaks an invariant.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct HandlerCounterexample {
+    /// What went wrong.
+    pub violation: HandlerViolation,
+    /// The injected faults in order. Empty if the handler fails without any.
+    pub faults: Vec<HandlerFault>,
+    /// The amount that is wrong. Absent for `no_progress` and `deadlock`.
+    pub money: Option<HandlerMoney>,
+    /// The run.
+    pub steps: Vec<HandlerStep>,
+}
+
+/// An amount at the end of a run.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct HandlerMoney {
+    /// A refund ID, or the key of a balance row.
+    pub subject: String,
+    /// The amount if every message takes effect exactly once.
+    pub expected: i32,
+    /// The amount paid or stored, as JSON: a handler can store something other than a number.
+    pub actual: String,
+}
+
+/// A broken invariant.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum HandlerViolation {
+    /// A message took effect more than once.
+    Duplicated,
+    /// A message was acknowledged and never took effect.
+    Lost,
+    /// A payment or balance does not match the messages.
+    WrongAmount,
+    /// A message was held or moved to the DLQ without any fault.
+    NoProgress,
+    /// Every running worker waits for a row lock.
+    Deadlock,
+}
+
+/// A kind of injected fault.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum HandlerFault {
+    /// The worker crashes. Its open transactions roll back.
+    Crash,
+    /// A call times out and had no effect.
+    TimeoutNotDone,
+    /// A call takes effect, but its response times out.
+    TimeoutDone,
+    /// A payment times out and reaches the provider later.
+    LatePayment,
+    /// A call is so slow that one of the handler's own timers fires first.
+    SlowCall,
+    /// The visibility timeout expires while the worker is still running.
+    LeaseExpired,
+    /// The producer sends the message again, with a new broker ID.
+    DuplicateMessage,
+    /// The provider forgets its idempotency keys while a message waits in the queue.
+    KeysExpired,
+}
+
+/// One row of a sequence diagram.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct HandlerStep {
+    /// The worker involved: 0 or 1.
+    pub worker: Option<usize>,
+    /// The service involved. A crash or a timer has none.
+    pub service: Option<HandlerService>,
+    /// What happened.
+    pub event: HandlerEvent,
+    /// The fault injected in this step.
+    pub fault: Option<HandlerFault>,
+    /// The amounts that this step changed, with their new values.
+    pub money: Vec<HandlerMoney>,
+}
+
+/// A participant other than a worker.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum HandlerService {
+    /// The message broker.
+    Broker,
+    /// The database.
+    Db,
+    /// The payment provider.
+    Payments,
+}
+
+/// What happens in a step. Strings can come from the learner's code: show them as text.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum HandlerEvent {
+    /// The broker delivers a message to a worker.
+    Deliver {
+        /// The broker's message ID.
+        id: String,
+        /// The refund or transfer ID in the body.
+        subject: String,
+        /// The receive count, from 1.
+        attempt: u8,
+    },
+    /// A worker calls a service, or its timer fires.
+    Call {
+        /// The function, such as `payments.refund` or `tx.insert`.
+        name: String,
+        /// The arguments, abbreviated.
+        args: String,
+        /// The returned value as JSON. Absent after a timeout, and if the function returns nothing.
+        result: Option<String>,
+        /// The line of the call in the learner's code.
+        line: Option<u32>,
+    },
+    /// A call waits for a row lock forever.
+    Blocked {
+        /// The function.
+        name: String,
+        /// The arguments, abbreviated.
+        args: String,
+        /// The line of the call in the learner's code.
+        line: Option<u32>,
+    },
+    /// The worker crashes.
+    Crash,
+    /// The worker's message becomes visible again.
+    LeaseExpired,
+    /// A copy of a message enters the queue.
+    Duplicate {
+        /// The copy's broker ID.
+        id: String,
+        /// The refund or transfer ID in the body.
+        subject: String,
+    },
+    /// A payment that timed out reaches the provider.
+    PaymentLands {
+        /// The refund ID.
+        subject: String,
+    },
+    /// The provider forgets its idempotency keys.
+    KeysExpired,
+    /// The broker moves a message to the DLQ after its last delivery.
+    DeadLetter {
+        /// The broker's message ID.
+        id: String,
+    },
+}
+
+/// Why a handler could not be checked.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum HandlerProblem {
+    /// The code threw an error other than an injected timeout, or passed an invalid argument.
+    Exception {
+        /// The error's name and message.
+        message: String,
+        /// Its line in the learner's code.
+        line: Option<u32>,
+    },
+    /// The code does not define a function named `handler`.
+    NoHandler,
+    /// The code waits for a promise that comes from neither the API nor a timer.
+    ForeignPromise,
+    /// The same inputs led to different calls.
+    Nondeterministic,
+    /// The calls depend on variables that outlive a delivery.
+    SharedState,
+    /// One delivery made too many calls, as a polling loop does.
+    TooManyCalls {
+        /// The number of calls allowed.
+        limit: usize,
+    },
+    /// There are too many interleavings to search.
+    TooManyStates,
+    /// The runtime's output does not follow the protocol.
+    InvalidReply,
+}

@@ -1,0 +1,215 @@
+//! A breadth-first search that pauses whenever it needs replays from the runtime.
+
+use super::replay::{MAX_CALLS, NodeId, ReplayTree};
+use super::state::{Action, Slot, State};
+use super::world::{MAX_DELIVERIES, WORKERS};
+use super::{
+    HandlerBounds, HandlerCounterexample, HandlerFault, HandlerMoney, HandlerProblem, HandlerProgress, HandlerReport,
+    HandlerScope, HandlerStep, HandlerViolation, HandlerWorld, invariants, trace,
+};
+use std::collections::{BTreeSet, VecDeque};
+
+/// Searched in order until one fails. Faults come late so that a counterexample contains none that it does not need.
+const SCOPES: [HandlerScope; 5] = [
+    HandlerScope { messages: 1, faults: 0 },
+    HandlerScope { messages: 2, faults: 0 },
+    HandlerScope { messages: 1, faults: 1 },
+    HandlerScope { messages: 2, faults: 1 },
+    HandlerScope { messages: 1, faults: 2 },
+];
+const MAX_STATES: usize = 150_000;
+const MAX_REPLAYS: usize = 10_000;
+const STATES_PER_SLICE: usize = 2_000;
+const REPLAYS_PER_BATCH: usize = 200;
+
+/// The last action of a path, and the index in `paths` of the path before it. `None` is the empty path.
+type Path = Option<(Action, usize)>;
+
+struct Candidate {
+    state: State,
+    path: Path,
+    /// The path's latest fault.
+    fault: Option<HandlerFault>,
+}
+
+/// One check of one handler.
+///
+/// Until [`report`](Self::report) returns a result, send [`requests`](Self::requests) to the runtime and pass its
+/// output to [`reply`](Self::reply).
+pub struct HandlerCheck {
+    world: HandlerWorld,
+    tree: ReplayTree,
+    /// An index into [`SCOPES`], or its length during verification.
+    phase: usize,
+    /// Whether equal states reached through different kinds of fault are kept apart, to find a run for each kind.
+    /// This multiplies the states, so it is done only in a scope that is known to fail.
+    per_fault: bool,
+    frontier: VecDeque<Candidate>,
+    visited: BTreeSet<(State, Option<HandlerFault>)>,
+    paths: Vec<Path>,
+    requested: Vec<NodeId>,
+    /// Replays to repeat before a pass, to detect nondeterminism and shared state.
+    unverified: Vec<NodeId>,
+    counterexamples: Vec<HandlerCounterexample>,
+    held: Option<Vec<HandlerStep>>,
+    report: Option<HandlerReport>,
+}
+
+impl HandlerCheck {
+    /// Starts a check. It needs a runtime of its own.
+    pub fn new(world: HandlerWorld) -> Self {
+        let mut check = Self {
+            world,
+            tree: ReplayTree::default(),
+            phase: 0,
+            per_fault: false,
+            frontier: VecDeque::new(),
+            visited: BTreeSet::new(),
+            paths: Vec::new(),
+            requested: Vec::new(),
+            unverified: Vec::new(),
+            counterexamples: Vec::new(),
+            held: None,
+            report: None,
+        };
+        check.start_scope();
+        check
+    }
+
+    /// Searches one bounded slice and returns the replays that it needs, as JSON lines. There may be none.
+    pub fn requests(&mut self) -> String {
+        for _ in 0..STATES_PER_SLICE {
+            if self.report.is_some() || !self.requested.is_empty() {
+                break;
+            }
+            self.advance();
+        }
+        self.requested.iter().map(|&node| self.tree.request(node, self.world)).collect()
+    }
+
+    /// Takes one line for each request, in order. Anything else ends the check without a verdict.
+    pub fn reply(&mut self, replies: &[u8]) {
+        let requested = std::mem::take(&mut self.requested);
+        let lines: Vec<_> = replies.split(|&byte| byte == b'\n').filter(|line| !line.is_empty()).collect();
+        let recorded = if lines.len() == requested.len() {
+            requested.into_iter().zip(lines).try_for_each(|(node, line)| self.tree.record(node, line))
+        } else {
+            Err(HandlerProblem::InvalidReply)
+        };
+        if let Err(problem) = recorded {
+            self.report.get_or_insert(HandlerReport::CouldNotCheck { problem, steps: Vec::new() });
+        }
+    }
+
+    /// How far the check has got.
+    pub fn progress(&self) -> HandlerProgress {
+        let total = SCOPES.len() + 1;
+        HandlerProgress { done: if self.report.is_some() { total } else { self.phase }, total, states: self.paths.len() }
+    }
+
+    /// The result, once the check has finished.
+    pub fn report(&self) -> Option<&HandlerReport> {
+        self.report.as_ref()
+    }
+
+    fn start_scope(&mut self) {
+        self.visited.clear();
+        self.frontier.clear();
+        self.frontier.push_back(Candidate { state: State::new(self.world, SCOPES[self.phase]), path: None, fault: None });
+    }
+
+    fn advance(&mut self) {
+        let exceeded = self.paths.len() > MAX_STATES || self.tree.len() > MAX_REPLAYS;
+        if !self.counterexamples.is_empty() && (exceeded || self.frontier.is_empty()) {
+            self.report = Some(HandlerReport::Failed { counterexamples: std::mem::take(&mut self.counterexamples) });
+        } else if exceeded {
+            self.report = Some(HandlerReport::CouldNotCheck { problem: HandlerProblem::TooManyStates, steps: Vec::new() });
+        } else if let Some(candidate) = self.frontier.pop_front() {
+            if candidate.state.running().any(|(_, delivery)| self.tree.unknown().contains(&delivery.node)) {
+                self.requested = self.tree.unknown().take(REPLAYS_PER_BATCH).collect();
+                self.frontier.push_front(candidate);
+            } else {
+                self.visit(candidate);
+            }
+        } else if self.phase < SCOPES.len() {
+            self.phase += 1;
+            if self.phase < SCOPES.len() {
+                self.start_scope();
+            } else {
+                self.unverified = self.tree.leaves();
+            }
+        } else if self.unverified.is_empty() {
+            self.report = Some(HandlerReport::Passed { bounds: self.bounds(), held: self.held.take() });
+        } else {
+            self.requested = self.unverified.split_off(self.unverified.len().saturating_sub(REPLAYS_PER_BATCH));
+        }
+    }
+
+    fn visit(&mut self, Candidate { mut state, path, fault }: Candidate) {
+        if let Some(problem) = state.running().find_map(|(_, delivery)| self.tree.replay(delivery.node).problem.clone()) {
+            self.report = Some(HandlerReport::CouldNotCheck { problem, steps: self.steps(path) });
+            return;
+        }
+        state.finish_deliveries(&self.tree);
+        if !self.visited.insert((state.canonical(), fault.filter(|_| self.per_fault))) {
+            return;
+        }
+        let index = self.paths.len();
+        self.paths.push(path);
+        let scope = SCOPES[self.phase];
+        let actions = state.actions(&self.tree, scope);
+        let at_rest = actions.iter().all(|action| action.fault().is_some());
+        if let Some((violation, money)) = invariants::violation(&state, at_rest) {
+            self.record(violation, money, &Candidate { state, path, fault });
+            if !self.per_fault && scope.faults > 0 {
+                self.per_fault = true;
+                self.start_scope();
+            }
+            return;
+        }
+        if at_rest && self.held.is_none() && state.queue.contains(&Slot::Held) {
+            self.held = Some(self.steps(path));
+        }
+        for action in actions {
+            let mut state = state.clone();
+            state.apply(action, &mut self.tree);
+            self.frontier.push_back(Candidate { state, path: Some((action, index)), fault: action.fault().or(fault) });
+        }
+    }
+
+    /// Keeps the first, and therefore a shortest, run for each violation and kind of fault.
+    fn record(&mut self, violation: HandlerViolation, money: Option<HandlerMoney>, end: &Candidate) {
+        if self.counterexamples.iter().any(|run| run.violation == violation && run.faults.last().copied() == end.fault) {
+            return;
+        }
+        let mut steps = self.steps(end.path);
+        if violation == HandlerViolation::Deadlock {
+            steps.extend(trace::blocked(&end.state, &self.tree));
+        }
+        let faults = steps.iter().filter_map(|step| step.fault).collect();
+        let index = self.counterexamples.partition_point(|run| run.steps.len() <= steps.len());
+        self.counterexamples.insert(index, HandlerCounterexample { violation, faults, money, steps });
+    }
+
+    fn steps(&mut self, path: Path) -> Vec<HandlerStep> {
+        let mut actions: Vec<_> =
+            std::iter::successors(path, |&(_, before)| self.paths[before]).map(|(action, _)| action).collect();
+        actions.reverse();
+        trace::steps(State::new(self.world, SCOPES[self.phase]), &actions, &mut self.tree)
+    }
+
+    fn bounds(&self) -> HandlerBounds {
+        let covered = |scope: &HandlerScope| {
+            SCOPES.iter().any(|other| other != scope && other.messages >= scope.messages && other.faults >= scope.faults)
+        };
+        HandlerBounds {
+            scopes: SCOPES.into_iter().filter(|scope| !covered(scope)).collect(),
+            faults: self.world.faults(),
+            workers: WORKERS,
+            max_deliveries: MAX_DELIVERIES,
+            max_calls: MAX_CALLS,
+            states: self.paths.len(),
+            replays: self.tree.len(),
+        }
+    }
+}

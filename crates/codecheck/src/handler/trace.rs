@@ -1,0 +1,63 @@
+//! Turns a path of the search into the steps of a sequence diagram.
+
+use super::HandlerService::{Broker, Db, Payments};
+use super::call::{Outcome, abbreviate};
+use super::invariants::amounts;
+use super::replay::ReplayTree;
+use super::state::{Action, State};
+use super::world::{MESSAGES, broker_id};
+use super::{HandlerEvent, HandlerStep};
+
+/// One step for each action, starting from the initial state.
+pub(super) fn steps(mut state: State, actions: &[Action], tree: &mut ReplayTree) -> Vec<HandlerStep> {
+    actions.iter().map(|&action| step(&mut state, action, tree)).collect()
+}
+
+fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> HandlerStep {
+    let before = state.clone();
+    let outcome = state.apply(action, tree);
+    state.finish_deliveries(tree);
+    let subject = |slot| state.world.subject(slot % MESSAGES).to_owned();
+    let (worker, service, event) = match action {
+        Action::Deliver { worker, slot, attempt } => {
+            (Some(worker), Some(Broker), HandlerEvent::Deliver { id: broker_id(slot), subject: subject(slot), attempt })
+        }
+        Action::Complete { worker, call, .. } => {
+            let replay = tree.replay(before.delivery(worker).node);
+            let (name, args) = replay.calls[call].label();
+            let result = match outcome {
+                Some(Outcome::Returned(Some(value))) => Some(abbreviate(&value)),
+                _ => None,
+            };
+            (Some(worker), replay.calls[call].service(), HandlerEvent::Call { name, args, result, line: replay.lines[call] })
+        }
+        Action::Crash { worker } => (Some(worker), None, HandlerEvent::Crash),
+        Action::ExpireLease { worker } => (Some(worker), Some(Broker), HandlerEvent::LeaseExpired),
+        Action::Duplicate { message } => {
+            (None, Some(Broker), HandlerEvent::Duplicate { id: broker_id(MESSAGES + message), subject: subject(message) })
+        }
+        Action::DeadLetter { slot } => (None, Some(Broker), HandlerEvent::DeadLetter { id: broker_id(slot) }),
+        Action::LandPayment { index } => {
+            let subject = abbreviate(&before.provider.in_flight[index].refund_id);
+            (None, Some(Payments), HandlerEvent::PaymentLands { subject })
+        }
+        Action::ExpireKeys => (None, Some(Payments), HandlerEvent::KeysExpired),
+    };
+    let earlier = amounts(&before);
+    let money = amounts(state).into_iter().filter(|money| !earlier.contains(money)).collect();
+    HandlerStep { worker, service, event, fault: action.fault(), money }
+}
+
+/// One step for each call that waits for a row lock.
+pub(super) fn blocked(state: &State, tree: &ReplayTree) -> Vec<HandlerStep> {
+    let mut steps = Vec::new();
+    for (worker, delivery) in state.running() {
+        let replay = tree.replay(delivery.node);
+        for &call in replay.pending.iter().filter(|&&call| state.database.blocks(worker, &replay.calls[call])) {
+            let (name, args) = replay.calls[call].label();
+            let event = HandlerEvent::Blocked { name, args, line: replay.lines[call] };
+            steps.push(HandlerStep { worker: Some(worker), service: Some(Db), event, fault: None, money: Vec::new() });
+        }
+    }
+    steps
+}
