@@ -45,18 +45,13 @@ class TimeoutError extends Error {
 export function createRuntime(load, lineOf) {
   /** @type {Replay} */
   let current;
-  /** @type {ReturnType<Load> | undefined} */
-  let longLived;
+  const longLived = once(load);
   /** @type {Problem | undefined} */
   let doubt;
   let verifying = false;
   const overrides = deterministicGlobals(() => current);
   const onLateCall = () => {
     doubt ??= { kind: 'foreign_promise' };
-  };
-  const loadOnce = () => {
-    longLived ??= load();
-    return longLived;
   };
 
   /** @param {string} line @param {Load} instance @param {boolean} locate */
@@ -80,8 +75,10 @@ export function createRuntime(load, lineOf) {
     }
     const restore = install(overrides);
     try {
-      const fresh = await run(line, load, !verify);
-      if (!doubt && !fresh.matches(await run(line, loadOnce, false))) {
+      const instance = once(load);
+      const fresh = await run(line, instance, !verify);
+      for (const used of verify ? [instance, longLived] : [longLived]) {
+        if (doubt || fresh.matches(await run(line, used, false))) continue;
         doubt = { kind: 'shared_state' };
         if (!fresh.matches(await run(line, load, false))) fresh.problem = { kind: 'nondeterministic' };
       }
@@ -90,6 +87,16 @@ export function createRuntime(load, lineOf) {
     } finally {
       restore();
     }
+  };
+}
+
+/** Keeps one instance of the code, with its module-level variables. @param {Load} load @returns {Load} */
+function once(load) {
+  /** @type {ReturnType<Load> | undefined} */
+  let instance;
+  return () => {
+    instance ??= load();
+    return instance;
   };
 }
 

@@ -97,5 +97,7 @@ impl Call {
 /// Shortens text from the learner's code to fit a label.
 pub(super) fn abbreviate(text: &str) -> String {
     const MAX_CHARS: usize = 40;
-    text.char_indices().nth(MAX_CHARS).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+    text.char_indices()
+        .nth(MAX_CHARS)
+        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

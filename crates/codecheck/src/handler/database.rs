@@ -34,7 +34,10 @@ impl Database {
     /// Whether the call must wait for another transaction's row lock.
     pub(super) fn blocks(&self, worker: usize, call: &Call) -> bool {
         call.writes_row()
-            && self.row(&call.key).and_then(|row| row.lock.as_ref()).is_some_and(|lock| lock.0 != (worker, call.tx))
+            && self
+                .row(&call.key)
+                .and_then(|row| row.lock.as_ref())
+                .is_some_and(|lock| lock.0 != (worker, call.tx))
     }
 
     /// Executes a database call that is not blocked.

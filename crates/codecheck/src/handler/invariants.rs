@@ -7,7 +7,9 @@ use super::{HandlerMoney, HandlerViolation};
 
 /// The invariant that a state breaks. `at_rest` means that only a fault could change the state.
 pub(super) fn violation(state: &State, at_rest: bool) -> Option<(HandlerViolation, Option<HandlerMoney>)> {
-    if let Some(payment) = state.provider.paid.iter().find(|paid| owed(state, &paid.refund_id) != Some(paid.amount)) {
+    if let Some(payment) =
+        state.provider.paid.iter().find(|paid| owed(state, &paid.refund_id) != Some(paid.amount))
+    {
         return Some((HandlerViolation::WrongAmount, Some(refunded(state, &payment.refund_id))));
     }
     let counts = effect_counts(state);
@@ -23,7 +25,8 @@ pub(super) fn violation(state: &State, at_rest: bool) -> Option<(HandlerViolatio
     let Some(counts) = counts else {
         return Some((HandlerViolation::WrongAmount, discrepancy(state, 0)));
     };
-    let acked = |message: usize| state.queue[message] == Slot::Acked && state.queue[MESSAGES + message] != Slot::Held;
+    let acked =
+        |message: usize| state.queue[message] == Slot::Acked && state.queue[MESSAGES + message] != Slot::Held;
     if let Some(message) = (0..MESSAGES).find(|&message| acked(message) && counts[message] == 0) {
         return Some((HandlerViolation::Lost, discrepancy(state, message)));
     }
@@ -55,12 +58,14 @@ fn effect_counts(state: &State) -> Option<[u8; MESSAGES]> {
         return Some(std::array::from_fn(|message| u8::try_from(count(message)).unwrap_or(u8::MAX)));
     }
     let balances = state.world.balances();
-    let actual: Vec<i32> =
-        balances.iter().map(|balance| state.database.committed(balance.key)?.parse().ok()).collect::<Option<_>>()?;
+    let actual: Vec<i32> = balances
+        .iter()
+        .map(|balance| state.database.committed(balance.key)?.parse().ok())
+        .collect::<Option<_>>()?;
     let limits = sent(state).map(|sent| sent * 2 * MAX_DELIVERIES);
-    (0..=limits[0])
-        .flat_map(|first| (0..=limits[1]).map(move |second| [first, second]))
-        .find(|&counts| balances.iter().zip(&actual).all(|(balance, &actual)| balance.after(counts) == actual))
+    (0..=limits[0]).flat_map(|first| (0..=limits[1]).map(move |second| [first, second])).find(|&counts| {
+        balances.iter().zip(&actual).all(|(balance, &actual)| balance.after(counts) == actual)
+    })
 }
 
 /// The message's refund, or the first balance that is wrong.
@@ -73,7 +78,11 @@ fn discrepancy(state: &State, message: usize) -> Option<HandlerMoney> {
 
 fn refunded(state: &State, refund_id: &str) -> HandlerMoney {
     let total: i64 = state.provider.payments(refund_id).map(|paid| i64::from(paid.amount)).sum();
-    HandlerMoney { subject: abbreviate(refund_id), expected: owed(state, refund_id).unwrap_or(0), actual: total.to_string() }
+    HandlerMoney {
+        subject: abbreviate(refund_id),
+        expected: owed(state, refund_id).unwrap_or(0),
+        actual: total.to_string(),
+    }
 }
 
 fn stored(state: &State, balance: &Balance) -> HandlerMoney {

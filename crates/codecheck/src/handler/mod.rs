@@ -18,8 +18,8 @@ mod world;
 
 pub use exercises::{EXERCISES, HandlerExercise, exercise};
 pub use report::{
-    HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerMoney, HandlerProblem, HandlerProgress,
-    HandlerReport, HandlerScope, HandlerService, HandlerStep, HandlerViolation,
+    HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerMoney, HandlerProblem,
+    HandlerProgress, HandlerReport, HandlerScope, HandlerService, HandlerStep, HandlerViolation,
 };
 pub use search::HandlerCheck;
 pub use world::HandlerWorld;

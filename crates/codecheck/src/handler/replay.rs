@@ -27,12 +27,18 @@ impl Replay {
     fn parse(line: &[u8]) -> Option<Self> {
         let replay: Self = serde_json::from_slice(line).ok()?;
         // Stored values are sent back verbatim in later requests, so each must be one line of JSON.
-        let storable = |call: &Call| !call.value.contains('\n') && serde_json::from_slice::<IgnoredAny>(call.value.as_bytes()).is_ok();
+        let storable = |call: &Call| {
+            !call.value.contains('\n') && serde_json::from_slice::<IgnoredAny>(call.value.as_bytes()).is_ok()
+        };
         let valid = replay.calls.len() <= MAX_CALLS
             && replay.lines.len() == replay.calls.len()
             && replay.pending.is_sorted_by(|a, b| a < b)
             && replay.pending.iter().all(|&call| call < replay.calls.len())
-            && replay.calls.iter().filter(|call| matches!(call.op, Operation::Put | Operation::Insert)).all(storable);
+            && replay
+                .calls
+                .iter()
+                .filter(|call| matches!(call.op, Operation::Put | Operation::Insert))
+                .all(storable);
         valid.then_some(replay)
     }
 }
@@ -116,7 +122,9 @@ impl ReplayTree {
         let seed = slot * usize::from(MAX_DELIVERIES) + usize::from(attempt);
         let (id, body, outcomes) = (broker_id(slot), world.body(slot % MESSAGES), outcomes.join(","));
         let msg = format!(r#"{{"id":"{id}","attempt":{attempt},"body":{body}}}"#);
-        format!(r#"{{"msg":{msg},"seed":{seed},"maxCalls":{MAX_CALLS},"verify":{verify},"outcomes":[{outcomes}]}}"#) + "\n"
+        format!(
+            r#"{{"msg":{msg},"seed":{seed},"maxCalls":{MAX_CALLS},"verify":{verify},"outcomes":[{outcomes}]}}"#
+        ) + "\n"
     }
 
     /// Stores the reply to [`Self::request`], or compares it with the stored one.
@@ -124,7 +132,10 @@ impl ReplayTree {
         let mut replay = Replay::parse(line).ok_or(HandlerProblem::InvalidReply)?;
         if let Some(earlier) = self.replays.get(node) {
             let differs = earlier.calls != replay.calls || earlier.pending != replay.pending;
-            return replay.problem.or(differs.then_some(HandlerProblem::Nondeterministic)).map_or(Ok(()), Err);
+            return replay
+                .problem
+                .or(differs.then_some(HandlerProblem::Nondeterministic))
+                .map_or(Ok(()), Err);
         }
         if let Edge::Completion { parent, .. } = self.nodes[node].edge {
             let parent = &self.replays[parent];

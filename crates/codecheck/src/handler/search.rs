@@ -4,8 +4,8 @@ use super::replay::{MAX_CALLS, NodeId, ReplayTree};
 use super::state::{Action, Slot, State};
 use super::world::{MAX_DELIVERIES, WORKERS};
 use super::{
-    HandlerBounds, HandlerCounterexample, HandlerFault, HandlerMoney, HandlerProblem, HandlerProgress, HandlerReport,
-    HandlerScope, HandlerStep, HandlerViolation, HandlerWorld, invariants, trace,
+    HandlerBounds, HandlerCounterexample, HandlerFault, HandlerMoney, HandlerProblem, HandlerProgress,
+    HandlerReport, HandlerScope, HandlerStep, HandlerViolation, HandlerWorld, invariants, trace,
 };
 use std::collections::{BTreeSet, VecDeque};
 
@@ -104,7 +104,11 @@ impl HandlerCheck {
     /// How far the check has got.
     pub fn progress(&self) -> HandlerProgress {
         let total = SCOPES.len() + 1;
-        HandlerProgress { done: if self.report.is_some() { total } else { self.phase }, total, states: self.paths.len() }
+        HandlerProgress {
+            done: if self.report.is_some() { total } else { self.phase },
+            total,
+            states: self.paths.len(),
+        }
     }
 
     /// The result, once the check has finished.
@@ -115,15 +119,23 @@ impl HandlerCheck {
     fn start_scope(&mut self) {
         self.visited.clear();
         self.frontier.clear();
-        self.frontier.push_back(Candidate { state: State::new(self.world, SCOPES[self.phase]), path: None, fault: None });
+        self.frontier.push_back(Candidate {
+            state: State::new(self.world, SCOPES[self.phase]),
+            path: None,
+            fault: None,
+        });
     }
 
     fn advance(&mut self) {
         let exceeded = self.paths.len() > MAX_STATES || self.tree.len() > MAX_REPLAYS;
         if !self.counterexamples.is_empty() && (exceeded || self.frontier.is_empty()) {
-            self.report = Some(HandlerReport::Failed { counterexamples: std::mem::take(&mut self.counterexamples) });
+            self.report =
+                Some(HandlerReport::Failed { counterexamples: std::mem::take(&mut self.counterexamples) });
         } else if exceeded {
-            self.report = Some(HandlerReport::CouldNotCheck { problem: HandlerProblem::TooManyStates, steps: Vec::new() });
+            self.report = Some(HandlerReport::CouldNotCheck {
+                problem: HandlerProblem::TooManyStates,
+                steps: Vec::new(),
+            });
         } else if let Some(candidate) = self.frontier.pop_front() {
             if candidate.state.running().any(|(_, delivery)| self.tree.unknown().contains(&delivery.node)) {
                 self.requested = self.tree.unknown().take(REPLAYS_PER_BATCH).collect();
@@ -141,12 +153,15 @@ impl HandlerCheck {
         } else if self.unverified.is_empty() {
             self.report = Some(HandlerReport::Passed { bounds: self.bounds(), held: self.held.take() });
         } else {
-            self.requested = self.unverified.split_off(self.unverified.len().saturating_sub(REPLAYS_PER_BATCH));
+            self.requested =
+                self.unverified.split_off(self.unverified.len().saturating_sub(REPLAYS_PER_BATCH));
         }
     }
 
     fn visit(&mut self, Candidate { mut state, path, fault }: Candidate) {
-        if let Some(problem) = state.running().find_map(|(_, delivery)| self.tree.replay(delivery.node).problem.clone()) {
+        if let Some(problem) =
+            state.running().find_map(|(_, delivery)| self.tree.replay(delivery.node).problem.clone())
+        {
             self.report = Some(HandlerReport::CouldNotCheck { problem, steps: self.steps(path) });
             return;
         }
@@ -173,13 +188,21 @@ impl HandlerCheck {
         for action in actions {
             let mut state = state.clone();
             state.apply(action, &mut self.tree);
-            self.frontier.push_back(Candidate { state, path: Some((action, index)), fault: action.fault().or(fault) });
+            self.frontier.push_back(Candidate {
+                state,
+                path: Some((action, index)),
+                fault: action.fault().or(fault),
+            });
         }
     }
 
     /// Keeps the first, and therefore a shortest, run for each violation and kind of fault.
     fn record(&mut self, violation: HandlerViolation, money: Option<HandlerMoney>, end: &Candidate) {
-        if self.counterexamples.iter().any(|run| run.violation == violation && run.faults.last().copied() == end.fault) {
+        if self
+            .counterexamples
+            .iter()
+            .any(|run| run.violation == violation && run.faults.last().copied() == end.fault)
+        {
             return;
         }
         let mut steps = self.steps(end.path);
@@ -192,15 +215,18 @@ impl HandlerCheck {
     }
 
     fn steps(&mut self, path: Path) -> Vec<HandlerStep> {
-        let mut actions: Vec<_> =
-            std::iter::successors(path, |&(_, before)| self.paths[before]).map(|(action, _)| action).collect();
+        let mut actions: Vec<_> = std::iter::successors(path, |&(_, before)| self.paths[before])
+            .map(|(action, _)| action)
+            .collect();
         actions.reverse();
         trace::steps(State::new(self.world, SCOPES[self.phase]), &actions, &mut self.tree)
     }
 
     fn bounds(&self) -> HandlerBounds {
         let covered = |scope: &HandlerScope| {
-            SCOPES.iter().any(|other| other != scope && other.messages >= scope.messages && other.faults >= scope.faults)
+            SCOPES.iter().any(|other| {
+                other != scope && other.messages >= scope.messages && other.faults >= scope.faults
+            })
         };
         HandlerBounds {
             scopes: SCOPES.into_iter().filter(|scope| !covered(scope)).collect(),

@@ -67,7 +67,9 @@ impl State {
     pub(super) fn new(world: HandlerWorld, scope: HandlerScope) -> Self {
         Self {
             workers: [None; WORKERS],
-            queue: std::array::from_fn(|slot| if slot < scope.messages { Slot::Visible(0) } else { Slot::Unused }),
+            queue: std::array::from_fn(
+                |slot| if slot < scope.messages { Slot::Visible(0) } else { Slot::Unused },
+            ),
             faults: 0,
             database: Database::new(world),
             provider: Provider::default(),
@@ -117,7 +119,9 @@ impl State {
         for (slot, &status) in self.queue.iter().enumerate() {
             match (status, idle) {
                 (Slot::Visible(MAX_DELIVERIES), _) => actions.push(Action::DeadLetter { slot }),
-                (Slot::Visible(count), Some(worker)) => actions.push(Action::Deliver { worker, slot, attempt: count + 1 }),
+                (Slot::Visible(count), Some(worker)) => {
+                    actions.push(Action::Deliver { worker, slot, attempt: count + 1 })
+                }
                 _ => {}
             }
         }
@@ -181,7 +185,9 @@ impl State {
 
     fn complete(&mut self, worker: usize, call: &Call, fault: Option<HandlerFault>) -> Outcome {
         match fault {
-            Some(HandlerFault::TimeoutNotDone) if call.op == Operation::Commit => self.database.roll_back(worker, call.tx),
+            Some(HandlerFault::TimeoutNotDone) if call.op == Operation::Commit => {
+                self.database.roll_back(worker, call.tx)
+            }
             Some(HandlerFault::TimeoutNotDone) => {}
             Some(HandlerFault::TimeoutDone) => drop(self.execute(worker, call)),
             Some(HandlerFault::LatePayment) => self.provider.in_flight.push(Payment::new(call, self.world)),

@@ -19,9 +19,11 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> HandlerStep
     state.finish_deliveries(tree);
     let subject = |slot| state.world.subject(slot % MESSAGES).to_owned();
     let (worker, service, event) = match action {
-        Action::Deliver { worker, slot, attempt } => {
-            (Some(worker), Some(Broker), HandlerEvent::Deliver { id: broker_id(slot), subject: subject(slot), attempt })
-        }
+        Action::Deliver { worker, slot, attempt } => (
+            Some(worker),
+            Some(Broker),
+            HandlerEvent::Deliver { id: broker_id(slot), subject: subject(slot), attempt },
+        ),
         Action::Complete { worker, call, .. } => {
             let replay = tree.replay(before.delivery(worker).node);
             let (name, args) = replay.calls[call].label();
@@ -29,13 +31,19 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> HandlerStep
                 Some(Outcome::Returned(Some(value))) => Some(abbreviate(&value)),
                 _ => None,
             };
-            (Some(worker), replay.calls[call].service(), HandlerEvent::Call { name, args, result, line: replay.lines[call] })
+            (
+                Some(worker),
+                replay.calls[call].service(),
+                HandlerEvent::Call { name, args, result, line: replay.lines[call] },
+            )
         }
         Action::Crash { worker } => (Some(worker), None, HandlerEvent::Crash),
         Action::ExpireLease { worker } => (Some(worker), Some(Broker), HandlerEvent::LeaseExpired),
-        Action::Duplicate { message } => {
-            (None, Some(Broker), HandlerEvent::Duplicate { id: broker_id(MESSAGES + message), subject: subject(message) })
-        }
+        Action::Duplicate { message } => (
+            None,
+            Some(Broker),
+            HandlerEvent::Duplicate { id: broker_id(MESSAGES + message), subject: subject(message) },
+        ),
         Action::DeadLetter { slot } => (None, Some(Broker), HandlerEvent::DeadLetter { id: broker_id(slot) }),
         Action::LandPayment { index } => {
             let subject = abbreviate(&before.provider.in_flight[index].refund_id);
@@ -53,10 +61,17 @@ pub(super) fn blocked(state: &State, tree: &ReplayTree) -> Vec<HandlerStep> {
     let mut steps = Vec::new();
     for (worker, delivery) in state.running() {
         let replay = tree.replay(delivery.node);
-        for &call in replay.pending.iter().filter(|&&call| state.database.blocks(worker, &replay.calls[call])) {
+        for &call in replay.pending.iter().filter(|&&call| state.database.blocks(worker, &replay.calls[call]))
+        {
             let (name, args) = replay.calls[call].label();
             let event = HandlerEvent::Blocked { name, args, line: replay.lines[call] };
-            steps.push(HandlerStep { worker: Some(worker), service: Some(Db), event, fault: None, money: Vec::new() });
+            steps.push(HandlerStep {
+                worker: Some(worker),
+                service: Some(Db),
+                event,
+                fault: None,
+                money: Vec::new(),
+            });
         }
     }
     steps

@@ -38,7 +38,8 @@ pub(super) struct Balance {
 impl Balance {
     /// The balance after each message was applied the given number of times.
     pub(super) fn after(&self, counts: [u8; MESSAGES]) -> i32 {
-        self.opening + self.changes.iter().zip(counts).map(|(change, count)| change * i32::from(count)).sum::<i32>()
+        self.opening
+            + self.changes.iter().zip(counts).map(|(change, count)| change * i32::from(count)).sum::<i32>()
     }
 }
 

@@ -1,0 +1,17 @@
+// Connects the handler runtime to standard input and output. A JSON string starts a check of that source.
+import { createInterface } from 'node:readline';
+import { compileFunction } from 'node:vm';
+import { createRuntime } from '../../runtime/handler.js';
+
+const lineOf = (error) => Number(/learner:(\d+)/.exec(error?.stack)?.[1]) || undefined;
+
+let runtime;
+for await (const line of createInterface({ input: process.stdin })) {
+  if (line.startsWith('"')) {
+    const source = JSON.parse(line).replace(/^export /m, '');
+    const body = `'use strict'; ${source}\nreturn typeof handler === 'undefined' ? {} : { handler };`;
+    runtime = createRuntime(compileFunction(body, [], { filename: 'learner' }), lineOf);
+  } else {
+    process.stdout.write(`${await runtime(line)}\n`);
+  }
+}
