@@ -1,7 +1,17 @@
 //! Checks an implementation of the course's state machine against invariants and against the `lifecycle` crate.
 
+mod message;
+mod world;
+mod protocol;
+mod course;
+mod invariants;
+mod graph;
+mod counterexample;
+mod replay;
+mod check;
 mod report;
 
+pub use check::Check;
 pub use report::{
     Bounds, CheckError, Counterexample, ErrorCode, FieldDifference, Invariant, InvariantResult, Outcome,
     Progress, Record, Report, Status, Step, StepAction, Verdict,
