@@ -5,9 +5,9 @@
  * @typedef {[call: number, status: 'ok' | 'timeout' | 'not_an_integer', value?: unknown]} Outcome
  * @typedef {{ msg: unknown, seed: number, maxCalls: number, verify: boolean, outcomes: Outcome[] }} ReplayRequest
  * @typedef {{ op: string, key?: string, value?: string, amount?: number, tx?: number | undefined }} Call
- * @typedef {{ kind: string, message?: string, line?: number | undefined, limit?: number }} Problem
+ * @typedef {{ kind: string, message?: string, line?: ReturnType<LineOf>, limit?: number }} Problem
  * @typedef {{ call: Call, due: number, resolve(value: unknown): void, reject(error: Error): void }} Waiting
- * @typedef {(error: unknown) => number | undefined} LineOf
+ * @typedef {(error: unknown) => number | null | undefined} LineOf
  * @typedef {() => { handler?: unknown }} Load
  */
 
@@ -53,6 +53,10 @@ export function createRuntime(load, lineOf) {
   const onLateCall = () => {
     doubt ??= { kind: 'foreign_promise' };
   };
+  // An exception in an async function that the handler did not await surfaces only here.
+  addEventListener('unhandledrejection', ({ reason }) => {
+    if (!isInjected(reason)) doubt ??= { kind: 'exception', message: describe(reason), line: lineOf(reason) };
+  });
 
   /** @param {string} line @param {Load} instance @param {boolean} locate */
   async function run(line, instance, locate) {
@@ -82,7 +86,7 @@ export function createRuntime(load, lineOf) {
         doubt = { kind: 'shared_state' };
         if (!fresh.matches(await run(line, load, false))) fresh.problem = { kind: 'nondeterministic' };
       }
-      const problem = fresh.problem ?? (verify || doubt?.kind === 'foreign_promise' ? doubt : undefined);
+      const problem = fresh.problem ?? (verify || doubt?.kind !== 'shared_state' ? doubt : undefined);
       return stringify({ calls: fresh.calls, pending: fresh.pending(), lines: fresh.lines, problem });
     } finally {
       restore();
@@ -104,7 +108,7 @@ function once(load) {
 class Replay {
   /** @type {Call[]} */
   calls = [];
-  /** @type {(number | undefined)[]} */
+  /** @type {ReturnType<LineOf>[]} */
   lines = [];
   /** @type {Map<number, Waiting>} */
   waiting = new Map();
@@ -112,7 +116,7 @@ class Replay {
   timers = new Map();
   /** @type {Problem | undefined} */
   problem;
-  /** The call whose line to report if the database rejects it. @type {Set<number>} */
+  /** The calls that the database rejects, whose lines the error needs. @type {Set<number>} */
   rejected;
   draws = 0;
   locating = false;
@@ -346,7 +350,10 @@ function createApi(replay) {
 function deterministicGlobals(current) {
   const now = () => current().now;
   /** @type {(repeat: boolean) => (callback: (...args: unknown[]) => unknown, ms: unknown, ...args: unknown[]) => number} */
-  const timer = (repeat) => (callback, ms, ...args) => current().setTimer(() => callback(...args), ms, repeat);
+  const timer =
+    (repeat) =>
+    (callback, ms, ...args) =>
+      current().setTimer(() => callback(...args), ms, repeat);
   /** @param {number} id */
   const clear = (id) => current().clearTimer(id);
   const RealFormat = Intl.DateTimeFormat;

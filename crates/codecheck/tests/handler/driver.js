@@ -5,6 +5,11 @@ import { createRuntime } from '../../runtime/handler.js';
 
 const lineOf = (error) => Number(/learner:(\d+)/.exec(error?.stack)?.[1]) || undefined;
 
+// The runtime listens for one worker event, which Node.js spells differently.
+globalThis.addEventListener = (_type, listener) => {
+  process.removeAllListeners('unhandledRejection').on('unhandledRejection', (reason) => listener({ reason }));
+};
+
 let runtime;
 for await (const line of createInterface({ input: process.stdin })) {
   if (line.startsWith('"')) {

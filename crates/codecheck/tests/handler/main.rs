@@ -203,6 +203,7 @@ fn an_exception_names_its_line() {
     for (statements, message) in [
         ("try { await db.get(id); } catch {\n retry(); }", "retry is not defined"),
         ("try {\n await payments.refund(body, { key: msg.refundId }); } catch {}", "got undefined"),
+        ("[id].forEach(async () => {\n audit(); });", "audit is not defined"),
         ("\n await payments.refund(body, id);", "must be { key }"),
         ("await db.put(id, 'text');\n await db.add(id, 1);", "integer"),
     ] {
