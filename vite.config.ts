@@ -10,6 +10,7 @@ import { offline } from './web/build/offline.ts';
 import { labOutline } from './web/build/outline.ts';
 import { pages } from './web/build/pages.ts';
 import { readRules } from './web/build/rules.ts';
+import { sandboxRunner } from './web/build/sandbox.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
 
@@ -62,7 +63,7 @@ function site(): UserConfig {
   return {
     ...common,
     appType: 'mpa',
-    plugins: [plugin, core(root, false), lessonSheet, labFolders, labOutline(), rules, styles, imports, offline(path('web')), ...besideSite(root)],
+    plugins: [plugin, core(root, false), lessonSheet, labFolders, labOutline(), rules, sandboxRunner(root), styles, imports, offline(path('web')), ...besideSite(root)],
     build: {
       outDir: path('dist'),
       rollupOptions: {
@@ -91,7 +92,7 @@ function site(): UserConfig {
 }
 
 export default defineConfig(({ mode, command, isPreview }) => {
-  if (command === 'serve' && !isPreview) return development(root, { ...common, plugins: [lessonSheet, labFolders, labOutline(), rules] });
+  if (command === 'serve' && !isPreview) return development(root, { ...common, plugins: [lessonSheet, labFolders, labOutline(), rules, sandboxRunner(root)] });
   const build = { forms, engine }[mode];
-  return build ? build(root, { ...common, plugins: [labFolders, rules, styles, imports] }, target) : site();
+  return build ? build(root, { ...common, plugins: [labFolders, rules, sandboxRunner(root), styles, imports] }, target) : site();
 });

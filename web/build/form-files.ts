@@ -75,6 +75,7 @@ export function formFiles(web: string, chunks: Chunks): Record<string, string> {
     css: readStyles(`${web}/src/pages/frame.css`),
     body: languages.map((language) => `<p lang="${language}">${pageWords[language].site.notStarted}</p>`).join('\n'),
     loadsLabs: true,
+    hasSandbox: true,
   });
   for (const [file, labs] of Object.entries({
     'dlq-lab.html': names.filter((name) => inForms.includes(name)),
@@ -86,6 +87,7 @@ export function formFiles(web: string, chunks: Chunks): Record<string, string> {
       css: `${readStyles(`${web}/src/pages/standalone.css`)}\n${figureStyles()}`,
       body: allPages(web, labs),
       loadsLabs: false,
+      hasSandbox: labs.includes('code'),
     });
   }
   return written;

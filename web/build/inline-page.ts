@@ -1,5 +1,6 @@
 // An HTML file with its script and style inside, and a content policy that names both by digest.
 import { readFileSync } from 'node:fs';
+import { FRAME_SCRIPT_HASH } from '../src/labs/code/sandbox/policy.ts';
 import { languages } from '../src/text/language.ts';
 import { digest } from './chunks.ts';
 import { pageWords } from './words.ts';
@@ -10,6 +11,8 @@ export interface InlinePage {
   body: string;
   /** Lets the script load lab files. `'self'` would not do: a sandboxed frame has no origin. */
   loadsLabs: boolean;
+  /** Allows the sandbox in which the `code` lab runs the learner's code. */
+  hasSandbox: boolean;
 }
 
 /** A style sheet with those that it imports. */
@@ -19,13 +22,13 @@ export function readStyles(file: string): string {
   );
 }
 
-export function inlinePage(web: string, { code, css, body, loadsLabs }: InlinePage): string {
+export function inlinePage(web: string, { code, css, body, loadsLabs, hasSandbox }: InlinePage): string {
   // Only strings can hold these; a page would end its script there.
   const script = `\n${code.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--').trim()}\n`;
   const style = `\n${css}\n`;
   const policy = [
     "default-src 'none'",
-    `script-src '${digest(script, 'sha256')}' 'wasm-unsafe-eval'${loadsLabs ? " 'strict-dynamic'" : ''}`,
+    `script-src '${digest(script, 'sha256')}' 'wasm-unsafe-eval'${loadsLabs ? " 'strict-dynamic'" : ''}${hasSandbox ? ` ${FRAME_SCRIPT_HASH}` : ''}`,
     `style-src '${digest(style, 'sha256')}'`,
     'img-src data:',
     'worker-src blob:',

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { html } from 'lit';
 import type { Plugin } from 'vite';
+import { FRAME_SCRIPT_HASH } from '../src/labs/code/sandbox/policy.ts';
 import { type Addresses, type LabName, labs, lessonPage, names } from '../src/labs.ts';
 import { onSite } from '../src/pages/addresses.ts';
 import type { SiteContext } from '../src/site/context.ts';
@@ -150,8 +151,9 @@ export function lessonMain(web: string, language: Language, addresses: Addresses
   return withWords(main, () => ({}));
 }
 
-function template(web: string, { language, script, sheet, head, main }: Page): string {
-  const places = { language, script, sheet, head, main };
+function template(web: string, { lab, language, script, sheet, head, main }: Page): string {
+  const [scriptSources, workerSources] = lab === 'code' ? [` ${FRAME_SCRIPT_HASH}`, ' blob:'] : ['', ''];
+  const places = { scriptSources, workerSources, language, script, sheet, head, main };
   return Object.entries(places).reduce(
     (page, [place, filled]) => page.replace(`{{${place}}}`, () => filled),
     readFileSync(`${web}/page.html`, 'utf8'),

@@ -4,6 +4,12 @@ declare module 'virtual:rules' {
   export default rules;
 }
 
+declare module 'virtual:sandbox-runner' {
+  /** A script that assigns the exports of `labs/code/sandbox/runner.ts` to the variable `runner`. */
+  const script: string;
+  export default script;
+}
+
 declare module 'core:*-worker' {
   /** The address of the worker's script. */
   const url: () => string;

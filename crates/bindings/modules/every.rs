@@ -16,6 +16,8 @@ pub mod class;
 pub mod clocks;
 #[path = "../classes/clocks_matrix.rs"]
 pub mod clocks_matrix;
+#[path = "../classes/code.rs"]
+pub mod code;
 #[path = "../classes/command.rs"]
 pub mod command;
 #[path = "../classes/crash_levels.rs"]

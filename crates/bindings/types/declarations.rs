@@ -9,6 +9,8 @@ use ts_rs::{Config, TS, TypeVisitor};
 /// Which module's types stand in which file; the first that fits counts.
 const FILES: &[(&str, &str)] = &[
     ("canonical::", "lifecycle"),
+    ("codecheck::handler::", "code-handler"),
+    ("codecheck::", "code"),
     ("delivery::", "delivery"),
     ("report::config::", "settings"),
     ("types::config::", "settings"),

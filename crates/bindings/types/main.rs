@@ -22,13 +22,20 @@ fn main() -> std::io::Result<()> {
     let folder = std::env::args_os().nth(1).map(PathBuf::from);
     let folder = folder.ok_or_else(|| std::io::Error::other("say into which folder"))?;
     let mut all = Declarations::new();
-    for declare in
-        [clocks, timers, workflow, periodic, crontab, delivery, flow, intake, lifecycle, levels, settings]
-    {
+    for declare in [
+        clocks, timers, workflow, periodic, crontab, delivery, flow, intake, lifecycle, levels, settings,
+        code,
+    ] {
         declare(&mut all);
     }
     std::fs::create_dir_all(&folder)?;
     all.files().try_for_each(|(name, text)| std::fs::write(folder.join(name), text))
+}
+
+fn code(to: &mut Declarations) {
+    to.add::<codecheck::lifecycle::Report>();
+    to.add::<codecheck::handler::HandlerReport>();
+    to.add::<codecheck::handler::HandlerProgress>();
 }
 
 fn clocks(to: &mut Declarations) {

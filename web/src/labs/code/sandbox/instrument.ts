@@ -61,8 +61,11 @@ export function instrument(source: string): string {
       case 'FunctionDeclaration':
       case 'FunctionExpression':
       case 'ArrowFunctionExpression':
-        if (node.expression) wrap(node.body, `(${GUARD}.call(${line}),`, ')');
+        if (node.expression) wrap(node.body, `${GUARD}.returning((${GUARD}.call(${line}),`, '))');
         else characters[node.body.start] = `{${GUARD}.call(${line});`;
+        break;
+      case 'ReturnStatement':
+        if (node.argument) wrap(node.argument, ` ${GUARD}.returning((`, '))');
         break;
       case 'ThrowStatement':
         wrap(node.argument, ` ${GUARD}.throwing(${line},(`, '))');

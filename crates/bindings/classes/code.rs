@@ -1,0 +1,90 @@
+//! The JavaScript classes of the code checks. Both have the same methods, so one loop drives either.
+
+use bindings::{error, to_js};
+use codecheck::handler::{self, HandlerCheck};
+use codecheck::lifecycle::Check;
+use js_sys::Error;
+use wasm_bindgen::prelude::*;
+
+/// A check of the learner's state machine.
+#[wasm_bindgen]
+#[derive(Default)]
+pub struct LifecycleCodeCheck(Check);
+
+#[wasm_bindgen]
+impl LifecycleCodeCheck {
+    /// Starts a check.
+    #[wasm_bindgen(constructor)]
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// The next request lines, or nothing when the check has finished.
+    pub fn next_batch(&mut self) -> Option<String> {
+        self.0.next_batch()
+    }
+
+    /// Takes the reply lines.
+    pub fn receive(&mut self, replies: &[u8]) {
+        self.0.receive(replies);
+    }
+
+    /// How far the search is.
+    ///
+    /// # Errors
+    /// If JavaScript cannot allocate the value.
+    pub fn progress(&self) -> Result<JsValue, Error> {
+        to_js(&self.0.progress())
+    }
+
+    /// The verdict and its counterexamples.
+    ///
+    /// # Errors
+    /// If JavaScript cannot allocate the value.
+    pub fn report(&self) -> Result<JsValue, Error> {
+        to_js(&self.0.report())
+    }
+}
+
+/// A check of the learner's message handler.
+#[wasm_bindgen]
+pub struct HandlerCodeCheck(HandlerCheck);
+
+#[wasm_bindgen]
+impl HandlerCodeCheck {
+    /// Starts a check for an exercise.
+    ///
+    /// # Errors
+    /// `bad_argument` for an unknown exercise.
+    #[wasm_bindgen(constructor)]
+    pub fn new(exercise: &str) -> Result<Self, Error> {
+        let exercise = handler::exercise(exercise).ok_or_else(|| error::bad_argument("unknown exercise"))?;
+        Ok(Self(HandlerCheck::new(exercise.world)))
+    }
+
+    /// The next request lines, or nothing when the check has finished. An empty batch needs no reply.
+    pub fn next_batch(&mut self) -> Option<String> {
+        self.0.report().is_none().then(|| self.0.requests())
+    }
+
+    /// Takes the reply lines.
+    pub fn receive(&mut self, replies: &[u8]) {
+        self.0.reply(replies);
+    }
+
+    /// How far the search is.
+    ///
+    /// # Errors
+    /// If JavaScript cannot allocate the value.
+    pub fn progress(&self) -> Result<JsValue, Error> {
+        to_js(&self.0.progress())
+    }
+
+    /// The verdict and its counterexamples.
+    ///
+    /// # Errors
+    /// If JavaScript cannot allocate the value.
+    pub fn report(&self) -> Result<JsValue, Error> {
+        to_js(&self.0.report())
+    }
+}

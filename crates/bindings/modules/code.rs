@@ -1,0 +1,4 @@
+//! The code checker's module.
+
+#[path = "../classes/code.rs"]
+pub mod code;

@@ -1,0 +1,41 @@
+// Operates the code lab from inside the page, which works under every browser's driver.
+import { readFileSync } from 'node:fs';
+
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+
+export const solutionOf = (task: string): string =>
+  read(task === 'state-machine' ? 'tests/code/lifecycle.js' : `crates/codecheck/exercises/${task}.solution.js`);
+
+export interface CheckResult {
+  verdict: string;
+  text: string;
+  /** From the click to the verdict. */
+  milliseconds: number;
+}
+
+/** Runs in the page: pastes the source into the editor, selects Check, and waits for the verdict. */
+export async function checkInPage(source: string): Promise<CheckResult> {
+  const tick = () => new Promise((resolve) => setTimeout(resolve, 10));
+  async function find(selector: string): Promise<HTMLElement> {
+    for (; ; await tick()) {
+      const trees: ParentNode[] = [document];
+      for (const tree of trees) {
+        for (const element of tree.querySelectorAll<HTMLElement>('*')) {
+          if (element.matches(selector)) return element;
+          if (element.shadowRoot) trees.push(element.shadowRoot);
+        }
+      }
+    }
+  }
+  const editor = await find('.cm-content');
+  const modifier = navigator.platform.startsWith('Mac') ? 'metaKey' : 'ctrlKey';
+  editor.dispatchEvent(new KeyboardEvent('keydown', { key: 'a', [modifier]: true }));
+  editor.dispatchEvent(Object.assign(new Event('paste'), { clipboardData: { getData: () => source } }));
+  await tick();
+  const button = await find('[data-action=check]:not([aria-disabled=true])');
+  const start = performance.now();
+  button.click();
+  await tick();
+  const result = await find('[data-verdict=passed], [data-verdict=failed], [data-verdict=could_not_check]');
+  return { verdict: result.dataset['verdict'] ?? '', text: result.textContent, milliseconds: performance.now() - start };
+}

@@ -1,0 +1,55 @@
+// Runs in the sandbox's worker, beside the learner's code: answers each batch of request lines with reply lines.
+import { createRuntime as handler } from '../../../../../crates/codecheck/runtime/handler.js';
+import { createRuntime as lifecycle } from '../../../../../crates/codecheck/runtime/lifecycle.js';
+import type { SandboxFailure } from './failure.ts';
+import { Guard } from './guard.ts';
+
+const runtimes = { lifecycle, handler };
+
+export type RuntimeName = keyof typeof runtimes;
+
+/** Evaluates the learner's source, and returns its top-level functions. */
+type Program = (guard: Guard) => Record<string, unknown>;
+
+function restrictGlobals(guard: Guard): void {
+  guard.limitAllocation();
+  Object.assign(globalThis, { postMessage: () => guard.abort('stray_output') });
+  // A check makes thousands of calls, and logging each would flood the browser.
+  for (const method of Object.keys(console)) Reflect.set(console, method, () => {});
+}
+
+function listen(port: MessagePort, name: RuntimeName, program: Program, lineCount: number): void {
+  const send: (message: string | SandboxFailure) => void = port.postMessage.bind(port);
+  const guard = new Guard(lineCount, send);
+  const fail = (error: unknown) => send({ code: 'exception', message: String(error), line: guard.lineOf(error) });
+  restrictGlobals(guard);
+  addEventListener('error', (event) => {
+    event.preventDefault();
+    fail(event.error ?? event.message);
+  });
+  // A handler may leave a call unawaited. The checker judges what comes of that.
+  addEventListener('unhandledrejection', (event) => event.preventDefault());
+
+  function load(globals = {}): Record<string, unknown> {
+    Object.assign(globalThis, globals);
+    const exports = program(guard);
+    return { ...exports, handler: exports['handler'] ?? exports['default'] };
+  }
+
+  let runtime: ((request: string) => string | Promise<string>) | undefined;
+  async function answer(requests: string): Promise<string> {
+    runtime ??= runtimes[name](load, guard.lineOf);
+    let replies = '';
+    for (const request of requests.trimEnd().split('\n')) {
+      guard.startRequest();
+      replies += `${await runtime(request)}\n`;
+    }
+    return replies;
+  }
+  port.onmessage = ({ data }) => answer(data).then(send, fail);
+}
+
+/** Waits for the checker's port. None of the learner's code runs before the first request. */
+export function serve(name: RuntimeName, program: Program, lineCount: number): void {
+  addEventListener('message', ({ ports: [port] }) => port && listen(port, name, program, lineCount), { once: true });
+}

@@ -1,0 +1,17 @@
+// Assembles the script of the sandbox's worker. The learner's code is part of its source, so nothing needs `eval`.
+import { DEFAULT_EXPORT, GUARD, instrument } from './instrument.ts';
+import type { RuntimeName } from './runner.ts';
+
+/** The top-level functions that a runtime can ask for. */
+const EXPORTS = ['receiveCycle', 'redrive', 'consume', 'bodyHash', 'handler'];
+
+/** WebKit gives even a sandboxed worker the Cache API. This removes it, and nested workers, which would have it again. */
+export const PRELUDE = 'for (let scope = this; scope; scope = scope.__proto__) { delete scope.caches; delete scope.Worker; }';
+
+/** `runner` is the bundle of `runner.ts`. It goes last, so that stack traces have the editor's line numbers. */
+export function workerScript(source: string, runtime: RuntimeName, runner: string): string {
+  const exported = EXPORTS.map((name) => `${name}: typeof ${name} === 'undefined' ? undefined : ${name}`);
+  const program = `(${GUARD}) => { 'use strict'; ${instrument(source)} return { ${exported}, default: ${DEFAULT_EXPORT} }; }`;
+  const lineCount = source.split(/\r\n|[\n\r\u2028\u2029]/).length;
+  return `${PRELUDE} const __dlqProgram = ${program};\n(() => { ${runner}\nrunner.serve('${runtime}', __dlqProgram, ${lineCount}); })();`;
+}
