@@ -1,0 +1,185 @@
+// What the core sends of `code-handler`. `cargo xtask types` writes this file from the Rust types.
+
+/** The limits within which a pass holds. */
+export type HandlerBounds = {
+  /** The scopes that were searched exhaustively. */
+  scopes: Array<HandlerScope>;
+  /** The kinds of fault that were injected. */
+  faults: Array<HandlerFault>;
+  /** Concurrent workers. Each is a separate process that handles one message at a time. */
+  workers: number;
+  /** Deliveries before a message moves to the DLQ. */
+  max_deliveries: number;
+  /** Calls allowed in one delivery. */
+  max_calls: number;
+  /** States visited in all scopes. */
+  states: number;
+  /** Distinct replays of the handler. */
+  replays: number;
+};
+
+/** A run that breaks an invariant. */
+export type HandlerCounterexample = {
+  /** What went wrong. */
+  violation: HandlerViolation;
+  /** The injected faults in order. Empty if the handler fails without any. */
+  faults: Array<HandlerFault>;
+  /** The amount that is wrong. Absent for `no_progress` and `deadlock`. */
+  money: HandlerMoney | null;
+  /** The run. */
+  steps: Array<HandlerStep>;
+};
+
+/** What happens in a step. Strings can come from the learner's code: show them as text. */
+export type HandlerEvent =
+  | {
+    kind: 'deliver';
+    /** The broker's message ID. */
+    id: string;
+    /** The refund or transfer ID in the body. */
+    subject: string;
+    /** The receive count, from 1. */
+    attempt: number;
+  }
+  | {
+    kind: 'call';
+    /** The function, such as `payments.refund` or `tx.insert`. */
+    name: string;
+    /** The arguments, abbreviated. */
+    args: string;
+    /** The returned value as JSON. Absent after a timeout, and if the function returns nothing. */
+    result: string | null;
+    /** The line of the call in the learner's code. */
+    line: number | null;
+  }
+  | {
+    kind: 'blocked';
+    /** The function. */
+    name: string;
+    /** The arguments, abbreviated. */
+    args: string;
+    /** The line of the call in the learner's code. */
+    line: number | null;
+  }
+  | { kind: 'crash' }
+  | { kind: 'lease_expired' }
+  | {
+    kind: 'duplicate';
+    /** The copy's broker ID. */
+    id: string;
+    /** The refund or transfer ID in the body. */
+    subject: string;
+  }
+  | {
+    kind: 'payment_lands';
+    /** The refund ID. */
+    subject: string;
+  }
+  | { kind: 'keys_expired' }
+  | {
+    kind: 'dead_letter';
+    /** The broker's message ID. */
+    id: string;
+  };
+
+/** A kind of injected fault. */
+export type HandlerFault =
+  | 'crash'
+  | 'timeout_not_done'
+  | 'timeout_done'
+  | 'late_payment'
+  | 'slow_call'
+  | 'lease_expired'
+  | 'duplicate_message'
+  | 'keys_expired';
+
+/** An amount at the end of a run. */
+export type HandlerMoney = {
+  /** A refund ID, or the key of a balance row. */
+  subject: string;
+  /** The amount if every message takes effect exactly once. */
+  expected: number;
+  /** The amount paid or stored, as JSON: a handler can store something other than a number. */
+  actual: string;
+};
+
+/** Why a handler could not be checked. */
+export type HandlerProblem =
+  | {
+    kind: 'exception';
+    /** The error's name and message. */
+    message: string;
+    /** Its line in the learner's code. */
+    line: number | null;
+  }
+  | { kind: 'no_handler' }
+  | { kind: 'foreign_promise' }
+  | { kind: 'nondeterministic' }
+  | { kind: 'shared_state' }
+  | {
+    kind: 'too_many_calls';
+    /** The number of calls allowed. */
+    limit: number;
+  }
+  | { kind: 'too_many_states' }
+  | { kind: 'invalid_reply' };
+
+/** How far a check has got. */
+export type HandlerProgress = {
+  /** Finished phases. */
+  done: number;
+  /** The phases that a pass needs. */
+  total: number;
+  /** States visited so far. */
+  states: number;
+};
+
+/** The result of a finished check. */
+export type HandlerReport =
+  | {
+    verdict: 'passed';
+    /** What was searched. */
+    bounds: HandlerBounds;
+    /** A run in which a fault leaves a message held or in the DLQ. This is not a failure. */
+    held: Array<HandlerStep> | null;
+  }
+  | {
+    verdict: 'failed';
+    /** A shortest run for each violation and kind of fault, shortest first. Never empty. */
+    counterexamples: Array<HandlerCounterexample>;
+  }
+  | {
+    verdict: 'could_not_check';
+    /** Why the search stopped. */
+    problem: HandlerProblem;
+    /** The run that led to the problem. Empty if no single run did. */
+    steps: Array<HandlerStep>;
+  };
+
+/** The size of one exhaustive search. */
+export type HandlerScope = {
+  /** Distinct messages in the queue. */
+  messages: number;
+  /** The maximum number of faults in a run. */
+  faults: number;
+};
+
+/** A participant other than a worker. */
+export type HandlerService = 'broker' | 'db' | 'payments';
+
+/** One row of a sequence diagram. */
+export type HandlerStep = {
+  /** The worker involved: 0 or 1. */
+  worker: number | null;
+  /** The service involved. A crash or a timer has none. */
+  service: HandlerService | null;
+  /** What happened. */
+  event: HandlerEvent;
+  /** The fault injected in this step. */
+  fault: HandlerFault | null;
+  /** The amounts that this step changed, with their new values. */
+  money: Array<HandlerMoney>;
+};
+
+/** A broken invariant. */
+export type HandlerViolation = 'duplicated' | 'lost' | 'wrong_amount' | 'no_progress' | 'deadlock';
