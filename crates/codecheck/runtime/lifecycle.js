@@ -8,10 +8,10 @@
  * @returns {string}
  */
 export function bodyHash(body) {
-  if (body === null || typeof body !== "object") return JSON.stringify(body);
-  if (Array.isArray(body)) return `[${body.map(bodyHash).join(",")}]`;
+  if (body === null || typeof body !== 'object') return JSON.stringify(body);
+  if (Array.isArray(body)) return `[${body.map(bodyHash).join(',')}]`;
   const members = Object.entries(body).sort(([a], [b]) => (a < b ? -1 : 1));
-  return `{${members.map(([key, value]) => `${JSON.stringify(key)}:${bodyHash(value)}`).join(",")}}`;
+  return `{${members.map(([key, value]) => `${JSON.stringify(key)}:${bodyHash(value)}`).join(',')}}`;
 }
 
 /**
@@ -23,9 +23,9 @@ export function bodyHash(body) {
 export function createRuntime(load, lineOf) {
   const functions = load({ bodyHash });
   /** @type {Record<string, string>} */
-  const names = { receive_cycle: "receiveCycle", redrive: "redrive", consume: "consume" };
-  const missing = Object.values(names).filter((name) => typeof functions[name] !== "function");
-  const hash = typeof functions.bodyHash === "function" ? functions.bodyHash : bodyHash;
+  const names = { receive_cycle: 'receiveCycle', redrive: 'redrive', consume: 'consume' };
+  const missing = Object.values(names).filter((name) => typeof functions[name] !== 'function');
+  const hash = typeof functions.bodyHash === 'function' ? functions.bodyHash : bodyHash;
   /** @type {Record<string, unknown>} */
   let record = {};
   /** @type {Record<string, unknown>} */
@@ -35,17 +35,17 @@ export function createRuntime(load, lineOf) {
   function execute(line) {
     const request = JSON.parse(line);
     const { id, call, keep, now, supported } = request;
-    if (request.protocol !== 1) return { error: { code: "unsupported_protocol" } };
-    if (missing.length > 0) return { error: { code: "missing_function", message: missing.join(", ") } };
+    if (request.protocol !== 1) return { error: { code: 'unsupported_protocol' } };
+    if (missing.length > 0) return { error: { code: 'missing_function', message: missing.join(', ') } };
     record = keep ? Object.assign(record, request.record) : request.record;
     world = Object.assign(keep ? world : {}, { now, supported });
-    if (call === "create") {
+    if (call === 'create') {
       record.original_hash = hash(record.body);
       return { id, record };
     }
     const name = names[call] ?? call;
     const answer = /** @type {Function} */ (functions[name])(record, world, request.args);
-    if (typeof answer?.then === "function") {
+    if (typeof answer?.then === 'function') {
       // The TypeError is the result; an unhandled rejection would end the host first.
       answer.then(undefined, () => {});
       throw new TypeError(`${name} must return a string, not a Promise. Remove "async".`);

@@ -17,17 +17,17 @@ const TTL_TICKS = 12;
 // If the operation ID or body has changed, the message is HELD before
 // any receive is counted.
 function receiveCycle(record, world) {
-  if (record.state !== "READY") return record.state;
+  if (record.state !== 'READY') return record.state;
   record.receives_this_cycle = 0;
   while (record.receives_this_cycle < MAX_RECEIVES) {
     record.receives_this_cycle += 1;
     record.total_receives += 1;
     if (world.supported.includes(record.body.schema_version)) {
-      record.state = "SUCCEEDED";
+      record.state = 'SUCCEEDED';
       return record.state;
     }
   }
-  record.state = "QUARANTINED";
+  record.state = 'QUARANTINED';
   return record.state;
 }
 
@@ -43,10 +43,10 @@ function receiveCycle(record, world) {
 //   body_changed          the stored or candidate body is not the original
 //   replay_limit          it was already redriven MAX_REDRIVES times
 function redrive(record, world, request) {
-  if (record.state !== "QUARANTINED") return hold(record, "not_quarantined");
+  if (record.state !== 'QUARANTINED') return hold(record, 'not_quarantined');
   record.redrives += 1;
   record.receives_this_cycle = 0;
-  record.state = "REDRIVEN";
+  record.state = 'REDRIVEN';
   return record.state;
 }
 
@@ -55,14 +55,14 @@ function redrive(record, world, request) {
 // unknown_effect, expired, operation_id_changed, body_changed, and
 // unfixed (the schema is not supported), in that order.
 function consume(record, world) {
-  if (record.state !== "REDRIVEN") return record.state;
+  if (record.state !== 'REDRIVEN') return record.state;
   record.receives_this_cycle += 1;
   record.total_receives += 1;
-  record.state = "SUCCEEDED";
+  record.state = 'SUCCEEDED';
   return record.state;
 }
 
 function hold(record, reason) {
-  record.state = "HELD";
+  record.state = 'HELD';
   return `HELD:${reason}`;
 }

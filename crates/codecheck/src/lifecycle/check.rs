@@ -16,7 +16,7 @@ const MAX_CALLS: usize = 40_000;
 const MAX_DEPTH: u32 = 32;
 
 /// About how many calls correct code needs. Only the progress estimate uses it.
-const TYPICAL_CALLS: u32 = 15_000;
+const TYPICAL_CALLS: u32 = 17_300;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Phase {
