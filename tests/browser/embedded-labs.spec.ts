@@ -1,6 +1,7 @@
 // Every lab of the registry in a host page: as an element and as a sandboxed frame, from a host without CORS headers.
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { FRAME_SCRIPT_HASH } from '../../web/src/labs/code/sandbox/policy.ts';
 import { inForms, type LabName, names } from '../../web/src/labs.ts';
 import { isExerciseSet, sectionOf } from '../../web/src/site/structure.ts';
 import { type Language, texts } from '../../web/src/text/language.ts';
@@ -103,7 +104,10 @@ for (const [index, name] of names.entries()) {
       `${script(`${host}/dlq-lab.js`)}\n<dlq-lab lab="${name}" lang="${language}"${link && ` start="${link}"`} compact bare></dlq-lab>`;
     const host = await elsewhere.serve({
       ...published(),
-      '/': written(markup('', '').replace(' bare', ' bare theme="dark"'), policy("'self'")),
+      '/': written(
+        markup('', '').replace(' bare', ' bare theme="dark"'),
+        policy(name === 'code' ? `'self' ${FRAME_SCRIPT_HASH}` : "'self'"),
+      ),
     });
     await page.goto(host);
     const element = page.locator('dlq-lab');

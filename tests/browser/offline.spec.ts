@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { texts } from '../../web/src/text/language.ts';
 import { updateTexts } from '../../web/src/text/update.ts';
+import { checkInPage, solutionOf } from './code-driver.ts';
 import { type Answer, check, dist, expect, listen, test } from './elsewhere.ts';
 import { speak, whole } from './lab.ts';
 
@@ -47,6 +48,8 @@ test('after one visit every page works offline; a newer version waits for the la
   await expect(page.getByRole('status', { name: texts.en.answer.title })).toContainText('READY');
   await page.goto(`${origin}/check.html?lang=en`);
   await check(page);
+  await page.goto(`${origin}/code.html?lang=en#ack-order`);
+  expect(await page.evaluate(checkInPage, solutionOf('ack-order'))).toMatchObject({ verdict: 'passed' });
   await page.goto(`${origin}/course.html`);
   await whole(page);
   await page.goto(`${origin}/levels.html?lang=th`);

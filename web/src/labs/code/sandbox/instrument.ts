@@ -16,7 +16,12 @@ function parseModule(source: string): Program {
     return parse(source, { ecmaVersion: 'latest', sourceType: 'module', locations: true, allowAwaitOutsideFunction: false });
   } catch (error) {
     const { message, loc } = error as Error & { loc?: Position };
-    throw new SandboxError({ code: 'syntax', line: loc?.line, column: loc && loc.column + 1, message: message.replace(/ \(\d+:\d+\)$/, '') });
+    throw new SandboxError({
+      code: 'syntax',
+      line: loc?.line,
+      column: loc && loc.column + 1,
+      message: message.replace(/ \(\d+:\d+\)$/, ''),
+    });
   }
 }
 

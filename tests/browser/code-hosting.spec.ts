@@ -1,0 +1,63 @@
+// What the code lab needs from its host: which policies allow its sandbox, and that a check needs no network.
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { FRAME_SCRIPT, FRAME_SCRIPT_HASH } from '../../web/src/labs/code/sandbox/policy.ts';
+import { words } from '../../web/src/labs/code/sandbox/words.en.ts';
+import { checkInPage, solutionOf } from './code-driver.ts';
+import { built, dist, expect, page as html, test } from './elsewhere.ts';
+import { whole } from './lab.ts';
+
+const solution = solutionOf('ack-order');
+
+const element = (scriptSources: string) =>
+  html('<script type="module" src="dlq-lab.js"></script><dlq-lab lab="code" lang="en" start="ack-order"></dlq-lab>', {
+    'content-security-policy': `default-src 'none'; img-src data:; script-src 'self' 'wasm-unsafe-eval' ${scriptSources}; worker-src blob:; require-trusted-types-for 'script'; trusted-types lit-html dlq-lab`,
+  });
+
+test('only pages that can show the lab allow its sandbox, by the documented hash', () => {
+  expect(FRAME_SCRIPT_HASH).toBe(`'sha256-${createHash('sha256').update(FRAME_SCRIPT).digest('base64')}'`);
+  expect(readFileSync(new URL('../../EMBEDDING.md', import.meta.url), 'utf8')).toContain(FRAME_SCRIPT_HASH);
+  const policyOf = (file: string) => /Content-Security-Policy"\s+content="([^"]*)/.exec(readFileSync(`${dist}/${file}`, 'utf8'))?.[1];
+  const allowing = (source: string) => readdirSync(dist).filter((file) => file.endsWith('.html') && policyOf(file)?.includes(source));
+  expect(allowing(FRAME_SCRIPT_HASH)).toEqual(['code.html', 'dlq-lab-course.html', 'embed.html']);
+  expect(allowing('blob:')).toEqual(['code.html', 'dlq-lab-course.html', 'dlq-lab.html', 'embed.html']);
+  expect(allowing("'unsafe-")).toEqual([]);
+});
+
+test('an embedded lab checks code, or says what the policy of its host lacks', async ({ page, elsewhere }) => {
+  const host = await elsewhere.serve({
+    ...Object.fromEntries(['dlq-lab.js', 'embed.html', 'labs/code.js'].map((file) => [`/${file}`, built(file)])),
+    '/allowed': element(FRAME_SCRIPT_HASH),
+    '/blocked': element(''),
+    '/framed': html('<iframe name="lab" src="embed.html?lab=code#ack-order" sandbox="allow-scripts"></iframe>'),
+  });
+  await page.goto(`${host}/allowed`);
+  expect(await page.evaluate(checkInPage, solution)).toMatchObject({ verdict: 'passed' });
+  await page.goto(`${host}/framed`);
+  expect(await page.frame('lab')?.evaluate(checkInPage, solution)).toMatchObject({ verdict: 'passed' });
+  expect(elsewhere.said).toEqual([]);
+
+  await page.goto(`${host}/blocked`);
+  expect(await page.evaluate(checkInPage, solution)).toMatchObject({
+    verdict: 'could_not_check',
+    text: expect.stringContaining(FRAME_SCRIPT_HASH),
+  });
+});
+
+test('code that stops responding can be cancelled or times out, without any request', async ({ page, elsewhere }) => {
+  await page.goto('./code.html?lang=en#ack-order');
+  await page.getByRole('textbox').fill('function handler() { /(a+)+b/.test("a".repeat(99)); }');
+  await whole(page);
+  elsewhere.asked.length = 0;
+  const verdict = page.locator('[data-verdict]');
+  await page.locator('[data-action=check]').click();
+  await page.locator('[data-action=cancel]').click();
+  await expect(verdict).toHaveAttribute('data-verdict', 'cancelled');
+  await expect(page.locator('iframe')).toHaveCount(0);
+
+  await page.locator('[data-action=check]').click();
+  await expect(verdict).toContainText(words.failures.timeout());
+  await expect.poll(() => page.workers().length).toBe(1);
+  expect(await page.evaluate(checkInPage, solution)).toMatchObject({ verdict: 'passed' });
+  expect(elsewhere.asked.filter((url) => !url.startsWith('blob:'))).toEqual([]);
+});

@@ -1,0 +1,31 @@
+// A full check of each task's solution, from the click to the verdict. Results are asserted, times only printed.
+import { sized } from './benchmark.ts';
+import { checkInPage, solutionOf } from './code-driver.ts';
+import { expect, test, whole } from './lab.ts';
+
+const ROUNDS = sized(5, 1);
+const TASKS = ['state-machine', 'inbox', ...sized(['ack-order', 'idempotency-key', 'key-expiry', 'lock-order', 'no-keys'], [])];
+
+for (const task of TASKS) {
+  test(`a full code check of ${task}`, async ({ page }) => {
+    await page.goto(`./code.html?lang=en#${task}`);
+    await page.getByRole('textbox').waitFor();
+    await whole(page);
+    const longTasks = await page.evaluateHandle(() => {
+      const durations: number[] = [];
+      const observer = new PerformanceObserver((list) => durations.push(...list.getEntries().map(({ duration }) => duration)));
+      addEventListener('click', () => observer.observe({ type: 'longtask' }), { once: true, capture: true });
+      return durations;
+    });
+    const times: number[] = [];
+    for (let round = 0; round < ROUNDS; round++) {
+      const { verdict, milliseconds } = await page.evaluate(checkInPage, solutionOf(task));
+      expect(verdict).toBe('passed');
+      times.push(Math.round(milliseconds));
+    }
+    const median = times.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)];
+    const longest = Math.round(Math.max(0, ...(await longTasks.jsonValue())));
+    console.log(`code check of ${task}: first ${times[0]} ms, median ${median} ms (budget 1000)`);
+    console.log(`longest main-thread task: ${longest} ms (budget 50; 0 is none above it)`);
+  });
+}
