@@ -48,6 +48,13 @@ const moments: Partial<Record<LabName, Moment[]>> = {
       },
     },
   ],
+  code: ['state-machine', 'inbox'].map((at) => ({
+    at,
+    reach: async (page) => {
+      await page.locator('[data-action=check]').click();
+      await page.locator('[data-verdict=failed]').waitFor();
+    },
+  })),
   delivery: [{ at: '1.delivery.s4...dlq-row-with-offset' }],
   'crash-levels': ['poison-gone', 'two-crashes', 'safe-dlq'].map((at) => ({ at })),
   bench: [

@@ -19,7 +19,8 @@ function stories(lab: LabName, language: Language): Record<string, { title: stri
 
 function outlineOf(lab: LabName, language: Language): LabOutline {
   const titled = { ...stories(lab, 'en'), ...stories(lab, language) };
-  const exercises = (isExerciseSet(lab) || lab === 'cases' ? exerciseNames(lab) : []).map((name) => {
+  const files = isExerciseSet(lab) || lab === 'cases' ? exerciseNames(lab) : [];
+  const exercises = (lab === 'code' ? Object.keys(titled) : files).map((name) => {
     const title = titled[name]?.title;
     if (!title) throw new Error(`${name} has no title in web/src/labs/${lab}/stories.en.json`);
     return { name, title };

@@ -54,9 +54,14 @@ export abstract class LabShell extends LitElement {
     tell.refused(this, error.code, link);
   }
 
+  /** The link that Share offers. */
+  protected linkToShare(): string | null {
+    return this.#link;
+  }
+
   /** Opens the Share dialog. */
   protected readonly share = (): void => {
-    this.#sharedLink = this.#link;
+    this.#sharedLink = this.linkToShare();
     this.isSharing = true;
   };
 

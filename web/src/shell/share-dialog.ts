@@ -27,6 +27,7 @@ const layout = css`
 function contents(lab: LabName, link: string, { share }: ToolsText): string {
   if (sectionOf(lab) === 'tools') return link ? share.withInput : share.withoutInput;
   if (!link) return share.atStart;
+  if (lab === 'code') return link.includes('.') ? share.withCode : share.withoutAnswers;
   return isExerciseSet(lab) || isTourLink(link) || lab === 'class' ? share.withoutAnswers : share.lead;
 }
 
@@ -54,7 +55,7 @@ export class ShareDialog extends LitElement {
       <h2>${text.actions.share}</h2>
       ${
         link === null
-          ? html`<p class="problem">${text.share.tooLong}</p>`
+          ? html`<p class="problem">${lab === 'code' ? text.share.codeTooLong : text.share.tooLong}</p>`
           : html`<p class="note">${contents(lab, link, text)}</p>
             ${sharePanel(shareAddress(lab, link, language, this.way), this.#sharing, text)}
             ${embeddingPanel(this.#embedding, lab, link, language, text)}`

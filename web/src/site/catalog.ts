@@ -6,7 +6,7 @@ import { headerTexts } from '../text/header.ts';
 import { navigationTexts } from '../text/navigation.ts';
 import type { SiteContext } from './context.ts';
 import { chaptersOf, exerciseSetsOf } from './course.ts';
-import { type Overview, tools } from './structure.ts';
+import { type Overview, tools, ungraded } from './structure.ts';
 
 /** A list item that is one link, with a description below its name. */
 export const entry = (href: string, name: string, description: string, badge: unknown = nothing): TemplateResult =>
@@ -26,11 +26,11 @@ export function catalog(site: SiteContext): TemplateResult {
   const toolEntries = tools
     .filter((tool) => labs.includes(tool))
     .map((tool) => entry(href(tool), namesIn(language)[tool], words.tools[tool]));
-  const caseEntries = labs.includes('cases') ? [entry(href('cases'), namesIn(language).cases, words.cases)] : [];
+  const practiceEntries = ungraded.filter((lab) => labs.includes(lab)).map((lab) => entry(href(lab), namesIn(language)[lab], words[lab]));
   return html`<div class="site-cards">
     ${card('learn', chapterEntries)}
     <div>
-      ${card('practice', [entry(href('practice'), words.exercises(total), words.practice), ...caseEntries])}
+      ${card('practice', [entry(href('practice'), words.exercises(total), words.practice), ...practiceEntries])}
       ${card('teach', [entry(href('teach'), words.teach.name, words.teach.summary)])}
     </div>
     ${card('tools', toolEntries)}

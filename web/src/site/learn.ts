@@ -1,6 +1,7 @@
 // The Learn page: the contents or, by its fragment, a chapter's introduction or recap, the checklist or the glossary.
 import { html, nothing, type TemplateResult } from 'lit';
 import { outline } from '../../build/outline.ts';
+import { namesIn } from '../labs/names.ts';
 import { isComplete } from '../story/progress.ts';
 import { courseTexts } from '../text/course.ts';
 import { navigationTexts } from '../text/navigation.ts';
@@ -36,6 +37,12 @@ function stepEntries(site: SiteContext, steps: CourseStep[], completion: Complet
   return steps.map(item);
 }
 
+/** The handler exercises practice the idempotent-consumer chapter. */
+function codeEntry({ language, labs, href }: SiteContext, chapter: Chapter['id']): TemplateResult | typeof nothing {
+  if (chapter !== 'idempotency' || !labs.includes('code')) return nothing;
+  return entry(`${href('code')}#ack-order`, namesIn(language).code, outline[language].code?.description ?? '');
+}
+
 export function learnPage(site: SiteContext, completion: Completion | undefined): TemplateResult {
   const words = courseTexts[site.language];
   const navigation = navigationTexts[site.language];
@@ -44,7 +51,7 @@ export function learnPage(site: SiteContext, completion: Completion | undefined)
     <hgroup><p>${overviewTexts[site.language].chapter(number)}</p><h2>${title}</h2><p>${summary}</p></hgroup>
     <ol>
       ${entry(to(id), navigation.intro(number), words.introSummary)}
-      ${stepEntries(site, steps, completion)}
+      ${stepEntries(site, steps, completion)}${codeEntry(site, id)}
       ${entry(to(`${id}-recap`), navigation.recap(number), words.recapSummary)}
     </ol>
   </section>`;
@@ -65,7 +72,7 @@ function introduction(site: SiteContext, { id, number, title, steps }: Chapter, 
     title: `${overviewTexts[site.language].chapter(number)}: ${title}`,
     lead: words.chapters[id].intro,
     content: html`${steps[0] ? html`<a class="button primary" href=${stepHref(site, steps[0])}>${words.open(stepName(site, steps[0]))}</a>` : nothing}
-      ${section(words.inChapter, html`<ol>${stepEntries(site, steps, completion)}</ol>`)}`,
+      ${section(words.inChapter, html`<ol>${stepEntries(site, steps, completion)}${codeEntry(site, id)}</ol>`)}`,
   };
 }
 
@@ -75,7 +82,7 @@ function recap(site: SiteContext, { id, number, title, steps }: Chapter, complet
     title: navigationTexts[site.language].recap(number),
     lead: title,
     content: html`${section(words.keyPoints, html`<ul class="takeaways">${words.chapters[id].recap.map((point) => html`<li>${point}</li>`)}</ul>`)}
-      ${section(words.exercises, html`<ul>${stepEntries(site, steps.filter(isExerciseSet), completion)}</ul>`)}
+      ${section(words.exercises, html`<ul>${stepEntries(site, steps.filter(isExerciseSet), completion)}${codeEntry(site, id)}</ul>`)}
       ${section(words.keyTerms, termList(site, id))}`,
   };
 }

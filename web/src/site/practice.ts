@@ -7,7 +7,7 @@ import { overviewTexts } from '../text/overview.ts';
 import { type Completion, countSolved, type Exercise, exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf, stepName } from './course.ts';
-import type { ExerciseSet } from './structure.ts';
+import { type ExerciseSet, type Ungraded, ungraded } from './structure.ts';
 
 /** How much of a set is solved; only its size while that is unknown. */
 export function setBadge(site: SiteContext, set: ExerciseSet, completion: Completion | undefined): TemplateResult {
@@ -30,14 +30,13 @@ export function progressSummary(site: SiteContext, completion: Completion | unde
   </div>`;
 }
 
-/** The triage cases have no completion codes, so they do not count toward progress. */
-function triageCases({ language, labs, href }: SiteContext): TemplateResult | typeof nothing {
-  const { cases } = outline[language];
-  if (!cases || !labs.includes('cases')) return nothing;
-  return html`<section class="site-card" id="cases">
-    <div class="card-title"><h2>${namesIn(language).cases}</h2><span class="badge">${overviewTexts[language].notCounted}</span></div>
-    <p>${cases.description}</p>
-    <ol class="exercises">${cases.exercises.map(({ name, title }) => html`<li><a href="${href('cases')}#${name}"><span>${title}</span></a></li>`)}</ol>
+function ungradedCard({ language, labs, href }: SiteContext, lab: Ungraded): TemplateResult | typeof nothing {
+  const contents = outline[language][lab];
+  if (!contents || !labs.includes(lab)) return nothing;
+  return html`<section class="site-card" id=${lab}>
+    <div class="card-title"><h2>${namesIn(language)[lab]}</h2><span class="badge">${overviewTexts[language].notCounted}</span></div>
+    <p>${contents.description}</p>
+    <ol class="exercises">${contents.exercises.map(({ name, title }) => html`<li><a href="${href(lab)}#${name}"><span>${title}</span></a></li>`)}</ol>
   </section>`;
 }
 
@@ -53,5 +52,5 @@ export function practicePage(site: SiteContext, completion: Completion | undefin
         <ol class="exercises">${exercises.filter((it) => it.set === set).map(item)}</ol>
       </section>`,
     )}
-    ${triageCases(site)}`;
+    ${ungraded.map((lab) => ungradedCard(site, lab))}`;
 }

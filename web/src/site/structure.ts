@@ -7,6 +7,9 @@ export const chapters = [
   { id: 'streams', steps: ['flow', 'flow-levels', 'periodic', 'timers', 'clocks', 'workflow', 'schedule-levels'] },
 ] as const;
 
+/** Practice without completion codes, which does not count toward progress. */
+export const ungraded = ['cases', 'code'] as const;
+
 export const tools = ['bench', 'settings', 'crontab'] as const;
 
 /** The sections that have an overview page. The Lab section is the main lab itself. */
@@ -15,10 +18,11 @@ export const overviews = ['learn', 'practice', 'tools', 'teach'] as const;
 export type ChapterId = (typeof chapters)[number]['id'];
 export type CourseStep = (typeof chapters)[number]['steps'][number];
 export type ExerciseSet = Extract<CourseStep, `${string}levels`>;
+export type Ungraded = (typeof ungraded)[number];
 export type Tool = (typeof tools)[number];
 export type Overview = (typeof overviews)[number];
 export type Section = 'lifecycle' | Overview;
-export type LabName = Exclude<CourseStep, 'tour' | 'lesson'> | 'cases' | 'code' | Tool | 'class';
+export type LabName = Exclude<CourseStep, 'tour' | 'lesson'> | Ungraded | Tool | 'class';
 
 /** Everything that has a page of its own. */
 export type PageName = LabName | Overview | 'lesson';
@@ -29,8 +33,7 @@ export type Destination = PageName | 'tour';
 /** All labs; the main lab is first. */
 export const order: LabName[] = [
   ...chapters.flatMap(({ steps }) => steps.filter((step) => step !== 'tour' && step !== 'lesson')),
-  'cases',
-  'code',
+  ...ungraded,
   ...tools,
   'class',
 ];
@@ -45,7 +48,7 @@ export const isTourLink = (link: string): boolean => /^story(\d*|-[\w-]+)$/.test
 /** The section that the header marks as current. */
 export function sectionOf(page: Destination): Section {
   if (isOverview(page)) return page;
-  if (isExerciseSet(page) || page === 'cases' || page === 'code') return 'practice';
+  if (isExerciseSet(page) || ungraded.some((lab) => lab === page)) return 'practice';
   if (tools.some((tool) => tool === page)) return 'tools';
   if (page === 'class') return 'teach';
   return ['lifecycle', 'check', 'walls'].includes(page) ? 'lifecycle' : 'learn';

@@ -15,6 +15,7 @@ export const words = {
   steps: { tour: 'Why each gate exists', lesson: 'Lesson: hold or redrive' },
   exercises: (count: number) => `${count} exercises`,
   practice: 'See your progress and continue where you left off',
+  code: 'Write the state machine and fix six handlers',
   cases: 'Read an export, then hold or redrive',
   teach: { name: 'Use it in a class', summary: 'Resources for teachers, including code verification' },
   tools: {

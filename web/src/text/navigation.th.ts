@@ -17,6 +17,7 @@ export const words: typeof en = {
   steps: { tour: 'ทำไมต้องมีแต่ละ gate', lesson: 'บทอ่าน: hold หรือ redrive' },
   exercises: (count) => `แบบฝึกหัด ${count} ข้อ`,
   practice: 'ดูความคืบหน้าและทำต่อจากที่ค้างไว้',
+  code: 'เขียน state machine และแก้ handler หกข้อ',
   cases: 'อ่านไฟล์ export แล้วตัดสินว่าจะ hold หรือ redrive',
   teach: { name: 'นำไปใช้ในชั้นเรียน', summary: 'สื่อสำหรับผู้สอน และการตรวจรหัสยืนยันของผู้เรียน' },
   tools: {

@@ -141,6 +141,8 @@ export const words = {
     atStart: 'This shares the lab from its beginning.',
     withInput: 'This shares the queue’s timeouts and limits, not the text that you pasted.',
     withoutInput: 'This shares the tool with its example. Your input is not included and stays in your browser.',
+    withCode: 'This link contains the code in the editor. Anyone who has the link can read it.',
+    codeTooLong: 'This code is too large for a link. Copy it from the editor instead.',
     withoutAnswers: 'This shares the current task. Answers and progress are not included.',
     tooLong: 'This run is too large for a link. Use a smaller body or fewer steps.',
     link: 'Link',

@@ -132,11 +132,11 @@ const box = ([x, y, width, height]: Box, radius: number, kind = ''): SVGTemplate
 
 const label = ([x, y]: Point, words: string | number): SVGTemplateResult => svg`<text x=${x} y=${y}>${words}</text>`;
 
-const arrow = (path: string, tone: (typeof TONES)[number]): SVGTemplateResult =>
+export const arrow = (path: string, tone: (typeof TONES)[number]): SVGTemplateResult =>
   svg`<path class="edge ${tone}" d=${path} marker-end="url(#head-${tone})" />`;
 
 /** What does not depend on the run. */
-function background({ name, queues, edges }: Geometry, { diagram }: LabWords): SVGTemplateResult {
+export function background({ name, queues, edges }: Geometry, { diagram }: LabWords): SVGTemplateResult {
   const labels = { ...diagram.wide, ...diagram[name] };
   const head = (tone: string) =>
     svg`<marker id="head-${tone}" class=${tone} viewBox="0 0 10 10" refX="8" refY="5" markerUnits="userSpaceOnUse" markerWidth="10" markerHeight="10" orient="auto"><path d="M0 0 10 5 0 10z" fill="currentColor" /></marker>`;
@@ -168,19 +168,26 @@ function checkpoint(at: 'redrive' | 'consume', input: DiagramInput): unknown {
   return guard([geometry, ...verdicts], () => svg`<g class="checkpoint ${at}">${box(outline, radius)}${verdicts.map(gate)}</g>`);
 }
 
-export function diagram(input: DiagramInput, description: string, words: LabWords): TemplateResult {
-  const { screen, geometry, next, goal } = input;
-  const current = screen.view.record.state;
+export function stateBoxes(geometry: Geometry, current: StateName | undefined, goal: StateName | undefined): SVGTemplateResult[] {
   const state = ([name, area]: [string, Box]) =>
     svg`<g class="state ${name === current ? 'current' : ''} ${name === goal ? 'goal' : ''}" data-state=${name}>
       ${box(area, 9)}${label([area[0] + area[2] / 2, area[1] + area[3] / 2 + 5], name)}
     </g>`;
+  return Object.entries(geometry.states).map(state);
+}
+
+export const envelope = (current: StateName, geometry: Geometry): SVGTemplateResult =>
+  svg`<g class="message" transform="translate(${restOf(current, geometry).join(' ')})"><path d="M-17-12h34v23h-34zM-17-12h34L0 2z" /></g>`;
+
+export function diagram(input: DiagramInput, description: string, words: LabWords): TemplateResult {
+  const { screen, geometry, next, goal } = input;
+  const current = screen.view.record.state;
   return html`<div class="figure ${geometry.name}"><svg class="diagram ${geometry.name}" viewBox="0 0 ${geometry.size.join(' ')}" role="img" aria-label=${description}>
     ${guard([geometry, words], () => background(geometry, words))}
     ${screen.path.map((transition) => arrow(routeOf(transition, geometry), 'taken'))}
     ${next ? arrow(routeOf(next, geometry), next.refused_by ? 'refusal' : 'ahead') : nothing}
     ${checkpoint('redrive', input)}${checkpoint('consume', input)}
-    ${guard([geometry, current, goal], () => Object.entries(geometry.states).map(state))}
-    <g class="message" transform="translate(${restOf(current, geometry).join(' ')})"><path d="M-17-12h34v23h-34zM-17-12h34L0 2z" /></g>
+    ${guard([geometry, current, goal], () => stateBoxes(geometry, current, goal))}
+    ${envelope(current, geometry)}
   </svg></div>`;
 }

@@ -18,11 +18,15 @@ function pointsAlong(route: string): Point[] {
   });
 }
 
+export function animateAlong(message: Element, from: Point, routes: string[], to: Point, duration: number): Animation | undefined {
+  if (matchMedia('(prefers-reduced-motion: reduce)').matches) return undefined;
+  const frames = [from, ...routes.flatMap(pointsAlong), to].map(([x, y]) => ({ transform: `translate(${x}px, ${y}px)` }));
+  return message.animate(frames, { duration, easing: 'ease-in-out' });
+}
+
 export function animateMessage(message: Element, moved: Transition[], geometry: Geometry): Animation | undefined {
   const [first, last] = [moved[0], moved.at(-1)];
-  if (!first || !last || matchMedia('(prefers-reduced-motion: reduce)').matches) return undefined;
+  if (!first || !last) return undefined;
   const routes = new Set(moved.map((transition) => routeOf(transition, geometry)));
-  const points = [restOf(first.from, geometry), ...[...routes].flatMap(pointsAlong), restOf(last.to, geometry)];
-  const frames = points.map(([x, y]) => ({ transform: `translate(${x}px, ${y}px)` }));
-  return message.animate(frames, { duration: motionDuration(moved), easing: 'ease-in-out' });
+  return animateAlong(message, restOf(first.from, geometry), [...routes], restOf(last.to, geometry), motionDuration(moved));
 }

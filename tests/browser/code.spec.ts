@@ -1,0 +1,157 @@
+// Check your code: from each starter to a pass, errors, drafts and shared code.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { words } from '../../web/src/labs/code/words.en.ts';
+import { words as thai } from '../../web/src/labs/code/words.th.ts';
+import { texts } from '../../web/src/text/language.ts';
+import { expect, speak, testOf, turnTo } from './lab.ts';
+
+const test = testOf('code', (page) => expect(editor(page)).toBeVisible());
+
+const editor = (page: Page) => page.locator('.editor').getByRole('textbox');
+const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
+const verdict = (page: Page) => page.locator('.verdict');
+
+/** Replaces the whole document. `fill` would select only the lines that CodeMirror has rendered. */
+async function write(page: Page, source: string): Promise<void> {
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+}
+
+async function check(page: Page, expected: string): Promise<void> {
+  await action(page, 'check').press('Enter');
+  await expect(verdict(page)).toHaveAttribute('data-verdict', expected, { timeout: 60_000 });
+}
+
+test('the state machine: a broken invariant, then a difference, then a pass', async ({ page, opened }) => {
+  test.slow();
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await opened();
+  await check(page, 'failed');
+  for (const part of ['.task', '.editor', '.dock', '.diagram']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  await page.locator('.invariants li', { hasText: words.messages.invariants.success_is_intact }).getByRole('button').click();
+  await expect(page.locator('.finding')).toBeFocused();
+  // It plays to the end by itself, and shows what the learner's code did beside what the course does.
+  await expect(page.locator('.state.goal')).toHaveText('HELD', { timeout: 30_000 });
+  await expect(page.locator('.state.current')).toHaveText('SUCCEEDED');
+  await expect(page.getByRole('row', { name: /^state/ }).getByRole('cell')).toHaveText(['"HELD"', '"SUCCEEDED"']);
+  await action(page, 'step').click();
+  await expect(page.locator('.state.current')).toHaveText('READY');
+
+  const solution = readFileSync(new URL('../code/lifecycle.js', import.meta.url), 'utf8');
+  await write(page, solution.replace('approval_required', 'unapproved'));
+  await expect(verdict(page)).toContainText(words.verdict.stale);
+  await check(page, 'failed');
+  await expect(page.locator('.finding')).toHaveText(words.messages.verdicts.differs);
+  await expect(page.locator('[data-status=broken]')).toHaveCount(0);
+
+  await write(page, solution);
+  await check(page, 'passed');
+  await expect(page.locator('[data-status=holds]')).toHaveCount(14);
+  await expect(page.locator('.bounds')).toContainText('a TTL of 12 ticks');
+});
+
+test('from the chapter, each handler fails as its task says and passes with the solution on the page', async ({ page }) => {
+  test.slow();
+  await page.goto('./learn.html?lang=en#idempotency');
+  await page.getByRole('link', { name: words.title }).click();
+  const violations = [
+    ['ack-order', 'lost'],
+    ['idempotency-key', 'duplicated'],
+    ['key-expiry', 'duplicated'],
+    ['inbox', 'duplicated'],
+    ['lock-order', 'deadlock'],
+    ['no-keys', 'duplicated'],
+  ] as const;
+  for (const [index, [task, violation]] of violations.entries()) {
+    if (index > 0) await action(page, 'next').press('Enter');
+    await check(page, 'failed');
+    await expect(verdict(page)).toContainText(words.handler.violations[violation].meaning);
+    await expect(page.locator('.sequence')).toContainText('Broker to Worker 1: Deliver');
+    if (task === 'ack-order') {
+      await page.locator('.panel select').selectOption('Lost: worker crash');
+      await expect(page.locator('.sequence li')).toContainText(['Deliver r1', 'broker.ack()', words.handler.events.crash]);
+    }
+    await page.getByRole('radio', { name: words.panels.hint }).press(' ');
+    await page.getByText(words.solution).press('Enter');
+    await write(page, await page.locator('.panel pre').innerText());
+    await check(page, 'passed');
+    await expect(page.locator('.panel')).toContainText(words.tasks[task].takeaway);
+    await expect(page.locator('.bounds + p')).toHaveText(words.handler.teachingTool);
+  }
+  await speak(page, 'th');
+  await expect(page.locator('.panel')).toContainText(thai.handler.held);
+});
+
+test('by keyboard: an error marks its line, Tab leaves the editor, and Cancel returns the focus', async ({ page, opened }) => {
+  await opened('ack-order');
+  for (const line of ['const = 1;', 'throw new Error("<i>text</i>");']) {
+    await write(page, `async function handler() {\n${line}\n}`);
+    await expect(page.locator('.cm-marked')).toHaveCount(0);
+    await page.keyboard.press('ControlOrMeta+Enter');
+    await expect(page.locator('.cm-marked')).toHaveText(line);
+    await expect(verdict(page)).toContainText(/Could not check.*Line 2/);
+  }
+  await expect(verdict(page)).toContainText('<i>text</i>');
+  await page.keyboard.press('Tab');
+  await expect(action(page, 'check')).toBeFocused();
+  // Within one task, so that the check cannot finish first.
+  await action(page, 'check').evaluate(async (button: HTMLElement) => {
+    const root = button.getRootNode() as ShadowRoot;
+    button.click();
+    await Reflect.get(root.host, 'updateComplete');
+    const cancel = root.querySelector<HTMLElement>('progress ~ * [data-action=cancel]');
+    cancel?.focus();
+    cancel?.click();
+  });
+  await expect(verdict(page)).toHaveText(words.verdict.cancelled);
+  await expect(action(page, 'check')).toBeFocused();
+});
+
+test('a draft survives Reset, a reload and a link with other code', async ({ page, opened }) => {
+  await opened('inbox');
+  await write(page, '// shared โค้ด');
+  await action(page, 'share').click();
+  const link = new URL(await page.locator('.share input').inputValue()).hash.slice(1);
+  await page.keyboard.press('Escape');
+  await expect(page).toHaveURL(/#inbox$/);
+  await write(page, '// mine');
+  await action(page, 'reset').click();
+
+  await opened(link);
+  await editor(page).press('x');
+  await expect(editor(page)).toHaveText('// shared โค้ด');
+  await expect(verdict(page)).toHaveAttribute('data-verdict', 'idle');
+  await page.getByRole('button', { name: words.shared.back }).click();
+  await expect(editor(page)).toContainText('db.transaction');
+  await action(page, 'undo').click();
+  await expect(editor(page)).toHaveText('// mine');
+
+  await turnTo(page, link);
+  await page.getByRole('button', { name: words.shared.adopt }).click();
+  await expect(editor(page)).toHaveText('// shared โค้ด');
+  await action(page, 'undo').click();
+  for (const broken of [link.slice(0, -4), link.replace('1.', '2.'), 'constructor']) {
+    await turnTo(page, 'inbox');
+    await turnTo(page, broken);
+    await expect(page.getByRole('alert')).toHaveText(texts.en.errors.of.link_broken({}));
+  }
+  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-code-v1'))).toBe('inbox=%2F%2F+mine');
+});
+
+test('with blocked storage, the page warns and keeps drafts while it is open', async ({ page, opened }) => {
+  await page.addInitScript(() =>
+    Object.defineProperty(window, 'localStorage', {
+      get() {
+        throw new DOMException('blocked', 'SecurityError');
+      },
+    }),
+  );
+  await opened('inbox');
+  await write(page, '// mine');
+  await expect(page.getByRole('alert')).toHaveText(words.unsaved);
+  await page.getByRole('combobox', { name: words.task }).selectOption({ index: 0 });
+  await expect(editor(page)).toContainText('receiveCycle');
+  await turnTo(page, 'inbox');
+  await expect(editor(page)).toHaveText('// mine');
+});

@@ -1,0 +1,121 @@
+// The code editor: CodeMirror with JavaScript colours, a marked line, and one undo history per document.
+import { defaultKeymap, history, historyKeymap, isolateHistory, undo, undoDepth } from '@codemirror/commands';
+import { javascriptLanguage } from '@codemirror/lang-javascript';
+import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
+import { EditorState, type Extension, StateEffect, StateField, type Transaction } from '@codemirror/state';
+import { Decoration, type DecorationSet, EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
+import { classHighlighter } from '@lezer/highlight';
+import type { Draft } from './drafts.ts';
+
+const theme = EditorView.theme({
+  '&': { height: '100%', background: 'var(--card)', border: '1.5px solid var(--line-strong)', borderRadius: '10px', overflow: 'hidden' },
+  '&.cm-focused': { outline: '3px solid var(--focus)' },
+  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55' },
+  '.cm-content': { caretColor: 'var(--ink)' },
+  '.cm-gutters': { color: 'var(--ink-soft)', background: 'var(--page)', borderColor: 'var(--line)' },
+  '.cm-marked': { background: 'var(--held-soft)', outline: '1px solid var(--held)', outlineOffset: '-1px' },
+  '.tok-keyword': { color: 'var(--hand)' },
+  '.tok-string, .tok-string2': { color: 'var(--pass)' },
+  '.tok-number, .tok-bool': { color: 'var(--held-ink)' },
+  '.tok-definition': { color: 'var(--focus)' },
+  '.tok-comment': { color: 'var(--ink-soft)' },
+});
+
+const setMark = StateEffect.define<DecorationSet>();
+
+/** An edit removes the mark, which describes the code as it was checked. */
+const markedLine = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update: (mark, { effects, docChanged }) => effects.find((effect) => effect.is(setMark))?.value ?? (docChanged ? Decoration.none : mark),
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+const replacement = (state: EditorState, insert: string): Transaction =>
+  state.update({ changes: { from: 0, to: state.doc.length, insert }, annotations: isolateHistory.of('full'), scrollIntoView: true });
+
+interface EditorOptions {
+  /** Under a strict CSP, CodeMirror's styles work only in a shadow root. */
+  root: ShadowRoot;
+  /** For the text box, such as its label. */
+  attributes: Record<string, string>;
+  onChange(source: string): void;
+  onSubmit(): void;
+}
+
+export class CodeEditor {
+  readonly #view: EditorView;
+  readonly #extensions: Extension;
+  readonly #documents = new Map<string, EditorState>();
+  #name = '';
+
+  constructor({ root, attributes, onChange, onSubmit }: EditorOptions) {
+    const submit = () => {
+      onSubmit();
+      return true;
+    };
+    this.#extensions = [
+      [javascriptLanguage, syntaxHighlighting(classHighlighter), bracketMatching(), indentOnInput()],
+      [theme, lineNumbers(), highlightSpecialChars(), EditorView.lineWrapping, markedLine],
+      history(),
+      // Tab is not bound, so it moves the focus as in any other field.
+      keymap.of([{ key: 'Mod-Enter', run: submit }, ...defaultKeymap, ...historyKeymap]),
+      EditorView.contentAttributes.of({ tabindex: '0', ...attributes }),
+      EditorView.updateListener.of(({ docChanged }) => docChanged && onChange(this.source)),
+    ];
+    this.#view = new EditorView({ root });
+  }
+
+  get element(): HTMLElement {
+    return this.#view.dom;
+  }
+
+  get source(): string {
+    return this.#view.state.doc.toString();
+  }
+
+  get canUndo(): boolean {
+    return undoDepth(this.#view.state) > 0;
+  }
+
+  /** Shows a document. It keeps its history, unless its text has changed elsewhere. */
+  open(name: string, { source, previous }: Draft, isReadOnly: boolean): void {
+    this.#documents.set(this.#name, this.#view.state);
+    this.#name = name;
+    let state = this.#documents.get(name);
+    if (state?.doc.toString() !== source) {
+      state = EditorState.create({ doc: previous ?? source, extensions: [this.#extensions, EditorState.readOnly.of(isReadOnly)] });
+      if (previous !== undefined) state = replacement(state, source).state;
+    }
+    this.#view.setState(state);
+    this.#view.scrollDOM.scrollTop = 0;
+  }
+
+  /** Replaces the whole text as one step that can be undone. */
+  replace(source: string): void {
+    this.#view.dispatch(replacement(this.#view.state, source));
+  }
+
+  undo(): void {
+    undo(this.#view);
+  }
+
+  /** Marks a line and puts the cursor on it. A line that does not exist removes the mark. */
+  mark(line: number | undefined): void {
+    const { doc } = this.#view.state;
+    if (line === undefined || line < 1 || line > doc.lines) {
+      this.#view.dispatch({ effects: setMark.of(Decoration.none) });
+      return;
+    }
+    const { from, to } = doc.line(line);
+    const mark = Decoration.set(Decoration.line({ class: 'cm-marked' }).range(from));
+    this.#view.dispatch({ selection: { anchor: to }, effects: [setMark.of(mark), EditorView.scrollIntoView(from, { yMargin: 60 })] });
+  }
+
+  focus(): void {
+    this.#view.focus();
+  }
+
+  destroy(): void {
+    this.#view.destroy();
+  }
+}

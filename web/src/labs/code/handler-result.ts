@@ -1,0 +1,43 @@
+// The result of a handler check: the shortest failing run for each kind of fault, or the bounds of a pass.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { HandlerBounds, HandlerCounterexample, HandlerReport } from '../../engine/types/code-handler.ts';
+import { fold } from '../../parts/fold.ts';
+import { dropdown, type ResultContext } from './result-context.ts';
+import { sequenceDiagram } from './sequence-diagram.ts';
+import type { CodeWords } from './texts.ts';
+
+function failingRuns(runs: HandlerCounterexample[], { words, selected, select }: ResultContext): unknown {
+  const { handler } = words;
+  const run = runs[selected];
+  if (!run) return nothing;
+  const { violation, money, steps } = run;
+  const label = ({ violation, faults }: HandlerCounterexample) =>
+    `${handler.violations[violation].name}: ${faults.map((fault) => handler.faults[fault]).join(' + ') || handler.noFault}`;
+  return html`<label class="field">${handler.runs(runs.length)}${dropdown(handler.runs(runs.length), runs.map(label), selected, select)}</label>
+    <p class="changed">${handler.violations[violation].meaning} ${money ? handler.money(money.subject, money.expected, money.actual) : nothing}</p>
+    ${sequenceDiagram(steps, words)}`;
+}
+
+const boundsOfPass = (bounds: HandlerBounds, { handler, boundsTitle }: CodeWords): TemplateResult =>
+  html`<h3>${boundsTitle}</h3>
+    <ul class="bounds">
+      ${bounds.scopes.map(({ messages, faults }) => html`<li>${handler.scope(messages, faults)}</li>`)}
+      <li>${handler.limits(bounds.workers, bounds.max_deliveries, bounds.max_calls, bounds.states.toLocaleString('en'))}</li>
+      <li>${handler.injected(bounds.faults.map((fault) => handler.faults[fault]).join('; '))}</li>
+    </ul>
+    <p class="note">${handler.teachingTool}</p>`;
+
+export function handlerResult(report: HandlerReport, context: ResultContext): unknown {
+  const { words } = context;
+  switch (report.verdict) {
+    case 'failed':
+      return failingRuns(report.counterexamples, context);
+    case 'passed':
+      return html`${boundsOfPass(report.bounds, words)}
+        ${report.held ? html`<p>${words.handler.held}</p>${fold(words.handler.showHeld, sequenceDiagram(report.held, words))}` : nothing}`;
+    case 'could_not_check':
+      return report.steps.length > 0
+        ? html`<h3>${words.runToError}</h3>${sequenceDiagram(report.steps, words)}`
+        : html`<p class="note">${words.noRun}</p>`;
+  }
+}

@@ -1,0 +1,47 @@
+// The result of the state machine check: one failing run, each invariant's status, and any difference from the course.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { CodeCounterexample, CodeInvariantResult, CodeReport } from '../../engine/types/code.ts';
+import type { ResultContext } from './result-context.ts';
+import './run-player.ts';
+import { brokenInvariants } from './verdict.ts';
+
+const MARKS = { holds: '✓', broken: '×', undecided: '?' };
+
+export function lifecycleResult(report: CodeReport, { language, words, selected, select, labAddress }: ResultContext): TemplateResult {
+  const { messages, lifecycle } = words;
+  const { invariants, difference, error, verdict, bounds, progress } = report;
+  const broken = brokenInvariants(report);
+  const findings = [
+    { title: words.runToError, run: error?.run },
+    ...broken.map(({ invariant, counterexample }) => ({ title: lifecycle.broken(messages.invariants[invariant]), run: counterexample })),
+    { title: messages.verdicts.differs, run: difference },
+  ].flatMap(({ title, run }) => (run ? [{ title, run }] : []));
+  const shown = findings[selected];
+
+  const showButton = (run: CodeCounterexample | null, describedBy: string) => {
+    const show = () => select(findings.findIndex((finding) => finding.run === run));
+    return run
+      ? html`<button aria-describedby=${describedBy} aria-current=${run === shown?.run} @click=${show}>${lifecycle.show}</button>`
+      : nothing;
+  };
+  const row = ({ invariant, status, counterexample }: CodeInvariantResult) => html`<li data-status=${status}>
+    <b aria-hidden="true">${MARKS[status]}</b>
+    <span id=${invariant}><span class=${status === 'undecided' ? 'note' : 'unseen'}>${messages.statuses[status]}: </span>${messages.invariants[invariant]}</span>
+    ${showButton(counterexample, invariant)}
+  </li>`;
+  const figures: Record<string, number> = { ...bounds, ...progress };
+  const limits = messages.bounds.replace(/\{(\w+)\}/g, (_, name: string) => figures[name]?.toLocaleString('en') ?? '');
+  const holding = invariants.filter(({ status }) => status === 'holds').length;
+
+  return html`${shown ? html`<h3 class="finding" tabindex="-1">${shown.title}</h3><dlq-code-run .run=${shown.run} .language=${language}></dlq-code-run>` : nothing}
+    ${shown?.run.link && labAddress ? html`<a href="${labAddress}#${shown.run.link}" target="_blank">${lifecycle.openInLab}</a>` : nothing}
+    ${verdict === 'passes' ? html`<h3>${words.boundsTitle}</h3><p class="bounds">${limits}</p>` : nothing}
+    <h3>${lifecycle.holding(holding, invariants.length)}</h3>
+    <ul class="invariants">${[...broken, ...invariants.filter((result) => !broken.includes(result))].map(row)}</ul>
+    ${
+      difference
+        ? html`<h3 id="difference">${messages.verdicts.differs}</h3>
+          <div class="difference"><span>${lifecycle.difference}</span>${showButton(difference, 'difference')}</div>`
+        : nothing
+    }`;
+}

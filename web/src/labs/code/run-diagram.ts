@@ -1,0 +1,85 @@
+// A run of the learner's code on the lifecycle diagram. Unlike the main lab's, it can take transitions that the course forbids.
+import { html, nothing, svg, type TemplateResult } from 'lit';
+import type { CodeCounterexample, CodeStep } from '../../engine/types/code.ts';
+import type { StateName } from '../../engine/view.ts';
+import { arrow, background, envelope, stateBoxes } from '../lifecycle/diagram/diagram.ts';
+import { type Geometry, type Point, restOf, routeOf, wide } from '../lifecycle/diagram/geometry.ts';
+import { animateAlong } from '../lifecycle/diagram/motion.ts';
+import type { LabWords } from '../lifecycle/texts.ts';
+
+export const MOVE_MILLISECONDS = 1000;
+
+/** The learner's code can set any text as the state. */
+const known = (state: string | undefined): StateName | undefined =>
+  state !== undefined && Object.hasOwn(wide.states, state) ? (state as StateName) : undefined;
+
+/** The state after `position` steps. A call without a reply leaves it unchanged. */
+export const stateAt = ({ start, steps }: CodeCounterexample, position: number): string =>
+  (steps.slice(0, position).findLast(({ actual }) => actual)?.actual?.record ?? start).state;
+
+/** A curve for a transition that has no arrow on the diagram. */
+function shortcut(from: StateName, to: StateName, { states }: Geometry): string {
+  const anchor = (state: StateName, other: StateName): Point => {
+    const [x, y, width, height] = states[state];
+    return [x + width / 2, states[other][1] < y ? y : y + height];
+  };
+  const [[x1, y1], [x2, y2]] = [anchor(from, to), anchor(to, from)];
+  return `M${x1} ${y1}Q${(x1 + x2) / 2} ${(y1 + y2) / 2 + (y1 === y2 ? 50 : 0)} ${x2} ${y2}`;
+}
+
+function routes({ action }: CodeStep, from: StateName | undefined, to: StateName | undefined, geometry: Geometry): string[] {
+  if (!from || !to || from === to) return [];
+  const { edges } = geometry;
+  const route = (at: 'receive' | 'redrive' | 'consume') => [routeOf({ from, to, at, refused_by: null }, geometry)];
+  switch (`${action.kind} ${from} ${to}`) {
+    case 'receive_cycle READY QUARANTINED':
+      return [edges.fails[0], edges.retries[0], edges.exhausted[0]];
+    case 'receive_cycle READY RETRY':
+    case 'receive_cycle READY SUCCEEDED':
+    case 'receive_cycle READY HELD':
+      return route('receive');
+    case `redrive ${from} REDRIVEN`:
+      return route('redrive');
+    case `redrive ${from} HELD`:
+      return [geometry.intoGates[from] + edges.refused[0].replace('M', 'L')];
+    case 'consume REDRIVEN SUCCEEDED':
+    case 'consume REDRIVEN HELD':
+      return route('consume');
+    default:
+      return [shortcut(from, to, geometry)];
+  }
+}
+
+export interface RunView {
+  run: CodeCounterexample;
+  /** How many steps are shown. */
+  position: number;
+  geometry: Geometry;
+}
+
+export function runDiagram({ run, position, geometry }: RunView, description: string, words: LabWords): TemplateResult {
+  const at = (index: number) => known(stateAt(run, index));
+  const shown = run.steps.slice(0, position);
+  const [last, current] = [shown.at(-1), at(position)];
+  const expected = known(last?.expected.record.state);
+  const missed = expected === current ? undefined : expected;
+  const taken = shown.flatMap((step, index) => routes(step, at(index), at(index + 1), geometry));
+  const content = svg`${background(geometry, words)}
+    ${last ? routes(last, at(position - 1), missed, geometry).map((route) => arrow(route, 'ahead')) : nothing}
+    ${taken.map((route) => arrow(route, 'taken'))}
+    ${stateBoxes(geometry, current, missed)}
+    ${current ? envelope(current, geometry) : nothing}`;
+  return html`<div class="figure ${geometry.name}">
+    <svg class="diagram ${geometry.name}" viewBox="0 0 ${geometry.size.join(' ')}" role="img" aria-label=${description}>${content}</svg>
+  </div>`;
+}
+
+/** Moves the message along the last step that is shown. */
+export function animateStep(message: Element, { run, position, geometry }: RunView): Animation | undefined {
+  const step = run.steps[position - 1];
+  if (!step) return undefined;
+  const [from, to] = [known(stateAt(run, position - 1)), known(stateAt(run, position))];
+  return (
+    from && to && animateAlong(message, restOf(from, geometry), routes(step, from, to, geometry), restOf(to, geometry), MOVE_MILLISECONDS)
+  );
+}

@@ -1,0 +1,189 @@
+// Plays a counterexample of the state machine step by step, and compares each call with the course's.
+import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import type { CodeCounterexample, CodeStep, CodeStepAction } from '../../engine/types/code.ts';
+import { base } from '../../parts/base.ts';
+import { controlStyles } from '../../parts/controls.ts';
+import { fold, foldStyles } from '../../parts/fold.ts';
+import { controlBar, controlBarStyles } from '../../shell/control-bar.ts';
+import { type Language, texts } from '../../text/language.ts';
+import { diagramStyles } from '../lifecycle/diagram/diagram.ts';
+import { narrow, wide } from '../lifecycle/diagram/geometry.ts';
+import { labWords } from '../lifecycle/texts.ts';
+import { animateStep, MOVE_MILLISECONDS, type RunView, runDiagram, stateAt } from './run-diagram.ts';
+import { type CodeWords, codeWords, withCode } from './texts.ts';
+
+const PAUSE_MILLISECONDS = 400;
+const WIDE_DIAGRAM_PIXELS = 540;
+
+const layout = css`
+  :host {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.4rem;
+  }
+  .diagram .state.goal rect {
+    stroke: var(--focus);
+  }
+  .buttons .note {
+    flex: 1 1 12rem;
+    font-size: 0.8rem;
+  }
+  .control-bar .own {
+    flex-wrap: nowrap;
+  }
+  ol {
+    margin: 0;
+    padding-inline-start: 1.5rem;
+  }
+  li {
+    padding: 0.1rem 0.4rem;
+    border-inline-start: 3px solid transparent;
+  }
+  [aria-current='step'] {
+    background: var(--page);
+    border-color: var(--strong);
+  }
+  table {
+    width: 100%;
+    table-layout: fixed;
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    padding: 0 0.4rem 0 0;
+    font-weight: 400;
+    text-align: start;
+    border-block-start: 1px solid var(--line);
+  }
+  thead th {
+    font-weight: 600;
+  }
+`;
+
+function describe(action: CodeStepAction, { steps }: CodeWords['lifecycle']): string {
+  switch (action.kind) {
+    case 'create':
+      return steps.create;
+    case 'receive_cycle':
+      return '`receiveCycle`';
+    case 'consume':
+      return '`consume`';
+    case 'redrive':
+      return `\`redrive { approved: ${action.approved}, remediation_fixed: ${action.remediation_fixed}${action.body ? `, body: ${action.body}` : ''} }\``;
+    case 'set_clock':
+      return steps.clock(action.now);
+    case 'set_supported':
+      return steps.supported(action.supported.join(', '));
+    case 'set_unknown_effect':
+      return action.unknown_effect ? steps.effectUnknown : steps.effectKnown;
+    case 'set_body':
+      return action.intact ? steps.sameBody(action.body) : steps.body(action.body);
+    case 'set_operation_id':
+      return steps.operationId(action.operation_id);
+    case 'set_state':
+      return steps.state(action.state);
+  }
+}
+
+const comparison = ({ differences }: CodeStep, words: CodeWords['lifecycle']): TemplateResult =>
+  html`<table class="differences">
+    <thead><tr>${[words.field, words.expected, words.actual].map((title) => html`<th scope="col">${title}</th>`)}</tr></thead>
+    <tbody>${differences.map(
+      ({ field, expected, actual }) => html`<tr>
+        <th scope="row">${field === 'answer' ? words.returned : html`<code>${field}</code>`}</th>
+        <td><code>${expected}</code></td>
+        <td class="changed"><code>${actual}</code></td>
+      </tr>`,
+    )}</tbody>
+  </table>`;
+
+@customElement('dlq-code-run')
+export class RunPlayer extends LitElement {
+  static override styles = [base, controlStyles, controlBarStyles, foldStyles, diagramStyles, layout];
+
+  @property({ attribute: false }) run!: CodeCounterexample;
+  @property({ attribute: false }) language!: Language;
+
+  @state() private position = 0;
+  @state() private isPlaying = false;
+  @state() private geometry = wide;
+
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #motion: Animation | undefined;
+  // A new layout changes the height, which must not happen while sizes are being reported.
+  readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#fit()));
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#resized.observe(this);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#resized.disconnect();
+    this.isPlaying = false;
+  }
+
+  #fit(): void {
+    this.geometry = this.clientWidth >= WIDE_DIAGRAM_PIXELS ? wide : narrow;
+  }
+
+  get #view(): RunView {
+    return { run: this.run, position: this.position, geometry: this.geometry };
+  }
+
+  get #isAtEnd(): boolean {
+    return this.position === this.run.steps.length;
+  }
+
+  readonly #advance = (): void => {
+    this.position = this.#isAtEnd ? 0 : this.position + 1;
+    if (this.#isAtEnd) this.isPlaying = false;
+  };
+
+  readonly #togglePlay = (): void => {
+    this.isPlaying = !this.isPlaying;
+    if (this.isPlaying) this.#advance();
+  };
+
+  readonly #step = (): void => {
+    this.isPlaying = false;
+    this.#advance();
+  };
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (!changed.has('run')) return;
+    this.isPlaying = !matchMedia('(prefers-reduced-motion: reduce)').matches;
+    this.position = this.isPlaying ? 0 : this.run.steps.length;
+  }
+
+  protected override updated(changed: PropertyValues): void {
+    clearTimeout(this.#timer);
+    if (this.isPlaying) this.#timer = setTimeout(this.#advance, PAUSE_MILLISECONDS + (this.position > 0 ? MOVE_MILLISECONDS : 0));
+    if (!changed.has('position')) return;
+    this.#motion?.cancel();
+    const message = this.renderRoot.querySelector('.message');
+    if (message) this.#motion = animateStep(message, this.#view);
+  }
+
+  protected override render(): TemplateResult {
+    const { run, position, language, isPlaying } = this;
+    const words = codeWords[language].lifecycle;
+    const item = (step: CodeStep, index: number) => html`<li aria-current=${index + 1 === position ? 'step' : nothing}>
+      ${withCode(describe(step.action, words))} ${step.actual?.answer ? html`→ <b><code>${step.actual.answer}</code></b>` : nothing}
+      ${step.differences.length > 0 ? comparison(step, words) : nothing}
+    </li>`;
+    const start = { ...run.start, 'world.now': run.start.created_at, 'world.supported': `[${run.supported.join(', ')}]` };
+    const fields = Object.entries(start).map(
+      ([name, value]) => html`<tr><th scope="row"><code>${name}</code></th><td><code>${value}</code></td></tr>`,
+    );
+    return html`${runDiagram(this.#view, words.picture(position, run.steps.length, stateAt(run, position)), labWords[language])}
+      <div class="buttons">
+        <p class="note">${words.legend}</p>
+        ${controlBar({ play: { isPlaying, run: this.#togglePlay }, step: { run: this.#step } }, texts[language])}
+      </div>
+      <ol aria-label=${codeWords[language].steps}>${run.steps.map(item)}</ol>
+      ${fold(words.start(run.start.created_at), html`<table>${fields}</table>`)}`;
+  }
+}

@@ -1,0 +1,182 @@
+// The layout of the code lab: the task and the editor beside the instructions or the result, or all in one column.
+import { type CSSResult, css } from 'lit';
+import { foldStyles } from '../../parts/fold.ts';
+import { segmentStyles } from '../../parts/segments.ts';
+import { shellStyles } from '../../shell/styles.ts';
+import { sequenceStyles } from './sequence-diagram.ts';
+
+const layout = css`
+  .lab,
+  .workspace {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.5rem 0.75rem;
+  }
+  .work,
+  .side {
+    display: flex;
+    flex-direction: column;
+    gap: 0.4rem;
+    font-size: 0.92rem;
+  }
+  p {
+    margin: 0;
+  }
+  a {
+    color: var(--focus);
+  }
+  .editor {
+    height: 19rem;
+    font-size: 0.82rem;
+    isolation: isolate;
+  }
+  #editor-help {
+    font-size: 0.8rem;
+  }
+  @media (pointer: coarse) {
+    /* iOS zooms in on a field with smaller text. */
+    .editor {
+      font-size: 16px;
+    }
+    #editor-help {
+      display: none;
+    }
+  }
+  .shared,
+  .verdict {
+    padding: 0.3rem 0.7rem;
+    overflow-wrap: anywhere;
+    background: var(--page);
+    border-radius: 8px;
+  }
+  .verdict {
+    min-height: 3.2em;
+    align-content: center;
+  }
+  .verdict > b {
+    margin-inline-end: 0.3rem;
+  }
+  [data-verdict='passed'] {
+    background: var(--pass-soft);
+  }
+  [data-verdict='failed'] {
+    background: var(--held-soft);
+  }
+  .shared,
+  [data-verdict='could_not_check'] {
+    background: var(--aside-soft);
+  }
+  .verdict.stale {
+    background: var(--page);
+  }
+  .dock {
+    box-shadow: none;
+  }
+  .dock progress {
+    position: absolute;
+    inset: 0.35rem 0.75rem auto;
+    width: calc(100% - 1.5rem);
+    height: 0.7rem;
+    accent-color: var(--strong);
+  }
+  .card.side {
+    padding: 0.6rem 0.75rem;
+  }
+  .segments label {
+    flex: 1;
+  }
+  .panel {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: max-content;
+    gap: 0.5rem;
+    padding-inline: 5px;
+    overflow-wrap: anywhere;
+  }
+  .panel :is(ol, ul) {
+    margin: 0;
+    padding-inline-start: 1.4rem;
+  }
+  .panel > button {
+    justify-self: start;
+  }
+  .panel pre {
+    margin: 0;
+    white-space: pre-wrap;
+  }
+  .reference {
+    display: grid;
+    margin: 0;
+  }
+  .reference dt {
+    font-weight: 700;
+    border-block-start: 1px solid var(--line);
+  }
+  .reference dd {
+    margin: 0 0 0.25rem;
+  }
+  .panel .invariants {
+    padding: 0;
+  }
+  .invariants li,
+  .difference {
+    display: flex;
+    gap: 0.5rem;
+    align-items: center;
+    padding-block: 0.2rem;
+    border-block-start: 1px solid var(--line);
+  }
+  :is(.invariants li, .difference) > span {
+    flex: 1;
+  }
+  .invariants b {
+    width: 1em;
+  }
+  [data-status='holds'] > b {
+    color: var(--pass);
+  }
+  [data-status='broken'] > b {
+    color: var(--held);
+  }
+  button[aria-current='true'] {
+    color: var(--hand);
+    border-color: var(--hand);
+  }
+  @container (width >= 560px) {
+    .reference {
+      grid-template-columns: 11.5rem minmax(0, 1fr);
+    }
+    .reference dd {
+      padding-inline-start: 0.5rem;
+      border-block-start: 1px solid var(--line);
+    }
+  }
+  @container (width < 960px) {
+    .compact .editor {
+      height: 12rem;
+    }
+    .compact .panel {
+      max-height: 14rem;
+      overflow-y: auto;
+    }
+  }
+  @container (width >= 960px) {
+    .workspace {
+      grid-template: clamp(32rem, 100vh - 10rem, 60rem) / repeat(2, minmax(0, 1fr));
+    }
+    .workspace.compact {
+      grid-template-rows: 40rem;
+    }
+    .editor,
+    .panel {
+      flex: 1;
+      min-height: 0;
+    }
+    .panel {
+      overflow-y: auto;
+    }
+  }
+`;
+
+export const styles: CSSResult[] = [...shellStyles, segmentStyles, foldStyles, layout, sequenceStyles];

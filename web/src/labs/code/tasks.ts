@@ -1,0 +1,40 @@
+// The tasks in order. Their code comes from the files that the core's tests check.
+import stateMachine from '../../../../crates/codecheck/starters/lifecycle.js?raw';
+
+export interface Task {
+  starter: string;
+  /** The state machine is the course's assignment, so the page shows no solution for it. */
+  solution?: string;
+  /** What a handler must do once per message. */
+  effect?: 'payment' | 'credit' | 'transfer';
+}
+
+const files = import.meta.glob<string>('../../../../crates/codecheck/exercises/*.js', { eager: true, query: '?raw', import: 'default' });
+
+/** The files' comments are in English; the page has the instructions in both languages. */
+const withoutComments = (source = ''): string =>
+  source
+    .replaceAll('\r', '')
+    .replace(/^\/\/.*\n/gm, '')
+    .trimStart();
+
+function exercise(name: string, effect: NonNullable<Task['effect']>): Task {
+  const read = (kind: string) => withoutComments(files[`../../../../crates/codecheck/exercises/${name}.${kind}.js`]);
+  return { starter: read('starter'), solution: read('solution'), effect };
+}
+
+export const tasks = {
+  'state-machine': { starter: withoutComments(stateMachine) } as Task,
+  'ack-order': exercise('ack-order', 'payment'),
+  'idempotency-key': exercise('idempotency-key', 'payment'),
+  'key-expiry': exercise('key-expiry', 'payment'),
+  inbox: exercise('inbox', 'credit'),
+  'lock-order': exercise('lock-order', 'transfer'),
+  'no-keys': exercise('no-keys', 'payment'),
+};
+
+export type TaskName = keyof typeof tasks;
+
+export const taskNames = Object.keys(tasks) as TaskName[];
+
+export const isTask = (name: string): name is TaskName => Object.hasOwn(tasks, name);
