@@ -44,6 +44,8 @@ function listen(port: MessagePort, name: RuntimeName, program: Program, lineCoun
       guard.startRequest();
       replies += `${await runtime(request)}\n`;
     }
+    // An endless async loop outlives its request. This lets it reach the guard's limit before the replies count.
+    await new Promise((resolve) => setTimeout(resolve));
     return replies;
   }
   port.onmessage = ({ data }) => answer(data).then(send, fail);
