@@ -29,6 +29,7 @@
 //! | [`machine`] | steps, history and links |
 //! | [`canonical`], [`scanner`] | canonical JSON and its hash; the parts of a JSON text as they stand |
 //! | [`crontab`] | the cron analyzer |
+//! | [`codecheck`] | model checking of a learner's code |
 //! | [`report`] | the tools' output formats and messages |
 //! | [`command`], [`host`] | the `dlq-lab` command, and its access to the system |
 //!
@@ -40,6 +41,7 @@
 #![forbid(unsafe_code)]
 
 pub use canonical;
+pub use codecheck;
 pub use crontab;
 pub use delivery;
 pub use flow;

@@ -22,6 +22,9 @@ mod sarif;
 mod table;
 mod text;
 
+#[cfg(feature = "check")]
+pub mod check;
+
 #[cfg(feature = "config")]
 pub mod config;
 

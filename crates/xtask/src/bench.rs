@@ -7,7 +7,7 @@ use crate::test::{native_tests, playwright};
 use crate::{build, parts, setup};
 use std::process::Command;
 
-const BENCHES: [&str; 3] = ["--bench=speed", "--bench=config", "--bench=triage_csv"];
+const BENCHES: [&str; 4] = ["--bench=speed", "--bench=config", "--bench=triage_csv", "--bench=check_code"];
 
 /// Measures natively, then in wasm and in the page.
 pub(crate) fn bench() -> Outcome {

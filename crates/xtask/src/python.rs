@@ -102,6 +102,7 @@ mod tests {
     fn new_files_are_linted_and_only_source_is_type_checked() {
         for (file, expected) in [
             ("crates/report/redrive/redrive.py", (true, true)),
+            ("crates/cli/check/adapter.py", (true, true)),
             ("tests/redrive/conftest.py", (true, false)),
             ("tests/intake/exports/make/new.py", (true, false)),
             ("tests/intake/exports/make/rabbitmq.py", (false, false)),

@@ -11,6 +11,7 @@ mod parser;
 mod plan_directory;
 mod time;
 
+mod check;
 mod config;
 mod cron;
 mod triage;
@@ -28,7 +29,7 @@ use report::{Catalog, Format};
 static MESSAGES: Catalog =
     Catalog::new(include_str!("../../messages/cli.en.json"), include_str!("../../messages/cli.th.json"));
 
-static SUBCOMMANDS: &[&Subcommand] = &[&triage::COMMAND, &config::COMMAND, &cron::COMMAND];
+static SUBCOMMANDS: &[&Subcommand] = &[&triage::COMMAND, &config::COMMAND, &cron::COMMAND, &check::COMMAND];
 
 /// The definition of a subcommand.
 struct Subcommand {

@@ -122,7 +122,7 @@ pub(super) fn flags_of(command: &Subcommand) -> Vec<Arg> {
     let shorthands = ["json", "csv", "markdown"].into_iter().filter(|it| names.iter().any(|name| name == it));
     output.extend(shorthands.chain(["no-redact"]).map(flag::switch));
     let output = output.into_iter().map(|flag| flag.help_heading("output"));
-    [files].into_iter().chain((command.flags)()).chain(output).chain(common_flags()).collect()
+    [files.index(1)].into_iter().chain((command.flags)()).chain(output).chain(common_flags()).collect()
 }
 
 fn common_flags() -> [Arg; 2] {

@@ -1,0 +1,96 @@
+//! Writes starters and unit tests. Neither replaces an existing file.
+
+use super::program::Program;
+use crate::command::{Context, Error};
+use codecheck::lifecycle::{JAVASCRIPT_STARTER, Report};
+use report::check::{Syntax, unit_test};
+use report::printable;
+use std::io::ErrorKind;
+
+const PYTHON_STARTER: &str = include_str!("../../../check/starter.py");
+
+pub(super) fn write_starter(language: &str, path: Option<&str>, context: &Context<'_>) -> Result<(), Error> {
+    let (syntax, default_path, starter) = match language {
+        "python" => (Syntax::Python, "lifecycle.py", PYTHON_STARTER),
+        _ => (Syntax::JavaScript, "lifecycle.js", JAVASCRIPT_STARTER),
+    };
+    let path = path.unwrap_or(default_path);
+    require_extension(path, syntax)?;
+    create(path, starter, context)?;
+    let message = context.message("wrote_starter", &[("path", &shell_word(path))]);
+    context.print(|out| writeln!(out, "{message}"))
+}
+
+/// The destination of `--write-test`, validated before the check runs.
+pub(super) struct TestFile<'a> {
+    path: &'a str,
+    syntax: Syntax,
+    /// The checked file, relative to the test's directory.
+    source: String,
+}
+
+impl<'a> TestFile<'a> {
+    pub(super) fn new(path: &'a str, program: &Program, context: &Context<'_>) -> Result<Self, Error> {
+        let syntax = program.syntax.ok_or_else(|| Error::new("test_needs_file", ""))?;
+        require_extension(path, syntax)?;
+        require_absent(path, context)?;
+        let absolute =
+            |path| context.host.canonicalize(path).map_err(|it| Error::io("cannot_write", path, &it));
+        let directory = path.rfind(['/', '\\']).map_or(".", |end| &path[..=end]);
+        Ok(TestFile {
+            path,
+            syntax,
+            source: relative(&absolute(directory)?, &absolute(&program.source.name)?),
+        })
+    }
+
+    pub(super) fn write(&self, report: &Report, context: &Context<'_>) -> Result<(), Error> {
+        if let Some(test) = unit_test(report, self.syntax, &self.source, context.options.language) {
+            create(self.path, &test, context)?;
+            let runner = if self.syntax == Syntax::Python { "python3" } else { "node --test" };
+            context.notify("wrote_test", &[("path", &shell_word(self.path)), ("runner", &runner)]);
+        } else {
+            context.notify("no_test", &[]);
+        }
+        Ok(())
+    }
+}
+
+fn require_extension(path: &str, syntax: Syntax) -> Result<(), Error> {
+    if Syntax::of(path) == Some(syntax) {
+        return Ok(());
+    }
+    Err(Error::new("wrong_extension", path)
+        .with("extension", if syntax == Syntax::Python { ".py" } else { ".js" }))
+}
+
+fn require_absent(path: &str, context: &Context<'_>) -> Result<(), Error> {
+    match context.host.canonicalize(path) {
+        Ok(_) => Err(Error::new("file_exists", path)),
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+        Err(error) => Err(Error::io("cannot_write", path, &error)),
+    }
+}
+
+fn create(path: &str, text: &str, context: &Context<'_>) -> Result<(), Error> {
+    require_absent(path, context)?;
+    context.host.write_file(path, text.as_bytes()).map_err(|error| Error::io("cannot_write", path, &error))
+}
+
+/// The path from `directory` to `file`, both canonical. It stays absolute if they are on different drives.
+fn relative(directory: &str, file: &str) -> String {
+    let [from, to] = [directory, file].map(|path| path.split_terminator('/').collect::<Vec<_>>());
+    match from.iter().zip(&to).take_while(|(a, b)| a == b).count() {
+        0 => file.to_owned(),
+        shared => "../".repeat(from.len() - shared) + &to[shared..].join("/"),
+    }
+}
+
+/// A path that is safe to paste into a POSIX shell.
+fn shell_word(path: &str) -> String {
+    if path.chars().all(|it| it.is_alphanumeric() || "./_-".contains(it)) {
+        path.to_owned()
+    } else {
+        format!("'{}'", printable(path).replace('\'', r"'\''"))
+    }
+}

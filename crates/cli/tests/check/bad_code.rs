@@ -1,0 +1,89 @@
+//! Code that cannot be checked gets exit status 2 and a reason.
+
+use crate::{ADAPTER, JAVASCRIPT, PYTHON, Project, Run, insert_after};
+use serde_json::Value;
+
+#[track_caller]
+fn error(run: &Run, code: &str) -> Value {
+    let mut report = run.json(2);
+    assert_eq!(report["verdict"], "could_not_check");
+    assert_eq!(report["error"]["code"], code, "{}", report["error"]);
+    report["error"].take()
+}
+
+/// Checks a solution whose `consume` starts with `statement`. Also returns that statement's line.
+fn check_with(file: &str, statement: &str, flags: &[&str]) -> (Run, usize) {
+    let (source, anchor) =
+        if file == "a.py" { (PYTHON, "def consume") } else { (JAVASCRIPT, "function consume") };
+    let (source, line) = insert_after(source, anchor, &format!("        {statement}"));
+    (Project::new().write(file, &source).check(&[&[file], flags].concat()), line)
+}
+
+#[test]
+fn a_syntax_error_or_exception_names_its_line() {
+    for (file, statement, code) in [
+        ("a.py", "if True", "syntax_error"),
+        ("a.py", "json.loads('')", "exception"),
+        ("a.py", "raise SystemExit(0)", "exception"),
+        ("a.py", "input()", "exception"),
+        ("a.js", "if (;", "syntax_error"),
+        ("a.js", "JSON.parse('');", "exception"),
+    ] {
+        let (run, line) = check_with(file, statement, &["--json"]);
+        assert_eq!(error(&run, code)["line"], line, "{statement}");
+    }
+}
+
+#[test]
+fn the_text_shows_the_line_and_escapes_the_programs_output() {
+    let (run, line) = check_with("a.py", r"print('\x1b[2J'); raise ValueError('\x1b[2J')", &["--lang=th"]);
+    run.assert_prints(2, &[&format!("a.py:{line}"), r"ValueError: \u{1b}[2J", "1. demo.consume()", "เริ่มต้น"]);
+    assert!(!(run.stdout + &run.stderr).contains('\u{1b}'));
+}
+
+#[test]
+fn an_empty_file_lacks_the_functions() {
+    for file in ["a.py", "a.js"] {
+        error(&Project::new().write(file, "").check(&[file, "--json"]), "missing_function");
+    }
+}
+
+#[test]
+fn an_endless_loop_or_a_hung_process_times_out() {
+    error(&check_with("a.js", "for (;;);", &["--json", "--timeout=1"]).0, "timeout");
+    error(&Project::new().check(&["--json", "--timeout=1", "--", "sleep", "600"]), "timeout");
+}
+
+#[test]
+fn the_python_adapter_names_the_line_of_an_endless_loop() {
+    let project = Project::new();
+    let run = project
+        .write("a.py", "\n\nwhile True: pass")
+        .check(&["--json", "--", "python3", ADAPTER, "a.py", "2"]);
+    assert_eq!(error(&run, "timeout")["line"], 3);
+}
+
+#[test]
+fn an_early_exit_names_the_call() {
+    for (file, statement) in [("a.py", "import os; os._exit(0)"), ("a.js", "process.exit(0);")] {
+        let error = error(&check_with(file, statement, &["--json"]).0, "missing_reply");
+        assert_eq!(error["run"]["steps"][0]["action"]["kind"], "consume");
+    }
+}
+
+#[test]
+fn stray_output_is_rejected_even_after_the_last_reply() {
+    for script in ["echo hello", "python3 \"$0\" a.py 120; printf hello"] {
+        let run = Project::new().write("a.py", PYTHON).check(&["--json", "--", "sh", "-c", script, ADAPTER]);
+        assert_eq!(error(&run, "stray_output")["detail"], "hello");
+    }
+}
+
+#[test]
+fn nondeterminism_and_hidden_state_never_pass() {
+    error(&check_with("a.py", "import uuid; return uuid.uuid4().hex", &["--json"]).0, "nondeterministic");
+    let source = insert_after(PYTHON, "def redrive", "        self.seen = True").0;
+    let source =
+        insert_after(&source, "def consume", "        if hasattr(self, 'seen'): return 'SUCCEEDED'").0;
+    error(&Project::new().write("a.py", &source).check(&["a.py", "--json"]), "hidden_state");
+}
