@@ -138,9 +138,20 @@ export class CodeLabElement extends ToolShell {
     if (this.check !== check) return;
     this.selectedRun = 0;
     if (check.outcome.kind === 'report') this.panel = 'result';
-    if (check.source === this.#editor.source) this.#editor.mark(verdictOf(check.outcome, this.language).line);
+    const { kind, line } = verdictOf(check.outcome, this.language);
+    if (check.source === this.#editor.source) this.#editor.mark(line);
     this.requestUpdate();
+    await this.updateComplete;
+    if (kind === 'passed' || kind === 'failed') this.#revealResult();
   };
+
+  /** In one column the result starts below the screen. A learner who is typing stays in the editor. */
+  #revealResult(): void {
+    const top = this.renderRoot.querySelector('.panel')?.getBoundingClientRect().top ?? 0;
+    if (this.compact || top < innerHeight * 0.75 || this.#editor.element.matches(':focus-within')) return;
+    const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'auto' : 'smooth';
+    this.renderRoot.querySelector('.dock')?.scrollIntoView({ behavior });
+  }
 
   async #focusOn(selector: string): Promise<void> {
     await this.updateComplete;
@@ -231,7 +242,8 @@ export class CodeLabElement extends ToolShell {
     const verdict: Verdict =
       check && !check.outcome ? { kind: 'running', detail: words.verdict.running } : verdictOf(check?.outcome, language);
     const titles = taskNames.map((name, index) => `${index + 1}. ${words.tasks[name].title}`);
-    const picker = dropdown(words.task, titles, taskNames.indexOf(task), (index) => this.#open({ task: taskNames[index] ?? task }));
+    const list = dropdown(words.task, titles, taskNames.indexOf(task), (index) => this.#open({ task: taskNames[index] ?? task }));
+    const picker = html`<label class="picker">${words.task}${list}</label>`;
     return html`${compact ? html`<h2 class="unseen">${words.title}</h2>${picker}` : labHeading(words.title, words.setup, picker)}
       <div class="workspace ${compact ? 'compact' : ''}">
         <div class="work">

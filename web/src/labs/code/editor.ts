@@ -12,6 +12,7 @@ const theme = EditorView.theme({
   '&.cm-focused': { outline: '3px solid var(--focus)' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55' },
   '.cm-content': { caretColor: 'var(--ink)' },
+  '.cm-line': { paddingLeft: 'calc(4ch + 6px)', textIndent: '-4ch' },
   '.cm-gutters': { color: 'var(--ink-soft)', background: 'var(--page)', borderColor: 'var(--line)' },
   '.cm-marked': { background: 'var(--held-soft)', outline: '1px solid var(--held)', outlineOffset: '-1px' },
   '.tok-keyword': { color: 'var(--hand)' },
@@ -32,6 +33,16 @@ const markedLine = StateField.define<DecorationSet>({
 
 const replacement = (state: EditorState, insert: string): Transaction =>
   state.update({ changes: { from: 0, to: state.doc.length, insert }, annotations: isolateHistory.of('full'), scrollIntoView: true });
+
+/** When typing replaces a selection, Chromium keeps its colour with an inline style, which violates the CSP. */
+const typeOverSelection = EditorView.domEventHandlers({
+  beforeinput({ inputType, data, cancelable }, view) {
+    const { state } = view;
+    if (inputType !== 'insertText' || !data || !cancelable || state.readOnly || state.selection.main.empty) return false;
+    view.dispatch(state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  },
+});
 
 interface EditorOptions {
   /** Under a strict CSP, CodeMirror's styles work only in a shadow root. */
@@ -56,7 +67,7 @@ export class CodeEditor {
     this.#extensions = [
       [javascriptLanguage, syntaxHighlighting(classHighlighter), bracketMatching(), indentOnInput()],
       [theme, lineNumbers(), highlightSpecialChars(), EditorView.lineWrapping, markedLine],
-      history(),
+      [history(), typeOverSelection],
       // Tab is not bound, so it moves the focus as in any other field.
       keymap.of([{ key: 'Mod-Enter', run: submit }, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ tabindex: '0', ...attributes }),

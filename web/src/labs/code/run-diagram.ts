@@ -50,6 +50,10 @@ function routes({ action }: CodeStep, from: StateName | undefined, to: StateName
   }
 }
 
+/** Joins a refusal's arrow to the path above it. The main lab draws its gates in that gap. */
+const junction = ({ edges, gates }: Geometry, edge: 'refused' | 'refusedLate', at: 'redrive' | 'consume') =>
+  svg`<path class="edge idle" d=${edges[edge][0].replace(/V.*/, `V${gates[at][1]}`)} />`;
+
 export interface RunView {
   run: CodeCounterexample;
   /** How many steps are shown. */
@@ -60,12 +64,15 @@ export interface RunView {
 export function runDiagram({ run, position, geometry }: RunView, description: string, words: LabWords): TemplateResult {
   const at = (index: number) => known(stateAt(run, index));
   const shown = run.steps.slice(0, position);
-  const [last, current] = [shown.at(-1), at(position)];
-  const expected = known(last?.expected.record.state);
-  const missed = expected === current ? undefined : expected;
+  const current = at(position);
+  // The first wrong transition is the one to fix; later ones follow from it.
+  const wrongIndex = shown.findIndex(({ differences }) => differences.some(({ field }) => field === 'state'));
+  const wrong = shown[wrongIndex];
+  const missed = known(wrong?.expected.record.state);
   const taken = shown.flatMap((step, index) => routes(step, at(index), at(index + 1), geometry));
   const content = svg`${background(geometry, words)}
-    ${last ? routes(last, at(position - 1), missed, geometry).map((route) => arrow(route, 'ahead')) : nothing}
+    ${junction(geometry, 'refused', 'redrive')}${junction(geometry, 'refusedLate', 'consume')}
+    ${wrong ? routes(wrong, at(wrongIndex), missed, geometry).map((route) => arrow(route, 'ahead')) : nothing}
     ${taken.map((route) => arrow(route, 'taken'))}
     ${stateBoxes(geometry, current, missed)}
     ${current ? envelope(current, geometry) : nothing}`;

@@ -56,6 +56,20 @@ const layout = css`
     text-align: start;
     border-block-start: 1px solid var(--line);
   }
+  th:first-child {
+    width: 9.2rem;
+  }
+  @container (width < 420px) {
+    table {
+      font-size: 0.8rem;
+    }
+    th:first-child {
+      width: 7.8rem;
+    }
+    li {
+      padding-inline: 0.2rem 0;
+    }
+  }
   thead th {
     font-weight: 600;
   }

@@ -1,6 +1,6 @@
 // A handler's run as a sequence diagram. It is an ordered list whose text says everything that the arrows show.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
-import type { HandlerEvent, HandlerService, HandlerStep } from '../../engine/types/code-handler.ts';
+import type { HandlerFault, HandlerService, HandlerStep } from '../../engine/types/code-handler.ts';
 import type { CodeWords } from './texts.ts';
 
 export const sequenceStyles = css`
@@ -52,6 +52,18 @@ export const sequenceStyles = css`
     stroke: currentColor;
     stroke-width: 2;
   }
+  .aligned {
+    display: flex;
+  }
+  .aligned svg {
+    min-width: 0;
+  }
+  .aligned p {
+    flex: none;
+    box-sizing: border-box;
+    max-width: 100%;
+    margin-inline-start: 2px;
+  }
   .sequence .faulty svg {
     color: var(--held);
   }
@@ -94,13 +106,16 @@ function participantsOf({ worker, service, event }: HandlerStep): Participant[] 
   return ends.filter((end) => end !== null);
 }
 
-function describe(event: HandlerEvent, words: CodeWords): unknown {
+/** A read that finds nothing has no JSON value, yet it often explains the run. */
+const emptyRead = (name: string, fault: HandlerFault | null): string | null => (!fault && /\.(get|find)$/.test(name) ? 'undefined' : null);
+
+function describe({ event, fault }: HandlerStep, words: CodeWords): unknown {
   const { events } = words.handler;
   switch (event.kind) {
     case 'call':
     case 'blocked': {
-      const result =
-        event.kind === 'blocked' ? html`<b class="changed">${events.blocked}</b>` : event.result && html`→ <code>${event.result}</code>`;
+      const value = event.kind === 'call' ? (event.result ?? emptyRead(event.name, fault)) : null;
+      const result = event.kind === 'blocked' ? html`<b class="changed">${events.blocked}</b>` : value && html`→ <code>${value}</code>`;
       return html`<code><b>${event.name}</b>(${event.args})</code> ${result} ${event.line ? html`<small>${words.line(event.line)}</small>` : nothing}`;
     }
     case 'deliver':
@@ -139,12 +154,15 @@ export function sequenceDiagram(steps: HandlerStep[], words: CodeWords): Templat
     const ends = participantsOf(step);
     // Any other event with a fault is that fault, and says so itself.
     const isCall = event.kind === 'call';
+    // The spacer is an SVG because its width needs no inline style, which the CSP forbids.
+    const aligned = (label: TemplateResult) =>
+      html`<div class="aligned"><svg width="${Math.min(100, ...ends.map(centre))}%" height="1" aria-hidden="true"></svg>${label}</div>`;
     return html`<li class=${fault ? 'faulty' : ''}>
-      <p class=${fault && !isCall ? 'fault' : ''}>
-        <b aria-hidden="true">${index + 1}.</b> <span class="unseen">${ends.map(name).join(handler.to)}:</span> ${describe(event, words)}
-      </p>
+      ${aligned(html`<p class=${fault && !isCall ? 'fault' : ''}>
+        <b aria-hidden="true">${index + 1}.</b> <span class="unseen">${ends.map(name).join(handler.to)}:</span> ${describe(step, words)}
+      </p>`)}
       <svg width="100%" height="12" aria-hidden="true">${arrow(ends.map(centre), step)}</svg>
-      ${fault && isCall ? html`<p class="fault">${handler.fault(handler.faults[fault])}</p>` : nothing}
+      ${fault && isCall ? aligned(html`<p class="fault">${handler.fault(handler.faults[fault])}</p>`) : nothing}
       ${money.map(({ subject, actual }) => html`<p class="money">${handler.total(subject, actual)}</p>`)}
     </li>`;
   };

@@ -22,6 +22,16 @@ const layout = css`
   p {
     margin: 0;
   }
+  .picker {
+    display: flex;
+    gap: 0.5rem;
+    align-items: center;
+    min-width: 0;
+    white-space: nowrap;
+  }
+  .picker select {
+    min-width: 0;
+  }
   a {
     color: var(--focus);
   }
@@ -70,6 +80,9 @@ const layout = css`
     background: var(--page);
   }
   .dock {
+    position: relative;
+    bottom: 0;
+    scroll-margin-top: 0.5rem;
     box-shadow: none;
   }
   .dock progress {

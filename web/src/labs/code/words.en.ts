@@ -41,7 +41,7 @@ export const words = {
       'Each function changes `record` in place and returns its state. To refuse, `return hold(record, reason)` before any counter changes.',
     receive: [
       'Unless the state is `READY`, change nothing.',
-      'Check `operation_id_changed`, then `body_changed` (see below).',
+      'Hold for `operation_id_changed`, then `body_changed` (see below). Here, returning `HELD` without the reason is also accepted.',
       'Reset `receives_this_cycle` and make up to `MAX_RECEIVES` attempts, each adding 1 to both receive counters. End in `SUCCEEDED` as soon as the schema is supported, or else in `QUARANTINED`.',
     ],
     redrive: 'Hold the message with the first reason that applies, in this order:',

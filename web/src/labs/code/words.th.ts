@@ -40,7 +40,7 @@ export const words: CodeWords = {
     intro: 'แต่ละฟังก์ชันแก้ `record` โดยตรงแล้วคืนสถานะ ถ้าจะปฏิเสธ ให้ `return hold(record, reason)` ก่อนเปลี่ยนตัวนับใด ๆ',
     receive: [
       'ถ้าสถานะไม่ใช่ `READY` ไม่ต้องเปลี่ยนอะไร',
-      'ตรวจ `operation_id_changed` แล้วตามด้วย `body_changed` (ดูด้านล่าง)',
+      'ตรวจ `operation_id_changed` แล้วตามด้วย `body_changed` (ดูด้านล่าง) ถ้าเข้าเงื่อนไขให้ hold ฟังก์ชันนี้จะคืนเพียง `HELD` โดยไม่มีเหตุผลก็ได้',
       'ตั้ง `receives_this_cycle` เป็น 0 แล้วลองไม่เกิน `MAX_RECEIVES` ครั้ง แต่ละครั้งเพิ่มตัวนับการรับทั้งสองตัว ถ้ารองรับ schema ให้จบที่ `SUCCEEDED` ทันที มิฉะนั้นจบที่ `QUARANTINED`',
     ],
     redrive: 'ตรวจตามลำดับนี้ และ hold ด้วยเหตุผลแรกที่เข้าเงื่อนไข',
