@@ -77,6 +77,7 @@ export async function formFiles(root: string, chunks: Chunks): Promise<Record<st
     css: readStyles(`${web}/src/pages/frame.css`),
     body: languages.map((language) => `<p lang="${language}">${pageWords[language].site.notStarted}</p>`).join('\n'),
     loadsLabs: true,
+    hasSandbox: true,
   });
   for (const [file, labs] of Object.entries({
     'dlq-lab.html': names.filter((name) => inForms.includes(name)),
@@ -89,6 +90,7 @@ export async function formFiles(root: string, chunks: Chunks): Promise<Record<st
       css: `${readStyles(`${web}/src/pages/standalone.css`)}\n${figureStyles()}`,
       body: allPages(web, labs),
       loadsLabs: false,
+      hasSandbox: labs.includes('code'),
     });
   }
   return written;

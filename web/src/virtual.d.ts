@@ -4,6 +4,12 @@ declare module 'virtual:rules' {
   export default rules;
 }
 
+declare module 'virtual:sandbox-runner' {
+  /** A script that assigns the exports of `labs/code/sandbox/runner.ts` to the variable `runner`. */
+  const script: string;
+  export default script;
+}
+
 declare module 'core:*-worker' {
   /** The address of the worker's script. */
   const url: () => string;
@@ -28,7 +34,7 @@ declare module 'virtual:forms' {
 /** Not yet in TypeScript's own DOM types. */
 interface Window {
   readonly trustedTypes?: {
-    createPolicy(name: string, rules: { createScriptURL(url: string): string }): { createScriptURL(url: string): unknown };
+    createPolicy<Rule extends string>(name: string, rules: Record<Rule, (input: string) => string>): Record<Rule, (input: string) => unknown>;
   };
 }
 
