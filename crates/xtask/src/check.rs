@@ -1,8 +1,7 @@
 //! What can be seen without running the lab: formatting, lints, tidy rules, types, released interfaces.
 
 use crate::failure::Outcome;
-use crate::files::files;
-use crate::process::{cargo, npm_tool, program, run};
+use crate::process::{cargo, npm_tool, run};
 use crate::setup::{self, WASM};
 use crate::{api, concurrently, in_turn, modules, parts, python, tidy, types};
 
@@ -23,13 +22,7 @@ pub(crate) fn check() -> Outcome {
 
 fn format() -> Outcome {
     parts::begin("formatting");
-    run(&mut cargo(&["fmt", "--all", "--check"]), "Run `cargo fmt --all`.")?;
-    // A macro declares the rule modules, and `cargo fmt` does not expand macros.
-    let rules = files()?.into_iter().filter(|it| it.starts_with("crates/settings/src/rules/"));
-    run(
-        program("rustfmt", &["--edition", "2024", "--check"]).args(rules),
-        "Run `rustfmt --edition 2024 crates/settings/src/rules/*.rs`.",
-    )
+    run(&mut cargo(&["fmt", "--all", "--check"]), "Run `cargo fmt --all`.")
 }
 
 fn biome() -> Outcome {

@@ -9,8 +9,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Warning,
     harm: Harm::Lost,
     title: Text {
-        en: "the queue is deleted with its last consumer",
-        th: "คิวถูกลบเมื่อไม่เหลือ consumer",
+        en: "the queue is deleted with its last consumer", th: "คิวถูกลบเมื่อไม่เหลือ consumer"
     },
     message: Text {
         en: "When its last consumer disconnects, this queue is deleted with its messages.",

@@ -43,13 +43,20 @@ const AMPLE_RETENTION: i64 = 86_400_000;
 fn check(queue: &Queue) -> Vec<Violation> {
     // A queue with a DLQ is meant to lose nothing, and a stated outage length is a requirement.
     let is_deliberate = queue.bounds.unread == Bounds::default().unread
-        && queue.model.fact(SettingId::RETENTION).known().is_some_and(|it| it > AMPLE_RETENTION || !queue.model.behavior.has_letters);
-    queue.if_reachable(Hazard::ExpiredUnread, |found| Violation {
-        message: found.measure.after.and(Some(AFTER)),
-        span: queue.span_of(SettingId::RETENTION),
-        assumptions: vec![queue.outage()],
-        fix: queue.fix(Remedy::RetainThroughOutage, Applicability::NeedsDecision),
-        adjustable: Some(SettingId::RETENTION),
-        ..found
-    }.note_if(is_deliberate, Assumption::EXPLICIT_CHOICE))
+        && queue
+            .model
+            .fact(SettingId::RETENTION)
+            .known()
+            .is_some_and(|it| it > AMPLE_RETENTION || !queue.model.behavior.has_letters);
+    queue.if_reachable(Hazard::ExpiredUnread, |found| {
+        Violation {
+            message: found.measure.after.and(Some(AFTER)),
+            span: queue.span_of(SettingId::RETENTION),
+            assumptions: vec![queue.outage()],
+            fix: queue.fix(Remedy::RetainThroughOutage, Applicability::NeedsDecision),
+            adjustable: Some(SettingId::RETENTION),
+            ..found
+        }
+        .note_if(is_deliberate, Assumption::EXPLICIT_CHOICE)
+    })
 }

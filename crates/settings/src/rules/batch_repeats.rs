@@ -31,10 +31,13 @@ pub(crate) static RULE: Rule = Rule {
     check,
 };
 
-const NOT_IDEMPOTENT: Assumption = Assumption::new("not_idempotent", Text {
- en: "Assumes that the handler throws on a failure and is not idempotent.",
- th: "สมมติว่า handler throw error เมื่อล้มเหลว และไม่เป็น idempotent",
-});
+const NOT_IDEMPOTENT: Assumption = Assumption::new(
+    "not_idempotent",
+    Text {
+        en: "Assumes that the handler throws on a failure and is not idempotent.",
+        th: "สมมติว่า handler throw error เมื่อล้มเหลว และไม่เป็น idempotent",
+    },
+);
 
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::RedeliveredWithBatch, |found| {
@@ -46,10 +49,12 @@ fn check(queue: &Queue) -> Vec<Violation> {
         let is_partial = queue.model.fact(SettingId::PARTIAL_BATCH_RESPONSE).known() == Some(1);
         let is_default = !is_partial && queue.model.fact(SettingId::BATCH_SIZE).is_default();
         Violation {
- assumptions: if is_partial { Vec::new() } else { vec![NOT_IDEMPOTENT] },
+            assumptions: if is_partial { Vec::new() } else { vec![NOT_IDEMPOTENT] },
             span: queue.span_of(SettingId::BATCH_SIZE).or(queue.model.consumer_span),
             fix: queue.fix(Remedy::IsolateFailures, applicability),
             ..found
-        }.note_if(is_default, Assumption::DEFAULT_INSTALLATION).note_if(is_partial, Assumption::EXPLICIT_CHOICE)
+        }
+        .note_if(is_default, Assumption::DEFAULT_INSTALLATION)
+        .note_if(is_partial, Assumption::EXPLICIT_CHOICE)
     })
 }

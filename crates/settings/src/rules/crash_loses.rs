@@ -33,7 +33,11 @@ fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::LostInCrash, |found| Violation {
         span: queue.span_of(SettingId::ACKS_LATE),
         fix: queue.fix(Remedy::AcknowledgeLate, Applicability::NeedsHandlerChange),
-        assumptions: vec![queue.span_of(SettingId::ACKS_LATE).map_or(Assumption::DEFAULT_INSTALLATION, |_| Assumption::EXPLICIT_CHOICE)],
+        assumptions: vec![
+            queue
+                .span_of(SettingId::ACKS_LATE)
+                .map_or(Assumption::DEFAULT_INSTALLATION, |_| Assumption::EXPLICIT_CHOICE),
+        ],
         ..found
     })
 }

@@ -8,8 +8,7 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Warning,
     harm: Harm::Lost,
     title: Text {
-        en: "the queue expires when unused",
-        th: "คิวหมดอายุเมื่อไม่มีการใช้งาน",
+        en: "the queue expires when unused", th: "คิวหมดอายุเมื่อไม่มีการใช้งาน"
     },
     message: Text {
         en: "Without a consumer, this queue expires and its messages are deleted.",

@@ -44,10 +44,13 @@ const ON_ARRIVAL: Text = Text {
     th: "หลัง consumer ล่ม ข้อความอาจหมดอายุทันทีที่ถึง DLQ",
 };
 
-const DLQ_CONSUMED: Assumption = Assumption::new("dlq_consumed", Text {
- en: "A function consumes this DLQ, so messages expire only while it fails too.",
- th: "มี function อ่าน DLQ นี้อยู่ ข้อความจึงหมดอายุเฉพาะเมื่อ function นั้นล้มเหลวด้วย",
-});
+const DLQ_CONSUMED: Assumption = Assumption::new(
+    "dlq_consumed",
+    Text {
+        en: "A function consumes this DLQ, so messages expire only while it fails too.",
+        th: "มี function อ่าน DLQ นี้อยู่ ข้อความจึงหมดอายุเฉพาะเมื่อ function นั้นล้มเหลวด้วย",
+    },
+);
 
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::ExpiredInDlq, |found| {
@@ -56,13 +59,14 @@ fn check(queue: &Queue) -> Vec<Violation> {
         let outage = (retention > found.measure.kept).then(|| queue.outage());
         let needs_outage = retention.is_some_and(|it| it >= queue.bounds.look);
         Violation {
- severity: needs_outage.then_some(Severity::Warning),
+            severity: needs_outage.then_some(Severity::Warning),
             message: found.measure.kept.map(|kept| if kept == 0 { ON_ARRIVAL } else { KEPT }),
             span: queue.span_of(SettingId::DLQ_RETENTION).or(queue.model.dlq_span),
             assumptions: outage.into_iter().chain([queue.dlq_review()]).collect(),
             fix: queue.fix(Remedy::ExtendDlqRetention, Applicability::Safe),
             adjustable: Some(SettingId::DLQ_RETENTION),
             ..found
-        }.note_if(queue.model.aws.has_dlq_consumer, DLQ_CONSUMED)
+        }
+        .note_if(queue.model.aws.has_dlq_consumer, DLQ_CONSUMED)
     })
 }

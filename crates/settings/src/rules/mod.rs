@@ -3,43 +3,64 @@
 mod rule;
 mod violation;
 
+pub(crate) mod auto_delete_queue;
+pub(crate) mod backlog_expires;
+pub(crate) mod batch_repeats;
+pub(crate) mod crash_loses;
+pub(crate) mod dead_untried;
+pub(crate) mod deploy_refused;
+pub(crate) mod dies_before_dlq;
+pub(crate) mod expiring_queue;
+pub(crate) mod failures_ignored;
+pub(crate) mod filter_deletes;
+pub(crate) mod ignored_setting;
+pub(crate) mod letters_at_most_once;
+pub(crate) mod letters_expire;
+pub(crate) mod letters_nowhere;
+pub(crate) mod looking_deletes;
+pub(crate) mod no_letters;
+pub(crate) mod non_durable_queue;
+pub(crate) mod one_try;
+pub(crate) mod order_breaks;
+pub(crate) mod overflow_deletes;
+pub(crate) mod poison_blocks;
+pub(crate) mod poison_loops;
+pub(crate) mod push_drops;
+pub(crate) mod run_outlives_lease;
+pub(crate) mod wait_outlives_lease;
+pub(crate) mod worker_lost_acked;
+pub(crate) mod wrong_letterbox;
+
 pub use rule::{Harm, Rule, Severity, Text};
 pub(crate) use violation::{Queue, Violation};
 
-macro_rules! rules {
-    ($($name:ident,)*) => {
-        $(pub(crate) mod $name;)*
-        static RULES: &[&Rule] = &[$(&$name::RULE),*];
-    };
-}
-
-// The most harmful first.
-rules! {
-    no_letters,
-    failures_ignored,
-    dies_before_dlq,
-    letters_expire,
-    backlog_expires,
-    filter_deletes,
-    wrong_letterbox,
-    push_drops,
-    letters_nowhere,
-    letters_at_most_once,
-    looking_deletes,
-    crash_loses,
-    worker_lost_acked,
-    ignored_setting,
-    overflow_deletes,
-    non_durable_queue,
-    auto_delete_queue,
-    expiring_queue,
-    deploy_refused,
-    poison_blocks,
-    poison_loops,
-    run_outlives_lease,
-    wait_outlives_lease,
-    batch_repeats,
-    one_try,
-    dead_untried,
-    order_breaks,
-}
+/// The most harmful first.
+static RULES: &[&Rule] = &[
+    &no_letters::RULE,
+    &failures_ignored::RULE,
+    &dies_before_dlq::RULE,
+    &letters_expire::RULE,
+    &backlog_expires::RULE,
+    &filter_deletes::RULE,
+    &wrong_letterbox::RULE,
+    &push_drops::RULE,
+    &letters_nowhere::RULE,
+    &letters_at_most_once::RULE,
+    &looking_deletes::RULE,
+    &crash_loses::RULE,
+    &worker_lost_acked::RULE,
+    &ignored_setting::RULE,
+    &overflow_deletes::RULE,
+    &non_durable_queue::RULE,
+    &auto_delete_queue::RULE,
+    &expiring_queue::RULE,
+    &deploy_refused::RULE,
+    &poison_blocks::RULE,
+    &poison_loops::RULE,
+    &run_outlives_lease::RULE,
+    &wait_outlives_lease::RULE,
+    &batch_repeats::RULE,
+    &one_try::RULE,
+    &dead_untried::RULE,
+    &order_breaks::RULE,
+];

@@ -8,10 +8,7 @@ pub(crate) static RULE: Rule = Rule {
     id: "non_durable_queue",
     severity: Severity::Warning,
     harm: Harm::Lost,
-    title: Text {
-        en: "the queue is not durable",
-        th: "คิวไม่เป็น durable",
-    },
+    title: Text { en: "the queue is not durable", th: "คิวไม่เป็น durable" },
     message: Text {
         en: "A broker restart deletes this queue and its messages.",
         th: "เมื่อ broker restart คิวนี้จะถูกลบพร้อมข้อความทั้งหมด",

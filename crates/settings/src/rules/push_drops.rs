@@ -36,10 +36,13 @@ const ATTEMPTS: Text = Text {
     th: "event แบบ asynchronous จะถูกทิ้งหลังล้มเหลว {attempts} ครั้ง",
 };
 
-const NEXT_RUN: Assumption = Assumption::new("next_run", Text {
- en: "Only a schedule invokes this function. Assumes that the next run makes up for a failed one.",
- th: "function นี้ถูกเรียกจาก schedule เท่านั้น สมมติว่ารอบถัดไปชดเชยรอบที่ล้มเหลวได้",
-});
+const NEXT_RUN: Assumption = Assumption::new(
+    "next_run",
+    Text {
+        en: "Only a schedule invokes this function. Assumes that the next run makes up for a failed one.",
+        th: "function นี้ถูกเรียกจาก schedule เท่านั้น สมมติว่ารอบถัดไปชดเชยรอบที่ล้มเหลวได้",
+    },
+);
 
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::EventDiscarded, |found| Violation {

@@ -37,10 +37,13 @@ const AFTER: Text = Text {
     th: "ถ้าข้อความที่รับมาแล้วรอ handler นานกว่า {after} อาจถูกประมวลผลซ้ำ",
 };
 
-const THROTTLED_BATCH: Assumption = Assumption::new("throttled_batch", Text {
- en: "Assumes that a throttled batch can wait for one function timeout, and then run for as long.",
- th: "สมมติว่า batch ที่ถูก throttle อาจรอนานเท่า timeout ของ function แล้วทำงานจนครบ timeout",
-});
+const THROTTLED_BATCH: Assumption = Assumption::new(
+    "throttled_batch",
+    Text {
+        en: "Assumes that a throttled batch can wait for one function timeout, and then run for as long.",
+        th: "สมมติว่า batch ที่ถูก throttle อาจรอนานเท่า timeout ของ function แล้วทำงานจนครบ timeout",
+    },
+);
 
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::RedeliveredWhileWaiting, |found| Violation {

@@ -36,7 +36,11 @@ fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::CrashAcknowledged, |found| Violation {
         span: queue.span_of(SettingId::REJECT_ON_WORKER_LOST).or(queue.span_of(SettingId::ACKS_LATE)),
         fix: queue.fix(Remedy::RequeueOnWorkerLost, Applicability::NeedsDecision),
-        assumptions: vec![queue.span_of(SettingId::REJECT_ON_WORKER_LOST).map_or(Assumption::DEFAULT_INSTALLATION, |_| Assumption::EXPLICIT_CHOICE)],
+        assumptions: vec![
+            queue
+                .span_of(SettingId::REJECT_ON_WORKER_LOST)
+                .map_or(Assumption::DEFAULT_INSTALLATION, |_| Assumption::EXPLICIT_CHOICE),
+        ],
         ..found
     })
 }
