@@ -68,9 +68,24 @@ impl ConfigAnalyzer {
         settings::text_of(link)
     }
 
-    /// The size of the largest file that is checked, in bytes.
-    pub fn max_file_size() -> usize {
-        settings::MAX_FILE_SIZE
+    /// The size limit in bytes for a file that starts like this.
+    pub fn size_limit(start: &[u8]) -> usize {
+        settings::size_limit(start)
+    }
+
+    /// Which of the files that `is_relevant` rejected are imported or included by the others.
+    pub fn referenced_files(
+        names: Vec<String>,
+        contents: Vec<Uint8Array>,
+        mut rejected: Vec<String>,
+    ) -> Vec<String> {
+        let paths: Vec<_> = rejected.iter().map(String::as_str).collect();
+        let found: BTreeSet<_> = settings::referenced_files(&Files::new(names, contents).inputs(), &paths)
+            .into_iter()
+            .map(str::to_owned)
+            .collect();
+        rejected.retain(|it| found.contains(it));
+        rejected
     }
 
     /// Whether a file in a folder is worth reading.

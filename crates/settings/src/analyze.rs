@@ -3,7 +3,7 @@
 use crate::checker::Checker;
 use crate::error::SyntaxError;
 use crate::order::Searches;
-use crate::readers::{Context, Reader, Scope, detect};
+use crate::readers::{Context, Reader, Scope, detect, missing_includes};
 use crate::source::{SourceFile, Sources};
 use crate::{
     Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, Rule, Severity, answers, filter,
@@ -108,6 +108,7 @@ impl<'a> Engine<'a> {
                 analysis.errors.push(error.in_file(file));
                 Vec::new()
             });
+            analysis.errors.extend(missing_includes(file, context));
             for reader in readers {
                 if let Scope::Project { group, .. } = reader.scope {
                     let (_, _, files) = deferred.entry(reader.system).or_insert((reader, group, Vec::new()));

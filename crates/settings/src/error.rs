@@ -20,7 +20,7 @@ pub struct Error {
     pub line: u32,
     /// The column in characters, from 1.
     pub column: u32,
-    /// The rule or answer ID that the error is about.
+    /// The rule ID, answer ID or included path that the error is about.
     pub subject: Option<String>,
     /// The start of that line. It is not serialized, because it may contain secrets.
     #[serde(skip)]
@@ -33,7 +33,7 @@ pub struct Error {
 pub enum ErrorKind {
     /// The input is blank.
     Empty,
-    /// The input exceeds [`MAX_FILE_SIZE`](crate::MAX_FILE_SIZE).
+    /// The input exceeds its [`size_limit`](crate::size_limit).
     TooLarge,
     /// The input is binary.
     NotText,
@@ -65,6 +65,8 @@ pub enum ErrorKind {
     UnusedAnswer,
     /// A `dlq-lab:` comment is malformed.
     InvalidDirective,
+    /// `serverless.yml` includes functions or resources from a file that could not be read.
+    MissingInclude,
 }
 
 impl ErrorKind {
@@ -87,6 +89,7 @@ impl ErrorKind {
         Self::UnknownAnswer,
         Self::UnusedAnswer,
         Self::InvalidDirective,
+        Self::MissingInclude,
     ];
 
     /// The stable code.
@@ -109,6 +112,7 @@ impl ErrorKind {
             Self::UnknownAnswer => "unknown_answer",
             Self::UnusedAnswer => "unused_answer",
             Self::InvalidDirective => "invalid_directive",
+            Self::MissingInclude => "missing_include",
         }
     }
 

@@ -65,7 +65,8 @@ pub(crate) fn errors(analysis: &mut Analysis, sources: &Sources, options: &Optio
     let mut seen = BTreeSet::new();
     for error in std::mem::take(&mut analysis.errors) {
         let list = match (error.kind, sources.named(&error.file)) {
-            _ if !seen.insert((error.file.clone(), error.code())) => continue,
+            _ if !seen.insert((error.file.clone(), error.code(), error.subject.clone())) => continue,
+            (ErrorKind::MissingInclude, _) => &mut analysis.errors,
             (ErrorKind::CdkSource, _) => &mut analysis.warnings,
             _ if !options.discovered.contains(&error.file) => &mut analysis.errors,
             (ErrorKind::Empty | ErrorKind::NotRecognized, _) => continue,

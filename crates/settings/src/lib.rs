@@ -27,6 +27,7 @@ mod error;
 mod source;
 mod setting;
 mod relevance;
+mod references;
 mod units;
 mod answers;
 mod filter;
@@ -72,13 +73,14 @@ pub use error::{Error, ErrorKind};
 pub use fix::{Applicability, FileChange, Fix, TextEdit};
 pub use link::text_of;
 pub use order::{Event, Step};
+pub use references::referenced_files;
 pub use relevance::{is_candidate, is_relevant};
 pub use replay::Margins;
 pub use rewrite::FixedFile;
 pub use rules::{Harm, Rule, Severity, Text};
 pub use scanner::Input;
 pub use setting::SettingId;
-pub use source::{Location, MAX_FILE_SIZE};
+pub use source::{Location, MAX_FILE_SIZE, MAX_PLAN_SIZE, size_limit};
 
 pub use bounds::Bounds;
 pub use compat::{

@@ -112,6 +112,10 @@ impl FileType {
                 "attempts",
                 "lockduration",
                 "queue.add",
+                "queue('",
+                "queue(\"",
+                "worker('",
+                "worker(\"",
             ],
             Self::Ruby => &["sidekiq"],
             Self::Jvm => &["kafka", "retryabletopic", "defaulterrorhandler"],
@@ -126,9 +130,18 @@ pub(crate) fn base_name(path: &str) -> &str {
 
 /// Whether a file of this name is worth reading when a directory is checked.
 pub fn is_candidate(name: &str) -> bool {
-    const GENERATED: [&str; 6] =
-        ["package-lock.json", "pnpm-lock.yaml", "npm-shrinkwrap.json", ".min.js", ".bundle.js", ".d.ts"];
-    FileType::of(name).is_some() && !GENERATED.iter().any(|it| name.ends_with(it))
+    const UNRELATED: [&str; 9] = [
+        "package-lock.json",
+        "pnpm-lock.yaml",
+        "npm-shrinkwrap.json",
+        ".min.js",
+        ".bundle.js",
+        ".d.ts",
+        ".conf.template",
+        ".env.template",
+        ".sh.template",
+    ];
+    FileType::of(name).is_some() && !UNRELATED.iter().any(|it| name.ends_with(it))
 }
 
 /// Whether a file found in a directory should be passed to [`analyze`](crate::analyze()).

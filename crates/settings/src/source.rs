@@ -11,8 +11,18 @@ use std::cell::{Cell, OnceCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The largest input that is read, in bytes.
+/// The largest input that is read, in bytes, unless it is a Terraform plan or state.
 pub const MAX_FILE_SIZE: usize = 1 << 20;
+
+/// The largest output of `terraform show -json` that is read, in bytes.
+pub const MAX_PLAN_SIZE: usize = 32 << 20;
+
+/// The size limit for a file that starts with these bytes.
+pub fn size_limit(start: &[u8]) -> usize {
+    let head = decode(&start[..start.len().min(256)]).text;
+    let is_plan = ["\"format_version\"", "\"terraform_version\""].iter().all(|it| head.contains(it));
+    if is_plan { MAX_PLAN_SIZE } else { MAX_FILE_SIZE }
+}
 
 /// The longest line that is quoted in a diagnostic, in bytes. Longer ones are generated or minified.
 const MAX_QUOTED_LINE: usize = 1000;
@@ -75,7 +85,7 @@ pub(crate) struct SourceFile {
 impl SourceFile {
     fn decode(id: FileId, input: &Input) -> Result<Self, ErrorKind> {
         const INVISIBLE: [char; 3] = ['\u{200b}', '\u{feff}', '\u{2060}'];
-        if input.bytes.len() > MAX_FILE_SIZE {
+        if input.bytes.len() > size_limit(input.bytes) {
             return Err(ErrorKind::TooLarge);
         }
         // Invalid bytes are tolerated: comments may be in a legacy encoding, and settings are ASCII.

@@ -8,6 +8,12 @@ use std::collections::BTreeSet;
 /// How `serverless.yml` includes another file.
 const INCLUDE: &str = "{file(";
 
+/// The base names of the files that a text includes.
+pub(crate) fn included_names(text: &str) -> impl Iterator<Item = &str> {
+    let paths = text.split(INCLUDE).skip(1).filter_map(|it| it.split(')').next());
+    paths.map(|it| base_name(it.trim_matches([' ', '"', '\''])))
+}
+
 /// Each CloudFormation template is a unit, and so is all Terraform. The readers divide a unit further into projects.
 pub(crate) fn partition<'a>(inputs: impl Iterator<Item = Input<'a>>) -> Vec<Vec<Input<'a>>> {
     let (mut templates, mut terraform, mut rest) = (Vec::new(), Vec::new(), Vec::new());
@@ -18,8 +24,7 @@ pub(crate) fn partition<'a>(inputs: impl Iterator<Item = Input<'a>>) -> Vec<Vec<
             Some(FileType::Document) | None if input.bytes.len() <= MAX_FILE_SIZE => {
                 let text = decode(input.bytes).text;
                 if text.contains(INCLUDE) {
-                    let paths = text.split(INCLUDE).skip(1).filter_map(|it| it.split(')').next());
-                    included.extend(paths.map(|it| base_name(it.trim_matches([' ', '"', '\''])).to_owned()));
+                    included.extend(included_names(&text).map(str::to_owned));
                     rest.push(input);
                 } else if text.contains("AWS::") {
                     templates.push(input);

@@ -182,3 +182,25 @@ fn fixes_keep_quotes_comments_indentation_and_parameters() {
 fn a_retention_of_one_day_is_a_warning_on_a_queue_with_a_dlq() {
     assert!(summary(&check(&[input!("07-pipeline-one-day.tf")]))[0].contains("backlog_expires:Warning"));
 }
+
+#[test]
+fn a_discarded_event_is_a_note_if_s3_keeps_its_object() {
+    for (events, expected) in
+        [("{ s3: a }", "f push_drops:Note"), ("{ s3: a }, { sns: b }", "f push_drops:Warning")]
+    {
+        assert_eq!(summary(&check_text(&format!("functions:\n  f:\n    events: [{events}]\n"))), [expected]);
+    }
+}
+
+#[test]
+fn dlq_retention_is_a_note_if_days_are_left_after_an_outage() {
+    for (days, expected) in [(5, "Q letters_expire:Warning"), (7, "Q letters_expire:Note")] {
+        let template = format!(
+            "Resources:\n  Q:\n    Type: AWS::SQS::Queue\n    Properties:\n      MessageRetentionPeriod: 604800\n      \
+             RedrivePolicy: {{ deadLetterTargetArn: !GetAtt D.Arn, maxReceiveCount: 5 }}\n  \
+             D:\n    Type: AWS::SQS::Queue\n    Properties:\n      MessageRetentionPeriod: {}\n",
+            days * 86_400
+        );
+        assert_eq!(summary(&check_text(&template)), [expected]);
+    }
+}

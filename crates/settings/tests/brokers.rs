@@ -269,3 +269,20 @@ fn a_placeholder_is_resolved_from_a_file_without_consumer_settings() {
     let config = ("src/main/resources/application.yml", "app:\n  attempts: 8\n");
     assert_eq!(summary(&project(&[("src/main/java/A.java", &code), config])), "no_letters:8");
 }
+
+#[test]
+fn a_recoverer_that_formats_a_log_message_discards_outside_of_tests() {
+    let code = "new DefaultErrorHandler((r, e) -> log.warn(\"at %d\".formatted(r.offset())), new FixedBackOff(0, 1));";
+    for (set, expected) in
+        [("main", "no_letters:2"), ("it", "(no_letters:2)"), ("integrationTest", "(no_letters:2)")]
+    {
+        assert_eq!(summary(&project(&[(&format!("src/{set}/java/A.java"), code)])), expected);
+    }
+}
+
+#[test]
+fn a_delay_queue_on_the_default_exchange_needs_no_bindings() {
+    let text = r#"{"exchanges": [], "bindings": [], "queues": [{"name": "retry", "durable": true,
+        "arguments": {"x-dead-letter-exchange": "", "x-message-ttl": 1000}}]}"#;
+    assert_eq!(summary(&check(text)), "");
+}

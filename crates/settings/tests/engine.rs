@@ -52,6 +52,7 @@ fn a_walk_reports_only_files_that_may_hide_a_queue() {
         ("tsconfig.json", "{ // comment\n"),
         ("compose.yaml", "services:\n  kafka:\n    image: kafka\n"),
         ("README.md", TERRAFORM),
+        ("proxy.conf.template", "{ proxy_pass http://kafka:8080; }"),
         ("dns/main.tf", "resource \"aws_route53_zone\" \"a\" {}\n"),
         ("video.ts", "GGGG\0\0\0\0"),
         ("huge.json", &" ".repeat(MAX_FILE_SIZE + 1)),

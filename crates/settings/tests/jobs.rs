@@ -142,8 +142,9 @@ fn sidekiq_options_are_resolved_or_unknown() {
     expect(&[case!("19-sidekiq-hash.rb")], "(one_try) no_letters");
     let base = ("base.rb", "class Base\n  LOSSY = { dead: false }.freeze\n  sidekiq_options retry: 3\nend\n");
     for (body, expected) in [
-        ("OPTIONS = { 'dead' => false }.freeze\n  sidekiq_options OPTIONS", "no_letters"),
-        ("sidekiq_options Base::LOSSY.merge(queue: :low)", "no_letters"),
+        ("OPTIONS = { 'dead' => false }.freeze\n  sidekiq_options OPTIONS", "(no_letters)"),
+        ("sidekiq_options Base::LOSSY.merge(queue: :low)", "(no_letters)"),
+        ("sidekiq_options retry: 0, dead: false", "(one_try) no_letters"),
         ("sidekiq_options(**OTHER, retry: 2)", "?OTHER.dead"),
         ("include Sidekiq::Job\n=begin\n  sidekiq_options retry: false\n=end", ""),
         ("sidekiq_options dead: false\n  sidekiq_retries_exhausted { |job| save(job) }", "(no_letters)"),
@@ -173,4 +174,57 @@ fn truncated_programs_are_checked_or_refused() {
             }
         }
     }
+}
+
+#[test]
+fn bullmq_options_come_from_exports_and_constant_functions() {
+    for (definition, usage, expected) in [
+        ("module.exports.options = OBJECT;", "options", "no_letters"),
+        ("export function options(): JobsOptions {\n  return OBJECT;\n}", "options()", "no_letters"),
+        ("export const options = () => (OBJECT);", "options()", "no_letters"),
+        (
+            "export function options() { if (a) return b; return OBJECT; }",
+            "options()",
+            "?options.attempts ?options.removeOnFail",
+        ),
+    ] {
+        let queue = format!(
+            "import {{ options }} from './shared';\nnew Queue('a', {{ defaultJobOptions: {usage} }});"
+        );
+        let shared = definition.replace("OBJECT", "{ attempts: 3, removeOnFail: true }");
+        expect(&[("queue.ts", &queue), ("shared.ts", &shared)], expected);
+    }
+}
+
+#[test]
+fn bullmq_workers_find_queues_that_are_named_indirectly() {
+    for (definition, name) in [
+        ("export const makeQueue = (id: string) => new Queue(id, OPTIONS);", "'mail'"),
+        ("const mail = new Queue('a', OPTIONS);", "mail.name"),
+        ("export class Mail {\n  static queue = new Queue('a', OPTIONS);\n}", "Mail.queue.name"),
+    ] {
+        let queue =
+            definition.replace("OPTIONS", "{ defaultJobOptions: { attempts: 3, removeOnFail: true } }");
+        let worker =
+            format!("import {{ Worker }} from 'bullmq';\nnew Worker({name}, run).on('failed', save);");
+        expect(&[("a.ts", &worker), ("b.ts", "makeQueue('mail');"), ("c.ts", &queue)], "(no_letters)");
+    }
+}
+
+#[test]
+fn no_fix_limits_celery_tasks_to_seconds() {
+    let config = "task_acks_late = True\ntask_reject_on_worker_lost = True\n\
+        broker_transport_options = {'visibility_timeout': 20}\n";
+    let analysis = check(&[("celeryconfig.py", config)]);
+    let found: Vec<_> = analysis.diagnostics().map(|(_, it)| (it.rule.id, it.fix.is_some())).collect();
+    assert_eq!(found, [("run_outlives_lease", false)]);
+}
+
+#[test]
+fn a_celery_config_module_may_create_its_own_app() {
+    let config = "other = Celery('b')\nother.conf.update(task_acks_late=True, task_reject_on_worker_lost=True, task_time_limit=60)\n";
+    expect(
+        &[("app.py", "app = Celery('a')\napp.config_from_object('base')\n"), ("base.py", config)],
+        "(crash_loses)",
+    );
 }

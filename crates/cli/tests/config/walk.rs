@@ -42,3 +42,58 @@ fn a_broken_file_is_never_called_clean() {
     repository.run(". --csv --strict").assert_prints(1, &["b/main.tf:"]);
     repository.run("a b/main.tf").assert_prints(2, &["ends_too_early"]);
 }
+
+#[test]
+fn imported_and_included_files_are_read_without_a_queue_keyword() {
+    let repository = Repository::new(&[
+        (
+            "js/a.ts",
+            "import { KEEP } from './keep';\nnew Queue('a', { defaultJobOptions: { removeOnFail: KEEP } });",
+        ),
+        ("js/keep.ts", "import { MINUTE } from './units';\nexport const KEEP = { age: MINUTE };"),
+        ("js/units.ts", "export const MINUTE = 60;"),
+        ("js/other.ts", "export const MINUTE = 1;"),
+        (
+            "py/a.py",
+            "from .limits import LONG\napp = Celery(broker='redis://')\napp.conf.update(task_acks_late=True, task_time_limit=LONG)",
+        ),
+        ("py/limits.py", "LONG = 9000"),
+        ("rb/a.rb", "class A\n  sidekiq_options retry: JobLimits::RETRY\nend"),
+        ("rb/job_limits.rb", "module JobLimits\n  RETRY = false\nend"),
+        ("sls/serverless.yml", "service: a\nprovider: { name: aws }\nfunctions: ${file(f.${sls:stage}.yml)}"),
+        ("sls/f.dev.yml", "f:\n  events:\n    - iot: a"),
+    ]);
+    for (path, rule) in
+        [("js", "letters_expire"), ("py", "run_outlives_lease"), ("rb", "no_letters"), ("sls", "push_drops")]
+    {
+        repository.run(path).assert_prints(1, &[rule]);
+    }
+    assert_eq!(repository.run("js --json").json()["files"], json!(["js/a.ts", "js/keep.ts", "js/units.ts"]));
+}
+
+#[test]
+fn a_missing_include_is_never_called_clean() {
+    for section in [
+        "functions: ${file(gone.yml)}",
+        "functions:\n  f:\n    events: ${file(gone.yml):events}",
+        "resources:\n  - ${file(gone.yml)}",
+        "resources:\n  Resources:\n    Q: ${file(gone.yml):Q}",
+    ] {
+        let service = format!("service: a\nprovider: {{ name: aws }}\n{section}\n");
+        let repository = Repository::new(&[("main.tf", CLEAN), ("serverless.yml", &service)]);
+        repository.run(".").assert_prints(0, &["gone.yml", "The check is incomplete"]);
+        repository.run(". --strict").assert_prints(1, &["gone.yml"]);
+        repository.run("serverless.yml").assert_prints(2, &["gone.yml", "missing_include"]);
+    }
+}
+
+#[test]
+fn a_terraform_plan_may_exceed_the_file_size_limit() {
+    let plan = include_str!("../../../../tests/settings/terraform/plan.json");
+    let large = plan.to_owned() + &" ".repeat(settings::MAX_FILE_SIZE);
+    let [small, large] =
+        [plan, &large].map(|it| Repository::new(&[("plan.json", it)]).run(". --json").json());
+    assert!(small["summary"]["queues"].as_u64() > Some(0));
+    assert_eq!(small["summary"], large["summary"]);
+    assert_eq!(small["queues"][0]["diagnostics"], large["queues"][0]["diagnostics"]);
+}

@@ -1,6 +1,6 @@
 //! What the references of a stack mean, looked up once: a large file has thousands of them.
 
-use super::{Function, Mapping, Queue, Redrive, Stack, is_dlq_name};
+use super::{Function, Mapping, Queue, Redrive, Stack, Trigger, is_dlq_name};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Places by name.
@@ -148,13 +148,20 @@ impl<'a> Index<'a> {
         mappings.filter_map(|at| Some((self.link(*at).1?, &self.stack.mappings[*at])))
     }
 
-    /// The functions that are invoked asynchronously, and whether only schedules do so.
-    pub(super) fn pushed(&self) -> impl Iterator<Item = (&'a Function, bool)> {
-        let [called, scheduled]: [BTreeSet<_>; 2] = [&self.stack.calls, &self.stack.schedules]
-            .map(|all| all.iter().filter_map(|it| place(it, &self.functions, &self.own_functions)).collect());
+    /// The functions that are invoked asynchronously.
+    pub(super) fn pushed(&self) -> impl Iterator<Item = (&'a Function, Trigger)> {
+        let [called, uploaded, scheduled]: [BTreeSet<_>; 3] =
+            [&self.stack.calls, &self.stack.uploads, &self.stack.schedules].map(|all| {
+                all.iter().filter_map(|it| place(it, &self.functions, &self.own_functions)).collect()
+            });
         self.stack.functions.iter().enumerate().filter_map(move |(at, function)| {
-            let is_called = function.is_pushed || called.contains(&at);
-            (is_called || scheduled.contains(&at)).then_some((function, !is_called))
+            if function.is_pushed || called.contains(&at) {
+                Some((function, Trigger::Message))
+            } else if uploaded.contains(&at) {
+                Some((function, Trigger::Upload))
+            } else {
+                scheduled.contains(&at).then_some((function, Trigger::Schedule))
+            }
         })
     }
 }

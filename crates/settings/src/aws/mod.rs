@@ -50,16 +50,26 @@ pub(crate) struct Stack {
     pub(crate) aliases: Vec<(String, String)>,
     /// References to functions that a schedule invokes. Those that are also in `calls` have other triggers.
     pub(crate) schedules: Vec<String>,
+    /// References to functions that S3 notifications invoke.
+    pub(crate) uploads: Vec<String>,
     /// The names of functions on Lambda Managed Instances, which may run longer.
     pub(crate) managed_functions: Vec<String>,
+}
+
+/// Of a function's asynchronous triggers, the one whose events are hardest to recover.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) enum Trigger {
+    #[default]
+    Message,
+    Upload,
+    Schedule,
 }
 
 /// What the rules need to know about an AWS queue besides its settings.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Details {
     pub(crate) out_of_range: Option<limits::OutOfRange>,
-    /// Only schedules invoke the function.
-    pub(crate) is_scheduled: bool,
+    pub(crate) trigger: Trigger,
     /// A function consumes the DLQ.
     pub(crate) has_dlq_consumer: bool,
 }
@@ -173,9 +183,9 @@ impl Stack {
                 models.push(case.dlq_model(queue));
             }
         }
-        for (function, is_scheduled) in index.pushed() {
+        for (function, trigger) in index.pushed() {
             let mut model = pushed::model(function, editor, sources, answers);
-            model.aws.is_scheduled = is_scheduled;
+            model.aws.trigger = trigger;
             models.push(model);
         }
         models

@@ -30,6 +30,13 @@ pub(crate) fn is_program(text: &str) -> bool {
         || (has("new Queue(") && (has("removeOnFail") || has("defaultJobOptions")))
 }
 
+/// Whether a program may name a queue through the application's own function, as in `createQueue('mail')`.
+pub(super) fn calls_factory(text: &str) -> bool {
+    ["Queue('", "Queue(\"", "Worker('", "Worker(\""].iter().any(|it| text.contains(it))
+// Other libraries have classes of these names too.
+&& ![" Queue(", " Queue<", ".Queue(", " Worker(", " Worker<", ".Worker(", "@Processor("].iter().any(|it| text.contains(it))
+}
+
 pub(super) static READER: Reader = Reader {
     system: "bullmq",
     scope: Scope::Project {

@@ -28,6 +28,11 @@ const WANTED: [&str; 18] = [
     "opts",
 ];
 
+/// Whether the imported values of this call or option matter.
+pub(super) fn is_wanted(name: &str) -> bool {
+    WANTED.contains(&name)
+}
+
 pub(super) struct Queue {
     pub(super) name: String,
     pub(super) span: Span,
@@ -51,6 +56,8 @@ struct Project<'a> {
     variables: Index<'a>,
     /// The class or function that creates a queue, as in `Mail.getInstance()`.
     factories: Index<'a>,
+    /// The first arguments that each function is called with.
+    arguments: BTreeMap<&'a str, Vec<&'a str>>,
     has_untraced_attempts: bool,
     /// The key and options of each `BullModule.forRoot`.
     roots: Vec<(&'a SourceFile, Option<&'a str>, Node)>,
@@ -58,10 +65,13 @@ struct Project<'a> {
 
 pub(super) fn queues(files: &[&SourceFile], sources: &Sources) -> Vec<Queue> {
     let read = |file| {
-        let mut all = imports::read(file, Language::Braces, sources, &|it| WANTED.contains(&it));
+        let mut all = imports::read(file, Language::Braces, sources, &is_wanted);
         all.retain(|it| match &it.given {
             Given::Value(node) => node.name().is_some_and(|it| it.contains("Queue")),
-            Given::Call(..) => WANTED.contains(&it.method()) || it.method() == "addBulk",
+            Given::Call(..) => {
+                is_wanted(it.method())
+                    || ["addBulk", "Queue", "Worker"].iter().any(|end| it.name.ends_with(end))
+            }
         });
         (file, all)
     };
@@ -73,10 +83,23 @@ pub(super) fn queues(files: &[&SourceFile], sources: &Sources) -> Vec<Queue> {
             project.roots.push((file, key.first().and_then(Node::name), provided(statement, options)));
         }
     }
+    for (_, statement) in statements() {
+        if let Given::Call(arguments, _) = &statement.given {
+            project
+                .arguments
+                .entry(statement.method())
+                .or_default()
+                .extend(arguments.first().and_then(Node::text));
+        }
+    }
     let mut previous = None;
     for (file, statement) in statements() {
         project.define(file, statement, previous.replace(statement));
     }
+    // A producer may precede the file that assigns its queue.
+    statements()
+        .filter(|it| matches!(it.1.given, Given::Value(_)))
+        .for_each(|(file, it)| project.connect(file, it));
     statements().for_each(|(file, it)| project.connect(file, it));
     for queue in &mut project.queues {
         queue.may_get_attempts = project.has_untraced_attempts;
@@ -126,6 +149,28 @@ impl<'a> Project<'a> {
         index
     }
 
+    /// The names that callers pass, if a queue's name is the first parameter of the enclosing function.
+    fn passed_names(&self, file: &SourceFile, name: &Node) -> Option<Vec<&'a str>> {
+        let Value::Unknown(variable) = &name.value else { return None };
+        let (text, at) = (file.text(), name.span.from);
+        let function = enclosing_definition(text, at)?;
+        let parameters = text[..at].rsplit_once(function)?.1.split_once('(')?.1;
+        parameters.split([',', ':', ')']).next().filter(|it| it.trim() == variable)?;
+        self.arguments.get(function).cloned()
+    }
+
+    /// The queues that a worker's first argument denotes: a name, a factory's parameter, or `queue.name`.
+    fn consumed(&self, file: &SourceFile, name: &str, argument: &Node) -> Vec<usize> {
+        let names = self.passed_names(file, argument).unwrap_or_else(|| vec![name]);
+        let queues: Vec<_> = names.iter().flat_map(|it| find(&self.names, it, file)).collect();
+        let source = file.text().get(argument.span.from..argument.span.to).unwrap_or_default();
+        let Some(object) = source.strip_suffix(".name").filter(|_| queues.is_empty()) else { return queues };
+        match object.trim_start_matches("this.").split_once('.') {
+            Some((class, _)) => find(&self.factories, class, file),
+            None => find(&self.variables, object.trim_start_matches("this."), file),
+        }
+    }
+
     fn define(&mut self, file: &'a SourceFile, statement: &Statement, previous: Option<&Statement>) {
         if let Some(([name, rest @ ..], _)) = statement.call_of(&["Queue"])
             && !name.is_map()
@@ -134,6 +179,9 @@ impl<'a> Project<'a> {
             let defaults = rest.last().and_then(|it| option(it, "defaultJobOptions"));
             let index =
                 self.add(file, name.name().filter(|it| *it != "$").unwrap_or("queue"), name.span, defaults);
+            for alias in self.passed_names(file, name).unwrap_or_default() {
+                self.names.entry(alias.to_owned()).or_default().push((file, index));
+            }
             if let Some(factory) = enclosing_definition(file.text(), statement.span.from) {
                 self.factories.entry(factory.to_owned()).or_default().push((file, index));
             }
@@ -174,7 +222,7 @@ impl<'a> Project<'a> {
             // Web workers and worker threads take no processor.
             "Worker" if arguments.get(1).is_none_or(Node::is_map) => {}
             method @ ("Worker" | "Processor") => {
-                let mut queues = find(&self.names, name, file);
+                let mut queues = self.consumed(file, name, first);
                 if queues.is_empty() {
                     // Job options are set by the producer.
                     queues.push(self.add(

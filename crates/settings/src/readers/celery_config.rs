@@ -192,11 +192,6 @@ pub(super) struct Module<'a> {
 
 impl<'a> Module<'a> {
     pub(super) fn read(file: &'a SourceFile, sources: &Sources) -> Self {
-        let is_wanted = |name: &str| {
-            DECORATORS.contains(&name)
-                || matches!(name, "Celery" | "broker" | "update" | "apply_async" | "retry" | "countdown")
-                || intended(name).is_some()
-        };
         let all = imports::read(file, Language::Python, sources, &is_wanted);
         let mut module = Module {
             file,
@@ -343,4 +338,11 @@ fn eta_delay(text: &str, eta: Span, following: &[Statement]) -> Option<Node> {
     let start = text.get(eta.from..delta.span.from)?.trim_end();
     (start.contains("now") && start.ends_with('+'))
         .then(|| Node { value: call("timedelta", listed.to_vec(), named), span: eta })
+}
+
+/// Whether the imported values of this call or option matter.
+pub(super) fn is_wanted(name: &str) -> bool {
+    DECORATORS.contains(&name)
+        || matches!(name, "Celery" | "broker" | "update" | "apply_async" | "retry" | "countdown")
+        || intended(name).is_some()
 }

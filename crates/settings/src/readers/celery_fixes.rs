@@ -20,7 +20,9 @@ impl Editor<'_> {
 
     /// Adds a time limit below the visibility timeout, which is in milliseconds.
     pub(super) fn limit_time(&self, timeout: i64) -> Option<Patch> {
-        let seconds = Some(timeout / 1000 * 4 / 5).filter(|it| *it > 0)?;
+        // A limit below a very short timeout would kill ordinary tasks.
+        const MIN_TIMEOUT: i64 = 300_000;
+        let seconds = (timeout >= MIN_TIMEOUT).then_some(timeout / 1000 * 4 / 5)?;
         Patch::of(
             Remedy::CoverRunTime,
             vec![self.set("task_time_limit", &seconds.to_string())?],

@@ -84,6 +84,18 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
             let is_local = name == "__name__"
                 || defines_class(app, name)
                 || own.iter().any(|it| it.site == Site::Module && it.key == "broker_url");
+            // A config module may create an app of its own, whose settings do not apply to this one.
+            let other_app = apps.iter().find(|it| {
+                it.file.id != app.file.id
+                    && it.file.directory() == app.file.directory()
+                    && is_module(it.file, &name.replace('.', "/"))
+            });
+            if let Some(module) = other_app.filter(|_| variants.is_empty()) {
+                variants = environments(&[module], &others, sources);
+                for (_, settings) in &mut variants {
+                    settings.retain(|it| it.site == Site::Module);
+                }
+            }
             if variants.is_empty() && !is_local {
                 own.splice(..0, unresolved(name.rsplit(':').next().unwrap_or(name), span, Site::Module));
             }

@@ -20,7 +20,9 @@ pub(crate) fn detect(file: &SourceFile, sources: &Sources) -> Result<Vec<&'stati
         Some(FileType::Terraform) => Some(&terraform::READER),
 
         Some(FileType::Python) => celery::is_celery(text).then_some(&celery::READER),
-        Some(FileType::JavaScript) => bullmq::is_program(text).then_some(&bullmq::READER),
+        Some(FileType::JavaScript) => {
+            (bullmq::is_program(text) || bullmq::calls_factory(text)).then_some(&bullmq::READER)
+        }
         Some(FileType::Ruby) => sidekiq::is_program(text).then_some(&sidekiq::READER),
 
         Some(FileType::Jvm) => spring::is_program(text).then_some(&spring::READER),

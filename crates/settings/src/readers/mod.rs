@@ -22,8 +22,11 @@ mod applications;
 mod job_severity;
 
 pub(crate) use detect::detect;
+pub(crate) use serverless::missing_includes;
 
 use crate::model::QueueModel;
+use crate::relevance::FileType;
+use crate::script::{Language, imports};
 use crate::source::{SourceFile, Sources};
 use crate::{Answers, Bounds, Error};
 
@@ -66,4 +69,21 @@ impl Reader {
 /// Whether a config format describes SQS and Lambda.
 pub(crate) fn is_aws(system: &str) -> bool {
     matches!(system, "terraform" | "cloudformation" | "serverless" | "attributes")
+}
+
+/// The paths of the modules from which a program imports settings that the inputs do not define.
+pub(crate) fn missing_modules(file: &SourceFile, sources: &Sources) -> Vec<String> {
+    let text = file.text();
+    match FileType::of(&file.name) {
+        Some(FileType::Python) if celery::is_celery(text) => {
+            imports::missing(file, Language::Python, sources, &celery_config::is_wanted)
+        }
+        Some(FileType::JavaScript) if bullmq::is_program(text) => {
+            imports::missing(file, Language::Braces, sources, &bullmq_project::is_wanted)
+        }
+        Some(FileType::Ruby) if sidekiq::is_program(text) => {
+            imports::missing(file, Language::Ruby, sources, &sidekiq::is_wanted)
+        }
+        _ => Vec::new(),
+    }
 }

@@ -240,7 +240,10 @@ impl Definitions<'_> {
         self.consumer_timeout(&mut model, queue);
         match route {
             Some(route) if route.targets.is_empty() && !behavior.letters_nowhere => {
-                let missing = route.candidates.is_empty().then_some("bindings");
+                // The default exchange has no bindings: without a fixed routing key, the publisher chooses the queue.
+                let is_dynamic = queue.setting("dead-letter-exchange").and_then(Node::text) == Some("")
+                    && queue.setting("dead-letter-routing-key").is_none();
+                let missing = (route.candidates.is_empty() && !is_dynamic).then_some("bindings");
                 self.unless(&mut model, "topology", missing, |it| it.letters_nowhere = true);
             }
             Some(_) => {}

@@ -2,6 +2,7 @@
 
 use super::celery_config::enclosing;
 use super::{Reader, Scope, applications, job_severity};
+use crate::Assumption;
 use crate::analysis::{Answer, AnswerKind, Measure};
 use crate::edit::{Edit, Patch, Remedy};
 use crate::fact::{Answers, Fact};
@@ -33,6 +34,11 @@ const RETRIES: i64 = 25;
 pub(crate) fn is_program(text: &str) -> bool {
     let code = uncommented(text, Language::Ruby);
     ["sidekiq_options", "Sidekiq::", "Sidekiq."].iter().any(|it| code.contains(it))
+}
+
+/// Whether the imported values of this call or option matter.
+pub(super) fn is_wanted(name: &str) -> bool {
+    matches!(name, "sidekiq_options" | "retry" | "dead")
 }
 
 /// Whether a document is `sidekiq.yml`.
@@ -120,9 +126,7 @@ fn program(file: &SourceFile, server: &mut Server, context: &Context) -> Vec<Job
         Job { parent: words.next().map(str::to_owned), handles_exhaustion, ..Job::new(name, span) }
     };
     let mut jobs: Vec<Job> = Vec::new();
-    for statement in imports::read(file, Language::Ruby, context.sources, &|it| {
-        matches!(it, "sidekiq_options" | "retry" | "dead")
-    }) {
+    for statement in imports::read(file, Language::Ruby, context.sources, &is_wanted) {
         match (statement.method(), &statement.given) {
             ("sidekiq_options", Given::Call(..)) if !text[..statement.span.from].ends_with("def ") => {
                 let job = Job { options: statement.nodes().cloned().collect(), ..job_at(statement.span) };
@@ -232,6 +236,10 @@ fn model(lineage: &[&Job], server: &Server, answers: &Answers) -> QueueModel {
     model.patches = [letters, change(Remedy::AllowRetries, retry, "5")].into_iter().flatten().collect();
     model.facts = vec![(SettingId::MAX_ATTEMPTS, attempts)];
     job_severity::rate_failures(&mut model, is_discard_intended);
+    // `retry: false` deletes jobs as a side effect, but `dead: false` has no other purpose.
+    if tries.is_some() && !is_discard_intended {
+        model.note(&no_letters::RULE, Assumption::EXPLICIT_CHOICE);
+    }
     if let Some(cause) = if is_never { retry } else { dead } {
         model.point(&no_letters::RULE, cause.span);
     }

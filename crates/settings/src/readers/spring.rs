@@ -25,6 +25,9 @@ pub(super) static READER: Reader = Reader {
 const POLL_INTERVAL: i64 = 300_000;
 const POLL_RECORDS: i64 = 500;
 
+const TEST_SOURCE_SETS: [&str; 5] =
+    ["/src/test/", "/src/it/", "/src/integrationTest/", "/src/integration-test/", "/src/testFixtures/"];
+
 const NO_OTHER_HANDLER: Assumption = Assumption::new(
     "no_other_handler",
     Text {
@@ -133,7 +136,11 @@ fn own_pauses(node: &Node) -> Vec<(String, i64)> {
 /// The path up to a Maven or Gradle source set, or else the file's directory.
 fn source_set(file: &SourceFile) -> String {
     let path = format!("/{}/", file.directory().replace('\\', "/"));
-    let end = ["/src/main/", "/src/test/"].iter().filter_map(|it| Some(path.rfind(it)? + it.len())).max();
+    let end = ["/src/main/"]
+        .iter()
+        .chain(&TEST_SOURCE_SETS)
+        .filter_map(|it| Some(path.rfind(it)? + it.len()))
+        .max();
     path[..end.unwrap_or(path.len())].to_owned()
 }
 
@@ -254,7 +261,7 @@ impl<'a> Application<'a> {
     }
 
     fn is_test(&self) -> bool {
-        self.source_set.ends_with("/src/test/")
+        TEST_SOURCE_SETS.iter().any(|it| self.source_set.ends_with(it))
     }
 
     /// A module without listeners may only produce records, or use Kafka Streams.

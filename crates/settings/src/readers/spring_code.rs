@@ -14,8 +14,20 @@ const HANDLERS: &[&str] =
 const BACKOFFS: &[&str] = &["FixedBackOff", "ExponentialBackOff", "ExponentialBackOffWithMaxRetries"];
 const PUBLISHER: &str = "DeadLetterPublishingRecoverer";
 const LOG_METHODS: &[&str] = &["error", "warn", "info", "debug", "println", "printf", "printStackTrace"];
-const PURE_METHODS: &[&str] =
-    &["topic", "partition", "offset", "key", "value", "toString", "format", "timestamp", "headers"];
+const PURE_METHODS: &[&str] = &[
+    "topic",
+    "partition",
+    "offset",
+    "key",
+    "value",
+    "toString",
+    "format",
+    "timestamp",
+    "headers",
+    "formatted",
+    "ParameterizedMessage",
+    "FormattedMessage",
+];
 
 /// What happens to a record whose listener throws.
 pub(super) struct ErrorHandling {

@@ -2,6 +2,7 @@
 
 use super::{Harm, Queue, Rule, Severity, Text, Violation};
 use crate::Assumption;
+use crate::bounds::Bounds;
 use crate::edit::Remedy;
 use crate::fix::Applicability;
 use crate::order::Hazard;
@@ -52,14 +53,19 @@ const DLQ_CONSUMED: Assumption = Assumption::new(
     },
 );
 
+/// In milliseconds. If this much is left even after the longest outage, the retention period is adequate.
+const AMPLE_MARGIN: i64 = 2 * 86_400_000;
+
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::ExpiredInDlq, |found| {
         // Only in SQS does the time in the source queue count against the DLQ's retention period.
         let retention = queue.model.fact(SettingId::DLQ_RETENTION).known();
         let outage = (retention > found.measure.kept).then(|| queue.outage());
         let needs_outage = retention.is_some_and(|it| it >= queue.bounds.look);
+        // Bounds that the user stated are requirements.
+        let is_marginal = queue.bounds == Bounds::default() && found.measure.kept >= Some(AMPLE_MARGIN);
         Violation {
-            severity: needs_outage.then_some(Severity::Warning),
+            severity: needs_outage.then_some(if is_marginal { Severity::Note } else { Severity::Warning }),
             message: found.measure.kept.map(|kept| if kept == 0 { ON_ARRIVAL } else { KEPT }),
             span: queue.span_of(SettingId::DLQ_RETENTION).or(queue.model.dlq_span),
             assumptions: outage.into_iter().chain([queue.dlq_review()]).collect(),

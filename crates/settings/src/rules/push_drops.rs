@@ -2,6 +2,7 @@
 
 use super::{Harm, Queue, Rule, Severity, Text, Violation};
 use crate::Assumption;
+use crate::aws::Trigger;
 use crate::edit::Remedy;
 use crate::fix::Applicability;
 use crate::order::Hazard;
@@ -44,10 +45,20 @@ const NEXT_RUN: Assumption = Assumption::new(
     },
 );
 
+const OBJECT_KEPT: Assumption = Assumption::new(
+    "object_kept",
+    Text {
+        en: "S3 invokes this function. Assumes that the object stays in the bucket and can be processed again.",
+        th: "S3 เป็นผู้เรียกฟังก์ชันนี้ สมมติว่า object ยังอยู่ใน bucket และนำมาประมวลผลใหม่ได้",
+    },
+);
+
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::EventDiscarded, |found| Violation {
         message: found.measure.attempts.filter(|it| *it > 1).and(Some(ATTEMPTS)),
         fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsPermission),
-        ..found.note_if(queue.model.aws.is_scheduled, NEXT_RUN)
+        ..found
+            .note_if(queue.model.aws.trigger == Trigger::Schedule, NEXT_RUN)
+            .note_if(queue.model.aws.trigger == Trigger::Upload, OBJECT_KEPT)
     })
 }

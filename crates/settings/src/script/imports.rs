@@ -15,7 +15,28 @@ pub(crate) fn read(
     sources: &Sources,
     is_wanted: &dyn Fn(&str) -> bool,
 ) -> Vec<Statement> {
-    Resolver { sources, language, is_wanted, lookups: 0 }.read(file, None)
+    Resolver { sources, language, is_wanted, lookups: 0, missing: Vec::new() }.read(file, None)
+}
+
+/// The modules in which [`read`] looks for a definition and finds none.
+pub(crate) fn missing(
+    file: &SourceFile,
+    language: Language,
+    sources: &Sources,
+    is_wanted: &dyn Fn(&str) -> bool,
+) -> Vec<String> {
+    let mut resolver = Resolver { sources, language, is_wanted, lookups: 0, missing: Vec::new() };
+    resolver.read(file, None);
+    resolver.missing
+}
+
+/// The name under which other files can import what a statement assigns.
+fn exported_name(statement: &Statement) -> &str {
+    if matches!(statement.receiver(), "exports" | "module.exports") {
+        statement.method()
+    } else {
+        &statement.name
+    }
 }
 
 /// Whether a file is the module at this `/`-separated path, which may omit leading directories.
@@ -48,6 +69,7 @@ struct Resolver<'a> {
     language: Language,
     is_wanted: &'a dyn Fn(&str) -> bool,
     lookups: usize,
+    missing: Vec<String>,
 }
 
 impl Resolver<'_> {
@@ -57,7 +79,9 @@ impl Resolver<'_> {
             let statements = read_with(file, self.language, names.clone());
             let mut paths = Vec::new();
             for statement in &statements {
-                if export.map_or_else(|| (self.is_wanted)(statement.method()), |it| it == statement.name) {
+                if export
+                    .map_or_else(|| (self.is_wanted)(statement.method()), |it| it == exported_name(statement))
+                {
                     statement.nodes().for_each(|it| self.unknowns(it, &mut paths));
                 }
             }
@@ -105,7 +129,9 @@ impl Resolver<'_> {
         let defines = |text: &str| {
             text.match_indices(name).any(|(at, _)| {
                 text[at + name.len()..].trim_start().starts_with(['=', ':'])
-                    && (self.language != Language::Braces || text[..at].ends_with("const "))
+                    && (self.language != Language::Braces
+                        || ["const ", "exports."].iter().any(|it| text[..at].ends_with(it)))
+                    || (text[..at].ends_with("function ") && text[at + name.len()..].starts_with("()"))
             })
         };
         // A package commonly re-exports the files of its directory.
@@ -114,11 +140,17 @@ impl Resolver<'_> {
                 && (is_module(it, module) || ends_with(it.directory(), module))
                 && defines(it.text())
         });
-        let [file] = nearest(importer, files.map(|it| (it, it)))[..] else { return None };
-        let mut values = self.read(file, Some(name)).into_iter().filter_map(|it| match it.given {
-            Given::Value(node) if it.name == name => Some(node.value),
-            _ => None,
-        });
+        let [file] = nearest(importer, files.map(|it| (it, it)))[..] else {
+            self.missing.push(module.to_owned());
+            return None;
+        };
+        let mut values =
+            self.read(file, Some(name)).into_iter().filter(|it| exported_name(it) == name).filter_map(|it| {
+                match it.given {
+                    Given::Value(node) => Some(node.value),
+                    Given::Call(..) => None,
+                }
+            });
         values.next().filter(|it| values.next().is_none() && !matches!(it, Value::Unknown(_)))
     }
 }

@@ -408,6 +408,10 @@ impl<'a> Reader<'a> {
         if self.peek() == b'=' && !matches!(self.bytes.get(self.at + 1), Some(b'=' | b'>' | b'~')) {
             self.at += 1;
             self.space(self.language == Language::Braces);
+            self.enter_constant_function();
+            return self.worth().then(|| Given::Value(self.expression(false)));
+        }
+        if self.enter_constant_function() {
             return self.worth().then(|| Given::Value(self.expression(false)));
         }
         if self.peek() == b'(' {
@@ -426,6 +430,23 @@ impl<'a> Reader<'a> {
                     && (after.starts_with("=>") || (after.starts_with(':') && !after.starts_with("::")))
         };
         (is_named && self.worth()).then(|| self.arguments(self.at, None))
+    }
+
+    /// Moves to the object literal, if a function starts here that has no parameters and only returns one.
+    fn enter_constant_function(&mut self) -> bool {
+        let before = self.at;
+        if self.language == Language::Braces && self.take_here("()") {
+            if self.take_here(": ") {
+                self.path();
+            }
+            let returns = (self.take("=>") && self.take("(")) || (self.take("{") && self.take("return"));
+            self.space(false);
+            if returns && self.peek() == b'{' {
+                return true;
+            }
+        }
+        self.at = before;
+        false
     }
 
     /// Whether there is work left: calls within calls are read once for each level.
@@ -698,7 +719,12 @@ impl<'a> Reader<'a> {
         if matches!(self.peek(), b'(' | b'<') {
             let before = self.at;
             if let Some(Given::Call(listed, named)) = self.given(&name) {
-                return call(&name, listed, &named);
+                let is_constant = self.language == Language::Braces && listed.is_empty();
+                let returned = is_constant
+                    .then(|| self.variable(&name))
+                    .flatten()
+                    .filter(|it| matches!(it, Value::Map(_)));
+                return returned.unwrap_or_else(|| call(&name, listed, &named));
             }
             self.at = before;
         }

@@ -46,19 +46,34 @@ function analyze<T>(project: Project, use: (analyzer: ConfigAnalyzer) => T): T {
   }
 }
 
+/** Reads at most one byte over the limit, which lets the core report the size. */
+async function read(file: Blob): Promise<Uint8Array> {
+  const upTo = async (limit: number) => new Uint8Array(await file.slice(0, limit + 1).arrayBuffer());
+  const start = await upTo(ConfigAnalyzer.size_limit(new Uint8Array()));
+  return start.length < file.size ? upTo(ConfigAnalyzer.size_limit(start)) : start;
+}
+
 async function open({ files: selected, unreadable }: Selection, { hours }: Project): Promise<Project | undefined> {
   const files = new Map<string, SourceFile>();
-  const limit = ConfigAnalyzer.max_file_size();
-  for (const { name: path, file, isDiscovered } of selected.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    if (isDiscovered && !ConfigAnalyzer.is_candidate(path)) continue;
-    // One byte over the limit lets the core report the size.
-    const start = file.slice(0, limit + 1);
-    const buffer = await start.arrayBuffer().catch(() => void unreadable.push(path));
-    const bytes = buffer && new Uint8Array(buffer);
-    if (!bytes || (isDiscovered && !ConfigAnalyzer.is_relevant(path, bytes))) continue;
-    // Files from different folders can have the same name.
-    const name = files.has(path) ? `${files.size}/${path}` : path;
-    files.set(name, { name, isDiscovered, isTruncated: file.size > limit, ...decode(bytes) });
+  let pending = selected.filter(({ name, isDiscovered }) => !isDiscovered || ConfigAnalyzer.is_candidate(name));
+  const rejected = new Set<(typeof pending)[number]>();
+  while (pending.length > 0) {
+    for (const entry of pending.sort((a, b) => (a.name < b.name ? -1 : 1))) {
+      const { name: path, file, isDiscovered } = entry;
+      const isReferenced = rejected.delete(entry);
+      const bytes = await read(file).catch(() => void unreadable.push(path));
+      if (!bytes) continue;
+      if (isDiscovered && !isReferenced && !ConfigAnalyzer.is_relevant(path, bytes)) {
+        rejected.add(entry);
+        continue;
+      }
+      // Files from different folders can have the same name.
+      const name = files.has(path) ? `${files.size}/${path}` : path;
+      files.set(name, { name, isDiscovered, isTruncated: file.size > ConfigAnalyzer.size_limit(bytes), ...decode(bytes) });
+    }
+    const paths = [...rejected].map(({ name }) => name);
+    const referenced = new Set(ConfigAnalyzer.referenced_files([...files.keys()], [...files.values()].map(encode), paths));
+    pending = [...rejected].filter(({ name }) => referenced.has(name));
   }
   return files.size > 0 ? { ...newProject([...files.values()], hours), unreadable } : undefined;
 }

@@ -127,8 +127,9 @@ impl Check<'_> {
     /// Reports what the output has not listed. Returns whether a file named by the user could not be checked.
     fn report_problems(&self, analysis: &Analysis, is_listed: bool) -> bool {
         let errors = analysis.errors.iter().filter(|it| !it.kind.is_unrelated());
-        let (skipped, fatal): (Vec<_>, Vec<_>) =
-            errors.partition(|it| self.project.discovered.contains(&it.file));
+        let (skipped, fatal): (Vec<_>, Vec<_>) = errors.partition(|it| {
+            it.kind == ErrorKind::MissingInclude || self.project.discovered.contains(&it.file)
+        });
         if !is_listed {
             for problem in skipped.into_iter().chain(&analysis.warnings) {
                 let line =

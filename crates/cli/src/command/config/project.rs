@@ -7,7 +7,9 @@ use crate::command::context::{MIB, Source};
 use crate::command::{Arguments, Context, Error};
 use crate::host::{FileKind, walk_excluding};
 use report::printable;
-use settings::{Input, MAX_FILE_SIZE, is_candidate, is_relevant};
+use settings::{
+    Input, MAX_FILE_SIZE, MAX_PLAN_SIZE, is_candidate, is_relevant, referenced_files, size_limit,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, ErrorKind};
 
@@ -35,12 +37,16 @@ pub(super) struct Project {
     pub(super) has_unreadable: bool,
     /// Absolute paths, so that overlapping arguments check each file once.
     seen: BTreeSet<String>,
+    /// The absolute paths of the files that mention no queue, by name.
+    rejected: BTreeMap<String, String>,
     total_bytes: usize,
 }
 
 /// What became of a directory entry.
 enum Entry {
     Relevant(Vec<u8>),
+    /// It mentions no queue, but a relevant file may import it.
+    Rejected,
     Unrelated,
     /// Skipped with the message that has this key.
     Skipped(&'static str),
@@ -72,6 +78,7 @@ impl Project {
         for root in directories {
             project.add_directory(root, &excludes, context)?;
         }
+        project.add_referenced(context)?;
         if project.files.len() >= MANY_FILES {
             host.progress(Some(&context.message("progress.checking", &[("count", &project.files.len())])));
         }
@@ -91,6 +98,23 @@ impl Project {
         Ok(())
     }
 
+    fn add_referenced(&mut self, context: &Context<'_>) -> Result<(), Error> {
+        loop {
+            let rejected: Vec<_> = self.rejected.keys().map(String::as_str).collect();
+            let names: Vec<_> =
+                referenced_files(&self.inputs(), &rejected).into_iter().map(str::to_owned).collect();
+            if names.is_empty() {
+                return Ok(());
+            }
+            for name in names {
+                let absolute = self.rejected.remove(&name).unwrap_or_default();
+                let bytes = context.read(Some(&name), MAX_PROJECT_BYTES, self.total_bytes)?.bytes;
+                self.discovered.insert(name.clone());
+                self.add(Source { name, bytes }, absolute)?;
+            }
+        }
+    }
+
     fn add_directory(&mut self, root: &str, excludes: &Excludes, context: &Context<'_>) -> Result<(), Error> {
         let unreadable = |cause| Error::io("cannot_read", root, &cause);
         let absolute_root = context.host.canonicalize(root).map_err(unreadable)?;
@@ -104,6 +128,9 @@ impl Project {
             let name = display_name(&entry.path);
             match entry.kind.and_then(|kind| load(name, kind, context)) {
                 Ok(Entry::Unrelated) => continue,
+                Ok(Entry::Rejected) => {
+                    self.rejected.insert(name.to_owned(), absolute.clone());
+                }
                 Ok(Entry::Relevant(bytes)) => {
                     self.discovered.insert(name.to_owned());
                     self.add(Source { name: name.to_owned(), bytes }, absolute.clone())?;
@@ -127,10 +154,11 @@ fn load(path: &str, kind: FileKind, context: &Context<'_>) -> io::Result<Entry> 
     Ok(match kind {
         FileKind::Symlink if is_candidate(path) || !is_file() => Entry::Skipped("skipped.link"),
         _ if !is_candidate(path) => Entry::Unrelated,
-        FileKind::File => match context.host.read(Some(path), MAX_FILE_SIZE) {
+        FileKind::File => match context.host.read(Some(path), MAX_PLAN_SIZE) {
             Err(cause) if cause.kind() == ErrorKind::FileTooLarge => Entry::Skipped("skipped.large"),
             Err(cause) => return Err(cause),
-            Ok(bytes) if !is_relevant(&Input::new(path, &bytes)) => Entry::Unrelated,
+            Ok(bytes) if bytes.len() > size_limit(&bytes) => Entry::Skipped("skipped.large"),
+            Ok(bytes) if !is_relevant(&Input::new(path, &bytes)) => Entry::Rejected,
             // UTF-16 text has zero bytes too, so this looks at characters.
             Ok(bytes) if scanner::decode(&bytes).text.contains('\0') => Entry::Skipped("skipped.binary"),
             Ok(bytes) => Entry::Relevant(bytes),

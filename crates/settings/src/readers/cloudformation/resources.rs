@@ -214,7 +214,15 @@ impl<'a> Template<'a> {
             .chain(targets)
             .filter(|it| it.get("Protocol").is_none_or(|it| it.text() == Some("lambda")))
             .filter_map(|it| reference(it.get(key)));
-        let invoked = if is_schedule { &mut self.stack.schedules } else { &mut self.stack.calls };
+        let is_upload = list.contains(&"LambdaConfigurations")
+            || properties.get("Principal").and_then(Node::text).is_some_and(|it| it.starts_with("s3."));
+        let invoked = if is_schedule {
+            &mut self.stack.schedules
+        } else if is_upload {
+            &mut self.stack.uploads
+        } else {
+            &mut self.stack.calls
+        };
         invoked.extend(functions);
     }
 

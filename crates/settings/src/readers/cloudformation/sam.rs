@@ -55,7 +55,8 @@ impl Template<'_> {
                 self.add_mapping([name, queue, function], subscription, group);
             }
             ("Schedule" | "ScheduleV2", _) => self.stack.schedules.push(function),
-            ("S3" | "SNS" | "CloudWatchEvent" | "EventBridgeRule" | "CloudWatchLogs" | "IoTRule", _) => {
+            ("S3", _) => self.stack.uploads.push(function),
+            ("SNS" | "CloudWatchEvent" | "EventBridgeRule" | "CloudWatchLogs" | "IoTRule", _) => {
                 self.stack.calls.push(function);
             }
             _ => {}

@@ -49,7 +49,8 @@ pub(super) fn add(template: &mut Template, name: &str, function: &Member, provid
             "eventBridge" if event.node.get("schedule").is_some() => {
                 template.stack.schedules.push(name.to_owned())
             }
-            "s3" | "sns" | "eventBridge" | "cloudwatchEvent" | "cloudwatchLog" | "iot" => {
+            "s3" => template.stack.uploads.push(name.to_owned()),
+            "sns" | "eventBridge" | "cloudwatchEvent" | "cloudwatchLog" | "iot" => {
                 template.stack.calls.push(name.to_owned())
             }
             _ => {}

@@ -6,8 +6,9 @@ mod variables;
 
 use super::cloudformation::{Template, members};
 use super::{Context, Reader, Scope};
+use crate::error::{Error, ErrorKind, SyntaxError};
 use crate::model::QueueModel;
-use crate::source::{SourceFile, Sources};
+use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
 use variables::Variables;
 
@@ -46,6 +47,37 @@ fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
         .iter()
         .filter(|it| is_service(it))
         .flat_map(|it| read_service(it, file, *context))
+        .collect()
+}
+
+/// An error for each unresolved `file()` that may hide a whole queue, function or event.
+pub(crate) fn missing_includes(file: &SourceFile, context: Context) -> Vec<Error> {
+    if !file.text().contains("${file(") || is_included(file, context.sources) {
+        return Vec::new();
+    }
+    let mut errors = Vec::new();
+    for root in context.sources.documents(file).roots.iter().filter(|it| is_service(it)) {
+        let mut variables = Variables::new(root, file, context);
+        for (name, depth) in [("functions", 1), ("constructs", 1), ("resources", 2)] {
+            let Some(section) = root.get(name) else { continue };
+            for (path, span) in unresolved(&variables.resolve(section, 0), depth) {
+                let (file, at) =
+                    context.sources.get(span.file).map_or((file, section.span.from), |it| (it, span.from));
+                errors.push(SyntaxError { kind: ErrorKind::MissingInclude, at }.in_file(file).about(path));
+            }
+        }
+    }
+    errors
+}
+
+/// The `file()` paths in the top levels of a section. Deeper ones are single values, which are reported as unknown.
+fn unresolved(node: &Node, depth: u32) -> Vec<(&str, Span)> {
+    let path = node.name().and_then(|it| Some((it.strip_prefix("file(")?.split_once(')')?.0, node.span)));
+    let members =
+        node.members().iter().filter(|it| it.name == "events" || (depth > 0 && it.name != "Outputs"));
+    path.into_iter()
+        .chain(node.items().iter().flat_map(|it| unresolved(it, depth)))
+        .chain(members.flat_map(|it| unresolved(&it.node, depth.saturating_sub(1))))
         .collect()
 }
 

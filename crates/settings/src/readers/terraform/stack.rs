@@ -144,16 +144,18 @@ impl<'a> Builder<'a> {
             "aws_scheduler_schedule" => self.stack.schedules.extend(self.link(resource, &["target", "arn"])),
             PERMISSION => {
                 // These services invoke asynchronously.
-                if let Some("s3" | "sns" | "events" | "logs") =
-                    text(resource, "principal").and_then(|it| it.split('.').next())
-                {
-                    self.invoke(function, resource.values.get("source_arn"));
+                match text(resource, "principal").and_then(|it| it.split('.').next()) {
+                    Some("s3") => self.stack.uploads.extend(function),
+                    Some("sns" | "events" | "logs") => {
+                        self.invoke(function, resource.values.get("source_arn"))
+                    }
+                    _ => {}
                 }
             }
             "aws_s3_bucket_notification" => {
                 let targets = resource.values.get("lambda_function").into_iter().flat_map(objects);
                 for reference in targets.filter_map(|it| it.get("lambda_function_arn")?.name()) {
-                    self.stack.calls.push(self.resolve(reference));
+                    self.stack.uploads.push(self.resolve(reference));
                 }
             }
             _ => {}

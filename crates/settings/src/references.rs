@@ -1,0 +1,56 @@
+//! Finds the files that queue config imports or includes, although they do not mention a queue themselves.
+
+use crate::Input;
+use crate::readers::missing_modules;
+use crate::relevance::{FileType, base_name};
+use crate::source::Sources;
+use crate::units::included_names;
+use scanner::decode;
+use std::collections::BTreeSet;
+
+/// Which of the files that [`is_relevant`](crate::is_relevant) rejected may define a value that the inputs need.
+///
+/// Move them from `rejected` to `inputs` and repeat until none is returned, because they may refer to further files.
+pub fn referenced_files<'a>(inputs: &[Input], rejected: &[&'a str]) -> Vec<&'a str> {
+    let mut found = Vec::new();
+    for kind in [FileType::Document, FileType::Python, FileType::JavaScript, FileType::Ruby] {
+        let mut candidates = rejected.iter().copied().filter(|it| FileType::of(it) == Some(kind)).peekable();
+        if candidates.peek().is_none() {
+            continue;
+        }
+        let inputs = inputs.iter().filter(|it| FileType::of(it.name) == Some(kind));
+        if kind == FileType::Document {
+            let mut names = BTreeSet::new();
+            for input in inputs {
+                names.extend(included_names(&decode(input.bytes).text).map(str::to_owned));
+            }
+            let patterns: Vec<_> = names.iter().filter_map(|it| around_variables(it)).collect();
+            found.extend(candidates.filter(|path| {
+                let name = base_name(path);
+                names.contains(name)
+                    || patterns.iter().any(|(start, end)| name.starts_with(start) && name.ends_with(end))
+            }));
+        } else {
+            let mut sources = Sources::default();
+            for input in inputs {
+                // The analysis reports the inputs that cannot be decoded.
+                _ = sources.add(input);
+            }
+            let modules = sources.files().iter().flat_map(|it| missing_modules(it, &sources)).collect();
+            found.extend(candidates.filter(|it| is_among(it, &modules)));
+        }
+    }
+    found
+}
+
+/// The fixed start and end of a name such as `config.${sls:stage}.yml`.
+fn around_variables(name: &str) -> Option<(&str, &str)> {
+    Some((name.split_once("${")?.0, name.rsplit_once('}')?.1))
+}
+
+/// Whether a file is one of the modules, or in the directory of one. Module paths may omit leading directories.
+fn is_among(path: &str, modules: &BTreeSet<String>) -> bool {
+    let path = format!("/{}", path.replace('\\', "/"));
+    let mut owners = ['.', '/'].into_iter().filter_map(|it| Some(path.rsplit_once(it)?.0));
+    owners.any(|owner| owner.match_indices('/').any(|(at, _)| modules.contains(&owner[at + 1..])))
+}
