@@ -25,7 +25,7 @@ export function createRuntime(load, lineOf) {
   /** @type {Record<string, string>} */
   const names = { receive_cycle: 'receiveCycle', redrive: 'redrive', consume: 'consume' };
   const missing = Object.values(names).filter((name) => typeof functions[name] !== 'function');
-  const hash = typeof functions.bodyHash === 'function' ? functions.bodyHash : bodyHash;
+  const hash = typeof functions['bodyHash'] === 'function' ? functions['bodyHash'] : bodyHash;
   /** @type {Record<string, unknown>} */
   let record = {};
   /** @type {Record<string, unknown>} */
@@ -40,7 +40,7 @@ export function createRuntime(load, lineOf) {
     record = keep ? Object.assign(record, request.record) : request.record;
     world = Object.assign(keep ? world : {}, { now, supported });
     if (call === 'create') {
-      record.original_hash = hash(record.body);
+      record['original_hash'] = hash(record['body']);
       return { id, record };
     }
     const name = names[call] ?? call;
@@ -50,7 +50,7 @@ export function createRuntime(load, lineOf) {
       answer.then(undefined, () => {});
       throw new TypeError(`${name} must return a string, not a Promise. Remove "async".`);
     }
-    return { id, answer, record, now: world.now, supported: world.supported };
+    return { id, answer, record, now: world['now'], supported: world['supported'] };
   }
 
   return (line) => {
