@@ -43,6 +43,9 @@ const layout = css`
   #editor-help {
     font-size: 0.8rem;
   }
+  .compact #editor-help {
+    display: none;
+  }
   @media (pointer: coarse) {
     /* iOS zooms in on a field with smaller text. */
     .editor {
@@ -167,7 +170,7 @@ const layout = css`
   }
   @container (width < 960px) {
     .compact .editor {
-      height: 12rem;
+      height: 11rem;
     }
     .compact .panel {
       max-height: 14rem;
