@@ -61,14 +61,8 @@ impl<'a> Source<'a> {
         if !self.text.contains('\n') && self.text.contains('\r') {
             self.text = self.text.replace('\r', "\n").into();
         }
-        // A record outside the code blocks must not vanish with the prose. The JSON splitter then skips the fences itself.
-        let is_lost = |(before, after): (&str, &str)| {
-            before.trim_start().starts_with(['{', '[']) && after.trim().is_empty()
-        };
         let rest = skip_comments(&self.text);
-        if let Cow::Owned(blanked) = scanner::blank_fences(rest.into())
-            && !rest.lines().zip(blanked.lines()).any(is_lost)
-        {
+        if let Cow::Owned(blanked) = scanner::blank_fences(rest.into()) {
             self.text = [&self.text[..self.text.len() - rest.len()], &blanked].concat().into();
             self.is_fenced = true;
         }

@@ -107,34 +107,70 @@ impl Decoded<'_> {
     }
 }
 
-/// If `text` starts with a Markdown code fence, replaces everything outside its code blocks with spaces.
+/// If `text` starts with a Markdown code fence, replaces the fences and the prose around its code blocks with spaces.
 ///
+/// Anything else outside a block is kept, so that the caller reads it or reports it.
 /// Offsets and line numbers stay the same, so locations still refer to the text that the user sees.
 pub fn blank_fences(text: Cow<'_, str>) -> Cow<'_, str> {
     let Some(fence) = ["```", "~~~"].into_iter().find(|fence| text.trim_start().starts_with(fence)) else {
         return text;
     };
     let (mut result, mut is_inside) = (String::with_capacity(text.len()), false);
+    let mut outside = Vec::new();
     for line in text.split_inclusive(['\n', '\r']) {
-        let content = line.trim_end_matches(['\n', '\r']);
-        let code = code_in(content, fence, &mut is_inside);
-        result.extend(std::iter::repeat_n(' ', code.start));
-        result.push_str(&content[code.clone()]);
-        result.extend(std::iter::repeat_n(' ', content.len() - code.end));
-        result.push_str(&line[content.len()..]);
+        if is_inside || line.trim_start().starts_with(fence) {
+            push_outside(&std::mem::take(&mut outside), &mut result);
+            push_only(line, code_in(line.trim_end_matches(['\n', '\r']), fence, &mut is_inside), &mut result);
+        } else {
+            outside.push(line);
+        }
     }
+    push_outside(&outside, &mut result);
     result.into()
 }
 
-/// The part of a line that is code. Chat clients allow code on the same line as a fence.
+/// Appends a line with spaces in place of everything but `code` and the line end.
+fn push_only(line: &str, code: Range<usize>, result: &mut String) {
+    let end = line.trim_end_matches(['\n', '\r']).len();
+    let padding = end - code.end;
+    result.extend(std::iter::repeat_n(' ', code.start));
+    result.push_str(&line[code]);
+    result.extend(std::iter::repeat_n(' ', padding));
+    result.push_str(&line[end..]);
+}
+
+/// Appends the lines that follow a code block, without their prose. Plain words and labels count as code only beside other code.
+fn push_outside(lines: &[&str], result: &mut String) {
+    let is_words =
+        |line: &str| line.chars().all(|it| !it.is_ascii() || it.is_alphabetic() || " ,'-".contains(it));
+    let is_label = |line: &str| line.ends_with(':') || line.starts_with("**") || line.starts_with('#');
+    let has_code = lines.iter().any(|it| !is_sentence(it) && !is_words(it.trim()) && !is_label(it.trim()));
+    for line in lines {
+        if has_code && !is_sentence(line) {
+            result.push_str(line);
+        } else {
+            push_only(line, 0..0, result);
+        }
+    }
+}
+
+fn is_sentence(line: &str) -> bool {
+    let line = line.strip_prefix("- ").unwrap_or(line).trim_end();
+    line.starts_with(char::is_alphabetic)
+        && line.split(' ').take(2).all(|word| word != "=")
+        && line.split(' ').next().is_some_and(|word| !word.contains('='))
+        && line.strip_suffix(['.', '?', '!']).is_some_and(|rest| !rest.ends_with(' '))
+}
+
+/// The code in a line that opens a block or is inside one. Chat clients allow code on the same line as a fence.
 fn code_in(line: &str, fence: &str, is_inside: &mut bool) -> Range<usize> {
     let is_fence = |character| fence.starts_with(character);
     let mut rest = line;
     if !*is_inside {
-        *is_inside = line.trim_start().starts_with(fence);
+        *is_inside = true;
         rest = line.trim_start().trim_start_matches(is_fence);
         let is_language = rest.trim().chars().all(|it| it.is_ascii_alphanumeric() || it == '-');
-        if !*is_inside || is_language {
+        if is_language {
             return 0..0;
         }
     }
@@ -170,6 +206,19 @@ mod tests {
             assert_eq!((&*decoded.text, decoded.invalid_at), ("a\u{fffd}", Some(offset)));
             assert_eq!(decoded.encode("a"), None);
         }
+    }
+
+    #[test]
+    fn only_prose_is_dropped_after_a_fence() {
+        let after = |text| blank_fences(format!("```\n```\n{text}").into()).trim().to_owned();
+        for code in ["0 3 * * * ls ..", "spec:\n  suspend: true", "import celery\nx = 1", "Mon 09:30", "[]"] {
+            assert_eq!(after(code), code);
+        }
+        for prose in ["Is retries=3 right?", "- It runs at 2.\nthanks", "main.tf:\n\n```", "ถูกไหม"]
+        {
+            assert_eq!(after(prose), "");
+        }
+        assert_eq!(after("And this one.\n@daily b"), "@daily b");
     }
 
     #[test]
