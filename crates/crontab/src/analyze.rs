@@ -2,7 +2,7 @@
 
 use crate::date::{DAY, civil_date, monday};
 use crate::plan::Plan;
-use crate::readers::ReadOptions;
+use crate::readers::{ReadOptions, UnitFiles};
 use crate::slot::{Slot, slots, zone_names};
 use crate::spread::Rewrite;
 use crate::times::Times;
@@ -66,7 +66,7 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
     let selected =
         view.days.get(day as usize).ok_or_else(|| Error::new("invalid_day").with_value(&day.to_string()))?;
     let lane_keys = lane_keys(&week, &selected.peak);
-    let proposal = propose(&week, &plan, options, &clocks, &lane_keys);
+    let proposal = propose(inputs, &week, &plan, options, &clocks, &lane_keys);
     let mut option_errors = plan.errors.clone();
     let proposal = proposal.unwrap_or_else(|refusal| {
         option_errors.push(refusal.into());
@@ -94,24 +94,28 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
     })
 }
 
-fn read_options(options: &Options) -> ReadOptions<'_> {
-    ReadOptions {
-        system: options.system.as_deref(),
-        has_user: options.has_user,
-        is_snippet: options.typed,
-        cron: options.cron(),
-    }
+/// Parses each input. An error has the index of the input that was refused.
+fn parse(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, (usize, Refusal)> {
+    let units = UnitFiles::find(inputs);
+    let crontabs = inputs.iter().enumerate().map(|(index, input)| {
+        let options = ReadOptions {
+            system: options.system.as_deref(),
+            has_user: options.has_user,
+            is_snippet: options.typed,
+            cron: options.cron(),
+            unit: units.iter().find(|unit| unit.contains(index)).map(|unit| (unit, index)),
+        };
+        Crontab::parse(input.bytes, &options).map_err(|refusal| (index, refusal))
+    });
+    crontabs.collect()
 }
 
 fn read(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, Error> {
     if let Some(system) = options.system.as_deref().filter(|system| !SYSTEMS.contains(system)) {
         return Err(Error::new("unknown_system").with_value(system));
     }
-    let parse = |input: &Input<'_>| {
-        Crontab::parse(input.bytes, &read_options(options))
-            .map_err(|refusal| Error::from(refusal).at(input.name, None))
-    };
-    let crontabs = inputs.iter().map(parse).collect::<Result<Vec<_>, _>>()?;
+    let crontabs = parse(inputs, options)
+        .map_err(|(index, refusal)| Error::from(refusal).at(inputs[index].name, None))?;
     if crontabs.iter().all(|crontab| crontab.bytes.trim_ascii().is_empty()) {
         return Err(Error::new("empty").at(inputs.first().map_or("", |input| input.name), None));
     }
@@ -247,6 +251,7 @@ fn lane_keys(week: &Week, peak: &Peak) -> Vec<u32> {
 }
 
 fn propose(
+    inputs: &[Input<'_>],
     week: &Week,
     plan: &Plan,
     options: &Options,
@@ -265,10 +270,9 @@ fn propose(
         week.shift_files(&plan.shifts, plan.terms.bound, &plan.order)
     };
     // Measure the files that the user gets: their fixes can add or remove jobs.
-    let crontabs = files
-        .iter()
-        .map(|bytes| Crontab::parse(bytes, &read_options(options)))
-        .collect::<Result<Vec<_>, _>>()?;
+    let rewritten: Vec<_> =
+        inputs.iter().zip(&files).map(|(input, bytes)| Input::new(input.name, bytes)).collect();
+    let crontabs = parse(&rewritten, options).map_err(|(_, refusal)| refusal)?;
     let keys: BTreeSet<_> = slots(&crontabs).iter().map(|slot| slot.key).collect();
     let demands: Vec<_> = plan.demands.iter().copied().filter(|demand| keys.contains(&demand.line)).collect();
     let after = Week::new(&crontabs, week.first_day, clocks, &demands)?;

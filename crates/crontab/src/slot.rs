@@ -19,7 +19,7 @@ pub(crate) struct Slot<'a> {
 impl<'a> Slot<'a> {
     /// Identifies the schedules that start the same job.
     pub(crate) fn group(self) -> Option<(usize, usize)> {
-        Some((self.file, self.entry.policy.group?))
+        Some((self.crontab.unit_file.unwrap_or(self.file), self.entry.policy.group?))
     }
 
     /// The job's own time zone, if it has one.

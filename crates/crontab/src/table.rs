@@ -51,6 +51,8 @@ pub struct Crontab {
     pub(crate) is_snippet: bool,
     /// The file is one that cron would install, not bare expressions or another format.
     pub(crate) is_cron_file: bool,
+    /// For a part of a systemd unit, the index of the input that has the timer.
+    pub(crate) unit_file: Option<usize>,
     /// The cron that runs it, where somebody said so.
     pub(crate) cron: Option<Cron>,
     pub(crate) system: System,
@@ -100,6 +102,7 @@ impl Crontab {
             has_user: options.has_user,
             is_snippet: options.is_snippet,
             is_cron_file: output.system == Some(System::Cron) && !readers::is_bare(&text),
+            unit_file: options.unit.map(|(unit, _)| unit.main),
             cron: None,
             system: output.system.unwrap_or(System::Cron),
             system_id: output.system.map_or("unknown", System::id),

@@ -14,6 +14,11 @@ use crate::system::System;
 pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
     let mut out = Output::new(text);
     let chosen = options.system.and_then(System::from_id);
+    if let (Some((unit, input)), None | Some(System::Systemd)) = (options.unit, chosen) {
+        out.system = Some(System::Systemd);
+        unit.read(input, text.len(), &mut out);
+        return out;
+    }
     out.system = chosen;
     match (chosen, detect::format(text)) {
         (Some(System::Systemd), _) | (None, Format::Systemd) => {

@@ -59,6 +59,10 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     }
     if let Some(map) = spec.get("jobtemplate").and_then(|template| template.get("spec")) {
         Scope { map, ..scope }.skip(&["suspend", "timezone", "concurrencypolicy"], out);
+        // Such a Job is created, but starts no pod.
+        if let Some(node) = map.get("parallelism").filter(|node| node.text == "0") {
+            out.report(node.offset, Diagnostic::not_applied("parallelism", &node.text));
+        }
     }
     read_schedule(&scope.resolve(schedule, out), settings, out);
 }

@@ -22,6 +22,7 @@ mod yaml;
 
 pub(crate) use cron::is_bare;
 pub(crate) use dispatch::read;
+pub(crate) use systemd::UnitFiles;
 
 use crate::cron::Cron;
 use crate::diagnostic::Diagnostic;
@@ -49,6 +50,8 @@ pub(crate) struct ReadOptions<'a> {
     pub(crate) is_snippet: bool,
     /// The cron implementation that runs the file.
     pub(crate) cron: Option<Cron>,
+    /// The systemd unit that the file is a part of, and the file's index among the inputs.
+    pub(crate) unit: Option<(&'a UnitFiles<'a>, usize)>,
 }
 
 /// Collects what a reader finds. Offsets are bytes of the decoded file.

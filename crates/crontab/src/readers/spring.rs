@@ -36,8 +36,14 @@ pub(super) fn read(file: &[Token], out: &mut Output) {
 fn annotation(inner: &[Token], name: &str, file: &[Token], out: &mut Output) {
     // Quarkus and Micronaut have an annotation of the same name. Quarkus uses Quartz syntax.
     let framework = file.iter().find(|token| matches!(token.text, "quarkus" | "micronaut"));
+    // A snippet has no imports, but only Quarkus has these attributes.
+    let framework = framework.or_else(|| {
+        let is_quarkus =
+            |key| matches!(key, "timeZone" | "identity" | "concurrentExecution" | "skipExecutionIf");
+        inner.windows(2).find(|pair| is_quarkus(pair[0].text) && pair[1].text == "=").map(|pair| &pair[0])
+    });
     let system =
-        if framework.is_some_and(|it| it.text == "quarkus") { System::Quartz } else { System::Spring };
+        if framework.is_some_and(|it| it.text != "micronaut") { System::Quartz } else { System::Spring };
     let (mut settings, mut cron) = (Settings { name: name.to_owned(), ..Settings::default() }, None);
     match framework {
         Some(token) => out.assume(token.offset, system),

@@ -1,7 +1,7 @@
 //! Unit files: drop-ins, resets, settings, and the fixes for rejected expressions.
 
-use crate::{analyze_at, codes, errors, next_runs, seconds};
-use crontab::{Clocks, Crontab, Demand, Terms};
+use crate::{analyze_at, codes, errors, next_runs, offsets, seconds};
+use crontab::{Clocks, Crontab, Demand, Input, Options, Terms, analyze};
 
 const NOW: &str = "2026-06-03 12:00:30";
 const MONDAY: i32 = 20_605;
@@ -121,4 +121,31 @@ fn spreading_writes_valid_expressions() {
         jobs(str::from_utf8(&spread.bytes).unwrap()),
         ["3 : Mon..Fri 02..04:00:10", "6 : Mon..Fri 02..04:01:10"]
     );
+}
+
+#[test]
+fn drop_ins_in_separate_files_apply_to_their_timer() {
+    const RESET: &str = "[Timer]\nOnCalendar=\nOnCalendar=daily";
+    const ADD: &str = "[Timer]\nOnCalendar=weekly\n";
+    for (drop_ins, starts, delay, expected) in [
+        (&[("a.timer.d/x.conf", RESET)][..], 7, 0, &["systemd_reset"][..]),
+        (&[("x.conf", RESET)], 7, 0, &["systemd_assumed_drop_in", "systemd_reset"]),
+        (&[("b.timer.d/x.conf", RESET)], 175, 0, &["systemd_lone_drop_in"]),
+        (&[("a.timer.d/x.conf", ADD)], 168, 0, &[]),
+        (
+            &[("a.timer.d/2.conf", RESET), ("a.timer.d/1.conf", "[Timer]\nOnCalendar=9:30")],
+            7,
+            0,
+            &["systemd_reset"],
+        ),
+        (&[("a.timer.d/x.conf", "[Timer]\nRandomizedDelaySec=5m")], 168, 300, &["systemd_random_delay"]),
+    ] {
+        let files = drop_ins.iter().chain(&[("lib/a.timer", "[Timer]\nOnCalendar=hourly")]);
+        let inputs: Vec<_> = files.map(|(name, text)| Input::new(name, text.as_bytes())).collect();
+        let analysis = analyze(&inputs, &Options::default(), &offsets).unwrap();
+        let found: Vec<_> = analysis.files.iter().flat_map(|it| &it.diagnostics).map(|it| it.code).collect();
+        assert_eq!(found, expected);
+        assert_eq!(analysis.jobs.iter().filter_map(|job| job.starts).sum::<u32>(), starts, "{drop_ins:?}");
+        assert_eq!(analysis.jobs[0].max_delay_seconds, delay);
+    }
 }

@@ -2,10 +2,13 @@
 
 mod calendar;
 mod component;
+mod drop_in;
 mod span;
 mod suggestion;
 mod timer;
 mod unit;
+
+pub(crate) use drop_in::UnitFiles;
 
 use super::Output;
 use crate::diagnostic::Diagnostic;
