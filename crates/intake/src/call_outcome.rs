@@ -38,8 +38,7 @@ pub(crate) fn of_result(result: &Object<'_>) -> (CallOutcome, Option<Found>) {
     let result = inner.as_ref().unwrap_or(result);
     let output = text(result, if stated.is_some() { &ERROR_FIELDS } else { &TEXT_FIELDS }, MAX_DEPTH);
     let words = output.as_ref().map_or(result.node().span(), |it| it.value.trim()).to_ascii_lowercase();
-    let is_declared_success =
-        has(result, &["is_error", "isError"], &["false"]) || has(result, &["status"], &["success"]);
+    let is_declared_success = is_declared_success(result);
     let outcome = match stated {
         None | Some(CallOutcome::Failed)
             if !is_declared_success && REJECTIONS.iter().any(|it| words.contains(it)) =>
@@ -61,6 +60,22 @@ pub(crate) fn of_result(result: &Object<'_>) -> (CallOutcome, Option<Found>) {
         }
         _ => (outcome, error),
     }
+}
+
+/// The text of an unflagged result whose first sentence reads as an application's own rejection message.
+pub(crate) fn custom_rejection(result: &Object<'_>) -> Option<Found> {
+    const WORDS: [&str; 7] =
+        ["rejected", "denied", "declined", "refused", "not approve", "not allowed", "not authorized"];
+    if stated_outcome(result).is_some() || is_declared_success(result) {
+        return None;
+    }
+    let output = text(result, &TEXT_FIELDS, MAX_DEPTH).filter(|it| Node::of(&it.value).is_none())?;
+    let sentence = output.value.lines().next()?.split(". ").next()?.to_ascii_lowercase();
+    WORDS.iter().any(|word| sentence.contains(word)).then_some(output)
+}
+
+fn is_declared_success(result: &Object<'_>) -> bool {
+    has(result, &["is_error", "isError"], &["false"]) || has(result, &["status"], &["success"])
 }
 
 /// The outcome in a framework's own status field.

@@ -144,6 +144,14 @@ pub(crate) fn evaluate(
     let is_pending = ledger.zip(operation.as_ref()).is_some_and(|(ledger, id)| ledger.is_pending(&id.value));
     let (effect_known, effect_grounds) = effect(message, scope, is_pending);
     let is_leftover = entry.is_some_and(|entry| is_leftover(message, policy, entry));
+    let ledger_hold = match ledger.zip(operation.as_ref()) {
+        _ if is_leftover && is_pending => Some(Reason::RedrivePending),
+        _ if is_leftover => Some(Reason::AlreadyRedriven),
+        Some((ledger, id)) if entry.is_none() && ledger.has_similar(&id.value, message) => {
+            Some(Reason::LedgerSimilarId)
+        }
+        _ => None,
+    };
     let was_sent_again = !is_leftover && matches!(redrives, Fact::Known(1..));
     let (age, ttl, age_grounds) = age_in_scope(message, policy, scope, was_sent_again);
     let (redrives, budget_grounds) =
@@ -182,8 +190,9 @@ pub(crate) fn evaluate(
     };
     let grounds = REDRIVE_GATES.map(|gate| {
         let hold = scope.conflict(gate).map(|why| Grounds::supplied(why, None)).or_else(|| {
-            let why = if is_pending { Reason::RedrivePending } else { Reason::AlreadyRedriven };
-            (is_leftover && gate == Gate::RedriveBudget).then(|| Grounds::supplied(why, Some("ledger")))
+            ledger_hold
+                .filter(|_| gate == Gate::RedriveBudget)
+                .map(|why| Grounds::supplied(why, Some("ledger")))
         });
         let duplicate = sibling.fails(gate, hold.unwrap_or(*own(gate)).why, copies);
         let hold = duplicate.map(|why| Grounds::shown(why, operation_path(operation.as_ref()))).or(hold);
@@ -562,7 +571,7 @@ fn identity<'a>(
     let Some(path) = &policy.operation else {
         return (Fact::Unknown, Grounds::unknown(Reason::IdNotChosen));
     };
-    let Some(operation) = operation else {
+    let Some(operation) = operation.filter(|it| !it.value.trim().is_empty()) else {
         return (Fact::Known(false), Grounds::shown(Reason::IdNotThere, path.as_str()));
     };
     let changes = matches!(

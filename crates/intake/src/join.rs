@@ -1,15 +1,13 @@
 //! Evidence files: CSV whose first column is an operation ID or a message ID.
 
 use crate::error::{Error, ErrorKind, Location};
+use crate::similar_id::{SPREADSHEET_DIGITS, is_scientific, spreadsheet_forms};
 use csv::{ReaderBuilder, StringRecord};
 use scanner::Input;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
-
-/// How many significant digits of a number a spreadsheet keeps.
-const SPREADSHEET_DIGITS: usize = 15;
 
 /// An evidence file. The column `status` of `provider.csv` becomes the path `provider.status`.
 ///
@@ -76,7 +74,7 @@ impl Join {
                 return Err(malformed(line));
             }
             if is_scientific(cell(0)) {
-                return Err(error(ErrorKind::JoinId, cell(0), Some(line)));
+                return Err(error(ErrorKind::MangledId, cell(0), Some(line)));
             }
             let present = columns.iter().take_while(|at| **at < record.len());
             let cells = present.map(|at| fold_boolean(cell(*at)).into()).collect();
@@ -111,14 +109,17 @@ impl Join {
         self.rows[row].cells.get(column).map_or("", |cell| cell)
     }
 
-    /// The row that has `id` as a spreadsheet saves a number: without leading zeros, and cut or rounded to 15 digits.
+    /// The row that has `id` as a spreadsheet saves it.
     fn find_mangled(&self, id: &str) -> Option<usize> {
-        let number: u128 = id.parse().ok()?;
-        let lost_digits = number.to_string().len().saturating_sub(SPREADSHEET_DIGITS);
-        let unit = 10_u128.pow(lost_digits.try_into().ok()?);
-        [number, number.saturating_add(unit / 2)]
-            .into_iter()
-            .find_map(|it| self.find(&(it / unit * unit).to_string()).next())
+        spreadsheet_forms(id)?.iter().find_map(|it| self.find(it).next())
+    }
+
+    /// The columns whose names suggest a failure reason.
+    pub(crate) fn error_columns(&self) -> impl Iterator<Item = usize> {
+        (0..self.paths.len()).filter(|at| {
+            let header = self.paths[*at][self.name.len()..].to_ascii_lowercase();
+            ["error", "exception", "failure", "reason"].iter().any(|word| header.contains(word))
+        })
     }
 }
 
@@ -172,16 +173,6 @@ fn clean(cell: &str) -> &str {
 /// Spreadsheets save `true` as `TRUE`.
 pub(crate) fn fold_boolean(text: &str) -> &str {
     ["true", "false"].into_iter().find(|it| it.eq_ignore_ascii_case(text)).unwrap_or(text)
-}
-
-/// Matches `1.23457E+17`, `1,2E17` and `1E+17`, but not the hexadecimal `12e45`.
-fn is_scientific(id: &str) -> bool {
-    let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
-    id.split_once(['E', 'e']).is_some_and(|(mantissa, exponent)| {
-        id.contains(['.', ',', '+'])
-            && mantissa.splitn(2, ['.', ',']).all(is_digits)
-            && is_digits(exponent.strip_prefix(['+', '-']).unwrap_or(exponent))
-    })
 }
 
 /// How well an evidence file matches the export.
@@ -253,7 +244,7 @@ impl<'a> JoinTally<'a> {
                 || self.join.rows[**row].id.len() > SPREADSHEET_DIGITS && self.has_only_rounded_ids()
         };
         if let Some(row) = self.mangled.iter().find(is_suspect).map(|at| &self.join.rows[*at]) {
-            return Err(Error::new(ErrorKind::JoinId, &*row.id).at(at(row.line)));
+            return Err(Error::new(ErrorKind::MangledId, &*row.id).at(at(row.line)));
         }
         Ok(JoinSummary { matched_rows: self.is_matched.iter().filter(|it| **it).count(), ..self.summary })
     }

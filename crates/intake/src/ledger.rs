@@ -5,6 +5,8 @@
 use crate::error::{Error, ErrorKind, Location};
 use crate::ledger_events::{self, ParseError};
 use crate::ledger_line::LineParser;
+use crate::message::Message;
+use crate::similar_id::{SimilarIds, is_scientific};
 use scanner::Input;
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -51,6 +53,10 @@ pub struct Ledger {
     lines: Vec<Line>,
     /// The operations that have an intent without a result, sorted.
     pending: Vec<String>,
+    /// The redriven operations of a CSV ledger. The script writes IDs exactly.
+    redriven: SimilarIds,
+    /// The first ID in scientific notation, and its line.
+    mangled: Option<(String, u32)>,
     /// Whether a line was unreadable. It could name any operation, so no redrive count is known.
     pub(crate) is_incomplete: bool,
 }
@@ -116,11 +122,16 @@ impl Ledger {
         let mut entries = Vec::new();
         let mut lines = Vec::new();
         let mut bad = Vec::new();
+        let mut mangled = None;
         let mut parser = LineParser::new();
         for (number, line) in numbered_lines(text) {
             match parser.parse(line) {
                 Some(found) if found.is_empty() => {}
                 Some(found) => {
+                    if let Some((id, _)) = found.iter().find(|(id, _)| is_scientific(id)) {
+                        mangled.get_or_insert_with(|| (id.clone(), number));
+                        bad.push(BadLine { line: number });
+                    }
                     let ids = found.iter().map(|(id, _)| id.clone()).collect();
                     lines.push(Line { ids, is_prose: line.trim_start().starts_with("# ") });
                     entries.extend(found);
@@ -142,6 +153,8 @@ impl Ledger {
                 operations: operations.collect(),
                 lines,
                 pending: Vec::new(),
+                redriven: SimilarIds::new(entries.iter().filter(|it| it.1.redrives > 0).map(|it| &*it.0)),
+                mangled,
                 is_incomplete: !bad.is_empty(),
             },
             bad,
@@ -164,6 +177,9 @@ impl Ledger {
             });
         }
         let (ledger, bad) = Ledger::from_csv(&text);
+        if let Some((id, line)) = &ledger.mangled {
+            return Err(Error::new(ErrorKind::MangledId, id).at(Location::new(input.name, Some(*line))));
+        }
         bad.first().map_or(Ok(ledger), |BadLine { line }| {
             Err(Error::new(ErrorKind::Ledger, line.to_string()).at(Location::new(input.name, Some(*line))))
         })
@@ -177,6 +193,14 @@ impl Ledger {
     /// Whether a send of this operation started and has no recorded result, so that its effect is unknown.
     pub fn is_pending(&self, operation: &str) -> bool {
         self.pending.binary_search_by(|id| id.as_str().cmp(operation)).is_ok()
+    }
+
+    /// Whether an operation that has no entry may be listed under a rewritten ID, or under its message ID.
+    pub(crate) fn has_similar(&self, operation: &str, message: &Message) -> bool {
+        let message_id = message.broker_id.as_ref().map(|it| it.value.as_str());
+        // A row number can equal an unrelated operation ID.
+        let by_message = message_id.filter(|id| id.parse::<u64>().is_err()).and_then(|id| self.of(id));
+        by_message.is_some_and(|entry| entry.redrives > 0) || self.redriven.resembles(operation)
     }
 
     /// Counts the entries that name one of these operations.

@@ -64,6 +64,7 @@ mod ledger;
 mod ledger_events;
 mod ledger_line;
 mod siblings;
+mod similar_id;
 mod decide;
 mod question;
 mod batch;

@@ -137,6 +137,7 @@ reasons! {
         RetryById = "retry_by_id" => BodyIsTheOriginal,
         Unedited = "unedited" => BodyIsTheOriginal,
         Edited = "edited" => BodyIsAnother,
+        LedgerSimilarId = "ledger_similar_id" => LedgerBelowTheEvidence,
     }
 }
 

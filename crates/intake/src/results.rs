@@ -3,17 +3,19 @@
 use crate::analyze::refused;
 use crate::decide::{evaluate, operation_of};
 use crate::error::{Error, ErrorKind};
+use crate::families::tool_calls::THREAD;
 use crate::grouping::{Grouper, Grouping};
 use crate::intern::Interner;
 use crate::join::JoinTally;
 use crate::options::Settings;
-use crate::path::{Field, Path, Target, queue};
+use crate::path::{Field, Path, Target, body_paths, queue};
 use crate::question::GateState;
 use crate::row::Profile;
 use crate::scope::Scope;
 use crate::siblings::{BatchContext, Fingerprint, compare, copies};
 use crate::{
-    Broken, Doubt, ExportSummary, JoinSummary, Message, Place, ReadErrorCode, Reason, Row, Source, Unreadable,
+    Broken, Doubt, ExportSummary, JoinSummary, Message, Place, ReadErrorCode, Reason, Row, Source,
+    Unreadable, WarningCode,
 };
 use lifecycle::Gate;
 use std::cmp::Reverse;
@@ -35,6 +37,8 @@ pub(crate) struct Results {
     pub(crate) records_before: Vec<u32>,
     pub(crate) summary: Option<ExportSummary>,
     pub(crate) operation_paths: BTreeMap<String, CandidateStats>,
+    /// The operation ID path to suggest for tool calls that have no stable candidate.
+    id_argument: Option<String>,
     pub(crate) grouping: Grouping,
     pub(crate) joins: Vec<JoinSummary>,
     pub(crate) rule_matches: Vec<usize>,
@@ -96,11 +100,13 @@ impl Results {
 
     /// The likeliest candidate that survives a redrive, preferring those that most messages have.
     pub(crate) fn likely_operation_path(&self) -> Option<&str> {
-        let stable = self.operation_paths.iter().filter(|(_, it)| {
-            !matches!(
-                it.doubt,
-                Some(Doubt::ChangesOnRedrive | Doubt::ChangesOnEdit | Doubt::ReplacedOnTheMove)
-            )
+        let stable = self.operation_paths.iter().filter(|(path, it)| {
+            // Every call of a conversation has the same thread.
+            !path.ends_with(THREAD)
+                && !matches!(
+                    it.doubt,
+                    Some(Doubt::ChangesOnRedrive | Doubt::ChangesOnEdit | Doubt::ReplacedOnTheMove)
+                )
         });
         let best = stable.min_by_key(|(_, it)| {
             (
@@ -110,7 +116,7 @@ impl Results {
                 Reverse(it.messages),
             )
         });
-        best.map(|(path, _)| path.as_str())
+        best.map(|(path, _)| path.as_str()).or(self.id_argument.as_deref())
     }
 
     /// The row with this message number, or all rows.
@@ -132,6 +138,8 @@ struct Pass<'a> {
     scopes: BTreeMap<Vec<usize>, Scope>,
     grouper: Grouper<'a>,
     joins: Vec<JoinTally<'a>>,
+    /// Each evidence file and column that can explain a failure.
+    error_columns: Vec<(usize, usize)>,
     unseen_paths: Vec<&'a Path>,
 }
 
@@ -144,6 +152,12 @@ impl<'a> Pass<'a> {
             scopes: BTreeMap::new(),
             grouper: Grouper::new(&settings.by, &settings.joins),
             joins: settings.joins.iter().map(JoinTally::new).collect(),
+            error_columns: settings
+                .joins
+                .iter()
+                .enumerate()
+                .flat_map(|(join, file)| file.error_columns().map(move |column| (join, column)))
+                .collect(),
             unseen_paths: settings.rules.paths.iter().collect(),
         }
     }
@@ -169,6 +183,13 @@ impl<'a> Pass<'a> {
         let scope = settings.scope(index, &fields, shared);
         let verdict =
             evaluate(&message, policy, &scope, ledger.as_ref(), BatchContext::default(), None, false);
+        let has_joined_error = self
+            .error_columns
+            .iter()
+            .any(|&(join, column)| matches!(fields.cell(join, column), Field::Text(_) | Field::Conflict));
+        if results.id_argument.is_none() {
+            results.id_argument = id_argument(&message);
+        }
         let strings = &mut self.strings;
         let profile = Profile {
             gates: std::array::from_fn(|at| {
@@ -186,6 +207,7 @@ impl<'a> Pass<'a> {
             warnings: message
                 .warnings
                 .iter()
+                .filter(|it| !has_joined_error || it.code != WarningCode::REASON_MISSING)
                 .map(|it| (it.code.as_str(), strings.intern(&it.path)))
                 .collect(),
         };
@@ -236,6 +258,12 @@ impl<'a> Pass<'a> {
         }
         Ok(results)
     }
+}
+
+/// The path of a tool call's first argument that is named like `order_id`.
+fn id_argument(message: &Message) -> Option<String> {
+    message.call_outcome?;
+    body_paths(message).into_iter().find(|path| path.ends_with("_id") || path.ends_with("Id"))
 }
 
 /// For each row, the worst evidence of a side effect among the copies of its operation: an attempt at any copy may have had it.

@@ -125,7 +125,18 @@ impl Fingerprint {
 
 /// Each set of two or more messages that are one operation at one consumer.
 pub(crate) fn copies(messages: &[&Fingerprint]) -> Vec<Vec<usize>> {
-    let mut copies = groups(messages, |it| Some((it.operation.as_deref()?, &*it.consumer)));
+    let consumer = |at: &usize| &*messages[*at].consumer;
+    let mut copies = Vec::new();
+    for mut group in groups(messages, |it| it.operation.as_deref()) {
+        // A message that names no consumer may belong to any of them.
+        if group.iter().any(|at| consumer(at).is_empty()) {
+            copies.push(group);
+        } else {
+            group.sort_unstable_by_key(|at| (consumer(at), *at));
+            let by_consumer = group.chunk_by(|a, b| consumer(a) == consumer(b));
+            copies.extend(by_consumer.filter(|it| it.len() > 1).map(<[usize]>::to_vec));
+        }
+    }
     // A job ID does not distinguish identical jobs, so those are grouped by content.
     copies.extend(groups(messages, |it| {
         Some((it.body.as_ref().filter(|_| it.is_job_id)?, &it.schema, &it.consumer))

@@ -328,3 +328,56 @@ fn a_copy_from_before_a_redrive_is_held_whatever_the_budget() {
         assert_eq!(run(&operations(&["a"]), &options).unwrap().rows()[0].stopped().map(|it| it.1), expected);
     }
 }
+
+#[test]
+fn a_rewritten_ledger_id_holds_its_operation() {
+    for (id, ledger, is_held) in [
+        ("café-1", "cafe\u{301}-1,1", true),
+        ("cafe\u{301}-1", "café-1,1", true),
+        ("café-1", "cafÃ©-1,1", true),
+        ("한-1", "\u{1112}\u{1161}\u{11ab}-1,1", true),
+        ("งาน-1", "???-1,1", true),
+        ("007", "7,1", true),
+        ("12345678901234567", "12345678901234500,1", true),
+        ("5d0c7a52-1111-4000", "5D0C7A52-1111-4000,1", true),
+        (" a", "a,1", true),
+        ("a", "m-1,1", true),
+        ("007", "7,1\n007,0", false),
+        ("007", "7,0", false),
+        ("ก-1", "ข-1,1", false),
+        ("café-1", "cafe\u{301}-2,1", false),
+        ("12345678901234567", "12345678901234568,1", false),
+        ("ch_aB", "ch_Ab,1", false),
+    ] {
+        let mut options = options(json!({"effect": "none"}), &[]).unwrap();
+        options.ledger = Some(Ledger::read(ledger).0);
+        let stopped = run(&operations(&[id]), &options).unwrap().rows()[0].stopped();
+        assert_eq!(stopped, is_held.then_some((Gate::RedriveBudget, Reason::LedgerSimilarId)), "{ledger}");
+    }
+    let error = Ledger::parse(Input::new("ledger.csv", b"a,1\n1.23457E+16,1")).unwrap_err();
+    assert_eq!((error.code(), error.line()), ("mangled_id", Some(2)));
+}
+
+#[test]
+fn a_copy_without_a_source_queue_is_a_duplicate() {
+    let (export, terms) = (operations(&["a", "a"]), json!({"effect": "none", "dead": true}));
+    let unnamed = export.replacen("DeadLetterQueueSourceArn", "Other", 1);
+    assert_eq!(decide(&unnamed, terms.clone(), &[]), ["redrive", "second_copy"]);
+    assert_eq!(decide(&export.replacen("orders", "emails", 1), terms, &[]), ["redrive", "redrive"]);
+}
+
+#[test]
+fn a_blank_operation_id_is_missing() {
+    assert_eq!(decide(&operations(&[" "]), json!({"effect": "none"}), &[]), ["id_not_there"]);
+}
+
+#[test]
+fn a_joined_error_replaces_the_missing_reason() {
+    let options = options(json!({}), &[("errors.csv", "id,host,Last Error\na,x,Timeout\nb,x,")]).unwrap();
+    let export = operations(&["a", "b", "c"]);
+    let warns = |row: &Row| row.warnings().any(|(code, _)| code == "reason_missing");
+    assert_eq!(
+        run(&export, &options).unwrap().rows().iter().map(warns).collect::<Vec<_>>(),
+        [false, true, true]
+    );
+}

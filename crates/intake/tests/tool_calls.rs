@@ -193,3 +193,29 @@ fn the_released_reader_refuses_new_systems_and_still_reads_a_providers_copy() {
     let records = read(message.to_string().as_bytes(), None).records;
     assert_eq!(records.iter().map(|it| it.format).collect::<Vec<_>>(), [Format::OpenAi]);
 }
+
+#[test]
+fn a_custom_rejection_is_no_success_and_releases_no_repeat() {
+    let call = |id| json!({"type": "function_call", "call_id": id, "name": "refund", "arguments": ARGUMENTS});
+    for (output, outcome) in [
+        ("Refund denied by finance.", Rejected),
+        ("The reviewer did not approve this", Rejected),
+        ("Refunded. The receipt was rejected.", Succeeded),
+        (r#"{"rejected": 0}"#, Succeeded),
+    ] {
+        let items =
+            json!([call("1"), {"type": "function_call_output", "call_id": "1", "output": output}, call("2")]);
+        assert_eq!(outcomes(&items), [outcome, NoResult], "{output}");
+        assert!(fails(&items.to_string(), Gate::KnownEffect), "{output}");
+    }
+}
+
+#[test]
+fn the_likely_operation_id_is_an_argument_and_never_the_thread() {
+    let [(_, text)] = dumps!["langgraph-repeat-history.json"];
+    for (name, expected) in [("order_id", Some("body.order_id")), ("note", None)] {
+        let text = text.replace("order_id", name);
+        let analysis = analyze(&[Input::new("", text.as_bytes())], &Options::default()).unwrap();
+        assert_eq!(analysis.overview().likely_operation_path.as_deref(), expected);
+    }
+}

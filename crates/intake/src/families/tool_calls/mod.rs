@@ -30,7 +30,7 @@ pub(super) const CANCELLED: &str = "cancelled";
 /// The time of the enclosing message.
 pub(super) const TIME: &str = "timestamp";
 /// The thread or conversation.
-pub(super) const THREAD: &str = "thread_id";
+pub(crate) const THREAD: &str = "thread_id";
 /// The run stopped before the call to ask for approval.
 pub(super) const APPROVAL_REQUESTED: &str = "approval_requested";
 /// The approval was given.

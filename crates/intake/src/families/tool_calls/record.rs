@@ -61,6 +61,14 @@ fn read_result(result: &Object<'_>, message: &mut Message) -> CallOutcome {
         _ => return outcome,
     };
     message.veto(veto, Some(RESULT.to_owned()));
+    // The tool itself could have returned these words, so the veto stays and identical calls are held too.
+    if outcome == CallOutcome::Succeeded
+        && let Some(reason) = call_outcome::custom_rejection(result)
+    {
+        message.failure.message = Some(reason);
+        message.veto(Veto::Rejected, Some(RESULT.to_owned()));
+        return CallOutcome::Rejected;
+    }
     outcome
 }
 
