@@ -116,7 +116,7 @@ class Server:
                 self.send(reply)
         except BaseException as error:
             name = type(error).__name__
-            if isinstance(error, SyntaxError) and error.filename == self.path:
+            if isinstance(error, SyntaxError) and error.filename in (self.path, None):
                 self.fail("syntax_error", f"{name}: {error.msg}", error.lineno)
             frames = reversed(list(traceback.walk_tb(error.__traceback__)))
             self.fail("exception", f"{name}: {error}" if str(error) else name, self.line_in(frames))
