@@ -110,7 +110,8 @@ test('a first visit opens the lab; the tour opens without a request, and Back re
 
 test('Practice counts only codes that verify, continues at the first unsolved exercise, and follows other tabs', async ({ page, context }) => {
   await page.goto('./practice.html');
-  await expect(page.getByRole('listitem')).toHaveCount(45);
+  await expect(page.locator('[id$=levels]').getByRole('listitem')).toHaveCount(45);
+  await expect(page.locator('#code').getByRole('listitem')).toHaveCount(7);
   await expect(page.getByText('0 of 45 solved')).toBeVisible();
   const other = await context.newPage();
   await other.goto('./tools.html');
