@@ -36,7 +36,7 @@ fn main() -> io::Result<()> {
             jq.div_duration_f64(ours)
         ),
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            println!("triage to CSV: {ours:.2?}; jq is not on the PATH")
+            println!("triage to CSV: {ours:.2?}; jq is not on the PATH");
         }
         Err(error) => return Err(error),
     }

@@ -260,7 +260,7 @@ fn fail(evidence: &mut Evidence, gate: Gate) {
         Gate::Identity => evidence.operation_id_intact = no,
         Gate::Body => evidence.body_intact = no,
         Gate::RedriveBudget => {
-            (evidence.redrives, evidence.redrive_budget) = (Fact::Known(0), Fact::Known(0))
+            (evidence.redrives, evidence.redrive_budget) = (Fact::Known(0), Fact::Known(0));
         }
     }
 }

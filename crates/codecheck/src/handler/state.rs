@@ -120,7 +120,7 @@ impl State {
             match (status, idle) {
                 (Slot::Visible(MAX_DELIVERIES), _) => actions.push(Action::DeadLetter { slot }),
                 (Slot::Visible(count), Some(worker)) => {
-                    actions.push(Action::Deliver { worker, slot, attempt: count + 1 })
+                    actions.push(Action::Deliver { worker, slot, attempt: count + 1 });
                 }
                 _ => {}
             }
@@ -186,7 +186,7 @@ impl State {
     fn complete(&mut self, worker: usize, call: &Call, fault: Option<HandlerFault>) -> Outcome {
         match fault {
             Some(HandlerFault::TimeoutNotDone) if call.op == Operation::Commit => {
-                self.database.roll_back(worker, call.tx)
+                self.database.roll_back(worker, call.tx);
             }
             Some(HandlerFault::TimeoutNotDone) => {}
             Some(HandlerFault::TimeoutDone) => drop(self.execute(worker, call)),

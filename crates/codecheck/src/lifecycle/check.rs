@@ -223,7 +223,7 @@ impl Check {
         match protocol::parse_reply(line, self.answered + 1) {
             Err(error) => self.stop(*error, None),
             Ok(_) if self.pending == 0 => {
-                self.fail(ErrorCode::StrayOutput, &String::from_utf8_lossy(line), None)
+                self.fail(ErrorCode::StrayOutput, &String::from_utf8_lossy(line), None);
             }
             Ok(reply) => self.accept(reply),
         }

@@ -116,7 +116,7 @@ impl Graph {
             }
             match state.after(call, &actual.record, message) {
                 Some(next) if next != state => {
-                    self.discover(next, Some(Hop::Call { edge }), violations + u8::from(broken))
+                    self.discover(next, Some(Hop::Call { edge }), violations + u8::from(broken));
                 }
                 Some(_) if call.deviations() == 0 => self.nodes[node].no_ops.push(edge),
                 Some(_) => {}

@@ -69,7 +69,10 @@ fn the_solution_passes() {
     let report = check(SOLUTION);
     assert_eq!(report.verdict, Verdict::Passes, "{report:#?}");
     assert_eq!(with_status(&report, Status::Holds).len(), Invariant::ALL.len());
-    assert_eq!((report.progress.states, report.progress.calls, report.progress.percent), (4_050, 17_272, 100));
+    assert_eq!(
+        (report.progress.states, report.progress.calls, report.progress.percent),
+        (4_050, 17_272, 100)
+    );
 }
 
 #[test]

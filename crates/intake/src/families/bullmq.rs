@@ -127,7 +127,7 @@ fn infer_outcome(job: &Object<'_>, record: &mut Message) {
     }
     let mut is_capped = false;
     look_in_column(job, "opts", &mut |options| {
-        is_capped = options.value("stackTraceLimit").and_then(|it| it.parse().ok()) == Some(traces)
+        is_capped = options.value("stackTraceLimit").and_then(|it| it.parse().ok()) == Some(traces);
     });
     if !is_capped && traces > 0 && traces + 1 == made {
         record.veto(Veto::NotDead, Some(job.path_of("stacktrace")));

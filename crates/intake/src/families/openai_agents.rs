@@ -124,10 +124,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     if let Some(progress) = call.object(PROGRESS) {
         match stage(progress.node()) {
             Some(Stage::Completed) if call.get(RESULT).is_none() => {
-                message.not_dead(progress.found("completed"))
+                message.not_dead(progress.found("completed"));
             }
             Some(Stage::Started) => {
-                message.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, progress.path_of("completed"))
+                message.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, progress.path_of("completed"));
             }
             _ => {}
         }

@@ -90,7 +90,7 @@ fn statements(step: &Step, syntax: Syntax) -> Vec<String> {
         let (place, mut expected) = syntax.field(difference.field, &difference.expected);
         // A call must keep the hash, whichever function made it.
         if difference.field == "original_hash" && step.action != StepAction::Create {
-            expected = difference.field.to_owned();
+            difference.field.clone_into(&mut expected);
             lines.insert(0, format!("{declare}{expected} = {place}"));
         }
         lines.push(format!("{assert}({place}, {expected})"));

@@ -299,10 +299,14 @@ impl Evaluator<'_> {
         match (name, arguments, &mut node.value) {
             ("optional", [inner, ..], _) => self.convert(node, inner),
             ("map", [inner], Value::Map(members)) => {
-                members.iter_mut().for_each(|it| self.convert(&mut it.node, inner))
+                for it in members.iter_mut() {
+                    self.convert(&mut it.node, inner);
+                }
             }
             ("list" | "set", [inner], Value::List(items)) => {
-                items.iter_mut().for_each(|it| self.convert(it, inner))
+                for it in items.iter_mut() {
+                    self.convert(it, inner);
+                }
             }
             ("object", [Expression { kind: Kind::Object(attributes), .. }], Value::Map(members)) => {
                 for (key, inner) in attributes {

@@ -249,7 +249,7 @@ impl<'a> Project<'a> {
                 }
             }
             "add" => {
-                self.add_job(file, statement, arguments.get(if first.is_map() { 1 } else { 2 }).cloned())
+                self.add_job(file, statement, arguments.get(if first.is_map() { 1 } else { 2 }).cloned());
             }
             "addBulk" => {
                 for job in first.items() {

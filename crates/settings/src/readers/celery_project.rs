@@ -201,7 +201,7 @@ fn environments<'a>(
                     Some(base) => pending.push(base),
                     None if is_star => {
                         _ = settings
-                            .splice(..0, unresolved(&path.replace('/', "."), file.start(), Site::Module))
+                            .splice(..0, unresolved(&path.replace('/', "."), file.start(), Site::Module));
                     }
                     None => {}
                 }

@@ -92,7 +92,7 @@ fn rate(model: &mut QueueModel, config: &Node, skips: bool) {
             model.point(&poison_blocks::RULE, topic.span);
         }
         None if config.get("errors.tolerance").is_some() => {
-            model.note(&poison_blocks::RULE, Assumption::EXPLICIT_CHOICE)
+            model.note(&poison_blocks::RULE, Assumption::EXPLICIT_CHOICE);
         }
         None => model.note(&poison_blocks::RULE, Assumption::DEFAULT_INSTALLATION),
     }

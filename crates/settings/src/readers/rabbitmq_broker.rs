@@ -359,7 +359,7 @@ impl<'a> Broker<'a> {
                     (field(binding, "destination"), is_certain && matches.is_some());
                 match self.find(queue.vhost, destination) {
                     _ if field(binding, "destination_type") == "exchange" => {
-                        next.push((destination, is_certain))
+                        next.push((destination, is_certain));
                     }
                     Some(index) if is_certain => route.targets.push(index),
                     Some(index) => route.candidates.push(index),

@@ -79,7 +79,7 @@ impl<'a> Plan<'a> {
         };
         match declaration {
             Some(declaration) => {
-                complete(&mut values, declaration.get("expressions"), unknowns, address, &resolve)
+                complete(&mut values, declaration.get("expressions"), unknowns, address, &resolve);
             }
             // Without the configuration, any unknown argument may be set.
             None => complete(&mut values, unknowns, unknowns, address, &resolve),
@@ -119,7 +119,7 @@ impl<'a> Plan<'a> {
                 }
                 match (segments(reference).as_slice(), module.as_slice()) {
                     (["each", "value", "arn" | "id" | "url"], _) => {
-                        pending.extend(for_each.map(|it| (module.clone(), it)))
+                        pending.extend(for_each.map(|it| (module.clone(), it)));
                     }
                     (["var", name, ..], [parent @ .., _, call]) => {
                         let path = ["module_calls", without_key(call), "expressions", without_key(name)];

@@ -130,16 +130,16 @@ impl<'a> Builder<'a> {
                 self.origins.attachments.insert((resource.kind, queue), resource);
             }
             INVOKE_CONFIG => {
-                self.origins.attachments.extend(function.map(|it| ((INVOKE_CONFIG, it), resource)))
+                self.origins.attachments.extend(function.map(|it| ((INVOKE_CONFIG, it), resource)));
             }
             "aws_lambda_alias" => {
-                self.stack.aliases.extend(function.map(|it| (resource.address.clone(), it)))
+                self.stack.aliases.extend(function.map(|it| (resource.address.clone(), it)));
             }
             "aws_sns_topic_subscription" if text(resource, "protocol") == Some("lambda") => {
-                self.stack.calls.extend(self.link(resource, &["endpoint"]))
+                self.stack.calls.extend(self.link(resource, &["endpoint"]));
             }
             "aws_cloudwatch_event_target" => {
-                self.invoke(self.link(resource, &["arn"]), resource.values.get("rule"))
+                self.invoke(self.link(resource, &["arn"]), resource.values.get("rule"));
             }
             "aws_scheduler_schedule" => self.stack.schedules.extend(self.link(resource, &["target", "arn"])),
             PERMISSION => {
