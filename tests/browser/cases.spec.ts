@@ -6,7 +6,6 @@ import type { Gate } from '../../web/src/engine/view.ts';
 import type { CaseName, CaseStory } from '../../web/src/labs/cases/texts.ts';
 import { words } from '../../web/src/labs/cases/words.en.ts';
 import { type Language, texts } from '../../web/src/text/language.ts';
-import { dist } from './elsewhere.ts';
 import { expect, speak, testOf } from './lab.ts';
 
 const test = testOf('cases');

@@ -164,15 +164,15 @@ test('in a terminal npx decides on an export, from a file and through a pipe', (
   writeFileSync(`${project}/export.json`, sample('sqs-1-standard.json'));
   const held = spawnSync('npx', ['--offline', 'dlq-lab', 'letters', 'export.json', '--operation', 'body.operation_id'], { cwd: project, encoding: 'utf8' });
   expect(held.stderr).toBe('');
-  expect(held.stdout).toContain('Amazon SQS, 1 letter: 0 may go, 1 held');
+  expect(held.stdout).toContain('Amazon SQS, 1 message: 0 can be redriven, 1 held');
   expect(held.stdout).toContain('pay-7f31');
   expect(held.status).toBe(1);
   const settings = dlqLab(['settings'], readFileSync(new URL('../settings/11-reserved-one.tf', import.meta.url)));
   expect(settings.stderr).toBe('');
-  expect(settings.stdout).toContain('(dead_untried)');
+  expect(settings.stdout).toContain('[dead_untried]');
   expect(settings.status).toBe(1);
   const inThai = dlqLab(['letters', '--lang', 'th'], sample('kafka-connect-1-kcat.jsonl'));
-  expect(inThai.stdout).toContain('Apache Kafka, 1 ฉบับ');
+  expect(inThai.stdout).toContain('Apache Kafka, 1 ข้อความ');
   const missing = dlqLab(['letters', 'no-such-file.json']);
   expect(missing.stderr).toContain('cannot_read');
   expect(missing.status).toBe(2);

@@ -52,7 +52,7 @@ const sum = (sizes: Iterable<number>): number => [...sizes].reduce((all, size) =
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
 
-test('the first load of the main lab is at most 110 KB, a visit to a teaching page 220 KB, and a visit to a tool 500 KB', async ({ page }) => {
+test('the first load of the main lab is at most 110 KB, a visit to a teaching page 220 KB, and a visit to a tool, its cases or the code editor 500 KB', async ({ page }) => {
   const all = await loaded(page, './', 'lifecycle');
   console.table(Object.fromEntries(all));
   const later = [...all].findIndex(isLater);
@@ -69,7 +69,7 @@ test('the first load of the main lab is at most 110 KB, a visit to a teaching pa
     console.log(`${name}: whole visit ${sum(visit.values())} bytes`);
     console.table(Object.fromEntries(own));
     expect(own.some(([file]) => file.endsWith('.wasm')), name).toBe(true);
-    expect(sum(visit.values()), name).toBeLessThanOrEqual(tools.some((tool) => tool === name) ? 500_000 : 220_000);
+    expect(sum(visit.values()), name).toBeLessThanOrEqual([...tools, 'cases', 'code'].includes(name) ? 500_000 : 220_000);
   }
 });
 

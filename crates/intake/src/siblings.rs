@@ -187,10 +187,10 @@ fn groups<'a, K: Ord + Hash>(
 ) -> Vec<Vec<usize>> {
     // Most keys are unique. Sorting their hashes rules those out without following pointers; the result does not depend on the hash.
     let hasher = BuildHasherDefault::<DefaultHasher>::default();
-    let mut hashed: Vec<(u64, usize)> =
+    let mut by_hash: Vec<(u64, usize)> =
         messages.iter().enumerate().filter_map(|(at, it)| Some((hasher.hash_one(key(it)?), at))).collect();
-    hashed.sort_unstable_by_key(|(hash, _)| *hash);
-    let candidates = hashed.chunk_by(|a, b| a.0 == b.0).filter(|group| group.len() > 1).flatten();
+    by_hash.sort_unstable_by_key(|(hash, _)| *hash);
+    let candidates = by_hash.chunk_by(|a, b| a.0 == b.0).filter(|group| group.len() > 1).flatten();
     let mut keyed: Vec<(K, usize)> =
         candidates.filter_map(|&(_, at)| Some((key(messages[at])?, at))).collect();
     keyed.sort_unstable();

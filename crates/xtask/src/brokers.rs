@@ -1,4 +1,4 @@
-//! The brokers that the redrive script is tested against: moto for SQS, and RabbitMQ 4.
+//! The brokers that the redrive script is tested against: moto for SQS, and `RabbitMQ` 4.
 
 use crate::failure::Outcome;
 use crate::process::{is_ci, program, run};
@@ -39,7 +39,7 @@ fn install_rabbitmq() -> Outcome {
     Ok(())
 }
 
-/// The conda environment that has RabbitMQ.
+/// The conda environment that has `RabbitMQ`.
 pub(crate) fn rabbitmq() -> Option<PathBuf> {
     let prefix = root().join(std::env::var_os(RABBITMQ_VARIABLE).unwrap_or_else(|| RABBITMQ_PREFIX.into()));
     prefix.join("bin/rabbitmq-server").is_file().then_some(prefix)

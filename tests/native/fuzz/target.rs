@@ -107,8 +107,13 @@ impl Target {
                 options.spread = chance.below(16) == 0;
                 // Every named zone changes its clocks in the analyzed week.
                 let zones = |_: &str, from: i64, to: i64| {
-                    let change = (from < NOW && NOW < to).then_some((NOW, 7200));
-                    Some([(from, if from < NOW { 3600 } else { 7200 })].into_iter().chain(change).collect())
+                    let transition = (from < NOW && NOW < to).then_some((NOW, 7200));
+                    Some(
+                        [(from, if from < NOW { 3600 } else { 7200 })]
+                            .into_iter()
+                            .chain(transition)
+                            .collect(),
+                    )
                 };
                 let result = crontab::analyze(&[sample.input()], &options, &zones);
                 analyzed();

@@ -1,7 +1,5 @@
 //! Acceptance tests of `dlq-lab check`. They need `python3` and `node`.
 
-#![expect(clippy::disallowed_methods, reason = "it runs the program on files")]
-
 mod bad_code;
 mod journey;
 mod mutants;

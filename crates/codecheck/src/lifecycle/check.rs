@@ -233,14 +233,14 @@ impl Check {
         let request = &self.queue[0];
         match &request.replay {
             None => self.graph.record(request.node, request.call, reply),
-            Some(replay) if self.graph.edges[replay.edge].reply == reply => {}
-            Some(replay) => {
-                let code = if replay.history.is_some() {
+            Some(rerun) if self.graph.edges[rerun.edge].reply == reply => {}
+            Some(rerun) => {
+                let code = if rerun.history.is_some() {
                     ErrorCode::HiddenState
                 } else {
                     ErrorCode::Nondeterministic
                 };
-                let first = &self.graph.edges[replay.edge].reply.outcome;
+                let first = &self.graph.edges[rerun.edge].reply.outcome;
                 let state = &self.graph.nodes[request.node].state;
                 let changes = course::differences(first, &reply, state, &self.graph.messages[state.message]);
                 let detail = changes

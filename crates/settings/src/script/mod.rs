@@ -141,9 +141,9 @@ pub(crate) fn read_with(
                 }
                 statements.push(Statement { name, span, given: Given::Value(node) });
             }
-            Some(Given::Call(mut listed, mut named)) => {
-                listed.iter_mut().chain([&mut named]).for_each(|it| it.attach(file.id));
-                statements.push(Statement { name, span, given: Given::Call(listed, named) });
+            Some(Given::Call(mut listed, mut keywords)) => {
+                listed.iter_mut().chain([&mut keywords]).for_each(|it| it.attach(file.id));
+                statements.push(Statement { name, span, given: Given::Call(listed, keywords) });
             }
             None => {}
         }
