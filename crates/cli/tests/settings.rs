@@ -132,7 +132,7 @@ fn each_kind_of_function_gets_its_own_dlq_property() {
     ] {
         let result = fixed(text, "push_drops");
         assert!(result.contains(property) && result.contains("sqs:SendMessage"), "{result}");
-        assert_eq!(run(&result, &[]).0, 0, "{result}");
+        assert_eq!(run(&result, &["--fail-on", "note"]).0, 0, "{result}");
     }
     assert_eq!(codes(&yaml.replace("Timeout: 20", "DeadLetterQueue: { TargetArn: a }")), ["push_drops"]);
 }

@@ -124,6 +124,7 @@ impl<'a> Engine<'a> {
             }
         }
         filter::duplicates(&mut analysis);
+        filter::samples(&mut analysis, &self.options.discovered);
         filter::errors(&mut analysis, &sources, self.options);
         filter::findings(&mut analysis, &sources, self.options);
         analysis.queues.shrink_to_fit();

@@ -3,9 +3,36 @@
 use crate::directives::Directives;
 use crate::relevance::{FileType, mentions_queue};
 use crate::source::{SourceFile, Sources};
-use crate::{Analysis, ErrorKind, Location, Options};
+use crate::{Analysis, Assumption, ErrorKind, Location, Options, Severity, Text};
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
+
+/// `test` and `demo` often name a deployed environment, and `example` a Java package.
+const SAMPLE_DIRECTORIES: [&str; 6] = ["examples", "samples", "tests", "e2e", "fixtures", "testdata"];
+
+const SAMPLE_CODE: Assumption = Assumption::new(
+    "sample_code",
+    Text {
+        en: "Assumes that tests and examples do not run in production.",
+        th: "สมมติว่า test และโค้ดตัวอย่างไม่ได้ทำงานบน production",
+    },
+);
+
+/// Lowers the findings in a project's tests and examples to notes, unless those are what is being checked.
+pub(crate) fn samples(analysis: &mut Analysis, discovered: &BTreeSet<String>) {
+    let (Some(first), Some(last)) = (discovered.first(), discovered.last()) else { return };
+    let separators = ['/', '\\'];
+    let root_depth = first.split(separators).zip(last.split(separators)).take_while(|(a, b)| a == b).count();
+    for finding in analysis.queues.iter_mut().flat_map(|it| &mut it.diagnostics) {
+        let file = &finding.location.file;
+        if discovered.contains(file)
+            && file.split(separators).skip(root_depth).any(|it| SAMPLE_DIRECTORIES.contains(&it))
+        {
+            finding.severity = Severity::Note;
+            finding.assumptions.push(SAMPLE_CODE);
+        }
+    }
+}
 
 /// Reports a finding once, although several projects include its module.
 pub(crate) fn duplicates(analysis: &mut Analysis) {

@@ -107,7 +107,7 @@ fn a_service_is_read_with_its_variables_included_files_and_constructs() {
         [
             "Orders no_letters:Error deploy_refused:Error batch_repeats:Warning",
             "emails one_try:Warning",
-            "notify push_drops:Warning",
+            "notify push_drops:Note",
             "sweep push_drops:Note"
         ]
     );
@@ -184,11 +184,13 @@ fn a_retention_of_one_day_is_a_warning_on_a_queue_with_a_dlq() {
 }
 
 #[test]
-fn a_discarded_event_is_a_note_if_s3_keeps_its_object() {
+fn a_discarded_event_is_a_note_that_says_why() {
     for (events, expected) in
-        [("{ s3: a }", "f push_drops:Note"), ("{ s3: a }, { sns: b }", "f push_drops:Warning")]
+        [("{ s3: a }", "object_kept"), ("{ s3: a }, { sns: b }", "default_installation")]
     {
-        assert_eq!(summary(&check_text(&format!("functions:\n  f:\n    events: [{events}]\n"))), [expected]);
+        let analysis = check_text(&format!("functions:\n  f:\n    events: [{events}]\n"));
+        assert_eq!(summary(&analysis), ["f push_drops:Note"]);
+        assert_eq!(analysis.queues[0].diagnostics[0].assumptions[0].id, expected);
     }
 }
 

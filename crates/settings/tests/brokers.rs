@@ -204,9 +204,9 @@ fn an_error_handler_is_read_from_its_own_arguments() {
         ("HANDLER()", "no_letters:10"),
         ("var unused = DLT; var b = new FixedBackOff(5L, 2L); HANDLER(b)", "no_letters:3"),
         ("var r = DLT; HANDLER(r, new FixedBackOff(5L, 2L))", ""),
-        ("HANDLER((r, e) -> log.error(\"failed\", r.key()), new FixedBackOff(5, 1))", "no_letters:2"),
+        ("HANDLER((r, e) -> log.error(\"failed\", r.key()), new FixedBackOff(5, 1))", "(no_letters:2)"),
         ("HANDLER((r, e) -> { store.save(r); }, new FixedBackOff(5, 1))", "?"),
-        ("HANDLER(new FixedBackOff(5L, FixedBackOff.UNLIMITED_ATTEMPTS))", "poison_loops (no_letters)"),
+        ("HANDLER(new FixedBackOff(5L, FixedBackOff.UNLIMITED_ATTEMPTS))", "(no_letters) (poison_loops)"),
         ("HANDLER(DLT, new ExponentialBackOff(5, 2))", "poison_loops"),
         ("var b = new ExponentialBackOff(); b.setMaxElapsedTime(9000); HANDLER(DLT, b)", ""),
         ("HANDLER(DLT, injectedBackOff)", "?"),
@@ -271,8 +271,10 @@ fn a_placeholder_is_resolved_from_a_file_without_consumer_settings() {
 }
 
 #[test]
-fn a_recoverer_that_formats_a_log_message_discards_outside_of_tests() {
+fn discarding_is_a_note_in_a_logging_recoverer_and_in_tests() {
     let code = "new DefaultErrorHandler((r, e) -> log.warn(\"at %d\".formatted(r.offset())), new FixedBackOff(0, 1));";
+    assert_eq!(summary(&check(code)), "(no_letters:2)");
+    let code = "new DefaultErrorHandler(new FixedBackOff(0, 1));";
     for (set, expected) in
         [("main", "no_letters:2"), ("it", "(no_letters:2)"), ("integrationTest", "(no_letters:2)")]
     {

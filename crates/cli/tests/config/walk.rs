@@ -7,17 +7,17 @@ use serde_json::json;
 fn ignored_excluded_and_unrelated_files_are_left_out() {
     let repository = Repository::new(&[
         (".gitignore", "build/\n"),
-        ("dlq-lab.toml", "exclude = ['infra/examples']"),
+        ("dlq-lab.toml", "exclude = ['infra/legacy']"),
         ("tsconfig.json", "{ // not JSON"),
         ("build/a.tf", NO_DLQ),
         ("node_modules/a/a.tf", NO_DLQ),
-        ("infra/examples/a.tf", NO_DLQ),
+        ("infra/legacy/a.tf", NO_DLQ),
         ("infra/main.tf", CLEAN),
     ]);
     assert_eq!(repository.run(". infra/ ./infra/main.tf --json").json()["files"], json!(["infra/main.tf"]));
     assert_eq!(repository.run("infra/main.tf --json").json()["format"], "terraform");
     Run::new(&repository.path("infra"), ".").assert_prints(0, &["No issues found", "Checked 1 queue "]);
-    for line in ["build", "infra/examples/a.tf", ". --isolated"] {
+    for line in ["build", "infra/legacy/a.tf", ". --isolated"] {
         repository.run(line).assert_prints(1, &["no_letters"]);
     }
     repository.run(". --exclude ./infra").assert_prints(2, &["No queue was found in `.`"]);
@@ -66,7 +66,7 @@ fn imported_and_included_files_are_read_without_a_queue_keyword() {
     for (path, rule) in
         [("js", "letters_expire"), ("py", "run_outlives_lease"), ("rb", "no_letters"), ("sls", "push_drops")]
     {
-        repository.run(path).assert_prints(1, &[rule]);
+        repository.run(&format!("{path} --fail-on note")).assert_prints(1, &[rule]);
     }
     assert_eq!(repository.run("js --json").json()["files"], json!(["js/a.ts", "js/keep.ts", "js/units.ts"]));
 }
@@ -96,4 +96,16 @@ fn a_terraform_plan_may_exceed_the_file_size_limit() {
     assert!(small["summary"]["queues"].as_u64() > Some(0));
     assert_eq!(small["summary"], large["summary"]);
     assert_eq!(small["queues"][0]["diagnostics"], large["queues"][0]["diagnostics"]);
+}
+
+#[test]
+fn examples_fail_only_when_they_are_what_is_checked() {
+    let repository = Repository::new(&[("app/main.tf", CLEAN), ("examples/a/main.tf", NO_DLQ)]);
+    repository.run(". --verbose").assert_prints(0, &["note[no_letters]", "tests and examples"]);
+    for line in ["examples", "app examples/a/main.tf"] {
+        repository.run(line).assert_prints(1, &["error[no_letters]"]);
+    }
+    Repository::new(&[("prod/main.tf", CLEAN), ("test/main.tf", NO_DLQ)])
+        .run(".")
+        .assert_prints(1, &["error[no_letters]"]);
 }

@@ -384,7 +384,7 @@ impl<'a> Application<'a> {
         let answer = self.answers.truth("recoverer");
         let has_letters = match handling.recovery {
             Recovery::Publishes => true,
-            Recovery::Discards | Recovery::Disabled(_) => false,
+            Recovery::Discards | Recovery::Logs | Recovery::Disabled(_) => false,
             Recovery::Unknown(_) => answer != Some(false),
         };
         let tries = match attempts {
@@ -412,12 +412,14 @@ impl<'a> Application<'a> {
             (.., Fact::Unknown(name)) => model.asks.push(Ask::value(name)),
             _ => {}
         }
+        if matches!(handling.recovery, Recovery::Logs) {
+            model.note(&no_letters::RULE, Assumption::EXPLICIT_CHOICE);
+        }
         if let Attempts::Unlimited { span, is_explicit } = handling.attempts {
             model.point(&poison_loops::RULE, span);
             model.note(&no_letters::RULE, FATAL_EXCEPTION);
-            // Retrying transient errors without limit and dead-lettering fatal ones is a common design.
-            if is_explicit && self.mentions(&["NotRetryableException", "defaultFalse", "setClassifications"])
-            {
+            // Blocking the partition loses nothing and keeps the order.
+            if is_explicit {
                 model.note(&poison_loops::RULE, Assumption::EXPLICIT_CHOICE);
             }
         }

@@ -57,6 +57,8 @@ pub(super) enum Attempts {
 pub(super) enum Recovery {
     Publishes,
     Discards,
+    /// A custom recoverer logs the record and skips it.
+    Logs,
     /// The DLT is turned off here.
     Disabled(Span),
     Unknown(String),
@@ -352,7 +354,9 @@ impl<'a> Program<'a> {
         if is_declared || calls(&[PUBLISHER, "send"]) || (calls(&["accept"]) && self.code.contains(PUBLISHER))
         {
             Recovery::Publishes
-        } else if only_logs || self.source(node) == "null" {
+        } else if only_logs {
+            Recovery::Logs
+        } else if self.source(node) == "null" {
             Recovery::Discards
         } else {
             Recovery::Unknown(if source.contains("->") {

@@ -9,7 +9,7 @@ use crate::order::Hazard;
 
 pub(crate) static RULE: Rule = Rule {
     id: "push_drops",
-    severity: Severity::Warning,
+    severity: Severity::Note,
     harm: Harm::Lost,
     title: Text {
         en: "failed asynchronous events are discarded", th: "event แบบ asynchronous ที่ล้มเหลวถูกทิ้ง"
@@ -57,8 +57,11 @@ fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::EventDiscarded, |found| Violation {
         message: found.measure.attempts.filter(|it| *it > 1).and(Some(ATTEMPTS)),
         fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsPermission),
+        assumptions: vec![match queue.model.aws.trigger {
+            Trigger::Schedule => NEXT_RUN,
+            Trigger::Upload => OBJECT_KEPT,
+            Trigger::Message => Assumption::DEFAULT_INSTALLATION,
+        }],
         ..found
-            .note_if(queue.model.aws.trigger == Trigger::Schedule, NEXT_RUN)
-            .note_if(queue.model.aws.trigger == Trigger::Upload, OBJECT_KEPT)
     })
 }
