@@ -85,3 +85,15 @@ test('the package selects rules and applies the same fixes as the CLI', async ()
   await expect(analyzeConfig(input, { select: ['typo'] })).rejects.toMatchObject({ code: 'unknown_rule' });
   expect((await analyzeConfig([example, example])).applyFixes).toThrow('different name');
 });
+
+test('the JavaScript regex engine matches policy patterns as the CLI does', async () => {
+  const { analyzeConfig } = await engine();
+  const name = 'definitions.json';
+  for (const pattern of ['^(?!amq\\.)', '^(?!work)', '(?i)^(?=WORK)', '(?<!k)$', '^(?!unclosed']) {
+    const policies = [{ name: 'p', pattern, definition: { 'dead-letter-exchange': 'missing' } }];
+    const content = JSON.stringify({ rabbitmq_version: '4.1.0', queues: [{ name: 'work', durable: true }], policies });
+    writeFileSync(test.info().outputPath(name), content);
+    const { stdout } = nativeCli(['config', name, '--format', 'json', '--lang', 'en'], { cwd: test.info().outputDir });
+    expect((await analyzeConfig({ name, content })).report('json'), pattern).toBe(stdout);
+  }
+});

@@ -1,7 +1,7 @@
 //! The queue config checker's JavaScript class, for the page and the package.
 
 use bindings::tool::{self, Files};
-use bindings::{from_js, to_js};
+use bindings::{from_js, regexp, to_js};
 use js_sys::{Array, Error, Uint8Array};
 use report::Language;
 use report::config::{DiagnosticText, Totals, describe_error, localize, question_message};
@@ -60,7 +60,8 @@ impl ConfigAnalyzer {
     #[wasm_bindgen(constructor)]
     pub fn new(names: Vec<String>, contents: Vec<Uint8Array>, options: JsValue) -> Result<Self, Error> {
         let (files, options) = (Files::new(names, contents), from_js(options)?);
-        Ok(ConfigAnalyzer { outcome: settings::analyze(&files.inputs(), &options), files, options })
+        let outcome = settings::analyze_with_regex(&files.inputs(), &options, regexp::compile);
+        Ok(ConfigAnalyzer { outcome, files, options })
     }
 
     /// The Terraform that a share link encodes, if the link is valid.
@@ -154,7 +155,8 @@ impl ConfigAnalyzer {
     /// When no queue was read, or two inputs have the same name.
     pub fn apply_fixes(&self) -> Result<Array, Error> {
         let fixed =
-            settings::apply_fixes(&self.distinct_inputs()?, &self.options).map_err(|it| failure(&it))?;
+            settings::apply_fixes_with_regex(&self.distinct_inputs()?, &self.options, regexp::compile)
+                .map_err(|it| failure(&it))?;
         Ok(Array::of3(&file_entries(&fixed.files), &to_js(&fixed.applied)?, &to_js(&fixed.analysis)?))
     }
 

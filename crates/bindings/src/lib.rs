@@ -29,6 +29,8 @@ pub mod error;
 pub mod lifecycle_arguments;
 #[cfg(feature = "later-labs")]
 mod named_levels;
+#[cfg(feature = "readers")]
+pub mod regexp;
 mod stepped;
 #[cfg(feature = "readers")]
 pub mod tool;

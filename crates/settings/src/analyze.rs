@@ -3,6 +3,7 @@
 use crate::checker::Checker;
 use crate::error::SyntaxError;
 use crate::order::Searches;
+use crate::pattern::{RegexEngine, builtin_engine};
 use crate::readers::{Context, Reader, Scope, detect, missing_includes};
 use crate::source::{SourceFile, Sources};
 use crate::{
@@ -50,14 +51,27 @@ impl Options {
 /// When no queue was read, which is never a clean result; a syntax error takes precedence over an unrelated file. Also when the
 /// options name a rule or question that does not exist.
 pub fn analyze(inputs: &[Input], options: &Options) -> Result<Analysis, Error> {
-    let mut engine = Engine::new(options)?;
+    analyze_with_regex(inputs, options, builtin_engine)
+}
+
+/// [`analyze`] with the host's engine for RabbitMQ policy patterns that use lookaround. The built-in one is then not linked.
+///
+/// # Errors
+/// As for [`analyze`].
+pub fn analyze_with_regex(
+    inputs: &[Input],
+    options: &Options,
+    regex: RegexEngine,
+) -> Result<Analysis, Error> {
+    let mut engine = Engine::new(options, regex)?;
     let analysis = engine.run(inputs)?;
     engine.validate(analysis)
 }
 
 /// The released entry point accepts any answer ID.
 pub(crate) fn run(inputs: &[Input], answers: &Answers, bounds: Bounds) -> Result<Analysis, Error> {
-    Engine { answers: answers.clone(), bounds, ..Engine::new(&Options::default())? }.run(inputs)
+    Engine { answers: answers.clone(), bounds, ..Engine::new(&Options::default(), builtin_engine)? }
+        .run(inputs)
 }
 
 /// What the units of one run share.
@@ -65,11 +79,12 @@ pub(crate) struct Engine<'a> {
     options: &'a Options,
     answers: Answers,
     bounds: Bounds,
+    regex: RegexEngine,
     searches: Searches,
 }
 
 impl<'a> Engine<'a> {
-    pub(crate) fn new(options: &'a Options) -> Result<Self, Error> {
+    pub(crate) fn new(options: &'a Options, regex: RegexEngine) -> Result<Self, Error> {
         if let Some(id) = options.select.iter().chain(&options.ignore).find(|id| Rule::find(id).is_none()) {
             return Err(Error::new(ErrorKind::UnknownRule, "").about(id));
         }
@@ -84,7 +99,7 @@ impl<'a> Engine<'a> {
             look: options.dlq_review_seconds.map_or(defaults.look, millis),
             busy: options.throttling_seconds.map_or(defaults.busy, millis),
         };
-        Ok(Engine { options, answers, bounds, searches: Searches::default() })
+        Ok(Engine { options, answers, bounds, regex, searches: Searches::default() })
     }
 
     fn run(&mut self, inputs: &[Input]) -> Result<Analysis, Error> {
@@ -101,7 +116,8 @@ impl<'a> Engine<'a> {
     pub(crate) fn check(&mut self, unit: &[Input]) -> Analysis {
         let (mut sources, mut analysis) = (Sources::default(), Analysis::empty());
         analysis.errors.extend(unit.iter().filter_map(|it| sources.add(it).err()));
-        let context = Context { sources: &sources, answers: &self.answers, bounds: self.bounds };
+        let context =
+            Context { sources: &sources, answers: &self.answers, bounds: self.bounds, regex: self.regex };
         let mut deferred = BTreeMap::new();
         for file in sources.files() {
             let readers = detect(file, &sources).unwrap_or_else(|error| {

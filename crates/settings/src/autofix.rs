@@ -1,6 +1,7 @@
 //! Applies safe fixes in rounds until none is left. Each round is checked again, and undone if a fix did not work.
 
 use crate::analyze::Engine;
+use crate::pattern::{RegexEngine, builtin_engine};
 use crate::rewrite::rewrite;
 use crate::{
     Analysis, Applicability, Diagnostic, Error, Fix, FixedFile, Harm, Input, Options, QueueReport, Severity,
@@ -30,7 +31,19 @@ pub struct Fixed {
 /// # Errors
 /// As for [`analyze`](crate::analyze()).
 pub fn apply_fixes(inputs: &[Input], options: &Options) -> Result<Fixed, Error> {
-    let mut engine = Engine::new(options)?;
+    apply_fixes_with_regex(inputs, options, builtin_engine)
+}
+
+/// [`apply_fixes`] with the host's regex engine, like [`analyze_with_regex`](crate::analyze_with_regex).
+///
+/// # Errors
+/// As for [`analyze`](crate::analyze()).
+pub fn apply_fixes_with_regex(
+    inputs: &[Input],
+    options: &Options,
+    regex: RegexEngine,
+) -> Result<Fixed, Error> {
+    let mut engine = Engine::new(options, regex)?;
     let (mut files, mut applied, mut parts) = (Contents::new(), Vec::new(), Vec::new());
     for unit in engine.units(inputs) {
         let (contents, analysis) = fix_unit(&mut engine, &unit, &mut applied);

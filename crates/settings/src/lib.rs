@@ -66,13 +66,14 @@ pub use analysis::{
     Adjustable, Analysis, Answer, AnswerKind, Assumption, ConfigValue, Consequence, Diagnostic, Measure,
     OpenQuestion, Origin, QueueReport, QueueStatus,
 };
-pub use analyze::{Options, analyze};
-pub use autofix::{Fixed, apply_fixes};
+pub use analyze::{Options, analyze, analyze_with_regex};
+pub use autofix::{Fixed, apply_fixes, apply_fixes_with_regex};
 pub use baseline::Baseline;
 pub use error::{Error, ErrorKind};
 pub use fix::{Applicability, FileChange, Fix, TextEdit};
 pub use link::text_of;
 pub use order::{Event, Step};
+pub use pattern::{RegexEngine, RegexMatcher};
 pub use references::referenced_files;
 pub use relevance::{is_candidate, is_relevant};
 pub use replay::Margins;

@@ -3,22 +3,33 @@
 /// The longest policy pattern that is compiled, in bytes.
 const MAX_LENGTH: usize = 4096;
 
-/// The most paths that a backtracking search may have to try; `regress` has no limit of its own.
+/// The most paths that a backtracking search may have to try; the engine has no limit of its own.
 const MAX_PATHS: usize = 2_000_000;
 
 /// PCRE syntax that the libraries accept with another meaning.
 const MISREAD: [&str; 7] = ["*+", "++", "?+", "}+", r"\<", r"\>", "{,"];
 
+/// Compiles an ECMAScript regular expression from its source and flags; `None` if it is invalid.
+pub type RegexEngine = fn(source: &str, flags: &str) -> Option<RegexMatcher>;
+
+/// Whether a compiled regular expression occurs in a text.
+pub type RegexMatcher = Box<dyn Fn(&str) -> bool>;
+
+pub(crate) fn builtin_engine(source: &str, flags: &str) -> Option<RegexMatcher> {
+    let regex = regress::Regex::with_flags(source, flags).ok()?;
+    Some(Box::new(move |text| regex.find(text).is_some()))
+}
+
 /// A compiled policy pattern. The broker uses PCRE.
 pub(crate) enum Pattern<'a> {
     Linear(regex_lite::Regex),
-    Backtracking(regress::Regex, &'a str),
+    Backtracking(RegexMatcher, &'a str),
     /// Invalid, or with syntax that only PCRE has.
     Unsupported,
 }
 
 impl<'a> Pattern<'a> {
-    pub(crate) fn new(source: &'a str) -> Self {
+    pub(crate) fn new(source: &'a str, engine: RegexEngine) -> Self {
         if source.len() > MAX_LENGTH || MISREAD.iter().any(|it| source.contains(it)) {
             return Pattern::Unsupported;
         }
@@ -34,19 +45,18 @@ impl<'a> Pattern<'a> {
         {
             return Pattern::Unsupported;
         }
-        regress::Regex::with_flags(source, flags)
-            .map_or(Pattern::Unsupported, |it| Pattern::Backtracking(it, source))
+        engine(source, flags).map_or(Pattern::Unsupported, |it| Pattern::Backtracking(it, source))
     }
 
     /// Whether the pattern occurs in the name; `None` if that cannot be determined.
     pub(crate) fn matches(&self, name: &str) -> Option<bool> {
         match self {
             Pattern::Linear(regex) => Some(regex.is_match(name)),
-            Pattern::Backtracking(regex, source) => {
+            Pattern::Backtracking(is_match, source) => {
                 let positions = name.len() + 1;
                 let starts = if source.starts_with('^') { 1 } else { positions };
                 (paths(&mut source.chars(), positions).saturating_mul(starts) <= MAX_PATHS)
-                    .then(|| regex.find(name).is_some())
+                    .then(|| is_match(name))
             }
             Pattern::Unsupported => None,
         }
@@ -118,7 +128,7 @@ pub(crate) fn routes(binding: &str, key: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Pattern, routes};
+    use super::{Pattern, builtin_engine, routes};
 
     #[test]
     fn a_policy_fits_as_the_broker_would_say() {
@@ -136,7 +146,7 @@ mod tests {
             ("x*x*x*x*x*x*x*x*y", "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxx", Some(false)),
             ("^(?!a)(x+)+y", "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxx", None),
         ] {
-            assert_eq!(Pattern::new(pattern).matches(name), wanted, "{pattern}");
+            assert_eq!(Pattern::new(pattern, builtin_engine).matches(name), wanted, "{pattern}");
         }
     }
 

@@ -158,7 +158,7 @@ impl Stack {
     }
 
     pub(crate) fn models_with(&self, context: &Context, editor: Option<&dyn Editor>) -> Vec<QueueModel> {
-        let Context { sources, answers, bounds } = *context;
+        let Context { sources, answers, bounds, .. } = *context;
         let index = Index::of(self);
         let case = |queue, function, mapping| Case {
             index: &index,

@@ -54,6 +54,7 @@ pub(crate) struct Context<'a> {
     pub(crate) sources: &'a Sources,
     pub(crate) answers: &'a Answers,
     pub(crate) bounds: Bounds,
+    pub(crate) regex: crate::RegexEngine,
 }
 
 impl Reader {

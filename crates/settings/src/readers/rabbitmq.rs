@@ -88,7 +88,7 @@ fn read(root: &Node, text: &str, syntax: Syntax, context: &Context) -> Vec<Queue
         items if is_policy(&items[0]) => (&[][..], items),
         items => (items, &[][..]),
     };
-    let broker = &Broker::new(root, queues, policies, context.answers);
+    let broker = &Broker::new(root, queues, policies, context.answers, context.regex);
     let routes: Vec<_> = broker.queues.iter().map(|it| broker.route(it)).collect();
     let dlqs = find_dlqs(broker, &routes);
     let definitions =

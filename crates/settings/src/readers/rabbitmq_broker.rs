@@ -1,7 +1,7 @@
 //! What RabbitMQ makes of its definitions: each queue's policy and effective settings, and where dead letters are routed.
 
 use crate::fact::{Answers, Fact};
-use crate::pattern::{Pattern, routes};
+use crate::pattern::{Pattern, RegexEngine, routes};
 use crate::tree::Node;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -166,10 +166,14 @@ impl<'a> Broker<'a> {
         queues: &'a [Node],
         policies: &'a [Node],
         answers: &'a Answers,
+        regex: RegexEngine,
     ) -> Self {
         let key = |it| (vhost(it), field(it, "name"));
-        let compile =
-            |it| Node::get(it, "pattern").and_then(Node::text).map_or(Pattern::Unsupported, Pattern::new);
+        let compile = |it| {
+            Node::get(it, "pattern")
+                .and_then(Node::text)
+                .map_or(Pattern::Unsupported, |source| Pattern::new(source, regex))
+        };
         let mut broker = Broker {
             root,
             answers,
