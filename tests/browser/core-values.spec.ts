@@ -18,7 +18,7 @@ async function core(name: string) {
 
 test('each sample of a dead letter is read in wasm as it is natively, and only what JSON can say crosses', async () => {
   test.slow();
-  const { BenchLab } = await core('dead_letter');
+  const { BenchLab } = await core('command');
   const folder = path('../intake/samples');
   const index = JSON.parse(readFileSync(`${folder}/index.json`, 'utf8')) as { file: string; body_sha256: string | null }[];
   for (const { file, body_sha256 } of index) {

@@ -1,9 +1,9 @@
-//! The JavaScript class behind `analyzeDeadLetters`.
+//! The JavaScript class behind `analyzeDeadLetters` and the practice cases.
 
 use bindings::tool::{self, Files};
 use bindings::{error, from_js, to_js};
 use intake::{Analysis, Flaw, Join, Ledger, LedgerMatches, Options, Place, Terms};
-use js_sys::{Error, Map, Uint8Array};
+use js_sys::{Error, Uint8Array};
 use lifecycle::Gate;
 use report::Language;
 use scanner::Input;
@@ -12,7 +12,7 @@ use wasm_bindgen::prelude::*;
 
 /// The result of [`intake::analyze()`].
 #[wasm_bindgen]
-pub struct TriageAnalyzer(Analysis<'static>);
+pub struct TriageAnalyzer(pub(crate) Analysis<'static>);
 
 /// The decisions, without bodies or evidence.
 #[derive(Serialize)]
@@ -69,35 +69,26 @@ struct UnreadableRecord<'a> {
 
 #[wasm_bindgen]
 impl TriageAnalyzer {
-    /// Analyzes exports. The terms, ledger and joins cross as files, so that their errors are those of the CLI.
-    /// A `by` among the terms of `options` replaces that of the file.
+    /// Analyzes exports with the default options. The constructor is in `triage_package.rs`.
     ///
     /// # Errors
-    /// Throws when an option is invalid, or an export has no readable message.
-    #[wasm_bindgen(constructor)]
-    pub fn new(
+    /// Throws when a term is invalid, or an export has no readable message.
+    #[wasm_bindgen(js_name = withDefaults)]
+    pub fn with_defaults(
         names: Vec<String>,
         contents: Vec<Uint8Array>,
-        options: JsValue,
         terms: &[u8],
         ledger: Option<Vec<u8>>,
         join_names: Vec<String>,
         join_contents: Vec<Uint8Array>,
     ) -> Result<TriageAnalyzer, Error> {
-        let mut options: Options = from_js(options)?;
-        let by = options.terms.values("by").join(",");
-        options.terms = Terms::parse(Input::new("terms", terms)).map_err(failure)?;
-        if !by.is_empty() {
-            options.terms.set("by", &by).map_err(failure)?;
-        }
-        options.ledger =
-            ledger.map(|bytes| Ledger::parse(Input::new("ledger", &bytes))).transpose().map_err(failure)?;
-        let joins = Files::new(join_names, join_contents);
-        options.joins =
-            joins.inputs().into_iter().map(Join::parse).collect::<Result<_, _>>().map_err(failure)?;
-        require_named_files(&options)?;
-        let files = Files::new(names, contents);
-        Ok(TriageAnalyzer(intake::analyze(&files.inputs(), &options).map_err(failure)?.into_owned()))
+        Self::analyze(
+            &Files::new(names, contents),
+            Options::default(),
+            terms,
+            ledger,
+            &Files::new(join_names, join_contents),
+        )
     }
 
     /// The decisions on all messages.
@@ -148,72 +139,27 @@ impl TriageAnalyzer {
         });
         to_js(&gates.collect::<Vec<_>>())
     }
-
-    /// The report that the CLI prints.
-    ///
-    /// # Errors
-    /// Throws for an invalid format or option.
-    pub fn report(&self, format: JsValue, options: JsValue) -> Result<String, Error> {
-        tool::report(format, options, |format, options, output| {
-            report::triage::write(&self.0, format, options, output)
-        })
-    }
-
-    /// The groups, outcomes and open questions.
-    ///
-    /// # Errors
-    /// When JavaScript runs out of memory.
-    pub fn overview(&self) -> Result<JsValue, Error> {
-        to_js(&self.0.overview())
-    }
-
-    /// The files of the redrive plan: their bytes by relative path.
-    ///
-    /// # Errors
-    /// Throws for an invalid option, or when the plan cannot be written.
-    pub fn plan(&self, options: JsValue) -> Result<Map, Error> {
-        let files = Map::new();
-        report::triage::plan::write(&self.0, &from_js(options)?, &mut |path, bytes| {
-            files.set(&path.into(), &Uint8Array::from(bytes));
-            Ok(())
-        })
-        .map_err(|error| tool::failure("no_plan", &error.to_string(), None, None))?;
-        Ok(files)
-    }
-
-    /// The exact bytes of the message with this number, from 1.
-    ///
-    /// # Errors
-    /// Throws when there is no such message, or the export does not preserve its bytes.
-    pub fn body(&mut self, number: JsValue) -> Result<Vec<u8>, Error> {
-        self.with_message(number, report::triage::body)
-    }
-
-    /// The command that redrives the message with this number, from 1.
-    ///
-    /// # Errors
-    /// Throws when there is no such message, it is held, or no command can send it unchanged.
-    pub fn command(&mut self, number: JsValue) -> Result<String, Error> {
-        self.with_message(number, report::triage::command)
-    }
 }
 
 impl TriageAnalyzer {
-    /// Selects one message for the duration of `read`.
-    fn with_message<T>(
-        &mut self,
-        number: JsValue,
-        read: fn(&Analysis<'_>, Language) -> Result<T, report::triage::Unavailable>,
-    ) -> Result<T, Error> {
-        let number = from_js(number).map_err(|_| no_such_message())?;
-        let selected = match &self.0.rows()[self.0.selection()] {
-            [row] => Some(row.place().number),
-            _ => None,
-        };
-        self.0.select(Some(number)).map_err(failure)?;
-        let result = read(&self.0, Language::En);
-        self.0.select(selected).map_err(failure)?;
-        result.map_err(|error| tool::failure(error.code(), &error.to_string(), None, None))
+    pub(crate) fn analyze(
+        files: &Files,
+        mut options: Options,
+        terms: &[u8],
+        ledger: Option<Vec<u8>>,
+        joins: &Files,
+    ) -> Result<Self, Error> {
+        let by = options.terms.values("by").join(",");
+        options.terms = Terms::parse(Input::new("terms", terms)).map_err(failure)?;
+        if !by.is_empty() {
+            options.terms.set("by", &by).map_err(failure)?;
+        }
+        options.ledger =
+            ledger.map(|bytes| Ledger::parse(Input::new("ledger", &bytes))).transpose().map_err(failure)?;
+        options.joins =
+            joins.inputs().into_iter().map(Join::parse).collect::<Result<_, _>>().map_err(failure)?;
+        require_named_files(&options)?;
+        Ok(TriageAnalyzer(intake::analyze(&files.inputs(), &options).map_err(failure)?.into_owned()))
     }
 }
 
@@ -230,7 +176,7 @@ fn require_named_files(options: &Options) -> Result<(), Error> {
     Ok(())
 }
 
-fn no_such_message() -> Error {
+pub(crate) fn no_such_message() -> Error {
     error::bad_argument("there is no such message")
 }
 

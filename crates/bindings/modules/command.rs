@@ -1,4 +1,10 @@
-//! The command for a terminal, which the npm package has.
+//! What only the npm package has: the CLI and the triage API, which share most of their code.
 
+#[path = "../classes/bench.rs"]
+pub mod bench;
 #[path = "../classes/command.rs"]
 pub mod command;
+#[path = "../classes/triage.rs"]
+pub mod triage;
+#[path = "../classes/triage_package.rs"]
+pub mod triage_package;

@@ -1,7 +1,5 @@
 //! The reader and judge of real dead letters.
 
-#[path = "../classes/bench.rs"]
-pub mod bench;
 #[path = "../classes/triage.rs"]
 pub mod triage;
 #[path = "../classes/triage_page/mod.rs"]

@@ -4,6 +4,8 @@
 pub mod bench;
 #[path = "../classes/triage.rs"]
 pub mod triage;
+#[path = "../classes/triage_package.rs"]
+pub mod triage_package;
 #[path = "../classes/triage_page/mod.rs"]
 pub mod triage_page;
 #[path = "../classes/bulk.rs"]

@@ -1,6 +1,7 @@
 //! Many records at once: grouped by what stops each, with the one question that the most of them wait for.
 
 use crate::Why;
+use crate::compact;
 use crate::question::{Inquiry, Light, Question, Standing};
 use lifecycle::Gate;
 use serde::Serialize;
@@ -62,7 +63,7 @@ impl Batch {
                 .push(at);
         }
         let mut alike: Vec<_> = alike.into_values().collect();
-        alike.sort_by_key(|members| (inquiries[members[0]].standing, Reverse(members.len())));
+        compact::sort_by_key(&mut alike, |members| (inquiries[members[0]].standing, Reverse(members.len())));
         let mut group_of = vec![0; inquiries.len()];
         let mut found = Vec::with_capacity(alike.len());
         for (place, members) in (0..).zip(alike) {
@@ -134,6 +135,6 @@ pub(crate) fn most_common<T: Ord>(values: impl Iterator<Item = T>) -> Vec<(T, u3
         *counts.entry(value).or_default() += 1;
     }
     let mut counts = Vec::from_iter(counts);
-    counts.sort_by_key(|(_, count)| Reverse(*count));
+    compact::sort_by_key(&mut counts, |(_, count)| Reverse(*count));
     counts
 }

@@ -139,6 +139,7 @@ pub enum DigestVerdict {
 
 impl Body {
     /// Bytes that are what was sent.
+    #[inline(never)] // A copy in every reader would enlarge the wasm module.
     pub(crate) fn exact(bytes: Vec<u8>, layers: Vec<Layer>) -> Self {
         Body {
             length: u64::try_from(bytes.len()).unwrap_or(u64::MAX),
@@ -213,6 +214,7 @@ impl Body {
     }
 
     /// Takes back that the bytes are what was sent.
+    #[inline(never)] // A copy in every reader would enlarge the wasm module.
     pub(crate) fn lose(&mut self, loss: Loss) {
         match loss {
             Loss::Truncated => self.is_complete = false,

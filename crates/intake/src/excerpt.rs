@@ -4,6 +4,7 @@
 //! because a text that only looks like a value may be another one.
 
 use crate::Decision;
+use crate::compact;
 use crate::json::Node;
 use crate::message::Message;
 use lifecycle::Gate;
@@ -80,7 +81,7 @@ pub(crate) fn passages(text: &str, record: &Message, decision: &Decision) -> Vec
             holds: gate.and_then(|judged| judged.holds),
         });
     }
-    found.sort_by_key(|passage| passage.range.start);
+    compact::sort_by_key(&mut found, |passage| passage.range.start);
     found
 }
 

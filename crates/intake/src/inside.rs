@@ -3,6 +3,7 @@
 //! One pass over the characters without recursion, so that neither size nor depth of a body costs more than its length.
 
 use crate::body::{Body, Loss};
+use crate::compact;
 use crate::json::{Node, Object, duplicates};
 use crate::message::Content;
 use crate::message::MIN_PLAUSIBLE_TIME;
@@ -85,7 +86,7 @@ pub(crate) fn look(record: &mut Message, carried: Option<Carried<'_>>) {
         record.warn(WarningCode::DUPLICATE_MEMBER, path);
     }
     let likelier = |mut list: Vec<(usize, usize, Found)>| {
-        list.sort_by_key(|(first, second, _)| (*first, *second));
+        compact::sort_by_key(&mut list, |(first, second, _)| (*first, *second));
         list.into_iter().map(|(.., found)| found)
     };
     let candidates = likelier(inside.operations).map(|found| Candidate {

@@ -1,5 +1,6 @@
 //! Evidence files: CSV whose first column is an operation ID or a message ID.
 
+use crate::compact;
 use crate::error::{Error, ErrorKind, Location};
 use crate::similar_id::{SPREADSHEET_DIGITS, is_scientific, spreadsheet_forms};
 use csv::{ReaderBuilder, StringRecord};
@@ -60,7 +61,9 @@ impl Join {
         let header: Vec<&str> = header.iter().map(clean).collect();
         let columns: Vec<usize> = (1..header.len()).filter(|at| !header[*at].is_empty()).collect();
         let paths: Vec<String> = columns.iter().map(|at| format!("{name}.{}", header[*at])).collect();
-        if header[0].is_empty() || paths.iter().collect::<BTreeSet<_>>().len() < paths.len() {
+        if header[0].is_empty()
+            || compact::collect::<_, BTreeSet<_>>(paths.iter().map(String::as_str)).len() < paths.len()
+        {
             return Err(error(ErrorKind::JoinHeader, file, Some(header_line)));
         }
         let mut rows = Vec::new();

@@ -20,6 +20,7 @@
 
 #![forbid(unsafe_code)]
 
+mod compact;
 mod id;
 mod json;
 mod time;

@@ -194,6 +194,7 @@ impl Place {
 }
 
 impl Message {
+    #[inline(never)] // A copy in every reader would enlarge the wasm module.
     pub(crate) fn new(place: Place, system: System, variant: VariantId) -> Self {
         Message {
             place,

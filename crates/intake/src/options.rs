@@ -1,5 +1,6 @@
 //! What an analysis needs besides the exports.
 
+use crate::compact;
 use crate::error::{Error, ErrorKind};
 use crate::path::{Field, Fields, HAS_ROW, Path};
 use crate::scope::{RuleSet, Scope};
@@ -65,7 +66,7 @@ impl Options {
             System::from_id(id)
                 .ok_or_else(|| Error::new(ErrorKind::UnknownSystem, id).at(terms.location("system")))
         });
-        let mut names = BTreeSet::from(["", "body", HAS_ROW]);
+        let mut names: BTreeSet<_> = compact::collect(["", "body", HAS_ROW]);
         if let Some(join) = self.joins.iter().find(|join| !names.insert(join.name())) {
             return Err(Error::new(ErrorKind::JoinName, join.file()));
         }
@@ -87,12 +88,9 @@ impl Options {
             system: system.transpose()?,
             selected: terms.number("message")?,
             // Reversed, so that the first entry for an index wins.
-            overrides: self
-                .overrides
-                .iter()
-                .rev()
-                .map(|(index, own)| (*index as usize, own.clone()))
-                .collect(),
+            overrides: compact::collect(
+                self.overrides.iter().rev().map(|(index, own)| (*index as usize, own.clone())),
+            ),
         })
     }
 }

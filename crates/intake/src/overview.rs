@@ -1,6 +1,7 @@
 //! An incident at a glance: groups, results by cause, open questions and the choices for the options.
 
 use crate::batch::most_common;
+use crate::compact;
 use crate::grouping::GroupKey;
 use crate::path::body_paths;
 use crate::{Analysis, Cause, Effect, GroupValue, JoinSummary, Question, Reason, Row, Selector};
@@ -160,11 +161,12 @@ impl Analysis<'_> {
     /// Likely mistakes in the options. This does not read the rows.
     pub fn notices(&self) -> Vec<Notice> {
         let results = &self.results;
-        let paths: BTreeSet<_> =
-            results.unknown_paths.iter().chain(&results.grouping.unknown_paths).collect();
+        let paths: BTreeSet<_> = compact::collect(
+            results.unknown_paths.iter().chain(&results.grouping.unknown_paths).map(String::as_str),
+        );
         let rules = self.terms().rules().iter().zip(&results.rule_matches).filter(|(_, count)| **count == 0);
         let joins = results.joins.iter();
-        (paths.into_iter().map(|path| ("unknown_path", path.clone())))
+        (paths.into_iter().map(|path| ("unknown_path", path.to_owned())))
             .chain(rules.map(|(rule, _)| ("unmatched_rule", rule.selector.to_string())))
             .chain(
                 joins.clone().filter(|it| it.matched_rows == 0).map(|it| ("unmatched_join", it.file.clone())),
@@ -221,7 +223,7 @@ fn total(outcomes: impl Iterator<Item = Outcome>) -> Vec<Outcome> {
             None => totals.push(outcome),
         }
     }
-    totals.sort_by_key(|it| {
+    compact::sort_by_key(&mut totals, |it| {
         (it.cause != Cause::Redrive, it.cause != Cause::AwaitingApproval, Reverse(it.count), it.cause)
     });
     totals

@@ -108,6 +108,7 @@ pub struct DetectionReason {
 }
 
 impl DetectionReason {
+    #[inline(never)] // A copy in every reader would enlarge the wasm module.
     pub(crate) fn fields(path: impl Into<Cow<'static, str>>) -> Self {
         DetectionReason { mark: Mark::Fields, path: path.into() }
     }

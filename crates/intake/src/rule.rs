@@ -1,6 +1,7 @@
 //! A rule of the terms file: statements about the messages that its `where` selects.
 
 use crate::Terms;
+use crate::compact;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,14 +43,18 @@ impl Selector {
         };
         let condition = |(path, value)| {
             let values = if let Value::Array(items) = value { items } else { vec![value] };
-            Some((path, values.into_iter().map(text).collect::<Option<_>>()?))
+            Some((path, compact::collect(values.into_iter().map(text).collect::<Option<Vec<_>>>()?)))
         };
-        paths.into_iter().map(condition).collect::<Option<_>>().map(Selector)
+        paths.into_iter().map(condition).collect::<Option<Vec<_>>>().map(compact::collect).map(Selector)
     }
 
     pub(crate) fn to_json(&self) -> Value {
         let value = |text: &String| if text.is_empty() { Value::Null } else { text.as_str().into() };
-        self.0.iter().map(|(path, values)| (path, one_or_list(values.iter().map(value).collect()))).collect()
+        let paths = self
+            .0
+            .iter()
+            .map(|(path, values)| (path.clone(), one_or_list(values.iter().map(value).collect())));
+        Value::Object(compact::collect(paths))
     }
 }
 

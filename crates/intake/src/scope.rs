@@ -1,5 +1,6 @@
 //! Finds the statements that apply to one message: those of its matching rules, and then the blanket ones.
 
+use crate::compact;
 use crate::error::{Error, ErrorKind};
 use crate::join::fold_boolean;
 use crate::path::{Field, Fields, Path, Target};
@@ -104,7 +105,9 @@ impl RuleSet {
                 let path =
                     Path::resolve(path, &options.joins).map_err(|it| it.at(terms.location("rules")))?;
                 let values = match path.target {
-                    Target::Column { .. } => values.iter().map(|it| fold_boolean(it).to_owned()).collect(),
+                    Target::Column { .. } => {
+                        compact::collect(values.iter().map(|it| fold_boolean(it).to_owned()))
+                    }
                     _ => values.clone(),
                 };
                 conditions.push((set.index_of(path), values));

@@ -4,6 +4,7 @@
 //! operation at another consumer is another delivery.
 
 use crate::call_outcome::comparable;
+use crate::compact;
 use crate::intern::Interner;
 use crate::veto::Veto;
 use crate::{Candidate, Doubt, Message, Part, Reason};
@@ -132,7 +133,7 @@ pub(crate) fn copies(messages: &[&Fingerprint]) -> Vec<Vec<usize>> {
         if group.iter().any(|at| consumer(at).is_empty()) {
             copies.push(group);
         } else {
-            group.sort_unstable_by_key(|at| (consumer(at), *at));
+            compact::sort_by_key(&mut group, |at| (consumer(at), *at));
             let by_consumer = group.chunk_by(|a, b| consumer(a) == consumer(b));
             copies.extend(by_consumer.filter(|it| it.len() > 1).map(<[usize]>::to_vec));
         }
@@ -171,7 +172,7 @@ pub(crate) fn compare(messages: &[&Fingerprint], copies: &[Vec<usize>]) -> Vec<B
     for mut group in groups(messages, |it| Some((it.ordering_key.as_deref()?, &*it.consumer))) {
         // Without a creation time for each, the order of the export decides.
         if group.iter().all(|at| messages[*at].created.is_some()) {
-            group.sort_unstable_by_key(|at| (messages[*at].created, *at));
+            compact::sort_by_key(&mut group, |at| (messages[*at].created, *at));
         }
         for (waiting, at) in (0..).zip(group.into_iter().rev()) {
             contexts[at].waiting = waiting;

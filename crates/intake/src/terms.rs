@@ -1,5 +1,6 @@
 //! The terms file: limits and statements as one JSON object whose keys are the command's option names.
 
+use crate::compact;
 use crate::error::{Error, ErrorKind, Location};
 use crate::json::Node;
 use crate::path::Path;
@@ -203,7 +204,8 @@ impl Terms {
         let entries = self.entries.iter().map(|(&name, term)| {
             (name, one_or_list(term.values.iter().map(|text| typed(name, text)).collect()))
         });
-        std::iter::once(extra).chain(entries).collect()
+        let entries = std::iter::once(extra).chain(entries);
+        Value::Object(compact::collect(entries.map(|(name, value)| (name.to_owned(), value))))
     }
 
     fn insert(&mut self, name: &str, term: Term) -> Result<(), Error> {

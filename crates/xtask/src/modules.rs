@@ -18,9 +18,8 @@ struct Optimisation {
     features: &'static str,
     /// What is asked of the compiler beyond the release profile.
     settings: &'static [&'static str],
-    /// The size up to which LLVM writes a function out where it is called; `None` for its own. A low one makes a module a
-    /// hundredth smaller, and no slower.
-    inline_threshold: Option<u8>,
+    /// Options for LLVM, separated by spaces.
+    llvm_args: Option<&'static str>,
     wasm_opt: &'static [&'static str],
 }
 
@@ -43,7 +42,8 @@ const SMALL: Optimisation = Optimisation {
         // What reads every character of a large export.
         "profile.release.package.scanner.opt-level=3",
     ],
-    inline_threshold: Some(25),
+    // Small stack frames repeat the same offsets, so a large module compresses 4% better, although it has more bytes.
+    llvm_args: Some("--inline-threshold=25 --inline-max-stacksize=16"),
     // The compiler has written out what is worth it; to look again takes half of the time, and saves a thousandth.
     wasm_opt: &["-Oz", "--skip-pass=inlining-optimizing"],
 };
@@ -62,12 +62,16 @@ const FAST: Optimisation = Optimisation {
         "profile.release.package.jiff.opt-level=0",
         "profile.release.package.saphyr-parser.opt-level=0",
     ],
-    inline_threshold: None,
+    llvm_args: None,
     wasm_opt: &["-O3"],
 };
 
 /// The modules that count or simulate millions; every other one is small.
 const FAST_MODULES: [&str; 2] = ["check", "flow"];
+
+/// The largest downloads. They lose their panic messages, and their functions are sorted by name, because the instances of a
+/// generic function compress better next to each other.
+const LARGE_MODULES: [&str; 2] = ["dead_letter", "settings"];
 
 /// The module of the first page.
 const FIRST: &str = "lifecycle";
@@ -192,7 +196,7 @@ fn optimised(command: &str, aim: &Optimisation) -> Command {
     let mut optimised = cargo(&[command, "--quiet", "--release", "--target", WASM]);
     // In one folder everything would be compiled anew each time: cargo does not tell flags apart once one of them shortens paths.
     optimised.arg("--target-dir").arg(folder(aim));
-    optimised.args(["--config", &rustflags(aim.inline_threshold)]);
+    optimised.args(["--config", &rustflags(aim.llvm_args)]);
     optimised.args(["--config", "profile.release.opt-level=\"s\""]);
     optimised.args(aim.settings.iter().flat_map(|setting| ["--config", setting]));
     optimised
@@ -228,9 +232,14 @@ fn modules(aim: &Optimisation, names: &[String]) -> Outcome {
 fn finish(aim: &Optimisation, built: &Path, name: &str) -> Outcome {
     let module = examples(built, "release").join(format!("{name}.wasm"));
     // These say how the glue is made, and the module smaller.
-    let made_by =
-        ["crates/glue/src/main.rs", "crates/xtask/src/modules.rs", "Cargo.lock", "package-lock.json"]
-            .map(|file| root().join(file));
+    let made_by = [
+        "crates/glue/src/main.rs",
+        "crates/glue/src/panics.rs",
+        "crates/xtask/src/modules.rs",
+        "Cargo.lock",
+        "package-lock.json",
+    ]
+    .map(|file| root().join(file));
     let sources: Vec<&Path> = [&module].into_iter().chain(&made_by).map(PathBuf::as_path).collect();
     let stamp = Stamp::of(name, &sources)?;
     let folder = root().join("target/bindings");
@@ -243,9 +252,10 @@ fn finish(aim: &Optimisation, built: &Path, name: &str) -> Outcome {
     let wasm = draft.join(format!("{name}_bg.wasm"));
     let wasm = wasm.to_string_lossy();
     let memory = ["--low-memory-unused", "--zero-filled-memory", &wasm, "-o", &wasm];
-    // The CLI's module is the largest, and no browser downloads it.
+    let order: &[&str] = if LARGE_MODULES.contains(&name) { &["--reorder-functions-by-name"] } else { &[] };
+    // The CLI's module is the largest, and no page downloads it.
     if name != "command" {
-        run(&mut wasm_opt(&[aim.wasm_opt, &memory].concat()), "Run `npm ci` and the command again.")?;
+        run(&mut wasm_opt(&[aim.wasm_opt, order, &memory].concat()), "Run `npm ci` and the command again.")?;
     }
     put_in_place(&draft, &folder)?;
     stamp.remember();
@@ -283,19 +293,24 @@ pub(crate) fn glue_program() -> Outcome {
 
 fn glue(module: &Path, name: &str, folder: &Path) -> Outcome {
     run(
-        Command::new(root().join("target/debug/glue")).arg("write").arg(module).arg(name).arg(folder),
+        Command::new(root().join("target/debug/glue"))
+            .arg("write")
+            .arg(module)
+            .arg(name)
+            .arg(folder)
+            .args(LARGE_MODULES.contains(&name).then_some("--shrink")),
         "Is wasm-bindgen the same in every Cargo.toml?",
     )
 }
 
 /// The compiler's flags: a module's own, and those that keep this machine's folders out of it, which a panic would name.
-fn rustflags(inline_threshold: Option<u8>) -> String {
+fn rustflags(llvm_args: Option<&str>) -> String {
     let home = |name: &str| std::env::var(name).map(PathBuf::from);
     let registry =
         home("CARGO_HOME").or_else(|_| home("HOME").map(|home| home.join(".cargo"))).unwrap_or_default();
     let places = [registry.join("registry/src"), root()].map(|place| place.display().to_string());
     let [registry, checkout] = places.map(|place| format!("--remap-path-prefix={place}="));
-    let own = inline_threshold.map(|threshold| format!(",'-Cllvm-args=--inline-threshold={threshold}'"));
+    let own = llvm_args.map(|args| format!(",'-Cllvm-args={args}'"));
     format!("target.{WASM}.rustflags=['{registry}','{checkout}'{}]", own.unwrap_or_default())
 }
 

@@ -1,6 +1,6 @@
 // Real dead letters for a program without a page: what was read, and the decision on each.
-import source from 'core:dead_letter';
-import initDeadLetter, { BenchLab } from 'bindings/dead_letter.js';
+import source from 'core:command';
+import initDeadLetter, { BenchLab } from 'bindings/command.js';
 import { compile } from './core.ts';
 import type { Decision, Format, LedgerMatches, Letter, Record, Sending, Sorted, Summary, Terms } from './types/intake.ts';
 

@@ -1,6 +1,6 @@
 // Dead-letter triage for programs: the analysis and reports of `dlq-lab triage`.
-import source from 'core:dead_letter';
-import init, { TriageAnalyzer } from 'bindings/dead_letter.js';
+import source from 'core:command';
+import init, { TriageAnalyzer } from 'bindings/command.js';
 import { compile } from './core.ts';
 import { defined, type Inputs, toFiles } from './inputs.ts';
 import type { TriageGate, TriageMessage, TriageOverview, TriageResult } from './types/intake.ts';

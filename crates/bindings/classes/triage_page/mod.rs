@@ -75,17 +75,17 @@ impl TriageSession {
     /// Throws for an invalid filter.
     pub fn ids(&self, filter: JsValue) -> Result<String, Error> {
         let filter: GroupFilter = from_js(filter)?;
-        let ids: BTreeSet<_> = filter.rows(&self.0).filter_map(|(_, row)| id(row)).collect();
+        let ids: BTreeSet<_> = collect(filter.rows(&self.0).filter_map(|(_, row)| id(row)));
         Ok(ids.into_iter().map(report::printable).collect::<Vec<_>>().join("\n"))
     }
 
-    /// The report that the CLI prints.
+    /// The JSON, CSV or Markdown report that the CLI prints.
     ///
     /// # Errors
     /// Throws for an invalid format or option.
     pub fn report(&self, format: JsValue, options: JsValue) -> Result<String, Error> {
         tool::report(format, options, |format, options, output| {
-            report::triage::write(&self.0, format, options, output)
+            report::triage::write_document(&self.0, format, options, output)
         })
     }
 
@@ -107,6 +107,13 @@ impl TriageSession {
     pub fn body(&mut self, number: u32) -> Option<Vec<u8>> {
         with_selected(&mut self.0, number, |analysis| report::triage::body(analysis, Language::En))?.ok()
     }
+}
+
+/// Collects by insertion. `collect()` into a B-tree would compile a sort for each call site.
+fn collect<T, C: Default + Extend<T>>(items: impl IntoIterator<Item = T>) -> C {
+    let mut collection = C::default();
+    collection.extend(items);
+    collection
 }
 
 fn id(row: &Row) -> Option<&str> {

@@ -1,7 +1,7 @@
 //! The view that the triage page renders, translated and redacted.
 
 use super::message::MessageView;
-use super::{id, sentence};
+use super::{collect, id, sentence};
 use intake::{Analysis, Cause, Overview, Row, Selector, ToolCall};
 use report::Options;
 use serde::{Deserialize, Serialize};
@@ -151,11 +151,11 @@ impl TriageScreen {
         let reasons = overview.outcomes.iter().filter_map(|outcome| outcome.reason);
         let calls = analysis.tool_calls();
         TriageScreen {
-            systems: analysis.rows().iter().map(|row| row.system().name()).collect(),
-            terms: terms.filter(|(_, value)| !value.is_empty()).collect(),
+            systems: collect(analysis.rows().iter().map(|row| row.system().name())),
+            terms: collect(terms.filter(|(_, value)| !value.is_empty())),
             rules: rules.collect(),
-            causes: causes.map(|id| (id, sentence("cause", id, language))).collect(),
-            reasons: reasons.map(|reason| (reason.id(), sentence("why", reason, language))).collect(),
+            causes: collect(causes.map(|id| (id, sentence("cause", id, language)))),
+            reasons: collect(reasons.map(|reason| (reason.id(), sentence("why", reason, language)))),
             answer: stopped.map_or("redrive", |(gate, _)| gate.reason().code()),
             ledger: report::triage::ledger_summary(analysis, language),
             notices: notices.collect(),

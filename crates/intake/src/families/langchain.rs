@@ -3,6 +3,7 @@
 use super::tool_calls::{self, Call, Event, RESULT, Turn, objects};
 use super::{Again, Family, anthropic, openai};
 use crate::body::{Body, Loss};
+use crate::compact;
 use crate::json::{Node, Object};
 use crate::message::Content;
 use crate::recognize::{DetectionReason, Item};
@@ -42,10 +43,10 @@ pub(super) fn events<'a>(message: &Object<'a>) -> Option<Vec<Event<'a>>> {
     let mut calls = calls(message).peekable();
     calls.peek()?;
     let raw = message.object("additional_kwargs").and_then(|it| it.get("tool_calls"));
-    let mut copies: BTreeMap<_, _> = objects(raw)
+    let copies = objects(raw)
         .chain(objects(message.get("content")))
-        .filter_map(|it| anthropic::turn(&it).or_else(|| openai::turn(&it)))
-        .collect();
+        .filter_map(|it| anthropic::turn(&it).or_else(|| openai::turn(&it)));
+    let mut copies: BTreeMap<_, _> = compact::collect(copies);
     let events = calls.map(|(id, call)| match copies.remove(&id) {
         Some(Turn::Call(copy)) if copy.signature() == call.signature() => (id, Turn::Call(copy)),
         _ => (id, Turn::Call(call)),

@@ -36,14 +36,29 @@ pub fn write(
     options: &Options,
     output: &mut dyn Write,
 ) -> io::Result<()> {
+    match format {
+        Format::Text => text::write(&Report { analysis, options }, output),
+        _ => write_document(analysis, format, options, output),
+    }
+}
+
+/// [`write()`] for JSON, CSV and Markdown only, so that a page does not link the terminal's layout.
+///
+/// # Errors
+/// When `output` fails, or for another format.
+pub fn write_document(
+    analysis: &Analysis<'_>,
+    format: Format,
+    options: &Options,
+    output: &mut dyn Write,
+) -> io::Result<()> {
     let report = Report { analysis, options };
     match format {
-        Format::Text => text::write(&report, output),
         Format::Json => json::write(&report, output),
         Format::Csv => csv::write(&report, output),
         Format::Markdown if report.rows().len() == 1 => note::write(&report, output),
         Format::Markdown => incident::write(&report, output),
-        Format::Sarif | Format::Github => Err(io::ErrorKind::Unsupported.into()),
+        Format::Text | Format::Sarif | Format::Github => Err(io::ErrorKind::Unsupported.into()),
     }
 }
 

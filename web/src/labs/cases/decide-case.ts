@@ -19,10 +19,9 @@ export interface CaseVerdict {
 const encode = (lines: string[]) => new TextEncoder().encode(lines.join('\n'));
 
 export function decideCase({ case: { name, export: lines, message, terms, ledger, joins = {} }, languages }: CaseRequest): CaseVerdict {
-  const analyzer = new TriageAnalyzer(
+  const analyzer = TriageAnalyzer.withDefaults(
     [name],
     [encode(lines)],
-    {},
     encode([JSON.stringify(terms)]),
     ledger && encode(ledger),
     Object.keys(joins),

@@ -2,6 +2,7 @@
 
 use super::pairing::Mention;
 use super::{APPROVAL_REQUESTED, Event, THREAD, TIME, Turn, shared};
+use crate::compact;
 use crate::families::langgraph_state::State;
 use crate::families::openai_agents::{self, Run};
 use crate::families::otel_span::Span;
@@ -51,11 +52,15 @@ impl<'a> Search<'a> {
             search.visit(node, Context { document, ..Context::default() });
         }
         // Newest first. Without times, the last one written is the newest.
-        let mut states = std::mem::take(&mut search.states);
-        states.reverse();
-        states.sort_by_cached_key(|(_, state)| Reverse(state.saved_at()));
+        let mut states: Vec<_> = search
+            .states
+            .drain(..)
+            .rev()
+            .map(|(document, state)| (state.saved_at(), document, state))
+            .collect();
+        compact::sort_by_key(&mut states, |(saved_at, ..)| Reverse(*saved_at));
         let mut threads = BTreeSet::new();
-        for (document, state) in states {
+        for (_, document, state) in states {
             let transcript = search.new_transcript();
             search.add(state.events(threads.insert(state.key())), document, transcript);
         }

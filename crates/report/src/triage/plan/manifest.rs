@@ -101,5 +101,6 @@ fn keeps_operation_id(detail: &Detail) -> bool {
 
 /// Rounds down to the second, so a deadline is never extended.
 fn rfc3339(micros: i64) -> io::Result<String> {
-    Ok(Timestamp::from_second(micros.div_euclid(1_000_000)).map_err(io::Error::other)?.to_string())
+    let time = Timestamp::from_second(micros.div_euclid(1_000_000));
+    time.map(|it| it.to_string()).map_err(|_| io::Error::other("a deadline is after the year 9999"))
 }
