@@ -69,9 +69,12 @@ test('a fix is applied, highlighted and undone', async ({ page, opened }) => {
   });
   await test.step('an unsafe fix says why, and a source connector gets none', async () => {
     await replace(field, fixture('advice/function-fix.yaml'));
+    await expect(result.getByRole('button', { expanded: true })).toHaveText(/Note.*push_drops/s);
     await expect(result).toContainText(words.fix.unsafe.needs_permission);
     await expect(button(words.fix.apply)).toHaveCount(0);
     await button(words.fix.applyAnyway).click();
+    await expect(field).toHaveValue(/DeadLetterConfig/);
+    await expect(result).not.toContainText('push_drops');
     await expect(status).toContainText(words.result.clean);
     await replace(field, fixture('advice/source-connector.json'));
     await expect(result).toContainText('Only sink connectors have a DLQ.');

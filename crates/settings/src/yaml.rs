@@ -8,11 +8,30 @@ use std::borrow::Cow;
 /// How many values aliases may repeat, so that a few lines cannot grow without end.
 const MOST_REPEATED: usize = 100_000;
 
-/// The documents of a text.
+/// Replaces `@`, which cannot start a plain scalar. It is one character too, so positions are kept.
+const MASKED_AT: &str = "\u{e000}";
+
+/// The documents of a text. An unquoted Maven placeholder, such as `@project.version@`, is an unknown value.
 pub(crate) fn read(text: &str) -> Result<Vec<Node>, SyntaxError> {
+    match parse(text, None) {
+        Err(error) if maven_property(&text[error.at..]).is_some() => {
+            parse(text, Some(&text.replace('@', MASKED_AT)))
+        }
+        result => result,
+    }
+}
+
+/// The name in the `@name@` that starts a text.
+fn maven_property(text: &str) -> Option<&str> {
+    let (name, _) = text.strip_prefix('@')?.split_once('@')?;
+    (!name.is_empty() && name.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-".contains(&it)))
+        .then_some(name)
+}
+
+fn parse(text: &str, masked: Option<&str>) -> Result<Vec<Node>, SyntaxError> {
     let places = Places::of(text);
     let mut tree = Tree::default();
-    for event in Parser::new_from_str(text) {
+    for event in Parser::new_from_str(masked.unwrap_or(text)) {
         let (event, span) = event.map_err(|error| broken(&error, text, &places))?;
         let (from, to) = (places.byte(span.start.index()), places.byte(span.end.index()));
         if tree.open.len() > DEEPEST as usize {
@@ -20,6 +39,7 @@ pub(crate) fn read(text: &str) -> Result<Vec<Node>, SyntaxError> {
         }
         match event {
             Event::Scalar(value, style, anchor, tag) => {
+                let value = if masked.is_some() { Cow::Owned(value.replace(MASKED_AT, "@")) } else { value };
                 let is_plain = style == ScalarStyle::Plain && tag.is_none();
                 let value = if is_plain { plain(&value) } else { Value::Text(value.into_owned()) };
                 tree.push(anchor, tag.as_deref(), Node::new(value, from, to));
@@ -146,6 +166,9 @@ fn tagged(tag: Option<&Tag>, node: Node) -> Node {
 }
 
 fn plain(text: &str) -> Value {
+    if let Some(name) = maven_property(text) {
+        return Value::Unknown(name.to_owned());
+    }
     match text {
         "" | "~" | "null" | "Null" | "NULL" => Value::Null,
         "true" | "True" | "TRUE" | "yes" | "Yes" => Value::Bool(true),

@@ -206,3 +206,17 @@ fn dlq_retention_is_a_note_if_days_are_left_after_an_outage() {
         assert_eq!(summary(&check_text(&template)), [expected]);
     }
 }
+
+#[test]
+fn template_parameters_are_not_queue_attributes() {
+    for (prefix, expected) in [
+        ("template: {path: queue.yaml}\nparameters", 0),
+        ("template: {path: queue.yaml}\nsceptre_user_data", 0),
+        ("Parameters", 0),
+        ("orders", 1),
+    ] {
+        let text = format!("{prefix}:\n  MessageRetentionPeriod: '600'\n  VisibilityTimeout: '30'\n");
+        let result = analyze(&[Input::new("a.yaml", text.as_bytes())], &Options::default());
+        assert_eq!(result.map_or(0, |it| it.queues.len()), expected, "{prefix}");
+    }
+}

@@ -201,7 +201,7 @@ fn each_retryable_topic_has_its_own_attempts_and_dlt() {
 #[test]
 fn an_error_handler_is_read_from_its_own_arguments() {
     for (code, expected) in [
-        ("HANDLER()", "no_letters:10"),
+        ("HANDLER()", "(no_letters:10)"),
         ("var unused = DLT; var b = new FixedBackOff(5L, 2L); HANDLER(b)", "no_letters:3"),
         ("var r = DLT; HANDLER(r, new FixedBackOff(5L, 2L))", ""),
         ("HANDLER((r, e) -> log.error(\"failed\", r.key()), new FixedBackOff(5, 1))", "(no_letters:2)"),
@@ -268,6 +268,19 @@ fn a_placeholder_is_resolved_from_a_file_without_consumer_settings() {
     let code = sample!("findings/15-spring-no-dlt.java").replace("\"4\"", "\"${app.attempts:2}\"");
     let config = ("src/main/resources/application.yml", "app:\n  attempts: 8\n");
     assert_eq!(summary(&project(&[("src/main/java/A.java", &code), config])), "no_letters:8");
+}
+
+#[test]
+fn an_unquoted_maven_placeholder_is_an_unknown_value() {
+    let code =
+        "@RetryableTopic(attempts = \"${app.attempts:2}\")\n@KafkaListener(topics = \"a\")\nvoid a() {}";
+    for (attempts, expected) in [("1", "(one_try)"), ("@retry.attempts@", "?")] {
+        let config = format!("# คิว\napp:\n  version: @project.version@-@build@\n  attempts: {attempts}\n");
+        let files = [("src/main/java/A.java", code), ("src/main/resources/application.yml", config.as_str())];
+        assert_eq!(summary(&project(&files)), expected);
+    }
+    let analysis = check("a: @a@ # @@@@\nb: [@b@]\nspring.kafka.consumer.max-poll-records: 5\nc: d\n");
+    assert_eq!(analysis.queues[0].location.line, 3);
 }
 
 #[test]

@@ -30,7 +30,13 @@ fn results(root: &Node) -> Vec<(Option<&str>, &Node)> {
     if is_result(root) {
         return vec![(None, root)];
     }
-    let keyed = root.members().iter().map(|it| (Some(it.name.as_str()), &it.node));
+    // A template's parameters are often named after the attributes that they set, but describe no whole queue.
+    let has_only_queues = root.members().iter().all(|it| is_result(&it.node));
+    let keyed = root.members().iter().filter(|it| {
+        ["Attributes", "QueueArn", "QueueUrl"].iter().any(|name| it.node.get(name).is_some())
+            || (has_only_queues && !it.name.eq_ignore_ascii_case("parameters"))
+    });
+    let keyed = keyed.map(|it| (Some(it.name.as_str()), &it.node));
     let wrapped = root.members().iter().flat_map(|it| it.node.items());
     let listed = root.items().iter().chain(wrapped).map(|it| (None, it));
     keyed.chain(listed).filter(|(_, it)| is_result(it)).collect()

@@ -243,7 +243,6 @@ impl<'a> Application<'a> {
             let span = listener.unwrap_or(self.programs[0].file.start());
             let mut model = self.model(self.implicit_handling(span, is_default), &polling);
             if is_default {
-                model.note(&no_letters::RULE, Assumption::DEFAULT_INSTALLATION);
                 model.assume(&no_letters::RULE, NO_OTHER_HANDLER);
             }
             models.push(model);
@@ -414,6 +413,9 @@ impl<'a> Application<'a> {
         }
         if matches!(handling.recovery, Recovery::Logs) {
             model.note(&no_letters::RULE, Assumption::EXPLICIT_CHOICE);
+        }
+        if matches!((&handling.recovery, &handling.attempts), (Recovery::Discards, Attempts::Default(_))) {
+            model.note(&no_letters::RULE, Assumption::DEFAULT_INSTALLATION);
         }
         if let Attempts::Unlimited { span, is_explicit } = handling.attempts {
             model.point(&poison_loops::RULE, span);
