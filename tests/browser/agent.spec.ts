@@ -95,7 +95,6 @@ pasting('a saved run shows the call alone: what stands around it may hold secret
   await opened();
   const sample = readFileSync(fileURLToPath(new URL('../intake/samples/openai-agents-1-run-state.json', import.meta.url)), 'utf8');
   await replace(page.getByRole('textbox', { name: words.input.label, exact: true }), sample);
-  await press(page, words.input.analyze);
   await expect(page.getByRole('region', { name: words.findings.calls })).toContainText('refund_order');
   await expect(page.locator('.message')).toBeVisible();
   const pasted = page.locator('.triage');

@@ -63,7 +63,6 @@ const moments: Partial<Record<LabName, Moment[]>> = {
         const words = benchTexts.en;
         const sample = fileURLToPath(new URL('../intake/samples/rabbitmq-1-get-string.json', import.meta.url));
         await replace(page.getByLabel(words.input.label), readFileSync(sample, 'utf8'));
-        await press(page, words.input.analyze);
         await expect(page.locator('.message')).toBeVisible();
         await unfold(page);
       },

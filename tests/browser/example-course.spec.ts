@@ -29,7 +29,15 @@ test.beforeAll(async () => {
   cpSync(source, project, { recursive: true, filter: (path) => !/\/(node_modules|public|cache|dist)$/.test(path) });
   cpSync(`${root}dist/site`, `${project}/docs/public/lab`, { recursive: true });
   const npm = (...args: string[]) => promisify(execFile)('npm', args, { cwd: project });
-  await npm('install', '--no-save', '--prefer-offline', '--ignore-scripts', '--no-audit', `${root}target/pack/dlq-lab-0.1.0.tgz`);
+  await npm(
+    'install',
+    '--include=dev',
+    '--no-save',
+    '--prefer-offline',
+    '--ignore-scripts',
+    '--no-audit',
+    `${root}target/pack/dlq-lab-0.1.0.tgz`,
+  );
   await npm('run', 'build', '--', '--base', '/course/', '--outDir', `${project}/host/course`);
   // A static host without CORS headers.
   server = createServer((request, response) => handler(request, response, { public: `${project}/host`, cleanUrls: false }));

@@ -121,7 +121,6 @@ for (const [tool, input, place, result] of [
     await field.focus();
     await replace(field, input);
     await expect(page.getByText(texts.en.chrome.loading)).toBeVisible();
-    if (tool === 'bench') await page.getByRole('button', { name: benchTexts.en.input.analyze, exact: true }).click();
     release();
     await whole(page);
     await expect(page.locator(place)).toContainText(result);

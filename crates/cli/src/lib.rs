@@ -1,15 +1,14 @@
 //! DLQ Lab in a program: every machine of the lab, and the command for a terminal.
 //!
 //! ```
-//! use dlq_lab::intake::{Beside, Ledger, Policy, Statement, decide, read};
+//! use dlq_lab::intake::{Input, Options, analyze};
 //! use dlq_lab::lifecycle::{Action, Lifecycle};
 //! use dlq_lab::machine::Session;
 //!
 //! // A real dead letter, as `aws sqs receive-message` prints it.
-//! let reading = read(br#"{"Messages":[{"MessageId":"m-1","Body":"{\"operation_id\":\"pay-1\"}"}]}"#, None);
-//! let letter = &reading.records[0];
-//! let decision = decide(letter, &Policy::default(), &Statement::default(), &Ledger::default(), Beside::default());
-//! assert_eq!(decision.reason, Some("not_quarantined"));
+//! let export = br#"{"Messages":[{"MessageId":"m-1","Body":"{\"operation_id\":\"pay-1\"}"}]}"#;
+//! let analysis = analyze(&[Input::new("dlq.json", export)], &Options::default()).unwrap();
+//! assert!(analysis.has_holds());
 //!
 //! // The lab's own message.
 //! let mut session = Session::new(Lifecycle::course());
@@ -19,12 +18,12 @@
 //!
 //! | module | what it has |
 //! |---|---|
-//! | [`intake`] | real dead letters: reading, decision, next question, command |
+//! | [`intake`] | dead-letter triage |
 //! | [`lifecycle`] | one message: states, gates, budgets, the exhaustive check |
 //! | [`delivery`] | crash points: what is lost or doubled |
 //! | [`flow`] | seeded simulation of queues and logs |
 //! | [`schedule`] | crontabs, periodic jobs, timers, clocks, workflows |
-//! | [`settings`] | settings of queues: every way in which they lose, double or block a message |
+//! | [`settings`] | the queue config checker |
 //! | [`levels`] | exercises, graded by replay; completion codes |
 //! | [`machine`] | steps, history and links |
 //! | [`canonical`], [`scanner`] | canonical JSON and its hash; the parts of a JSON text as they stand |

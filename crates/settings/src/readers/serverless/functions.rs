@@ -47,11 +47,11 @@ pub(super) fn add(template: &mut Template, name: &str, function: &Member, provid
             "sqs" => template.stack.mappings.extend(mapping(template, name, event)),
             "schedule" => template.stack.schedules.push(name.to_owned()),
             "eventBridge" if event.node.get("schedule").is_some() => {
-                template.stack.schedules.push(name.to_owned())
+                template.stack.schedules.push(name.to_owned());
             }
             "s3" => template.stack.uploads.push(name.to_owned()),
             "sns" | "eventBridge" | "cloudwatchEvent" | "cloudwatchLog" | "iot" => {
-                template.stack.calls.push(name.to_owned())
+                template.stack.calls.push(name.to_owned());
             }
             _ => {}
         }

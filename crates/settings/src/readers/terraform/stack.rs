@@ -147,7 +147,7 @@ impl<'a> Builder<'a> {
                 match text(resource, "principal").and_then(|it| it.split('.').next()) {
                     Some("s3") => self.stack.uploads.extend(function),
                     Some("sns" | "events" | "logs") => {
-                        self.invoke(function, resource.values.get("source_arn"))
+                        self.invoke(function, resource.values.get("source_arn"));
                     }
                     _ => {}
                 }
