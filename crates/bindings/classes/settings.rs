@@ -61,7 +61,7 @@ impl ConfigAnalyzer {
     pub fn new(names: Vec<String>, contents: Vec<Uint8Array>, options: JsValue) -> Result<Self, Error> {
         let (files, options) = (Files::new(names, contents), from_js(options)?);
         let outcome = settings::analyze_with_regex(&files.inputs(), &options, regexp::compile);
-        Ok(ConfigAnalyzer { outcome, files, options })
+        Ok(ConfigAnalyzer { files, options, outcome })
     }
 
     /// The Terraform that a share link encodes, if the link is valid.

@@ -72,7 +72,7 @@ export type ConfigError = {
   line: number;
   /** The column in characters, from 1. */
   column: number;
-  /** The rule or answer ID that the error is about. */
+  /** The rule ID, answer ID or included path that the error is about. */
   subject: string | null;
 };
 
