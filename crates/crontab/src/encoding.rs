@@ -15,11 +15,9 @@ pub(crate) struct Decoded {
 impl Decoded {
     pub(crate) fn of(bytes: &[u8]) -> Self {
         let input = scanner::decode(bytes);
-        let is_utf8 = input.encoding == scanner::Encoding::Utf8;
-        // A few stray zero bytes are not UTF-16: the shortest schedule, `@daily`, has six.
-        let is_wide = !is_utf8 && (input.has_bom || bytes.iter().filter(|byte| **byte == 0).nth(5).is_some());
+        let is_wide = input.encoding != scanner::Encoding::Utf8;
         // Commands in a legacy encoding must be written back unchanged.
-        let bytes = if !is_wide && (!is_utf8 || input.invalid_at.is_some()) {
+        let bytes = if !is_wide && input.invalid_at.is_some() {
             bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes).to_vec()
         } else {
             scanner::blank_fences(input.text).into_owned().into_bytes()

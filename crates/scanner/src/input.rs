@@ -67,12 +67,12 @@ pub fn decode(bytes: &[u8]) -> Decoded<'_> {
 }
 
 /// Every supported format starts with ASCII, whose high byte is zero in UTF-16.
+/// Fewer zeros than `@daily` has are stray bytes.
 fn sniff(bytes: &[u8]) -> Encoding {
     let (pairs, _) = bytes[..bytes.len().min(4096)].as_chunks::<2>();
     let zeros = |side: usize| pairs.iter().filter(|pair| pair[side] == 0).count();
-    let is_high = |side: usize| {
-        pairs[0][side] == 0 && zeros(side) > 8 * zeros(1 - side) && 8 * zeros(side) > pairs.len()
-    };
+    let is_high =
+        |side: usize| pairs[0][side] == 0 && zeros(side) > (8 * zeros(1 - side)).max(pairs.len() / 8).max(5);
     match pairs {
         [_, _, ..] if is_high(1) => Encoding::Utf16Le,
         [_, _, ..] if is_high(0) => Encoding::Utf16Be,
@@ -185,6 +185,14 @@ fn code_in(line: &str, fence: &str, is_inside: &mut bool) -> Range<usize> {
 #[cfg(test)]
 mod tests {
     use super::{blank_fences, decode};
+
+    #[test]
+    fn stray_zero_bytes_are_not_utf16() {
+        for text in ["\0\n59", "0\0 2 * * * a\n"] {
+            assert_eq!(decode(text.as_bytes()).text, text);
+        }
+        assert_eq!(decode(b"@\0d\0a\0i\0l\0y\0").text, "@daily");
+    }
 
     #[test]
     fn every_encoding_round_trips() {
