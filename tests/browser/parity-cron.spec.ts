@@ -64,7 +64,7 @@ test('the CLI, the package and the page write the same report', async ({ page, o
       expect(stdout).not.toContain('\u001b');
       expect(analysis.report(format, { language })).toBe(stdout);
       await page.getByRole('radio', { name: labels.formats[format] }).check();
-      expect(String(await downloaded(page, () => press(page, labels.download)))).toBe(stdout);
+      expect(String(await downloaded(page, () => press(page, labels.download)))).toBe(format === 'csv' ? `\ufeff${stdout}` : stdout);
     }
   }
 });

@@ -37,7 +37,8 @@ export function reportPanel(
   }));
   const save = async () => {
     const report = await write();
-    if (report !== undefined) download(name, type, report);
+    // Excel needs a byte order mark to read CSV as UTF-8.
+    if (report !== undefined) download(name, type, settings.format === 'csv' ? `\ufeff${report}` : report);
   };
   return html`<section class="card report" aria-label=${words.title}>
     <h2>${words.title}</h2>
