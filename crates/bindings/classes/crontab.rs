@@ -103,7 +103,7 @@ impl CronAnalyzer {
 
     /// Whether the CLI would exit with a status other than 0.
     pub fn has_problems(&self) -> bool {
-        self.analysis.has_problems() || self.analysis.is_unrecognized()
+        self.analysis.has_problems()
     }
 
     /// The sentences for the analysis.

@@ -3,7 +3,7 @@
 use crate::plan::Plan;
 use crate::{
     Acceptance, Clocks, ConcurrencyPolicy, Crontab, CrontabView, Diagnostic, Error, Grip, Held, Lane, Mend,
-    Pair, Recurrence, RunTime, Severity, Shift, Spread, Week, WeekView,
+    Pair, Recurrence, RunTime, Shift, Spread, Week, WeekView,
 };
 use serde::Serialize;
 
@@ -151,6 +151,8 @@ impl Analysis {
     }
 
     /// Whether there is an error or a warning, or the load limit or a dependency is violated after any proposed moves.
+    ///
+    /// A warning that a valid setting is not applied does not count, because the file has nothing to fix.
     pub fn has_problems(&self) -> bool {
         let is_violated = match &self.proposal {
             Some(Proposal { spread, .. }) => {
@@ -161,17 +163,7 @@ impl Analysis {
             }
             None => self.week.above > 0 || !self.unmet_dependencies.is_empty(),
         };
-        is_violated
-            || self.files.iter().flat_map(|file| &file.diagnostics).any(|it| it.severity > Severity::Note)
-    }
-
-    /// Whether every input is something other than a schedule file. The diagnostics say what it is.
-    pub fn is_unrecognized(&self) -> bool {
-        let is_refusal = |it: &Diagnostic| {
-            it.severity > Severity::Note
-                && matches!(it.code, "no_schedule" | "unrecognized_format" | "unsupported_format")
-        };
-        self.jobs.is_empty() && self.files.iter().all(|file| file.diagnostics.iter().any(is_refusal))
+        is_violated || self.files.iter().flat_map(|file| &file.diagnostics).any(Diagnostic::is_problem)
     }
 
     /// Each input as [`Crontab::view`] returns it.

@@ -11,7 +11,7 @@ use crate::week::FIRST_DAYS;
 use crate::zone::is_capitalized;
 use crate::{
     Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, File, Job, MendCode, Options, Peak, Proposal,
-    Recurrence, Refusal, SYSTEMS, Severity, Week, Zone, ZoneLookup,
+    Recurrence, Refusal, SYSTEMS, Week, Zone, ZoneLookup,
 };
 use scanner::Input;
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,7 +39,7 @@ const LOOKAHEAD_SECONDS: i64 = 400 * DAY_SECONDS;
 /// ```
 ///
 /// # Errors
-/// When all inputs are blank, one is too large, or an option is invalid. A mistake within a file is a [`Diagnostic`].
+/// When there is no input, one is too large, or an option is invalid. A mistake within a file is a [`Diagnostic`].
 pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -> Result<Analysis, Error> {
     let zone = options.zone.as_deref().unwrap_or("UTC");
     let first_day = first_day(options, zone, zones)?;
@@ -114,12 +114,10 @@ fn read(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, Error> 
     if let Some(system) = options.system.as_deref().filter(|system| !SYSTEMS.contains(system)) {
         return Err(Error::new("unknown_system").with_value(system));
     }
-    let crontabs = parse(inputs, options)
-        .map_err(|(index, refusal)| Error::from(refusal).at(inputs[index].name, None))?;
-    if crontabs.iter().all(|crontab| crontab.bytes.trim_ascii().is_empty()) {
-        return Err(Error::new("empty").at(inputs.first().map_or("", |input| input.name), None));
+    if inputs.is_empty() {
+        return Err(Error::new("empty"));
     }
-    Ok(crontabs)
+    parse(inputs, options).map_err(|(index, refusal)| Error::from(refusal).at(inputs[index].name, None))
 }
 
 fn home_zone(zones: ZoneLookup<'_>, name: &str, from: i64, to: i64) -> Result<Zone, Error> {
@@ -168,17 +166,10 @@ fn clock_change(clocks: &Clocks, home: &str, from: i64) -> Option<ClockChange> {
 fn file(name: &str, crontab: &Crontab, options: &Options) -> File {
     let (bytes, mut fixes) = crontab.mended();
     fixes.retain(|fix| !options.typed || fix.code != MendCode::Newline);
-    let mut diagnostics = crontab.diagnostics.clone();
-    // A crontab whose jobs are all commented out is valid.
-    for diagnostic in
-        diagnostics.iter_mut().filter(|it| it.code == "no_schedule" && crontab.system_id == "cron")
-    {
-        diagnostic.severity = Severity::Note;
-    }
     File {
         name: name.to_owned(),
         system: crontab.system_id,
-        diagnostics,
+        diagnostics: crontab.diagnostics.clone(),
         crons: crontab.acceptances(),
         fixed: (!fixes.is_empty()).then_some(bytes),
         fixes,
@@ -227,8 +218,11 @@ fn count_runs(week: &Week, jobs: &mut [Job]) {
 
 fn report_unknown_zones(week: &Week, files: &mut [File]) {
     for slot in week.unplaced.iter().filter_map(|key| week.slot(*key)) {
-        let error = Diagnostic::error("unknown_zone").with("zone", slot.zone().unwrap_or_default());
-        files[slot.file].diagnostics.push(error.on_line(slot.entry.line));
+        let zone = slot.zone().unwrap_or_default();
+        let is_offset = zone.trim_start_matches("GMT").trim_start_matches("UTC").starts_with(['+', '-']);
+        let error =
+            if is_offset { Diagnostic::error("offset_zone") } else { Diagnostic::error("unknown_zone") };
+        files[slot.file].diagnostics.push(error.with("zone", zone).on_line(slot.entry.line));
     }
     for file in files {
         file.diagnostics.sort_by_key(|diagnostic| diagnostic.line);

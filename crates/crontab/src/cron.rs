@@ -112,8 +112,14 @@ impl<'a> Reader<'a> {
         let (low, high) = (u32::from(low), u32::from(high));
         let is_debian = self.cron == Cron::Debian;
         let (mut from, mut to) = (low, high);
+        if !is_debian && self.is_next(b'~') {
+            return self.random_end(field, low);
+        }
         if !self.is_next(b'*') {
-            from = self.number(field, b",-")?;
+            from = self.number(field, b",-~")?;
+            if !is_debian && self.is_next(b'~') {
+                return self.random_end(field, from);
+            }
             if !self.is_next(b'-') {
                 let is_step = is_debian && self.next() == b'/';
                 return (!is_step && (low..=high).contains(&from)).then_some(());
@@ -130,6 +136,14 @@ impl<'a> Reader<'a> {
         }
         let last = to.checked_sub(from)? / step * step + from;
         (from >= low && last <= high).then_some(())
+    }
+
+    /// The optional end of a random range such as `0~30`, which cronie has since 1.6.
+    fn random_end(&mut self, field: Field, from: u32) -> Option<()> {
+        let (low, high, _) = field.bounds();
+        let is_open = b", \t\n".contains(&self.next());
+        let to = if is_open { high.into() } else { self.number(field, b",")? };
+        [low.into(), from, to, high.into()].is_sorted().then_some(())
     }
 
     /// A number or a name. Cronie also looks at what follows it.

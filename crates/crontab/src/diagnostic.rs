@@ -97,6 +97,12 @@ impl Diagnostic {
         self.with_fault(Field::Minute, FaultCode::Unreadable)
     }
 
+    /// Whether it fails a check. A valid setting that the analysis leaves out does not.
+    pub(crate) fn is_problem(&self) -> bool {
+        self.severity > Severity::Note
+            && !matches!(self.code, "not_applied" | "template" | "annotation" | "conditional")
+    }
+
     /// The released form. An error without an equivalent becomes an unreadable line.
     pub(crate) fn to_fault(&self) -> Option<Fault> {
         let fallback = (self.severity == Severity::Error).then_some((Field::Minute, FaultCode::Unreadable));

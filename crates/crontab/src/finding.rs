@@ -335,7 +335,7 @@ impl Crontab {
         if before == Some(&b'-') {
             found(FindingCode::Dash);
         }
-        if entry.times.is_some_and(|times| times.is_either_day()) {
+        if entry.times.is_some_and(|times| times.is_either_day) {
             found(FindingCode::EitherDay);
         }
         let is_odd = |sign: char| look_alike::is_unseen(sign) || (look_alike::plain(sign) == Some(' '));

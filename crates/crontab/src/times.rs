@@ -217,11 +217,6 @@ impl Times {
         self.months & other.months != 0 && (is_either_day || shares)
     }
 
-    /// Whether both fields for days name some, and one of them is enough.
-    pub(crate) fn is_either_day(&self) -> bool {
-        self.is_either_day
-    }
-
     /// Whether it starts on every day.
     pub(crate) fn is_daily(&self) -> bool {
         let (days, weekdays) = (self.days == 0xffff_fffe, self.weekdays == 0x7f);

@@ -52,7 +52,7 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     let analysis =
         crontab::analyze(&inputs, &options, &zones).map_err(|error| convert(&error, &inputs, context))?;
     print(&analysis, arguments.format(), context)?;
-    Ok(if analysis.is_unrecognized() { Status::Error } else { Status::findings_if(analysis.has_problems()) })
+    Ok(Status::findings_if(analysis.has_problems()))
 }
 
 fn options(arguments: &Arguments, context: &Context<'_>) -> Result<Options, Error> {

@@ -1,6 +1,7 @@
 //! Reads a crontab, or five-field expressions without commands.
 
-use super::{Output, content_lines, lines};
+use super::{Output, content_lines, fixed_offset, lines};
+use crate::cron::Cron;
 use crate::diagnostic::Diagnostic;
 use crate::entry::{Entry, Layout, NICKNAMES, variable};
 use crate::fault::{FaultCode, Field};
@@ -30,8 +31,7 @@ pub(super) fn read(text: &str, has_user: bool, out: &mut Output) {
         if let Some((name, value)) = variable(text.as_bytes(), span.clone()) {
             let (start, name, value) = (value.start, &text[name], &text[value]);
             match name {
-                // The C library takes an invalid zone as UTC.
-                "CRON_TZ" => zone = Some(if value.contains([' ', '\t']) { "UTC" } else { value }),
+                "CRON_TZ" => zone = Some(cron_zone(value, start, out)),
                 "RANDOM_DELAY" if value != "0" => out.report(start, Diagnostic::not_applied(name, value)),
                 _ => {}
             }
@@ -44,18 +44,25 @@ pub(super) fn read(text: &str, has_user: bool, out: &mut Output) {
         }
         match Entry::read(text.as_bytes(), span, number, layout) {
             Ok(entry) => {
-                if text[entry.command.clone()].trim_start_matches(['(', ' ']).starts_with("sleep ") {
-                    out.report(entry.command.start, Diagnostic::note("command_sleeps"));
+                for note in command_notes(&text[entry.command.clone()]) {
+                    out.report(entry.command.start, note);
                 }
-                out.job(offset, zone, entry);
+                out.job(offset, zone.as_deref(), entry);
             }
             Err(fault) => {
                 let column = fault.column as usize - 1;
                 let value = line.get(column..).and_then(|rest| rest.split([' ', '\t']).next());
-                out.report(
-                    offset + column,
-                    Diagnostic::invalid(fault.field, fault.code, value.unwrap_or_default()),
-                );
+                let value = value.unwrap_or_default();
+                let is_random = value.contains('~')
+                    && matches!(Cron::Cronie.refuses(line.as_bytes(), has_user), None | Some(Field::Command));
+                let diagnostic = if is_random {
+                    Diagnostic::warning("random_range")
+                        .with("value", value)
+                        .with_fault(fault.field, fault.code)
+                } else {
+                    Diagnostic::invalid(fault.field, fault.code, value)
+                };
+                out.report(offset + column, diagnostic);
             }
         }
     }
@@ -69,4 +76,28 @@ fn holds_job(value: &str) -> bool {
         [name, _, ..] => NICKNAMES.iter().any(|(nickname, _)| *nickname == name),
         _ => false,
     }
+}
+
+/// The zone that the C library takes a `CRON_TZ` value for. An invalid one is UTC.
+fn cron_zone(value: &str, offset: usize, out: &mut Output) -> String {
+    if let Some(zone) = fixed_offset::posix(value) {
+        out.report(offset, Diagnostic::warning("posix_offset").with("value", value).with("zone", &zone));
+        return zone;
+    }
+    if value.contains([' ', '\t']) { "UTC" } else { value.trim_start_matches(':') }.to_owned()
+}
+
+/// Notes for the shell idioms that delay or skip a command's work.
+fn command_notes(command: &str) -> impl Iterator<Item = Diagnostic> {
+    let command = command.split(" #").next().unwrap_or_default();
+    let words = command.split(|it: char| it.is_whitespace() || ";&|()`'\"=".contains(it));
+    let mut programs = words.filter_map(|word| word.rsplit('/').next());
+    let sleeps = programs.clone().any(|name| name.rsplit(['.', '-', '_']).next() == Some("sleep"));
+    let branches = command.contains("&&") || command.contains("||") || command.contains("then ");
+    let is_guarded = programs.any(|name| {
+        matches!(name, "flock" | "lockf" | "run-one")
+            || (branches && matches!(name, "test" | "[" | "[[" | "if" | "expr" | "pgrep"))
+    });
+    let delay = sleeps.then(|| Diagnostic::note("command_sleeps"));
+    delay.into_iter().chain(is_guarded.then(|| Diagnostic::note("command_guard")))
 }

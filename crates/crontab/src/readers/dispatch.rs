@@ -42,7 +42,13 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
     let is_explained =
         |it: &Diagnostic| it.severity == Severity::Error || it.code == "suspended" || it.to_fault().is_some();
     if out.entries.is_empty() && !out.diagnostics.iter().any(is_explained) {
-        out.report_once(0, Diagnostic::warning("no_schedule"));
+        // A crontab without jobs is valid.
+        let diagnostic = if out.system == Some(System::Cron) {
+            Diagnostic::note("no_schedule")
+        } else {
+            Diagnostic::warning("no_schedule")
+        };
+        out.report_once(0, diagnostic);
     }
     // Edits are written back in this order.
     out.entries.sort_by_key(|entry| (entry.line, entry.words.first().map(|word| word.start)));

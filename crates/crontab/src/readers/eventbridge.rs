@@ -36,12 +36,20 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     let short = || map.get(if *key == "schedule" { "rate" } else { "schedule" }).filter(is_schedule);
     let Some(schedule) = map.get("scheduleexpression").or_else(short) else { return };
     let scope = Scope { root: path[0].1, map };
-    let zone = ["scheduleexpressiontimezone", "scheduletimezone", "timezone"]
+    let is_rule = path.iter().any(|(key, node)| {
+        *key == "aws_cloudwatch_event_rule"
+            || node.get("type").is_some_and(|it| matches!(it.text.as_str(), "AWS::Events::Rule" | "Schedule"))
+    });
+    let mut zone = ["scheduleexpressiontimezone", "scheduletimezone", "timezone"]
         .iter()
         .find_map(|key| scope.text(key, out));
+    if let Some(zone) = zone.take_if(|_| is_rule) {
+        out.report(schedule.offset, Diagnostic::error("rule_zone").with("zone", zone));
+    }
     let settings = Settings { name: tree::name(path), zone, policy: policy(scope, schedule.offset, out) };
     for (_, map) in path {
-        Scope { map, ..scope }.skip(&["condition", "count", "foreach"], out);
+        Scope { map, ..scope }
+            .skip(&["condition", "count", "foreach", "create", "createrules", "createschedules"], out);
     }
     scope.skip(
         &["scheduleoffset", "starttime", "endtime", "startwindow", "startwindowminutes", "dynamic"],
@@ -52,10 +60,19 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         if node.literal().is_some_and(|text| call(text).is_none()) {
             out.claim(&node, System::Eventbridge);
             out.report(node.offset, Diagnostic::error("aws_expression").with("value", &node.text));
+        } else if is_rule && node.literal().and_then(call).is_some_and(needs_scheduler) {
+            out.claim(&node, System::Eventbridge);
+            out.report(node.offset, Diagnostic::error("rule_expression").with("value", &node.text));
         } else {
             read_schedule(&node, settings.clone(), out);
         }
     }
+}
+
+/// Rules have no one-time schedules, and the unit of their rate must agree in number with its value.
+fn needs_scheduler((function, argument): (&str, &str)) -> bool {
+    function == "at"
+        || (function == "rate" && is_rate(argument) && argument.starts_with("1 ") == argument.ends_with('s'))
 }
 
 fn policy(scope: Scope, offset: usize, out: &mut Output) -> Policy {

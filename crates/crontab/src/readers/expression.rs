@@ -55,7 +55,7 @@ pub(super) fn read_as(
     let times = entry.times;
     if settings.policy.is_suspended {
         out.report(node.offset, Diagnostic::note("suspended"));
-    } else if entry.times.is_some_and(|times| times.is_either_day()) {
+    } else if entry.times.is_some_and(|times| times.is_either_day) {
         out.report(node.offset, Diagnostic::note("either_day"));
     }
     out.job(node.offset, settings.zone.as_deref(), entry);

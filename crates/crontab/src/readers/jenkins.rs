@@ -92,6 +92,9 @@ fn read_spec(spec: &Node, mut settings: Settings, out: &mut Output) {
         let line = line.split('%').next().unwrap_or_default().trim_end();
         let node = spec.slice(offset + line.len() - line.trim_start().len()..offset + line.len());
         if let Some(zone) = node.text.strip_prefix("TZ=") {
+            if !text[..offset].trim().is_empty() {
+                out.report(node.offset, Diagnostic::warning("late_zone"));
+            }
             settings.zone = Some(zone.to_owned());
         } else if !node.text.is_empty() && !node.text.starts_with('#') {
             read_schedule(&node, settings.clone(), out);

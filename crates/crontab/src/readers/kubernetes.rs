@@ -42,11 +42,21 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         let scope = Scope { map, ..scope };
         scope.skip(&["count", "foreach", "when"], out);
         if !is_known {
-            scope.skip(&["concurrency", "tz", "zone"], out);
-            for (key, stops) in [("enabled", false), ("disabled", true), ("paused", true)] {
+            scope.skip(&["concurrency", "tz", "zone", "stopstrategy"], out);
+            for (key, stops) in [
+                ("enabled", false),
+                ("enable", false),
+                ("create", false),
+                ("suspended", true),
+                ("disabled", true),
+                ("paused", true),
+            ] {
                 settings.policy.is_suspended |= scope.read(key, out, boolean) == Some(stops);
             }
         }
+    }
+    if !is_known {
+        report_inherited(ancestors, scope, out);
     }
     if let Some(seconds) = scope.read("startingdeadlineseconds", out, |text| text.parse::<u64>().ok()) {
         let diagnostic = if seconds < 10 {
@@ -65,6 +75,17 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         }
     }
     read_schedule(&scope.resolve(schedule, out), settings, out);
+}
+
+/// Only a chart's templates say whether a job inherits the values around it.
+fn report_inherited(ancestors: &Path, job: Scope, out: &mut Output) {
+    let mut keys = vec!["timezone", "suspend", "concurrencypolicy"];
+    keys.retain(|key| job.map.get(key).is_none());
+    for (_, parent) in ancestors {
+        for map in [Some(*parent), parent.get("global"), parent.get("defaults")].into_iter().flatten() {
+            Scope { map, ..job }.skip(&keys, out);
+        }
+    }
 }
 
 /// Reads an expression that may start with `CRON_TZ=` or `TZ=`.

@@ -3,6 +3,7 @@
 use super::settings::Settings;
 use super::tree::{Kind, Node};
 use super::{Output, content_lines, detect, eventbridge, expression, github, jenkins, kubernetes};
+use crate::diagnostic::Diagnostic;
 use crate::syntax::Syntax;
 use crate::system::System;
 use crate::table::Variable;
@@ -16,6 +17,9 @@ pub(super) fn read(text: &str, system: System, out: &mut Output) {
                 name: "TZ".to_owned(),
                 value: name.to_owned(),
             });
+            if !text[..offset].trim().is_empty() {
+                out.report(offset, Diagnostic::warning("late_zone"));
+            }
             zone = Some(name.to_owned());
             continue;
         }

@@ -14,6 +14,7 @@ mod systemd;
 mod detect;
 mod dispatch;
 mod expression;
+mod fixed_offset;
 mod settings;
 mod terraform;
 mod tokens;

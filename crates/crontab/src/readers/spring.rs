@@ -3,7 +3,7 @@
 use super::settings::{Settings, default_value};
 use super::tokens::{self, Token};
 use super::tree::Node;
-use super::{Output, expression};
+use super::{Output, expression, fixed_offset};
 use crate::diagnostic::Diagnostic;
 use crate::job::ConcurrencyPolicy;
 use crate::system::System;
@@ -56,7 +56,9 @@ fn annotation(inner: &[Token], name: &str, file: &[Token], out: &mut Output) {
         out.claim(&value, system);
         match key.text {
             "cron" => cron = Some(value),
-            "zone" | "zoneId" | "timeZone" if value.literal().is_some() => settings.zone = Some(value.text),
+            "zone" | "zoneId" | "timeZone" if value.literal().is_some() => {
+                settings.zone = Some(zone(value, out))
+            }
             "fixedRate" | "fixedRateString" | "fixedDelay" | "fixedDelayString" | "every" => {
                 out.report(key.offset, Diagnostic::interval(&tokens::value(inner).text));
             }
@@ -71,6 +73,12 @@ fn annotation(inner: &[Token], name: &str, file: &[Token], out: &mut Output) {
         Some(cron) => _ = expression::read(&cron, system, &settings, out),
         None => {}
     }
+}
+
+fn zone(node: Node, out: &mut Output) -> String {
+    let Some(zone) = fixed_offset::java(&node.text) else { return node.text };
+    out.report(node.offset, Diagnostic::note("java_offset").with("value", &node.text).with("zone", &zone));
+    zone
 }
 
 /// Takes the default of `${property:default}`.

@@ -120,6 +120,9 @@ fn mapping(open: &Open, out: &mut Output) -> Node {
     for [key, value] in pairs.iter().rev().filter(|[key, _]| key.text != "<<") {
         if keys.insert(&key.text) {
             members.push((key.text.clone(), value.clone()));
+        } else if out.diagnostics.first().is_some_and(|it| it.code == "template") {
+            // Each branch of a condition may set the same key.
+            out.report(key.offset, Diagnostic::note("template_branch").with("setting", &key.text));
         } else {
             out.report(key.offset, Diagnostic::warning("duplicate_key").with("setting", &key.text));
         }

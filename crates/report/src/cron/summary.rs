@@ -160,6 +160,11 @@ impl<'a> Summary<'a> {
         }
         statements.extend(self.changes());
         if !analysis.has_problems()
+            && analysis
+                .files
+                .iter()
+                .flat_map(|file| &file.diagnostics)
+                .all(|it| it.severity == Severity::Note)
             && analysis.proposal.is_none()
             && analysis.option_errors.is_empty()
             && !analysis.jobs.is_empty()

@@ -72,7 +72,7 @@ fn weekday_list(days: impl Iterator<Item = usize>) -> String {
 
 /// Translates five cron fields. One expression cannot say cron's "day of month or day of week".
 fn from_cron(fields: [&str; 5]) -> Option<String> {
-    let times = Times::read(fields).ok().filter(|times| !times.is_either_day())?;
+    let times = Times::read(fields).ok().filter(|times| !times.is_either_day)?;
     let list = |field, set: u64| {
         let (min, max) = bounds(field);
         if (min..=max).all(|value| set >> value & 1 == 1) {
