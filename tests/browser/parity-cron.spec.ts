@@ -89,6 +89,7 @@ test('readCrontab keeps its options, results and codes, and rejects an unknown z
   const job = { minutes: '30', weight: '', isPinned: false, after: '' };
   const known = (a: object, b: object = {}) => new Map(Object.entries({ '1 a': { ...job, ...a }, '1 b': { ...job, ...b } }));
   const moved = (line: number, to: string) => ({ spread: { view: { moves: [{ line, to }] } } });
+  const utc = { zone: 'UTC' };
   for (const [options, expected] of [
     [
       { firstDay: 20_446, zone: 'Europe/Berlin' },
@@ -106,7 +107,7 @@ test('readCrontab keeps its options, results and codes, and rejects an unknown z
     ],
     [{ isSpread: true, known: known({ after: '1 b' }, { after: '1 a' }) }, { badOrder: 'order_out_of_reach' }],
   ] as const) {
-    expect(await readCrontab(twoJobs, { zone: 'UTC', ...options })).toMatchObject(expected);
+    expect(await readCrontab(twoJobs, { ...utc, ...options })).toMatchObject(expected);
   }
   expect(await readCrontab('')).toMatchObject({ crontab: { lines: 0, entries: [], faults: [] }, week: { peak: { load: 0 } } });
   expect(await readCrontab(twoJobs, { zone: 'Mars/Olympus' })).toBe('bad_zone');
