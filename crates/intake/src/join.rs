@@ -6,7 +6,8 @@ use crate::similar_id::{SPREADSHEET_DIGITS, is_scientific, spreadsheet_forms};
 use csv::{ReaderBuilder, StringRecord};
 use scanner::Input;
 use serde::{Deserialize, Deserializer, Serialize};
-use std::collections::BTreeSet;
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -207,6 +208,10 @@ pub(crate) struct JoinTally<'a> {
     summary: JoinSummary,
     is_matched: Vec<bool>,
     mangled: BTreeSet<usize>,
+    /// The rows whose ID equals that of an unmatched message if case is ignored.
+    recased: BTreeSet<usize>,
+    /// The index of a row for each lowercase ID. Built for the first unmatched message.
+    by_lowercase_id: OnceCell<BTreeMap<String, usize>>,
     lacks_header: bool,
 }
 
@@ -218,6 +223,8 @@ impl<'a> JoinTally<'a> {
             summary: JoinSummary { name, file, paths, rows: rows.len(), ..JoinSummary::default() },
             is_matched: vec![false; rows.len()],
             mangled: BTreeSet::new(),
+            recased: BTreeSet::new(),
+            by_lowercase_id: OnceCell::new(),
             lacks_header: false,
         }
     }
@@ -227,13 +234,22 @@ impl<'a> JoinTally<'a> {
         self.summary.conflicts += usize::from(is_conflict);
         if rows.iter().all(Range::is_empty) {
             self.summary.unmatched_messages += 1;
-            self.mangled.extend(ids.into_iter().flatten().filter_map(|id| self.join.find_mangled(id)));
+            for id in ids.into_iter().flatten() {
+                self.mangled.extend(self.join.find_mangled(id));
+                self.recased.extend(self.find_ignoring_case(id));
+            }
         } else {
             self.summary.matched_messages += 1;
         }
         for range in rows {
             self.is_matched[range.clone()].fill(true);
         }
+    }
+
+    fn find_ignoring_case(&self, id: &str) -> Option<usize> {
+        let index =
+            || compact::collect(self.join.rows.iter().map(|row| row.id.to_ascii_lowercase()).zip(0..));
+        self.by_lowercase_id.get_or_init(index).get(&id.to_ascii_lowercase()).copied()
     }
 
     pub(crate) fn finish(self) -> Result<JoinSummary, Error> {
@@ -248,6 +264,11 @@ impl<'a> JoinTally<'a> {
         };
         if let Some(row) = self.mangled.iter().find(is_suspect).map(|at| &self.join.rows[*at]) {
             return Err(Error::new(ErrorKind::MangledId, &*row.id).at(at(row.line)));
+        }
+        if let Some(row) =
+            self.recased.iter().find(|at| !self.is_matched[**at]).map(|at| &self.join.rows[*at])
+        {
+            return Err(Error::new(ErrorKind::IdCase, &*row.id).at(at(row.line)));
         }
         Ok(JoinSummary { matched_rows: self.is_matched.iter().filter(|it| **it).count(), ..self.summary })
     }

@@ -239,6 +239,13 @@ impl<'a> Pass<'a> {
             return Err(Error::new(ErrorKind::Timestamp, format!("created={}", path.text))
                 .at(terms.location("created")));
         }
+        // `null` at a misspelled path would select every message.
+        let matched = (0..results.rule_matches.len()).filter(|rule| results.rule_matches[*rule] > 0);
+        if let Some(path) = matched.flat_map(|rule| rules.paths_of(rule)).find(|path| {
+            matches!(path.target, Target::Body | Target::Record) && self.unseen_paths.contains(path)
+        }) {
+            return Err(Error::new(ErrorKind::UnknownField, &path.text).at(terms.location("rules")));
+        }
         results.joins = self.joins.into_iter().map(JoinTally::finish).collect::<Result<_, _>>()?;
         results.unknown_paths = self.unseen_paths.iter().map(|path| path.text.clone()).collect();
         if results.rows.iter().all(|row| row.operation().is_none()) {

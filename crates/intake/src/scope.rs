@@ -151,6 +151,11 @@ impl RuleSet {
         self.rules.iter().any(|rule| rule.scope.statement.effect_known.is_some())
     }
 
+    /// The paths in the `where` of the rule at this index.
+    pub(crate) fn paths_of(&self, rule: usize) -> impl Iterator<Item = &Path> {
+        self.rules[rule].conditions.iter().map(|(path, _)| &self.paths[*path])
+    }
+
     pub(crate) fn has_encoding_rules(&self) -> bool {
         self.rules.iter().any(|rule| rule.scope.statement.body_encoding.is_some())
     }

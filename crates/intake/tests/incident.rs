@@ -195,6 +195,7 @@ fn damaged_evidence_is_an_error() {
         ("id;charged\n1,23457E+17;true", "mangled_id"),
         ("id,charged\n123456789012345000,true", "mangled_id"),
         ("id,charged\n7,true", "mangled_id"),
+        ("id,charged\nA,true", "id_case_differs"),
         ("id,status\na,true", "no_such_column"),
     ] {
         assert_eq!(with_provider(&["a", "007", "123456789012345678"], csv), [code], "{csv}");
@@ -257,6 +258,22 @@ fn a_message_without_a_row_matches_no_rule_on_that_file() {
         unjoined.notices().iter().map(|it| it.code).collect::<Vec<_>>(),
         ["unknown_path", "unmatched_rule"]
     );
+}
+
+#[test]
+fn exported_ids_that_differ_in_case_are_separate_operations() {
+    assert_eq!(with_provider(&["a", "A"], "id,charged\nA,false"), ["effect_unknown", "redrive"]);
+}
+
+#[test]
+fn null_matches_only_at_a_path_that_some_message_has() {
+    let export = sqs([json!({"operation_id": "a"}), json!({"operation_id": "b", "charge_id": "ch_1"})]);
+    let without =
+        |path: &str| decide(&export, json!({"rules": [{"where": {path: null}, "effect": "none"}]}), &[]);
+    assert_eq!(without("body.charge_id"), ["redrive", "effect_unknown"]);
+    for misspelled in ["body.chargeId", "charge_id", "Attributes.charge_id"] {
+        assert_eq!(without(misspelled), ["no_such_field"], "{misspelled}");
+    }
 }
 
 #[test]
