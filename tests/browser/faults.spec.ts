@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { labs } from '../../web/src/labs.ts';
 import { type Language, texts } from '../../web/src/text/language.ts';
 import { expect, Lab, replace, test, whole } from './lab.ts';
-import { benchTexts, checkTexts, labWords } from './words.ts';
+import { checkTexts, labWords } from './words.ts';
 
 /** Lets the page's own core trap where this is asked of it, while the page says `trap`; `once` traps one call. */
 const trap = (asked: string) => {

@@ -4,13 +4,12 @@ use crate::triage::failure;
 use bindings::{error, from_js, to_js};
 use intake::message::Body;
 use intake::{
-    Analysis, BadLine, Batch, Broken, Decision, Detail, Encoding, Form, Format, Inquiry, Ledger,
-    LedgerMatches, Message, NoCommand, Options, Piece, Policy, Reading, Recognition, Record, Refusal, Resend,
-    Row, Statement, System, analyze,
+    Analysis, BadLine, Batch, Broken, Decision, Detail, Encoding, Form, Format, Ledger, LedgerMatches,
+    Message, NoCommand, Options, Policy, Reading, Recognition, Record, Refusal, Resend, Row, Statement,
+    System, analyze,
 };
 use js_sys::Error;
 use lifecycle::REDRIVE_GATES;
-use report::Language;
 use scanner::Input;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
@@ -100,15 +99,6 @@ pub(crate) struct Sorted {
     ledger: Option<LedgerMatches>,
 }
 
-/// What is still asked about a record, and its text with what was read in it.
-#[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub(crate) struct Letter {
-    inquiry: Inquiry,
-    /// Its text in pieces, in their order.
-    excerpt: Vec<Piece>,
-}
-
 #[wasm_bindgen]
 impl BenchLab {
     /// Reads a paste: its bytes, and the system's code where it is not to be recognised.
@@ -177,22 +167,12 @@ impl BenchLab {
         rows.binary_search_by_key(&number, |row| row.place().number).map_err(|_| no_such_record())
     }
 
-    /// A message's open questions and annotated text; null if there is none at this index. A language in `redaction` redacts the text.
+    /// A message's open questions; null if there is none at this index.
     ///
     /// # Errors
-    /// Throws for an unknown language.
-    pub fn letter(&self, at: u32, redaction: JsValue) -> Result<JsValue, Error> {
-        let redaction: Option<Language> = from_js(redaction)?;
-        to_js(&self.analysis.as_ref().zip(self.detail(at)).map(|(analysis, detail)| {
-            let text = analysis.sources()[detail.input].export.text();
-            let mut excerpt = detail.message.excerpt(text, &Decision::from(&detail.verdict));
-            if let Some(language) = redaction {
-                for piece in &mut excerpt {
-                    piece.text = report::redact(&piece.text, language).into_owned();
-                }
-            }
-            Letter { inquiry: detail.inquiry, excerpt }
-        }))
+    /// As [`BenchLab::summary`].
+    pub fn inquiry(&self, at: u32) -> Result<JsValue, Error> {
+        to_js(&self.detail(at).map(|detail| detail.inquiry))
     }
 
     /// A record's evidence; null when there is none of this number, from 0.

@@ -138,7 +138,7 @@ fn intake(to: &mut Declarations) {
     to.add::<bench::Summary>();
     to.add::<bench::Terms>();
     to.add::<bench::Sorted>();
-    to.add::<bench::Letter>();
+    to.add::<intake::Inquiry>();
     to.add::<bench::Sending>();
     to.add::<triage::TriageResult<'static>>();
     to.add::<triage::TriageGate>();

@@ -2,7 +2,7 @@
 import source from 'core:command';
 import initDeadLetter, { BenchLab } from 'bindings/command.js';
 import { compile } from './core.ts';
-import type { Decision, Format, LedgerMatches, Letter, Record, Sending, Sorted, Summary, Terms } from './types/intake.ts';
+import type { Decision, Format, Inquiry, LedgerMatches, Record, Sending, Sorted, Summary, Terms } from './types/intake.ts';
 
 /** What a decision rests on beside the export; what is left out is unknown, and unknown holds. */
 export type PartialTerms = { policy?: Partial<Terms['policy']> } & Partial<Omit<Terms, 'policy'>>;
@@ -11,7 +11,7 @@ export type PartialTerms = { policy?: Partial<Terms['policy']> } & Partial<Omit<
 export interface DecidedLetter {
   record: Record;
   decision: Decision;
-  inquiry: Letter['inquiry'];
+  inquiry: Inquiry;
 }
 
 /** How many ledger entries matched, and the unreadable lines. While there is one, every message is held. */
@@ -48,7 +48,7 @@ export class DeadLetters {
     return stops.map((_, at) => ({
       record: this.#lab.record(at) as Record,
       decision: this.#lab.decision(at) as Decision,
-      inquiry: (this.#lab.letter(at, null) as Letter).inquiry,
+      inquiry: this.#lab.inquiry(at) as Inquiry,
     }));
   }
 
