@@ -57,7 +57,7 @@ fn annotation(inner: &[Token], name: &str, file: &[Token], out: &mut Output) {
         match key.text {
             "cron" => cron = Some(value),
             "zone" | "zoneId" | "timeZone" if value.literal().is_some() => {
-                settings.zone = Some(zone(value, out))
+                settings.zone = Some(zone(value, out));
             }
             "fixedRate" | "fixedRateString" | "fixedDelay" | "fixedDelayString" | "every" => {
                 out.report(key.offset, Diagnostic::interval(&tokens::value(inner).text));

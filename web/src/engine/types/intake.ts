@@ -495,13 +495,6 @@ export type LedgerMatches = {
   matched: number;
 };
 
-/** What is still asked about a record, and its text with what was read in it. */
-export type Letter = {
-  inquiry: Inquiry;
-  /** Its text in pieces, in their order. */
-  excerpt: Array<Piece>;
-};
-
 /** How a gate stands among the questions. */
 export type Light = 'passed' | 'stopped' | 'asked' | 'open' | 'moot';
 
@@ -680,20 +673,6 @@ export type Part =
   | 'dead_letter_place'
   | 'dead_letter_partition'
   | 'dead_letter_offset';
-
-/** A piece of a text: plain, or something that was read. */
-export type Piece = {
-  /** As it was pasted. */
-  text: string;
-  /** How many characters are left out behind it. */
-  left_out: number;
-  /** The path of the field; absent where nothing was read. */
-  path: string | null;
-  /** The gate that stands on it. */
-  gate: Gate | null;
-  /** Whether that gate holds, where that is known. */
-  holds: boolean | null;
-};
 
 /** Where a record stands in the paste. */
 export type Place = {
