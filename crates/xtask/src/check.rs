@@ -3,20 +3,15 @@
 use crate::failure::Outcome;
 use crate::process::{cargo, npm_tool, run};
 use crate::setup::{self, WASM};
-use crate::{api, concurrently, in_turn, modules, parts, python, tidy, types};
+use crate::{api, concurrently, in_turn, modules, parts, python, say, tidy, types};
 
 /// Runs them all; the first that fails ends it.
 pub(crate) fn check() -> Outcome {
     setup::wasm_target()?;
-    setup::npm_packages()?;
     in_turn(&[
         format,
-        biome,
-        || concurrently(&lints, &python::check),
-        tidy::tidy,
-        types::compare,
-        page,
-        api::check,
+        || concurrently(&lints, &|| in_turn(&[setup::npm_packages, biome, python::check, tidy::tidy])),
+        || concurrently(&|| in_turn(&[page, api::check]), &types::compare),
     ])
 }
 
@@ -26,7 +21,7 @@ fn format() -> Outcome {
 }
 
 fn biome() -> Outcome {
-    parts::begin("TypeScript lints and formatting");
+    say("TypeScript lints and formatting");
     run(
         &mut npm_tool("biome", &["ci", "--error-on-warnings"]),
         "Run `npx biome check --write`, then fix what it still reports.",

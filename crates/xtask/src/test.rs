@@ -18,7 +18,7 @@ const READ: &str = "Read the first failing test above.";
 const COMPILE: &str = "Fix the compiler error above.";
 const REDRIVE: &str = "redrive tests";
 
-/// Runs them all; the first kind that fails ends it. A kind that passed here is left out until a file that it reads has changed;
+/// Runs them all; a failure ends it once the kinds beside it have finished. A kind that passed here is left out until a file that it reads has changed;
 /// `again` runs it all the same, and so does CI.
 pub(crate) fn test(again: bool) -> Outcome {
     parts::begin("set-up");
@@ -39,25 +39,35 @@ pub(crate) fn test(again: bool) -> Outcome {
     let programs = programs(&browsers)?;
     let cold_install = std::env::var("DLQ_LAB_COLD_INSTALL").unwrap_or_default();
     let unless_passed = |kind: &'static str, reads: fn(&str) -> bool, tests: &dyn Fn() -> Outcome| {
-        parts::begin(kind);
+        say(kind);
         // Installing a missing program changes the key, so the tests that were skipped then run.
         let stamp = Stamp::of_checkout(kind, reads, &[])?.made_with(&[&programs, &skipped, &cold_install]);
         run_kind(kind, &build::with_environment(stamp), again || is_ci(), tests)
     };
-    concurrently(
-        &|| unless_passed("native tests", of_the_core, &|| native(postgres.as_deref(), has_systemd)),
-        &brokers::install,
-    )?;
-    let skipped_brokers = skipped_brokers()?;
-    let stamp = Stamp::of_checkout(REDRIVE, of_the_core, &[])?.made_with(&[&skipped_brokers]);
-    // Skipped native tests may have left an outdated CLI. Their own command rebuilds it without recompiling dependencies.
-    run(native_tests(postgres.as_deref(), has_systemd).arg("--no-run"), COMPILE)?;
+    let native_and_redrive = || {
+        concurrently(
+            &|| unless_passed("native tests", of_the_core, &|| native(postgres.as_deref(), has_systemd)),
+            &brokers::install,
+        )?;
+        let stamp = Stamp::of_checkout(REDRIVE, of_the_core, &[])?.made_with(&[&skipped_brokers()?]);
+        // Skipped native tests may have left an outdated CLI. Their own command rebuilds it without recompiling dependencies.
+        run(native_tests(postgres.as_deref(), has_systemd).arg("--no-run"), COMPILE)?;
+        run_kind(REDRIVE, &stamp, again || is_ci(), &redrive)
+    };
+    // Each side often waits or uses one core.
+    concurrently(&native_and_redrive, &modules::all)?;
+    // Alone, because `npm pack` temporarily rewrites docs that native tests read.
+    build::archive_and_site()?;
+    parts::begin("wasm and page tests");
     // The site's modules hold most of what the wasm tests are compiled from.
-    concurrently(&build::archive_and_site, &|| run_kind(REDRIVE, &stamp, again || is_ci(), &redrive))?;
-    unless_passed("wasm tests in Node", of_the_core, &wasm_in_node)?;
-    unless_passed("wasm tests in Chromium", of_the_core, &|| wasm_in_chromium(&browsers))?;
-    unless_passed("page tests", |file| !file.starts_with("tests/native/"), &|| page(&browsers, &[]))?;
-    print!("{skipped}{skipped_brokers}");
+    let wasm = || {
+        unless_passed("wasm tests in Node", of_the_core, &wasm_in_node)?;
+        unless_passed("wasm tests in Chromium", of_the_core, &|| wasm_in_chromium(&browsers))
+    };
+    concurrently(&wasm, &|| {
+        unless_passed("page tests", |file| !file.starts_with("tests/native/"), &|| page(&browsers, &[]))
+    })?;
+    print!("{skipped}{}", skipped_brokers()?);
     if cold_install.is_empty() {
         println!(
             "skipped: the cold install from a git URL. `DLQ_LAB_COLD_INSTALL=1 cargo xtask test --page git-address` runs it."

@@ -2,7 +2,7 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::files::{files, first_line};
-use crate::{parts, root};
+use crate::{root, say};
 use regex_lite::Regex;
 
 /// A pattern that must not stand in some files, and why.
@@ -87,7 +87,7 @@ fn page(file: &str) -> bool {
 
 /// Reads every file; tells all that is wrong.
 pub(crate) fn tidy() -> Outcome {
-    parts::begin("tidy rules");
+    say("tidy rules");
     let files = files()?;
     let mut wrong = Vec::new();
     for file in &files {

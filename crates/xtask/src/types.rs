@@ -2,7 +2,7 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, run};
-use crate::{modules, parts, root};
+use crate::{modules, root, say};
 use std::collections::BTreeMap;
 use std::io::Result;
 use std::path::Path;
@@ -27,7 +27,7 @@ pub(crate) fn write() -> Outcome {
 
 /// Makes sure that the page has what would be written now.
 pub(crate) fn compare() -> Outcome {
-    parts::begin("types of the core");
+    say("types of the core");
     if fresh()? == read(&root().join(FOLDER)).map_err(|error| failed(&error))? {
         return Ok(());
     }
