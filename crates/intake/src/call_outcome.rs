@@ -91,12 +91,16 @@ fn stated_outcome(result: &Object<'_>) -> Option<CallOutcome> {
             _ => return None,
         });
     }
-    // The AI SDK. Beside `input`, the output is the tool's own value and not a typed wrapper.
+    // The AI SDK. Beside `input` or in a stream chunk, the output is the tool's own value and not a typed wrapper.
     if result.has("toolCallId") {
-        let wrapper = result.object("output").filter(|_| !result.has("input"));
+        let wrapper = result
+            .object("output")
+            .filter(|_| !result.has("input") && !has(result, &["type"], &["tool-output-available"]));
         return Some(
             match &*result.value("state").or_else(|| wrapper.as_ref().unwrap_or(result).value("type"))? {
-                "output-error" | "tool-error" | "error-text" | "error-json" => CallOutcome::Failed,
+                "output-error" | "tool-output-error" | "tool-error" | "error-text" | "error-json" => {
+                    CallOutcome::Failed
+                }
                 "output-denied" | "tool-output-denied" | "execution-denied" => CallOutcome::Rejected,
                 _ if has(result, &["isError"], &["true"]) => CallOutcome::Failed,
                 _ => CallOutcome::Succeeded,
@@ -115,6 +119,7 @@ fn has(object: &Object<'_>, names: &[&str], values: &[&str]) -> bool {
 fn is_flagged(result: &Object<'_>) -> bool {
     result.get("error").is_some_and(|it| !matches!(it.span(), "false" | "0" | "\"\"" | "{}" | "[]"))
         || has(result, &["is_error", "isError"], &["true"])
+        || has(result, &["success", "ok"], &["false"])
         || has(result, &["status"], &["error", "failed", "incomplete", "timeout"])
 }
 

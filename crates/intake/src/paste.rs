@@ -13,8 +13,18 @@ use std::borrow::Cow;
 use std::collections::VecDeque;
 
 /// Members that hold a list of records, where the answer to one request is pasted whole.
-const LISTS: [&str; 8] =
-    ["Messages", "receivedMessages", "messages", "Records", "jobs", "items", "records", "value"];
+const LISTS: [&str; 10] = [
+    "Messages",
+    "receivedMessages",
+    "received_messages",
+    "messages",
+    "Records",
+    "jobs",
+    "items",
+    "records",
+    "value",
+    "$values",
+];
 
 /// Those of them that no record has as its first member, so that the list can be read before the end of the response is known.
 const RESPONSE_LISTS: [&str; 3] = ["Messages", "receivedMessages", "Records"];

@@ -37,7 +37,7 @@ pub(crate) struct Results {
     pub(crate) records_before: Vec<u32>,
     pub(crate) summary: Option<ExportSummary>,
     pub(crate) operation_paths: BTreeMap<String, CandidateStats>,
-    /// The operation ID path to suggest for tool calls that have no stable candidate.
+    /// The operation ID path to suggest if most tool calls have no stable candidate.
     id_argument: Option<String>,
     pub(crate) grouping: Grouping,
     pub(crate) joins: Vec<JoinSummary>,
@@ -116,6 +116,7 @@ impl Results {
                 Reverse(it.messages),
             )
         });
+        let best = best.filter(|(_, it)| self.id_argument.is_none() || it.messages * 2 > self.rows.len());
         best.map(|(path, _)| path.as_str()).or(self.id_argument.as_deref())
     }
 

@@ -93,7 +93,7 @@ pub enum Trap {
 /// ```
 pub fn read_time(text: &str) -> Option<(i64, Unit)> {
     let text = text.trim();
-    let (micros, unit) = epoch(text).or_else(|| date(text))?;
+    let (micros, unit) = epoch(text).or_else(|| date(text)).or_else(|| dotnet_date(text))?;
     (0..=LAST).contains(&micros).then_some((micros, unit))
 }
 
@@ -114,6 +114,13 @@ fn epoch(text: &str) -> Option<(i64, Unit)> {
         _ => return Some((whole / 1_000, Unit::EpochNanoseconds)),
     };
     Some((whole * per_unit + fraction * per_unit / 1_000_000_000, unit))
+}
+
+/// `/Date(1773489600000+0700)/`, from Windows PowerShell and older .NET serializers. The number is UTC whatever the offset.
+fn dotnet_date(text: &str) -> Option<(i64, Unit)> {
+    let value = text.strip_prefix("/Date(")?.strip_suffix(")/")?;
+    let length = value.bytes().take_while(u8::is_ascii_digit).count();
+    Some((digits(&value[..length])?.checked_mul(1_000)?, Unit::EpochMilliseconds))
 }
 
 /// Billionths that the digits of a fraction make; further digits are dropped.

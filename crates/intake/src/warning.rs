@@ -39,6 +39,7 @@ open_ids! {
         JOB_MAY_HAVE_SUCCEEDED = "job_may_have_succeeded",
         JOB_ID_MISSING = "job_id_missing",
         BODY_NOT_SERIALIZED = "body_not_serialized",
+        BODY_PARSED = "body_parsed",
         POINTER_ONLY = "pointer_only",
         ACTS_ON_A_RANGE = "acts_on_a_range",
         NOT_RETRYABLE = "not_retryable",

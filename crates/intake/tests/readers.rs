@@ -195,3 +195,44 @@ fn refusals_identify_the_input() {
         assert_eq!(refusal(r#"{"x":1}"#, Some(system)), ReadErrorCode::SYSTEM_MISMATCH, "{system}");
     }
 }
+
+#[test]
+fn service_bus_dates_from_older_serializers_are_read() {
+    for date in ["/Date(1773478800000)/", "/Date(1773478800000+0700)/", "/Date(1773478800000-0500)/"] {
+        let export = json!({"EnqueuedTimeUtc": date, "ExpiresAtUtc": "/Date(253402300799999)/", "DeliveryCount": 1, "Body": "{}"});
+        let message = messages(&export.to_string()).remove(0);
+        assert_eq!(message.warnings, []);
+        assert_eq!(message.clocks.created.unwrap().micros_since_epoch, CREATED);
+    }
+}
+
+#[test]
+fn a_body_that_the_service_bus_sdk_parsed_has_a_next_step() {
+    for (body, is_parsed) in
+        [(json!("a"), true), (json!({}), true), (json!({"type": "Buffer", "data": [97]}), false)]
+    {
+        let message = messages(&json!({"deadLetterReason": "x", "body": body}).to_string()).remove(0);
+        assert_eq!(warns(&message, WarningCode::BODY_PARSED), is_parsed);
+        assert_eq!(message.body().unwrap().is_exact, !is_parsed);
+    }
+}
+
+#[test]
+fn responses_of_java_python_and_dotnet_clients_are_read() {
+    for (list, record, system) in [
+        ("messages", json!({"messageId": "1", "receiptHandle": "r", "body": "{}"}), System::SQS),
+        (
+            "received_messages",
+            json!({"message": {"message_id": "1", "attributes": {}, "data": "e30="}}),
+            System::PUBSUB,
+        ),
+        (
+            "$values",
+            json!({"DeadLetterReason": "x", "ApplicationProperties": {}, "Body": "e30="}),
+            System::AZURE_SERVICE_BUS,
+        ),
+    ] {
+        let message = messages(&json!({list: [record]}).to_string()).remove(0);
+        assert_eq!((message.system, message.body().unwrap().text()), (system, Some("{}")));
+    }
+}

@@ -219,3 +219,46 @@ fn the_likely_operation_id_is_an_argument_and_never_the_thread() {
         assert_eq!(analysis.overview().likely_operation_path.as_deref(), expected);
     }
 }
+
+#[test]
+fn a_success_is_found_wherever_the_dump_stores_it() {
+    let item = json!({"type": "function_call", "call_id": "c", "name": "refund", "arguments": ARGUMENTS});
+    let chat = json!({"id": "c", "function": {"name": "refund", "arguments": ARGUMENTS}});
+    let part = |kind| json!({"type": kind, "toolCallId": "c", "toolName": "refund", "input": {}});
+    for dump in [
+        json!({"data": [{"type": "function_call_output", "call_id": "c", "output": "paid"}, item]}),
+        json!([{"id": "c", "function": {"name": "refund", "arguments": ARGUMENTS, "output": "paid"}}]),
+        json!([{"type": "mcp_call", "id": "c", "name": "refund", "arguments": ARGUMENTS, "output": "paid", "error": null}]),
+        json!([chat, {"tool_outputs": [{"tool_call_id": "c", "output": "paid"}]}]),
+        json!([chat, {"role": "tool", "toolCallId": "c", "content": "paid"}]),
+        json!({"toolCalls": [part("tool-call")], "toolResults": [{"toolCallId": "c", "result": "paid"}]}),
+        json!([{"type": "tool-call", "toolCallId": "c", "toolName": "refund", "args": {}, "result": "paid"}]),
+        json!([part("tool-input-available"), {"type": "tool-output-available", "toolCallId": "c", "output": {}}]),
+    ] {
+        assert_eq!(outcomes(&dump), [Succeeded], "{dump}");
+        assert!(fails(&dump.to_string(), Gate::KnownEffect), "{dump}");
+    }
+}
+
+#[test]
+fn an_earlier_result_with_a_counter_as_its_id_belongs_to_another_call() {
+    assert_eq!(outcomes(&json!([tool_message("success"), ai_message()])), [NoResult]);
+}
+
+#[test]
+fn a_failure_is_not_listed_as_a_success() {
+    let attributes = json!({"gen_ai.tool.name": "refund"});
+    for dump in [
+        json!({"name": "tool", "attributes": attributes, "status": {"code": "Error"}}),
+        json!({"name": "tool", "attributes": attributes, "status": "ERROR"}),
+        json!({"name": "tool", "attributes": attributes, "status_code": "ERROR"}),
+        json!({"name": "tool", "attributes": {"gen_ai.tool.name": "refund", "otel.status_code": "ERROR"}}),
+        json!([ai_message(), {"tool_call_id": "0", "content": r#"{"success": false}"#}]),
+        json!([
+            {"type": "tool-input-available", "toolCallId": "c", "toolName": "refund", "input": {}},
+            {"type": "tool-output-error", "toolCallId": "c", "errorText": "closed"},
+        ]),
+    ] {
+        assert_eq!(outcomes(&dump), [Failed], "{dump}");
+    }
+}

@@ -10,7 +10,11 @@ const ALL_STATED: &str = "--who operator --source ticket --dead --approved --fix
 fn the_first_output_has_each_call_and_its_outcome() {
     for (file, outcomes, phrases) in [
         ("redrives/openai-agents-repeat-items.json", &["timed_out", "succeeded"][..], &["epeats call 1"][..]),
-        ("redrives/langgraph-paidagain-state.json", &["succeeded", "awaiting_approval"], &["epeats call 1"]),
+        (
+            "redrives/langgraph-paidagain-state.json",
+            &["succeeded", "awaiting_approval"],
+            &["epeats call 1", "ID field: body.order_id"],
+        ),
         ("redrives/openai-agents-rejected-state.json", &["rejected"], &["Gate 2"]),
         (
             "regressions/openai-agents-always-state.json",

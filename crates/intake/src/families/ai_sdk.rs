@@ -1,4 +1,4 @@
-//! A tool call in the AI SDK's model messages, steps or UI messages.
+//! A tool call in the AI SDK's model messages, steps, UI messages or stream chunks.
 
 use super::tool_calls::{
     self, APPROVAL_GRANTED, APPROVAL_REQUESTED, Call, Event, MAX_SHARED_BYTES, REJECTED, RESULT, Turn,
@@ -43,10 +43,17 @@ pub(super) fn events<'a>(part: &Object<'a>, approvals: &mut Approvals<'a>) -> Op
         };
         [Some(call), latest]
     } else {
-        match &*part.value("type")? {
-            "tool-call" => [Some(call), None],
+        let has_result = ["result", "output", "content"].iter().any(|name| part.get(name).is_some());
+        match &*part.value("type").unwrap_or_default() {
+            "tool-call" | "tool-input-available" => [Some(call), result.filter(|_| has_result)],
+            // Early versions and AG-UI give a result no type.
+            "" if has_result => [None, result],
             // A step's result includes its call, which an earlier request may have made.
-            "tool-result" | "tool-error" | "tool-output-denied" => [arguments.map(|_| call), result],
+            "tool-result"
+            | "tool-error"
+            | "tool-output-available"
+            | "tool-output-error"
+            | "tool-output-denied" => [arguments.map(|_| call), result],
             "tool-approval-request" => {
                 approvals.insert(part.value("approvalId")?, id.clone());
                 [Some(request), None]

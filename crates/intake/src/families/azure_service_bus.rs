@@ -109,7 +109,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     if variant == VariantId::DOTNET_SDK {
         record.body = dotnet_body(object, &mut record);
     } else if let Some(node) = object.get("body") {
-        record.body = Content::Body(body(node, variant));
+        let body = body(node, variant);
+        if variant == VariantId::SDK_PEEK && !body.is_exact {
+            record.warn(WarningCode::BODY_PARSED, object.path_of("body"));
+        }
+        record.body = Content::Body(body);
     }
     if let Content::Body(body) = &mut record.body {
         body.path = object.path_of("body");
@@ -161,10 +165,12 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
 /// .NET writes its minimum date for "not set" and its maximum for "never".
 fn time(object: &Object<'_>, names: [&str; 2], trap: Trap, record: &mut Message) -> Option<Time> {
     let name = names.into_iter().find(|name| object.has(name))?;
-    if object.value(name).is_some_and(|it| it.starts_with("0001-") || it.starts_with("9999-")) {
+    let text = object.value(name).unwrap_or_default();
+    if ["0001-", "9999-", "/Date(-", "/Date(253402"].iter().any(|it| text.starts_with(it)) {
         return None;
     }
-    record.time(object, name, Some(Unit::Rfc3339), Some(trap))
+    let unit = if text.starts_with("/Date(") { Unit::EpochMilliseconds } else { Unit::Rfc3339 };
+    record.time(object, name, Some(unit), Some(trap))
 }
 
 fn application_property(name: &str, found: Found, record: &mut Message) {

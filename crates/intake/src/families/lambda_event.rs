@@ -6,10 +6,10 @@ use crate::{Message, Part};
 /// What begins the event; in a log it stands behind a time and the id of the request.
 pub(crate) const START: &str = "{\"Records\":";
 
-/// The record with names that are found in small letters, too, where it is one of an event.
+/// Ignores the case of names in an SQS message from a Lambda event or the Java SDK.
 pub(crate) fn spelled(object: Object<'_>) -> Object<'_> {
-    let is_event = object.has("eventSource") && object.has("body");
-    if is_event { object.ignoring_case() } else { object }
+    let is_camel_case = (object.has("eventSource") || object.has("receiptHandle")) && object.has("body");
+    if is_camel_case { object.ignoring_case() } else { object }
 }
 
 /// Adds the queue that the function read; whether that is the source or the dead-letter queue is not said.

@@ -30,10 +30,10 @@ pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> 
         return Some((object.value("id")?, call));
     }
     if let Some(id) = object.value("tool_call_id") {
-        return object.has("content").then(|| (id, Turn::Result(object.node())));
+        return (object.has("content") || object.has("output")).then(|| (id, Turn::Result(object.node())));
     }
     match object.value("type")?.as_ref() {
-        "function_call" | "custom_tool_call" => {
+        "function_call" | "custom_tool_call" | "mcp_call" => {
             let arguments = object.get(first(object, &ARGUMENTS)?);
             Some((id(&IDS)?, Call::of(object, object.get("name"), arguments)))
         }
@@ -42,6 +42,14 @@ pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> 
         }
         _ => None,
     }
+}
+
+/// The result that an Assistants run step or a hosted MCP call stores in the call itself.
+pub(super) fn inline_result<'a>(call: &Object<'a>) -> Option<Turn<'a>> {
+    let function = call.object("function");
+    let call = function.as_ref().unwrap_or(call);
+    call.get("arguments")?;
+    first(call, &["output", "error"]).map(|_| Turn::Result(call.node()))
 }
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {

@@ -82,9 +82,12 @@ impl<'a> Span<'a> {
     }
 
     pub(super) fn has_failed(&self) -> bool {
-        let code =
-            self.object.object("status").and_then(|it| it.value("status_code").or_else(|| it.value("code")));
-        matches!(code.as_deref(), Some("2" | "ERROR" | "STATUS_CODE_ERROR"))
+        // Tracing backends flatten the status into the span or its attributes.
+        let status = self.object.object("status");
+        let owner = status.as_ref().unwrap_or(&self.object);
+        let code = ["status_code", "statusCode", "code", "status"].iter().find_map(|name| owner.value(name));
+        let code = code.as_deref().or(self.attributes.get("otel.status_code"));
+        matches!(code, Some("2" | "ERROR" | "Error" | "error" | "STATUS_CODE_ERROR"))
             || self.attributes.get("error.type").is_some()
     }
 

@@ -49,8 +49,11 @@ fn name<'n>(message: &Object<'_>, camel: &'n str, snake: &'n str) -> &'n str {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = &item.json()?.clone().ignoring_case();
     let message = object.object("message").or_else(|| client_marker(object).map(|_| object.clone()))?;
-    let variant =
-        if object.has("ackId") || !object.has("message") { VariantId::PULL } else { VariantId::PUSH };
+    let variant = if object.has("ackId") || object.has("ack_id") || !object.has("message") {
+        VariantId::PULL
+    } else {
+        VariantId::PUSH
+    };
     let mut record = Message::new(place, System::PUBSUB, variant);
     // Protobuf's JSON leaves out what is empty.
     record.body = match message.get("data") {

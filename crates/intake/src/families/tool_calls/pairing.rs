@@ -39,6 +39,8 @@ pub(super) fn pair(mentions: Vec<Mention<'_>>) -> Vec<(usize, Call<'_>)> {
     let mut identical: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     // How often each transcript has had a call, by the index of the first identical call.
     let mut occurrences: BTreeMap<_, usize> = BTreeMap::new();
+    // Results that precede their call, as in a list sorted newest first.
+    let mut early = Vec::new();
     for Mention { id, turn, document, transcript } in mentions {
         let open = unanswered.entry(id.clone()).or_default();
         let latest = open.last().copied().flatten();
@@ -50,10 +52,12 @@ pub(super) fn pair(mentions: Vec<Mention<'_>>) -> Vec<(usize, Call<'_>)> {
                 }
             }
             Turn::Result(result) => {
-                let answered = last_answered.entry(id).or_insert(None);
+                let answered = last_answered.entry(id.clone()).or_insert(None);
                 *answered = open.pop().unwrap_or(*answered);
                 if let Some(at) = *answered {
                     calls[at].answer(result);
+                } else {
+                    early.push((id, result));
                 }
             }
             Turn::Call(mut call) => {
@@ -82,6 +86,12 @@ pub(super) fn pair(mentions: Vec<Mention<'_>>) -> Vec<(usize, Call<'_>)> {
                     open.push(Some(at));
                 }
             }
+        }
+    }
+    // A numeric ID is a counter, which restarts with each connection.
+    for (id, result) in early.iter().filter(|(id, _)| !id.bytes().all(|it| it.is_ascii_digit())) {
+        if let Some(&[Some(at), ..]) = unanswered.get(id).map(Vec::as_slice) {
+            calls[at].answer(*result);
         }
     }
     calls.into_iter().map(|it| (it.document, it.call)).collect()

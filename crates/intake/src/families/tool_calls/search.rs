@@ -138,8 +138,11 @@ impl<'a> Search<'a> {
             return Some((events, context.transcript));
         }
         let event = anthropic::turn(object).or_else(|| openai::turn(object)).or_else(|| mcp::turn(object))?;
+        let result = openai::inline_result(object).map(|it| (event.0.clone(), it));
+        let mut events = vec![event];
+        events.extend(result);
         // IDs are unique within a saved run, so every further mention is a copy. A log of API traffic is one transcript.
-        Some((vec![event], if context.run.is_some() { self.new_transcript() } else { 0 }))
+        Some((events, if context.run.is_some() { self.new_transcript() } else { 0 }))
     }
 }
 
