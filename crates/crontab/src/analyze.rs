@@ -39,7 +39,7 @@ const LOOKAHEAD_SECONDS: i64 = 400 * DAY_SECONDS;
 /// ```
 ///
 /// # Errors
-/// When there is no input, one is too large, or an option is invalid. A mistake within a file is a [`Diagnostic`].
+/// When all inputs are blank, one is too large, or an option is invalid. A mistake within a file is a [`Diagnostic`].
 pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -> Result<Analysis, Error> {
     let zone = options.zone.as_deref().unwrap_or("UTC");
     let first_day = first_day(options, zone, zones)?;
@@ -114,10 +114,13 @@ fn read(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, Error> 
     if let Some(system) = options.system.as_deref().filter(|system| !SYSTEMS.contains(system)) {
         return Err(Error::new("unknown_system").with_value(system));
     }
-    if inputs.is_empty() {
-        return Err(Error::new("empty"));
+    let crontabs = parse(inputs, options)
+        .map_err(|(index, refusal)| Error::from(refusal).at(inputs[index].name, None))?;
+    // A failed `crontab -l |` must not pass a check.
+    if crontabs.iter().all(|crontab| crontab.bytes.trim_ascii().is_empty()) {
+        return Err(Error::new("empty").at(inputs.first().map_or("", |input| input.name), None));
     }
-    parse(inputs, options).map_err(|(index, refusal)| Error::from(refusal).at(inputs[index].name, None))
+    Ok(crontabs)
 }
 
 fn home_zone(zones: ZoneLookup<'_>, name: &str, from: i64, to: i64) -> Result<Zone, Error> {

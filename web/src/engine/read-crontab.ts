@@ -65,7 +65,11 @@ export async function read(bytes: Uint8Array, options: CrontabOptions): Promise<
   } catch (error) {
     if (!isRefused(error)) throw error;
     const code: string = error.code;
-    return RELEASED_CODES[code] ?? (code as Refusal);
+    if (code !== 'empty') return RELEASED_CODES[code] ?? (code as Refusal);
+    // A blank crontab is valid here, and has the same week as a comment.
+    const blank = await read(new TextEncoder().encode('#\n'), options);
+    const lines = new TextDecoder().decode(bytes).match(/[^\n]*\n|[^\n]+/g)?.length ?? 0;
+    return typeof blank === 'string' ? blank : { ...blank, crontab: { ...blank.crontab, lines, faults: [] }, spread: null };
   }
 }
 

@@ -95,9 +95,7 @@ export class CrontabLabElement extends ToolShell {
 
   async #analyze(): Promise<void> {
     const { form } = this;
-    // A blank field is no input yet, rather than an empty crontab.
-    const inputs = form.sources.every(({ name, text }) => !name && !text.trim()) ? [] : form.sources;
-    const result = await this.#client?.analyze(inputs, { ...toOptions(form), now: Math.floor(Date.now() / 1000) });
+    const result = await this.#client?.analyze(form.sources, { ...toOptions(form), now: Math.floor(Date.now() / 1000) });
     if (!result) return;
     this.snapshot = 'analysis' in result ? { ...result, sources: form.sources } : undefined;
     this.failure = 'analysis' in result ? undefined : result;
