@@ -10,7 +10,8 @@ const definitions = (entries: Readonly<Record<string, string>>): TemplateResult 
 const items = (sentences: readonly string[]): TemplateResult[] => sentences.map((sentence) => html`<li>${withCode(sentence)}</li>`);
 
 const specification = ({ spec }: CodeWords): TemplateResult =>
-  html`<p>${withCode(spec.intro)}</p>
+  html`<p class="note">${spec.terms}</p>
+    <p>${withCode(spec.intro)}</p>
     <h3><code>receiveCycle(record, world)</code></h3>
     <ol>${items(spec.receive)}</ol>
     <h3><code>redrive(record, world, request)</code></h3>

@@ -76,7 +76,7 @@ export function runDiagram({ run, position, geometry }: RunView, description: st
     ${taken.map((route) => arrow(route, 'taken'))}
     ${stateBoxes(geometry, current, missed)}
     ${current ? envelope(current, geometry) : nothing}`;
-  return html`<div class="figure ${geometry.name}">
+  return html`<div class="figure ${geometry.name} ${wrong ? 'diverged' : ''}">
     <svg class="diagram ${geometry.name}" viewBox="0 0 ${geometry.size.join(' ')}" role="img" aria-label=${description}>${content}</svg>
   </div>`;
 }

@@ -25,6 +25,10 @@ const layout = css`
   .diagram .state.goal rect {
     stroke: var(--focus);
   }
+  .diverged .state.current {
+    --tone: var(--held);
+    --tint: var(--held-soft);
+  }
   .buttons .note {
     flex: 1 1 12rem;
     font-size: 0.8rem;
@@ -44,7 +48,11 @@ const layout = css`
     background: var(--page);
     border-color: var(--strong);
   }
+  .first-wrong {
+    float: inline-end;
+  }
   table {
+    clear: both;
     width: 100%;
     table-layout: fixed;
     border-collapse: collapse;
@@ -184,8 +192,10 @@ export class RunPlayer extends LitElement {
   protected override render(): TemplateResult {
     const { run, position, language, isPlaying } = this;
     const words = codeWords[language].lifecycle;
+    const firstWrong = run.steps.find(({ differences }) => differences.length > 0);
     const item = (step: CodeStep, index: number) => html`<li aria-current=${index + 1 === position ? 'step' : nothing}>
       ${withCode(describe(step.action, words))} ${step.actual?.answer ? html`→ <b><code>${step.actual.answer}</code></b>` : nothing}
+      ${step === firstWrong ? html`<b class="changed first-wrong">${words.firstWrong}</b>` : nothing}
       ${step.differences.length > 0 ? comparison(step, words) : nothing}
     </li>`;
     const start = { ...run.start, 'world.now': run.start.created_at, 'world.supported': `[${run.supported.join(', ')}]` };

@@ -109,6 +109,10 @@ const layout = css`
     gap: 0.5rem;
     padding-inline: 5px;
     overflow-wrap: anywhere;
+    /* A shadow shows that there is more to scroll to. The first layer covers it at the end. */
+    background:
+      linear-gradient(transparent, var(--card) 50%) bottom / 100% 2.5rem no-repeat local,
+      linear-gradient(transparent, var(--line)) bottom / 100% 1rem no-repeat;
   }
   .panel :is(ol, ul) {
     margin: 0;

@@ -37,6 +37,7 @@ export const words = {
     onlyDiffers: 'No invariant is broken, but a return value or field does not match the instructions.',
   },
   spec: {
+    terms: 'A redrive sends a message from the dead-letter queue back for processing. An invariant is a rule that every run must keep.',
     intro:
       'Each function changes `record` in place and returns its state. To refuse, `return hold(record, reason)` before any counter changes.',
     receive: [
@@ -80,6 +81,7 @@ export const words = {
     legend: 'Solid path: your code. Dashed: expected.',
     picture: (step: number, total: number, state: string) => `Lifecycle diagram. After step ${step} of ${total}, the message is ${state}.`,
     start: (tick: number) => `Initial values (tick ${tick})`,
+    firstWrong: 'First wrong call',
     field: 'Field',
     expected: 'Expected',
     actual: 'Actual',

@@ -37,6 +37,7 @@ export const words: CodeWords = {
     onlyDiffers: 'ไม่ละเมิด invariant แต่ค่าที่คืนหรือบางฟิลด์ไม่ตรงกับคำอธิบาย',
   },
   spec: {
+    terms: 'redrive คือการส่งข้อความจาก dead-letter queue กลับไปประมวลผล ส่วน invariant คือกฎที่ต้องเป็นจริงในทุกลำดับเหตุการณ์',
     intro: 'แต่ละฟังก์ชันแก้ `record` โดยตรงแล้วคืนสถานะ ถ้าจะปฏิเสธ ให้ `return hold(record, reason)` ก่อนเปลี่ยนตัวนับใด ๆ',
     receive: [
       'ถ้าสถานะไม่ใช่ `READY` ไม่ต้องเปลี่ยนอะไร',
@@ -78,6 +79,7 @@ export const words: CodeWords = {
     legend: 'เส้นทึบคือโค้ดของคุณ เส้นประคือผลที่ควรได้',
     picture: (step, total, state) => `แผนภาพ lifecycle หลังขั้นที่ ${step} จาก ${total} ข้อความอยู่ในสถานะ ${state}`,
     start: (tick) => `ค่าเริ่มต้น (tick ${tick})`,
+    firstWrong: 'เริ่มผิดที่ขั้นนี้',
     field: 'ฟิลด์',
     expected: 'ค่าที่ควรได้',
     actual: 'ค่าที่ได้จริง',
@@ -99,7 +101,7 @@ export const words: CodeWords = {
     rules: [
       'worker อาจ crash ที่คำสั่งใดก็ได้ และคำสั่งอาจ throw `TimeoutError` ไม่ว่าจะทำสำเร็จแล้วหรือไม่',
       'ถ้าไม่ ack หรือ hold ข้อความจะถูกส่งมาใหม่ เมื่อครบสามครั้งจะย้ายไป DLQ',
-      'worker สองตัวอาจทำข้อความเดียวกันพร้อมกัน โดยใช้ฐานข้อมูลร่วมกัน แต่ไม่ใช้ตัวแปรร่วมกัน',
+      'worker สองตัวอาจประมวลผลข้อความเดียวกันพร้อมกัน โดยใช้ฐานข้อมูลร่วมกัน แต่ไม่ใช้ตัวแปรร่วมกัน',
     ],
     title: 'คู่มือ API',
     intro: 'รับสิ่งที่ต้องใช้จาก argument ที่สองของ handler และใช้ `await` กับทุกคำสั่ง ยกเว้น `uuid` และ `now`',
@@ -112,7 +114,7 @@ export const words: CodeWords = {
     },
     payments: {
       'payments.refund(body, { key })': 'จ่ายเงินคืน `key` คือ idempotency key ซึ่งไม่ใส่ก็ได้ ถ้าผู้ให้บริการยังจำ key นี้ได้จะไม่จ่ายซ้ำ',
-      'payments.find(refundId)': 'คืนรายการจ่ายเงิน หรือ `undefined` ถ้ายังไม่มี',
+      'payments.find(refundId)': 'คืนค่าเป็นรายการจ่ายเงิน หรือ `undefined` ถ้ายังไม่มี',
     },
     calls: {
       'db.get(key)': 'คืนค่าของแถว หรือ `undefined` โดยไม่ lock',
@@ -134,7 +136,7 @@ export const words: CodeWords = {
     injected: (faults) => `fault ที่จำลอง: ${faults}`,
     held: 'เมื่อเกิด fault ข้อความอาจถูก hold หรือย้ายไป DLQ ซึ่งไม่ถือว่าผิด เพราะผู้ดูแลยังจัดการต่อได้',
     showHeld: 'ดูตัวอย่างลำดับเหตุการณ์',
-    runs: (count) => `ลำดับที่สั้นที่สุดของ fault แต่ละชนิด (${count})`,
+    runs: (count) => `ลำดับเหตุการณ์ที่สั้นที่สุดของ fault แต่ละชนิด (${count})`,
     money: (subject, expected, actual) => `ยอดของ ${subject} ควรเป็น ${expected} แต่ได้ ${actual}`,
     total: (subject, amount) => `ยอดของ ${subject}: ${amount}`,
     worker: (number) => `Worker ${number}`,
@@ -142,7 +144,7 @@ export const words: CodeWords = {
     services: { broker: 'Broker', db: 'ฐานข้อมูล', payments: 'ผู้ให้บริการ' },
     violations: {
       duplicated: { name: 'ทำซ้ำ', meaning: 'ข้อความเดียวมีผลมากกว่าหนึ่งครั้ง' },
-      lost: { name: 'สูญหาย', meaning: 'ข้อความถูก ack แล้วแต่งานไม่เกิดขึ้น' },
+      lost: { name: 'สูญหาย', meaning: 'ข้อความถูก ack แล้ว ทั้งที่ยังประมวลผลไม่สำเร็จ' },
       wrong_amount: { name: 'ยอดผิด', meaning: 'ยอดจ่ายหรือยอดคงเหลือไม่ตรงกับข้อความ' },
       no_progress: { name: 'งานไม่คืบหน้า', meaning: 'ข้อความถูก hold หรือย้ายไป DLQ ทั้งที่ไม่มี fault' },
       deadlock: { name: 'Deadlock', meaning: 'worker ทุกตัวที่ทำงานอยู่ติดรอ row lock' },
