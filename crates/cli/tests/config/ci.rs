@@ -23,6 +23,7 @@ fn severity_and_selection_decide_the_exit_status() {
         ("slow --select one_tri", 2, "Did you mean `one_try`?"),
         ("slow --answer longest_rum=5", 2, "`longest_rum`"),
         ("unknown.tf --answer value:var.atempts=5", 2, "bad_answer"),
+        ("unknown.tf --answer value:broker_url=5", 0, "1 undecidable"),
         ("slow --fix --diff", 2, "cannot be combined"),
         ("--fix", 2, "needs_path"),
         ("note.py", 0, "note[crash_loses]"),

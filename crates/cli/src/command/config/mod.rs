@@ -116,12 +116,19 @@ impl Check<'_> {
             .then(|| self.context.message("fixable", &[("count", &count)]))
     }
 
-    /// An unused answer in the config file is only a warning, because it may be about another directory.
+    /// Rejects an `--answer` that misspells an open question. Any other unused answer is only a warning,
+    /// because it may be about another file or a value that is now resolved.
     fn reject_unused_answers(&self, analysis: &Analysis) -> Result<(), Error> {
         let is_flag =
             |id: &str| self.arguments.all("answer").filter_map(options::answer).any(|it| it.0 == id);
+        let is_misspelt = |id: &str| {
+            let mut questions = analysis.queues.iter().flat_map(|it| &it.questions);
+            is_flag(id) && questions.any(|it| strsim::levenshtein(&it.id, id) <= options::MAX_TYPOS)
+        };
         let mut unused = analysis.warnings.iter().filter(|it| it.kind == ErrorKind::UnusedAnswer);
-        unused.find(|it| it.subject.as_deref().is_some_and(is_flag)).map_or(Ok(()), |it| Err(self.error(it)))
+        unused
+            .find(|it| it.subject.as_deref().is_some_and(is_misspelt))
+            .map_or(Ok(()), |it| Err(self.error(it)))
     }
 
     /// Reports what the output has not listed. Returns whether a file named by the user could not be checked.

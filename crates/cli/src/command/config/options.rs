@@ -7,7 +7,7 @@ use report::Format;
 use settings::{Options, Rule, Severity};
 
 /// The largest edit distance at which a rule is suggested.
-const MAX_TYPOS: usize = 3;
+pub(super) const MAX_TYPOS: usize = 3;
 
 pub(super) fn flags() -> Vec<clap::Arg> {
     vec![
