@@ -164,6 +164,6 @@ pub(crate) fn mentions_queue(name: &str, text: &str) -> bool {
 
 /// Whether source code uses the SQS module of the AWS CDK, in any of its languages.
 pub(crate) fn is_cdk(text: &str) -> bool {
-    ["aws-cdk", "aws_cdk", "awscdk", "Amazon.CDK"].iter().any(|it| text.contains(it))
+    ["aws-cdk-lib", "@aws-cdk/", "aws_cdk", "awscdk", "Amazon.CDK"].iter().any(|it| text.contains(it))
         && ["aws-sqs", "aws_sqs", "awssqs", "services.sqs", "AWS.SQS"].iter().any(|it| text.contains(it))
 }

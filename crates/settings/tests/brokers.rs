@@ -301,3 +301,43 @@ fn a_delay_queue_on_the_default_exchange_needs_no_bindings() {
         "arguments": {"x-dead-letter-exchange": "", "x-message-ttl": 1000}}]}"#;
     assert_eq!(summary(&check(text)), "");
 }
+
+#[test]
+fn spring_follows_methods_and_constants_of_the_file() {
+    for (handler, rest, expected) in [
+        (
+            "DefaultErrorHandler(this::skip, new FixedBackOff(1, N))",
+            "void skip(R r, E e) { log.error(e); }\nstatic final long N = 3;",
+            "(no_letters:4)",
+        ),
+        ("DefaultErrorHandler(keep())", "R keep() { return new DeadLetterPublishingRecoverer(t); }", ""),
+        ("DefaultErrorHandler((r, e) -> mailer.send(e))", "", "?"),
+        ("CommonLoggingErrorHandler()", "", "(no_letters) (one_try)"),
+    ] {
+        let code = format!(
+            "import org.springframework.kafka.listener.*;\nclass A {{\nH h() {{ return new {handler}; }}\n{rest}\n}}"
+        );
+        assert_eq!(summary(&project(&[("A.java", &code)])), expected, "{code}");
+    }
+}
+
+#[test]
+fn spring_properties_that_name_classes_are_not_code() {
+    let properties = "spring.kafka.listener.type = single\nspring.kafka.consumer.value-deserializer=org.springframework.kafka.X\n";
+    let files =
+        [("application.properties", properties), ("A.java", "@KafkaListener(topics = \"a\") void on() {}")];
+    assert_eq!(summary(&project(&files)), "(no_letters:10)");
+}
+
+#[test]
+fn spring_reads_bound_configuration_properties() {
+    let files = [
+        ("application.properties", "spring.kafka.consumer.group-id=a\napp.kafka.max-retries=2\n"),
+        ("Retry.java", "@ConfigurationProperties(\"app.kafka\") class Retry { int maxRetries; }"),
+        (
+            "A.java",
+            "H h(Retry retry) { return new DefaultErrorHandler(new FixedBackOff(1, retry.getMaxRetries())); }",
+        ),
+    ];
+    assert_eq!(summary(&project(&files)), "no_letters:3");
+}

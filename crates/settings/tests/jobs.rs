@@ -228,3 +228,88 @@ fn a_celery_config_module_may_create_its_own_app() {
         "(crash_loses)",
     );
 }
+
+const LATE_APP: &str =
+    "app = Celery('a', broker='redis://', task_acks_late=True, task_reject_on_worker_lost=True)\n";
+
+#[test]
+fn python_variables_follow_later_changes() {
+    for (code, expected) in [
+        ("T = 600\nT *= 12\n", "run_outlives_lease"),
+        ("T = 7200\nif DEBUG:\n    T = 60\n", "?T"),
+        ("T = 60\ndef configure(T):\n    ", "?T"),
+        (
+            "def make(**rest):\n    return {'t': 60, **rest}\no = make(t=7200)\nT = o['t']\n",
+            "run_outlives_lease",
+        ),
+        ("T = max(60, 7200)\n", "run_outlives_lease"),
+        ("class A:\n    T = 7200\nclass B:\n    T = 60\nT = A.T\n", "run_outlives_lease"),
+        (
+            "T = 600\no = {}\no.update(visibility_timeout=60)\napp.conf.broker_transport_options = o | {'a': 1}\n",
+            "run_outlives_lease",
+        ),
+        ("T = 7200\napp.conf.broker_transport_options.setdefault('visibility_timeout', 9000)\n", ""),
+        ("T = 60\napp.conf.task_acks_late = os.getenv('A', 'No').lower() in ('1', 'yes')\n", "(crash_loses)"),
+        ("T = 60\napp.conf.task_acks_late = strtobool(os.getenv('A', 'True'))\n", ""),
+    ] {
+        expect(&[("a.py", &format!("{LATE_APP}{code}app.conf.task_time_limit = T\n"))], expected);
+    }
+}
+
+#[test]
+fn celery_reads_the_defaults_of_a_settings_object() {
+    let class = "class S(BaseSettings):\n    limit: int = Field(default=7200)\ndef load():\n    return S()\n";
+    for (instance, usage, expected) in [
+        ("load()", "", "run_outlives_lease"),
+        ("S()", "app.conf.update(settings)", "run_outlives_lease"),
+        ("S(limit=other)", "", "?settings.limit"),
+    ] {
+        let app =
+            format!("from env import settings\n{LATE_APP}app.conf.task_time_limit = settings.limit\n{usage}");
+        expect(&[("a.py", &app), ("env.py", &format!("{class}settings = {instance}\n"))], expected);
+    }
+    let app = "os.environ.setdefault('M', 'conf')\napp = Celery('a')\napp.config_from_envvar('M')\n";
+    expect(
+        &[("a.py", app), ("conf.py", "from .base import *\n"), ("base.py", "broker_url = 'redis://'\n")],
+        "(crash_loses)",
+    );
+}
+
+#[test]
+fn celery_fixes_leave_separately_assigned_transport_options_alone() {
+    for code in [
+        "app.conf.broker_transport_options['region'] = 'a'",
+        "o = {}\no['region'] = 'a'\napp.conf.broker_transport_options = o",
+    ] {
+        let analysis = check(&[("a.py", &format!("{LATE_APP}{code}\napp.conf.task_time_limit = 7200\n"))]);
+        assert!(analysis.queues[0].diagnostics[0].fix.is_none(), "{code}");
+    }
+}
+
+#[test]
+fn bullmq_options_are_found_however_they_are_built() {
+    let queue = "import 'bullmq';\nconst q = new QueuePro('a', { defaultJobOptions: { attempts: 3 } });\n";
+    for (code, expected) in [
+        ("q.addBulk(all.map(data => ({ data, opts: { removeOnFail: true } })));", "no_letters"),
+        ("q.upsertJobScheduler('s', {}, { opts: { removeOnFail: true } });", "(no_letters)"),
+        ("const o = {};\nObject.assign(o, { removeOnFail: true });\nq.add('a', {}, o);", "no_letters"),
+        ("let drop = true;\nif (dev) { drop = false; }\nq.add('a', {}, { removeOnFail: drop });", "?drop"),
+        ("enum R { Max = 1 }\nq.add('a', {}, { attempts: R.Max });", "(one_try)"),
+        ("const o = { attempts: 1 };\nconst { attempts } = o;\nq.add('a', {}, { attempts });", "(one_try)"),
+        (
+            "q.add('a', {}, make(1));\nfunction make(delay) { return { delay, removeOnFail: true }; }",
+            "no_letters",
+        ),
+        ("const n = 3;\nconst make = (n) => ({ attempts: n });\nq.add('a', {}, make(x));", "?n"),
+        (
+            "BullModule.registerQueueAsync({ useFactory: () => {\nconst o = { defaultJobOptions: { attempts: 1 } };\nif (x) return { ...o, x };\nreturn o;\n} });",
+            "(one_try)",
+        ),
+        (
+            "class A { constructor(@InjectQueue('a') private mail?: Queue) {}\nf() { this.mail?.add('a', {}, { removeOnFail: 9 }); } }",
+            "",
+        ),
+    ] {
+        expect(&[("a.ts", &format!("{queue}{code}"))], expected);
+    }
+}

@@ -285,3 +285,11 @@ fn a_module_that_has_no_queues_by_default_is_still_checked() {
     let text = queue("for_each = var.queues") + "variable \"queues\" { default = {} }";
     assert_eq!(findings(&[("main.tf", &text)]), ["aws_sqs_queue.q no_letters"]);
 }
+
+#[test]
+fn an_argument_whose_changes_are_ignored_gets_no_fix() {
+    for (ignored, has_fix) in [("[redrive_policy]", false), ("all", false), ("[tags]", true)] {
+        let analysis = check(&[("a.tf", &queue(&format!("lifecycle {{ ignore_changes = {ignored} }}")))]);
+        assert_eq!(analysis.queues[0].diagnostics[0].fix.is_some(), has_fix, "{ignored}");
+    }
+}

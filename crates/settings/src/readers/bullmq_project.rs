@@ -3,11 +3,14 @@
 use crate::script::imports::{self, nearest};
 use crate::script::{Given, Language, Statement, is_identifier, option, uncommented};
 use crate::source::{SourceFile, Sources, Span};
-use crate::tree::{Node, Value};
+use crate::tree::{Member, Node, Value};
 use std::collections::BTreeMap;
 
 /// The calls and options whose imported values matter.
-const WANTED: [&str; 18] = [
+const WANTED: [&str; 21] = [
+    "QueuePro",
+    "WorkerPro",
+    "upsertJobScheduler",
     "Queue",
     "Worker",
     "Processor",
@@ -172,7 +175,7 @@ impl<'a> Project<'a> {
     }
 
     fn define(&mut self, file: &'a SourceFile, statement: &Statement, previous: Option<&Statement>) {
-        if let Some(([name, rest @ ..], _)) = statement.call_of(&["Queue"])
+        if let Some(([name, rest @ ..], _)) = statement.call_of(&["Queue", "QueuePro"])
             && !name.is_map()
             && file.text()[name.span.from..name.span.to] != *"this"
         {
@@ -218,7 +221,7 @@ impl<'a> Project<'a> {
         };
         let Some(first) = arguments.first() else { return };
         let name = first.get("name").unwrap_or(first).name().unwrap_or("queue");
-        match statement.method() {
+        match statement.method().trim_end_matches("Pro") {
             // Web workers and worker threads take no processor.
             "Worker" if arguments.get(1).is_none_or(Node::is_map) => {}
             method @ ("Worker" | "Processor") => {
@@ -240,7 +243,7 @@ impl<'a> Project<'a> {
             }
             "InjectQueue" => {
                 let declaration =
-                    file.text()[named.span.to..].split([':', ',', ')']).next().unwrap_or_default();
+                    file.text()[named.span.to..].split([':', ',', ')', '?', '!']).next().unwrap_or_default();
                 if let Some(variable) =
                     declaration.split_whitespace().next_back().filter(|it| is_identifier(it))
                 {
@@ -250,6 +253,18 @@ impl<'a> Project<'a> {
             }
             "add" => {
                 self.add_job(file, statement, arguments.get(if first.is_map() { 1 } else { 2 }).cloned());
+            }
+            "upsertJobScheduler" => {
+                let mut options = arguments.get(2).and_then(|it| option(it, "opts"));
+                // A scheduler's jobs repeat, like those that are added with this option.
+                if let Some(Node { value: Value::Map(members), .. }) = &mut options {
+                    members.push(Member {
+                        name: "repeat".to_owned(),
+                        at: first.span.from,
+                        node: first.clone(),
+                    });
+                    self.add_job(file, statement, options);
+                }
             }
             "addBulk" => {
                 for job in first.items() {

@@ -1,7 +1,7 @@
 //! Finds the settings that Celery honors in a Python file. Which name works depends on where it is written.
 
 use crate::edit::indent_of_line;
-use crate::script::{Given, Language, SPREAD, Statement, call, imports, option};
+use crate::script::{Given, Language, SPREAD, Statement, call, imports, option, spread};
 use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Member, Node, Value};
 
@@ -219,6 +219,15 @@ impl<'a> Module<'a> {
                 );
             }
         }
+        module.settings.retain(|it| it.key != SPREAD || may_configure(&it.node, file, sources));
+        // `config_from_envvar` names a variable, which the file may give a fallback.
+        let mut fallbacks =
+            all.iter().filter(|it| it.receiver() == "os.environ").filter_map(Statement::default_entry);
+        if let Some(entry) =
+            fallbacks.find(|it| module.source.as_ref().and_then(Node::text) == Some(&it.name))
+        {
+            module.source = Some(entry.node);
+        }
         // Decorators without arguments are not calls.
         for (at, _) in file.text().match_indices('@') {
             let name = file.text()[at + 1..].split([' ', '\n', '@']).next().unwrap_or_default();
@@ -266,8 +275,9 @@ impl<'a> Module<'a> {
     fn update_transport_options(&mut self, statement: &Statement, members: Vec<Member>) {
         let existing = self.settings.iter_mut().rfind(|it| it.key == TRANSPORT_OPTIONS);
         if let Some(Value::Map(known)) = existing.map(|it| &mut it.node.value) {
-            known.extend(members);
-        } else if members.iter().any(|it| it.name == "visibility_timeout") {
+            let at = if statement.method() == "setdefault" { 0 } else { known.len() };
+            known.splice(at..at, members);
+        } else if members.iter().any(|it| it.name == "visibility_timeout" || it.name == SPREAD) {
             let name = statement.receiver().rsplit('.').next().unwrap_or_default();
             let target = statement.receiver().strip_suffix(name).map(str::to_owned);
             let site = if name == statement.receiver() { Site::Module } else { Site::Conf };
@@ -310,8 +320,10 @@ impl<'a> Module<'a> {
                 self.source = listed.first().or(named.get("obj")).cloned();
                 Site::Module
             }
-            "update" if intended(statement.receiver()) == Some(TRANSPORT_OPTIONS) => {
-                let members = statement.nodes().flat_map(Node::members).cloned().collect();
+            "update" | "setdefault" if intended(statement.receiver()) == Some(TRANSPORT_OPTIONS) => {
+                let members = statement
+                    .default_entry()
+                    .map_or_else(|| statement.nodes().cloned().flat_map(spread).collect(), |it| vec![it]);
                 return self.update_transport_options(statement, members);
             }
             "update" if statement.receiver().ends_with("conf") => Site::Conf,
@@ -327,6 +339,15 @@ impl<'a> Module<'a> {
             maps.flat_map(|it| entries(it, site)).filter(|it| it.key != SPREAD || site != Site::Module),
         );
     }
+}
+
+/// Whether an unresolved object may have a setting that the rules read.
+fn may_configure(object: &Node, file: &SourceFile, sources: &Sources) -> bool {
+    object.name().and_then(|it| imports::pydantic_source(file, it, sources)).is_none_or(|source| {
+        // The constructor takes `CELERY_BROKER_URL`; `conf.update` does not.
+        let text = source.text().replace("CELERY_BROKER_URL", "").to_ascii_lowercase();
+        NAMES[..7].iter().any(|it| text.contains(it.0) || source.text().contains(&format!(" {}", it.1)))
+    })
 }
 
 /// The delay of `eta=now() + timedelta(…)`. `following` starts with the calls inside the arguments.

@@ -2,9 +2,9 @@
 
 use super::celery_config::{Found, Site, TRANSPORT_OPTIONS, enclosing, is_branch};
 use crate::edit::{Edit, Patch, Remedy, indent, line_end};
-use crate::script::{SPREAD, option};
+use crate::script::{Language, SPREAD, option, uncommented};
 use crate::source::Sources;
-use crate::tree::{Node, Value};
+use crate::tree::{Member, Node, Value};
 
 /// Edits the settings of an app or a task.
 pub(super) struct Editor<'a> {
@@ -78,13 +78,24 @@ impl Editor<'_> {
     fn set_visibility_timeout(&self, seconds: &str) -> Option<Edit> {
         let dictionary = format!("{{\"visibility_timeout\": {seconds}}}");
         let Some(Found { node, .. }) = self.get(TRANSPORT_OPTIONS) else {
-            return self.set(TRANSPORT_OPTIONS, &dictionary);
+            // An assignment would drop the options that the file adds one by one.
+            return self.set(TRANSPORT_OPTIONS, &dictionary).filter(|edit| {
+                let code =
+                    uncommented(self.sources.text(edit.at.file), Language::Python).to_ascii_lowercase();
+                !code.split(TRANSPORT_OPTIONS).skip(1).any(|it| it.starts_with(['.', '[']))
+            });
         };
         if let Some(existing) = option(node, "visibility_timeout") {
             return existing.thousandths().map(|_| Edit { at: existing.span, text: seconds.to_owned() });
         }
-        if let Some(last) =
-            node.members().iter().rfind(|it| it.name != SPREAD && it.node.span.to <= node.span.to)
+        // An entry that was assigned later is not inside the brackets.
+        let is_inline = |it: &Member| {
+            self.text(&it.node).get(it.at..it.node.span.from).is_some_and(|key| !key.contains(['[', '(']))
+        };
+        if let Some(last) = node
+            .members()
+            .iter()
+            .rfind(|it| it.name != SPREAD && is_inline(it) && it.node.span.to <= node.span.to)
         {
             return Some(self.add_entry(last.at, &last.node, "visibility_timeout", seconds));
         }

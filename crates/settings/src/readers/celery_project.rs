@@ -76,8 +76,11 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
         }
         let mut variants = Vec::new();
         if let Some((name, span)) = app.source.as_ref().and_then(|it| Some((it.name()?, it.span))) {
-            let candidates =
-                others.iter().filter(|it| loads(app, name, it) && has_settings(it, app.namespace.as_deref()));
+            let base = reexported_module(app, name, &others, sources);
+            let candidates = others.iter().filter(|it| {
+                (loads(app, name, it) || base.is_some_and(|base| base.id == it.file.id))
+                    && has_settings(it, app.namespace.as_deref())
+            });
             let candidates = nearest(app.file, candidates.map(|it| (it.file, *it)));
             variants = environments(&candidates, &others, sources);
             loaded.extend(variants.iter().flat_map(|it| &it.1).map(|it| it.node.span.file));
@@ -146,6 +149,29 @@ fn owners(module: &Module, configs: &[Config]) -> Vec<usize> {
         .unwrap_or_default()
 }
 
+/// The module that a config module without settings of its own imports everything from.
+fn reexported_module<'a>(
+    app: &Module,
+    source: &str,
+    modules: &[&Module],
+    sources: &'a Sources,
+) -> Option<&'a SourceFile> {
+    let file = find_module(app.file, &source.replace('.', "/"), sources)?;
+    let has_own =
+        modules.iter().any(|it| it.file.id == file.id && has_settings(it, app.namespace.as_deref()));
+    match &extended_modules(file.text()).collect::<Vec<_>>()[..] {
+        [(path, true)] if !has_own => find_module(file, path, sources),
+        _ => None,
+    }
+}
+
+fn find_module<'a>(importer: &SourceFile, path: &str, sources: &'a Sources) -> Option<&'a SourceFile> {
+    let files = sources
+        .modules(importer, path.rsplit('/').next()?)
+        .filter(|it| it.id != importer.id && is_module(it, path));
+    nearest(importer, files.map(|it| (it, it))).first().copied()
+}
+
 fn defines_class(module: &Module, path: &str) -> bool {
     module.file.text().contains(&format!("class {}", path.rsplit(['.', ':']).next().unwrap_or(path)))
 }
@@ -194,10 +220,7 @@ fn environments<'a>(
             let module = [&candidate].into_iter().chain(all).find(|it| it.file.id == file.id);
             settings.splice(..0, module.into_iter().flat_map(|it| it.settings.clone()));
             for (path, is_star) in extended_modules(file.text()) {
-                let files = sources
-                    .modules(file, path.rsplit('/').next().unwrap_or_default())
-                    .filter(|it| it.id != file.id && is_module(it, &path));
-                match nearest(file, files.map(|it| (it, it))).first() {
+                match find_module(file, &path, sources) {
                     Some(base) => pending.push(base),
                     None if is_star => {
                         _ = settings

@@ -189,14 +189,17 @@ impl<'a> Application<'a> {
         let (mut configs, mut programs) = (Vec::new(), Vec::new());
         for file in files {
             if matches!(file.extension(), Some("java" | "kt")) {
-                programs.push(Program::new(file));
+                programs.push(Program::new(file, context.sources));
                 continue;
             }
             let documents = context.sources.documents(file);
             if documents.roots.iter().any(is_properties) {
                 configs.extend(documents.roots.iter().cloned());
-            } else if is_source_code(file.text()) && is_program(file.text()) {
-                programs.push(Program::new(file));
+            } else if file.extension() != Some("properties")
+                && is_source_code(file.text())
+                && is_program(file.text())
+            {
+                programs.push(Program::new(file, context.sources));
             } else {
                 configs.push(crate::properties::read(file));
             }

@@ -1,8 +1,9 @@
 //! Finds the error handling of Spring for Apache Kafka in Java and Kotlin source.
 
 use crate::edit::Edit;
+use crate::script::imports::{is_module, nearest};
 use crate::script::{self, Given, Language, Statement};
-use crate::source::{SourceFile, Span};
+use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
 
 /// The attempts of a `DefaultErrorHandler` without a backoff.
@@ -13,6 +14,8 @@ const HANDLERS: &[&str] =
     &["DefaultErrorHandler", "SeekToCurrentErrorHandler", "DefaultAfterRollbackProcessor"];
 const BACKOFFS: &[&str] = &["FixedBackOff", "ExponentialBackOff", "ExponentialBackOffWithMaxRetries"];
 const PUBLISHER: &str = "DeadLetterPublishingRecoverer";
+const PRODUCERS: &[&str] =
+    &["template", "kafka", "producer", "publisher", "operations", "bridge", "dlq", "dlt", "dead"];
 const LOG_METHODS: &[&str] = &["error", "warn", "info", "debug", "println", "printf", "printStackTrace"];
 const PURE_METHODS: &[&str] = &[
     "topic",
@@ -75,6 +78,7 @@ pub(super) struct Program<'a> {
     /// The text without comments.
     pub(super) code: String,
     statements: Vec<Statement>,
+    sources: &'a Sources,
 }
 
 fn last_segment(path: &str) -> &str {
@@ -94,10 +98,10 @@ fn attribute<'a>(call: &'a Statement, name: &str) -> Option<&'a Node> {
 }
 
 impl<'a> Program<'a> {
-    pub(super) fn new(file: &'a SourceFile) -> Self {
+    pub(super) fn new(file: &'a SourceFile, sources: &'a Sources) -> Self {
         let mut statements = script::read(file, Language::Braces);
         statements.sort_by_key(|it| it.span.from);
-        Program { file, code: script::uncommented(file.text(), Language::Braces), statements }
+        Program { file, code: script::uncommented(file.text(), Language::Braces), statements, sources }
     }
 
     fn calls(&self, names: &'static [&str]) -> impl DoubleEndedIterator<Item = &Statement> {
@@ -136,7 +140,28 @@ impl<'a> Program<'a> {
                 self.file.text().get(value.span.to..)?.split([')', ';', ',', ':', '=']).nth(1)?;
             (declaration.split_whitespace().next_back() == Some(name)).then_some(value)
         });
-        Node { value: placeholder.unwrap_or(node).value.clone(), span: node.span }
+        let value = self.bound_property(name).unwrap_or_else(|| placeholder.unwrap_or(node).value.clone());
+        Node { value, span: node.span }
+    }
+
+    /// The placeholder for `config.getKey()`, if the class of `config` has `@ConfigurationProperties` and that field.
+    fn bound_property(&self, getter: &str) -> Option<Value> {
+        let (variable, key) = getter.strip_suffix("()")?.split_once(".get")?;
+        let key = format!("{}{}", key.get(..1)?.to_ascii_lowercase(), &key[1..]);
+        let declaration = format!(" {variable}");
+        let mut classes = self
+            .code
+            .split(&declaration)
+            .filter_map(|it| it.rsplit([' ', '(', '\n']).next())
+            .chain([variable]);
+        let file = classes.find_map(|class| {
+            let files = self.sources.modules(self.file, class).filter(|it| is_module(it, class));
+            nearest(self.file, files.map(|it| (it, it))).pop()
+        })?;
+        let class = Program::new(file, self.sources);
+        let annotation = class.calls(&["ConfigurationProperties"]).next()?;
+        let prefix = arguments(annotation).first().or_else(|| attribute(annotation, "prefix"))?.text()?;
+        class.code.contains(&format!(" {key}")).then(|| Value::Text(format!("${{{prefix}.{key}}}")))
     }
 
     /// The values that the code gives a consumer property, by its name or its constant in `ConsumerConfig`.
@@ -231,7 +256,14 @@ impl<'a> Program<'a> {
             let before = self.file.text()[..it.span.to].trim_end_matches("newInstance");
             before.trim_end_matches(['.', ' ', '\t', '\n']).ends_with("RetryTopicConfigurationBuilder")
         });
-        self.calls(HANDLERS).map(|it| self.handler(it)).chain(builders.map(|it| self.builder(it))).collect()
+        let loggers = self
+            .calls(&["CommonLoggingErrorHandler"])
+            .map(|it| ErrorHandling::new(it.span, Attempts::Default(1), Recovery::Logs));
+        self.calls(HANDLERS)
+            .map(|it| self.handler(it))
+            .chain(loggers)
+            .chain(builders.map(|it| self.builder(it)))
+            .collect()
     }
 
     fn builder(&self, start: &Statement) -> ErrorHandling {
@@ -325,8 +357,23 @@ impl<'a> Program<'a> {
         }
     }
 
+    /// The body of the method in this file that `this::name` or `name(…)` refers to.
+    fn method_body(&self, node: &Node) -> Option<Node> {
+        let source = self.source(node);
+        let name = source.strip_prefix("this::").or_else(|| Some(source.split_once('(')?.0))?;
+        let mut bodies = self
+            .statements
+            .iter()
+            .filter(|it| it.name == name)
+            .filter_map(|it| script::block_after(self.file, it.nodes().last()?.span.to));
+        let span = bodies.next().filter(|_| bodies.next().is_none())?;
+        Some(Node { value: Value::Null, span })
+    }
+
     fn recovery(&self, node: &Node) -> Recovery {
-        let definition = self.definition(node);
+        let body = self.method_body(self.definition(node));
+        let is_reference = body.is_some() && self.source(node).starts_with("this::");
+        let definition = body.as_ref().unwrap_or_else(|| self.definition(node));
         let source = self.source(definition);
         let mut end = definition.span.to;
         // A lambda's body may start on the next line.
@@ -338,20 +385,34 @@ impl<'a> Program<'a> {
         }
         let inner = self.between(definition.span.from, end);
         let calls = |names: &[&str]| inner.iter().any(|it| is_call(it, names));
-        let name = source.trim_start_matches("this.").split(['(', ':']).next().unwrap_or_default();
+        let name = self
+            .source(self.definition(node))
+            .trim_start_matches("this.")
+            .split(['(', ':'])
+            .next()
+            .unwrap_or_default();
         let is_declared = !name.is_empty()
             && [format!("{PUBLISHER} {name}"), format!("{name}: {PUBLISHER}")]
                 .iter()
                 .any(|it| self.code.contains(it));
-        let only_logs = source.contains("->")
+        let only_logs = (is_reference || source.contains("->"))
             && !source.contains("throw ")
             && inner.iter().all(|it| {
                 is_call(it, LOG_METHODS)
                     || is_call(it, PURE_METHODS)
+                    || it.name == "return"
                     || last_segment(&it.name).starts_with("get")
                     || matches!(it.given, Given::Value(_))
             });
-        if is_declared || calls(&[PUBLISHER, "send"]) || (calls(&["accept"]) && self.code.contains(PUBLISHER))
+        // Sending an email or an alert does not keep the record.
+        let sends = inner.iter().filter(|it| is_call(it, &["send"])).any(|it| {
+            let receiver = it.receiver().to_ascii_lowercase();
+            receiver.is_empty() || PRODUCERS.iter().any(|word| receiver.contains(word))
+        });
+        if is_declared
+            || sends
+            || calls(&[PUBLISHER])
+            || (calls(&["accept"]) && self.code.contains(PUBLISHER))
         {
             Recovery::Publishes
         } else if only_logs {

@@ -1,12 +1,15 @@
 //! Resolves constants that a program imports from other inputs. An ambiguous name stays unknown.
 
-use super::{Given, Language, SPREAD, Statement, is_identifier, read_with};
+use super::{Given, Language, SPREAD, Statement, final_value, is_identifier, read_with};
 use crate::source::{SourceFile, Sources};
 use crate::tree::{Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most imported names that are followed from one file. It also ends import cycles.
 const MAX_LOOKUPS: usize = 16;
+
+/// The most unresolved values that are tried in one file.
+const MAX_PATHS: usize = 256;
 
 /// Reads a program, with the imports resolved that the wanted statements and options use.
 pub(crate) fn read(
@@ -28,6 +31,20 @@ pub(crate) fn missing(
     let mut resolver = Resolver { sources, language, is_wanted, lookups: 0, missing: Vec::new() };
     resolver.read(file, None);
     resolver.missing
+}
+
+/// The file that declares all fields of an imported Pydantic settings object.
+pub(crate) fn pydantic_source<'a>(
+    file: &SourceFile,
+    local: &str,
+    sources: &'a Sources,
+) -> Option<&'a SourceFile> {
+    let language = Language::Python;
+    let (module, name) = import_of(file.text(), local, language)?;
+    let mut resolver = Resolver { sources, language, is_wanted: &|_| false, lookups: 0, missing: Vec::new() };
+    let source = resolver.definition(file, &module, name)?;
+    let Value::Unknown(class) = final_value(source, language, name)? else { return None };
+    source.text().contains(&format!("class {class}(BaseSettings)")).then_some(source)
 }
 
 /// The name under which other files can import what a statement assigns.
@@ -72,7 +89,7 @@ struct Resolver<'a> {
     missing: Vec<String>,
 }
 
-impl Resolver<'_> {
+impl<'a> Resolver<'a> {
     fn read(&mut self, file: &SourceFile, export: Option<&str>) -> Vec<Statement> {
         let (mut names, mut seen) = (BTreeMap::new(), BTreeSet::new());
         loop {
@@ -86,7 +103,7 @@ impl Resolver<'_> {
                 }
             }
             let known = names.len();
-            paths.retain(|it| seen.insert(it.clone()));
+            paths.retain(|it| seen.len() < MAX_PATHS && seen.insert(it.clone()));
             names.extend(paths.iter().filter_map(|it| self.resolve(file, it)));
             if names.len() == known {
                 return statements;
@@ -105,6 +122,7 @@ impl Resolver<'_> {
 
     /// The imported prefix of a path, and its value.
     fn resolve(&mut self, file: &SourceFile, path: &str) -> Option<(String, Value)> {
+        let lookups = self.lookups;
         let mut parts = path.split('.');
         let root = parts.next().filter(|it| is_identifier(it) && self.lookups < MAX_LOOKUPS)?;
         if self.language == Language::Ruby {
@@ -118,20 +136,29 @@ impl Resolver<'_> {
         {
             return Some((root.to_owned(), value));
         }
-        // The imported name is a module itself.
         let member = parts.next()?;
+        if let Some(value) = self
+            .definition(file, &module, name)
+            .and_then(|it| final_value(it, self.language, &format!("{name}.{member}")))
+            && !matches!(value, Value::Unknown(_))
+        {
+            // All members of an enum must resolve alike, because they name queues across files.
+            self.lookups = lookups;
+            return Some((format!("{root}.{member}"), value));
+        }
+        // The imported name is a module itself.
         let module = if name == "*" { &module } else { name };
         Some((format!("{root}.{member}"), self.export(file, module, member)?))
     }
 
-    fn export(&mut self, importer: &SourceFile, module: &str, name: &str) -> Option<Value> {
-        self.lookups += 1;
+    fn definition(&mut self, importer: &SourceFile, module: &str, name: &str) -> Option<&'a SourceFile> {
         let defines = |text: &str| {
             text.match_indices(name).any(|(at, _)| {
                 text[at + name.len()..].trim_start().starts_with(['=', ':'])
                     && (self.language != Language::Braces
                         || ["const ", "exports."].iter().any(|it| text[..at].ends_with(it)))
-                    || (text[..at].ends_with("function ") && text[at + name.len()..].starts_with("()"))
+                    || (["function ", "class ", "enum ", "def "].iter().any(|it| text[..at].ends_with(it))
+                        && text[at + name.len()..].starts_with(['(', ' ']))
             })
         };
         // A package commonly re-exports the files of its directory.
@@ -144,6 +171,12 @@ impl Resolver<'_> {
             self.missing.push(module.to_owned());
             return None;
         };
+        Some(file)
+    }
+
+    fn export(&mut self, importer: &SourceFile, module: &str, name: &str) -> Option<Value> {
+        self.lookups += 1;
+        let file = self.definition(importer, module, name)?;
         let mut values =
             self.read(file, Some(name)).into_iter().filter(|it| exported_name(it) == name).filter_map(|it| {
                 match it.given {

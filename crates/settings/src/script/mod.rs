@@ -2,9 +2,9 @@
 
 pub(crate) mod imports;
 mod scopes;
+mod statements;
 
-use self::scopes::Scopes;
-use crate::source::{SourceFile, Span};
+use crate::source::{FileId, SourceFile, Span};
 use crate::tree::{DEEPEST, Member, Node, Value, number};
 use std::collections::BTreeMap;
 
@@ -75,7 +75,7 @@ pub(crate) fn option(options: &Node, name: &str) -> Option<Node> {
 }
 
 /// The members that spreading a value adds to a map.
-fn spread(node: Node) -> Vec<Member> {
+pub(crate) fn spread(node: Node) -> Vec<Member> {
     match node.value {
         Value::Map(members) => members,
         Value::Unknown(_) => vec![Member { name: SPREAD.to_owned(), at: node.span.from, node }],
@@ -94,69 +94,33 @@ pub(crate) fn read_with(
     language: Language,
     names: BTreeMap<String, Value>,
 ) -> Vec<Statement> {
-    let text = file.text();
-    let mut reader = Reader { text, bytes: text.as_bytes(), at: 0, language, depth: 0, names, work: 0 };
-    let mut scopes = Scopes::default();
-    let mut statements = Vec::new();
-    let mut is_declaration = false;
-    while reader.at < text.len() {
-        let before = reader.at;
-        reader.space(true);
-        let from = reader.at;
-        let Some(first) = reader.rest().chars().next() else { break };
-        if language == Language::Python
-            && let Some((_, indent)) = text[before..from].rsplit_once('\n')
-        {
-            scopes.start_line(indent.len(), &mut reader.names);
-        }
-        if matches!(first, '"' | '\'' | '`') {
-            reader.string();
-            continue;
-        }
-        let mut name = reader.path();
-        if name.is_empty() {
-            if language != Language::Ruby {
-                scopes.punctuation(first, &mut reader.names);
-            }
-            reader.at = from + first.len_utf8();
-            continue;
-        }
-        if language == Language::Python && name == "def" {
-            scopes.enter_function();
-        }
-        reader.subscripts(&mut name);
-        let span = Span::new(file.id, from, reader.at);
-        let is_local = std::mem::replace(&mut is_declaration, matches!(&*name, "const" | "let" | "var"))
-            || language == Language::Python;
-        match reader.given(&name) {
-            // A keyword argument or a parameter's default.
-            Some(Given::Value(_)) if scopes.in_parentheses() && language == Language::Python => {}
-            Some(Given::Value(mut node)) => {
-                node.attach(file.id);
-                if !scopes.in_parentheses() {
-                    let shadowed = reader.assign(&name, from, &node);
-                    if is_local {
-                        scopes.declare(&name, shadowed);
-                    }
-                }
-                statements.push(Statement { name, span, given: Given::Value(node) });
-            }
-            Some(Given::Call(mut listed, mut keywords)) => {
-                listed.iter_mut().chain([&mut keywords]).for_each(|it| it.attach(file.id));
-                statements.push(Statement { name, span, given: Given::Call(listed, keywords) });
-            }
-            None => {}
-        }
-        // What stands within is looked at by itself.
-        reader.at = span.to;
+    let scan = |names| Reader::new(file.text(), language, names).scan(file.id, file.text().len()).statements;
+    let statements = scan(names.clone());
+    let hoisted = statements::hoisted(file.text(), &statements);
+    if hoisted.is_empty() { statements } else { scan(names.into_iter().chain(hoisted).collect()) }
+}
+
+/// The value of a variable or class attribute at the end of a program.
+fn final_value(file: &SourceFile, language: Language, path: &str) -> Option<Value> {
+    let mut reader = Reader::new(file.text(), language, BTreeMap::new());
+    reader.scan(file.id, file.text().len());
+    reader.variable(path)
+}
+
+/// The braces that directly follow an offset, with their content.
+pub(crate) fn block_after(file: &SourceFile, at: usize) -> Option<Span> {
+    let mut reader = Reader { at, ..Reader::new(file.text(), Language::Braces, BTreeMap::new()) };
+    let mut has_more = reader.take("{").then_some(true)?;
+    while has_more {
+        reader.skip(true);
+        has_more = reader.take(";") || reader.take(",");
     }
-    statements
+    reader.take("}").then(|| Span::new(file.id, at, reader.at))
 }
 
 /// A program without its comments, which are never evidence.
 pub(crate) fn uncommented(text: &str, language: Language) -> String {
-    let mut reader =
-        Reader { text, bytes: text.as_bytes(), at: 0, language, depth: 0, names: BTreeMap::new(), work: 0 };
+    let mut reader = Reader::new(text, language, BTreeMap::new());
     let mut result = String::with_capacity(text.len());
     while reader.at < text.len() {
         let from = reader.at;
@@ -181,6 +145,9 @@ const MOST_WORK: usize = 64;
 /// The largest value that a variable holds, in nodes. Variables that refer to each other can grow exponentially.
 const MAX_WEIGHT: usize = 512;
 
+/// How many levels of nesting a callback's body counts as, because reading it takes more stack than an expression.
+const CALLBACK_DEPTH: u32 = 8;
+
 struct Reader<'a> {
     text: &'a str,
     bytes: &'a [u8],
@@ -202,6 +169,10 @@ fn unknown(name: &str) -> Value {
 }
 
 impl<'a> Reader<'a> {
+    fn new(text: &'a str, language: Language, names: BTreeMap<String, Value>) -> Self {
+        Reader { text, bytes: text.as_bytes(), at: 0, language, depth: 0, names, work: 0 }
+    }
+
     fn rest(&self) -> &'a str {
         self.text.get(self.at..).unwrap_or_default()
     }
@@ -283,6 +254,45 @@ impl<'a> Reader<'a> {
 
     /// The value of a variable, or of a path into one.
     fn variable(&mut self, path: &str) -> Option<Value> {
+        let value = self.entry(path);
+        let path = match &value {
+            Some(Value::Unknown(alias)) => alias,
+            Some(_) => return value,
+            None => path,
+        };
+        // An instance is named after the class or function that created it.
+        let attribute =
+            path.split_once('.').and_then(|(creator, key)| match self.names.get(&format!("{creator}()")) {
+                Some(Value::Unknown(class)) => self.names.get(&format!("{class}.{key}")),
+                _ => self.names.get(path),
+            });
+        attribute.cloned().or(value)
+    }
+
+    fn has_attributes(&self, class: &str) -> bool {
+        let prefix = format!("{class}.");
+        self.names.range(prefix.clone()..).next().is_some_and(|it| it.0.starts_with(&prefix))
+    }
+
+    /// Applies a method or comparison that turns the text of an environment variable into a flag.
+    fn text_suffix(&mut self, text: &str) -> Option<Value> {
+        if self.take_here(".lower()") {
+            return Some(Value::Text(text.to_ascii_lowercase()));
+        }
+        if !self.take_here(" == ") && !self.take_here(" in ") {
+            return None;
+        }
+        let is_equality = self.text[..self.at].ends_with("= ");
+        Some(match self.primary(false) {
+            Value::Text(other) if is_equality => Value::Bool(other == text),
+            Value::List(items) if items.iter().all(|it| it.text().is_some()) => {
+                Value::Bool(items.iter().any(|it| it.text() == Some(text)))
+            }
+            _ => unknown(text),
+        })
+    }
+
+    fn entry(&mut self, path: &str) -> Option<Value> {
         if !self.worth() {
             return None;
         }
@@ -296,25 +306,33 @@ impl<'a> Reader<'a> {
         Some(keys.split('.').skip(1).try_fold(root, |node, key| option(&node, key))?.value)
     }
 
-    /// The object that a function with a single `return` produces, as in NestJS's `useFactory`.
-    fn returned(&mut self) -> Value {
+    /// The object that a callback returns, as in NestJS's `useFactory`. Entries that differ between its returns are unknown.
+    fn returned(&mut self, name: &str) -> Value {
         let from = self.at;
         self.skip(true);
         let end = self.at;
-        let source = &self.text[from..end];
-        let mut returns = source.match_indices("return ").map(|(at, word)| at + word.len());
-        let start = match source.split_once("=>") {
-            Some((head, body)) if !body.trim_start().starts_with('{') => Some(head.len() + 2),
-            _ => returns.next().filter(|_| returns.next().is_none()),
+        self.work += end - from + self.names.len();
+        let result = match self.text[from..end].split_once("=>") {
+            _ if self.depth > DEEPEST || !self.worth() => None,
+            Some((head, body)) if !body.trim_start().starts_with('{') => {
+                self.at = from + head.len() + 2;
+                self.space(true);
+                Some(self.expression(false).value)
+            }
+            _ => {
+                let mut body = Reader {
+                    at: from,
+                    depth: self.depth + CALLBACK_DEPTH,
+                    names: self.names.clone(),
+                    ..*self
+                };
+                let returns = body.scan(FileId::DETACHED, end).returns;
+                self.work = body.work;
+                returns.into_iter().reduce(|a, b| statements::either(name, a, b))
+            }
         };
-        let result = start.map(|start| {
-            self.at = from + start;
-            self.space(true);
-            self.expression(false)
-        });
         self.at = end;
-        self.work += end - from;
-        result.filter(Node::is_map).map_or(unknown("useFactory"), |it| it.value)
+        result.filter(|it| matches!(it, Value::Map(_))).unwrap_or_else(|| unknown(name))
     }
 
     /// Applies what follows a value and leaves it readable: `as const`, `.freeze`, `.merge(…)`.
@@ -327,6 +345,10 @@ impl<'a> Reader<'a> {
                     self.at += self.rest().find(['>', '\n']).unwrap_or(self.rest().len());
                     while self.take_here(">") {}
                 }
+            } else if let (Language::Python, Value::Text(text)) = (self.language, &value)
+                && let Some(result) = self.text_suffix(text)
+            {
+                value = result;
             } else if self.take_here(".merge(") {
                 let from = self.at;
                 let Given::Call(listed, named) = self.arguments(from, Some(")")) else { return value };
@@ -408,11 +430,21 @@ impl<'a> Reader<'a> {
         if self.peek() == b'=' && !matches!(self.bytes.get(self.at + 1), Some(b'=' | b'>' | b'~')) {
             self.at += 1;
             self.space(self.language == Language::Braces);
-            self.enter_constant_function();
-            return self.worth().then(|| Given::Value(self.expression(false)));
+            return self
+                .worth()
+                .then(|| Given::Value(self.constant_function().unwrap_or_else(|| self.expression(false))));
         }
-        if self.enter_constant_function() {
-            return self.worth().then(|| Given::Value(self.expression(false)));
+        if let Some(sign) = ["+=", "-=", "*=", "/=", "//=", "|="].into_iter().find(|it| self.take_here(it)) {
+            self.space(false);
+            let operand = self.worth().then(|| self.expression(false))?;
+            // An entry stays unknown, because a fix would mistake the operand for its value.
+            let current = self.variable(name).filter(|_| is_identifier(name) || sign == "|=");
+            let value =
+                operate(sign.trim_end_matches('='), current.unwrap_or_else(|| unknown(name)), operand.value);
+            return Some(Given::Value(Node { value, span: operand.span }));
+        }
+        if let Some(object) = self.constant_function() {
+            return Some(Given::Value(object));
         }
         if self.peek() == b'(' {
             let from = self.at;
@@ -432,21 +464,29 @@ impl<'a> Reader<'a> {
         (is_named && self.worth()).then(|| self.arguments(self.at, None))
     }
 
-    /// Moves to the object literal, if a function starts here that has no parameters and only returns one.
-    fn enter_constant_function(&mut self) -> bool {
+    /// The object literal, if a function starts here that only returns one. Its parameters are unknown.
+    fn constant_function(&mut self) -> Option<Node> {
         let before = self.at;
-        if self.language == Language::Braces && self.take_here("()") {
-            if self.take_here(": ") {
-                self.path();
-            }
-            let returns = (self.take("=>") && self.take("(")) || (self.take("{") && self.take("return"));
-            self.space(false);
-            if returns && self.peek() == b'{' {
-                return true;
-            }
+        let rest =
+            self.rest().strip_prefix('(').filter(|_| self.language == Language::Braces && self.worth())?;
+        let parameters = &rest[..rest.find(['(', ')'])?];
+        self.at += 1 + parameters.len();
+        let is_closed = self.take_here(")");
+        if self.take_here(": ") {
+            self.path();
         }
-        self.at = before;
-        false
+        let returns =
+            is_closed && ((self.take("=>") && self.take("(")) || (self.take("{") && self.take("return")));
+        self.space(false);
+        if !returns || self.peek() != b'{' {
+            self.at = before;
+            return None;
+        }
+        let words = parameters.split(|it: char| !it.is_alphanumeric() && it != '_');
+        let shadowed: Vec<_> = words.filter_map(|it| self.names.remove_entry(it)).collect();
+        let object = self.expression(false);
+        self.names.extend(shadowed);
+        Some(object)
     }
 
     /// Whether there is work left: calls within calls are read once for each level.
@@ -535,7 +575,7 @@ impl<'a> Reader<'a> {
         self.space(true);
         if name == "useFactory" {
             let from = self.at;
-            let value = self.returned();
+            let value = self.returned(&name);
             return (Some((name, at)), Node::new(value, from, self.at));
         }
         (Some((name, at)), self.expression(inside))
@@ -589,7 +629,7 @@ impl<'a> Reader<'a> {
     }
 
     fn operation(&mut self, level: usize, inside: bool) -> Value {
-        const SIGNS: [&[&str]; 3] = [&["||", "??", "or "], &["+", "-"], &["**", "*", "//", "/", "%"]];
+        const SIGNS: [&[&str]; 3] = [&["||", "??", "or "], &["+", "-", "| "], &["**", "*", "//", "/", "%"]];
         let Some(signs) = SIGNS.get(level) else { return self.primary(inside) };
         let mut left = self.operation(level + 1, inside);
         loop {
@@ -716,15 +756,24 @@ impl<'a> Reader<'a> {
             "None" | "null" | "nil" | "undefined" => return Value::Null,
             _ => {}
         }
+        if self.language == Language::Braces && name.rsplit('.').next() == Some("map") && self.take_here("(")
+        {
+            let from = self.at;
+            let item = Node::new(self.returned(&name), from, self.at);
+            self.take(",");
+            self.take(")");
+            return if item.is_map() { Value::List(vec![item]) } else { item.value };
+        }
         if matches!(self.peek(), b'(' | b'<') {
             let before = self.at;
             if let Some(Given::Call(listed, named)) = self.given(&name) {
-                let is_constant = self.language == Language::Braces && listed.is_empty();
-                let returned = is_constant
-                    .then(|| self.variable(&name))
-                    .flatten()
-                    .filter(|it| matches!(it, Value::Map(_)));
-                return returned.unwrap_or_else(|| call(&name, listed, &named));
+                // Arguments can override a class's defaults. Pydantic's own options start with an underscore.
+                if self.has_attributes(&name)
+                    && (!listed.is_empty() || named.members().iter().any(|it| !it.name.starts_with('_')))
+                {
+                    return Value::Unknown(format!("{name}(…)"));
+                }
+                return self.result_of(&name, &named).unwrap_or_else(|| call(&name, listed, &named));
             }
             self.at = before;
         }
@@ -777,6 +826,9 @@ fn operate(sign: &str, left: Value, right: Value) -> Value {
             _ => left,
         };
     }
+    if sign.trim_end() == "|" && [&left, &right].iter().any(|it| matches!(it, Value::Map(_))) {
+        return Value::Map([left, right].into_iter().flat_map(|it| spread(Node::new(it, 0, 0))).collect());
+    }
     let (a, b) = match (&left, &right) {
         (Value::Number(a), Value::Number(b)) => (*a, *b),
         (Value::Text(a), Value::Text(b)) if sign == "+" => return Value::Text(format!("{a}{b}")),
@@ -815,6 +867,13 @@ pub(crate) fn call(name: &str, listed: Vec<Node>, named: &Node) -> Value {
         _ if matches!(name, "dict" | "OrderedDict" | "Object.assign" | "Object.freeze") => {
             Value::Map(listed.into_iter().chain([named.clone()]).flat_map(spread).collect())
         }
+        "min" | "max" if name.trim_start_matches("Math.") == last => {
+            let numbers: Option<Vec<_>> = listed.iter().map(Node::thousandths).collect();
+            let numbers = numbers.into_iter().flatten();
+            (if last == "min" { numbers.min() } else { numbers.max() }).map_or(unknown(name), Value::Number)
+        }
+        "strtobool" => listed.first().and_then(Node::truth).map_or(unknown(name), Value::Bool),
+        "Field" | "field" => named_default().or(first).unwrap_or_else(|| unknown(name)),
         "timedelta" if listed.len() > 1 || listed.iter().any(|it| it.thousandths().is_none()) => {
             unknown(name)
         }

@@ -1,14 +1,23 @@
-//! Tracks brackets and Python functions, so that a local variable is not visible outside its block.
+//! Tracks brackets, classes and Python blocks, so that a local variable is not visible outside its block.
 
-use crate::tree::Value;
+use crate::tree::{DEEPEST, Value};
 use std::collections::BTreeMap;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(PartialEq, Eq)]
 enum Block {
     Parentheses,
-    Braces,
+    /// With the name of the class, if this is its body.
+    Braces(Option<String>),
+    /// A Python class, with its indentation.
+    Class(usize, String),
     /// A Python function, with the indentation of its `def`.
-    Function(usize),
+    Function(usize, String),
+}
+
+impl Block {
+    fn class(&self) -> Option<&str> {
+        if let Block::Class(_, name) | Block::Braces(Some(name)) = self { Some(name) } else { None }
+    }
 }
 
 #[derive(Default)]
@@ -17,6 +26,10 @@ pub(super) struct Scopes {
     open: Vec<(Block, usize)>,
     shadowed: Vec<(String, Option<Value>)>,
     indent: usize,
+    /// The indentation of the outermost open Python branch.
+    branch: Option<usize>,
+    /// The class whose body the next brace opens.
+    next_class: Option<String>,
 }
 
 impl Scopes {
@@ -28,13 +41,51 @@ impl Scopes {
         self.shadowed.push((name.to_owned(), previous));
     }
 
-    pub(super) fn enter_function(&mut self) {
-        self.open.push((Block::Function(self.indent), self.shadowed.len()));
+    pub(super) fn in_braces(&self) -> bool {
+        matches!(self.open.last(), Some((Block::Braces(_), _)))
+    }
+
+    pub(super) fn in_branch(&self) -> bool {
+        self.branch.is_some()
+    }
+
+    /// The class whose body is the innermost block.
+    pub(super) fn class(&self) -> Option<&str> {
+        self.open.last()?.0.class()
+    }
+
+    pub(super) fn enclosing_class(&self) -> Option<&str> {
+        self.open.iter().rev().take(DEEPEST as usize).find_map(|it| it.0.class())
+    }
+
+    pub(super) fn function(&self) -> Option<&str> {
+        if let Block::Function(_, name) = &self.open.last()?.0 { Some(name) } else { None }
+    }
+
+    pub(super) fn enter_branch(&mut self) {
+        self.branch.get_or_insert(self.indent);
+    }
+
+    pub(super) fn expect_class(&mut self, name: &str) {
+        self.next_class = Some(name.to_owned());
+    }
+
+    pub(super) fn enter_class(&mut self, name: &str) {
+        self.open.push((Block::Class(self.indent, name.to_owned()), self.shadowed.len()));
+    }
+
+    pub(super) fn enter_function(&mut self, name: &str) {
+        self.open.push((Block::Function(self.indent, name.to_owned()), self.shadowed.len()));
     }
 
     pub(super) fn start_line(&mut self, indent: usize, names: &mut BTreeMap<String, Value>) {
+        if self.in_parentheses() {
+            return;
+        }
         self.indent = indent;
-        while matches!(self.open.last(), Some((Block::Function(outer), _)) if indent <= *outer) {
+        self.branch.take_if(|outer| indent <= *outer);
+        while matches!(self.open.last(), Some((Block::Function(outer, _) | Block::Class(outer, _), _)) if indent <= *outer)
+        {
             self.close(names);
         }
     }
@@ -42,7 +93,7 @@ impl Scopes {
     pub(super) fn punctuation(&mut self, sign: char, names: &mut BTreeMap<String, Value>) {
         match sign {
             '(' => self.open.push((Block::Parentheses, self.shadowed.len())),
-            '{' => self.open.push((Block::Braces, self.shadowed.len())),
+            '{' => self.open.push((Block::Braces(self.next_class.take()), self.shadowed.len())),
             ')' | ';' if self.in_parentheses() => self.close(names),
             '}' => {
                 // A regular expression can leave parentheses open.

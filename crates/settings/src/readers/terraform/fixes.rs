@@ -72,6 +72,7 @@ impl Editor for Fixes<'_> {
 
     fn set_receive_count(&self, queue: &Queue, count: i64) -> Option<Edit> {
         let resource = self.origins.queues.get(queue.name.as_str())?;
+        resource.site.filter(|it| !self.ignores_changes(it.block, "redrive_policy"))?;
         let policy = self.origins.policy(resource, "redrive_policy")?;
         if policy.is_map() {
             return self.replace(resource.site?, policy, RECEIVE_COUNT, &count.to_string());
@@ -90,7 +91,7 @@ impl Editor for Fixes<'_> {
     fn add_queue_dlq(&self, queue: &Queue, remedy: Remedy) -> Option<Patch> {
         let site = self.extensible(self.origins.queues.get(queue.name.as_str())?)?;
         let block = site.block;
-        if self.has_optional_policy(site) {
+        if self.has_optional_policy(site) || self.ignores_changes(block, "redrive_policy") {
             return None;
         }
         if block.kind == "module" {
@@ -144,6 +145,14 @@ impl Fixes<'_> {
         Some(self.text(block.body.attribute(name)?.expression))
     }
 
+    /// Whether Terraform would not apply a change to this argument, so that a fix would only hide the finding.
+    fn ignores_changes(&self, block: &Block, name: &str) -> bool {
+        let lists = block.body.blocks.iter().filter_map(|it| self.argument(it, "ignore_changes"));
+        lists
+            .flat_map(|it| it.split(|it: char| !it.is_alphanumeric() && it != '_'))
+            .any(|it| it == name || it == "all")
+    }
+
     fn is_json(&self, file: FileId) -> bool {
         self.sources.text(file).trim_start().starts_with('{')
     }
@@ -156,7 +165,8 @@ impl Fixes<'_> {
     }
 
     fn set(&self, resource: &Resource, name: &str, value: &str) -> Option<Edit> {
-        let (site, values) = (resource.site?, &resource.values);
+        let (site, values) =
+            (resource.site.filter(|it| !self.ignores_changes(it.block, name))?, &resource.values);
         let member = values.members().iter().rfind(|it| it.name == name);
         let argument = match site.arguments {
             Arguments::Nested if member.is_some() => return self.replace(site, values, name, value),
