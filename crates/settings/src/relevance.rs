@@ -25,6 +25,9 @@ impl FileType {
         Some(match extension {
             "tf" | "tfvars" | "tofu" => Self::Terraform,
             "json" if Self::is_terraform_stem(stem) => Self::Terraform,
+            "template" if Self::of(stem.trim_end_matches(".template")) == Some(Self::Properties) => {
+                Self::Properties
+            }
             "json" | "yaml" | "yml" | "template" => Self::Document,
             "properties" => Self::Properties,
             "py" => Self::Python,

@@ -341,3 +341,9 @@ fn spring_reads_bound_configuration_properties() {
     ];
     assert_eq!(summary(&project(&files)), "no_letters:3");
 }
+
+#[test]
+fn a_properties_template_is_read_as_properties() {
+    let text = "connector.class=a.Sink\ntopics=a\nerrors.tolerance=all\n";
+    assert_eq!(summary(&project(&[("sink.properties.template", text)])), "no_letters");
+}
