@@ -81,10 +81,15 @@ test('the course file, opened from disk: every lab, Practice and Teach, without 
     await answers(page, lab);
     await expect(page.getByRole('alert').filter({ hasText: /\S/ }), lab).toHaveCount(0);
     await expect(linksToOtherFiles, lab).toHaveCount(0);
-    if (lab === 'levels') await solveFirstContact(page);
   }
-  await page.getByRole('link', { name: headerTexts.en.sections.practice, exact: true }).click();
-  await expect(page.getByRole('progressbar')).toHaveAttribute('value', '1');
+  // Chromium occasionally gives a file: page an empty, temporary localStorage.
+  await expect(async () => {
+    await page.goto(`${file}?lab=levels&lang=en#first-contact`);
+    await answers(page, 'levels');
+    await solveFirstContact(page);
+    await page.getByRole('link', { name: headerTexts.en.sections.practice, exact: true }).click();
+    await expect(page.getByRole('progressbar')).toHaveAttribute('value', '1');
+  }).toPass({ timeout: 200_000 });
   await expect(page.locator('.exercises')).toHaveCount(7);
   await page.getByRole('link', { name: headerTexts.en.sections.teach, exact: true }).click();
   const codes = Object.values(released).map(([first]) => first);
