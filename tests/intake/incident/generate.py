@@ -108,8 +108,8 @@ def incident(seed: int, now: datetime, scale: int) -> list[dict[str, Any]]:
             tenant = rng.choice(["north", "south"])
             for copy in range(3 if why == "fixed" and index < TRIPLED * scale else 1):
                 message = {
-                    "MessageId": str(uuid.UUID(int=rng.getrandbits(128), version=4)),
-                    # Shortened, because the triage page ships this export as its sample.
+                    # Both IDs have few random digits, because the triage page ships this export as its sample.
+                    "MessageId": str(uuid.UUID(int=rng.getrandbits(128) >> 80 << 80, version=4)),
                     "ReceiptHandle": f"{rng.getrandbits(192):048x}"[:6],
                     "MD5OfBody": hashlib.md5(body.encode(), usedforsecurity=False).hexdigest(),
                     "Body": body,
