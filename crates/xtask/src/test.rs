@@ -44,30 +44,30 @@ pub(crate) fn test(again: bool) -> Outcome {
         let stamp = Stamp::of_checkout(kind, reads, &[])?.made_with(&[&programs, &skipped, &cold_install]);
         run_kind(kind, &build::with_environment(stamp), again || is_ci(), tests)
     };
-    let native_and_redrive = || {
-        concurrently(
-            &|| unless_passed("native tests", of_the_core, &|| native(postgres.as_deref(), has_systemd)),
-            &brokers::install,
-        )?;
-        let stamp = Stamp::of_checkout(REDRIVE, of_the_core, &[])?.made_with(&[&skipped_brokers()?]);
-        // Skipped native tests may have left an outdated CLI. Their own command rebuilds it without recompiling dependencies.
-        run(native_tests(postgres.as_deref(), has_systemd).arg("--no-run"), COMPILE)?;
-        run_kind(REDRIVE, &stamp, again || is_ci(), &redrive)
-    };
-    // Each side often waits or uses one core.
-    concurrently(&native_and_redrive, &modules::all)?;
-    // Alone, because `npm pack` temporarily rewrites docs that native tests read.
-    build::archive_and_site()?;
-    parts::begin("wasm and page tests");
+    // Each of these often waits or uses one core, so they run side by side.
+    concurrently(
+        &|| unless_passed("native tests", of_the_core, &|| native(postgres.as_deref(), has_systemd)),
+        &|| concurrently(&modules::all, &brokers::install),
+    )?;
+    let skipped_brokers = skipped_brokers()?;
+    let stamp = Stamp::of_checkout(REDRIVE, of_the_core, &[])?.made_with(&[&skipped_brokers]);
+    // Skipped native tests may have left an outdated CLI. Their own command rebuilds it without recompiling dependencies.
+    run(native_tests(postgres.as_deref(), has_systemd).arg("--no-run"), COMPILE)?;
     // The site's modules hold most of what the wasm tests are compiled from.
     let wasm = || {
         unless_passed("wasm tests in Node", of_the_core, &wasm_in_node)?;
         unless_passed("wasm tests in Chromium", of_the_core, &|| wasm_in_chromium(&browsers))
     };
-    concurrently(&wasm, &|| {
-        unless_passed("page tests", |file| !file.starts_with("tests/native/"), &|| page(&browsers, &[]))
-    })?;
-    print!("{skipped}{}", skipped_brokers()?);
+    let wasm_and_page = || {
+        // After the native tests, because `npm pack` temporarily rewrites docs that they read.
+        build::archive_and_site()?;
+        parts::begin("wasm and page tests");
+        concurrently(&wasm, &|| {
+            unless_passed("page tests", |file| !file.starts_with("tests/native/"), &|| page(&browsers, &[]))
+        })
+    };
+    concurrently(&wasm_and_page, &|| run_kind(REDRIVE, &stamp, again || is_ci(), &redrive))?;
+    print!("{skipped}{skipped_brokers}");
     if cold_install.is_empty() {
         println!(
             "skipped: the cold install from a git URL. `DLQ_LAB_COLD_INSTALL=1 cargo xtask test --page git-address` runs it."
