@@ -101,12 +101,12 @@ impl Reader<'_> {
                 ("def", _) if is_python => scopes.enter_function(&name),
                 ("class", _) if is_python => scopes.enter_class(&name),
                 ("class" | "enum" | "object", _) if self.language == Language::Braces => {
-                    scopes.expect_class(&name)
+                    scopes.expect_class(&name);
                 }
                 (_, "if" | "elif" | "else" | "except" | "case")
                     if is_python && preceding(self.text, from).is_empty() =>
                 {
-                    scopes.enter_branch()
+                    scopes.enter_branch();
                 }
                 (_, "return") if is_python || file == FileId::DETACHED => {
                     self.space(false);
@@ -117,11 +117,10 @@ impl Reader<'_> {
                     let value = node.map_or(Value::Null, |it| it.value);
                     match scopes.function() {
                         Some(function) => {
-                            _ = self
-                                .names
+                            self.names
                                 .entry(format!("{function}()"))
                                 .and_modify(|it| *it = Value::Null)
-                                .or_insert(value)
+                                .or_insert(value);
                         }
                         None => body.returns.push(value),
                     }
