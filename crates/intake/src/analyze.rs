@@ -3,6 +3,7 @@
 use crate::compact;
 use crate::decide::evaluate;
 use crate::error::{Error, ErrorKind, Location};
+use crate::id_column;
 use crate::options::Settings;
 use crate::results::Results;
 use crate::{
@@ -42,15 +43,15 @@ pub fn analyze_with_progress<'a>(
     options: &Options,
     progress: &mut dyn FnMut(usize),
 ) -> Result<Analysis<'a>, Error> {
-    let settings = options.resolve()?;
+    let system = options.resolve()?.system;
     let empty = [Input::new("", b"")];
     let open = |input: &Input<'a>| {
-        let export =
-            Export::open(input.bytes, settings.system).map_err(|error| refused(input.name, error))?;
+        let export = Export::open(input.bytes, system).map_err(|error| refused(input.name, error))?;
         Ok(Source { name: input.name.to_owned(), export })
     };
     let inputs = if inputs.is_empty() { &empty } else { inputs };
     let sources = inputs.iter().map(open).collect::<Result<Vec<_>, Error>>()?;
+    let settings = id_column::settings(options, &sources)?;
     let results = Results::read(&sources, &settings, progress)?;
     let selection = results.find(settings.selected)?;
     Ok(Analysis { sources, settings, results, selection })
@@ -64,7 +65,7 @@ pub(crate) fn refused(file: &str, error: ReadError) -> Error {
 #[derive(Debug)]
 pub struct Analysis<'a> {
     sources: Vec<Source<'a>>,
-    settings: Settings,
+    pub(crate) settings: Settings,
     pub(crate) results: Results,
     selection: Range<usize>,
 }
@@ -148,13 +149,13 @@ impl<'a> Analysis<'a> {
         let mut message = self.sources[row.input()].export.message_at(Place { number, ..row.place })?;
         message.place = row.place;
         let (settings, text) = (&self.settings, self.sources[row.input()].export.text());
-        settings.decode(index, &mut message, text);
+        settings.prepare(index, &mut message, text);
         let fields = settings.fields(&message, text);
         let shared = settings.rules.combine(&settings.rules.matching(&fields));
         let scope = settings.scope(index, &fields, &shared);
         let ledger = settings.ledger.as_ref();
         let verdict =
-            evaluate(&message, &settings.policy, &scope, ledger, row.context, row.profile.copies, true);
+            evaluate(&message, &settings.policy, &scope, ledger, row.context, row.profile.batch, true);
         Some(Detail { input: row.input(), message, verdict, inquiry: row.inquiry() })
     }
 
@@ -202,7 +203,7 @@ impl<'a> Analysis<'a> {
     /// # Errors
     /// When an option is invalid. The analysis is then unchanged.
     pub fn update(&mut self, options: &Options) -> Result<(), Error> {
-        let settings = options.resolve()?;
+        let settings = id_column::settings(options, &self.sources)?;
         let results = Results::read(&self.sources, &settings, &mut |_| ())?;
         self.selection = results.find(settings.selected)?;
         (self.settings, self.results) = (settings, results);

@@ -62,6 +62,14 @@ pub(crate) fn of_result(result: &Object<'_>) -> (CallOutcome, Option<Found>) {
     }
 }
 
+/// Whether only its wording marks a failed result as an error.
+pub(crate) fn is_failure_inferred(result: &Object<'_>, error: &str) -> bool {
+    let inner = result.object("result");
+    stated_outcome(result).is_none()
+        && !is_flagged(inner.as_ref().unwrap_or(result))
+        && Object::of(error, "").is_none()
+}
+
 /// The text of an unflagged result whose first sentence reads as an application's own rejection message.
 pub(crate) fn custom_rejection(result: &Object<'_>) -> Option<Found> {
     const WORDS: [&str; 7] =
@@ -135,7 +143,35 @@ fn reads_as_error(text: &str) -> bool {
     let starts = |prefix: &&str| {
         clause.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
     };
-    is_class || clause.contains(" timed out") || ERROR_PREFIXES.iter().any(starts)
+    (is_class || clause.contains(" timed out") || ERROR_PREFIXES.iter().any(starts))
+        && !reports_success(clause)
+}
+
+/// Whether a clause that starts like an error reports a success: "Error report 81 was filed".
+fn reports_success(clause: &str) -> bool {
+    const DONE: [&str; 16] = [
+        "successfully",
+        "successful",
+        "succeeded",
+        "completed",
+        "created",
+        "filed",
+        "sent",
+        "saved",
+        "updated",
+        "deleted",
+        "resolved",
+        "submitted",
+        "logged",
+        "recorded",
+        "retried",
+        "refunded",
+    ];
+    const NEGATIONS: [&str; 9] = ["not", "no", "never", "cannot", "unable", "to", "while", "when", "before"];
+    let words = || clause.split(' ').map(|word| word.trim_end_matches(['.', '!']));
+    let mut before = words().take_while(|word| !DONE.contains(word));
+    words().any(|word| DONE.contains(&word))
+        && !before.any(|word| NEGATIONS.contains(&word) || word.ends_with("n't"))
 }
 
 fn text(object: &Object<'_>, fields: &[&str], depth: usize) -> Option<Found> {

@@ -63,8 +63,11 @@ impl Cause {
                 Cause::EffectHappened
             }
             Reason::HasResult if !is_open => Cause::EffectHappened,
-            Reason::ConflictingRows | Reason::ConflictingRules | Reason::TwoBodies => Cause::Conflict,
-            Reason::SecondCopy => Cause::Duplicate,
+            Reason::ConflictingRows
+            | Reason::ConflictingRules
+            | Reason::TwoBodies
+            | Reason::LedgerOtherBody => Cause::Conflict,
+            Reason::SecondCopy | Reason::NotIndependent => Cause::Duplicate,
             Reason::TooOld | Reason::ProducerExpired | Reason::OlderByItsBody => Cause::Expired,
             Reason::SchemaNotSupported => Cause::UnsupportedSchema,
             Reason::NotFixed => Cause::NotFixed,

@@ -10,13 +10,15 @@
 //! proves the original bytes.
 
 use crate::body::{Body, DigestVerdict, Loss};
+use crate::body_time;
 use crate::families::Again;
 use crate::format::Nature;
-use crate::found::FoundIn;
-use crate::inside::scalar_at;
-use crate::ledger::{Entry, Ledger};
+use crate::history::History;
+use crate::identity::{BatchEvidence, changes_on_redrive, is_own_operation, label, operation_of};
+use crate::ledger::Ledger;
 use crate::message::{Absence, Content, Message};
 use crate::operation::{Candidate, Doubt};
+use crate::path::Target;
 use crate::policy::{Hazard, Obstacle, Policy, Said, Statement};
 use crate::redrives::Sign;
 use crate::scope::Scope;
@@ -103,56 +105,34 @@ impl<'a> Grounds<'a> {
     }
 }
 
-/// The operation id at the chosen path; none when no path is chosen, or nothing stands there.
-pub(crate) fn operation_of(message: &Message, policy: &Policy) -> Option<Candidate> {
-    let path = policy.operation.as_deref()?;
-    let mut there = message.operations.iter().filter(|candidate| candidate.path == path);
-    if let Some(candidate) = there.next() {
-        let is_one = there.all(|other| other.value == candidate.value);
-        let warning = if is_one { candidate.warning } else { Some(Doubt::StandsTwice) };
-        return Some(Candidate { warning, ..candidate.clone() });
-    }
-    let inside =
-        path.strip_prefix("body.").or_else(|| path.strip_prefix("body").filter(|it| it.starts_with('[')))?;
-    let value = scalar_at(message.body()?, inside).filter(|value| !value.is_empty())?;
-    Some(Candidate { value, path: path.to_owned(), found_in: FoundIn::Body, warning: None })
-}
-
 /// Evaluates the redrive gates in order. The first that is not known to pass stops the message.
 ///
-/// A stated body encoding must already be applied ([`Message::answer`]). `copies` is the worst evidence of a side effect among
-/// the copies of the operation. Without `cites`, gate results omit their path and author, which a [`Row`](crate::Row) does not keep.
+/// A stated body encoding must already be applied ([`Message::answer`]). Without `cites`, gate results omit their path and
+/// author, which a [`Row`](crate::Row) does not keep.
 pub(crate) fn evaluate(
     message: &Message,
     policy: &Policy,
     scope: &Scope,
     ledger: Option<&Ledger>,
     context: BatchContext,
-    copies: Option<Reason>,
+    batch: BatchEvidence,
     cites: bool,
 ) -> Verdict {
     let said = &scope.statement;
-    let BatchContext { sibling, waiting } = context;
     let operation = operation_of(message, policy);
-    let entry = operation.as_ref().and_then(|operation| ledger?.of(&operation.value));
+    let is_own = is_own_operation(operation.as_ref(), scope);
+    let operation = operation.filter(|_| !is_own);
+    let id = operation.as_ref().map(|it| it.value.as_str());
+    let history = ledger.map(|it| History::new(it, message, id, policy)).unwrap_or_default();
+    let batch = BatchEvidence { in_other_queue: batch.in_other_queue || history.in_other_queue, ..batch };
     // The later of the two: nobody ends a window by a word.
-    let last_sent = said.last_sent.as_ref().map(|said| said.value).max(entry.and_then(|entry| entry.last));
-    let (redrives, budget_grounds) = redrives(message, policy, said, entry.map(|entry| entry.redrives));
+    let last_sent = said.last_sent.as_ref().map(|said| said.value).max(history.entry.and_then(|it| it.last));
+    let (redrives, budget_grounds) = redrives(message, policy, said, history.entry.map(|it| it.redrives));
     let (state, state_grounds) = dead(message, said);
     let (approved, approval_grounds) = approval(message, said);
     let (fixed, supported, remediation_grounds) = remediation(message, policy, said, last_sent);
-    let is_pending = ledger.zip(operation.as_ref()).is_some_and(|(ledger, id)| ledger.is_pending(&id.value));
-    let (effect_known, effect_grounds) = effect(message, scope, is_pending);
-    let is_leftover = entry.is_some_and(|entry| is_leftover(message, policy, entry));
-    let ledger_hold = match ledger.zip(operation.as_ref()) {
-        _ if is_leftover && is_pending => Some(Reason::RedrivePending),
-        _ if is_leftover => Some(Reason::AlreadyRedriven),
-        Some((ledger, id)) if entry.is_none() && ledger.has_similar(&id.value, message) => {
-            Some(Reason::LedgerSimilarId)
-        }
-        _ => None,
-    };
-    let was_sent_again = !is_leftover && matches!(redrives, Fact::Known(1..));
+    let (effect_known, effect_grounds) = effect(message, scope, history.is_pending);
+    let was_sent_again = !history.is_leftover && matches!(redrives, Fact::Known(1..));
     let (age, ttl, age_grounds) = age_in_scope(message, policy, scope, was_sent_again);
     let (redrives, budget_grounds) =
         if ledger.is_some_and(|it| it.is_incomplete) && budget_grounds.why != Reason::BudgetUsedUp {
@@ -160,7 +140,10 @@ pub(crate) fn evaluate(
         } else {
             (redrives, budget_grounds)
         };
-    let (intact_id, id_grounds) = identity(operation.as_ref(), policy, said);
+    let (intact_id, id_grounds) = match scope.idempotent.as_ref().filter(|_| is_own) {
+        Some(idempotent) => (Fact::Known(true), Grounds::given(Reason::IdempotentConsumer, idempotent)),
+        None => identity(operation.as_ref(), policy, said),
+    };
     let (intact_body, body_grounds) = body(message, scope, was_sent_again);
     let mut evidence = Evidence {
         state,
@@ -188,18 +171,30 @@ pub(crate) fn evaluate(
         Gate::Body => &body_grounds,
         Gate::RedriveBudget => &budget_grounds,
     };
+    let independent = scope.independent.as_ref();
     let grounds = REDRIVE_GATES.map(|gate| {
-        let hold = scope.conflict(gate).map(|why| Grounds::supplied(why, None)).or_else(|| {
-            ledger_hold
-                .filter(|_| gate == Gate::RedriveBudget)
-                .map(|why| Grounds::supplied(why, Some("ledger")))
-        });
-        let duplicate = sibling.fails(gate, hold.unwrap_or(*own(gate)).why, copies);
+        let hold = scope.conflict(gate).map(|why| Grounds::supplied(why, None));
+        let hold = hold.or_else(|| Some(Grounds::supplied(history.holds(gate, policy)?, Some("ledger"))));
+        let duplicate = context.sibling.fails(gate, hold.unwrap_or(*own(gate)).why, batch.copies);
         let hold = duplicate.map(|why| Grounds::shown(why, operation_path(operation.as_ref()))).or(hold);
+        let mut grounds = hold.unwrap_or(*own(gate));
         if hold.is_some() {
             fail(&mut evidence, gate);
+        } else if let Some((passes, why)) = batch.holds(gate, independent.map(|it| it.value))
+            && gate.holds(&evidence) == Fact::Known(true)
+        {
+            let fact = if gate == Gate::Identity {
+                &mut evidence.operation_id_intact
+            } else {
+                &mut evidence.effect_known
+            };
+            *fact = passes.map_or(Fact::Unknown, Fact::Known);
+            grounds = passes.and(independent).map_or(Grounds::unknown(why), |it| Grounds::given(why, it));
+        } else if let Some(independent) =
+            independent.filter(|_| gate == Gate::Identity && batch.in_other_queue)
+        {
+            grounds.said = grounds.said.or(Grounds::given(grounds.why, independent).said);
         }
-        let grounds = hold.unwrap_or(*own(gate));
         if cites { grounds } else { Grounds { path: None, said: None, ..grounds } }
     });
     let (gates, stopped) = gate_results(&evidence, &grounds);
@@ -214,13 +209,21 @@ pub(crate) fn evaluate(
         hold_code: stopped.map(|gate| gate.reason().code()),
         operation: operation.map(|operation| operation.value),
         age_seconds: created.map(|created| (policy.now.saturating_sub(created)).div_euclid(MICROS)),
-        deadline: deadline(message, policy, created),
+        deadline: deadline(
+            message,
+            policy,
+            scope,
+            [created, history.lineage.map(|(_, first_sent)| first_sent)],
+        ),
         created,
         redrives: known,
         redrives_after: known.filter(|_| stopped.is_none()).map(|redrives| redrives.saturating_add(1)),
         redrive_budget: policy.redrive_budget,
         deletion: deletion(message, policy),
-        waiting,
+        waiting: context.waiting,
+        label: (is_own && cites)
+            .then(|| history.lineage.map_or_else(|| label(message), |(id, _)| id.to_owned())),
+        independent_queues: independent.is_some_and(|it| it.value),
     }
 }
 
@@ -265,44 +268,24 @@ fn fail(evidence: &mut Evidence, gate: Gate) {
     }
 }
 
-/// Whether the operation was redriven and nothing shows that it failed again. Such a copy is held even if budget is left.
-fn is_leftover(message: &Message, policy: &Policy, entry: Entry) -> bool {
-    if message.redrives.known.unwrap_or(0) >= u64::from(entry.redrives) {
-        return false;
-    }
-    let times = [&message.clocks.created, &message.clocks.dead_lettered, &message.clocks.last_attempt];
-    match entry.last {
-        Some(redriven) => times.into_iter().flatten().all(|time| time.micros_since_epoch < redriven),
-        None => policy.redrive_budget.is_some_and(|budget| entry.redrives >= budget),
-    }
-}
-
 /// The first instant at which the Age gate would hold the message.
-fn deadline(message: &Message, policy: &Policy, created: Option<i64>) -> Option<i64> {
-    let created = created
-        .into_iter()
-        .chain(message.body_time.as_ref().filter(|_| is_resent(message)).map(|it| it.0))
-        .min();
+fn deadline(message: &Message, policy: &Policy, scope: &Scope, known: [Option<i64>; 2]) -> Option<i64> {
+    let in_body = body_time::earliest(message, scope, policy.now).map(|(at, _)| at);
+    let created = known.into_iter().flatten().chain(in_body).min();
     let by_age = created.zip(policy.ttl_seconds).map(|(at, ttl)| at.saturating_add(i64::from(ttl) * MICROS));
     let expiry =
         message.expires_at.as_ref().filter(|it| it.trap != Some(Trap::NotObservedInTheDeadLetterQueue));
     by_age.into_iter().chain(expiry.map(|it| it.micros_since_epoch)).min()
 }
 
-/// Whether the broker's timestamp is later than a time in the body.
-fn is_resent(message: &Message) -> bool {
-    message.warnings.iter().any(|it| it.code == WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY)
-}
-
-/// When the broker deletes it: as the export says, or from the queue's retention where the system's rule is known.
+/// When the broker deletes it: the earlier of what the export says and what follows from the stated retention period.
 fn deletion(message: &Message, policy: &Policy) -> Option<Deletion> {
-    let of = |at: i64, path: &str| Deletion { at, is_past: at <= policy.now, path: path.to_owned() };
-    if let Some(shown) = &message.clocks.broker_deletes {
-        return Some(of(shown.micros_since_epoch, &shown.source));
-    }
-    let retention = i64::from(policy.retention_seconds?) * MICROS;
-    let sent = message.kept_since.as_ref()?;
-    Some(of(sent.micros_since_epoch.saturating_add(retention), &sent.source))
+    let shown = message.clocks.broker_deletes.as_ref().map(|it| (it.micros_since_epoch, &it.source));
+    let derived = policy.retention_seconds.zip(message.kept_since.as_ref()).map(|(retention, sent)| {
+        (sent.micros_since_epoch.saturating_add(i64::from(retention) * MICROS), &sent.source)
+    });
+    let (at, path) = shown.into_iter().chain(derived).min_by_key(|(at, _)| *at)?;
+    Some(Deletion { at, is_past: at <= policy.now, path: path.clone() })
 }
 
 /// Gate 2: a rejection in the export outweighs a stated approval.
@@ -492,13 +475,19 @@ fn age_in_scope<'a>(
     scope: &'a Scope,
     was_sent_again: bool,
 ) -> (Fact<i64>, Fact<i64>, Grounds<'a>) {
-    let (age, ttl, grounds) = age(message, policy, &scope.statement, was_sent_again);
+    let (age, ttl, grounds) = age(message, policy, scope, was_sent_again);
     match scope.created_path.as_ref().map(|it| it.value.text.as_str()) {
         Some(path) if scope.statement.created.is_none() && age.is_below(ttl) != Fact::Known(false) => {
             (Fact::Unknown, ttl, Grounds::shown(Reason::CreationUnknown, path).of_unknown())
         }
         Some(path) if scope.is_created_from_path && grounds.said.is_some() => {
-            let shown = Grounds::shown(grounds.why, path);
+            let is_dead_letter_time =
+                scope.created_path.as_ref().is_some_and(|it| it.value.target == Target::DeadLetterTime);
+            let is_lower_bound = is_dead_letter_time && grounds.why == Reason::Young;
+            let shown = Grounds::shown(
+                if is_lower_bound { Reason::YoungSinceDeadLettered } else { grounds.why },
+                path,
+            );
             (age, ttl, if age == Fact::Unknown { shown.of_unknown() } else { shown })
         }
         _ => (age, ttl, grounds),
@@ -509,9 +498,10 @@ fn age_in_scope<'a>(
 fn age<'a>(
     message: &'a Message,
     policy: &Policy,
-    said: &'a Statement,
+    scope: &'a Scope,
     was_sent_again: bool,
 ) -> (Fact<i64>, Fact<i64>, Grounds<'a>) {
+    let said = &scope.statement;
     let ttl = policy.ttl_seconds.map_or(Fact::Unknown, |ttl| Fact::Known(i64::from(ttl) * MICROS));
     // The producer's own limit holds, whatever the policy says; but where a queue does not look at it among the dead letters, it
     // may be the queue's own setting: there the age decides.
@@ -541,7 +531,8 @@ fn age<'a>(
     }
     if let Fact::Known(ttl) = ttl
         && age < ttl
-        && let Some(path) = older_inside(message, said, policy.now.saturating_sub(ttl))
+        && let Some((at, path)) = body_time::earliest(message, scope, policy.now)
+        && at <= policy.now.saturating_sub(ttl)
     {
         return (Fact::Unknown, Fact::Known(ttl), Grounds::shown(Reason::OlderByItsBody, path).of_unknown());
     }
@@ -556,12 +547,6 @@ fn age<'a>(
     (Fact::Known(age), ttl, grounds)
 }
 
-/// The path of a time in the body that is not later than `limit`, and contradicts the broker's timestamp or a stated creation time.
-fn older_inside<'a>(message: &'a Message, said: &Statement, limit: i64) -> Option<&'a str> {
-    let (at, path) = message.body_time.as_ref().filter(|_| is_resent(message) || said.created.is_some())?;
-    (*at <= limit).then_some(path.as_str())
-}
-
 /// Gate 6: the operation id is the original one, and stays so.
 fn identity<'a>(
     operation: Option<&Candidate>,
@@ -574,11 +559,7 @@ fn identity<'a>(
     let Some(operation) = operation.filter(|it| !it.value.trim().is_empty()) else {
         return (Fact::Known(false), Grounds::shown(Reason::IdNotThere, path.as_str()));
     };
-    let changes = matches!(
-        operation.warning,
-        Some(Doubt::ChangesOnRedrive | Doubt::ChangesOnEdit | Doubt::ReplacedOnTheMove)
-    );
-    if changes {
+    if changes_on_redrive(operation.warning) {
         return (Fact::Known(false), Grounds::shown(Reason::IdChangesOnRedrive, path.as_str()));
     }
     if operation.warning == Some(Doubt::StandsTwice) {

@@ -193,9 +193,9 @@ fn default_columns(joins: &[Join]) -> Vec<Column> {
     let mut columns =
         Vec::from(own.map(|(path, is_optional)| Column::new(Path::of_message(path), is_optional)));
     for (join, file) in joins.iter().enumerate() {
-        for (column, path) in file.paths().iter().enumerate().take(MAX_JOINED_COLUMNS) {
+        for (column, path) in file.data_columns().take(MAX_JOINED_COLUMNS) {
             columns.push(Column::new(
-                Path { text: path.clone(), target: Target::Column { join, column } },
+                Path { text: path.to_owned(), target: Target::Column { join, column } },
                 true,
             ));
         }

@@ -3,8 +3,10 @@
 //! One pass over the characters without recursion, so that neither size nor depth of a body costs more than its length.
 
 use crate::body::{Body, Loss};
+use crate::body_time::BodyTime;
 use crate::compact;
 use crate::json::{Node, Object, duplicates};
+use crate::local_time::Readings;
 use crate::message::Content;
 use crate::message::MIN_PLAUSIBLE_TIME;
 use crate::recognize::Carried;
@@ -100,16 +102,16 @@ pub(crate) fn look(record: &mut Message, carried: Option<Carried<'_>>) {
     record.schemas.splice(0..0, schemas);
     let created = record.clocks.created.as_ref();
     if let Some(created) = created.filter(|_| record.system == System::SQS)
-        && let Some((_, path)) = inside
+        && let Some(time) = inside
             .times
             .iter()
-            .min_by_key(|(at, _)| *at)
-            .filter(|(at, _)| at + A_MINUTE < created.micros_since_epoch)
+            .min_by_key(|it| it.earliest)
+            .filter(|it| it.earliest + A_MINUTE < created.micros_since_epoch)
     {
-        let path = path.clone();
-        record.warn(WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY, path);
+        record.warn(WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY, time.path.clone());
     }
-    record.body_time = inside.times.into_iter().filter(|(at, _)| *at >= MIN_PLAUSIBLE_TIME).min();
+    record.body_times = inside.times;
+    record.body_times.retain(|it| it.earliest >= MIN_PLAUSIBLE_TIME);
 }
 
 /// Whether an object has at its top what a program calls its operation or its schema: an export has that in its body only.
@@ -194,7 +196,7 @@ pub(crate) struct Inside {
     operations: Vec<(usize, usize, Found)>,
     /// By depth, then by the likelihood of the name.
     schemas: Vec<(usize, usize, Found)>,
-    times: Vec<(i64, String)>,
+    times: Vec<BodyTime>,
     doubled: Vec<String>,
 }
 
@@ -276,9 +278,11 @@ impl<'a> Parts<'a> for Pass<'a> {
         if name.among(&TIMES).is_some()
             && self.inside.times.len() < MOST
             && self.is_near()
-            && let Some((micros, _)) = read_time(&value())
+            && let Some((earliest, latest)) = read_time(&value())
+                .map(|(at, _)| (at, at))
+                .or_else(|| Readings::of(&value()).map(|it| (it.earliest, it.latest)))
         {
-            self.inside.times.push((micros, self.path()));
+            self.inside.times.push(BodyTime { earliest, latest, path: self.path() });
         }
     }
 

@@ -1,7 +1,8 @@
-//! Evidence files: CSV whose first column is an operation ID or a message ID.
+//! Evidence files: CSV with a column of operation IDs or message IDs.
 
-use crate::compact;
+use crate::Notice;
 use crate::error::{Error, ErrorKind, Location};
+use crate::join_header::Layout;
 use crate::similar_id::{SPREADSHEET_DIGITS, is_scientific, spreadsheet_forms};
 use csv::{ReaderBuilder, StringRecord};
 use scanner::Input;
@@ -11,23 +12,35 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
+/// Names of a column that numbers the rows. Its values could equal numeric IDs.
+const ROW_COUNTERS: [&str; 7] = ["#", "no", "no.", "row", "line", "index", "ลำดับ"];
+
 /// An evidence file. The column `status` of `provider.csv` becomes the path `provider.status`.
 ///
 /// It deserializes from `{name, text}`. Clones share the rows.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Join {
+    /// The input's name, for errors.
+    input: String,
     file: String,
     name: String,
-    id_header: String,
-    /// The path of each named column after the first.
+    /// The path of each named column.
+    columns: Vec<String>,
+    /// Those paths, without the ID column's.
     paths: Vec<String>,
+    id_column: usize,
+    is_id_column_chosen: bool,
+    header_line: u32,
+    /// The first cell of each line above the header.
+    skipped: Vec<String>,
     /// Sorted by ID.
     rows: Arc<[JoinRow]>,
 }
 
-#[derive(PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 struct JoinRow {
     id: Box<str>,
+    /// One per named column. That of the ID column is moved to `id`.
     cells: Box<[Box<str>]>,
     line: u32,
 }
@@ -36,10 +49,11 @@ struct JoinRow {
 pub(crate) type MatchedRows = [Range<usize>; 2];
 
 impl Join {
-    /// Reads CSV with a header row, in UTF-8 or UTF-16, separated by commas, semicolons, tabs or pipes.
+    /// Reads CSV with a header row, in UTF-8 or UTF-16, separated by commas, semicolons, tabs or pipes. Lines above the header
+    /// are skipped. The analysis finds and checks the ID column, since that needs the export.
     ///
     /// # Errors
-    /// When it is a workbook or malformed, or a spreadsheet has turned an ID into scientific notation.
+    /// When it is a workbook or malformed.
     pub fn parse(input: Input<'_>) -> Result<Self, Error> {
         let error = |kind, detail: &str, line| Error::new(kind, detail).at(Location::new(input.name, line));
         let file = input.name.rsplit(['/', '\\']).next().unwrap_or_default();
@@ -53,40 +67,103 @@ impl Join {
             return Err(error(ErrorKind::JoinFormat, file, None));
         }
         let text = decoded.text.replace("\r\n", "\n").replace('\r', "\n");
-        let mut records = records(&text);
-        let Some((header_line, header)) = records.next() else {
-            return Err(error(ErrorKind::JoinHeader, file, None));
-        };
+        let no_header = |line| error(ErrorKind::JoinHeader, file, line);
+        let layout = Layout::of(&text).ok_or_else(|| no_header(None))?;
+        let mut records = records(&text, &layout);
+        let (header_line, header) = records.next().ok_or_else(|| no_header(None))?;
         let malformed = |line: u32| error(ErrorKind::JoinRow, &line.to_string(), Some(line));
         let header = header.ok_or_else(|| malformed(header_line))?;
         let header: Vec<&str> = header.iter().map(clean).collect();
-        let columns: Vec<usize> = (1..header.len()).filter(|at| !header[*at].is_empty()).collect();
-        let paths: Vec<String> = columns.iter().map(|at| format!("{name}.{}", header[*at])).collect();
-        if header[0].is_empty()
-            || compact::collect::<_, BTreeSet<_>>(paths.iter().map(String::as_str)).len() < paths.len()
-        {
-            return Err(error(ErrorKind::JoinHeader, file, Some(header_line)));
+        let named: Vec<usize> = (0..header.len()).filter(|at| !header[*at].is_empty()).collect();
+        let columns: Vec<String> = named.iter().map(|at| format!("{name}.{}", header[*at])).collect();
+        // A data frame writes its index as a first column without a name.
+        let lacks_id = header.first().is_none_or(|it| it.is_empty()) && named.len() < 2;
+        if lacks_id || columns.iter().collect::<BTreeSet<_>>().len() < columns.len() {
+            return Err(no_header(Some(header_line)));
         }
+        let is_counter = ROW_COUNTERS.iter().any(|it| it.eq_ignore_ascii_case(header[0]));
+        let id_column = usize::from(is_counter && named.len() > 1);
         let mut rows = Vec::new();
         for (line, record) in records {
             let record = record.ok_or_else(|| malformed(line))?;
             let cell = |at| record.get(at).map_or("", clean);
             let is_stray = |at| !cell(at).is_empty() && header.get(at).is_none_or(|it: &&str| it.is_empty());
             // A row with another separator would otherwise be one long ID that matches nothing.
-            let is_unsplit = record.len() == 1 && !columns.is_empty() && cell(0).contains([',', ';', '\t']);
-            if cell(0).is_empty() || is_unsplit || (0..record.len()).any(is_stray) {
+            let is_unsplit = record.len() == 1 && named.len() > 1 && cell(0).contains([',', ';', '\t']);
+            if is_unsplit || (1..record.len()).any(is_stray) {
                 return Err(malformed(line));
             }
-            if is_scientific(cell(0)) {
-                return Err(error(ErrorKind::MangledId, cell(0), Some(line)));
-            }
-            let present = columns.iter().take_while(|at| **at < record.len());
-            let cells = present.map(|at| fold_boolean(cell(*at)).into()).collect();
-            rows.push(JoinRow { id: cell(0).into(), cells, line });
+            let mut cells: Box<[Box<str>]> = named.iter().map(|at| cell(*at).into()).collect();
+            rows.push(JoinRow { id: std::mem::take(&mut cells[id_column]), cells, line });
         }
+        let join = Join {
+            input: input.name.to_owned(),
+            file: file.to_owned(),
+            name: name.to_owned(),
+            columns,
+            paths: Vec::new(),
+            id_column,
+            is_id_column_chosen: false,
+            header_line,
+            skipped: layout.skipped,
+            rows: Arc::default(),
+        };
+        Ok(join.indexed(rows))
+    }
+
+    fn indexed(self, mut rows: Vec<JoinRow>) -> Self {
         rows.sort_by(|a, b| a.id.cmp(&b.id));
-        let id_header = header[0].to_owned();
-        Ok(Join { file: file.to_owned(), name: name.to_owned(), id_header, paths, rows: rows.into() })
+        let paths = self.data_columns().map(|(_, path)| path.to_owned()).collect();
+        Join { paths, rows: rows.into(), ..self }
+    }
+
+    /// The same file, matched by another column.
+    pub(crate) fn with_id_column(&self, id_column: usize) -> Self {
+        let mut rows = self.rows.to_vec();
+        for row in &mut rows {
+            row.cells[self.id_column] = std::mem::take(&mut row.id);
+            row.id = std::mem::take(&mut row.cells[id_column]);
+        }
+        Join { id_column, is_id_column_chosen: true, ..self.clone() }.indexed(rows)
+    }
+
+    pub(crate) fn id_column(&self) -> usize {
+        self.id_column
+    }
+
+    pub(crate) fn may_have_other_id_column(&self) -> bool {
+        !self.is_id_column_chosen && self.columns.len() > 1 && !self.rows.is_empty()
+    }
+
+    /// The columns in which `is_id` accepts a cell.
+    pub(crate) fn columns_with(&self, is_id: impl Fn(&str) -> bool) -> Vec<usize> {
+        let is_match = |cell: &str| !cell.is_empty() && is_id(cell);
+        let has_id = |column: &usize| (0..self.rows.len()).any(|row| is_match(self.cell(row, *column)));
+        (0..self.columns.len()).filter(has_id).collect()
+    }
+
+    /// Fails at the first row whose ID is missing or in scientific notation.
+    pub(crate) fn check_ids(&self) -> Result<(), Error> {
+        let faulty = self.rows.iter().filter(|row| row.id.is_empty() || is_scientific(&row.id));
+        match faulty.min_by_key(|row| row.line) {
+            None => Ok(()),
+            Some(row) if row.id.is_empty() => {
+                Err(self.error(ErrorKind::JoinRow, &row.line.to_string(), row.line))
+            }
+            Some(row) => Err(self.error(ErrorKind::MangledId, &row.id, row.line)),
+        }
+    }
+
+    fn error(&self, kind: ErrorKind, detail: &str, line: u32) -> Error {
+        Error::new(kind, detail).at(Location::new(&self.input, Some(line)))
+    }
+
+    /// Reports an ID column other than the first, and lines above the header.
+    pub(crate) fn notices(&self) -> impl Iterator<Item = Notice> {
+        let column = (self.id_column > 0).then(|| ("id_column", self.columns[self.id_column].clone()));
+        let header = (!self.skipped.is_empty())
+            .then(|| ("skipped_lines", format!("{}:{}", self.file, self.header_line)));
+        column.into_iter().chain(header).map(|(code, subject)| Notice { code, subject })
     }
 
     /// The file name without its directory.
@@ -99,9 +176,27 @@ impl Join {
         &self.name
     }
 
-    /// The path of each column after the first.
+    /// The path of each column other than the ID column.
     pub fn paths(&self) -> &[String] {
         &self.paths
+    }
+
+    pub(crate) fn columns(&self) -> &[String] {
+        &self.columns
+    }
+
+    /// The index and path of each column other than the ID column.
+    pub(crate) fn data_columns(&self) -> impl Iterator<Item = (usize, &str)> + Clone {
+        self.columns.iter().map(String::as_str).enumerate().filter(|(at, _)| *at != self.id_column)
+    }
+
+    /// The column with this path. Case is ignored, unless two columns differ only in case.
+    pub(crate) fn column(&self, path: &str) -> Option<usize> {
+        let mut similar = (0..self.columns.len()).filter(|at| self.columns[*at].eq_ignore_ascii_case(path));
+        self.columns
+            .iter()
+            .position(|it| it == path)
+            .or_else(|| similar.next().filter(|_| similar.next().is_none()))
     }
 
     pub(crate) fn find(&self, id: &str) -> Range<usize> {
@@ -110,7 +205,8 @@ impl Join {
     }
 
     pub(crate) fn cell(&self, row: usize, column: usize) -> &str {
-        self.rows[row].cells.get(column).map_or("", |cell| cell)
+        let row = &self.rows[row];
+        if column == self.id_column { &row.id } else { fold_boolean(&row.cells[column]) }
     }
 
     /// The row that has `id` as a spreadsheet saves it.
@@ -120,9 +216,9 @@ impl Join {
 
     /// The columns whose names suggest a failure reason.
     pub(crate) fn error_columns(&self) -> impl Iterator<Item = usize> {
-        (0..self.paths.len()).filter(|at| {
-            let header = self.paths[*at][self.name.len()..].to_ascii_lowercase();
-            ["error", "exception", "failure", "reason"].iter().any(|word| header.contains(word))
+        self.data_columns().filter_map(|(at, path)| {
+            let header = path[self.name.len()..].to_ascii_lowercase();
+            ["error", "exception", "failure", "reason"].iter().any(|word| header.contains(word)).then_some(at)
         })
     }
 }
@@ -139,16 +235,17 @@ impl<'de> Deserialize<'de> for Join {
     }
 }
 
-/// The records that are not blank, each with its line. A malformed record is `None`.
-fn records(text: &str) -> impl Iterator<Item = (u32, Option<StringRecord>)> {
-    let first = text.lines().find(|line| !line.trim().is_empty()).unwrap_or_default();
-    let declared = first.trim_start_matches('"').strip_prefix("sep=").and_then(|rest| rest.bytes().next());
-    let unquoted: String = first.split('"').step_by(2).collect();
-    let detected = b"\t;,|".iter().copied().find(|it| unquoted.as_bytes().contains(it));
+/// The records from the header on that are not blank, each with its line. A malformed record is `None`.
+fn records<'a>(
+    text: &'a str,
+    layout: &Layout,
+) -> impl Iterator<Item = (u32, Option<StringRecord>)> + use<'a> {
+    let (above, text) = text.split_at(layout.offset);
+    let lines_above = above.matches('\n').count() as u64;
     let mut reader = ReaderBuilder::new()
         .has_headers(false)
         .flexible(true)
-        .delimiter(declared.or(detected).unwrap_or(b','))
+        .delimiter(layout.delimiter)
         .from_reader(text.as_bytes());
     let all = std::iter::from_fn(move || {
         let (start, mut record) = (reader.position().clone(), StringRecord::new());
@@ -158,13 +255,12 @@ fn records(text: &str) -> impl Iterator<Item = (u32, Option<StringRecord>)> {
         }
         let range = usize::try_from(start.byte()).ok()?..usize::try_from(reader.position().byte()).ok()?;
         let raw = text.get(range).unwrap_or_default();
-        let line = start.line() + raw.bytes().take_while(|it| *it == b'\n').count() as u64;
+        let line = lines_above + start.line() + raw.bytes().take_while(|it| *it == b'\n').count() as u64;
         // An unclosed quote swallows the rows after it.
         let is_unclosed = raw.matches('"').count() % 2 == 1 && record.as_slice().contains('\n');
         Some((u32::try_from(line).unwrap_or(u32::MAX), (result.is_ok() && !is_unclosed).then_some(record)))
     });
     all.filter(|(_, record)| record.as_ref().is_none_or(|it| !it.as_slice().trim().is_empty()))
-        .skip(usize::from(declared.is_some()))
 }
 
 /// Removes padding, the quotes that follow padding, and the `="007"` that keeps a number as text.
@@ -188,7 +284,7 @@ pub struct JoinSummary {
     pub name: String,
     /// The file name.
     pub file: String,
-    /// The path of each column after the first.
+    /// The path of each column other than the ID column.
     pub paths: Vec<String>,
     /// The rows below the header.
     pub rows: usize,
@@ -230,7 +326,11 @@ impl<'a> JoinTally<'a> {
     }
 
     pub(crate) fn add(&mut self, ids: [Option<&str>; 2], rows: &MatchedRows, is_conflict: bool) {
-        self.lacks_header |= ids.contains(&Some(&self.join.id_header));
+        // A row that names a message was taken for the header, or skipped above it.
+        let Join { columns, id_column, name, skipped, .. } = self.join;
+        let header = &columns[*id_column][name.len() + 1..];
+        self.lacks_header |=
+            ids.iter().flatten().any(|id| *id == header || skipped.iter().any(|it| it == id));
         self.summary.conflicts += usize::from(is_conflict);
         if rows.iter().all(Range::is_empty) {
             self.summary.unmatched_messages += 1;
@@ -247,15 +347,32 @@ impl<'a> JoinTally<'a> {
     }
 
     fn find_ignoring_case(&self, id: &str) -> Option<usize> {
-        let index =
-            || compact::collect(self.join.rows.iter().map(|row| row.id.to_ascii_lowercase()).zip(0..));
+        let index = || self.join.rows.iter().map(|row| row.id.to_ascii_lowercase()).zip(0..).collect();
         self.by_lowercase_id.get_or_init(index).get(&id.to_ascii_lowercase()).copied()
     }
 
-    pub(crate) fn finish(self) -> Result<JoinSummary, Error> {
-        let at = |line| Location::new(&self.join.file, Some(line));
+    /// Finds rewritten IDs among the unmatched rows. Such a row can contradict another row of the same message.
+    fn compare_unmatched_rows<'i>(&mut self, ids: impl Iterator<Item = &'i str>) {
+        let unmatched = (0..self.is_matched.len()).filter(|at| !self.is_matched[*at]);
+        let unmatched: BTreeMap<_, _> =
+            unmatched.map(|at| (self.join.rows[at].id.to_ascii_lowercase(), at)).collect();
+        if unmatched.is_empty() {
+            return;
+        }
+        let mut lowercase = String::new();
+        for id in ids {
+            id.trim().clone_into(&mut lowercase);
+            lowercase.make_ascii_lowercase();
+            self.recased.extend(unmatched.get(&lowercase));
+            self.mangled.extend(spreadsheet_forms(id).iter().flatten().filter_map(|it| unmatched.get(it)));
+        }
+    }
+
+    /// `ids` are the operation IDs and message IDs of the export.
+    pub(crate) fn finish<'i>(mut self, ids: impl Iterator<Item = &'i str>) -> Result<JoinSummary, Error> {
+        self.compare_unmatched_rows(ids);
         if self.lacks_header {
-            return Err(Error::new(ErrorKind::JoinHeader, &self.join.file).at(at(1)));
+            return Err(self.join.error(ErrorKind::JoinHeader, &self.join.file, 1));
         }
         // A rounded ID is ambiguous even if it equals another message's ID.
         let is_suspect = |row: &&usize| {
@@ -263,12 +380,12 @@ impl<'a> JoinTally<'a> {
                 || self.join.rows[**row].id.len() > SPREADSHEET_DIGITS && self.has_only_rounded_ids()
         };
         if let Some(row) = self.mangled.iter().find(is_suspect).map(|at| &self.join.rows[*at]) {
-            return Err(Error::new(ErrorKind::MangledId, &*row.id).at(at(row.line)));
+            return Err(self.join.error(ErrorKind::MangledId, &row.id, row.line));
         }
         if let Some(row) =
             self.recased.iter().find(|at| !self.is_matched[**at]).map(|at| &self.join.rows[*at])
         {
-            return Err(Error::new(ErrorKind::IdCase, &*row.id).at(at(row.line)));
+            return Err(self.join.error(ErrorKind::IdCase, &row.id, row.line));
         }
         Ok(JoinSummary { matched_rows: self.is_matched.iter().filter(|it| **it).count(), ..self.summary })
     }

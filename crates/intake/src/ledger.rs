@@ -3,7 +3,7 @@
 //! It counts redrives, never attempts.
 
 use crate::error::{Error, ErrorKind, Location};
-use crate::ledger_events::{self, ParseError};
+use crate::ledger_events::{self, Attempt, Attempts, ParseError, State};
 use crate::ledger_line::LineParser;
 use crate::message::Message;
 use crate::similar_id::{SimilarIds, is_scientific};
@@ -51,8 +51,8 @@ pub struct Ledger {
     /// Sorted, each once.
     operations: Vec<(String, Entry)>,
     lines: Vec<Line>,
-    /// The operations that have an intent without a result, sorted.
-    pending: Vec<String>,
+    /// The sends in the script's ledger. A CSV ledger has none.
+    pub(crate) attempts: Attempts,
     /// The redriven operations of a CSV ledger. The script writes IDs exactly.
     redriven: SimilarIds,
     /// The first ID in scientific notation, and its line.
@@ -108,14 +108,13 @@ impl Ledger {
 
     fn from_events(text: &str) -> Result<Self, ParseError> {
         let mut ledger = Ledger::default();
-        for (id, history) in ledger_events::parse(text)? {
-            if history.is_pending() {
-                ledger.pending.push(id.clone());
-            }
+        let attempts = ledger_events::parse(text)?;
+        for group in attempts.by_operation() {
+            let id = &group[0].operation;
             ledger.lines.push(Line { ids: vec![id.clone()], is_prose: false });
-            ledger.operations.push((id, history.entry()));
+            ledger.operations.push((id.clone(), Attempt::total(group.iter())));
         }
-        Ok(ledger)
+        Ok(Ledger { attempts, ..ledger })
     }
 
     fn from_csv(text: &str) -> (Self, Vec<BadLine>) {
@@ -152,7 +151,7 @@ impl Ledger {
             Ledger {
                 operations: operations.collect(),
                 lines,
-                pending: Vec::new(),
+                attempts: Attempts::default(),
                 redriven: SimilarIds::new(entries.iter().filter(|it| it.1.redrives > 0).map(|it| &*it.0)),
                 mangled,
                 is_incomplete: !bad.is_empty(),
@@ -192,7 +191,7 @@ impl Ledger {
 
     /// Whether a send of this operation started and has no recorded result, so that its effect is unknown.
     pub fn is_pending(&self, operation: &str) -> bool {
-        self.pending.binary_search_by(|id| id.as_str().cmp(operation)).is_ok()
+        self.attempts.of(operation).iter().any(|it| it.state == State::Open)
     }
 
     /// Whether an operation that has no entry may be listed under a rewritten ID, or under its message ID.

@@ -8,11 +8,13 @@
 
 use crate::attempts::{Count, Meaning};
 use crate::body::{BodyEncoding, Digest, Loss, standard_base64};
+use crate::body_time::BodyTime;
 use crate::failure::Failure;
 use crate::format::{Nature, System, VariantId};
 use crate::found::{Found, FoundIn};
 use crate::inside;
 use crate::json::{Object, Scalar};
+use crate::local_time::Readings;
 use crate::operation::{Candidate, Doubt};
 use crate::origin::{Origin, Part};
 use crate::redrives::{RedriveSign, Redrives, Sign};
@@ -116,9 +118,15 @@ pub struct Message {
     /// The earliest timestamp in the metadata: the message is at least this old.
     #[serde(skip)]
     pub(crate) earliest_time: Option<Time>,
-    /// The earliest creation time in the body, with its path.
+    /// The creation times in the body.
     #[serde(skip)]
-    pub(crate) body_time: Option<(i64, String)>,
+    pub(crate) body_times: Vec<BodyTime>,
+    /// The fingerprint in an export of `redrive.py`.
+    #[serde(skip)]
+    pub(crate) fingerprint: Option<String>,
+    /// Whether RabbitMQ dead-lettered it for no other reason than expiry.
+    #[serde(skip)]
+    pub(crate) has_only_expired: bool,
 }
 
 /// What a record was before a person said how its tool printed it.
@@ -126,7 +134,7 @@ pub struct Message {
 pub(crate) struct AsRead {
     body: Body,
     key: Option<Found>,
-    body_time: Option<(i64, String)>,
+    body_times: Vec<BodyTime>,
     operations: Vec<Candidate>,
     schemas: Vec<Schema>,
     warnings: Vec<MessageWarning>,
@@ -226,7 +234,9 @@ impl Message {
             vetoes: Vec::new(),
             call_outcome: None,
             earliest_time: None,
-            body_time: None,
+            body_times: Vec::new(),
+            fingerprint: None,
+            has_only_expired: false,
         }
     }
 
@@ -249,10 +259,10 @@ impl Message {
     /// keeps its loss.
     pub fn answer(&mut self, encoding: Option<BodyEncoding>) {
         if let Some(as_read) = self.as_read.take() {
-            let AsRead { body, key, body_time, operations, schemas, warnings } = *as_read;
+            let AsRead { body, key, body_times, operations, schemas, warnings } = *as_read;
             self.body = Content::Body(body);
             self.ordering_key = key;
-            self.body_time = body_time;
+            self.body_times = body_times;
             self.operations = operations;
             self.schemas = schemas;
             self.warnings = warnings;
@@ -265,7 +275,7 @@ impl Message {
         self.as_read = Some(Box::new(AsRead {
             body: std::mem::replace(body, printed),
             key: self.ordering_key.clone(),
-            body_time: self.body_time.clone(),
+            body_times: self.body_times.clone(),
             operations: self.operations.clone(),
             schemas: self.schemas.clone(),
             warnings: self.warnings.clone(),
@@ -350,7 +360,18 @@ impl Message {
         declared: Option<Unit>,
         trap: Option<Trap>,
     ) -> Option<Time> {
-        let Some((micros_since_epoch, unit)) = read_time(&scalar.value) else {
+        let local = || Readings::of(&scalar.value);
+        let Some((micros_since_epoch, unit)) = read_time(&scalar.value).or_else(|| local()?.exact()) else {
+            // Whichever reading is meant, the message is at least as old as the latest.
+            if let Some(Readings { latest, .. }) = local() {
+                let source = scalar.path.clone();
+                self.bound_age(&Time {
+                    micros_since_epoch: latest,
+                    source,
+                    unit: Unit::DateWithoutZone,
+                    trap,
+                });
+            }
             self.warn(WarningCode::NOT_A_TIME, scalar.path.as_str());
             return None;
         };
@@ -363,11 +384,15 @@ impl Message {
             _ => trap,
         };
         let time = Time { micros_since_epoch, source: scalar.path.clone(), unit, trap };
+        self.bound_age(&time);
+        Some(time)
+    }
+
+    fn bound_age(&mut self, time: &Time) {
         let earliest = self.earliest_time.as_ref().map_or(i64::MAX, |it| it.micros_since_epoch);
-        if (MIN_PLAUSIBLE_TIME..earliest).contains(&micros_since_epoch) {
+        if (MIN_PLAUSIBLE_TIME..earliest).contains(&time.micros_since_epoch) {
             self.earliest_time = Some(time.clone());
         }
-        Some(time)
     }
 
     pub(crate) fn count(&mut self, object: &Object<'_>, name: &str, meaning: Meaning) -> Option<u64> {

@@ -2,9 +2,11 @@
 
 use crate::compact;
 use crate::error::{Error, ErrorKind};
-use crate::path::{Field, Fields, HAS_ROW, Path};
+use crate::identity::candidate_at;
+use crate::local_time::Readings;
+use crate::path::{Field, Fields, HAS_ROW, Path, Target};
 use crate::scope::{RuleSet, Scope};
-use crate::{Join, Ledger, Message, Policy, Reason, Said, Statement, System, Terms, read_time};
+use crate::{Join, Ledger, Message, Notice, Policy, Reason, Said, Statement, System, Terms, read_time};
 use lifecycle::Gate;
 use serde::Deserialize;
 use std::borrow::Cow;
@@ -33,6 +35,9 @@ pub struct Options {
     pub statement: Statement,
     /// Statements about one message, by its index from 0. They take precedence over all other statements.
     pub overrides: Vec<(u32, Statement)>,
+    /// The statements of `terms` whose "no" takes precedence over every rule, as on the command line.
+    #[serde(skip)]
+    pub denied: Vec<String>,
 }
 
 /// Validated options, with the terms applied.
@@ -46,7 +51,11 @@ pub(crate) struct Settings {
     pub(crate) joins: Vec<Join>,
     pub(crate) by: Vec<Path>,
     pub(crate) rules: RuleSet,
-    overrides: BTreeMap<usize, Statement>,
+    /// How the evidence files were read.
+    pub(crate) notices: Vec<Notice>,
+    /// The path of the operation ID, if it is outside the body.
+    pub(crate) operation_path: Option<Path>,
+    pub(crate) overrides: BTreeMap<usize, Statement>,
 }
 
 impl Options {
@@ -70,19 +79,27 @@ impl Options {
         if let Some(join) = self.joins.iter().find(|join| !names.insert(join.name())) {
             return Err(Error::new(ErrorKind::JoinName, join.file()));
         }
-        let by = terms
-            .values("by")
-            .iter()
-            .flat_map(|list| list.split(','))
-            .map(str::trim)
-            .filter(|it| !it.is_empty());
-        let by =
-            by.map(|path| Path::resolve(path, &self.joins).map_err(|error| error.at(terms.location("by"))));
+        let resolve =
+            |path, term| Path::resolve(path, &self.joins).map_err(|error| error.at(terms.location(term)));
+        let mut joins = self.joins.clone();
+        for path in terms.items("id-column") {
+            match resolve(path, "id-column")?.target {
+                Target::Column { join, column } => joins[join] = joins[join].with_id_column(column),
+                // A page has the term before it has the file.
+                _ if self.draft => {}
+                _ => return Err(Error::new(ErrorKind::IdColumn, path).at(terms.location("id-column"))),
+            }
+        }
+        let by = terms.items("by").map(|path| resolve(path, "by"));
+        let operation_path =
+            policy.operation.as_deref().map(|path| resolve(path, "operation")).transpose()?;
         Ok(Settings {
-            rules: RuleSet::new(self, policy.now)?,
+            rules: RuleSet::new(self, &joins, policy.now)?,
             by: by.collect::<Result<_, _>>()?,
             terms: terms.clone(),
-            joins: self.joins.clone(),
+            joins,
+            notices: Vec::new(),
+            operation_path: operation_path.filter(|it| it.target != Target::Body),
             policy,
             ledger: self.ledger.clone(),
             system: system.transpose()?,
@@ -100,8 +117,22 @@ impl Settings {
         Fields::new(message, export, &self.policy, &self.joins)
     }
 
-    /// Applies the stated body encoding to the message at `index`. This comes first, since paths read the decoded body.
-    pub(crate) fn decode(&self, index: usize, message: &mut Message, export: &str) {
+    /// Decodes the body of the message at `index`, and reads its operation ID if its reader does not offer that path.
+    pub(crate) fn prepare(&self, index: usize, message: &mut Message, export: &str) {
+        self.decode(index, message, export);
+        if let Some(path) = &self.operation_path
+            && !message.operations.iter().any(|it| it.path == path.text)
+        {
+            let candidate = match self.fields(message, export).get(path) {
+                Field::Text(value) => Some(candidate_at(message, path, value.into_owned())),
+                _ => None,
+            };
+            message.operations.extend(candidate);
+        }
+    }
+
+    /// Applies the stated body encoding. This comes first, since paths read the decoded body.
+    fn decode(&self, index: usize, message: &mut Message, export: &str) {
         let encoding = |statement: &Statement| statement.body_encoding.as_ref().map(|it| it.value);
         let own = self.overrides.get(&index).and_then(encoding);
         message.answer(own.or(encoding(&self.rules.blanket.statement)));
@@ -122,7 +153,7 @@ impl Settings {
         }
         if let Some(path) = &shared.created_path
             && let Field::Text(text) = fields.get(&path.value)
-            && let Some((value, _)) = read_time(&text)
+            && let Some((value, _)) = read_time(&text).or_else(|| Readings::of(&text)?.exact())
         {
             let scope = scope.to_mut();
             if scope.statement.created.as_ref().is_none_or(|stated| value <= stated.value) {

@@ -3,8 +3,13 @@
 use crate::batch::most_common;
 use crate::compact;
 use crate::grouping::GroupKey;
-use crate::path::body_paths;
-use crate::{Analysis, Cause, Effect, GroupValue, JoinSummary, Question, Reason, Row, Selector};
+use crate::identity::is_deduplication_id;
+use crate::path::{body_paths, in_json};
+use crate::terms::EXPECT_UNMATCHED;
+use crate::{
+    Analysis, BlockedGroup, Cause, Effect, FirstDeletion, GroupValue, JoinSummary, Question, Reason, Row,
+    Selector,
+};
 use lifecycle::Gate;
 use serde::Serialize;
 use std::cmp::Reverse;
@@ -54,6 +59,14 @@ pub struct Overview {
     /// Why the Body gate passed for the messages that can be redriven or await approval.
     #[cfg_attr(feature = "types", ts(as = "Vec<(String, usize)>"))]
     pub body_bases: Vec<(Reason, usize)>,
+    /// When the broker deletes the first held message, if that is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub first_deletion: Option<FirstDeletion>,
+    /// The FIFO message groups that held messages block, if there are any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub blocked_groups: Option<Vec<BlockedGroup>>,
 }
 
 /// Messages with the same values at the grouping paths.
@@ -119,7 +132,7 @@ pub struct OpenQuestion {
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "TriageNotice"))]
 #[non_exhaustive]
 pub struct Notice {
-    /// `unknown_path`, `unmatched_rule`, `unmatched_join` or `conflicting_rows`.
+    /// The kind of notice, such as `unknown_path`, `unmatched_rule` or `unconfirmed_file`.
     pub code: &'static str,
     /// The path, the rule's `where` or the file name.
     pub subject: String,
@@ -144,8 +157,17 @@ impl Analysis<'_> {
             by: results.grouping.by.clone(),
             questions: questions(rows),
             operation_path: self.policy().operation.clone(),
-            likely_operation_path: results.likely_operation_path().map(str::to_owned),
-            operation_paths: self.operation_paths(),
+            likely_operation_path: results
+                .likely_operation_path()
+                .map(str::to_owned)
+                .or_else(|| self.id_like_path()),
+            operation_paths: self
+                .operation_paths()
+                .into_iter()
+                .filter(|(it, _)| !is_deduplication_id(it))
+                .collect(),
+            first_deletion: self.first_deletion(),
+            blocked_groups: Some(self.blocked_groups()).filter(|it| !it.is_empty()),
             schemas: counted(rows.iter().filter_map(Row::schema)),
             queues: counted(rows.iter().filter_map(|row| row.profile.queue.as_deref())),
             paths: self.paths(&groups),
@@ -166,14 +188,35 @@ impl Analysis<'_> {
         );
         let rules = self.terms().rules().iter().zip(&results.rule_matches).filter(|(_, count)| **count == 0);
         let joins = results.joins.iter();
-        (paths.into_iter().map(|path| ("unknown_path", path.to_owned())))
+        let replaced_id = self.policy().operation.iter().filter(|path| is_deduplication_id(path));
+        let others = (paths.into_iter().map(|path| ("unknown_path", path.to_owned())))
+            .chain(replaced_id.map(|path| ("deduplication_id", path.clone())))
             .chain(rules.map(|(rule, _)| ("unmatched_rule", rule.selector.to_string())))
             .chain(
                 joins.clone().filter(|it| it.matched_rows == 0).map(|it| ("unmatched_join", it.file.clone())),
             )
             .chain(joins.filter(|it| it.conflicts > 0).map(|it| ("conflicting_rows", it.file.clone())))
-            .map(|(code, subject)| Notice { code, subject })
-            .collect()
+            .filter(|(_, subject)| results.unconfirmed.iter().all(|it| it.subject != *subject))
+            .map(|(code, subject)| Notice { code, subject });
+        results.unconfirmed.iter().chain(&self.settings.notices).cloned().chain(others).collect()
+    }
+
+    /// The evidence files and paths that match no message although a rule depends on them. While there is one, no message
+    /// passes; the term `expect-unmatched` records that it is expected.
+    pub fn unconfirmed(&self) -> &[Notice] {
+        &self.results.unconfirmed
+    }
+
+    /// A body field that is named like an ID, and has mostly distinct values in the first messages.
+    fn id_like_path(&self) -> Option<String> {
+        let samples: Vec<_> =
+            (0..MAX_SAMPLES).filter_map(|index| Some(self.message(index)?.message)).collect();
+        body_paths(samples.first()?).into_iter().find(|path| {
+            let word = path.rsplit(['.', '_', '-']).next().unwrap_or_default();
+            let values = samples.iter().map(|it| in_json(it.body()?.text()?, &path["body".len()..]));
+            (word.ends_with("Id") || ["id", "op", "operation", "uuid"].contains(&word))
+                && values.collect::<Option<BTreeSet<_>>>().is_some_and(|it| it.len() * 2 > samples.len())
+        })
     }
 
     fn group(&self, key: &GroupKey, members: &[usize]) -> MessageGroup {
@@ -243,10 +286,17 @@ fn unanimous<T: PartialEq>(mut values: impl Iterator<Item = Option<T>>) -> Optio
 
 fn questions(rows: &[Row]) -> Vec<OpenQuestion> {
     let mut counts = BTreeMap::new();
-    for question in rows.iter().flat_map(Row::questions) {
-        *counts.entry((question == Question::Approval, question)).or_default() += 1;
+    for (question, reason) in rows.iter().flat_map(Row::questions) {
+        // `Question` is frozen, so these two share a variant and differ in their term.
+        let term = match reason {
+            Reason::IndependenceUnknown => Some("independent-queues"),
+            Reason::UnmatchedInput => Some(EXPECT_UNMATCHED),
+            _ => None,
+        };
+        *counts.entry((question == Question::Approval, question, term)).or_default() += 1;
     }
-    let lacks_schema = |row: &Row| row.schema().is_none() && row.questions().any(|it| it == Question::Schema);
+    let lacks_schema =
+        |row: &Row| row.schema().is_none() && row.questions().any(|(it, _)| it == Question::Schema);
     let term = |question| match question {
         Question::Dead => "dead",
         Question::Approval => "approved",
@@ -264,6 +314,10 @@ fn questions(rows: &[Row]) -> Vec<OpenQuestion> {
     };
     counts
         .into_iter()
-        .map(|((_, question), count)| OpenQuestion { question, term: term(question), count })
+        .map(|((_, question, own), count)| OpenQuestion {
+            question,
+            term: own.unwrap_or_else(|| term(question)),
+            count,
+        })
         .collect()
 }

@@ -1,11 +1,12 @@
-//! The paths that rules, grouping and `created` use, and their values in a message and its evidence rows.
+//! The paths that rules, grouping, `operation` and `created` use, and their values in a message and its evidence rows.
 
-use crate::decide::operation_of;
 use crate::error::{Error, ErrorKind};
+use crate::identity::operation_of;
 use crate::join::{Join, MatchedRows};
 use crate::json::{Node, Object};
 use crate::resend::part;
 use crate::{Candidate, Message, Part, Policy, System};
+use jiff::Timestamp;
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::ops::Range;
@@ -49,6 +50,7 @@ pub(crate) enum Target {
     Queue,
     OperationId,
     MessageId,
+    DeadLetterTime,
     HasRow { join: usize },
     Column { join: usize, column: usize },
     Body,
@@ -67,6 +69,7 @@ impl Path {
             "queue" => Target::Queue,
             "operation_id" => Target::OperationId,
             "message_id" => Target::MessageId,
+            "dead_letter_time" => Target::DeadLetterTime,
             _ if text.starts_with("body.") || text.starts_with("body[") => Target::Body,
             _ => Target::Record,
         };
@@ -80,13 +83,13 @@ impl Path {
             if below(HAS_ROW) == Some(file.name()) {
                 return Some(Target::HasRow { join });
             }
-            Some(Target::Column { join, column: file.paths().iter().position(|path| path == text)? })
+            Some(Target::Column { join, column: file.column(text)? })
         });
         match (joined, joins.iter().find(|file| below(file.name()).is_some())) {
             (Some(target), _) => Ok(Path { text: text.to_owned(), target }),
             (None, Some(file)) => Err(Error::new(
                 ErrorKind::UnknownColumn,
-                format!("{text} ({}: {})", file.file(), file.paths().join(", ")),
+                format!("{text} ({}: {})", file.file(), file.columns().join(", ")),
             )),
             (None, None) => Ok(Path::of_message(text)),
         }
@@ -151,6 +154,14 @@ impl<'a> Fields<'a> {
             Target::Queue => queue(message).map(Cow::from),
             Target::OperationId => self.ids()[0].map(Cow::from),
             Target::MessageId => self.ids()[1].map(Cow::from),
+            Target::DeadLetterTime => match self.in_record(&path.text) {
+                Field::Absent => {
+                    let time = message.clocks.dead_lettered.as_ref().or(message.clocks.last_attempt.as_ref());
+                    time.and_then(|it| Timestamp::from_microsecond(it.micros_since_epoch).ok())
+                        .map(|it| it.to_string().into())
+                }
+                field => return field,
+            },
             Target::HasRow { join } => {
                 Some(if self.rows[join].iter().all(Range::is_empty) { "no" } else { "yes" }.into())
             }
@@ -251,6 +262,11 @@ pub(crate) fn body_paths(message: &Message) -> Vec<String> {
             object.members().filter_map(|(name, node)| node.scalar().map(|_| object.path_of(name)))
         })
         .collect()
+}
+
+/// The value at a path inside a JSON text, such as `.order['a.b']`.
+pub(crate) fn in_json<'a>(text: &'a str, path: &str) -> Option<Cow<'a, str>> {
+    descend(Node::of(text)?, path)
 }
 
 /// The member named by the first segment of `path`, as `.name` or `['name']`, and the rest of the path.

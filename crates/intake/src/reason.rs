@@ -138,6 +138,12 @@ reasons! {
         Unedited = "unedited" => BodyIsTheOriginal,
         Edited = "edited" => BodyIsAnother,
         LedgerSimilarId = "ledger_similar_id" => LedgerBelowTheEvidence,
+        IndependenceUnknown = "independence_unknown" => SecondCopy,
+        NotIndependent = "not_independent" => SecondCopy,
+        IdempotentConsumer = "idempotent_consumer" => IdStays,
+        LedgerOtherBody = "ledger_other_body" => TwoBodies,
+        UnmatchedInput = "unmatched_input" => EffectUnknown,
+        YoungSinceDeadLettered = "young_since_dead_lettered" => Young,
     }
 }
 

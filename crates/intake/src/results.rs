@@ -1,10 +1,13 @@
 //! The single pass of an analysis: decides on each message, and keeps its row and the totals.
 
 use crate::analyze::refused;
-use crate::decide::{evaluate, operation_of};
+use crate::decide::evaluate;
 use crate::error::{Error, ErrorKind};
 use crate::families::tool_calls::THREAD;
 use crate::grouping::{Grouper, Grouping};
+use crate::identity::{
+    BatchEvidence, changes_on_redrive, is_deduplication_id, is_own_operation, operation_of,
+};
 use crate::intern::Interner;
 use crate::join::JoinTally;
 use crate::options::Settings;
@@ -13,9 +16,10 @@ use crate::question::GateState;
 use crate::row::Profile;
 use crate::scope::Scope;
 use crate::siblings::{BatchContext, Fingerprint, compare, copies};
+use crate::unmatched;
 use crate::{
-    Broken, Doubt, ExportSummary, JoinSummary, Message, Place, ReadErrorCode, Reason, Row, Source,
-    Unreadable, WarningCode,
+    Broken, Broker, Doubt, ExportSummary, JoinSummary, Message, Notice, Place, ReadErrorCode, Reason, Row,
+    Source, Unreadable, WarningCode,
 };
 use lifecycle::Gate;
 use std::cmp::Reverse;
@@ -44,6 +48,10 @@ pub(crate) struct Results {
     pub(crate) rule_matches: Vec<usize>,
     /// The paths in the terms at which no message has a value.
     pub(crate) unknown_paths: Vec<String>,
+    /// The files and paths that match nothing, and hold every message until that is recorded as expected.
+    pub(crate) unconfirmed: Vec<Notice>,
+    /// When the broker deletes each row's message: `i64::MAX` if unknown, and absent after the last that is known.
+    pub(crate) deletions: Vec<i64>,
 }
 
 /// What the messages show about a candidate path of the operation ID.
@@ -102,11 +110,7 @@ impl Results {
     pub(crate) fn likely_operation_path(&self) -> Option<&str> {
         let stable = self.operation_paths.iter().filter(|(path, it)| {
             // Every call of a conversation has the same thread.
-            !path.ends_with(THREAD)
-                && !matches!(
-                    it.doubt,
-                    Some(Doubt::ChangesOnRedrive | Doubt::ChangesOnEdit | Doubt::ReplacedOnTheMove)
-                )
+            !path.ends_with(THREAD) && !changes_on_redrive(it.doubt) && !is_deduplication_id(path)
         });
         let best = stable.min_by_key(|(_, it)| {
             (
@@ -142,6 +146,8 @@ struct Pass<'a> {
     /// Each evidence file and column that can explain a failure.
     error_columns: Vec<(usize, usize)>,
     unseen_paths: Vec<&'a Path>,
+    /// Whether a message has a value at the operation ID path.
+    has_operation: bool,
 }
 
 impl<'a> Pass<'a> {
@@ -160,13 +166,14 @@ impl<'a> Pass<'a> {
                 .flat_map(|(join, file)| file.error_columns().map(move |column| (join, column)))
                 .collect(),
             unseen_paths: settings.rules.paths.iter().collect(),
+            has_operation: false,
         }
     }
 
     fn push(&mut self, input: usize, mut message: Message, export: &str, results: &mut Results) {
         let (settings, index) = (self.settings, results.rows.len());
         let Settings { policy, rules, ledger, .. } = settings;
-        settings.decode(index, &mut message, export);
+        settings.prepare(index, &mut message, export);
         let fields = settings.fields(&message, export);
         self.grouper.push(&fields);
         self.unseen_paths.retain(|path| matches!(fields.get(path), Field::Absent | Field::NoRow));
@@ -182,8 +189,19 @@ impl<'a> Pass<'a> {
         }
         let shared = self.scopes.entry(matching).or_insert_with_key(|it| rules.combine(it));
         let scope = settings.scope(index, &fields, shared);
-        let verdict =
-            evaluate(&message, policy, &scope, ledger.as_ref(), BatchContext::default(), None, false);
+        let verdict = evaluate(
+            &message,
+            policy,
+            &scope,
+            ledger.as_ref(),
+            BatchContext::default(),
+            BatchEvidence::default(),
+            false,
+        );
+        if let Some(deletion) = &verdict.deletion {
+            results.deletions.resize(index, i64::MAX);
+            results.deletions.push(deletion.at);
+        }
         let has_joined_error = self
             .error_columns
             .iter()
@@ -202,7 +220,9 @@ impl<'a> Pass<'a> {
             redrives: verdict.redrives,
             fixed: scope.stated_fix(),
             effect: scope.stated_effect(),
-            copies: None,
+            independent: scope.independent.as_ref().map(|it| it.value),
+            batch: BatchEvidence::default(),
+            is_fifo: message.ordering_key.is_some() && message.broker() == Some(Broker::Sqs),
             system: message.system,
             queue: queue(&message).map(|name| strings.intern(name)),
             warnings: message
@@ -212,9 +232,12 @@ impl<'a> Pass<'a> {
                 .map(|it| (it.code.as_str(), strings.intern(&it.path)))
                 .collect(),
         };
+        let operation = operation_of(&message, policy);
+        let is_own = is_own_operation(operation.as_ref(), &scope);
+        self.has_operation |= operation.is_some();
         results.rows.push(Row {
             place: message.place,
-            fingerprint: Fingerprint::new(&message, operation_of(&message, policy), strings),
+            fingerprint: Fingerprint::new(&message, operation, is_own, strings),
             message_id: message.broker_id.map(|id| id.value.into()),
             created: verdict.created,
             context: BatchContext::default(),
@@ -247,9 +270,11 @@ impl<'a> Pass<'a> {
         }) {
             return Err(Error::new(ErrorKind::UnknownField, &path.text).at(terms.location("rules")));
         }
-        results.joins = self.joins.into_iter().map(JoinTally::finish).collect::<Result<_, _>>()?;
+        let ids = || results.rows.iter().flat_map(|row| [row.operation(), row.message_id()]).flatten();
+        results.joins = self.joins.into_iter().map(|it| it.finish(ids())).collect::<Result<_, _>>()?;
+        results.unconfirmed = unmatched::unconfirmed(self.settings, &results, &self.unseen_paths);
         results.unknown_paths = self.unseen_paths.iter().map(|path| path.text.clone()).collect();
-        if results.rows.iter().all(|row| row.operation().is_none()) {
+        if !self.has_operation {
             results.unknown_paths.extend(policy.operation.clone());
         }
         let (grouping, groups) = self.grouper.finish();
@@ -260,9 +285,17 @@ impl<'a> Pass<'a> {
         let fingerprints: Vec<_> = results.rows.iter().map(|row| &row.fingerprint).collect();
         let copies = copies(&fingerprints);
         let contexts = compare(&fingerprints, &copies);
-        let evidence = evidence_of_copies(&results.rows, &copies, rules.has_effect_rules());
-        for ((row, context), copies) in results.rows.iter_mut().zip(contexts).zip(evidence) {
-            row.set_context(context, copies, &mut self.profiles);
+        let has_unmatched_input = !results.unconfirmed.is_empty();
+        let mut evidence: Vec<_> =
+            evidence_of_copies(&results.rows, &copies.at_one_consumer, rules.has_effect_rules())
+                .into_iter()
+                .map(|copies| BatchEvidence { copies, in_other_queue: false, has_unmatched_input })
+                .collect();
+        for at in copies.at_several {
+            evidence[at].in_other_queue = true;
+        }
+        for ((row, context), batch) in results.rows.iter_mut().zip(contexts).zip(evidence) {
+            row.set_context(context, batch, &mut self.profiles);
         }
         Ok(results)
     }

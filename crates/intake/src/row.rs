@@ -1,6 +1,7 @@
 //! The compact summary that an analysis keeps for each message.
 
 use crate::body::hexadecimal;
+use crate::identity::BatchEvidence;
 use crate::intern::Interner;
 use crate::question::GateState;
 use crate::siblings::{BatchContext, Fingerprint};
@@ -33,8 +34,10 @@ pub(crate) struct Profile {
     pub(crate) redrives: Option<u32>,
     pub(crate) fixed: Option<bool>,
     pub(crate) effect: Option<Effect>,
-    /// The worst evidence of a side effect among the copies of the operation.
-    pub(crate) copies: Option<Reason>,
+    pub(crate) independent: Option<bool>,
+    pub(crate) batch: BatchEvidence,
+    /// Whether it is in an SQS FIFO queue.
+    pub(crate) is_fifo: bool,
     pub(crate) system: System,
     pub(crate) queue: Option<Arc<str>>,
     pub(crate) warnings: Vec<RowWarning>,
@@ -60,7 +63,7 @@ impl Row {
 
     /// The operation ID, if its path is set and has a value.
     pub fn operation(&self) -> Option<&str> {
-        self.fingerprint.operation.as_deref()
+        self.fingerprint.operation.as_deref().filter(|_| !self.fingerprint.is_own_operation)
     }
 
     /// The schema that the message declares.
@@ -135,28 +138,36 @@ impl Row {
         })
     }
 
-    /// The open questions of [`Row::inquiry`], without allocating.
-    pub(crate) fn questions(&self) -> impl Iterator<Item = Question> {
+    /// The open questions of [`Row::inquiry`], each with its gate's reason, without allocating.
+    pub(crate) fn questions(&self) -> impl Iterator<Item = (Question, Reason)> {
         let is_open = self.states().all(|(_, state)| state.passes == Some(true) || state.is_open());
-        self.states().filter(move |_| is_open).flat_map(|(_, state)| state.questions).flatten()
+        self.states()
+            .filter(move |_| is_open)
+            .flat_map(|(_, state)| state.questions.into_iter().flatten().map(move |it| (it, state.reason)))
     }
 
     /// Applies what is known only after all messages are read. It can fail a gate, never pass one.
     pub(crate) fn set_context(
         &mut self,
         context: BatchContext,
-        copies: Option<Reason>,
+        batch: BatchEvidence,
         profiles: &mut Interner<Profile>,
     ) {
         self.context = context;
         let mut gates = self.profile.gates;
         for (gate, state) in REDRIVE_GATES.into_iter().zip(&mut gates) {
-            if let Some(reason) = context.sibling.fails(gate, state.reason, copies) {
+            if let Some(reason) = context.sibling.fails(gate, state.reason, batch.copies) {
                 *state = GateState::failed(reason);
+            } else if let Some((passes, reason)) = batch.holds(gate, self.profile.independent)
+                && state.passes == Some(true)
+            {
+                let question = if gate == Gate::Identity { Question::Operation } else { Question::Effect };
+                *state =
+                    GateState { passes, reason, questions: [passes.is_none().then_some(question), None] };
             }
         }
-        if gates != self.profile.gates {
-            self.profile = profiles.share(Profile { gates, copies, ..Profile::clone(&self.profile) });
+        if gates != self.profile.gates || batch.in_other_queue {
+            self.profile = profiles.share(Profile { gates, batch, ..Profile::clone(&self.profile) });
         }
     }
 }

@@ -15,6 +15,8 @@ pub(crate) struct Scope {
     /// Also sets `statement.effect_known`.
     pub(crate) effect: Option<Said<Effect>>,
     pub(crate) unedited: Option<Said<bool>>,
+    pub(crate) independent: Option<Said<bool>>,
+    pub(crate) idempotent: Option<Said<bool>>,
     pub(crate) created_path: Option<Said<Path>>,
     /// Whether `statement.created` was read at `created_path`.
     pub(crate) is_created_from_path: bool,
@@ -39,6 +41,8 @@ impl Scope {
             (Gate::Age, conflicts(&mut own.created, other.created.as_ref())),
             (Gate::Age, conflicts(&mut self.created_path, rule.created_path.as_ref())),
             (Gate::Age, own.created.is_some() && self.created_path.is_some()),
+            (Gate::Identity, conflicts(&mut self.independent, rule.independent.as_ref())),
+            (Gate::Identity, conflicts(&mut self.idempotent, rule.idempotent.as_ref())),
             (Gate::Body, conflicts(&mut own.original_sha256, other.original_sha256.as_ref())),
             (Gate::Body, conflicts(&mut own.body_encoding, other.body_encoding.as_ref())),
             (Gate::Body, conflicts(&mut self.unedited, rule.unedited.as_ref())),
@@ -46,6 +50,31 @@ impl Scope {
         ];
         let gates = results.into_iter().filter_map(|(gate, is_conflict)| is_conflict.then_some(gate));
         self.conflicts.extend(gates.map(|gate| (gate, Reason::ConflictingRules)));
+    }
+
+    /// The statements that are yes or no, by their terms.
+    fn booleans(&mut self) -> [(&'static str, &mut Option<Said<bool>>); 8] {
+        let Statement { dead, approved, fixed, schema_supported, effect_known, .. } = &mut self.statement;
+        [
+            ("dead", dead),
+            ("approved", approved),
+            ("fixed", fixed),
+            ("schema-supported", schema_supported),
+            ("effect-known", effect_known),
+            ("unedited", &mut self.unedited),
+            ("independent-queues", &mut self.independent),
+            ("idempotent-consumer", &mut self.idempotent),
+        ]
+    }
+
+    /// Whether these statements can hold a message that would otherwise pass.
+    fn can_hold(mut self) -> bool {
+        let Statement { redrives, created, original_sha256, .. } = &self.statement;
+        redrives.as_ref().is_some_and(|it| it.value > 0)
+            || created.is_some()
+            || original_sha256.is_some()
+            || self.created_path.is_some()
+            || self.booleans().iter().any(|(_, said)| said.as_ref().is_some_and(|it| !it.value))
     }
 
     pub(crate) fn conflict(&self, gate: Gate) -> Option<Reason> {
@@ -77,6 +106,8 @@ impl Scope {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RuleSet {
     pub(crate) blanket: Scope,
+    /// The blanket statements of "no" that rules cannot replace.
+    denied: Vec<(&'static str, Said<bool>)>,
     /// Each path that a rule or `created` reads, once.
     pub(crate) paths: Vec<Path>,
     rules: Vec<CompiledRule>,
@@ -92,12 +123,16 @@ struct CompiledRule {
 }
 
 impl RuleSet {
-    pub(crate) fn new(options: &Options, now: i64) -> Result<Self, Error> {
+    pub(crate) fn new(options: &Options, joins: &[Join], now: i64) -> Result<Self, Error> {
         let terms = &options.terms;
         let mut set = RuleSet::default();
         let mut blanket = terms.scope(options, now)?;
         blanket.statement = blanket.statement.or(&options.statement);
         set.add_created_path(&blanket);
+        for (name, said) in blanket.booleans() {
+            let is_final = options.denied.iter().any(|it| it == name);
+            set.denied.extend(said.clone().filter(|it| is_final && !it.value).map(|it| (name, it)));
+        }
         set.blanket = blanket;
         for rule in terms.rules() {
             let mut conditions = Vec::new();
@@ -116,12 +151,12 @@ impl RuleSet {
             set.add_created_path(&scope);
             set.rules.push(CompiledRule { conditions, scope });
         }
-        if set.has_effect_rules() && set.blanket.statement.effect_known.is_some() {
+        let is_denied = set.denied.iter().any(|(name, _)| *name == "effect-known");
+        if set.has_effect_rules() && set.blanket.statement.effect_known.is_some() && !is_denied {
             let name = if set.blanket.effect.is_some() { "effect" } else { "effect-known" };
             return Err(Error::new(ErrorKind::BlanketEffect, name).at(terms.location(name)));
         }
-        set.decisive_columns =
-            options.joins.iter().enumerate().map(|(at, file)| set.columns(at, file)).collect();
+        set.decisive_columns = joins.iter().enumerate().map(|(at, file)| set.columns(at, file)).collect();
         Ok(set)
     }
 
@@ -140,7 +175,7 @@ impl RuleSet {
 
     /// The columns that rules read. If they read none, any column could matter.
     fn columns(&self, join: usize, file: &Join) -> Vec<usize> {
-        let all = 0..file.paths().len();
+        let all = file.data_columns().map(|(column, _)| column);
         let is_read =
             |&column: &usize| self.paths.iter().any(|it| it.target == Target::Column { join, column });
         let read: Vec<usize> = all.clone().filter(is_read).collect();
@@ -154,6 +189,19 @@ impl RuleSet {
     /// The paths in the `where` of the rule at this index.
     pub(crate) fn paths_of(&self, rule: usize) -> impl Iterator<Item = &Path> {
         self.rules[rule].conditions.iter().map(|(path, _)| &self.paths[*path])
+    }
+
+    /// The paths whose lack of values can release a message: those of a holding rule that matched nothing, and `has_row` where a
+    /// rule accepts `no`.
+    pub(crate) fn paths_relied_on<'a>(&'a self, matches: &'a [usize]) -> impl Iterator<Item = &'a Path> {
+        self.rules.iter().zip(matches).flat_map(move |(rule, matches)| {
+            let is_idle = *matches == 0 && rule.scope.clone().can_hold();
+            rule.conditions.iter().filter_map(move |(path, accepted)| {
+                let path = &self.paths[*path];
+                (is_idle || matches!(path.target, Target::HasRow { .. }) && accepted.contains("no"))
+                    .then_some(path)
+            })
+        })
     }
 
     pub(crate) fn has_encoding_rules(&self) -> bool {
@@ -182,12 +230,20 @@ impl RuleSet {
             scope.merge(&self.rules[*rule].scope);
         }
         let blanket = &self.blanket;
-        Scope {
+        let mut scope = Scope {
+            independent: scope.independent.or_else(|| blanket.independent.clone()),
+            idempotent: scope.idempotent.or_else(|| blanket.idempotent.clone()),
             statement: scope.statement.or(&blanket.statement),
             effect: scope.effect.or_else(|| blanket.effect.clone()),
             unedited: scope.unedited.or_else(|| blanket.unedited.clone()),
             created_path: scope.created_path.or_else(|| blanket.created_path.clone()),
             ..scope
+        };
+        for (name, said) in scope.booleans() {
+            if let Some((_, no)) = self.denied.iter().find(|(denied, _)| *denied == name) {
+                *said = Some(no.clone());
+            }
         }
+        scope
     }
 }

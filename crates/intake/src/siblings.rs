@@ -1,13 +1,13 @@
 //! Compares messages with each other, to find duplicates of an operation and messages that share an ordering key.
 //!
-//! At most one message per operation can pass. Of identical copies the first may pass; if their bodies differ, all are held. The same
-//! operation at another consumer is another delivery.
+//! At most one message per operation can pass. Of identical copies the first may pass; if their bodies differ, all are held. Copies at
+//! different consumers are compared separately, and need the statement that their effects are independent.
 
 use crate::call_outcome::comparable;
 use crate::compact;
 use crate::intern::Interner;
 use crate::veto::Veto;
-use crate::{Candidate, Doubt, Message, Part, Reason};
+use crate::{Broker, Candidate, Doubt, Message, Part, Reason};
 use lifecycle::Gate;
 use serde::Serialize;
 use sha2::{Digest as _, Sha256};
@@ -68,10 +68,13 @@ pub(crate) struct Fingerprint {
     pub(crate) body: Option<[u8; 32]>,
     pub(crate) created: Option<i64>,
     consumer: Arc<str>,
-    ordering_key: Option<Box<str>>,
+    pub(crate) ordering_key: Option<Box<str>>,
     /// Whether the operation ID identifies only this copy of a job.
     is_job_id: bool,
+    /// Whether `operation` is the SQS message ID of a message that is its own operation. It finds one that was exported twice.
+    pub(crate) is_own_operation: bool,
     is_live: bool,
+    is_tool_call: bool,
     call: Option<Box<ToolCall>>,
 }
 
@@ -97,26 +100,26 @@ impl ToolCall {
 }
 
 impl Fingerprint {
-    pub(crate) fn new(message: &Message, operation: Option<Candidate>, strings: &mut Interner<str>) -> Self {
-        let consumers = message.source.iter().filter(|origin| {
-            matches!(
-                origin.part,
-                Part::Queue
-                    | Part::Group
-                    | Part::Subscription
-                    | Part::Endpoint
-                    | Part::Function
-                    | Part::Target
-            )
-        });
-        let consumers: Vec<&str> = consumers.map(|origin| origin.value.as_str()).collect();
+    pub(crate) fn new(
+        message: &Message,
+        operation: Option<Candidate>,
+        is_own_operation: bool,
+        strings: &mut Interner<str>,
+    ) -> Self {
+        let sqs_id = || message.broker_id.as_ref().filter(|_| message.broker() == Some(Broker::Sqs));
         Fingerprint {
             is_job_id: operation.as_ref().is_some_and(|it| it.warning == Some(Doubt::NamesOneJob)),
-            operation: operation.map(|it| it.value.into()),
+            operation: if is_own_operation {
+                sqs_id().map(|it| it.value.as_str().into())
+            } else {
+                operation.map(|it| it.value.into())
+            },
+            is_own_operation,
+            is_tool_call: message.call_outcome.is_some(),
             schema: message.schemas.first().map(|schema| strings.intern(&schema.value)),
             body: message.body().map(|body| Sha256::digest(&body.bytes).into()),
             created: message.clocks.created.as_ref().map(|time| time.micros_since_epoch),
-            consumer: strings.intern(&consumers.join("\n")),
+            consumer: consumer(message, strings),
             ordering_key: message.ordering_key.as_ref().map(|key| key.value.as_str().into()),
             is_live: message.vetoed(Veto::NotDead).is_some(),
             call: ToolCall::new(message, strings).map(Box::new),
@@ -124,16 +127,50 @@ impl Fingerprint {
     }
 }
 
-/// Each set of two or more messages that are one operation at one consumer.
-pub(crate) fn copies(messages: &[&Fingerprint]) -> Vec<Vec<usize>> {
+/// What failed to process the message; empty if that is unknown.
+fn consumer(message: &Message, strings: &mut Interner<str>) -> Arc<str> {
+    if message.broker().is_some() {
+        return strings.intern(message.queue_name().unwrap_or_default());
+    }
+    let parts = message.source.iter().filter(|origin| {
+        matches!(
+            origin.part,
+            Part::Queue | Part::Group | Part::Subscription | Part::Endpoint | Part::Function | Part::Target
+        )
+    });
+    strings.intern(&parts.map(|origin| origin.value.as_str()).collect::<Vec<_>>().join("\n"))
+}
+
+/// The messages that share an operation.
+pub(crate) struct Copies {
+    /// Each set of two or more messages that are one operation at one consumer.
+    pub(crate) at_one_consumer: Vec<Vec<usize>>,
+    /// The messages whose operation also failed at another consumer.
+    pub(crate) at_several: Vec<usize>,
+}
+
+pub(crate) fn copies(messages: &[&Fingerprint]) -> Copies {
     let consumer = |at: &usize| &*messages[*at].consumer;
-    let mut copies = Vec::new();
+    let (mut copies, mut at_several) = (Vec::new(), Vec::new());
     for mut group in groups(messages, |it| it.operation.as_deref()) {
+        // Calls of different tools are different operations, and so are different jobs that two queues numbered alike.
+        let job = |at: &usize| messages[*at].body.filter(|_| messages[*at].is_job_id);
+        let mut named: Vec<usize> = group
+            .iter()
+            .copied()
+            .filter(|at| !messages[*at].is_tool_call && !consumer(at).is_empty())
+            .collect();
+        named.sort_by_key(job);
+        for same in named.chunk_by(|a, b| job(a) == job(b)) {
+            if same.iter().any(|at| consumer(at) != consumer(&same[0])) {
+                at_several.extend(same);
+            }
+        }
         // A message that names no consumer may belong to any of them.
         if group.iter().any(|at| consumer(at).is_empty()) {
             copies.push(group);
         } else {
-            compact::sort_by_key(&mut group, |at| (consumer(at), *at));
+            group.sort_by_key(consumer);
             let by_consumer = group.chunk_by(|a, b| consumer(a) == consumer(b));
             copies.extend(by_consumer.filter(|it| it.len() > 1).map(<[usize]>::to_vec));
         }
@@ -142,16 +179,16 @@ pub(crate) fn copies(messages: &[&Fingerprint]) -> Vec<Vec<usize>> {
     copies.extend(groups(messages, |it| {
         Some((it.body.as_ref().filter(|_| it.is_job_id)?, &it.schema, &it.consumer))
     }));
-    copies
+    Copies { at_one_consumer: copies, at_several }
 }
 
 /// The context of each message, in order, given their [`copies`].
-pub(crate) fn compare(messages: &[&Fingerprint], copies: &[Vec<usize>]) -> Vec<BatchContext> {
+pub(crate) fn compare(messages: &[&Fingerprint], copies: &Copies) -> Vec<BatchContext> {
     let mut contexts = vec![BatchContext::default(); messages.len()];
     // If a copy has finished or is still live, the dead one is the duplicate, whatever their order.
     let original =
         |group: &[usize]| group.iter().copied().find(|at| messages[*at].is_live).unwrap_or(group[0]);
-    for group in copies {
+    for group in &copies.at_one_consumer {
         let bodies_differ = group.iter().any(|at| messages[*at].body != messages[group[0]].body);
         let original = original(group);
         for &at in group {

@@ -12,8 +12,15 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// The newest format. A file without `version` is read as this one.
-const VERSION: u32 = 1;
+/// The newest format. Every version up to it is read alike.
+const VERSION: u32 = 2;
+
+/// The terms that need version 2. A file without them is written as version 1, which earlier releases read.
+const VERSION_2_TERMS: &[&str] =
+    &["independent-queues", "idempotent-consumer", EXPECT_UNMATCHED, "id-column"];
+
+/// Names the evidence files and paths that are expected to match no message. It needs `who` and `source`.
+pub(crate) const EXPECT_UNMATCHED: &str = "expect-unmatched";
 
 const SETTINGS: &[&str] = &[
     "operation",
@@ -28,6 +35,8 @@ const SETTINGS: &[&str] = &[
     "system",
     "message",
     "by",
+    "id-column",
+    EXPECT_UNMATCHED,
 ];
 
 /// Each of these needs `who` and `source`.
@@ -43,6 +52,8 @@ const STATEMENTS: &[&str] = &[
     "created",
     "original",
     "encoding",
+    "independent-queues",
+    "idempotent-consumer",
 ];
 
 /// Options that only the command line acts on.
@@ -82,7 +93,7 @@ impl Terms {
     fn from_object(mut object: Map<String, Value>, origin: Origin<'_>) -> Result<Self, Error> {
         let locate = |name: &str| origin.member(name).location();
         let is_supported = |version: &Value| {
-            version.to_string().trim_matches('"').trim_end_matches(".0").parse() == Ok(VERSION)
+            matches!(version.to_string().trim_matches('"').trim_end_matches(".0").parse(), Ok(1..=VERSION))
         };
         if let Some(version) = object.remove("version").filter(|version| !is_supported(version)) {
             return Err(Error::new(ErrorKind::TermsVersion, version.to_string()).at(locate("version")));
@@ -140,6 +151,11 @@ impl Terms {
         self.entries.get(name).map_or(&[], |term| &term.values)
     }
 
+    /// The items of a repeatable term, whose values may be comma-separated lists.
+    pub(crate) fn items(&self, name: &str) -> impl Iterator<Item = &str> {
+        self.values(name).iter().flat_map(|list| list.split(',')).map(str::trim).filter(|it| !it.is_empty())
+    }
+
     /// Removes a term, by its name with hyphens. `rules` removes all rules.
     pub fn remove(&mut self, name: &str) {
         if name == "rules" {
@@ -192,7 +208,9 @@ impl Terms {
     }
 
     fn to_file(&self) -> Value {
-        let mut file = self.to_object(("version", VERSION.into()));
+        let mut all = self.rules.iter().map(|rule| &rule.terms).chain([self]);
+        let is_new = all.any(|terms| VERSION_2_TERMS.iter().any(|name| terms.get(name).is_some()));
+        let mut file = self.to_object(("version", if is_new { VERSION } else { 1 }.into()));
         if !self.rules.is_empty() {
             file["rules"] =
                 self.rules.iter().map(|it| it.terms.to_object(("where", it.selector.to_json()))).collect();
@@ -260,8 +278,11 @@ impl Terms {
             .map(|name| self.get(name).or(options.terms.get(name)).filter(|it| !it.trim().is_empty()));
         let is_signed = who.and(source).is_some();
         // A path points at evidence, so it needs no author.
-        if let Some((name, _)) =
-            self.statements().find(|(name, _)| *name != "created" || created_path.is_none())
+        let mut names = self
+            .statements()
+            .map(|(name, _)| name)
+            .chain(self.get(EXPECT_UNMATCHED).map(|_| EXPECT_UNMATCHED));
+        if let Some(name) = names.find(|name| *name != "created" || created_path.is_none())
             && !is_signed
             && !options.draft
         {
@@ -293,6 +314,8 @@ impl Terms {
             statement,
             effect: author.states(effect),
             unedited: author.states(boolean("unedited")?),
+            independent: author.states(boolean("independent-queues")?),
+            idempotent: author.states(boolean("idempotent-consumer")?),
             created_path: author.states(created_path),
             ..Scope::default()
         })

@@ -35,6 +35,12 @@ pub struct Verdict {
     pub deletion: Option<Deletion>,
     /// How many later messages have the same ordering key.
     pub waiting: u32,
+    /// The name that stands in for the operation ID of a message that has none, if its consumer is stated to be idempotent.
+    #[serde(skip)]
+    pub label: Option<String>,
+    /// Whether its effects are stated to be independent of those of its copies in other queues.
+    #[serde(skip)]
+    pub independent_queues: bool,
 }
 
 /// One gate's result and its evidence.

@@ -58,5 +58,7 @@ open_ids! {
         NO_RESULT = "no_result",
         HAS_RESULT = "has_result",
         APPROVED_BY_NAME = "approved_by_name",
+        FAILURE_INFERRED = "failure_inferred",
+        BODY_IN_S3 = "body_in_s3",
     }
 }

@@ -200,7 +200,8 @@ fn damaged_evidence_is_an_error() {
     ] {
         assert_eq!(with_provider(&["a", "007", "123456789012345678"], csv), [code], "{csv}");
     }
-    assert_eq!(Join::parse(Input::new("p.csv", b"id,x\r\n\r\n1E+17,y")).unwrap_err().line(), Some(3));
+    let options = options(json!({}), &[("p.csv", "id,x\r\n\r\n1E+17,y")]).unwrap();
+    assert_eq!(run(&operations(&["a"]), &options).unwrap_err().line(), Some(3));
 }
 
 #[test]
@@ -279,7 +280,7 @@ fn null_matches_only_at_a_path_that_some_message_has() {
 #[test]
 fn invalid_terms_are_errors() {
     for (terms, code) in [
-        (json!({"version": 2}), "terms_version"),
+        (json!({"version": 3}), "terms_version"),
         (json!({"created": "yesterday"}), "not_a_moment"),
         (json!({"rules": [{"effect": "none"}]}), "bad_rule"),
         (json!({"rules": [{"where": {}, "fixed": true, "ttl": "1d"}]}), "bad_rule"),
@@ -380,7 +381,7 @@ fn a_copy_without_a_source_queue_is_a_duplicate() {
     let (export, terms) = (operations(&["a", "a"]), json!({"effect": "none", "dead": true}));
     let unnamed = export.replacen("DeadLetterQueueSourceArn", "Other", 1);
     assert_eq!(decide(&unnamed, terms.clone(), &[]), ["redrive", "second_copy"]);
-    assert_eq!(decide(&export.replacen("orders", "emails", 1), terms, &[]), ["redrive", "redrive"]);
+    assert_eq!(decide(&export.replacen("orders", "emails", 1), terms, &[]), ["independence_unknown"; 2]);
 }
 
 #[test]

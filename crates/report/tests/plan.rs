@@ -82,10 +82,17 @@ fn a_plan_has_exact_bodies_and_ids_under_generated_names() {
         "messages": [{
             "number": 1, "broker": "sqs", "message_id": "../m-1", "operation_id": "../user@example.com", "sha256": sha256,
             "body": "bodies/000001.bin", "source": ARN, "deadline": "2026-03-17T09:00:00Z", "redrives": 0,
+            "fingerprint": null,
         }],
         "held": [
-            { "number": 2, "message_id": "m-2", "operation_id": "../user@example.com", "sha256": sha256 },
-            { "number": 3, "message_id": null, "operation_id": null, "sha256": null },
+            {
+                "number": 2, "message_id": "m-2", "operation_id": "../user@example.com", "sha256": sha256,
+                "source": "arn:aws:sqs:eu-west-1:123456789012:orders", "fingerprint": null, "cause": "duplicate",
+            },
+            {
+                "number": 3, "message_id": null, "operation_id": null, "sha256": null, "source": null,
+                "fingerprint": null, "cause": "unreadable",
+            },
         ],
     });
     assert_eq!(plan, expected);
@@ -117,7 +124,7 @@ fn rabbitmq_messages_go_back_to_the_queue_that_rejected_them() {
     }
     let (plan, _) = plan_of(&[rabbitmq("a", "rejected"), rabbitmq("b", "expired"), celery], &options());
     assert_eq!(column(&plan["messages"], "broker"), json!(["rabbitmq", "rabbitmq", "rabbitmq"]));
-    assert_eq!(column(&plan["messages"], "source"), json!(["orders", null, "orders"]));
+    assert_eq!(column(&plan["messages"], "source"), json!(["orders", "orders", "orders"]));
     assert_eq!(column(&plan["messages"], "message_id"), json!([null, null, null]));
 }
 

@@ -13,7 +13,7 @@ const MESSAGES_PER_PAGE: usize = 10;
 const MAX_LISTED: usize = 200;
 
 /// The terms that the page shows.
-const TERMS: [&str; 24] = [
+const TERMS: [&str; 28] = [
     "operation",
     "ttl",
     "supports",
@@ -27,6 +27,10 @@ const TERMS: [&str; 24] = [
     "encoding",
     "created",
     "original",
+    "independent-queues",
+    "idempotent-consumer",
+    "expect-unmatched",
+    "id-column",
     "dedupe",
     "retention",
     "fixed",
@@ -78,6 +82,7 @@ pub(crate) struct TriageScreen {
     /// The hold code of the selected or first message, or `redrive`.
     answer: &'static str,
     ledger: Option<String>,
+    /// The sentence for each notice of the overview, then those on held messages.
     notices: Vec<String>,
     /// Each warning's sentence, field and number of messages.
     warnings: Vec<(String, String, usize)>,
@@ -158,7 +163,7 @@ impl TriageScreen {
             reasons: collect(reasons.map(|reason| (reason.id(), sentence("why", reason, language)))),
             answer: stopped.map_or("redrive", |(gate, _)| gate.reason().code()),
             ledger: report::triage::ledger_summary(analysis, language),
-            notices: notices.collect(),
+            notices: notices.chain(report::triage::held_alerts(analysis, &options)).collect(),
             warnings: warnings(analysis, options),
             unreadable: unreadable.collect(),
             unreadable_count: analysis.unreadable().len(),

@@ -1,7 +1,7 @@
 //! Saves a redrive plan for `dlq-lab triage --plan`.
 
 use super::{Context, Error};
-use intake::Analysis;
+use intake::{Analysis, Broker};
 use report::printable;
 use report::triage::plan;
 use std::io::ErrorKind;
@@ -27,6 +27,9 @@ impl<'a> PlanDirectory<'a> {
 
     /// Writes the plan and returns the next steps. `plan.json` comes last, so an interrupted write leaves nothing to run.
     pub(super) fn save(self, analysis: &Analysis<'_>, context: &Context<'_>) -> Result<String, Error> {
+        if let Some(reason) = plan::refusal(analysis, &context.options) {
+            return Ok(reason);
+        }
         // Another run may have used the directory while this one read its input.
         let PlanDirectory(directory) = PlanDirectory::new(self.0, context)?;
         let shown = printable(directory);
@@ -45,9 +48,12 @@ impl<'a> PlanDirectory<'a> {
                 "plan.saved",
                 &[("directory", &shown), ("redrive", &redrive), ("held", &summary.held)],
             )];
-        if summary.scripted > 0 {
-            let is_sqs = analysis.rows().iter().any(|row| row.system().as_str() == "sqs");
-            let queue = if is_sqs { "DLQ_URL" } else { "DLQ_NAME --amqp-url URL --management-url URL" };
+        if let Some(broker) = summary.broker {
+            let queue = if broker == Broker::Sqs {
+                "DLQ_URL"
+            } else {
+                "DLQ_NAME --amqp-url URL --management-url URL"
+            };
             lines.push(context.message("plan.run", &[("queue", &queue)]));
         }
         if summary.manual > 0 {

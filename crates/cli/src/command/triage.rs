@@ -46,8 +46,12 @@ fn flags() -> Vec<clap::Arg> {
         flag::yes_no("unedited").help_heading("statements"),
         flag::value("original", "HASH").help_heading("statements"),
         flag::value("encoding", "text|base64").help_heading("statements"),
+        flag::yes_no("independent-queues").help_heading("statements"),
+        flag::yes_no("idempotent-consumer").help_heading("statements"),
+        flag::value("expect-unmatched", "FILE|PATH").help_heading("statements"),
         flag::value("terms", "FILE").help_heading("input"),
         flag::value("join", "FILE").help_heading("input"),
+        flag::value("id-column", "PATH").help_heading("input"),
         flag::value("message", "NUMBER").alias("letter").help_heading("input"),
         flag::value("system", "CODE").help_heading("input"),
         flag::value("by", "PATH").help_heading("output"),
@@ -63,14 +67,14 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
         context.print(|output| output.write_all(plan::SCRIPT.as_bytes()))?;
         return Ok(Status::Success);
     }
-    let options = options(arguments, context)?;
+    let (options, evidence) = options(arguments, context)?;
     let directory = options.terms.get("plan").map(|path| PlanDirectory::new(path, context)).transpose()?;
     let sources = context.read_inputs_within(arguments, MAX_EXPORT_BYTES)?;
     let inputs: Vec<_> = sources.iter().map(Source::input).collect();
     let mut progress =
         |count| context.host.progress(Some(&context.message("progress.messages", &[("count", &count)])));
     let analysis = intake::analyze_with_progress(&inputs, &options, &mut progress)
-        .map_err(|error| diagnostic(&error, &sources, context))?;
+        .map_err(|error| diagnostic(&error, sources.iter().chain(&evidence), context))?;
 
     let next_steps = directory.map(|directory| directory.save(&analysis, context)).transpose()?;
     for line in print(&analysis, arguments, context)? {
@@ -106,8 +110,8 @@ fn print(
     Ok(triage::diagnostics(analysis, options))
 }
 
-/// The terms file overridden by the flags, with the evidence, the ledger and the current time.
-fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<Options, Error> {
+/// The terms file overridden by the flags, with the evidence, the ledger and the current time; and the evidence files.
+fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<(Options, Vec<Source>), Error> {
     let file = arguments.get("terms").map(|path| context.read_file(path)).transpose()?;
     let invalid = |error| diagnostic(&error, file.as_slice(), context);
     let mut options = Options::default();
@@ -123,10 +127,11 @@ fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<Options, 
     arguments.add_defaults(
         options.terms.values("join").iter().map(|path| ("join".into(), path.clone())).collect(),
     )?;
-    let mut seen = BTreeSet::new();
+    let (mut seen, mut evidence) = (BTreeSet::new(), Vec::new());
     for path in arguments.all("join").filter(|path| seen.insert(*path)) {
         let file = context.read_file(path)?;
-        options.joins.push(Join::parse(file.input()).map_err(|error| diagnostic(&error, &[file], context))?);
+        options.joins.push(Join::parse(file.input()).map_err(|error| diagnostic(&error, [&file], context))?);
+        evidence.push(file);
     }
     // Using only the last ledger would forget the redrives in the others.
     if arguments.all("ledger").collect::<BTreeSet<_>>().len() > 1 {
@@ -136,12 +141,23 @@ fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<Options, 
         let name = flag.get_id().as_str();
         let value = match arguments.get(name) {
             None => continue,
-            Some(_) if matches!(name, "supports" | "by") => {
+            Some(_) if matches!(name, "supports" | "by" | "expect-unmatched" | "id-column") => {
                 &arguments.all(name).collect::<Vec<_>>().join(",")
             }
             Some(value) => value,
         };
         options.terms.set(name, value).map_err(invalid)?;
+        if value == "no" {
+            options.denied.push(name.to_owned());
+        }
+    }
+    // The file may state the same thing under its other name.
+    if arguments.get("effect-known") == Some("no") {
+        options.terms.remove(if options.terms.get("effect") == Some("happened") {
+            "effect-known"
+        } else {
+            "effect"
+        });
     }
     // Fail before waiting for standard input.
     options.validate().map_err(invalid)?;
@@ -150,13 +166,17 @@ fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<Options, 
         options.ledger =
             Some(Ledger::parse(file.input()).map_err(|error| diagnostic(&error, &[file], context))?);
     }
-    Ok(options)
+    Ok((options, evidence))
 }
 
 /// An error with an excerpt of the source that it names.
-fn diagnostic(error: &intake::Error, sources: &[Source], context: &Context<'_>) -> Error {
+fn diagnostic<'a>(
+    error: &intake::Error,
+    sources: impl IntoIterator<Item = &'a Source>,
+    context: &Context<'_>,
+) -> Error {
     let diagnostic = translated(error.code(), &triage::error(error, context.options.language));
-    match sources.iter().find(|source| error.file() == Some(&source.name)) {
+    match sources.into_iter().find(|source| error.file() == Some(&source.name)) {
         Some(source) => diagnostic.at(source.input(), error.line(), None),
         None => diagnostic,
     }

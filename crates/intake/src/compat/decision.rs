@@ -1,6 +1,7 @@
 //! The decision functions on [`Record`], as adapters. A later [`Reason`](crate::Reason) becomes the closest [`Why`].
 
-use crate::decide::{evaluate, operation_of};
+use crate::decide::evaluate;
+use crate::identity::{BatchEvidence, operation_of};
 use crate::intern::Interner;
 use crate::question::GateState;
 use crate::scope::Scope;
@@ -102,7 +103,8 @@ pub fn decide(
     beside: Beside,
 ) -> Decision {
     let scope = Scope { statement: said.clone(), ..Scope::default() };
-    evaluate(&Message::from(record), policy, &scope, Some(ledger), beside, None, true).into()
+    evaluate(&Message::from(record), policy, &scope, Some(ledger), beside, BatchEvidence::default(), true)
+        .into()
 }
 
 /// The questions that can still change `decision`, which must come from the same record, policy and statements.
@@ -117,7 +119,7 @@ pub fn inquire(record: &Record, policy: &Policy, said: &Statement, decision: &De
 pub fn siblings(records: &[Record], policy: &Policy) -> Vec<Beside> {
     let mut strings = Interner::default();
     let fingerprint =
-        |message: Message| Fingerprint::new(&message, operation_of(&message, policy), &mut strings);
+        |message: Message| Fingerprint::new(&message, operation_of(&message, policy), false, &mut strings);
     let fingerprints: Vec<_> = records.iter().map(Message::from).map(fingerprint).collect();
     let fingerprints = Vec::from_iter(&fingerprints);
     compare(&fingerprints, &copies(&fingerprints))

@@ -1,6 +1,7 @@
 //! The released form of a message, and the functions that take it.
 
 use super::{Body, Caution, Content, Format, Variant, Warning};
+use crate::body_time::BodyTime;
 use crate::message::AsRead;
 use crate::veto::Veto;
 use crate::{
@@ -77,7 +78,11 @@ pub struct Record {
     #[serde(skip)]
     earliest_time: Option<Time>,
     #[serde(skip)]
-    body_time: Option<(i64, String)>,
+    body_times: Vec<BodyTime>,
+    #[serde(skip)]
+    fingerprint: Option<String>,
+    #[serde(skip)]
+    has_only_expired: bool,
 }
 
 /// Builds a `Record` from a `Message` or the reverse, moving the fields that they share.
@@ -111,7 +116,9 @@ macro_rules! convert {
             vetoes: $from.vetoes,
             call_outcome: $from.call_outcome,
             earliest_time: $from.earliest_time,
-            body_time: $from.body_time,
+            body_times: $from.body_times,
+            fingerprint: $from.fingerprint,
+            has_only_expired: $from.has_only_expired,
         }
     };
 }

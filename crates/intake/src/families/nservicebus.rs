@@ -87,6 +87,13 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
             &mut record,
             &[Layer::JsonString, Layer::HeadersEnvelope],
         );
+        // The transport fetches the body from S3, so the envelope is all that a redrive sends.
+        if record.nature == Nature::Pointer {
+            (record.nature, record.body) = (Nature::Message, Content::Body(wire.clone()));
+            for warning in record.warnings.iter_mut().filter(|it| it.code == WarningCode::POINTER_ONLY) {
+                warning.code = WarningCode::BODY_IN_S3;
+            }
+        }
         record.envelope = Some(wire);
     }
     record.operation(object.found("MessageId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));

@@ -5,6 +5,7 @@ use crate::body::{Body, Layer, Loss};
 use crate::json::{Node, Object, write_string};
 use crate::recognize::{DetectionReason, Item};
 use crate::resend::{Caveat, NoCommand, Resend, part, quoted};
+use crate::route::{QUEUE_HEADER, REDRIVE_ID_HEADER};
 use crate::time::{Trap, Unit};
 use crate::{
     Doubt, Found, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, VariantId, WarningCode,
@@ -116,6 +117,7 @@ pub(super) fn carry(object: &Object<'_>, record: &mut Message) -> Option<()> {
     record.origin(Part::DeadLetterPlace, place);
     record.failure.told_by = Some(Teller::Broker);
     record.along = Some(String::new());
+    record.fingerprint = object.object("dlq_lab").and_then(|it| it.found("fingerprint")).map(|it| it.value);
     let Some(properties) = &properties else { return Some(()) };
     record.clocks.created =
         record.time(properties, "timestamp", Some(Unit::EpochSeconds), Some(Trap::SetByTheProducer));
@@ -197,7 +199,12 @@ fn deaths(headers: &Object<'_>, record: &mut Message) {
         record.failure.condition = reason(which);
         record.origin(Part::Queue, headers.found(&format!("x-{which}-death-queue")));
     }
+    record.has_only_expired = has_expired(record.failure.condition.as_ref().map(|it| it.value.as_str()));
     counts(headers, &entries, record);
+    // Each earlier entry shows a minimum age.
+    for earlier in entries.iter().skip(1).filter(|it| it.scalar("time").is_some()) {
+        record.time(earlier, "time", Some(Unit::EpochSeconds), Some(Trap::FirstOfItsKind));
+    }
     if let Some((name, value)) = headers.members().find(|(name, _)| name.starts_with("x-shovelled")) {
         let mut text = String::new();
         value.write(&mut text);
@@ -221,9 +228,10 @@ fn deaths(headers: &Object<'_>, record: &mut Message) {
     }
 }
 
-/// The headers of `redrive.py`. It publishes through the default exchange, so a later `x-death` lacks the original route.
+/// The headers of `redrive.py`. It does not publish through the original exchange, so a later `x-death` lacks that route.
 fn redriven(headers: &Object<'_>, record: &mut Message) {
-    let Some(id) = headers.found("x-dlq-lab-redrive-id") else { return };
+    let Some(id) = headers.found(REDRIVE_ID_HEADER) else { return };
+    record.origin(Part::Queue, headers.found(QUEUE_HEADER));
     record.sign(Sign::Replay, id.path, id.value);
     for (part, name) in [(Part::Exchange, "x-dlq-lab-exchange"), (Part::RoutingKey, "x-dlq-lab-routing-key")]
     {
@@ -270,6 +278,10 @@ fn republished(headers: &Object<'_>, record: &mut Message) {
         record.failure.told_by = Some(Teller::Consumer);
         record.origin(Part::Exchange, headers.found_even_empty("x-original-exchange"));
         record.origin(Part::RoutingKey, headers.found("x-original-routingKey"));
+        // The default exchange routes to the queue that the key names.
+        if headers.scalar("x-original-exchange").is_some_and(|it| it.value.is_empty()) {
+            record.origin(Part::Queue, headers.found("x-original-routingKey"));
+        }
     }
 }
 
@@ -349,6 +361,14 @@ fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
         return Err(NoCommand::ConsumerUnknown);
     }
     let along = record.along.as_deref().ok_or(NoCommand::HeadersNotCarried)?;
+    if record.source_queue() != Some(queue) {
+        return Err(NoCommand::NameMissing);
+    }
+    // The default exchange needs the queue's name as the routing key. A dead-letter route that is bound by another key would drop
+    // the message when it fails again.
+    if part(record, Part::RoutingKey).map_or(record.failure.condition.is_some(), |key| key != queue) {
+        return Err(NoCommand::HeadersNotCarried);
+    }
     let mut message = "{\"properties\":{\"delivery_mode\":2".to_owned();
     message.push_str(along);
     message.push_str("},\"routing_key\":");

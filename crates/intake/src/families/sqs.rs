@@ -7,10 +7,8 @@ use crate::json::{Node, Object, write_string};
 use crate::message::Content;
 use crate::recognize::{DetectionReason, Item};
 use crate::resend::{Caveat, NoCommand, Resend, quoted};
-use crate::time::{Trap, Unit};
-use crate::{
-    Absence, Doubt, Found, FoundIn, Meaning, Message, Nature, Part, Place, System, VariantId, WarningCode,
-};
+use crate::time::{Time, Trap, Unit, read_time};
+use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, VariantId, WarningCode};
 use scanner::Text;
 
 pub(super) const FAMILY: Family = Family {
@@ -81,7 +79,7 @@ pub(super) fn originate(item: &Item<'_>, record: &mut Message) {
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
 }
 
-/// Amazon's clients put a large message into S3, and in its place a list of their class and of where it lies.
+/// An extended client stores a large body in S3 and sends a pointer to it. A redrive sends that pointer unchanged.
 pub(super) fn point(record: &mut Message) {
     let Some(body) = record.body() else { return };
     let is_short_list = body.bytes.len() < 4096 && body.bytes.trim_ascii_start().starts_with(b"[");
@@ -89,9 +87,7 @@ pub(super) fn point(record: &mut Message) {
     let class = text.and_then(Node::of).and_then(Node::items).and_then(|items| items.first()?.text());
     if class.is_some_and(|class| class.value.ends_with("S3Pointer")) {
         let path = body.path.clone();
-        record.nature = Nature::Pointer;
-        record.body = Content::Absent(Absence::PointerOnly);
-        record.warn(WarningCode::POINTER_ONLY, path);
+        record.warn(WarningCode::BODY_IN_S3, path);
     }
 }
 
@@ -109,7 +105,7 @@ fn keeps_order(attributes: &Object<'_>) -> bool {
 
 /// When the message was sent; a queue that keeps order sets it anew on the move, every queue when it is sent again. Either way the
 /// deletion counts from it.
-pub(super) fn sent(item: &Item<'_>, record: &mut Message) -> Option<crate::time::Time> {
+pub(super) fn sent(item: &Item<'_>, record: &mut Message) -> Option<Time> {
     let attributes = item.sqs_attributes()?;
     let trap = if keeps_order(attributes) { Trap::ResetOnTheMove } else { Trap::AcceptedByTheBroker };
     record.kept_since = record.time(attributes, "SentTimestamp", Some(Unit::EpochMilliseconds), Some(trap));
@@ -131,6 +127,15 @@ pub(super) fn source(item: &Item<'_>, record: &mut Message) {
 pub(super) fn carry(item: &Item<'_>, wire: &Body, record: &mut Message, receives: Meaning) {
     let Some(object) = item.json() else { return };
     record.broker_id = object.found("MessageId");
+    if let Some(ends) = object.object("dlq_lab").and_then(|it| it.found("retention_ends")) {
+        match read_time(&ends.value) {
+            Some((micros_since_epoch, unit)) => {
+                record.clocks.broker_deletes =
+                    Some(Time { micros_since_epoch, source: ends.path, unit, trap: None });
+            }
+            None => record.warn(WarningCode::NOT_A_TIME, ends.path),
+        }
+    }
     if let Some(declared) = object.found("MD5OfBody") {
         record.declared_digest = Some(Digest::md5(declared.value, declared.path, Some(wire)));
     }

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 /// The terms that set limits.
-const POLICY: &[&str] = &["ttl", "budget", "supports", "retention", "dedupe"];
+const POLICY: &[&str] = &["ttl", "budget", "supports", "retention", "dedupe", "id-column"];
 
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
     let overview = report.analysis.overview();
@@ -35,6 +35,7 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     let bases =
         bases.map(|(reason, count)| format!("{}: {}", report.count(*count), report.lookup("why", reason)));
     for (heading, items) in [
+        ("held.heading", report.held_alerts(&code)),
         ("incident.statements", statements(report, &overview)?),
         ("summary.evidence", report.evidence(&overview, &code)),
         ("incident.body", bases.collect()),
@@ -97,7 +98,9 @@ fn statements(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String
             ],
         ));
     }
-    let common = assignments(report, report.analysis.terms().statements());
+    let terms = report.analysis.terms();
+    let expected = terms.values("expect-unmatched").iter().map(|value| ("expect-unmatched", value.as_str()));
+    let common = assignments(report, terms.statements().chain(expected));
     if !common.is_empty() {
         lines.push(format!("{}: {common}", report.lookup("summary", "all")));
     }

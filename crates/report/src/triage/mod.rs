@@ -2,6 +2,7 @@
 
 mod command;
 mod csv;
+mod held;
 mod incident;
 mod json;
 mod note;
@@ -88,10 +89,19 @@ pub fn ledger_summary(analysis: &Analysis<'_>, language: Language) -> Option<Str
     ))
 }
 
+/// When the broker deletes the first held message, and which FIFO message groups held messages block.
+pub fn held_alerts(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
+    Report { analysis, options }.held_alerts(&|value| options.display(value))
+}
+
 /// The lines to show beside output that has no place for them, such as CSV: how the ledger matched, and warnings about the options.
 pub fn remarks(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
     let notices = Report { analysis, options }.notices(&|value| options.display(value));
-    ledger_summary(analysis, options.language).into_iter().chain(notices).collect()
+    ledger_summary(analysis, options.language)
+        .into_iter()
+        .chain(notices)
+        .chain(held_alerts(analysis, options))
+        .collect()
 }
 
 /// The [`remarks`], the messages' warnings and the unreadable records, to show beside a [`command()`] or a [`body`].

@@ -26,6 +26,9 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     }
     let overview = report.analysis.overview();
     let code = |value: &str| quote(report, value);
+    let expected = report.analysis.terms().values("expect-unmatched").iter().map(|it| code(it));
+    write_list(report, "note.expected", &expected.collect::<Vec<_>>(), output)?;
+    write_list(report, "held.heading", &report.held_alerts(&code), output)?;
     write_list(report, "summary.evidence", &report.evidence(&overview, &code), output)?;
     write_list(report, "report.warnings", &report.notices(&code), output)?;
     write_list(report, "report.unreadable", &report.unreadable(&code), output)

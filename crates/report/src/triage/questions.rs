@@ -3,7 +3,8 @@
 use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, id};
 use crate::{Color, Table, redact, write_json};
-use intake::{Overview, Question};
+use intake::{Overview, Question, Reason};
+use lifecycle::Gate;
 use std::collections::BTreeSet;
 use std::io;
 
@@ -20,6 +21,17 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
         };
         // A flag means yes, so its question must ask for the safe case.
         let (question, answer) = match (open.question, open.term) {
+            (_, "independent-queues") => {
+                (report.lookup("answer", "ask_independent"), "--independent-queues".to_owned())
+            }
+            (_, "expect-unmatched") => {
+                let flags = report
+                    .analysis
+                    .unconfirmed()
+                    .iter()
+                    .map(|it| format!("--expect-unmatched {}", argument(report, &it.subject)));
+                (report.lookup("answer", "ask_unmatched"), flags.collect::<Vec<_>>().join(" "))
+            }
             (Question::Effect, _) => {
                 (report.lookup("report", "confirm_effect"), effect_answer(report, &rules))
             }
@@ -52,7 +64,10 @@ fn answer(report: &Report<'_>, overview: &Overview, term: &str) -> String {
         "operation" => {
             let likely = overview.likely_operation_path.as_deref();
             let path = likely.filter(|path| overview.operation_path.as_deref() != Some(path));
-            format!("--operation {}", argument(report, path.unwrap_or("PATH")))
+            path.map_or_else(
+                || report.lookup("answer", "operation"),
+                |it| format!("--operation {}", argument(report, it)),
+            )
         }
         "supports" => {
             let schemas = abbreviate(overview.schemas.iter().map(|(name, _)| argument(report, name)));
@@ -102,7 +117,10 @@ fn effect_rules(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<Stri
     }
     let mut open = BTreeSet::new();
     for row in report.rows() {
-        if !open.contains(&row.group()) && row.inquiry().open.contains(&Question::Effect) {
+        if !open.contains(&row.group())
+            && row.inquiry().open.contains(&Question::Effect)
+            && row.reason(Gate::KnownEffect) != Some(Reason::UnmatchedInput)
+        {
             open.insert(row.group());
         }
     }

@@ -100,7 +100,7 @@ impl Report<'_> {
         if ages.is_empty() { self.lookup("note", "unknown") } else { ages.join(" – ") }
     }
 
-    fn age(&self, seconds: i64) -> String {
+    pub(super) fn age(&self, seconds: i64) -> String {
         let (key, count) = match seconds {
             ..0 => ("summary.future", 0),
             0..3_600 => ("summary.minutes", seconds / 60),

@@ -38,6 +38,7 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
         } else {
             ("summary.held", causes(report, &overview))
         },
+        ("held.heading", report.held_alerts(&quote)),
         ("summary.evidence", report.evidence(&overview, &quote)),
         ("report.unreadable", report.unreadable(&quote)),
         ("report.warnings", report.warnings(&quote)),

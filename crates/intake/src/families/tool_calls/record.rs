@@ -53,6 +53,12 @@ pub(crate) fn record(
 
 fn read_result(result: &Object<'_>, message: &mut Message) -> CallOutcome {
     let (outcome, error) = call_outcome::of_result(result);
+    if let Some(error) = &error
+        && matches!(outcome, CallOutcome::Failed | CallOutcome::TimedOut)
+        && call_outcome::is_failure_inferred(result, &error.value)
+    {
+        message.warn(WarningCode::FAILURE_INFERRED, error.path.as_str());
+    }
     message.failure.message = error;
     let veto = match outcome {
         CallOutcome::Succeeded => Veto::Succeeded,

@@ -5,7 +5,7 @@ use crate::markdown::{code, code_block};
 use crate::text::is_unsafe;
 use crate::triage::{id, lookup};
 use crate::{Catalog, Language};
-use intake::{Decision, Detail, NoCommand, Resend};
+use intake::{Decision, Detail, NoCommand, Resend, System, VariantId};
 
 static MESSAGES: Catalog = Catalog::new(
     include_str!("../../../messages/plan.en.json"),
@@ -19,7 +19,7 @@ pub(super) fn document(sections: &[String], language: Language) -> String {
 /// One message's deadline, warnings, command and ledger row.
 pub(super) fn section(detail: &Detail, planned: &Planned, language: Language) -> String {
     let Detail { message, verdict, .. } = detail;
-    let operation = verdict.operation.as_deref().unwrap_or_default();
+    let operation = planned.identity.operation_id.as_deref().unwrap_or_default();
     let paragraph = |key| format!("{}\n", MESSAGES.get(language, key));
     let heading = MESSAGES.format(
         language,
@@ -42,10 +42,15 @@ pub(super) fn section(detail: &Detail, planned: &Planned, language: Language) ->
                 blocks.extend([paragraph("delete"), code_block(&id(console), &deletion)]);
             }
         }
-        Err(reason) => blocks.push(lookup("no_command", reason, language) + "\n"),
+        Err(reason) => blocks.push(match (message.system, message.variant) {
+            (System::LAMBDA, _) => paragraph("lambda"),
+            (System::EVENTBRIDGE, _) => paragraph("eventbridge"),
+            (_, VariantId::EASYNETQ) => paragraph("easynetq"),
+            _ => lookup("no_command", reason, language) + "\n",
+        }),
     }
-    // An escaped ID would match no message in a later triage.
-    if !operation.contains(is_unsafe) {
+    // An escaped ID would match no message in a later triage, and neither would a message's number.
+    if !operation.contains(is_unsafe) && (verdict.operation.is_some() || message.broker_id.is_some()) {
         let row = format!("\"{}\",{}", operation.replace('"', "\"\""), planned.redrives.saturating_add(1));
         blocks.extend([paragraph("record"), code_block("csv", &row)]);
     }

@@ -6,52 +6,67 @@ use jiff::Timestamp;
 use lifecycle::Gate;
 use serde::Serialize;
 use std::io;
+use std::ops::Not;
 
 #[derive(Serialize)]
 pub(super) struct Manifest {
     format: &'static str,
     version: u32,
     created_at: String,
-    pub(super) messages: Vec<Planned>,
-    pub(super) held: Vec<Identity>,
+    messages: Vec<Planned>,
+    held: Vec<Held>,
 }
 
 impl Manifest {
-    pub(super) fn new(now: i64) -> io::Result<Self> {
+    /// Version 2 is written only if it is needed: an older script would ignore its statements.
+    pub(super) fn new(now: i64, messages: Vec<Planned>, held: Vec<Held>) -> io::Result<Self> {
+        let has_statement = messages.iter().any(|it| it.independent_queues || it.idempotent_consumer);
         Ok(Manifest {
             format: "dlq-lab-redrive-plan",
-            version: 1,
+            version: if has_statement { 2 } else { 1 },
             created_at: rfc3339(now)?,
-            messages: Vec::new(),
-            held: Vec::new(),
+            messages,
+            held,
         })
     }
 }
 
 /// What the script recognizes a live message by.
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 pub(super) struct Identity {
     number: u32,
     message_id: Option<String>,
-    operation_id: Option<String>,
+    pub(super) operation_id: Option<String>,
     sha256: Option<String>,
+    source: Option<String>,
+    fingerprint: Option<String>,
 }
 
 impl Identity {
-    pub(super) fn new(Detail { message, verdict, .. }: &Detail, route: Option<&Route>) -> Self {
+    /// `text` is the export that has the message.
+    pub(super) fn new(Detail { message, verdict, .. }: &Detail, route: Option<&Route>, text: &str) -> Self {
         Identity {
             number: message.place.number,
-            message_id: match route {
-                Some(route) => route.message_id.clone(),
-                None => message.broker_id.as_ref().map(|id| id.value.clone()),
-            },
-            operation_id: verdict.operation.clone(),
+            message_id: message.transport_id(text),
+            operation_id: verdict.operation.clone().or_else(|| verdict.label.clone()),
             sha256: message.to_send().and_then(Body::digest),
+            source: route.and_then(|route| route.source.clone()),
+            fingerprint: message.fingerprint().map(str::to_owned),
         }
     }
+}
 
+/// A record that stays in the DLQ.
+#[derive(Serialize)]
+pub(super) struct Held {
+    #[serde(flatten)]
+    pub(super) identity: Identity,
+    pub(super) cause: &'static str,
+}
+
+impl Held {
     pub(super) fn unreadable(number: u32) -> Self {
-        Identity { number, message_id: None, operation_id: None, sha256: None }
+        Held { identity: Identity { number, ..Identity::default() }, cause: "unreadable" }
     }
 }
 
@@ -59,22 +74,24 @@ impl Identity {
 #[derive(Serialize)]
 pub(super) struct Planned {
     #[serde(flatten)]
-    identity: Identity,
+    pub(super) identity: Identity,
     /// `None` if the script cannot redrive it.
     pub(super) broker: Option<Broker>,
-    source: Option<String>,
     /// The body's file, if the export has the exact bytes.
     pub(super) body: Option<String>,
     pub(super) deadline: String,
     pub(super) redrives: u32,
+    #[serde(skip_serializing_if = "Not::not")]
+    independent_queues: bool,
+    #[serde(skip_serializing_if = "Not::not")]
+    idempotent_consumer: bool,
 }
 
 impl Planned {
-    pub(super) fn new(detail: &Detail, route: Option<Route>) -> io::Result<Self> {
+    pub(super) fn new(detail: &Detail, identity: Identity, route: Option<&Route>) -> io::Result<Self> {
         // The Age and Redrive budget gates pass only when these are known.
         let (deadline, redrives) =
             detail.verdict.deadline.zip(detail.verdict.redrives).ok_or(io::ErrorKind::InvalidData)?;
-        let identity = Identity::new(detail, route.as_ref());
         let body = identity.sha256.is_some().then(|| format!("bodies/{:06}.bin", identity.number));
         let route = route.filter(|route| {
             let is_identifiable = route.broker != Broker::Sqs || route.message_id.is_some();
@@ -82,11 +99,12 @@ impl Planned {
         });
         Ok(Planned {
             identity,
-            broker: route.as_ref().map(|route| route.broker),
-            source: route.and_then(|route| route.source),
+            broker: route.map(|route| route.broker),
             body,
             deadline: rfc3339(deadline)?,
             redrives,
+            independent_queues: detail.verdict.independent_queues,
+            idempotent_consumer: detail.verdict.label.is_some(),
         })
     }
 }
@@ -96,7 +114,7 @@ fn keeps_operation_id(detail: &Detail) -> bool {
     let identity = detail.verdict.gates.iter().find(|it| it.gate == Gate::Identity);
     identity
         .and_then(|it| it.path.as_ref())
-        .is_some_and(|path| !path.eq_ignore_ascii_case("Attributes.MessageDeduplicationId"))
+        .is_none_or(|path| !path.eq_ignore_ascii_case("Attributes.MessageDeduplicationId"))
 }
 
 /// Rounds down to the second, so a deadline is never extended.

@@ -6,8 +6,8 @@ mod commands;
 mod manifest;
 
 use crate::{Format, Options, write_json};
-use intake::Analysis;
-use manifest::{Identity, Manifest, Planned};
+use intake::{Analysis, Broker, Cause};
+use manifest::{Held, Identity, Manifest, Planned};
 use serde::Serialize;
 use std::io;
 
@@ -39,6 +39,8 @@ pub struct Summary {
     pub manual: usize,
     /// Records that stay in the DLQ: held, not selected or unreadable.
     pub held: usize,
+    /// The broker of the messages that the script redrives.
+    pub broker: Option<Broker>,
 }
 
 /// Passes each file of the plan to `emit`, one body at a time. [`PLAN_NAME`] comes last, so an incomplete plan cannot be run.
@@ -46,30 +48,42 @@ pub struct Summary {
 /// Only the note is redacted: a redrive needs exact IDs and bodies.
 ///
 /// # Errors
-/// When `emit` fails.
+/// When `emit` fails, or the analysis has [unconfirmed](Analysis::unconfirmed) files or paths.
 pub fn write(analysis: &Analysis<'_>, options: &Options, emit: &mut Emit<'_>) -> io::Result<Summary> {
-    let mut manifest = Manifest::new(analysis.now())?;
-    let mut commands = Vec::new();
+    if let Some(reason) = refusal(analysis, options) {
+        return Err(io::Error::other(reason));
+    }
+    let (mut messages, mut held, mut commands) = (Vec::new(), Vec::new(), Vec::new());
     for (index, row) in analysis.rows().iter().enumerate() {
         let detail = analysis.message(index).ok_or(io::ErrorKind::InvalidData)?;
-        let route = detail.message.route(analysis.sources()[detail.input].export.text());
-        if row.stopped().is_some()
-            || detail.verdict.stopped.is_some()
-            || !analysis.selection().contains(&index)
-        {
-            manifest.held.push(Identity::new(&detail, route.as_ref()));
+        let text = analysis.sources()[detail.input].export.text();
+        let route = detail.message.route(text);
+        let identity = Identity::new(&detail, route.as_ref(), text);
+        let cause = match (row.stopped(), detail.verdict.stopped) {
+            (Some(_), _) => Some(row.cause().id()),
+            (None, Some(_)) => Some(Cause::Other.id()),
+            (None, None) => (!analysis.selection().contains(&index)).then_some("not_selected"),
+        };
+        if let Some(cause) = cause {
+            held.push(Held { identity, cause });
             continue;
         }
-        let planned = Planned::new(&detail, route)?;
+        let planned = Planned::new(&detail, identity, route.as_ref())?;
         if let Some((path, body)) = planned.body.as_ref().zip(detail.message.to_send()) {
             emit(path, &body.bytes)?;
         }
         if planned.broker.is_none() {
             commands.push(commands::section(&detail, &planned, options.language));
         }
-        manifest.messages.push(planned);
+        messages.push(planned);
     }
-    manifest.held.extend(analysis.unreadable().iter().map(|it| Identity::unreadable(it.place.number)));
+    held.extend(analysis.unreadable().iter().map(|it| Held::unreadable(it.place.number)));
+    let summary = Summary {
+        scripted: messages.len() - commands.len(),
+        manual: commands.len(),
+        held: held.len(),
+        broker: messages.iter().find_map(|it| it.broker),
+    };
 
     let mut buffer = Vec::new();
     super::write(analysis, Format::Markdown, options, &mut buffer)?;
@@ -79,8 +93,14 @@ pub fn write(analysis: &Analysis<'_>, options: &Options, emit: &mut Emit<'_>) ->
     }
     emit(SCRIPT_NAME, SCRIPT.as_bytes())?;
     buffer.clear();
-    write_json(&manifest, true, &mut buffer)?;
+    write_json(&Manifest::new(analysis.now(), messages, held)?, true, &mut buffer)?;
     emit(PLAN_NAME, &buffer)?;
-    let manual = commands.len();
-    Ok(Summary { scripted: manifest.messages.len() - manual, manual, held: manifest.held.len() })
+    Ok(summary)
+}
+
+/// Why [`write()`] refuses to write a plan, and what to do; `None` if it does not.
+pub fn refusal(analysis: &Analysis<'_>, options: &Options) -> Option<String> {
+    let names: Vec<_> = analysis.unconfirmed().iter().map(|it| options.display(&it.subject)).collect();
+    (!names.is_empty())
+        .then(|| super::MESSAGES.format(options.language, "report.no_plan", &[("names", &names.join(", "))]))
 }

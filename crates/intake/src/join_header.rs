@@ -1,0 +1,94 @@
+//! Finds the header row of an evidence file, below any title or `key,value` lines.
+
+use csv::ReaderBuilder;
+use std::cmp::Reverse;
+
+/// How many lines that are not blank can precede the header.
+const MAX_PREAMBLE: usize = 30;
+
+/// The last words of the names of ID columns.
+const ID_WORDS: [&str; 7] = ["id", "op", "operation", "key", "ref", "reference", "uuid"];
+
+/// Where the table of an evidence file starts.
+pub(crate) struct Layout {
+    /// The byte offset of the header row.
+    pub(crate) offset: usize,
+    pub(crate) delimiter: u8,
+    /// The first cell of each line above the header.
+    pub(crate) skipped: Vec<String>,
+}
+
+struct Line {
+    offset: usize,
+    delimiter: u8,
+    /// Those that are not empty.
+    cells: Vec<String>,
+    follows_blank: bool,
+}
+
+impl Line {
+    fn has_digits(&self) -> bool {
+        self.cells.iter().any(|cell| cell.contains(|it: char| it.is_ascii_digit()))
+    }
+
+    fn names_an_id(&self) -> bool {
+        self.cells.iter().any(|cell| {
+            let word = cell.rsplit([' ', '_', '-', '.']).next().unwrap_or_default();
+            word.ends_with("Id") || word.ends_with("ID") && word.contains(char::is_lowercase) || {
+                ID_WORDS.iter().any(|it| it.eq_ignore_ascii_case(word))
+            }
+        })
+    }
+}
+
+impl Layout {
+    /// The header is the first line, unless a later one is wider or looks more like column names. `None` for a blank file.
+    pub(crate) fn of(text: &str) -> Option<Self> {
+        let lines = first_lines(text);
+        let first = lines.first()?;
+        let is_table = lines.iter().any(|it| it.cells.len() > 1);
+        let is_candidate = |(at, line): &(usize, &Line)| {
+            let is_wider = line.cells.len() > first.cells.len();
+            *at == 0
+                || line.names_an_id() && (is_wider || !line.has_digits())
+                || !line.has_digits() && (is_wider || line.follows_blank && !first.names_an_id())
+        };
+        let (at, header) = lines.iter().enumerate().filter(is_candidate).max_by_key(|(at, line)| {
+            let names_an_id = line.names_an_id() && (line.cells.len() > 1 || !is_table);
+            let follows_values = line.follows_blank && lines[..*at].iter().any(Line::has_digits);
+            (names_an_id, line.cells.len(), !line.has_digits(), follows_values && !names_an_id, Reverse(*at))
+        })?;
+        let skipped = lines[..at].iter().filter_map(|line| line.cells.first().cloned()).collect();
+        Some(Layout { offset: header.offset, delimiter: header.delimiter, skipped })
+    }
+}
+
+fn first_lines(text: &str) -> Vec<Line> {
+    let (mut lines, mut declared, mut end, mut follows_blank) = (Vec::new(), None, 0, false);
+    for line in text.split_inclusive('\n') {
+        let offset = end;
+        end += line.len();
+        if let Some(rest) = line.trim_start_matches('"').strip_prefix("sep=").filter(|_| lines.is_empty()) {
+            declared = rest.bytes().next();
+            continue;
+        }
+        let unquoted: String = line.split('"').step_by(2).collect();
+        let detected = b"\t;,|".iter().copied().find(|it| unquoted.as_bytes().contains(it));
+        let delimiter = declared.or(detected).unwrap_or(b',');
+        let mut reader =
+            ReaderBuilder::new().has_headers(false).delimiter(delimiter).from_reader(line.as_bytes());
+        let record = reader.records().next().and_then(Result::ok).unwrap_or_default();
+        let cells: Vec<_> =
+            record.iter().map(str::trim).filter(|it| !it.is_empty()).map(str::to_owned).collect();
+        let is_blank = cells.is_empty();
+        if !is_blank {
+            lines.push(Line { offset, delimiter, cells, follows_blank });
+        }
+        follows_blank = is_blank;
+        // A quoted cell continues on the next line, which is then no row of its own.
+        if lines.len() > MAX_PREAMBLE || lines.len() > 1 && line.matches('"').count() % 2 == 1 {
+            break;
+        }
+    }
+    lines
+}
