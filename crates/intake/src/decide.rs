@@ -183,12 +183,7 @@ pub(crate) fn evaluate(
         } else if let Some((passes, why)) = batch.holds(gate, independent.map(|it| it.value))
             && gate.holds(&evidence) == Fact::Known(true)
         {
-            let fact = if gate == Gate::Identity {
-                &mut evidence.operation_id_intact
-            } else {
-                &mut evidence.effect_known
-            };
-            *fact = passes.map_or(Fact::Unknown, Fact::Known);
+            set_batch_fact(&mut evidence, gate, passes);
             grounds = passes.and(independent).map_or(Grounds::unknown(why), |it| Grounds::given(why, it));
         } else if let Some(independent) =
             independent.filter(|_| gate == Gate::Identity && batch.in_other_queue)
@@ -249,6 +244,13 @@ fn gate_results(evidence: &Evidence, grounds: &[Grounds<'_>]) -> (Vec<GateResult
         });
     });
     (gates, stopped)
+}
+
+/// Changes the evidence for a gate that [`BatchEvidence::holds`].
+fn set_batch_fact(evidence: &mut Evidence, gate: Gate, passes: Option<bool>) {
+    let fact =
+        if gate == Gate::Identity { &mut evidence.operation_id_intact } else { &mut evidence.effect_known };
+    *fact = passes.map_or(Fact::Unknown, Fact::Known);
 }
 
 /// Changes the evidence so that `gate` fails.

@@ -10,6 +10,7 @@ use lifecycle::Gate;
 
 /// A message's earlier redrives. The default is that of a message without a ledger.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent findings")]
 pub(crate) struct History<'a> {
     /// The redrives to its queue; `None` if the ledger does not list it.
     pub(crate) entry: Option<Entry>,

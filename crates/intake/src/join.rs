@@ -31,8 +31,8 @@ pub struct Join {
     id_column: usize,
     is_id_column_chosen: bool,
     header_line: u32,
-    /// The first cell of each line above the header.
-    skipped: Vec<String>,
+    /// The cells of each line above the header.
+    skipped: Vec<Vec<String>>,
     /// Sorted by ID.
     rows: Arc<[JoinRow]>,
 }
@@ -66,7 +66,7 @@ impl Join {
         {
             return Err(error(ErrorKind::JoinFormat, file, None));
         }
-        let text = decoded.text.replace("\r\n", "\n").replace('\r', "\n");
+        let text = scanner::blank_fences(decoded.text).replace("\r\n", "\n").replace('\r', "\n");
         let no_header = |line| error(ErrorKind::JoinHeader, file, line);
         let layout = Layout::of(&text).ok_or_else(|| no_header(None))?;
         let mut records = records(&text, &layout);
@@ -142,12 +142,13 @@ impl Join {
         (0..self.columns.len()).filter(has_id).collect()
     }
 
-    /// Fails at the first row whose ID is missing or in scientific notation.
+    /// Fails at the first row whose ID is missing, has terminal color codes or is in scientific notation.
     pub(crate) fn check_ids(&self) -> Result<(), Error> {
-        let faulty = self.rows.iter().filter(|row| row.id.is_empty() || is_scientific(&row.id));
+        let is_unreadable = |row: &JoinRow| row.id.is_empty() || row.id.contains('\u{1b}');
+        let faulty = self.rows.iter().filter(|row| is_unreadable(row) || is_scientific(&row.id));
         match faulty.min_by_key(|row| row.line) {
             None => Ok(()),
-            Some(row) if row.id.is_empty() => {
+            Some(row) if is_unreadable(row) => {
                 Err(self.error(ErrorKind::JoinRow, &row.line.to_string(), row.line))
             }
             Some(row) => Err(self.error(ErrorKind::MangledId, &row.id, row.line)),
@@ -329,8 +330,10 @@ impl<'a> JoinTally<'a> {
         // A row that names a message was taken for the header, or skipped above it.
         let Join { columns, id_column, name, skipped, .. } = self.join;
         let header = &columns[*id_column][name.len() + 1..];
-        self.lacks_header |=
-            ids.iter().flatten().any(|id| *id == header || skipped.iter().any(|it| it == id));
+        self.lacks_header |= ids
+            .iter()
+            .flatten()
+            .any(|id| *id == header || skipped.iter().filter_map(|it| it.get(*id_column)).any(|it| it == id));
         self.summary.conflicts += usize::from(is_conflict);
         if rows.iter().all(Range::is_empty) {
             self.summary.unmatched_messages += 1;

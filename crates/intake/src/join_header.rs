@@ -14,8 +14,8 @@ pub(crate) struct Layout {
     /// The byte offset of the header row.
     pub(crate) offset: usize,
     pub(crate) delimiter: u8,
-    /// The first cell of each line above the header.
-    pub(crate) skipped: Vec<String>,
+    /// The cells of each line above the header.
+    pub(crate) skipped: Vec<Vec<String>>,
 }
 
 struct Line {
@@ -58,7 +58,7 @@ impl Layout {
             let follows_values = line.follows_blank && lines[..*at].iter().any(Line::has_digits);
             (names_an_id, line.cells.len(), !line.has_digits(), follows_values && !names_an_id, Reverse(*at))
         })?;
-        let skipped = lines[..at].iter().filter_map(|line| line.cells.first().cloned()).collect();
+        let skipped = lines[..at].iter().map(|line| line.cells.clone()).collect();
         Some(Layout { offset: header.offset, delimiter: header.delimiter, skipped })
     }
 }

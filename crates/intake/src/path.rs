@@ -157,6 +157,8 @@ impl<'a> Fields<'a> {
             Target::DeadLetterTime => match self.in_record(&path.text) {
                 Field::Absent => {
                     let time = message.clocks.dead_lettered.as_ref().or(message.clocks.last_attempt.as_ref());
+                    // A standard SQS queue keeps only the earlier time of sending.
+                    let time = time.or(message.kept_since.as_ref());
                     time.and_then(|it| Timestamp::from_microsecond(it.micros_since_epoch).ok())
                         .map(|it| it.to_string().into())
                 }

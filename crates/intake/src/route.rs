@@ -41,7 +41,9 @@ impl Message {
     pub fn route(&self, text: &str) -> Option<Route> {
         let broker = self.broker()?;
         let source = self.source_queue().map(str::to_owned);
-        if source.is_none() && self.system == System::CELERY {
+        // A destination given by hand could contradict a queue that a framework names in a form of its own.
+        let is_framework = !matches!(self.system, System::SQS | System::SNS | System::RABBITMQ);
+        if source.is_none() && is_framework && self.source.iter().any(|it| it.part == Part::Queue) {
             return None;
         }
         Some(Route { broker, message_id: self.transport_id(text), source })

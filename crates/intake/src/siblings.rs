@@ -61,6 +61,7 @@ pub struct BatchContext {
 
 /// The fields by which messages are compared.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct Fingerprint {
     pub(crate) operation: Option<Box<str>>,
     pub(crate) schema: Option<Arc<str>>,

@@ -43,7 +43,13 @@ fn every_message_can_be_read_again_and_matches_its_record() {
             assert_eq!(export.message_at(message.place).as_ref(), Some(&message), "{path:?}");
             let record = Record::from_message(message.clone()).unwrap();
             // The released `Caution` enum cannot gain variants, so a record omits newer warnings.
-            let newer = [WarningCode::JOB_CANCELLED, WarningCode::JOB_ID_MISSING, WarningCode::BODY_PARSED, WarningCode::FAILURE_INFERRED, WarningCode::BODY_IN_S3];
+            let newer = [
+                WarningCode::JOB_CANCELLED,
+                WarningCode::JOB_ID_MISSING,
+                WarningCode::BODY_PARSED,
+                WarningCode::FAILURE_INFERRED,
+                WarningCode::BODY_IN_S3,
+            ];
             message.warnings.retain(|it| !newer.contains(&it.code));
             assert_eq!(serde_json::to_string(&message).unwrap(), serde_json::to_string(&record).unwrap());
             assert_eq!(Message::from(&record), message, "{path:?}");
