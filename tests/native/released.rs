@@ -337,3 +337,30 @@ fn class_codes_count_for_the_same_prediction() {
         assert_eq!(counted.right, is_right == "yes", "{row}");
     }
 }
+
+#[test]
+fn codes_and_scorm_data_of_cd438bb8_count() {
+    let codes: BTreeMap<String, Vec<String>> =
+        serde_json::from_str(include_str!("../released/cd438bb8/codes.json")).unwrap();
+    assert_eq!(codes.iter().map(|(lab, codes)| are_right_in(lab, &codes.join("\n"))).sum::<usize>(), 6);
+    let sessions: Vec<BTreeMap<String, String>> =
+        serde_json::from_str(include_str!("../released/cd438bb8/scorm.json")).unwrap();
+    assert_eq!(sessions.len(), 7);
+    for session in &sessions {
+        let codes = &session["suspend_data"];
+        assert_eq!(are_right_in(&session["lab"], codes), codes.lines().count(), "{codes}");
+    }
+}
+
+#[test]
+fn the_terms_and_ledger_of_cd438bb8_give_the_same_decisions() {
+    use intake::{Cause, Input, Ledger, Options, Row, Terms};
+    let mut options = Options::default();
+    options.terms = Terms::parse(Input::new("", include_bytes!("../released/cd438bb8/terms.json"))).unwrap();
+    options.terms.set("now", "2027-01-01T00:00:00Z").unwrap();
+    let ledger = include_bytes!("../released/cd438bb8/ledgers/released_orders_dead-8c4d6241eabaec91.jsonl");
+    options.ledger = Some(Ledger::parse(Input::new("", ledger)).unwrap());
+    let export = [Input::new("", include_bytes!("../released/cd438bb8/export.json"))];
+    let causes: Vec<_> = intake::analyze(&export, &options).unwrap().rows().iter().map(Row::cause).collect();
+    assert_eq!(causes, [Cause::AlreadyRedriven, Cause::Redrive, Cause::NotFixed]);
+}
