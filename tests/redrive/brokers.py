@@ -14,7 +14,21 @@ def wait_until(condition: Callable[[], object], seconds: int = 60) -> None:
     deadline = time.monotonic() + seconds
     while not condition():
         assert time.monotonic() < deadline, "The broker never reached the expected state"
-        time.sleep(0.1)
+        time.sleep(0.02)
+
+
+def management_api(url: str, path: str, body: object = None, method: str | None = None) -> Any:
+    request = urllib.request.Request(
+        f"{url}/api/{path}",
+        data=json.dumps(body).encode() if body else None,
+        headers={
+            "Authorization": f"Basic {base64.b64encode(b'guest:guest').decode()}",
+            "Content-Type": "application/json",
+        },
+        method=method or ("PUT" if body else "GET"),
+    )
+    with urllib.request.urlopen(request) as response:
+        return json.loads(response.read() or "null")
 
 
 @dataclass
@@ -49,6 +63,15 @@ class SqsQueues:
         self.dlq: str = self.client.create_queue(QueueName=f"{name}-dlq{suffix}", Attributes=attributes)["QueueUrl"]
         self.source: str = self.client.create_queue(QueueName=name + suffix, Attributes=attributes)["QueueUrl"]
         self.source_id = self.attribute(self.source, "QueueArn")
+
+    def add_source(self) -> str:
+        """Creates a queue that moves a message to the DLQ after one receive."""
+        policy = json.dumps({"deadLetterTargetArn": self.attribute(self.dlq, "QueueArn"), "maxReceiveCount": 1})
+        suffix, attributes = (".fifo", {"FifoQueue": "true"}) if self.dlq.endswith(".fifo") else ("", {})
+        created = self.client.create_queue(
+            QueueName=uuid.uuid4().hex + suffix, Attributes=attributes | {"RedrivePolicy": policy}
+        )
+        return str(created["QueueUrl"])
 
     def attribute(self, queue: str, name: str) -> str:
         return str(self.client.get_queue_attributes(QueueUrl=queue, AttributeNames=[name])["Attributes"][name])
@@ -132,17 +155,7 @@ class RabbitQueues:
         self.connection.close()
 
     def api(self, path: str, body: object = None) -> Any:
-        request = urllib.request.Request(
-            f"{self.management}/api/{path}",
-            data=json.dumps(body).encode() if body else None,
-            headers={
-                "Authorization": f"Basic {base64.b64encode(b'guest:guest').decode()}",
-                "Content-Type": "application/json",
-            },
-            method="PUT" if body else "GET",
-        )
-        with urllib.request.urlopen(request) as response:
-            return json.loads(response.read() or "null")
+        return management_api(self.management, path, body)
 
     def use_quorum_dlq(self, limit: int | None) -> None:
         self.channel.queue_delete(self.dlq)

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from brokers import Queues, RabbitQueues, SqsQueues, wait_until
+from brokers import Queues, RabbitQueues, SqsQueues, management_api, wait_until
 from operator_shell import ROOT, Shell
 
 
@@ -76,6 +76,13 @@ def cli() -> Path:
 
 
 @pytest.fixture(scope="session")
+def script(cli: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    path = tmp_path_factory.mktemp("script") / "redrive.py"
+    path.write_bytes(subprocess.check_output([cli, "triage", "--script"]))
+    return path
+
+
+@pytest.fixture(scope="session")
 def moto_port(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
     require(importlib.util.find_spec("moto"), "Install tests/redrive/requirements.txt")
     [port] = free_ports(1)
@@ -97,6 +104,10 @@ def rabbitmq_ports(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[i
         "management.tcp.ip = 127.0.0.1\n"
         f"management.tcp.port = {management}\n"
         "distribution.listener.interface = 127.0.0.1\n"
+        "collect_statistics_interval = 100\n"
+        "management.sample_retention_policies.global.minute = 1\n"
+        "management.sample_retention_policies.basic.minute = 1\n"
+        "management.sample_retention_policies.detailed.10 = 1\n"
     )
     env = {
         "HOME": str(home),
@@ -106,7 +117,7 @@ def rabbitmq_ports(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[i
         # These flags also reach the helper nodes that RabbitMQ starts.
         "ERL_AFLAGS": "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none -start_epmd false"
         " -kernel inet_dist_use_interface {127,0,0,1}",
-        "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+stbt u -rabbit quorum_tick_interval 500",
+        "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+stbt u -rabbit quorum_tick_interval 100 -ra tick_timeout 100",
         "RABBITMQ_NODENAME": "redrive@localhost",
         "RABBITMQ_DIST_PORT": str(distribution),
         "RABBITMQ_CONFIG_FILE": str(home / "rabbitmq.conf"),
@@ -119,6 +130,10 @@ def rabbitmq_ports(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[i
         server([str(prefix / "bin/epmd")], home / "epmd.log", [epmd], env),
         server([str(prefix / "lib/rabbitmq/sbin/rabbitmq-server")], home / "server.log", [amqp, management], env),
     ):
+        # This user may use queues and the default exchange, but no temporary exchange.
+        url, others = f"http://127.0.0.1:{management}", r"^(?!dlq-lab\.).*"
+        management_api(url, "users/restricted", {"password": "restricted", "tags": "management"})
+        management_api(url, "permissions/%2F/restricted", {"configure": "^$", "write": "^amq.default$", "read": others})
         yield amqp, management
 
 
@@ -145,5 +160,5 @@ def queues(request: pytest.FixtureRequest) -> Queues:
 
 
 @pytest.fixture
-def shell(tmp_path: Path) -> Shell:
-    return Shell(tmp_path)
+def shell(tmp_path: Path, script: Path) -> Shell:
+    return Shell(tmp_path, script)

@@ -3,23 +3,25 @@
 import hashlib
 import json
 import os
-import subprocess
-import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from brokers import Message, Queues
+from forked import Forked
 from proxy import Phase, Proxy
 
 ROOT = Path(__file__).parents[2]
 EXECUTE = ("run", "plan", "--execute", "--rate", "10000")
+ARCHIVE = ("archive", "plan", "--execute", "--who", "on-call", "--reason", "INC-1")
+RESTORE = ("restore", "--all", "--execute", "--who", "on-call")
 
 
-def finish(process: subprocess.Popen[str], status: int) -> str:
-    output = process.communicate()[0]
-    assert process.returncode == status, output
+def finish(process: Forked, status: int) -> str:
+    actual, output = process.wait()
+    assert actual == status, output
     assert "Traceback" not in output, output
     return output
 
@@ -27,39 +29,37 @@ def finish(process: subprocess.Popen[str], status: int) -> str:
 @dataclass
 class Shell:
     folder: Path
-    script: Path = ROOT / "crates/report/redrive/redrive.py"
+    script: Path
 
-    def start(self, options: list[str], command: str, *arguments: str) -> subprocess.Popen[str]:
-        return subprocess.Popen(
-            [sys.executable, self.script, command, *options, *arguments],
-            cwd=self.folder,
-            env=os.environ | {"DLQ_LAB_STATE_DIR": str(self.folder / "state")},
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            encoding="utf-8",
-        )
+    def start(self, options: list[str], command: str, *arguments: str) -> Forked:
+        environment = os.environ | {"DLQ_LAB_STATE_DIR": str(self.folder / "state")}
+        return Forked([self.script, command, *options, *arguments], self.folder, environment)
 
     def run(self, queues: Queues, *arguments: str, status: int = 0) -> str:
         return finish(self.start(queues.options(), *arguments), status)
 
     @contextmanager
     def paused(
-        self, queues: Queues, marker: bytes, phase: Phase, *arguments: str, nth: int = 1
-    ) -> Iterator[tuple[subprocess.Popen[str], Proxy]]:
-        """Executes the plan up to one request. Sends SIGKILL if the process outlives the block."""
-        with (
-            Proxy(queues.port, marker, phase, nth) as proxy,
-            self.start(queues.options(proxy.port), *EXECUTE, *arguments) as process,
-        ):
+        self,
+        queues: Queues,
+        marker: bytes,
+        phase: Phase,
+        *arguments: str,
+        nth: int = 1,
+        command: Sequence[str] = EXECUTE,
+    ) -> Iterator[tuple[Forked, Proxy]]:
+        """Runs a command up to one request. Sends SIGKILL if the process outlives the block."""
+        with Proxy(queues.port, marker, phase, nth) as proxy:
+            process = self.start(queues.options(proxy.port), *command, *arguments)
             try:
-                while not proxy.paused.wait(0.1):
-                    assert process.poll() is None, process.communicate()[0]
+                while not proxy.paused.wait(0.02):
+                    assert process.poll() is None, process.wait()
                 yield process, proxy
             finally:
                 process.kill()
 
-    def kill_at(self, queues: Queues, marker: bytes, phase: Phase, *arguments: str, nth: int = 1) -> None:
-        with self.paused(queues, marker, phase, "--visibility-timeout", "1", *arguments, nth=nth):
+    def kill_at(self, queues: Queues, marker: bytes, phase: Phase, *arguments: str, **settings: Any) -> None:
+        with self.paused(queues, marker, phase, "--visibility-timeout", "1", *arguments, **settings):
             pass
 
     @property

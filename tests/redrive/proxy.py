@@ -23,7 +23,7 @@ class Proxy(socketserver.ThreadingTCPServer):
         self.requests = 0
         self.paused = threading.Event()
         self.replies: SimpleQueue[bytes | None] = SimpleQueue()
-        threading.Thread(target=self.serve_forever, args=[0.05], daemon=True).start()
+        threading.Thread(target=self.serve_forever, args=[0.005], daemon=True).start()
 
     def resume(self) -> None:
         self.replies.put(None)

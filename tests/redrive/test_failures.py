@@ -91,7 +91,7 @@ def test_a_second_plan_and_spelling_share_the_lock_and_ledger(shell: Shell, queu
         assert "locked" in shell.run(queues, *second, status=2)
         proxy.resume()
         finish(process, 0)
-    assert "Sent: 0. Sent earlier: 1." in shell.run(queues, *second)
+    assert "(a) duplicate: " in shell.run(queues, *second, status=1)
     assert operations(queues.drain(queues.source)) == ["a"]
     assert [message.id for message in queues.drain(queues.dlq)] == [duplicate.id]
 

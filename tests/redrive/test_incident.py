@@ -60,14 +60,15 @@ def test_incident(cli: Path, shell: Shell, queues: Queues) -> None:
     assert triage("dlq.json", "plan") == 170
     shell.kill_at(queues, queues.DELETE, "request", *source, nth=5)
     wait_until(lambda: queues.depth(queues.dlq) == 296)
-    assert "Sent: 165. Sent earlier: 5. Held: 0." in shell.run(queues, *EXECUTE, *source)
+    assert "Sent: 165. Sent earlier: 5. Held: 130." in shell.run(queues, *EXECUTE, *source)
 
     # Nothing more is sent by the same plan, or by a new one, whether or not triage saw the ledger.
     assert "Sent: 0. Sent earlier: 170." in shell.run(queues, *EXECUTE, *source)
     shell.run(queues, "export", "--output", "rest.json")
     assert triage("rest.json", "with-ledger", "--ledger", str(shell.ledger)) == 0
     assert triage("rest.json", "without-ledger") == 20
-    assert "Sent: 0. Sent earlier: 20." in shell.run(queues, "run", "without-ledger", "--execute", *source)
+    output = shell.run(queues, "run", "without-ledger", "--execute", *source, status=1)
+    assert ("Sent: 0. Sent earlier: 0." in output, output.count(" duplicate: ")) == (True, 20)
 
     # Each operation arrived once, with its bytes and attributes, and the rest are still in the DLQ.
     arrived, held = queues.drain(queues.source), queues.drain(queues.dlq)

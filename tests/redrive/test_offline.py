@@ -1,6 +1,8 @@
 # The parts of redrive.py that need no broker: ledger recovery, delivery limits and text.
 
+import ast
 import re
+from collections import Counter
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
@@ -8,7 +10,10 @@ from unittest.mock import Mock
 
 import pytest
 
-from redrive import TEXT, Ledger, RedriveError, delivery_limit
+from redrive.console import RedriveError
+from redrive.ledger import Ledger
+from redrive.management import delivery_limit
+from redrive.text import TEXT
 
 BROKER = Mock(identity="rabbitmq:%2F:orders", cluster=None)
 
@@ -68,3 +73,19 @@ def test_both_languages_have_the_same_placeholders() -> None:
     for code, (english, thai) in TEXT.items():
         assert set(re.findall(r"{\w+}", english)) == set(re.findall(r"{\w+}", thai)), code
         assert re.search("[ก-ฮ]", thai), code
+
+
+def test_the_joined_script_defines_each_name_once(script):
+    definitions = [getattr(node, "targets", [node])[0] for node in ast.parse(script.read_bytes()).body]
+    names = [getattr(node, "name", None) or getattr(node, "id", None) for node in definitions]
+    assert [name for name, count in Counter(filter(None, names)).items() if count > 1] == []
+    assert "Redrive" in names
+
+
+def test_every_code_has_its_text(script):
+    used = re.findall(
+        r'(?:RedriveError|RefusalError|\.say|\.warn|\.text|report)\(\s*(?:entry, |archived, )?"(\w+)"',
+        script.read_text(),
+    )
+    assert set(used) - set(TEXT) == set()
+    assert "queue_full" in used

@@ -49,7 +49,7 @@ def test_only_the_source_queue_gets_the_message_with_its_properties(shell: Shell
     shell.run(rabbitmq, *EXECUTE)
     [arrived] = rabbitmq.drain(rabbitmq.source)
     assert (arrived.body, arrived.id, arrived.attributes) == (b"\0\xff", "id", headers)
-    assert arrived.extra.items() >= {**properties, "exchange": ""}.items()
+    assert arrived.extra.items() >= {**properties, "routing_key": "order.created"}.items()
     assert arrived.extra["headers"]["x-dlq-lab-routing-key"] == "order.created"
     assert "x-death" not in arrived.extra["headers"]
     assert rabbitmq.depth(other) == 0
@@ -58,8 +58,11 @@ def test_only_the_source_queue_gets_the_message_with_its_properties(shell: Shell
 def test_a_nack_keeps_the_message(shell: Shell, rabbitmq: RabbitQueues) -> None:
     shell.plan(rabbitmq, rabbitmq.seed([order("a")]))
     rabbitmq.delete_source()
-    rabbitmq.create_source({"x-max-length": 0, "x-overflow": "reject-publish"})
-    assert "unresolved" in shell.run(rabbitmq, *EXECUTE, status=1)
+    rabbitmq.create_source({"x-max-length": 1, "x-overflow": "reject-publish"})
+    with shell.paused(rabbitmq, rabbitmq.SEND, "request") as (process, proxy):
+        rabbitmq.channel.basic_publish("", rabbitmq.source, b"live")
+        proxy.resume()
+        assert "unresolved" in finish(process, 1)
     assert operations(rabbitmq.drain(rabbitmq.dlq)) == ["a"]
 
 

@@ -87,7 +87,8 @@ pub(crate) fn check() -> Outcome {
 /// The files in tests/settings and tests/crontabs are the checkers' inputs, not code of this project.
 fn is_linted(file: &str) -> bool {
     let is_input = file.starts_with("tests/settings/") || file.starts_with("tests/crontabs/");
-    file.ends_with(".py") && !is_input && !EXEMPT.contains(&file)
+    let is_released = file.starts_with("tests/released/");
+    file.ends_with(".py") && !is_released && !is_input && !EXEMPT.contains(&file)
 }
 
 fn is_source(file: &str) -> bool {
@@ -101,7 +102,7 @@ mod tests {
     #[test]
     fn new_files_are_linted_and_only_source_is_type_checked() {
         for (file, expected) in [
-            ("crates/report/redrive/redrive.py", (true, true)),
+            ("crates/redrive/redrive/run.py", (true, true)),
             ("crates/cli/check/adapter.py", (true, true)),
             ("tests/redrive/conftest.py", (true, false)),
             ("tests/intake/exports/make/new.py", (true, false)),

@@ -12,7 +12,7 @@ use serde::Serialize;
 use std::io;
 
 /// The script that exports an SQS or RabbitMQ queue and executes a plan.
-pub const SCRIPT: &str = include_str!("../../../redrive/redrive.py");
+pub const SCRIPT: &str = redrive::SCRIPT;
 
 /// The file name of [`SCRIPT`].
 pub const SCRIPT_NAME: &str = "redrive.py";

@@ -1,0 +1,11 @@
+# Exports an SQS or RabbitMQ dead-letter queue, executes a DLQ Lab redrive plan, and archives what is held.
+#
+# /// script
+# requires-python = ">=3.11"
+# dependencies = ["boto3>=1.35,<2", "pika>=1.5.2,<2"]
+# ///
+"""Run `uv run redrive.py --help`, or install the dependencies above and use `python`.
+
+This file is the same in every plan. Each section starts with `# ----`. `Redrive.redrive` has the
+order of steps that makes a crash safe: check, record the intent, send, record the result, delete.
+"""

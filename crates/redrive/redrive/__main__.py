@@ -1,0 +1,77 @@
+"""The entry point."""
+
+import argparse
+import io
+import signal
+import sys
+from contextlib import ExitStack
+from pathlib import Path
+
+from .archive import Archiver
+from .archive_file import Archive
+from .arguments import parse_arguments
+from .broker import Broker
+from .console import Console, RedriveError
+from .export import export
+from .ledger import Ledger
+from .plan import Plan
+from .rabbitmq import RabbitMq
+from .resolve import resolve
+from .restore import restore
+from .run import Redrive
+from .scan import Queue
+from .sqs import Sqs
+
+
+def dispatch(options: argparse.Namespace, console: Console) -> int:
+    is_rabbitmq = options.amqp_url is not None or options.management_url is not None
+    plan = Plan(options.plan, "rabbitmq" if is_rabbitmq else "sqs") if "plan" in options else None
+    if options.command == "run" and plan and plan.manual and not plan.planned:
+        raise RedriveError("unsupported", count=plan.manual)
+    directory = options.state_dir or Path.home() / ".dlq-lab" / "ledgers"
+    # The connection closes first, so held messages are back in the queue when the lock is released.
+    with ExitStack() as files, ExitStack() as connection:
+        broker: Broker = RabbitMq(options, console, connection) if is_rabbitmq else Sqs(options, console, connection)
+        ledger = Ledger(directory.expanduser().absolute(), broker, files)
+        console.say("ledger", path=ledger.path)
+        if ledger.cluster != broker.cluster:
+            console.warn("shared_ledger", recorded=ledger.cluster, cluster=broker.cluster)
+        queue = Queue(broker, ledger, Archive(ledger, broker, files), console)
+        if options.command == "resolve":
+            return resolve(queue, options)
+        broker.check_readable()
+        if options.command == "restore":
+            return restore(queue, options)
+        # Until then, the restored message would look new, with no age and no redrives.
+        for archived in queue.archive.having("restoring"):
+            raise RedriveError("restore_pending", number=archived.number)
+        if plan is None:
+            return export(queue, options.output)
+        return Redrive(plan, queue, options).run() if options.command == "run" else Archiver(plan, queue, options).run()
+
+
+def main() -> int:
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper):
+            stream.reconfigure(encoding="utf-8", errors="backslashreplace")
+    language = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
+    language.add_argument("--lang", default="en")
+    console = Console(language.parse_known_args()[0].lang)
+    options = parse_arguments(console)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        return dispatch(options, console)
+    except KeyboardInterrupt:
+        console.warn("interrupted")
+        return 130
+    except RedriveError as error:
+        console.warn(error.code, **error.values)
+    except ModuleNotFoundError as error:
+        console.warn("dependency", name=error.name)
+    except Exception as error:
+        console.warn("stopped", kind=type(error).__name__, detail=error)
+    return 2
+
+
+if __name__ == "__main__":
+    sys.exit(main())

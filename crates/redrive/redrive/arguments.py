@@ -1,0 +1,84 @@
+"""The command line."""
+
+import argparse
+import os
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from .console import Console
+
+
+def parse_arguments(console: Console) -> argparse.Namespace:
+    def between(kind: Callable[[str], float], low: float, high: float) -> Callable[[str], float]:
+        def number(text: str) -> float:
+            with suppress(ValueError):
+                if low <= (value := kind(text)) <= high:
+                    return value
+            raise argparse.ArgumentTypeError(console.text("range", low=low, high=high))
+
+        return number
+
+    def words(text: str) -> str:
+        if not text.strip():
+            raise argparse.ArgumentTypeError(console.text("blank"))
+        return text
+
+    def add(target: argparse._ActionsContainer, name: str, **settings: Any) -> None:
+        target.add_argument(name, help=console.text(f"help {name}"), **settings)
+
+    parser = argparse.ArgumentParser(prog="redrive.py", description=console.text("help"), allow_abbrev=False)
+    add(parser, "--lang", choices=["en", "th"])
+    commands = parser.add_subparsers(dest="command", required=True)
+
+    def command(name: str) -> argparse.ArgumentParser:
+        text = console.text(f"help {name}")
+        subparser = commands.add_parser(name, help=text, description=text, allow_abbrev=False)
+        add(subparser, "--queue", required=True)
+        add(subparser, "--state-dir", type=Path, metavar="DIR", default=os.environ.get("DLQ_LAB_STATE_DIR") or None)
+        add(subparser, "--lang", choices=["en", "th"])
+        sqs = subparser.add_argument_group("SQS")
+        add(sqs, "--endpoint-url", metavar="URL")
+        add(sqs, "--region")
+        add(sqs, "--visibility-timeout", type=between(int, 1, 43200), default=300, metavar="SECONDS")
+        add(sqs, "--wait", type=between(int, 0, 20), default=5, metavar="SECONDS")
+        rabbitmq = subparser.add_argument_group("RabbitMQ")
+        add(rabbitmq, "--amqp-url", metavar="URL")
+        add(rabbitmq, "--management-url", metavar="URL")
+        return subparser
+
+    count = between(int, 1, 1_000_000_000)
+    numbers = {"type": count, "action": "extend", "nargs": "+", "default": [], "metavar": "NUMBER"}
+    add(command("export"), "--output", type=Path, metavar="FILE")
+    run, archive, restorer, resolver = map(command, ("run", "archive", "restore", "resolve"))
+    for subparser in (run, archive):
+        add(subparser, "plan", type=Path, nargs="?", default=Path(__file__).parent)
+        add(subparser, "--message", **numbers)
+    for subparser in (run, archive, restorer):
+        add(subparser, "--execute", action="store_true")
+    add(run, "--rate", type=between(float, 0.01, 10_000), default=10)
+    add(run, "--max", type=count, metavar="COUNT")
+    add(run, "--to", metavar="QUEUE")
+    add(run, "--reroute", action="append", nargs=2, default=[], metavar=("ORIGIN", "QUEUE"))
+    add(run, "--returns-to", action="append", default=[], metavar="NAME")
+    add(archive, "--held", action="store_true")
+    add(archive, "--cause", action="append", default=[])
+    add(archive, "--reason", type=words, required=True, metavar="TEXT")
+    add(restorer, "--all", action="store_true")
+    add(restorer, "--record", **numbers)
+    for subparser in (archive, restorer):
+        add(subparser, "--id", action="append", default=[])
+    add(resolver, "operation")
+    result = resolver.add_mutually_exclusive_group(required=True)
+    add(result, "--sent", action="store_true")
+    add(result, "--not-sent", action="store_true")
+    add(resolver, "--source", metavar="TEXT")
+    for subparser in (archive, restorer, resolver):
+        add(subparser, "--who", type=words, required=True, metavar="NAME")
+
+    options = parser.parse_args()
+    selectors = {"archive": ["held", "cause", "message", "id"], "restore": ["all", "record", "id"]}
+    if (names := selectors.get(options.command)) and not any(getattr(options, name) for name in names):
+        commands.choices[options.command].error(console.text("select", flags=", ".join(f"--{it}" for it in names)))
+    return options

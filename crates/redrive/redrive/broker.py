@@ -1,0 +1,106 @@
+"""What the commands need from a broker."""
+
+import hashlib
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any, Protocol
+
+from .records import Json
+
+TIMEOUT_SECONDS = 30
+
+
+class NotSentError(Exception):
+    """The message certainly was not enqueued. Any other error in a send is an unknown effect."""
+
+
+@dataclass(frozen=True)
+class Origin:
+    """Where a message says that it failed."""
+
+    # A queue, or EXCHANGE/KEY if the message names no queue.
+    label: str
+    # Every queue that it names.
+    queues: frozenset[str] = frozenset()
+    # False if it only expired there, since a delay queue has no consumer.
+    is_consumer_queue: bool = False
+
+
+@dataclass(eq=False)
+class Message:
+    """A message that was received from the DLQ, or read from the archive."""
+
+    message_id: str | None
+    body: bytes
+    # Tells this copy from its duplicates, as far as the broker can. Stable across receives and a restore.
+    fingerprint: str
+    # The message as it is exported, and in the broker's own form.
+    record: Json
+    raw: Any
+    # What the broker deletes it by.
+    receipt: Any = None
+    origin: Origin | None = None
+    # The new SQS message ID or the AMQP header that an earlier redrive would have given it.
+    lineage: str | None = None
+    sent_at: datetime | None = None
+    retention_ends: datetime | None = None
+    fifo_group: str | None = None
+    # Whether a later arrival cannot have the same fingerprint.
+    is_dated: bool = True
+    sha256: str = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.sha256 = hashlib.sha256(self.body).hexdigest()
+
+
+class Broker(Protocol):
+    """A connection to one DLQ. Closing it returns every message that was not deleted."""
+
+    # The same for every spelling of the queue's address.
+    identity: str
+    cluster: str | None
+    # Whether the broker gives each message its own ID.
+    has_unique_ids: bool
+
+    def check_readable(self) -> None:
+        """Raises unless receiving leaves messages in the queue."""
+
+    def depth(self) -> int:
+        """Counts the messages in the DLQ, including those that other clients hold. Call it before `receive`."""
+
+    def receive(self) -> Iterable[Message]:
+        """Receives each available message that this connection has not received yet."""
+
+    def delete(self, message: Message) -> None: ...
+
+    def queue_name(self, address: str | None) -> str | None:
+        """Returns the same name for every spelling of a source queue, or None if it cannot be resolved."""
+
+    def destination(self, queue: str) -> str:
+        """Returns the address to send to. Raises if the queue is missing or is the DLQ."""
+
+    def source_queues(self) -> list[str]:
+        """Lists the queues that dead-letter into the DLQ, if the broker tells."""
+
+    def check_send(self, destination: str, message: Message | None) -> None:
+        """Raises `RefusalError` if a send could lose this message or another. A dry run has no message."""
+
+    def send(self, message: Message, destination: str, redrive_id: str) -> str | None:
+        """Sends without retries and waits for the confirmation. Returns the new ID, if any."""
+
+    def serialize(self, message: Message) -> Json:
+        """Returns everything about a message, without loss."""
+
+    def deserialize(self, saved: Json) -> Message: ...
+
+    def content(self, message: Message) -> str:
+        """Returns a digest of what `restore` preserves."""
+
+    def restore(self, message: Message, token: str) -> str | None:
+        """Puts a message back into the DLQ, and returns its new ID, if any."""
+
+    def remember_restored(self, original: Message, new_id: str | None) -> None:
+        """Makes `receive` show a restored message with its original ID, origin and age."""
+
+    def sleep(self, seconds: float) -> None: ...

@@ -1,0 +1,35 @@
+"""The `export` command: saves the messages and leaves them in the DLQ."""
+
+import sys
+from pathlib import Path
+
+from .console import RedriveError
+from .reconcile import say_retention
+from .records import json_line
+from .scan import Queue
+
+
+def export(queue: Queue, output: Path | None) -> int:
+    broker, console = queue.broker, queue.console
+    if output and output.exists():
+        raise RedriveError("output_exists", path=output)
+    depth = broker.depth()
+    messages = []
+    for message in broker.receive():
+        messages.append(message)
+        if len(messages) % 1000 == 0:
+            console.say("exporting", count=len(messages), depth=depth)
+    lines = (json_line(message.record) for message in messages)
+    if output:
+        output.touch(mode=0o600, exist_ok=False)
+        with output.open("wb") as file:
+            file.writelines(lines)
+    else:
+        sys.stdout.buffer.writelines(lines)
+        sys.stdout.buffer.flush()
+    console.say("exported", count=len(messages))
+    say_retention(messages, console)
+    if len(messages) < depth:
+        console.warn("incomplete", count=len(messages), depth=depth)
+        return 1
+    return 0

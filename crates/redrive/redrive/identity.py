@@ -1,0 +1,85 @@
+"""The identity rule that the script shares with triage: which earlier sends count for a message."""
+
+from collections import Counter
+from datetime import timedelta
+
+from .broker import Broker, Message
+from .console import RefusalError
+from .ledger import Attempt, Ledger
+from .plan import LABEL_PREFIX, Planned
+
+# How far this machine's clock may be ahead of the broker's.
+CLOCK_SKEW = timedelta(minutes=1)
+
+
+class Identity:
+    """An operation is redriven once per budget and source queue, and to several queues only if they are independent."""
+
+    def __init__(self, ledger: Ledger, broker: Broker) -> None:
+        self.ledger, self.broker = ledger, broker
+        self.labels: Counter[str] = Counter()
+        # A send that was resolved by hand has no `sent_id` to follow.
+        self.untraceable: dict[str | None, list[Attempt]] = {}
+        for attempt in ledger.attempts():
+            if broker.has_unique_ids and attempt.sent_id is None:
+                self.untraceable.setdefault(attempt.sha256, []).append(attempt)
+
+    def parent(self, message: Message) -> Attempt | None:
+        """Returns the send that a message came back from."""
+        if attempt := self.ledger.by_lineage.get(message.lineage):
+            return attempt
+        for attempt in reversed(self.untraceable.get(message.sha256, [])):
+            is_later = message.sent_at is not None and message.sent_at >= attempt.at - CLOCK_SKEW
+            if is_later and attempt.fingerprint != message.fingerprint:
+                return attempt
+        return None
+
+    def operation(self, entry: Planned, message: Message | None) -> str | None:
+        """Returns the operation's name in the ledger, or None if the message is an operation that is not in it."""
+        if not entry.idempotent_consumer:
+            return entry.operation_id
+        parent = self.parent(message) if message else None
+        return parent.operation_id if parent else None
+
+    def new_operation(self, message: Message) -> str:
+        """Names a message that has no operation ID. Identical copies get different names."""
+        label = name = LABEL_PREFIX + message.fingerprint[:36]
+        while self.ledger.last(name):
+            self.labels[label] += 1
+            name = f"{label}:{self.labels[label] + 1}"
+        return name
+
+    def counts_for(self, attempt: Attempt, *queues: str | None) -> bool:
+        """Whether a send concerns one of these queues. A queue that cannot be resolved may be any."""
+        sent_to = self.broker.queue_name(attempt.destination)
+        names = {self.broker.queue_name(queue) for queue in queues} - {None}
+        return sent_to is None or not names or bool(names & {sent_to, self.broker.queue_name(attempt.origin)})
+
+    def check(self, entry: Planned, destination: str | None, message: Message | None) -> None:
+        """Raises `RefusalError` if an earlier send forbids this one. A dry run has no message."""
+        operation = self.operation(entry, message)
+        attempts = self.ledger.by_operation[operation] if operation else []
+        # Another plan may have sent this copy, or its parent, under a different operation ID.
+        twins = self.ledger.by_fingerprint[message.fingerprint] if message else []
+        parent = self.ledger.by_lineage.get(message.lineage) if message else None
+        related = [it for it in (*attempts[-1:], *twins[-1:], parent) if it]
+        if any(it.event == "intent" for it in related):
+            raise RefusalError("unknown_effect")
+        own = [it for it in attempts if self.counts_for(it, entry.source, destination)]
+        if any(it.sha256 not in {None, entry.sha256} for it in own):
+            raise RefusalError("conflict")
+        if len(own) < len(attempts) and not (entry.independent_queues or entry.idempotent_consumer):
+            raise RefusalError("other_queue", queue=next(it.destination for it in attempts if it not in own))
+        if twins and not (entry.idempotent_consumer and twins[-1].event == "deleted"):
+            raise RefusalError("duplicate")
+        if message and own and not self.came_back(message, own[-1]):
+            raise RefusalError("duplicate")
+        redrives = max((it.redrive for it in (*own, parent) if it), default=0)
+        if redrives > entry.redrives:
+            raise RefusalError("stale_plan" if message else "duplicate", redrives=redrives)
+
+    def came_back(self, message: Message, attempt: Attempt) -> bool:
+        if parent := self.parent(message):
+            return parent is attempt
+        # A consumer that sends its failures to the DLQ itself gives them a new ID.
+        return message.sent_at is not None and message.sent_at >= attempt.at

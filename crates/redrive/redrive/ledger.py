@@ -1,0 +1,124 @@
+"""The write-ahead log of sends."""
+
+import re
+from collections import defaultdict
+from contextlib import ExitStack
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+from typing import Literal
+
+from .broker import Broker
+from .console import RedriveError
+from .journal import Journal, lock, open_private
+from .records import Json, digest, optional, required, timestamp
+
+LEDGER_HEADER = {"format": "dlq-lab-redrive-ledger", "version": 1}
+
+
+@dataclass(eq=False)
+class Attempt:
+    """One send, from its intent to its latest event."""
+
+    operation_id: str
+    redrive: int
+    at: datetime
+    entry: str | None
+    message_id: str | None
+    sha256: str | None
+    fingerprint: str
+    # How many messages in the DLQ had this fingerprint.
+    copies: int
+    origin: str | None
+    destination: str | None
+    redrive_id: str
+    event: str = "intent"
+    sent_id: str | None = None
+
+
+class Ledger:
+    """A queue's ledger, locked until `stack` closes.
+
+    A result belongs to its operation's latest intent, so an operation has at most one unresolved send.
+    """
+
+    def __init__(self, directory: Path, broker: Broker, stack: ExitStack) -> None:
+        self.queue = broker.identity
+        # Failed attempts are removed from these: they had no effect.
+        self.by_operation: dict[str, list[Attempt]] = defaultdict(list)
+        self.by_fingerprint: dict[str, list[Attempt]] = defaultdict(list)
+        self.by_body: dict[str | None, list[Attempt]] = defaultdict(list)
+        self.by_lineage: dict[str | None, Attempt] = {}
+        name = re.sub(r"[^A-Za-z0-9_-]", "_", self.queue.rpartition(":")[2])[:80]
+        self.path = directory / f"{name}-{digest(self.queue)[:16]}.jsonl"
+        lock_file = stack.enter_context(open_private(self.path.with_suffix(".lock")))
+        try:
+            lock(lock_file)
+        except (BlockingIOError, PermissionError) as error:
+            raise RedriveError("locked", queue=self.queue) from error
+        header = {**LEDGER_HEADER, "queue": self.queue, "cluster": broker.cluster}
+        self.journal = Journal(self.path, header, self.apply, stack)
+        self.journal.load("bad_ledger")
+        self.journal.open()
+        self.cluster = self.journal.header.get("cluster")
+
+    def apply(self, record: Json) -> None:
+        event = required(record, "event", str)
+        operation_id = required(record, "operation_id", str)
+        redrive = required(record, "redrive", int)
+        last = self.last(operation_id)
+        if event == "intent":
+            fingerprint = required(record, "fingerprint", str)
+            attempt = Attempt(
+                operation_id=operation_id,
+                redrive=redrive,
+                at=timestamp(record, "at"),
+                entry=optional(record, "entry"),
+                message_id=optional(record, "message_id"),
+                sha256=optional(record, "sha256"),
+                fingerprint=fingerprint,
+                copies=required(record, "copies", int),
+                origin=optional(record, "origin"),
+                destination=optional(record, "destination"),
+                redrive_id=optional(record, "redrive_id") or digest(self.queue, fingerprint, redrive),
+            )
+            for index in self.indexes(attempt):
+                index.append(attempt)
+            self.by_lineage[attempt.redrive_id] = attempt
+        elif last is None or last.redrive != redrive:
+            raise ValueError("redrive")
+        elif (last.event, event) == ("intent", "failed"):
+            for index in self.indexes(last):
+                index.remove(last)
+        elif (last.event, event) in {("intent", "sent"), ("sent", "deleted")}:
+            last.event = event
+            if sent_id := optional(record, "sent_id"):
+                last.sent_id = sent_id
+                self.by_lineage[sent_id] = last
+        else:
+            raise ValueError("event")
+
+    def indexes(self, attempt: Attempt) -> list[list[Attempt]]:
+        return [
+            self.by_operation[attempt.operation_id],
+            self.by_fingerprint[attempt.fingerprint],
+            self.by_body[attempt.sha256],
+        ]
+
+    def last(self, operation_id: str) -> Attempt | None:
+        attempts = self.by_operation.get(operation_id)
+        return attempts[-1] if attempts else None
+
+    def attempts(self) -> list[Attempt]:
+        return [attempt for attempts in self.by_operation.values() for attempt in attempts]
+
+    def record(
+        self, event: Literal["intent", "sent", "failed"], operation_id: str, redrive: int, **details: object
+    ) -> None:
+        self.journal.append({"event": event, "operation_id": operation_id, "redrive": redrive}, **details)
+
+    def record_deleted(self, attempt: Attempt) -> None:
+        if attempt.event == "sent" and attempt is self.last(attempt.operation_id):
+            self.journal.append({"event": "deleted", "operation_id": attempt.operation_id, "redrive": attempt.redrive})
+        # After a later intent the format cannot record it, and the next run checks the queue again.
+        attempt.event = "deleted"

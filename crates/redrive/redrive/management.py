@@ -1,0 +1,110 @@
+"""RabbitMQ's management API, which has the policies and bindings that AMQP does not show."""
+
+import base64
+import json
+import time
+import urllib.request
+from collections.abc import Callable
+from http.client import HTTPException
+from typing import Any, Literal
+from urllib.error import HTTPError
+from urllib.parse import quote, unquote, urlsplit
+
+from .broker import TIMEOUT_SECONDS
+from .console import RedriveError
+from .records import Json
+
+# Two views of a queue, and how far each can lag with the broker's default intervals. Only statistics have sizes, and
+# the policy of a classic queue.
+TOTALS, STATISTICS = "?disable_stats=true&enable_queue_totals=true", ""
+REFRESH_SECONDS = {TOTALS: 6, STATISTICS: 12}
+
+
+def queue_setting(queue: Json, name: str) -> Any:
+    """Returns a setting for which the queue's argument takes precedence over its policy."""
+    return dict(queue.get("arguments") or {}).get(
+        f"x-{name}", dict(queue.get("effective_policy_definition") or {}).get(name)
+    )
+
+
+def queue_limit(queue: Json, name: str) -> int | None:
+    """Returns a limit, of which the lower applies."""
+    values = (
+        dict(queue.get("arguments") or {}).get(f"x-{name}"),
+        dict(queue.get("effective_policy_definition") or {}).get(name),
+    )
+    return min((value for value in values if isinstance(value, int)), default=None)
+
+
+def delivery_limit(queue: Json, version: str) -> int | Literal["unlimited", "unknown"]:
+    """Returns the effective delivery limit of a queue that the management API describes."""
+    if queue.get("type") == "classic":
+        return "unlimited"
+    policy = queue.get("effective_policy_definition")
+    if queue.get("type") != "quorum" or policy is None:
+        return "unknown"
+    configured = [dict(queue.get("arguments", {})).get("x-delivery-limit"), dict(policy).get("delivery-limit")]
+    reported = queue.get("delivery_limit")
+    limits = [limit for limit in (reported, *configured) if isinstance(limit, int)]
+    if version.startswith("3."):
+        # RabbitMQ 3 has no default limit, and treats a negative one as 0.
+        return max(min(limits), 0) if limits else "unlimited"
+    # The reported limit is a statistic that lags behind the configuration, so both must agree.
+    if finite := [limit for limit in limits if limit >= 0]:
+        return min(finite)
+    return "unlimited" if reported == "unlimited" or isinstance(reported, int) else "unknown"
+
+
+class Management:
+    """Reads one virtual host. It changes nothing."""
+
+    def __init__(self, url: str, amqp_url: str, vhost: str, sleep: Callable[[float], None]) -> None:
+        self.url, self.vhost, self.sleep = urlsplit(url), vhost, sleep
+        login = self.url if self.url.username else urlsplit(amqp_url)
+        self.login = unquote(f"{login.username or 'guest'}:{login.password or 'guest'}")
+        self.cache: dict[tuple[str, ...], Any] = {}
+
+    def get(self, *path: str, query: str = "") -> Any:
+        """Returns None for what does not exist."""
+        if self.url.scheme not in {"http", "https"}:
+            raise RedriveError("management_url")
+        root = (
+            f"{self.url.scheme}://{self.url.netloc.rpartition('@')[2]}{self.url.path.rstrip('/').removesuffix('/api')}"
+        )
+        request = urllib.request.Request("/".join([root, "api", *(quote(part, safe="") for part in path)]) + query)
+        request.add_unredirected_header("Authorization", f"Basic {base64.b64encode(self.login.encode()).decode()}")
+        try:
+            with urllib.request.urlopen(request, timeout=TIMEOUT_SECONDS) as response:
+                return json.load(response)
+        except (OSError, HTTPException, ValueError) as error:
+            if isinstance(error, HTTPError) and error.code == 404 and len(path) > 1:
+                return None
+            raise RedriveError("limit_unknown", queue="/".join(path[2:]) or self.vhost, detail=error) from error
+
+    def cached(self, kind: str, *path: str) -> Any:
+        if (kind, *path) not in self.cache:
+            self.cache[kind, *path] = self.get(kind, self.vhost, *path)
+        return self.cache[kind, *path]
+
+    def describe(self, name: str, is_current: Callable[[Json], bool], view: str) -> Json:
+        """Waits for a refresh until `is_current` holds. Returns the queue's last description in any case."""
+        deadline = time.monotonic() + REFRESH_SECONDS[view]
+        while True:
+            queue = dict(self.get("queues", self.vhost, name, query=view) or {})
+            if not queue or is_current(queue) or time.monotonic() > deadline:
+                return queue
+            self.sleep(0.05)
+
+    def queue(self, name: str) -> Json:
+        """Returns a queue's settings, which are empty if it does not exist."""
+        if ("queues", name) not in self.cache:
+            queue = self.describe(name, lambda _: True, TOTALS)
+            policy = queue.get("policy") or None
+
+            def is_current(it: Json) -> bool:
+                return "effective_policy_definition" in it and (it.get("policy") or None) == policy
+
+            if queue and not is_current(queue) and not is_current(queue := self.describe(name, is_current, STATISTICS)):
+                raise RedriveError("limit_unknown", queue=name, detail="effective_policy_definition")
+            self.cache["queues", name] = queue
+        return dict(self.cache["queues", name])

@@ -1,0 +1,105 @@
+"""The plan that triage wrote."""
+
+import hashlib
+import json
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+
+from .console import RedriveError
+from .records import Json, check_header, optional, required, timestamp
+
+PLAN_VERSIONS = (1, 2)
+# How an operation ID starts if it only labels a message that has none.
+LABEL_PREFIX = "message:"
+
+
+@dataclass(frozen=True, eq=False)
+class Entry:
+    """An exported message."""
+
+    # Names this entry of this plan in the ledger and the archive.
+    key: str
+    number: int
+    message_id: str | None
+    operation_id: str | None
+    sha256: str | None
+    source: str | None
+    fingerprint: str | None
+    # Why the script does not redrive it.
+    cause: str | None
+
+    @property
+    def name(self) -> str:
+        return self.operation_id or self.message_id or "-"
+
+
+@dataclass(frozen=True, eq=False)
+class Planned(Entry):
+    """A message that the script redrives."""
+
+    operation_id: str
+    deadline: datetime
+    redrives: int
+    independent_queues: bool
+    idempotent_consumer: bool
+
+
+class Plan:
+    """plan.json, as it applies to one kind of broker."""
+
+    def __init__(self, path: Path, broker: str) -> None:
+        self.path = path / "plan.json" if path.is_dir() else path
+        self.entries: list[Entry] = []
+        try:
+            data = self.path.read_bytes()
+            self.id = hashlib.sha256(data).hexdigest()[:16]
+            self.parse(json.loads(data), broker)
+        except (OSError, ValueError) as error:
+            raise RedriveError("bad_plan", path=self.path, detail=error) from error
+        self.planned = [entry for entry in self.entries if isinstance(entry, Planned)]
+        self.manual = sum(entry.cause == "manual" for entry in self.entries)
+
+    def parse(self, plan: Json, broker: str) -> None:
+        check_header(plan, {"format": "dlq-lab-redrive-plan"})
+        if plan.get("version") not in PLAN_VERSIONS:
+            raise ValueError("version")
+        for record in required(plan, "messages", list):
+            entry = self.entry(record, "manual")
+            self.entries.append(self.to_send(entry, record) if record.get("broker") == broker else entry)
+        self.entries += (self.entry(record, "held") for record in required(plan, "held", list))
+        self.entries.sort(key=lambda entry: entry.number)
+        if len({entry.number for entry in self.entries}) < len(self.entries):
+            raise ValueError("number")
+
+    def entry(self, record: Json, cause: str) -> Entry:
+        number = required(record, "number", int)
+        return Entry(
+            key=f"{self.id}:{number}",
+            number=number,
+            message_id=optional(record, "message_id"),
+            operation_id=optional(record, "operation_id"),
+            sha256=optional(record, "sha256"),
+            source=optional(record, "source"),
+            fingerprint=optional(record, "fingerprint"),
+            cause=optional(record, "cause") or cause,
+        )
+
+    @staticmethod
+    def to_send(entry: Entry, record: Json) -> Planned:
+        for key in ("operation_id", "sha256"):
+            required(record, key, str)
+        fields: Json = vars(entry) | {"cause": None}
+        return Planned(
+            **fields,
+            deadline=timestamp(record, "deadline"),
+            redrives=required(record, "redrives", int),
+            independent_queues=record.get("independent_queues") is True,
+            idempotent_consumer=record.get("idempotent_consumer") is True,
+        )
+
+    def numbered(self, numbers: list[int]) -> list[Entry]:
+        wanted = set(numbers)
+        if missing := wanted - {entry.number for entry in self.entries}:
+            raise RedriveError("no_such_message", selection=min(missing))
+        return [entry for entry in self.entries if entry.number in wanted]

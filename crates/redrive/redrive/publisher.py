@@ -1,0 +1,127 @@
+"""Publishes to exactly one RabbitMQ queue, if that queue has room."""
+
+from contextlib import suppress
+from typing import Any
+
+from .amqp import Properties, wire_properties_class
+from .broker import NotSentError
+from .console import RedriveError, RefusalError, printable
+from .management import STATISTICS, Management, queue_limit
+from .rabbitmq_message import EXCHANGE_PREFIX
+from .records import digest
+
+ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED = 403, 404, 406
+
+
+class Publisher:
+    """Keeps a message's routing key by publishing through a fanout exchange that is bound only to its queue."""
+
+    def __init__(self, connection: Any, management: Management, dlq: str) -> None:
+        self.connection, self.management, self.dlq = connection, management, dlq
+        # The same in every run, so that the next run finds the exchanges that a crash left.
+        self.prefix = f"{EXCHANGE_PREFIX}{digest(dlq)[:16]}."
+        self.wire_properties = wire_properties_class()
+        self.open_channel: Any = None
+        # The exchange for each queue, or None if the user may not declare or bind it.
+        self.exchanges: dict[str, str | None] = {}
+        # For each queue with a byte limit: a number of ready messages, and their total size.
+        self.sizes: dict[str, tuple[int, int]] = {}
+
+    @property
+    def channel(self) -> Any:
+        """A refused request closes its channel, which must not be the one that holds the DLQ's messages."""
+        if self.open_channel is None or not self.open_channel.is_open:
+            self.open_channel = self.connection.channel()
+            self.open_channel.confirm_delivery()
+        return self.open_channel
+
+    def exchange_name(self, queue: str) -> str:
+        return self.prefix + digest(queue)[:16]
+
+    def exchange(self, queue: str) -> str | None:
+        from pika.exceptions import ChannelClosedByBroker
+
+        if queue not in self.exchanges:
+            name = self.exchange_name(queue)
+            try:
+                self.channel.exchange_delete(name)
+                self.channel.exchange_declare(name, "fanout", auto_delete=True)
+                self.exchanges[queue] = name
+                self.channel.queue_bind(queue, name)
+            except ChannelClosedByBroker as error:
+                if error.reply_code != ACCESS_REFUSED:
+                    raise RefusalError("send_failed", detail=error.reply_text) from error
+                self.exchanges[queue] = None
+        return self.exchanges[queue]
+
+    def remove_exchanges(self) -> None:
+        from pika.exceptions import AMQPError
+
+        query = f"?page=1&page_size=500&disable_stats=true&name={self.prefix}"
+        with suppress(AMQPError, RedriveError):
+            for exchange in (self.management.get("exchanges", self.management.vhost, query=query) or {}).get(
+                "items", []
+            ):
+                if exchange["name"].startswith(self.prefix):
+                    self.channel.exchange_delete(exchange["name"])
+
+    def check_room(self, name: str, size: int, held: tuple[int, int] = (0, 0)) -> None:
+        """Raises if the queue would refuse or drop a message, or evict another.
+
+        `held` is the number and size of the messages that this connection will return to it.
+        """
+        from pika.exceptions import ChannelClosedByBroker
+
+        queue = self.management.queue(name)
+        limits = {it: queue_limit(queue, it) for it in ("max-length", "max-length-bytes", "message-ttl", "expires")}
+        if all(limit is None for limit in limits.values()):
+            return
+        try:
+            state = self.channel.queue_declare(name, passive=True).method
+        except ChannelClosedByBroker as error:
+            raise RefusalError("send_failed", detail=error.reply_text) from error
+        if not state.consumer_count and name != self.dlq:
+            if limits["message-ttl"] == 0:
+                raise RefusalError("no_consumer", queue=name, setting="message-ttl=0")
+            if limits["expires"] is not None:
+                raise RefusalError("no_consumer", queue=name, setting=f"expires={limits['expires']}")
+        if (limit := limits["max-length"]) is not None and state.message_count + held[0] >= limit:
+            raise RefusalError("queue_full", queue=name, setting=f"max-length={limit}")
+        if (limit := limits["max-length-bytes"]) is not None:
+            ready = self.ready_bytes(name, state.message_count, limit - size - held[1])
+            if ready is None or ready + size + held[1] > limit:
+                raise RefusalError("queue_full", queue=name, setting=f"max-length-bytes={limit}")
+
+    def ready_bytes(self, name: str, count: int, room: int) -> int | None:
+        """Returns an upper bound for the size of a queue's `count` ready messages, or None if it is unknown."""
+        known_count, size = self.sizes.get(name, (0, 0)) if count else (0, 0)
+        if count > known_count or (count < known_count and size > room):
+            queue = self.management.describe(name, lambda it: it.get("messages_ready") == count, STATISTICS)
+            if queue.get("messages_ready", -1) < count or "message_bytes_ready" not in queue:
+                return None
+            known_count, size = queue["messages_ready"], queue["message_bytes_ready"]
+        self.sizes[name] = known_count, size
+        return size
+
+    def publish(self, queue: str, key: str | bytes, body: bytes, properties: Properties) -> None:
+        """Without an exchange for the queue, this uses the default exchange, and the key becomes the queue's name."""
+        from pika.exceptions import AMQPError, ChannelClosedByBroker, UnroutableError
+
+        exchange = self.exchanges[queue]
+        try:
+            wire, channel = self.wire_properties(properties.encode()), self.channel
+        except AMQPError as error:
+            raise NotSentError(printable(error)) from error
+        try:
+            # The broker also confirms a message that reaches no queue; `mandatory` returns it first.
+            # A nack is left as an unknown effect, because a failing queue may have stored the message.
+            channel.basic_publish(exchange or "", key if exchange else queue, body, wire, mandatory=True)
+        except UnroutableError as error:
+            raise NotSentError("NO_ROUTE") from error
+        except ChannelClosedByBroker as error:
+            if error.reply_code in {ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED}:
+                raise NotSentError(error.reply_text) from error
+            raise
+        if queue in self.sizes:
+            count, size = self.sizes[queue]
+            self.sizes[queue] = count + 1, size + len(body)

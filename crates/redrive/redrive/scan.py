@@ -1,0 +1,124 @@
+"""One pass over the DLQ, which also finishes the deletes that a crash interrupted."""
+
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+
+from .archive_file import Archive
+from .broker import Broker, Message
+from .console import Console, RedriveError
+from .ledger import Ledger
+from .matching import Match, Matcher
+from .plan import Entry
+
+
+@dataclass
+class Queue:
+    """A DLQ with its records."""
+
+    broker: Broker
+    ledger: Ledger
+    archive: Archive
+    console: Console
+
+
+class Scan:
+    """The messages that this command has received. They stay with it until it ends."""
+
+    def __init__(self, queue: Queue) -> None:
+        self.broker, self.ledger, self.archive, self.console = queue.broker, queue.ledger, queue.archive, queue.console
+        self.depth = self.broker.depth()
+        self.received = 0
+        # Those that are still in the DLQ, and their number by fingerprint.
+        self.remaining: dict[Message, Match] = {}
+        self.copies: Counter[str] = Counter()
+        self.needs_attention = False
+
+    @property
+    def unseen(self) -> int:
+        """How many messages were in flight elsewhere, or behind others in a FIFO group."""
+        return max(0, self.depth - self.received)
+
+    def match(self, entries: list[Entry], unsettled: list[Entry]) -> Iterator[Match]:
+        """Yields each live message with its entry. On SQS, the next is received only when it is asked for."""
+        if self.broker.has_unique_ids:
+            by_id = {entry.message_id: entry for entry in unsettled}
+            for message in self.broker.receive():
+                self.add(message)
+                if not self.finish_delete(message):
+                    # A restored message has two IDs.
+                    entry = by_id.pop(message.message_id, None) or by_id.pop(message.receipt, None)
+                    is_changed = entry is not None and entry.sha256 not in {None, message.sha256}
+                    self.remaining[message] = Match(message, entry, "body_changed" if is_changed else None)
+                    yield self.remaining[message]
+            self.close_records()
+            return
+        messages = [self.add(message) for message in self.broker.receive()]
+        messages = [message for message in messages if not self.finish_delete(message)]
+        self.close_records()
+        matches = Matcher(messages, entries, self.ledger).match(unsettled)
+        self.remaining.update((match.message, match) for match in matches)
+        yield from matches
+        # Only the final count needs what arrived meanwhile, and a failed send may have closed the connection.
+        with suppress(Exception):
+            self.remaining.update((message, Match(message)) for message in self.broker.receive())
+
+    def add(self, message: Message) -> Message:
+        self.received += 1
+        self.copies[message.fingerprint] += 1
+        self.remaining[message] = Match(message)
+        return message
+
+    def delete(self, message: Message, name: str) -> None:
+        try:
+            self.broker.delete(message)
+        except Exception as error:
+            raise RedriveError("delete_failed", operation=name, detail=error) from error
+        self.copies[message.fingerprint] -= 1
+        del self.remaining[message]
+
+    def finish_delete(self, message: Message) -> bool:
+        """Deletes a message that was already sent or archived, unless it could be another copy."""
+        # With a stale receipt handle, even a recorded delete on SQS may have had no effect.
+        is_unique, copies = self.broker.has_unique_ids, self.copies[message.fingerprint]
+        for archived in self.archive.by_fingerprint[message.fingerprint][-1:]:
+            if (archived.event == "archived" and copies == archived.copies) or (
+                is_unique and archived.event == "removed"
+            ):
+                self.delete(message, archived.name)
+                if archived.event == "archived":
+                    self.archive.record("removed", archived)
+                self.console.say("cleaned_up_archived", operation=archived.name)
+                return True
+        for attempt in self.ledger.by_fingerprint[message.fingerprint][-1:]:
+            if attempt.event == "intent" or not (is_unique or (attempt.event == "sent" and copies >= attempt.copies)):
+                continue
+            # Copies with one fingerprint are equal in everything. If none is missing, the acknowledgement was lost.
+            if is_unique or (message.is_dated and copies == attempt.copies):
+                self.delete(message, attempt.operation_id)
+                self.ledger.record_deleted(attempt)
+                self.console.say("cleaned_up", operation=attempt.operation_id)
+                return True
+            self.warn("left_behind", operation=attempt.operation_id)
+        return False
+
+    def close_records(self) -> None:
+        """Records the deletes that took effect just before a crash."""
+        for attempt in self.ledger.attempts():
+            if attempt.event == "sent" and self.is_gone(attempt.fingerprint, attempt.copies, attempt.operation_id):
+                self.ledger.record_deleted(attempt)
+        for archived in self.archive.having("archived"):
+            if self.is_gone(archived.message.fingerprint, archived.copies, archived.name):
+                self.archive.record("removed", archived)
+
+    def is_gone(self, fingerprint: str, copies: int, name: str) -> bool:
+        if self.copies[fingerprint] >= copies:
+            return False
+        if self.unseen:
+            self.warn("delete_pending", operation=name)
+        return not self.unseen
+
+    def warn(self, code: str, **values: object) -> None:
+        self.needs_attention = True
+        self.console.warn(code, **values)

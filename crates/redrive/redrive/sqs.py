@@ -1,0 +1,230 @@
+"""Amazon SQS, standard or FIFO."""
+
+import argparse
+import base64
+import re
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, suppress
+from datetime import UTC, datetime, timedelta
+from typing import Any
+from urllib.parse import urlsplit
+
+from .broker import TIMEOUT_SECONDS, Message, NotSentError, Origin
+from .console import Console, RedriveError, RefusalError
+from .records import Json, digest, rfc3339, to_json
+
+
+def sent_at(record: Json) -> datetime:
+    return datetime.fromtimestamp(int(record["Attributes"]["SentTimestamp"]) / 1000, UTC)
+
+
+class Sqs:
+    """A connection to one SQS queue."""
+
+    BATCH = 10
+    # Even a long poll can be empty while the queue is not.
+    MAX_EMPTY_POLLS = 3
+    has_unique_ids = True
+
+    def __init__(self, options: argparse.Namespace, console: Console, stack: ExitStack) -> None:
+        import boto3
+        from botocore.config import Config
+
+        self.options, self.console = options, console
+        url = urlsplit(options.queue)
+        endpoint = options.endpoint_url or (f"{url.scheme}://{url.netloc}" if url.netloc else None)
+        region = re.search(r"(?:sqs(?:-fips)?[.:]|//)([a-z]+(?:-[a-z]+)+-\d+)[.:]", options.queue)
+        session = boto3.Session(region_name=options.region or (region[1] if region else None))
+
+        def client(attempts: int) -> Any:
+            config = Config(
+                retries={"mode": "standard", "total_max_attempts": attempts},
+                connect_timeout=TIMEOUT_SECONDS,
+                read_timeout=TIMEOUT_SECONDS,
+            )
+            return session.client("sqs", endpoint_url=endpoint, config=config)
+
+        self.client = client(attempts=3)
+        # By default, boto3 repeats a request whose response is lost. That would send twice.
+        self.sender = client(attempts=1)
+        self.queues: dict[str, Json] = {}
+        self.url = self.describe(options.queue)
+        self.attributes = self.queues[self.url]
+        self.identity: str = self.attributes["QueueArn"]
+        self.cluster: str | None = None
+        # The latest receipt handle of each message that this connection holds; only that one is valid.
+        self.handles: dict[str, str] = {}
+        self.originals: dict[str | None, Json] = {}
+        self.sources: list[str] | None = None
+        stack.callback(self.release)
+
+    def describe(self, queue: str) -> str:
+        """Returns the URL of a queue, given its URL, ARN or name, and keeps its attributes."""
+        arn = re.fullmatch(r"arn:[^:]+:sqs:[^:]+:(\d+):(.+)", queue)
+        if arn:
+            url = self.client.get_queue_url(QueueName=arn[2], QueueOwnerAWSAccountId=arn[1])["QueueUrl"]
+        elif "://" in queue:
+            url = queue.rstrip("/")
+        else:
+            url = self.client.get_queue_url(QueueName=queue)["QueueUrl"]
+        attributes = self.client.get_queue_attributes(QueueUrl=url, AttributeNames=["All"])["Attributes"]
+        if arn and attributes["QueueArn"] != queue:
+            raise RedriveError("wrong_region", queue=queue, found=attributes["QueueArn"])
+        self.queues[url] = attributes
+        return str(url)
+
+    def check_readable(self) -> None:
+        if self.attributes.get("RedrivePolicy"):
+            raise RedriveError("redrive_policy", queue=self.identity)
+
+    def depth(self) -> int:
+        states = "", "NotVisible", "Delayed"
+        return sum(int(self.attributes.get(f"ApproximateNumberOfMessages{state}", 0)) for state in states)
+
+    def receive(self) -> Iterator[Message]:
+        seen: set[str] = set()
+        repeats = empty_polls = 0
+        # Held messages reappear after their visibility timeout, so the queue may never look empty.
+        while repeats <= 2 * len(seen):
+            batch = self.client.receive_message(
+                QueueUrl=self.url,
+                MaxNumberOfMessages=self.BATCH,
+                MessageSystemAttributeNames=["All"],
+                MessageAttributeNames=["All"],
+                VisibilityTimeout=self.options.visibility_timeout,
+                WaitTimeSeconds=self.options.wait,
+            ).get("Messages", [])
+            empty_polls = 0 if batch else empty_polls + 1
+            if empty_polls > (self.MAX_EMPTY_POLLS if len(seen) < self.depth() else 0):
+                return
+            self.handles.update((raw["MessageId"], raw.pop("ReceiptHandle")) for raw in batch)
+            for raw in batch:
+                if raw["MessageId"] in seen:
+                    repeats += 1
+                    continue
+                seen.add(raw["MessageId"])
+                repeats = 0
+                yield self.received(to_json(raw))
+
+    def received(self, record: Json) -> Message:
+        live_id = record["MessageId"]
+        ends = sent_at(record) + timedelta(seconds=int(self.attributes["MessageRetentionPeriod"]))
+        if original := self.originals.get(live_id):
+            record |= {"MessageId": original["MessageId"], "Attributes": original["Attributes"]}
+        message = self.deserialize(record | {"dlq_lab": {"retention_ends": rfc3339(ends)}})
+        message.receipt, message.retention_ends = live_id, ends
+        return message
+
+    def serialize(self, message: Message) -> Json:
+        return message.record
+
+    def deserialize(self, saved: Json) -> Message:
+        message_id, system = saved["MessageId"], saved["Attributes"]
+        source = system.get("DeadLetterQueueSourceArn")
+        return Message(
+            message_id=message_id,
+            body=saved["Body"].encode(),
+            fingerprint=message_id,
+            record=saved,
+            raw=None,
+            origin=Origin(source, frozenset([source]), is_consumer_queue=True) if source else None,
+            lineage=message_id,
+            sent_at=sent_at(saved),
+            fifo_group=system["MessageGroupId"] if self.identity.endswith(".fifo") else None,
+        )
+
+    def delete(self, message: Message) -> None:
+        self.client.delete_message(QueueUrl=self.url, ReceiptHandle=self.handles[message.receipt])
+        del self.handles[message.receipt]
+
+    def queue_name(self, address: str | None) -> str | None:
+        # A source queue is in the account and region of its DLQ.
+        found = re.fullmatch(r"(?:arn:[^:]+:sqs:[^:]+:\d+:|https?://[^?#]+/)([\w.-]+)/?", address or "")
+        return found[1] if found else None
+
+    def destination(self, queue: str) -> str:
+        url = self.describe(queue)
+        if self.queues[url]["QueueArn"] == self.identity:
+            raise RedriveError("same_queue", queue=queue)
+        return url
+
+    def source_queues(self) -> list[str]:
+        from botocore.exceptions import ClientError
+
+        if self.sources is None:
+            self.sources = []
+            # The permission is optional: SQS names the source of each message that it moved itself.
+            with suppress(ClientError):
+                self.sources = self.client.list_dead_letter_source_queues(QueueUrl=self.url).get("queueUrls", [])
+        return self.sources
+
+    def check_send(self, destination: str, message: Message | None) -> None:
+        if self.identity.endswith(".fifo") != destination.endswith(".fifo") and message and message.origin:
+            raise RefusalError("queue_type", queue=destination)
+        policy = self.queues[destination].get("RedrivePolicy", "").replace("\\/", "/")
+        if f'"{self.identity}"' in policy or any(f':{name}"' in policy for name in self.options.returns_to):
+            return
+        # A message without a source was put in the DLQ by its consumer, which can do so again.
+        if message and message.origin:
+            raise RefusalError("no_redrive_policy", queue=destination)
+        self.console.warn("check_redrive_policy", queue=destination)
+
+    def request(self, message: Message) -> Json:
+        system = message.record["Attributes"]
+        request: Json = {"MessageBody": message.record["Body"]}
+        for name, attribute in message.record.get("MessageAttributes", {}).items():
+            value = {key: attribute[key] for key in ("DataType", "StringValue") if key in attribute}
+            if "BinaryValue" in attribute:
+                value["BinaryValue"] = base64.b64decode(attribute["BinaryValue"])
+            request.setdefault("MessageAttributes", {})[name] = value
+        if trace := system.get("AWSTraceHeader"):
+            request["MessageSystemAttributes"] = {"AWSTraceHeader": {"DataType": "String", "StringValue": trace}}
+        if group := system.get("MessageGroupId"):
+            request["MessageGroupId"] = group
+        return request
+
+    def send(self, message: Message, destination: str, redrive_id: str) -> str | None:
+        from botocore import exceptions
+
+        request = self.request(message)
+        if destination.endswith(".fifo"):
+            # For five minutes, SQS confirms and discards a message with a known deduplication ID.
+            request["MessageDeduplicationId"] = redrive_id
+        try:
+            return str(self.sender.send_message(QueueUrl=destination, **request)["MessageId"])
+        except exceptions.ClientError as error:
+            if error.response["ResponseMetadata"]["HTTPStatusCode"] in {400, 401, 403, 404, 413, 429}:
+                raise NotSentError(error) from error
+            raise
+        except (
+            exceptions.ConnectTimeoutError,
+            exceptions.EndpointConnectionError,
+            exceptions.ParamValidationError,
+        ) as error:
+            raise NotSentError(error) from error
+
+    def content(self, message: Message) -> str:
+        return digest(self.request(message))
+
+    def restore(self, message: Message, token: str) -> str | None:
+        return self.send(message, self.url, token)
+
+    def remember_restored(self, original: Message, new_id: str | None) -> None:
+        self.originals[new_id] = original.record
+
+    def sleep(self, seconds: float) -> None:
+        time.sleep(seconds)
+
+    def release(self) -> None:
+        """Makes held messages visible now. If this fails, the visibility timeout does it later."""
+        from botocore.exceptions import BotoCoreError, ClientError
+
+        entries = [
+            {"Id": str(index), "ReceiptHandle": handle, "VisibilityTimeout": 0}
+            for index, handle in enumerate(self.handles.values())
+        ]
+        with suppress(BotoCoreError, ClientError):
+            for start in range(0, len(entries), self.BATCH):
+                batch = entries[start : start + self.BATCH]
+                self.client.change_message_visibility_batch(QueueUrl=self.url, Entries=batch)

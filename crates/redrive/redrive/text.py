@@ -1,0 +1,473 @@
+"""Every sentence, in English and Thai."""
+
+TEXT: dict[str, tuple[str, str]] = {
+    # Progress, results and errors
+    "ledger": ("Ledger: {path}", "ไฟล์ ledger: {path}"),
+    "progress": (
+        "[{done}/{total}] message {number} ({operation}) {outcome}: {text}",
+        "[{done}/{total}] ข้อความที่ {number} ({operation}) {outcome}: {text}",
+    ),
+    "sent": ("to {queue}", "ส่งไปยัง {queue} แล้ว"),
+    "would_send": ("to {queue}", "จะส่งไปยัง {queue}"),
+    "summary": (
+        "Sent: {sent}. Sent earlier: {earlier}. Held: {held}. Remaining: {remaining}.",
+        "ส่งแล้ว: {sent} ส่งไปก่อนหน้านี้: {earlier} พักไว้: {held} คงเหลือ: {remaining}",
+    ),
+    "dry_run": (
+        "Would send: {sent}. Sent earlier: {earlier}. Held: {held}. Remaining: {remaining}. This dry run received "
+        "and sent nothing. Add --execute to redrive.",
+        "จะส่ง: {sent} ส่งไปก่อนหน้านี้: {earlier} พักไว้: {held} คงเหลือ: {remaining} นี่คือ dry run จึงไม่ได้รับหรือส่งข้อความใด เพิ่ม "
+        "--execute เพื่อ redrive จริง",
+    ),
+    "expired": (
+        "The plan's deadline has passed. Export and triage the queue again.",
+        "เลยกำหนดเวลาของแผนแล้ว ให้ export และคัดแยกข้อความใหม่",
+    ),
+    "body_changed": (
+        "The live body differs from the plan. Export and triage the queue again.",
+        "body ในคิวไม่ตรงกับแผน ให้ export และคัดแยกข้อความใหม่",
+    ),
+    "ambiguous": (
+        "Several messages in the DLQ could be this one. Export with this script and triage again.",
+        "มีหลายข้อความใน DLQ ที่อาจเป็นข้อความนี้ ให้ export ด้วยสคริปต์นี้แล้วคัดแยกใหม่",
+    ),
+    "duplicate": (
+        "Another copy of this operation was redriven to the same queue. This copy was not sent; archive it.",
+        "สำเนาอื่นของ operation นี้ถูก redrive ไปยังคิวเดียวกันแล้ว สำเนานี้จึงไม่ถูกส่ง ให้ archive ข้อความนี้",
+    ),
+    "not_found": (
+        "Not received: it is gone, in flight, or behind a held FIFO message. Check --queue. After a crash on SQS, "
+        "wait for the visibility timeout and run again.",
+        "ไม่พบข้อความ อาจถูกลบแล้ว อยู่ในสถานะ in flight หรือติดอยู่หลังข้อความ FIFO ที่พักไว้ ให้ตรวจ --queue หากเพิ่ง crash บน SQS "
+        "ให้รอจนพ้น visibility timeout แล้วรันอีกครั้ง",
+    ),
+    "blocked": (
+        "It is behind held message {blocker} in its FIFO group.",
+        "ติดอยู่หลังข้อความ {blocker} ที่พักไว้ใน FIFO group เดียวกัน",
+    ),
+    "blocks_group": (
+        "Held message {blocker} blocks FIFO group {group}. Redrive it, or remove it with: redrive.py archive PLAN "
+        "--message {number} --who NAME --reason TEXT --execute. Then run the plan again.",
+        "ข้อความ {blocker} ที่พักไว้ขวาง FIFO group {group} ให้ redrive หรือนำออกด้วย redrive.py archive PLAN --message "
+        "{number} --who NAME --reason TEXT --execute แล้วรันแผนอีกครั้ง",
+    ),
+    "send_failed": (
+        "Not sent ({detail}). It stays in the DLQ. Fix the cause and run again.",
+        "ส่งไม่สำเร็จ ({detail}) ข้อความยังอยู่ใน DLQ ให้แก้สาเหตุแล้วรันอีกครั้ง",
+    ),
+    "unconfirmed": (
+        "The send was not confirmed ({detail}), so the run stops here.",
+        "การส่งไม่ได้รับการยืนยัน ({detail}) จึงหยุดการทำงาน",
+    ),
+    "unknown_effect": (
+        "An earlier send has no recorded result. Use redrive.py resolve first; a dry run of the plan shows how.",
+        "การส่งครั้งก่อนไม่มีผลบันทึกไว้ ให้ใช้ redrive.py resolve ก่อน ดูวิธีได้จาก dry run ของแผน",
+    ),
+    "unresolved": (
+        "Operation {operation} may have been sent to {queue} at {at}. Check that queue and the consumer's log, then "
+        "run: redrive.py resolve OPERATION --sent (or --not-sent) --who NAME, with the same queue options.",
+        "operation {operation} อาจถูกส่งไปยัง {queue} แล้วเมื่อ {at} ให้ตรวจคิวนั้นและ log ของ consumer แล้วรัน redrive.py "
+        "resolve OPERATION --sent (หรือ --not-sent) --who NAME พร้อมตัวเลือกคิวชุดเดิม",
+    ),
+    "resolved_sent": (
+        "Recorded {operation} as sent. Run the plan again to delete it from the DLQ.",
+        "บันทึกว่า {operation} ส่งแล้ว รันแผนอีกครั้งเพื่อลบออกจาก DLQ",
+    ),
+    "resolved_not_sent": (
+        "Recorded {operation} as not sent. Run the plan again to send it.",
+        "บันทึกว่า {operation} ยังไม่ได้ส่ง รันแผนอีกครั้งเพื่อส่ง",
+    ),
+    "nothing_to_resolve": (
+        "Operation {operation} has no unresolved send. A dry run lists those that do.",
+        "operation {operation} ไม่มีการส่งที่รอยืนยันผล ใช้ dry run เพื่อดูรายการที่รออยู่",
+    ),
+    "cleaned_up": (
+        "Deleted {operation} from the DLQ. An earlier run sent it.",
+        "ลบ {operation} ออกจาก DLQ แล้ว ข้อความนี้ถูกส่งในการรันครั้งก่อน",
+    ),
+    "left_behind": (
+        "Operation {operation} was sent, but its copy in the DLQ could be a later arrival, so it was not deleted. "
+        "Export and triage again, then archive it.",
+        "operation {operation} ส่งแล้ว แต่สำเนาใน DLQ อาจเป็นข้อความที่มาถึงภายหลัง จึงไม่ได้ลบ ให้ export และคัดแยกใหม่ แล้ว archive",
+    ),
+    "delete_pending": (
+        "Operation {operation} was sent or archived but may still be in the DLQ, in flight. Run again after the "
+        "visibility timeout to delete it.",
+        "operation {operation} ถูกส่งหรือ archive แล้ว แต่อาจยัง in flight อยู่ใน DLQ ให้รันอีกครั้งหลังพ้น visibility timeout เพื่อลบ",
+    ),
+    "delete_failed": (
+        "Operation {operation} was sent or archived but not deleted from the DLQ ({detail}). Run again to delete it; "
+        "it will not be resent.",
+        "operation {operation} ถูกส่งหรือ archive แล้ว แต่ลบออกจาก DLQ ไม่สำเร็จ ({detail}) รันอีกครั้งเพื่อลบ โดยจะไม่ส่งซ้ำ",
+    ),
+    "exporting": ("Received {count} of about {depth} messages.", "รับแล้ว {count} จากประมาณ {depth} ข้อความ"),
+    "exported": ("Messages exported: {count}. They stay in the queue.", "export แล้ว {count} ข้อความ ทุกข้อความยังอยู่ในคิว"),
+    "incomplete": (
+        "Only {count} of about {depth} messages were available. Stop other consumers and wait for in-flight or "
+        "unacknowledged messages. A FIFO queue returns at most 10 per group: redrive or archive those, then export "
+        "again.",
+        "รับได้เพียง {count} จากประมาณ {depth} ข้อความ ให้หยุด consumer อื่นและรอข้อความที่ยัง in flight หรือยังไม่ถูก ack ส่วนคิว "
+        "FIFO อ่านได้ไม่เกิน 10 ข้อความต่อ group ให้ redrive หรือ archive ชุดนี้ก่อนแล้ว export อีกครั้ง",
+    ),
+    "output_exists": ("{path} already exists. Choose another --output.", "มีไฟล์ {path} อยู่แล้ว ให้ระบุ --output เป็นชื่ออื่น"),
+    "bad_plan": (
+        "Cannot read {path} as a plan of version 1 or 2 ({detail}). Create it with dlq-lab triage --plan, and use "
+        "the redrive.py in that folder.",
+        "อ่าน {path} เป็นแผนเวอร์ชัน 1 หรือ 2 ไม่ได้ ({detail}) ให้สร้างด้วย dlq-lab triage --plan แล้วใช้ redrive.py ในโฟลเดอร์นั้น",
+    ),
+    "bad_ledger": (
+        "Cannot read line {line} of {path} as this queue's version 1 ledger ({detail}). Restore the line, or use the "
+        "redrive.py that wrote it. Deleting the ledger would allow second sends.",
+        "อ่านบรรทัด {line} ของ {path} เป็น ledger เวอร์ชัน 1 ของคิวนี้ไม่ได้ ({detail}) ให้กู้คืนบรรทัดนั้น หรือใช้ redrive.py "
+        "รุ่นที่เขียนไฟล์นี้ การลบ ledger อาจทำให้ส่งซ้ำ",
+    ),
+    "locked": (
+        "Another redrive.py is using {queue}. Wait for it to finish.",
+        "มี redrive.py อีก process กำลังใช้ {queue} ให้รอจนเสร็จก่อน",
+    ),
+    "shared_ledger": (
+        "This ledger was created for {recorded}, and this broker is {cluster}. Its entries still apply. If these are "
+        "separate clusters, give each its own --state-dir.",
+        "ledger นี้สร้างไว้สำหรับ {recorded} แต่ broker นี้คือ {cluster} รายการเดิมยังมีผล หากเป็นคนละ cluster ให้แยก --state-dir",
+    ),
+    "unsupported": (
+        "Planned messages that cannot be sent through this broker: {count}. For RabbitMQ, pass --amqp-url and "
+        "--management-url. For other systems, use the commands in the plan.",
+        "มี {count} ข้อความในแผนที่ส่งผ่าน broker นี้ไม่ได้ สำหรับ RabbitMQ ให้ระบุ --amqp-url และ --management-url "
+        "ส่วนระบบอื่นให้ใช้คำสั่งในแผน",
+    ),
+    "no_source": (
+        "The export does not name the source queue of message {number}. Pass it with --to.",
+        "ไฟล์ export ไม่ได้ระบุคิวต้นทางของข้อความที่ {number} ให้ระบุด้วย --to",
+    ),
+    "other_source": (
+        "Message {number} came from {queue}, and would go to another queue. Remove --to. If that queue was replaced, "
+        "pass --reroute ORIGIN QUEUE.",
+        "ข้อความที่ {number} มาจาก {queue} แต่จะถูกส่งไปคิวอื่น ให้เอา --to ออก หากคิวเดิมถูกแทนที่แล้ว ให้ระบุ --reroute ORIGIN QUEUE",
+    ),
+    "bad_source": (
+        "Cannot access source queue {queue} ({detail}). Check its name and your permissions. If it was replaced, "
+        "pass --reroute ORIGIN QUEUE.",
+        "เข้าถึงคิวต้นทาง {queue} ไม่ได้ ({detail}) ให้ตรวจชื่อคิวและสิทธิ์ หากคิวนี้ถูกแทนที่แล้ว ให้ระบุ --reroute ORIGIN QUEUE",
+    ),
+    "same_queue": (
+        "{queue} is both the DLQ and the destination. --queue must name the DLQ.",
+        "{queue} เป็นทั้ง DLQ และปลายทาง ค่า --queue ต้องเป็น DLQ",
+    ),
+    "wrong_region": (
+        "Expected {queue} but found {found}. Check --queue and --region.",
+        "ต้องการ {queue} แต่พบ {found} ให้ตรวจ --queue และ --region",
+    ),
+    "redrive_policy": (
+        "{queue} has its own redrive policy, so reading could move its messages to another queue. Check that --queue "
+        "names the DLQ; if so, remove that policy first.",
+        "{queue} มี redrive policy ของตัวเอง การอ่านจึงอาจย้ายข้อความไปคิวอื่น ให้ตรวจว่า --queue เป็น DLQ หากใช่ ให้เอา policy "
+        "นั้นออกก่อน",
+    ),
+    "amqp_url": (
+        "Set --amqp-url or DLQ_LAB_AMQP_URL to amqps://USER:PASSWORD@HOST/VHOST. Write the virtual host / as %2F.",
+        "ตั้ง --amqp-url หรือ DLQ_LAB_AMQP_URL เป็น amqps://USER:PASSWORD@HOST/VHOST โดยเขียน virtual host / เป็น %2F",
+    ),
+    "management_url": (
+        "Queue limits must be checked before reading. Pass --management-url, such as https://HOST:15671.",
+        "ต้องตรวจ limit ของคิวก่อนอ่าน ให้ระบุ --management-url เช่น https://HOST:15671",
+    ),
+    "wrong_cluster": (
+        "The AMQP URL reaches {amqp}, but --management-url reaches {management}. Point both at the same node.",
+        "AMQP URL ชี้ไปที่ {amqp} แต่ --management-url ชี้ไปที่ {management} ให้ชี้ทั้งสองไปที่ node เดียวกัน",
+    ),
+    "delivery_limit": (
+        "{queue} has a delivery limit of {limit}, so reading could delete messages. Nothing was read. On RabbitMQ 4, "
+        "set delivery-limit to -1 in the queue's policy and any operator policy; on RabbitMQ 3, remove it. If the "
+        "limit is a queue argument, shovel the messages to a classic queue and use that.",
+        "{queue} มี delivery limit เท่ากับ {limit} การอ่านอาจทำให้ข้อความถูกลบ จึงยังไม่ได้อ่าน บน RabbitMQ 4 ให้ตั้ง "
+        "delivery-limit เป็น -1 ทั้งใน policy และ operator policy ของคิว บน RabbitMQ 3 ให้เอาค่านี้ออก หากค่านี้เป็น argument "
+        "ของคิว ให้ใช้ shovel ย้ายข้อความไป classic queue แล้วใช้คิวนั้นแทน",
+    ),
+    "limit_unknown": (
+        "The limits of {queue} are unknown ({detail}). Check --management-url and the user's management tag. "
+        "Management statistics must be enabled, and the DLQ must be a classic or quorum queue.",
+        "ไม่ทราบ limit ของ {queue} ({detail}) ให้ตรวจ --management-url และ tag management ของผู้ใช้ ต้องเปิด management "
+        "statistics และ DLQ ต้องเป็นคิว classic หรือ quorum",
+    ),
+    "dependency": (
+        "{name} is not installed. Use uv run redrive.py, or pip install boto3 'pika>=1.5.2,<2'.",
+        "ยังไม่ได้ติดตั้ง {name} ให้ใช้ uv run redrive.py หรือ pip install boto3 'pika>=1.5.2,<2'",
+    ),
+    "interrupted": ("Run the same command again to resume.", "รันคำสั่งเดิมอีกครั้งเพื่อทำต่อ"),
+    "stopped": (
+        "{kind}: {detail}. Check the queue options, credentials and file paths. It is safe to run again.",
+        "{kind}: {detail} ให้ตรวจตัวเลือกคิว credentials และ path ของไฟล์ แล้วรันซ้ำได้อย่างปลอดภัย",
+    ),
+    "record": ("record {number} ({operation}) {outcome}: {text}", "รายการที่ {number} ({operation}) {outcome}: {text}"),
+    "conflict": (
+        "This operation was redriven to the same queue with a different body. Decide which body is right. Then "
+        "archive this message, or triage it again with an --operation path that tells the two apart.",
+        "operation นี้เคยถูก redrive ไปยังคิวเดียวกันด้วย body อื่น ให้ตัดสินว่า body ใดถูกต้อง แล้ว archive ข้อความนี้ หรือคัดแยกใหม่ด้วย "
+        "--operation ที่แยกสองข้อความออกจากกันได้",
+    ),
+    "other_queue": (
+        "This operation was redriven to {queue}, and this copy was not sent. If the queues' side effects are "
+        "independent, triage again with --independent-queues. Otherwise archive it.",
+        "operation นี้ถูก redrive ไปยัง {queue} แล้ว สำเนานี้จึงไม่ถูกส่ง หาก side effect ของแต่ละคิวเป็นอิสระต่อกัน ให้คัดแยกใหม่ด้วย "
+        "--independent-queues มิฉะนั้นให้ archive",
+    ),
+    "stale_plan": (
+        "The ledger has more redrives of this message ({redrives}) than the plan counted. Triage again with "
+        "--ledger, or with --redrives {redrives}.",
+        "ledger มีจำนวน redrive ของข้อความนี้ ({redrives}) มากกว่าที่แผนนับไว้ ให้คัดแยกใหม่ด้วย --ledger หรือ --redrives {redrives}",
+    ),
+    "was_archived": (
+        "{who} archived it. To redrive it, restore it first.",
+        "{who} archive ข้อความนี้แล้ว หากต้องการ redrive ให้ restore ก่อน",
+    ),
+    "not_planned": (
+        "The plan does not redrive message {number}. Answer its open questions in triage, or archive it.",
+        "แผนนี้ไม่ได้ redrive ข้อความที่ {number} ให้ตอบคำถามที่ค้างอยู่ในขั้นคัดแยก หรือ archive",
+    ),
+    "blocks_group_unexported": (
+        "Message {blocker} blocks FIFO group {group} and is not in this plan. Export and triage again.",
+        "ข้อความ {blocker} ขวาง FIFO group {group} และไม่อยู่ในแผนนี้ ให้ export และคัดแยกใหม่",
+    ),
+    "cleaned_up_archived": (
+        "Deleted {operation} from the DLQ. An earlier run archived it.",
+        "ลบ {operation} ออกจาก DLQ แล้ว ข้อความนี้ถูก archive ในการรันครั้งก่อน",
+    ),
+    "retention": (
+        "SQS deletes the first message that stays in the DLQ at {at}, in {hours} h. Redrive or archive it before then.",
+        "SQS จะลบข้อความแรกที่ยังอยู่ใน DLQ เมื่อ {at} (อีก {hours} ชั่วโมง) ให้ redrive หรือ archive ก่อนเวลานั้น",
+    ),
+    "bad_archive": (
+        "Cannot read line {line} of {path} as this queue's version 1 archive ({detail}). Check the disk and restore "
+        "the file from a backup. Do not delete it: it has the only copy of its messages.",
+        "อ่านบรรทัด {line} ของ {path} เป็น archive เวอร์ชัน 1 ของคิวนี้ไม่ได้ ({detail}) ให้ตรวจดิสก์และกู้ไฟล์จาก backup อย่าลบไฟล์นี้ "
+        "เพราะเป็นสำเนาเดียวของข้อความ",
+    ),
+    "mixed_origins": (
+        "One --to cannot serve messages that have several origins: {origins}. Triage again, pass --reroute ORIGIN "
+        "QUEUE for each origin, or select one queue's messages with --message.",
+        "ใช้ --to ค่าเดียวกับข้อความที่มาจากหลายต้นทางไม่ได้: {origins} ให้คัดแยกใหม่ ระบุ --reroute ORIGIN QUEUE สำหรับแต่ละต้นทาง "
+        "หรือเลือกข้อความของคิวเดียวด้วย --message",
+    ),
+    "queue_full": (
+        "{queue} is at its limit ({setting}), so a send would be rejected or would evict another message. Wait for "
+        "its consumers or raise the limit, then run again.",
+        "{queue} เต็มตาม limit ({setting}) การส่งจะถูกปฏิเสธหรือดันข้อความอื่นออกจากคิว ให้รอ consumer หรือเพิ่ม limit แล้วรันอีกครั้ง",
+    ),
+    "no_consumer": (
+        "{queue} has no consumer and has {setting}, so the message would expire unread. Start the consumer, then run "
+        "again.",
+        "{queue} ไม่มี consumer และตั้งค่า {setting} ข้อความจะหมดอายุก่อนถูกอ่าน ให้เริ่ม consumer แล้วรันอีกครั้ง",
+    ),
+    "no_return_route": (
+        "If it failed again in {queue} with routing key '{key}', it would not return to this DLQ (it would reach: "
+        "{found}). Fix the queue's dead-letter exchange or its bindings. To accept another DLQ, pass --returns-to "
+        "NAME.",
+        "หากล้มเหลวอีกครั้งใน {queue} ด้วย routing key '{key}' ข้อความจะไม่กลับมาที่ DLQ นี้ (จะไปถึง: {found}) ให้แก้ dead-letter "
+        "exchange หรือ binding ของคิว หากยอมรับ DLQ อื่น ให้ระบุ --returns-to NAME",
+    ),
+    "key_needed": (
+        "The default exchange would replace routing key '{key}', which the route back to the DLQ depends on. Give "
+        "this user configure, write and read permission on ^dlq-lab\\.redrive\\. and write permission on {queue}.",
+        "default exchange จะแทนที่ routing key '{key}' ซึ่งเส้นทางกลับมายัง DLQ ต้องใช้ ให้กำหนดสิทธิ์ configure, write และ read "
+        "บน ^dlq-lab\\.redrive\\. และสิทธิ์ write บน {queue} แก่ผู้ใช้นี้",
+    ),
+    "key_changes": (
+        "This user cannot declare and bind a temporary exchange, so the routing key changes to {queue}. The original "
+        "is in the header x-dlq-lab-routing-key.",
+        "ผู้ใช้นี้สร้างและ bind exchange ชั่วคราวไม่ได้ routing key จึงเปลี่ยนเป็น {queue} ค่าเดิมอยู่ใน header x-dlq-lab-routing-key",
+    ),
+    "no_redrive_policy": (
+        "The redrive policy of {queue} does not name this DLQ, so a message that fails again would not return. Fix "
+        "the policy. To accept another DLQ, pass --returns-to NAME.",
+        "redrive policy ของ {queue} ไม่ได้ระบุ DLQ นี้ ข้อความที่ล้มเหลวอีกครั้งจะไม่กลับมา ให้แก้ policy หากยอมรับ DLQ อื่น ให้ระบุ "
+        "--returns-to NAME",
+    ),
+    "check_redrive_policy": (
+        "The redrive policy of {queue} does not name this DLQ. Only messages that the consumer itself moved to the "
+        "DLQ are sent.",
+        "redrive policy ของ {queue} ไม่ได้ระบุ DLQ นี้ จึงส่งได้เฉพาะข้อความที่ consumer ย้ายมายัง DLQ เอง",
+    ),
+    "queue_type": (
+        "Only one of {queue} and the DLQ is a FIFO queue. Choose a queue of the same type.",
+        "{queue} กับ DLQ เป็นคิว FIFO เพียงคิวเดียว ให้เลือกคิวชนิดเดียวกัน",
+    ),
+    "no_such_message": (
+        "The plan has no message {selection}. Its numbers and IDs are in plan.json.",
+        "ไม่มีข้อความ {selection} ในแผน ดูหมายเลขและ ID ได้ใน plan.json",
+    ),
+    "no_such_cause": (
+        "No message in the plan is held as {cause}. Use one of: {causes}.",
+        "ไม่มีข้อความในแผนที่พักไว้ด้วยสาเหตุ {cause} ให้ใช้ค่าใดค่าหนึ่งต่อไปนี้: {causes}",
+    ),
+    "shared_id": (
+        "Several messages have the ID {selection}. Choose among them with --message {numbers}.",
+        "มีหลายข้อความที่ใช้ ID {selection} ให้เลือกด้วย --message {numbers}",
+    ),
+    "no_such_record": (
+        "The archive has no record {selection}. To list the records, run restore --all without --execute.",
+        "ไม่มีรายการ {selection} ใน archive ดูรายการได้ด้วย restore --all โดยไม่ใส่ --execute",
+    ),
+    "archive_path": ("Archive: {path}", "ไฟล์ archive: {path}"),
+    "would_archive": ("triage result: {cause}", "ผลการคัดแยก: {cause}"),
+    "archived": ("saved as record {record} and removed from the DLQ", "บันทึกเป็นรายการที่ {record} และนำออกจาก DLQ แล้ว"),
+    "archive_summary": (
+        "Archived: {count}. Sent or archived earlier: {earlier}. Refused: {refused}.",
+        "archive แล้ว: {count} ส่งหรือ archive ไปก่อนหน้านี้: {earlier} ไม่ได้ดำเนินการ: {refused}",
+    ),
+    "archive_dry_run": (
+        "Would archive: {count}. Sent or archived earlier: {earlier}. Refused: {refused}. This dry run received and "
+        "removed nothing. Add --execute to archive.",
+        "จะ archive: {count} ส่งหรือ archive ไปก่อนหน้านี้: {earlier} ไม่ดำเนินการ: {refused} นี่คือ dry run "
+        "จึงไม่ได้รับหรือนำข้อความใดออก เพิ่ม --execute เพื่อ archive จริง",
+    ),
+    "would_restore": ("archived by {who}: {reason}", "archive โดย {who}: {reason}"),
+    "restored": ("It is in the DLQ again.", "ข้อความกลับไปอยู่ใน DLQ แล้ว"),
+    "restore_failed": (
+        "Not restored ({detail}). It stays in the archive. Fix the cause and run again.",
+        "restore ไม่สำเร็จ ({detail}) ข้อความยังอยู่ใน archive ให้แก้สาเหตุแล้วรันอีกครั้ง",
+    ),
+    "in_flight": (
+        "It may already be in the DLQ, in flight. Run again after the visibility timeout.",
+        "ข้อความอาจอยู่ใน DLQ แล้วในสถานะ in flight ให้รันอีกครั้งหลังพ้น visibility timeout",
+    ),
+    "restore_summary": ("Restored: {count}. Refused: {refused}.", "restore แล้ว: {count} ไม่ได้ดำเนินการ: {refused}"),
+    "restore_dry_run": (
+        "Would restore: {count}. This dry run sent nothing. Add --execute to restore.",
+        "จะ restore: {count} นี่คือ dry run จึงไม่ได้ส่งข้อความใด เพิ่ม --execute เพื่อ restore จริง",
+    ),
+    "restore_pending": (
+        "A restore was interrupted. Finish it first: redrive.py restore --record {number} --who NAME --execute.",
+        "การ restore ถูกขัดจังหวะ ให้ทำให้เสร็จก่อนด้วย redrive.py restore --record {number} --who NAME --execute",
+    ),
+    "reconciled": (
+        "Exported: {total}. Sent: {sent}. Archived: {archived}. Held: {held}. Unresolved: {unresolved}. Failed "
+        "again: {failed_again}. Not found: {not_found}.",
+        "export แล้ว: {total} ส่งแล้ว: {sent} archive แล้ว: {archived} พักไว้: {held} ยังไม่ทราบผล: {unresolved} "
+        "ล้มเหลวอีกครั้ง: {failed_again} ไม่พบ: {not_found}",
+    ),
+    "queue_empty": ("The DLQ is empty.", "DLQ ว่างแล้ว"),
+    "queue_left": (
+        "Still in the DLQ: {count}. Of those, not in this export: {others}; in flight or behind others in a FIFO "
+        "group: {unseen}.",
+        "ยังอยู่ใน DLQ: {count} ในจำนวนนี้ไม่อยู่ใน export นี้: {others} และ in flight หรือติดอยู่หลังข้อความอื่นใน FIFO group: {unseen}",
+    ),
+    "next_archive": (
+        "To remove what triage held: redrive.py archive PLAN --held --who NAME --reason TEXT, with the same queue "
+        "options.",
+        "นำข้อความที่พักไว้ในขั้นคัดแยกออกได้ด้วย redrive.py archive PLAN --held --who NAME --reason TEXT พร้อมตัวเลือกคิวชุดเดิม",
+    ),
+    "next_run": (
+        "To send the rest of the plan, resolve what is reported above, then: redrive.py run PLAN --execute, with the "
+        "same queue options.",
+        "หากต้องการส่งส่วนที่เหลือของแผน ให้แก้สิ่งที่รายงานไว้ด้านบน แล้วรัน redrive.py run PLAN --execute พร้อมตัวเลือกคิวชุดเดิม",
+    ),
+    "next_round": (
+        "For the messages that this plan does not cover, export again and triage with --ledger.",
+        "สำหรับข้อความที่แผนนี้ไม่ครอบคลุม ให้ export ใหม่แล้วคัดแยกด้วย --ledger",
+    ),
+    "no_note": (
+        "Cannot write {path} ({detail}). Make the folder writable and run again.",
+        "เขียน {path} ไม่ได้ ({detail}) ให้เปิดสิทธิ์เขียนโฟลเดอร์แล้วรันอีกครั้ง",
+    ),
+    # The final note
+    "note": ("Final note: {path}", "บันทึกสรุป: {path}"),
+    "note_title": ("Final incident note: {queue}", "บันทึกสรุป incident: {queue}"),
+    "note_time": ("Compared with the live queue at {at}.", "เทียบกับคิวจริงเมื่อ {at}"),
+    "note_totals": (
+        "All plans for this DLQ together: {sent} sent, {archived} in the archive.",
+        "รวมทุกแผนของ DLQ นี้: ส่งแล้ว {sent} อยู่ใน archive {archived}",
+    ),
+    "note_scope": (
+        "Sent means that the broker accepted the message, not that it was processed. The evidence and approvals are "
+        "in incident.md. IDs here are not redacted.",
+        "ส่งแล้ว หมายถึง broker รับข้อความแล้ว ไม่ได้หมายความว่าประมวลผลสำเร็จ หลักฐานและการอนุมัติอยู่ใน incident.md ส่วน ID "
+        "ในไฟล์นี้ไม่ได้ปิดบัง",
+    ),
+    "note_columns": (
+        "| Number | Message ID | Operation ID | Source queue | Destination or reason |",
+        "| ลำดับ | Message ID | Operation ID | คิวต้นทาง | ปลายทางหรือเหตุผล |",
+    ),
+    "state sent": ("Sent", "ส่งแล้ว"),
+    "state archived": ("Archived", "archive แล้ว"),
+    "state held": ("Held in the DLQ", "พักไว้ใน DLQ"),
+    "state unresolved": ("Unresolved sends", "การส่งที่ยังไม่ทราบผล"),
+    "state failed_again": ("Sent and failed again", "ส่งแล้วและล้มเหลวอีกครั้ง"),
+    "state not_found": ("Not found", "ไม่พบ"),
+    "state other": ("In the DLQ, but not in this export", "อยู่ใน DLQ แต่ไม่อยู่ใน export นี้"),
+    # The command line
+    "range": ("expected a number from {low} to {high}", "ต้องเป็นตัวเลขตั้งแต่ {low} ถึง {high}"),
+    "help": (
+        "Export an SQS or RabbitMQ dead-letter queue, execute a redrive plan, and archive what is held.",
+        "export dead-letter queue ของ SQS หรือ RabbitMQ, redrive ตามแผน และ archive ข้อความที่พักไว้",
+    ),
+    "help export": (
+        "Save the messages with all attributes; they stay in the queue",
+        "บันทึกข้อความพร้อม attribute ทั้งหมด โดยข้อความยังอยู่ในคิว",
+    ),
+    "help run": ("Preview a plan, or redrive it with --execute", "ดูผลของแผนล่วงหน้า หรือ redrive จริงด้วย --execute"),
+    "help resolve": ("Record the result of a send whose effect is unknown", "บันทึกผลของการส่งที่ยังไม่ทราบผล"),
+    "help plan": ("The plan's folder (default: this script's folder)", "โฟลเดอร์ของแผน (ค่าเริ่มต้น: โฟลเดอร์ของสคริปต์นี้)"),
+    "help operation": ("The operation ID", "operation ID ที่จะบันทึกผล"),
+    "help --lang": ("Output language", "ภาษาที่แสดง"),
+    "help --queue": (
+        "The DLQ: an SQS URL, ARN or name, or a RabbitMQ queue name",
+        "DLQ ระบุเป็น URL, ARN หรือชื่อคิว SQS หรือชื่อคิว RabbitMQ",
+    ),
+    "help --state-dir": (
+        "Folder for ledgers, archives and locks (default: DLQ_LAB_STATE_DIR or ~/.dlq-lab/ledgers)",
+        "โฟลเดอร์เก็บ ledger, archive และ lock (ค่าเริ่มต้น: DLQ_LAB_STATE_DIR หรือ ~/.dlq-lab/ledgers)",
+    ),
+    "help --endpoint-url": ("The endpoint (default: the queue URL's host)", "endpoint (ค่าเริ่มต้น: host ใน URL ของคิว)"),
+    "help --region": (
+        "The region (default: from --queue or the AWS profile)",
+        "region (ค่าเริ่มต้น: จาก --queue หรือ AWS profile)",
+    ),
+    "help --visibility-timeout": (
+        "Visibility timeout of received messages (default: 300)",
+        "visibility timeout ของข้อความที่รับมา (ค่าเริ่มต้น: 300)",
+    ),
+    "help --wait": (
+        "Long polling time; 0 can miss messages (default: 5)",
+        "เวลา long polling ค่า 0 อาจทำให้ได้ข้อความไม่ครบ (ค่าเริ่มต้น: 5)",
+    ),
+    "help --amqp-url": (
+        "amqps://USER:PASSWORD@HOST/VHOST (default: DLQ_LAB_AMQP_URL)",
+        "amqps://USER:PASSWORD@HOST/VHOST (ค่าเริ่มต้น: DLQ_LAB_AMQP_URL)",
+    ),
+    "help --management-url": (
+        "The management API, for checking limits and dead-letter routes",
+        "management API สำหรับตรวจ limit และเส้นทาง dead letter",
+    ),
+    "help --output": ("A new file to write (default: standard output)", "ไฟล์ใหม่ที่จะเขียน (ค่าเริ่มต้น: standard output)"),
+    "help --execute": ("Change the queues; without it, nothing is received", "ดำเนินการกับคิวจริง หากไม่ระบุจะไม่รับข้อความใด"),
+    "help --rate": ("Maximum sends per second (default: 10)", "จำนวนการส่งสูงสุดต่อวินาที (ค่าเริ่มต้น: 10)"),
+    "help --max": ("Stop after this many sends", "หยุดเมื่อส่งครบจำนวนนี้"),
+    "help --to": ("The source queue, if the export does not name it", "คิวต้นทาง กรณีที่ไฟล์ export ไม่ได้ระบุ"),
+    "help --sent": ("The message reached the source queue", "ข้อความไปถึงคิวต้นทางแล้ว"),
+    "help --not-sent": ("The message did not reach the source queue", "ข้อความไปไม่ถึงคิวต้นทาง"),
+    "help --who": ("Who decided or checked", "ผู้ตัดสินใจหรือผู้ตรวจสอบ"),
+    "help --source": ("The evidence: a ticket or log query", "หลักฐาน เช่น ticket หรือ query ของ log"),
+    "blank": ("must not be empty", "ต้องไม่เป็นค่าว่าง"),
+    "select": ("select messages with one of {flags}", "ให้เลือกข้อความด้วยตัวเลือกใดตัวเลือกหนึ่ง: {flags}"),
+    "help archive": ("Move held messages from the DLQ to a private file", "ย้ายข้อความที่พักไว้จาก DLQ ไปเก็บในไฟล์ส่วนตัว"),
+    "help restore": ("Put archived messages back into the DLQ", "นำข้อความใน archive กลับเข้า DLQ"),
+    "help --message": ("Select messages by their numbers in the plan", "เลือกข้อความตามหมายเลขในแผน"),
+    "help --reroute": ("Send the messages of ORIGIN to QUEUE; repeatable", "ส่งข้อความของ ORIGIN ไปยัง QUEUE ระบุซ้ำได้"),
+    "help --returns-to": (
+        "Accept that a message that fails again goes to this other DLQ; repeatable",
+        "ยอมให้ข้อความที่ล้มเหลวอีกครั้งไปยัง DLQ อื่นนี้ ระบุซ้ำได้",
+    ),
+    "help --held": ("Select every message that triage held", "เลือกทุกข้อความที่พักไว้ในขั้นคัดแยก"),
+    "help --cause": (
+        "Select the messages held for this cause, such as duplicate or expired; repeatable",
+        "เลือกข้อความที่พักไว้ด้วยสาเหตุนี้ เช่น duplicate หรือ expired ระบุซ้ำได้",
+    ),
+    "help --id": ("Select a message by its message ID; repeatable", "เลือกข้อความตาม message ID ระบุซ้ำได้"),
+    "help --reason": ("Why the messages are not redriven, with the ticket", "เหตุผลที่ไม่ redrive ข้อความ พร้อม ticket"),
+    "help --all": ("Select every archived message", "เลือกทุกข้อความใน archive"),
+    "help --record": (
+        "Select messages by their record numbers in the archive",
+        "เลือกข้อความตามหมายเลขรายการใน archive",
+    ),
+}

@@ -1,0 +1,1 @@
+# Generated incidents: the brokers' setups, the operator, and a judge that shares no code with redrive.py.

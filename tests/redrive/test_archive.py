@@ -1,0 +1,104 @@
+# Archive and restore lose nothing, and the final note accounts for every message.
+
+import json
+import stat
+
+import pytest
+
+from brokers import Message, operations, order, wait_until
+from operator_shell import ARCHIVE, EXECUTE, RESTORE
+
+
+def archive_path(shell):
+    return shell.ledger.parent / "archives" / shell.ledger.name
+
+
+def test_archiving_the_head_unblocks_a_fifo_group(shell, fifo):
+    poison, *rest = fifo.seed([order(name, MessageGroupId="g", MessageDeduplicationId=name) for name in "abc"])
+    shell.plan(fifo, rest, [poison])
+    assert "archive PLAN --message 3" in shell.run(fifo, *EXECUTE, status=1)
+    shell.run(fifo, *ARCHIVE, "--message", "3")
+    assert "The DLQ is empty." in shell.run(fifo, *EXECUTE)
+    assert [it.body for it in fifo.drain(fifo.source)] == [it.body for it in rest]
+    note = (shell.folder / "plan/incident-final.md").read_text()
+    assert "Exported: 3. Sent: 2. Archived: 1. Held: 0." in note
+    assert f"| 3 | `{poison.id}` | `a` | `{fifo.source_id}` | `on-call`: `INC-1` |" in note
+
+
+def test_a_dry_run_or_a_missing_reason_changes_nothing(shell, queues):
+    shell.plan(queues, [], queues.seed([order("a")]))
+    assert "Would archive: 1." in shell.run(
+        queues, "archive", "plan", "--held", "--who", "on-call", "--reason", "INC-1"
+    )
+    shell.run(queues, *ARCHIVE, "--held", "--reason", " ", status=2)
+    assert "select messages" in shell.run(queues, *ARCHIVE, status=2)
+    assert (queues.depth(queues.dlq), archive_path(shell).exists()) == (1, False)
+
+
+def test_a_restored_message_is_exported_as_before_and_its_plan_still_runs(shell, queues):
+    def export():
+        [record] = [json.loads(line) for line in shell.run(queues, "export").splitlines() if line.startswith("{")]
+        record.get("Attributes", {}).pop("ApproximateReceiveCount", None)
+        return record | {"redelivered": None, "dlq_lab": record["dlq_lab"].get("fingerprint")}
+
+    shell.plan(queues, queues.seed([Message(order("a").body, "m-1", {"signature": b"\0\xff"})]))
+    before = export()
+    shell.run(queues, *ARCHIVE, "--message", "1")
+    assert (queues.depth(queues.dlq), shell.events()) == (0, [])
+    assert stat.S_IMODE(archive_path(shell).stat().st_mode) == 0o600
+    assert "was_archived: " in shell.run(queues, *EXECUTE, status=1)
+    for count in (1, 0):
+        assert f"Restored: {count}." in shell.run(queues, *RESTORE)
+    assert export() == before
+    shell.run(queues, *EXECUTE)
+    assert [it.attributes for it in queues.drain(queues.source)] == [{"signature": b"\0\xff"}]
+
+
+@pytest.mark.parametrize("phase", ["request", "response"])
+def test_a_kill_in_archive_and_in_restore_leaves_one_copy(shell, queues, phase):
+    shell.plan(queues, [], queues.seed([order("a")]))
+    shell.kill_at(queues, queues.DELETE, phase, "--held", command=ARCHIVE)
+    wait_until(lambda: queues.depth(queues.dlq) == (phase == "request"))
+    assert "Archived: 1. Held: 0." in shell.run(queues, *ARCHIVE, "--held")
+    shell.kill_at(queues, queues.SEND, phase, command=RESTORE)
+    assert "restore_pending: " in shell.run(queues, "export", status=2)
+    shell.run(queues, *RESTORE)
+    assert operations(queues.drain(queues.dlq)) == ["a"]
+
+
+def test_an_unresolved_send_is_not_archived(shell, queues):
+    shell.plan(queues, queues.seed([order("a")]))
+    shell.kill_at(queues, queues.SEND, "request")
+    wait_until(lambda: queues.depth(queues.dlq) == 1)
+    output = shell.run(queues, *ARCHIVE, "--message", "1", status=1)
+    assert ("unknown_effect: " in output, "Unresolved: 1." in output) == (True, True)
+    assert operations(queues.drain(queues.dlq)) == ["a"]
+
+
+def test_an_ambiguous_match_is_not_archived(shell, rabbitmq):
+    messages = rabbitmq.seed([Message(order("a").body, "m-1", {"tenant": tenant}) for tenant in "xy"])
+    shell.plan(rabbitmq, [], messages)
+    assert "ambiguous: " in shell.run(rabbitmq, *ARCHIVE, "--message", "2", status=1)
+    assert "--message 1 2" in shell.run(rabbitmq, *ARCHIVE, "--id", "m-1", status=2)
+    assert "Archived: 2." in shell.run(rabbitmq, *ARCHIVE, "--held")
+
+
+def test_a_damaged_archive_is_refused(shell, rabbitmq):
+    shell.plan(rabbitmq, [], rabbitmq.seed([order("a")]))
+    shell.run(rabbitmq, *ARCHIVE, "--held")
+    archive_path(shell).write_text(archive_path(shell).read_text().replace('"body":"ey', '"body":"ez'))
+    assert "bad_archive: Cannot read line 2 " in shell.run(rabbitmq, *RESTORE, status=2)
+    assert rabbitmq.depth(rabbitmq.dlq) == 0
+
+
+def test_the_note_counts_what_is_held_gone_or_new_and_keeps_ids_as_text(shell, rabbitmq):
+    gone, held, planned, _ = rabbitmq.seed([order("gone"), order("a|`<b>\n# c"), order("p"), order("new")])
+    rabbitmq.channel.basic_get(rabbitmq.dlq, auto_ack=True)
+    shell.plan(rabbitmq, [planned], [gone, held])
+    output = shell.run(rabbitmq, *EXECUTE)
+    assert "Sent: 1. Sent earlier: 0. Held: 1." in output
+    note = (shell.folder / "plan/incident-final.md").read_text()
+    for text in (output, note):
+        assert "Exported: 3. Sent: 1. Archived: 0. Held: 1. Unresolved: 0. Failed again: 0. Not found: 1." in text
+        assert "Still in the DLQ: 2. Of those, not in this export: 1;" in text
+    assert r"| `` a\|`<b>\n# c `` |" in note
