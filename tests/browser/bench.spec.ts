@@ -199,3 +199,23 @@ test('cancelling keeps the previous result, which a new worker continues', async
   await button(page, words.result.approve).click();
   await expect(totals(page)).toHaveText('Redrive 170, hold 130');
 });
+
+test('a path that no message has and a copy in another queue hold until each is answered', async ({ page, opened }) => {
+  await opened();
+  const [first = '', ...others] = fixture('holds/pay.json').trim().split('\n');
+  const copy = first.replace(':work', ':priority').replace('000000000001', '000000000009');
+  await drop(page, { 'export.json': [first, copy, ...others].join('\n'), 'terms.json': fixture('holds/typo.terms.json') });
+  await expect(totals(page)).toHaveText('Redrive 0, hold 4');
+
+  await button(page, words.findings.expect('body.typ')).press('Enter');
+  await expect(page.getByLabel(words.terms['expect-unmatched'], { exact: true })).toBeFocused();
+  await expect(totals(page)).toHaveText('2 ready to approve, hold 2');
+  await page.getByLabel(words.terms['independent-queues']).selectOption('yes');
+  await expect(totals(page)).toHaveText('4 ready to approve, hold 0');
+
+  await button(page, words.result.approve).click();
+  await expect(totals(page)).toHaveText('Redrive 4, hold 0');
+  const files = unzipSync(await download(page, words.result.plan));
+  expect(JSON.parse(strFromU8(files['redrive-plan/plan.json'] ?? new Uint8Array())).version).toBe(2);
+  expect(strFromU8(files['redrive-plan/incident.md'] ?? new Uint8Array())).toContain('expect-unmatched=body.typ');
+});

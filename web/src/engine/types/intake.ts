@@ -90,6 +90,16 @@ export type Because = {
   path: string;
 };
 
+/** An SQS FIFO message group in which held messages precede messages to redrive. */
+export type BlockedGroup = {
+  /** The message group ID. */
+  group: string;
+  /** The numbers of the held messages that must leave the DLQ first. */
+  held: Array<number>;
+  /** The numbers of the messages behind them that can be redriven or await approval. */
+  blocked: Array<number>;
+};
+
 /** A body's bytes, and how far they are those that were sent. */
 export type Body = {
   /** The path of the field that holds them. */
@@ -301,6 +311,16 @@ export type Failure = {
   told_by: Teller | null;
 };
 
+/** The first deletion of a held message by the broker. */
+export type FirstDeletion = {
+  /** The message's number. */
+  number: number;
+  /** The time, in microseconds since the Unix epoch. */
+  at: number;
+  /** The seconds from the decision until then; negative if that time has passed. */
+  seconds_left: number;
+};
+
 /** What is wrong with a piece of a paste. */
 export type Flaw = 'not_json' | 'ends_too_early' | 'not_an_object' | 'not_recognized' | 'not_of_the_wanted_format';
 
@@ -441,7 +461,7 @@ export type JoinSummary = {
   name: string;
   /** The file name. */
   file: string;
-  /** The path of each column after the first. */
+  /** The path of each column other than the ID column. */
   paths: Array<string>;
   /** The rows below the header. */
   rows: number;
@@ -1030,7 +1050,7 @@ export type TriageMessage = {
 
 /** A likely mistake in the options that does not stop the analysis. */
 export type TriageNotice = {
-  /** `unknown_path`, `unmatched_rule`, `unmatched_join` or `conflicting_rows`. */
+  /** The kind of notice, such as `unknown_path`, `unmatched_rule` or `unconfirmed_file`. */
   code: string;
   /** The path, the rule's `where` or the file name. */
   subject: string;
@@ -1084,6 +1104,10 @@ export type TriageOverview = {
   notices: Array<TriageNotice>;
   /** Why the Body gate passed for the messages that can be redriven or await approval. */
   body_bases: Array<[string, number]>;
+  /** When the broker deletes the first held message, if that is known. */
+  first_deletion?: FirstDeletion;
+  /** The FIFO message groups that held messages block, if there are any. */
+  blocked_groups?: Array<BlockedGroup>;
 };
 
 /** The decisions, without bodies or evidence. */
@@ -1108,6 +1132,7 @@ export type TriageScreen = {
   /** The hold code of the selected or first message, or `redrive`. */
   answer: string;
   ledger: string | null;
+  /** The sentence for each notice of the overview, then those on held messages. */
   notices: Array<string>;
   /** Each warning's sentence, field and number of messages. */
   warnings: Array<[string, string, number]>;

@@ -1,6 +1,6 @@
 // What the analysis found besides the decisions: warnings, unreadable records and an agent's tool calls.
 import { html, nothing } from 'lit';
-import type { TriageScreen } from '../../engine/types/intake.ts';
+import type { TriageNotice, TriageScreen } from '../../engine/types/intake.ts';
 import type { Context } from './context.ts';
 import { count, withCode } from './format.ts';
 import { ofKind } from './protocol.ts';
@@ -9,7 +9,19 @@ import type { BenchText } from './texts.ts';
 const remainder = (listed: unknown[], total: number, words: BenchText) =>
   total > listed.length ? html`<p class="note">${words.findings.more(count(total - listed.length))}</p>` : nothing;
 
-export function warningsPanel({ words, session }: Context, screen: TriageScreen): unknown {
+/** The button that records that a file or path is expected to match no message. */
+function expectButton({ words, session, focus }: Context, notice: TriageNotice | undefined): unknown {
+  if (!notice?.code.startsWith('unconfirmed_')) return nothing;
+  const record = async () => {
+    session.set('expect-unmatched', [session.value('expect-unmatched'), notice.subject].filter(Boolean).join());
+    await session.settled();
+    focus('[data-term=expect-unmatched] input');
+  };
+  return html` <button class="link" @click=${record}>${words.findings.expect(notice.subject)}</button>`;
+}
+
+export function warningsPanel(context: Context, screen: TriageScreen): unknown {
+  const { words, session } = context;
   const { findings } = words;
   // The CLI opens the files that a terms file names; a page cannot.
   const missing = (['ledger', 'join'] as const)
@@ -17,7 +29,7 @@ export function warningsPanel({ words, session }: Context, screen: TriageScreen)
     .map((term) => findings.missingFile(session.value(term)));
   const items = [
     ...missing,
-    ...screen.notices.map(withCode),
+    ...screen.notices.map((sentence, index) => [withCode(sentence), expectButton(context, screen.overview.notices[index])]),
     ...screen.warnings.map(([sentence, path, total]) => html`${withCode(sentence)} <code>${path}</code> (${words.messages(count(total))})`),
     ...screen.unreadable.map(([file, line, flaw]) => `${findings.unreadable(words.location(file, line))} ${flaw}`),
   ];

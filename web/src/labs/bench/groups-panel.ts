@@ -44,7 +44,9 @@ function result({ words, copy, focus }: Context, screen: TriageScreen, group: Me
   const title = passing > 0 ? words.groups[group.ready > 0 ? 'ready' : 'redrive'](count(passing)) : words.groups.hold(count(group.count));
   const causes = holds.map(([cause, messages]) => `${screen.causes[cause]}${messages === group.count ? '' : `: ${count(messages)}`}`);
   const otherReasons = group.outcomes.flatMap(({ cause, reason }) =>
-    reason && (cause === 'other' || cause === 'conflict') ? screen.reasons[reason] : [],
+    reason && (cause === 'other' || cause === 'conflict' || reason === 'not_independent' || reason === 'independence_unknown')
+      ? screen.reasons[reason]
+      : [],
   );
   const copyIds = () => copy({ kind: 'ids', filter: { group: index, cause: 'effect_unknown', page: 0, message: null } });
   return html`<div class="outcome">

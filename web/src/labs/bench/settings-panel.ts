@@ -12,7 +12,20 @@ export type Term = keyof BenchText['terms'];
 
 const mainTerms: Term[] = ['operation', 'ttl', 'supports', 'redrives', 'budget', 'now', 'by'];
 /** Shown with the main terms when they are asked for or set. */
-const otherTerms: Term[] = ['dead', 'schema-supported', 'unedited', 'encoding', 'created', 'original', 'dedupe', 'retention'];
+const otherTerms: Term[] = [
+  'dead',
+  'schema-supported',
+  'unedited',
+  'encoding',
+  'created',
+  'original',
+  'independent-queues',
+  'idempotent-consumer',
+  'expect-unmatched',
+  'id-column',
+  'dedupe',
+  'retention',
+];
 /** Shown only when a terms file sets them. */
 const fileTerms: Term[] = ['fixed', 'effect', 'effect-known', 'message'];
 
@@ -21,11 +34,16 @@ const choices: Partial<Record<Term, readonly (keyof BenchText['answers'])[]>> = 
   dead: yesNo,
   'schema-supported': yesNo,
   unedited: yesNo,
+  'independent-queues': yesNo,
+  'idempotent-consumer': yesNo,
   fixed: yesNo,
   'effect-known': yesNo,
   effect: ['none', 'happened', 'unknown'],
   encoding: ['text', 'base64'],
 };
+
+/** The ID of each term's list of suggested values. */
+const suggestions: Partial<Record<Term, string>> = { operation: 'operation-paths', created: 'creation-times' };
 
 const isOpen = ({ overview }: TriageScreen, term: Term) => overview.questions.some((question) => question.term === term);
 
@@ -39,7 +57,7 @@ export function termField({ session, words }: Context, term: Term, selector: Sel
   );
   const control = options
     ? html`<select @change=${set}><option value="" .selected=${live(!value)}>${words.unanswered}</option>${options}</select>`
-    : html`<input .value=${value} list=${term === 'operation' ? 'operation-paths' : nothing} placeholder=${examples[term] ?? nothing}
+    : html`<input .value=${value} list=${suggestions[term] ?? nothing} placeholder=${examples[term] ?? nothing}
         aria-invalid=${Boolean(error)} autocomplete="off" autocapitalize="off" spellcheck="false" @change=${set} />`;
   return html`<label class="field"><span>${words.terms[term]}</span>${control}</label>${error ? html`<p class="problem" role="alert">${error}</p>` : nothing}`;
 }
@@ -73,7 +91,16 @@ function fields(context: Context, screen: TriageScreen, terms: Term[]): Template
   return html`<div class="settings">${repeat(terms, String, field)}</div>`;
 }
 
-const isPromoted = (screen: TriageScreen, term: Term) => term in screen.terms || (otherTerms.includes(term) && isOpen(screen, term));
+/** Whether a term is a way past a hold or a notice, although no question asks for it. */
+function isWayForward({ overview }: TriageScreen, term: Term): boolean {
+  if (term === 'id-column') return overview.notices.some(({ code }) => code === 'ambiguous_id_column');
+  if (term !== 'idempotent-consumer') return false;
+  const lacksId = overview.outcomes.some(({ reason }) => reason === 'id_not_there' || reason === 'id_changes_on_redrive');
+  return lacksId || (!overview.operation_path && !overview.likely_operation_path);
+}
+
+const isPromoted = (screen: TriageScreen, term: Term) =>
+  term in screen.terms || (otherTerms.includes(term) && isOpen(screen, term)) || isWayForward(screen, term);
 
 export function settingsPanel(context: Context, screen: TriageScreen): TemplateResult {
   const { session, words } = context;
@@ -86,6 +113,7 @@ export function settingsPanel(context: Context, screen: TriageScreen): TemplateR
   return html`<section class="card" aria-label=${words.settings}>
     ${fields(context, screen, [...main, ...[...otherTerms, ...fileTerms].filter((term) => isPromoted(screen, term))])}
     <datalist id="operation-paths">${operation_paths.map(([path]) => html`<option value=${path}></option>`)}</datalist>
+    <datalist id="creation-times"><option value="dead_letter_time">${words.deadLetterTime}</option></datalist>
     ${likely && !session.value('operation') ? html`<div><button class="link" @click=${acceptLikely}>${words.useOperation(likely)}</button></div>` : nothing}
   </section>`;
 }
