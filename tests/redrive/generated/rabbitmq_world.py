@@ -74,8 +74,8 @@ def codec_patches():
 class RabbitWorld:
     RECEIVE, SEND, DELETE = RabbitQueues.RECEIVE, RabbitQueues.SEND, RabbitQueues.DELETE
 
-    def __init__(self, topology, ports, stack, has_typed_header):
-        self.topology, self.port, self.typed = topology, ports[0], TYPED if has_typed_header else 7
+    def __init__(self, topology, ports, stack, is_current):
+        self.topology, self.port, self.typed = topology, ports[0], TYPED if is_current else 7
         self.management = f"http://127.0.0.1:{ports[1]}"
         self.name = uuid.uuid4().hex[:12]
         self.dlq, self.dlx = f"{self.name}.dead", f"{self.name}.dlx"
@@ -90,6 +90,8 @@ class RabbitWorld:
         self.channel.confirm_delivery()
         stack.callback(self.delete)
         self.declare()
+        # An earlier release does not wait for a new queue's statistics.
+        wait_until(lambda: is_current or "effective_policy_definition" in self.api(f"queues/%2F/{self.dlq}"))
 
     def api(self, path, body=None, method=None):
         return management_api(self.management, path, body, method)
