@@ -107,8 +107,8 @@ impl<'a> Grounds<'a> {
 
 /// Evaluates the redrive gates in order. The first that is not known to pass stops the message.
 ///
-/// A stated body encoding must already be applied ([`Message::answer`]). Without `cites`, gate results omit their path and
-/// author, which a [`Row`](crate::Row) does not keep.
+/// A stated body encoding must already be applied ([`Message::answer`]). Without `cites`, the verdict omits the paths,
+/// authors and IDs, which a [`Row`](crate::Row) does not keep.
 pub(crate) fn evaluate(
     message: &Message,
     policy: &Policy,
@@ -120,7 +120,7 @@ pub(crate) fn evaluate(
 ) -> Verdict {
     let said = &scope.statement;
     let operation = operation_of(message, policy);
-    let is_own = is_own_operation(operation.as_ref(), scope);
+    let is_own = is_own_operation(operation.as_deref(), scope);
     let operation = operation.filter(|_| !is_own);
     let id = operation.as_ref().map(|it| it.value.as_str());
     let history = ledger.map(|it| History::new(it, message, id, policy)).unwrap_or_default();
@@ -142,7 +142,7 @@ pub(crate) fn evaluate(
         };
     let (intact_id, id_grounds) = match scope.idempotent.as_ref().filter(|_| is_own) {
         Some(idempotent) => (Fact::Known(true), Grounds::given(Reason::IdempotentConsumer, idempotent)),
-        None => identity(operation.as_ref(), policy, said),
+        None => identity(operation.as_deref(), policy, said),
     };
     let (intact_body, body_grounds) = body(message, scope, was_sent_again);
     let mut evidence = Evidence {
@@ -176,7 +176,7 @@ pub(crate) fn evaluate(
         let hold = scope.conflict(gate).map(|why| Grounds::supplied(why, None));
         let hold = hold.or_else(|| Some(Grounds::supplied(history.holds(gate, policy)?, Some("ledger"))));
         let duplicate = context.sibling.fails(gate, hold.unwrap_or(*own(gate)).why, batch.copies);
-        let hold = duplicate.map(|why| Grounds::shown(why, operation_path(operation.as_ref()))).or(hold);
+        let hold = duplicate.map(|why| Grounds::shown(why, operation_path(operation.as_deref()))).or(hold);
         let mut grounds = hold.unwrap_or(*own(gate));
         if hold.is_some() {
             fail(&mut evidence, gate);
@@ -202,7 +202,7 @@ pub(crate) fn evaluate(
         gates,
         stopped,
         hold_code: stopped.map(|gate| gate.reason().code()),
-        operation: operation.map(|operation| operation.value),
+        operation: id.filter(|_| cites).map(str::to_owned),
         age_seconds: created.map(|created| (policy.now.saturating_sub(created)).div_euclid(MICROS)),
         deadline: deadline(
             message,

@@ -5,6 +5,7 @@ use crate::path::{Path, Target, in_json};
 use crate::scope::Scope;
 use crate::{Candidate, Doubt, FoundIn, Message, Policy, Reason};
 use lifecycle::Gate;
+use std::borrow::Cow;
 
 /// Top-level fields of a record that hold what the producer sent.
 const PAYLOAD_FIELDS: [&str; 11] = [
@@ -43,20 +44,22 @@ const TRANSIENT_NAMES: [&str; 17] = [
 ];
 
 /// The operation ID at the chosen path; `None` if no path is chosen or it has no value.
-pub(crate) fn operation_of(message: &Message, policy: &Policy) -> Option<Candidate> {
+pub(crate) fn operation_of<'a>(message: &'a Message, policy: &Policy) -> Option<Cow<'a, Candidate>> {
     let path = policy.operation.as_deref()?;
     let mut there = message.operations.iter().filter(|candidate| candidate.path == path);
     if let Some(candidate) = there.next() {
-        let is_one = there.all(|other| other.value == candidate.value);
-        let warning = if is_one { candidate.warning } else { Some(Doubt::StandsTwice) };
-        return Some(Candidate { warning, ..candidate.clone() });
+        let mut operation = Cow::Borrowed(candidate);
+        if there.any(|other| other.value != candidate.value) {
+            operation.to_mut().warning = Some(Doubt::StandsTwice);
+        }
+        return Some(operation);
     }
     let inside = path.strip_prefix("body").filter(|it| it.starts_with(['.', '[']))?;
     let body = message.body()?;
     let value = scalar_at(body, inside.strip_prefix('.').unwrap_or(inside))
         .or_else(|| Some(in_json(body.text()?, inside)?.into_owned()))
         .filter(|value| !value.is_empty())?;
-    Some(Candidate { value, path: path.to_owned(), found_in: FoundIn::Body, warning: None })
+    Some(Cow::Owned(Candidate { value, path: path.to_owned(), found_in: FoundIn::Body, warning: None }))
 }
 
 /// The operation ID at a path outside the body that no reader offers. A field that the producer did not set changes on redrive.

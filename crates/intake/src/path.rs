@@ -116,7 +116,7 @@ pub(crate) struct Fields<'a> {
     policy: &'a Policy,
     /// For each evidence file.
     pub(crate) rows: Vec<MatchedRows>,
-    operation: OnceCell<Option<Candidate>>,
+    operation: OnceCell<Option<Cow<'a, Candidate>>>,
     body: OnceCell<Option<Object<'a>>>,
     record: OnceCell<Option<Object<'a>>>,
 }
@@ -137,7 +137,7 @@ impl<'a> Fields<'a> {
     /// The operation ID and the message ID. Until a path is chosen, which gate 6 requires, the likeliest candidate is used.
     pub(crate) fn ids(&self) -> [Option<&str>; 2] {
         let operation = match self.policy.operation {
-            Some(_) => self.operation.get_or_init(|| operation_of(self.message, self.policy)).as_ref(),
+            Some(_) => self.operation.get_or_init(|| operation_of(self.message, self.policy)).as_deref(),
             None => self.message.operations.first(),
         };
         [operation.map(|it| &*it.value), self.message.broker_id.as_ref().map(|it| &*it.value)]

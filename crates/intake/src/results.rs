@@ -233,11 +233,11 @@ impl<'a> Pass<'a> {
                 .collect(),
         };
         let operation = operation_of(&message, policy);
-        let is_own = is_own_operation(operation.as_ref(), &scope);
+        let is_own = is_own_operation(operation.as_deref(), &scope);
         self.has_operation |= operation.is_some();
         results.rows.push(Row {
             place: message.place,
-            fingerprint: Fingerprint::new(&message, operation, is_own, strings),
+            fingerprint: Fingerprint::new(&message, operation.as_deref(), is_own, strings),
             message_id: message.broker_id.map(|id| id.value.into()),
             created: verdict.created,
             context: BatchContext::default(),

@@ -138,7 +138,7 @@ fn reported_queue(origin: &Origin, broker: Broker) -> Option<&str> {
 /// The name in an SQS queue's URL, ARN or name; `None` for anything else.
 pub(crate) fn sqs_queue_name(address: &str) -> Option<&str> {
     let name = if let Some(arn) = address.strip_prefix("arn:") {
-        arn.splitn(5, ':').nth(4)?
+        arn.rsplit_once(':').filter(|(scope, _)| scope.bytes().filter(|it| *it == b':').count() == 3)?.1
     } else if let Some((_, url)) = address.split_once("://") {
         url.trim_end_matches('/').split_once('/')?.1.rsplit_once('/')?.1
     } else {

@@ -103,17 +103,17 @@ impl ToolCall {
 impl Fingerprint {
     pub(crate) fn new(
         message: &Message,
-        operation: Option<Candidate>,
+        operation: Option<&Candidate>,
         is_own_operation: bool,
         strings: &mut Interner<str>,
     ) -> Self {
         let sqs_id = || message.broker_id.as_ref().filter(|_| message.broker() == Some(Broker::Sqs));
         Fingerprint {
-            is_job_id: operation.as_ref().is_some_and(|it| it.warning == Some(Doubt::NamesOneJob)),
+            is_job_id: operation.is_some_and(|it| it.warning == Some(Doubt::NamesOneJob)),
             operation: if is_own_operation {
                 sqs_id().map(|it| it.value.as_str().into())
             } else {
-                operation.map(|it| it.value.into())
+                operation.map(|it| it.value.as_str().into())
             },
             is_own_operation,
             is_tool_call: message.call_outcome.is_some(),
@@ -155,7 +155,10 @@ pub(crate) fn copies(messages: &[&Fingerprint]) -> Copies {
     let (mut copies, mut at_several) = (Vec::new(), Vec::new());
     for mut group in groups(messages, |it| it.operation.as_deref()) {
         // Calls of different tools are different operations, and so are different jobs that two queues numbered alike.
-        let job = |at: &usize| messages[*at].body.filter(|_| messages[*at].is_job_id);
+        let is_numbered = |it: &Fingerprint| {
+            it.is_job_id && it.operation.as_ref().is_some_and(|id| id.parse::<u64>().is_ok())
+        };
+        let job = |at: &usize| messages[*at].body.filter(|_| is_numbered(messages[*at]));
         let mut named: Vec<usize> = group
             .iter()
             .copied()

@@ -118,8 +118,9 @@ pub fn inquire(record: &Record, policy: &Policy, said: &Statement, decision: &De
 /// How each record relates to the others, in order. The same operation at two consumers is two deliveries.
 pub fn siblings(records: &[Record], policy: &Policy) -> Vec<Beside> {
     let mut strings = Interner::default();
-    let fingerprint =
-        |message: Message| Fingerprint::new(&message, operation_of(&message, policy), false, &mut strings);
+    let fingerprint = |message: Message| {
+        Fingerprint::new(&message, operation_of(&message, policy).as_deref(), false, &mut strings)
+    };
     let fingerprints: Vec<_> = records.iter().map(Message::from).map(fingerprint).collect();
     let fingerprints = Vec::from_iter(&fingerprints);
     compare(&fingerprints, &copies(&fingerprints))
@@ -139,7 +140,9 @@ impl Ledger {
     /// Counts the entries that name an operation of these records. No match often means a wrong file or a wrong operation ID path.
     pub fn matches(&self, records: &[Record], policy: &Policy) -> LedgerMatches {
         self.count_matches(
-            records.iter().filter_map(|record| Some(operation_of(&Message::from(record), policy)?.value)),
+            records
+                .iter()
+                .filter_map(|record| Some(operation_of(&Message::from(record), policy)?.value.clone())),
         )
     }
 }

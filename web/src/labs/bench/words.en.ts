@@ -55,7 +55,7 @@ export const words = {
     encoding: 'Body encoding',
     created: 'Creation time or field',
     original: 'Original SHA-256',
-    'independent-queues': 'Queues have independent effects?',
+    'independent-queues': 'Queues are independent?',
     'idempotent-consumer': 'Consumer is idempotent?',
     'expect-unmatched': 'Expected to match nothing',
     'id-column': 'ID column of the evidence',

@@ -54,7 +54,7 @@ export const words: BenchText = {
     encoding: 'encoding ของ body',
     created: 'เวลาที่สร้าง หรือฟิลด์ที่เก็บเวลา',
     original: 'SHA-256 ของต้นฉบับ',
-    'independent-queues': 'side effect ของแต่ละคิวเป็นอิสระต่อกันหรือไม่',
+    'independent-queues': 'แต่ละคิวเป็นอิสระต่อกันหรือไม่',
     'idempotent-consumer': 'consumer เป็น idempotent หรือไม่',
     'expect-unmatched': 'คาดไว้แล้วว่าไม่ตรงกับข้อความใด',
     'id-column': 'คอลัมน์ ID ของหลักฐาน',
