@@ -2,11 +2,12 @@
 
 import json
 import stat
+import subprocess
 
 import pytest
 
 from brokers import Message, operations, order, wait_until
-from operator_shell import ARCHIVE, EXECUTE, RESTORE
+from operator_shell import ARCHIVE, EXECUTE, RESTORE, ROOT
 
 
 def archive_path(shell):
@@ -100,5 +101,28 @@ def test_the_note_counts_what_is_held_gone_or_new_and_keeps_ids_as_text(shell, r
     note = (shell.folder / "plan/incident-final.md").read_text()
     for text in (output, note):
         assert "Exported: 3. Sent: 1. Archived: 0. Held: 1. Unresolved: 0. Failed again: 0. Not found: 1." in text
-        assert "Still in the DLQ: 2. Of those, not in this export: 1;" in text
+        assert "Still in the DLQ: 2. Of those, not matched to this export: 1." in text
     assert r"| `` a\|`<b>\n# c `` |" in note
+
+
+def test_a_long_fifo_group_takes_two_rounds_and_the_last_note_lists_every_message(cli, shell, fifo):
+    names = ["poison", *(f"op-{number}" for number in range(11))]
+    messages = fifo.seed([order(name, MessageGroupId="g", MessageDeduplicationId=name) for name in names])
+    terms = json.loads((ROOT / "tests/released/cd438bb8/terms.json").read_bytes())
+    terms |= {"created": "dead_letter_time", "rules": [{"where": {"operation_id": "poison"}, "fixed": False}]}
+    (shell.folder / "terms.json").write_text(json.dumps(terms))
+
+    def triage(plan, status):
+        shell.run(fifo, "export", "--output", f"{plan}.json", status=status)
+        subprocess.run([cli, "triage", f"{plan}.json", "--terms", "terms.json", "--plan", plan], cwd=shell.folder)
+
+    triage("plan", status=1)
+    assert "Would send: 0." in shell.run(fifo, "run", "plan", "--to", fifo.source, status=1)
+    assert "Held: 0. Unresolved: 0. Failed again: 0. Not found: 0. Not sent yet: 9." in shell.run(
+        fifo, *ARCHIVE, "--held"
+    )
+    shell.run(fifo, *EXECUTE, "--to", fifo.source)
+    triage("rest", status=0)
+    assert "The DLQ is empty." in shell.run(fifo, "run", "rest", "--execute", "--to", fifo.source)
+    note = (shell.folder / "rest/incident-final.md").read_text()
+    assert [note.count(f"`{message.id}`") for message in messages] == [1] * 12

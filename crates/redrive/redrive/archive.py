@@ -6,12 +6,9 @@ from .console import RedriveError, RefusalError
 from .history import fates, unsettled_entries
 from .ledger import Ledger
 from .matching import Match
-from .plan import Entry, Plan
+from .plan import NOT_HELD, Entry, Plan
 from .reconcile import Reconciliation
 from .scan import Queue, Scan
-
-# The plan does not redrive these, but triage did not hold them either.
-NOT_HELD = {None, "manual", "not_selected"}
 
 
 def select_entries(plan: Plan, options: argparse.Namespace) -> set[Entry]:

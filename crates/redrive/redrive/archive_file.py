@@ -3,6 +3,7 @@
 from collections import defaultdict
 from contextlib import ExitStack
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Literal
 
 from .broker import Broker, Message
@@ -10,7 +11,7 @@ from .console import RedriveError
 from .journal import Journal
 from .ledger import Ledger
 from .plan import Entry
-from .records import Json, optional, required
+from .records import Json, optional, required, timestamp
 
 ARCHIVE_HEADER = {"format": "dlq-lab-redrive-archive", "version": 1}
 ARCHIVE_STEPS = {
@@ -27,6 +28,7 @@ class Archived:
 
     number: int
     message: Message
+    at: datetime
     entry: str
     operation_id: str | None
     who: str
@@ -57,6 +59,7 @@ class Archive:
             archived = Archived(
                 number=number,
                 message=self.message_of(record),
+                at=timestamp(record, "at"),
                 entry=required(record, "entry", str),
                 operation_id=optional(record, "operation_id"),
                 who=required(record, "who", str),

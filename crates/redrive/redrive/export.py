@@ -31,5 +31,6 @@ def export(queue: Queue, output: Path | None) -> int:
     say_retention(messages, console)
     if len(messages) < depth:
         console.warn("incomplete", count=len(messages), depth=depth)
+        console.say("incomplete_fifo" if any(it.fifo_group for it in messages) else "incomplete_in_flight")
         return 1
     return 0

@@ -12,6 +12,8 @@ from .records import Json, check_header, optional, required, timestamp
 PLAN_VERSIONS = (1, 2)
 # How an operation ID starts if it only labels a message that has none.
 LABEL_PREFIX = "message:"
+# The causes of messages that triage did not hold.
+NOT_HELD = {None, "manual", "not_selected"}
 
 
 @dataclass(frozen=True, eq=False)
@@ -26,6 +28,7 @@ class Entry:
     sha256: str | None
     source: str | None
     fingerprint: str | None
+    fifo_group: str | None
     # Why the script does not redrive it.
     cause: str | None
 
@@ -82,6 +85,7 @@ class Plan:
             sha256=optional(record, "sha256"),
             source=optional(record, "source"),
             fingerprint=optional(record, "fingerprint"),
+            fifo_group=optional(record, "fifo_group"),
             cause=optional(record, "cause") or cause,
         )
 

@@ -3,18 +3,20 @@
 import re
 from collections import Counter
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 from .archive_file import Archived
 from .broker import Message
 from .console import Console, printable
 from .history import fates
 from .identity import Identity
-from .plan import Entry, Plan
+from .plan import NOT_HELD, Entry, Plan
 from .records import rfc3339
 from .scan import Queue, Scan
 
-STATES = ("sent", "archived", "held", "unresolved", "failed_again", "not_found")
+STATES = ("sent", "archived", "held", "unresolved", "failed_again", "not_found", "pending")
+# How far back the note lists what other plans did, since an incident can take several rounds.
+RECENT_DAYS = 7
 FINAL_NOTE = "incident-final.md"
 
 
@@ -32,6 +34,14 @@ def code_span(value: object) -> str:
     text = printable(value).replace("|", "\\|")
     fence = "`" * (max(map(len, re.findall("`+", text)), default=0) + 1)
     return f"{fence} {text} {fence}" if "`" in text or not text else f"`{text}`"
+
+
+def origin_label(message: Message) -> str | None:
+    return message.origin.label if message.origin else None
+
+
+def archive_reason(archived: Archived) -> str:
+    return f"{code_span(archived.who)}: {code_span(archived.reason)}"
 
 
 def say_retention(messages: list[Message], console: Console) -> list[str]:
@@ -57,13 +67,14 @@ class Reconciliation:
         for entry in plan.entries:
             fate = self.fates.get(entry)
             if isinstance(fate, Archived):
-                account = Account("archived", f"{code_span(fate.who)}: {code_span(fate.reason)}")
+                account = Account("archived", archive_reason(fate))
             elif fate:
                 state = "unresolved" if fate.event == "intent" else "failed_again" if fate in returned else "sent"
                 account = Account(state, code_span(fate.destination))
             elif entry in live:
-                reason = reasons.get(entry, entry.cause or "not_run")
-                account = Account("unresolved" if reason == "unknown_effect" else "held", code_span(reason))
+                reason = reasons.get(entry, entry.cause)
+                state = "unresolved" if reason == "unknown_effect" else "held" if reason else "pending"
+                account = Account(state, code_span(reason))
             else:
                 account = Account("not_found")
             self.accounts[entry] = account
@@ -75,21 +86,21 @@ class Reconciliation:
         console, scan = self.queue.console, self.scan
         counts = {state: self.counts[state] for state in STATES}
         left = len(scan.remaining) + scan.unseen
+        others = len(self.strangers) + scan.unseen
         summary = [
             console.say("reconciled", total=len(self.accounts), **counts),
-            console.say(
-                "queue_left" if left else "queue_empty", count=left, others=len(self.strangers), unseen=scan.unseen
-            ),
+            console.say("queue_left" if left else "queue_empty", count=left, others=others),
+            *([console.say("queue_unseen", count=scan.unseen)] if scan.unseen else []),
             *say_retention(list(scan.remaining), console),
         ]
-        held = [entry for entry, account in self.accounts.items() if account.state == "held"]
-        for advice, applies in (
-            ("next_archive", any(entry.cause for entry in held)),
-            ("next_run", any(not entry.cause for entry in held)),
-            ("next_round", left > len(held) + counts["unresolved"]),
+        held = sum(account.state == "held" and entry.cause not in NOT_HELD for entry, account in self.accounts.items())
+        for advice, count in (
+            ("next_run", counts["pending"]),
+            ("next_archive", held),
+            ("next_round", others + counts["failed_again"]),
         ):
-            if applies:
-                console.say(advice)
+            if count:
+                console.say(advice, count=count)
         path = self.plan.path.with_name(FINAL_NOTE)
         try:
             path.touch(mode=0o600)
@@ -101,12 +112,7 @@ class Reconciliation:
 
     def note(self, summary: list[str]) -> str:
         text, queue = self.queue.console.text, self.queue
-        totals = text(
-            "note_totals",
-            sent=sum(attempt.event != "intent" for attempt in queue.ledger.attempts()),
-            archived=len(queue.archive.having("archived", "removed")),
-        )
-        facts = [text("note_time", at=rfc3339(datetime.now(UTC))), *summary, totals]
+        facts = [text("note_time", at=rfc3339(datetime.now(UTC))), *summary]
         if queue.archive.records:
             facts.append(text("archive_path", path=code_span(queue.archive.path)))
         lines = [f"# {text('note_title', queue=code_span(queue.broker.identity))}", ""]
@@ -114,7 +120,15 @@ class Reconciliation:
 
         def table(heading: str, rows: list[list[str]]) -> None:
             if rows:
-                lines.extend(["", f"## {text(heading)}: {len(rows)}", "", text("note_columns"), "|---" * 5 + "|"])
+                lines.extend(
+                    [
+                        "",
+                        f"## {text(heading, days=RECENT_DAYS)}: {len(rows)}",
+                        "",
+                        text("note_columns"),
+                        "|---" * 5 + "|",
+                    ]
+                )
                 lines.extend(f"| {' | '.join(row)} |" for row in rows)
 
         for state in STATES:
@@ -130,6 +144,29 @@ class Reconciliation:
                     if it.state == state
                 ],
             )
-        origins = [(it.message_id, it.origin.label if it.origin else None) for it in self.strangers]
-        table("state other", [["", code_span(message_id), "", code_span(origin), ""] for message_id, origin in origins])
+        table(
+            "state other",
+            [["", code_span(it.message_id), "", code_span(origin_label(it)), ""] for it in self.strangers],
+        )
+        since, own = datetime.now(UTC) - timedelta(days=RECENT_DAYS), set(self.fates.values())
+        table(
+            "state other_sent",
+            [
+                ["", *map(code_span, (it.message_id, it.operation_id, it.origin)), code_span(it.destination)]
+                for it in queue.ledger.attempts()
+                if it.at >= since and it not in own and it.event != "intent"
+            ],
+        )
+        table(
+            "state other_archived",
+            [
+                [
+                    "",
+                    *map(code_span, (it.message.message_id, it.operation_id, origin_label(it.message))),
+                    archive_reason(it),
+                ]
+                for it in queue.archive.having("archived", "removed")
+                if it.at >= since and it not in own
+            ],
+        )
         return "\n".join(lines) + "\n"

@@ -45,7 +45,7 @@ class Redrive:
         self.destinations.check_plan([entry for entry in self.pending() if entry not in earlier])
         if not self.options.execute:
             self.report_fates(earlier)
-            self.preview()
+            self.preview(earlier)
             self.summarize("dry_run", held=len([it for it in self.plan.entries if it.cause and it not in earlier]))
             return int(self.needs_attention)
         scan = Scan(self.queue)
@@ -75,18 +75,30 @@ class Redrive:
         if datetime.now(UTC) >= entry.deadline:
             raise RefusalError("expired")
 
-    def preview(self) -> None:
-        for entry in self.pending():
+    def preview(self, earlier: dict[Entry, Fate]) -> None:
+        blockers: dict[str | None, Entry] = {}
+        for entry in self.plan.entries:
             if self.sends == self.options.max:
                 return
-            destination = self.destinations.of_entry(entry)
-            try:
-                self.check(entry, destination, None)
-            except RefusalError as refusal:
-                self.report(entry, refusal.code, **refusal.values)
-            else:
-                self.sends += 1
-                self.report(entry, "would_send", queue=destination or "--reroute")
+            if isinstance(entry, Planned) and entry in self.selected and entry not in self.outcomes:
+                if blocker := blockers.get(entry.fifo_group):
+                    self.report(entry, "blocked", blocker=blocker.message_id)
+                    self.warn("blocks_group", blocker=blocker.message_id, group=entry.fifo_group, number=blocker.number)
+                else:
+                    self.preview_send(entry)
+            is_gone = entry in earlier and earlier[entry].event != "intent"
+            if entry.fifo_group and not is_gone and self.outcomes.get(entry) != "would_send":
+                blockers.setdefault(entry.fifo_group, entry)
+
+    def preview_send(self, entry: Planned) -> None:
+        destination = self.destinations.of_entry(entry)
+        try:
+            self.check(entry, destination, None)
+        except RefusalError as refusal:
+            self.report(entry, refusal.code, **refusal.values)
+        else:
+            self.sends += 1
+            self.report(entry, "would_send", queue=destination or "--reroute")
 
     def execute(self, scan: Scan) -> None:
         # The first message that stays in each FIFO group.

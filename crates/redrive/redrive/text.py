@@ -103,11 +103,16 @@ TEXT: dict[str, tuple[str, str]] = {
     "exporting": ("Received {count} of about {depth} messages.", "รับแล้ว {count} จากประมาณ {depth} ข้อความ"),
     "exported": ("Messages exported: {count}. They stay in the queue.", "export แล้ว {count} ข้อความ ทุกข้อความยังอยู่ในคิว"),
     "incomplete": (
-        "Only {count} of about {depth} messages were available. Stop other consumers and wait for in-flight or "
-        "unacknowledged messages. A FIFO queue returns at most 10 per group: redrive or archive those, then export "
-        "again.",
-        "รับได้เพียง {count} จากประมาณ {depth} ข้อความ ให้หยุด consumer อื่นและรอข้อความที่ยัง in flight หรือยังไม่ถูก ack ส่วนคิว "
-        "FIFO อ่านได้ไม่เกิน 10 ข้อความต่อ group ให้ redrive หรือ archive ชุดนี้ก่อนแล้ว export อีกครั้ง",
+        "Only {count} of about {depth} messages were available.",
+        "รับได้เพียง {count} จากประมาณ {depth} ข้อความ",
+    ),
+    "incomplete_in_flight": (
+        "Stop other consumers, wait for the messages that they hold, then export again.",
+        "ให้หยุด consumer อื่น รอให้ข้อความที่ถืออยู่กลับเข้าคิว แล้ว export อีกครั้ง",
+    ),
+    "incomplete_fifo": (
+        "A FIFO queue returns at most 10 messages per group. Redrive or archive these, then export again.",
+        "คิว FIFO อ่านได้ไม่เกิน 10 ข้อความต่อ group ให้ redrive หรือ archive ชุดนี้ก่อนแล้ว export อีกครั้ง",
     ),
     "output_exists": ("{path} already exists. Choose another --output.", "มีไฟล์ {path} อยู่แล้ว ให้ระบุ --output เป็นชื่ออื่น"),
     "bad_plan": (
@@ -341,30 +346,33 @@ TEXT: dict[str, tuple[str, str]] = {
         "การ restore ถูกขัดจังหวะ ให้ทำให้เสร็จก่อนด้วย redrive.py restore --record {number} --who NAME --execute",
     ),
     "reconciled": (
-        "Exported: {total}. Sent: {sent}. Archived: {archived}. Held: {held}. Unresolved: {unresolved}. Failed "
-        "again: {failed_again}. Not found: {not_found}.",
+        "Exported: {total}. Sent: {sent}. Archived: {archived}. Held: {held}. Unresolved: {unresolved}. "
+        "Failed again: {failed_again}. Not found: {not_found}. Not sent yet: {pending}.",
         "export แล้ว: {total} ส่งแล้ว: {sent} archive แล้ว: {archived} พักไว้: {held} ยังไม่ทราบผล: {unresolved} "
-        "ล้มเหลวอีกครั้ง: {failed_again} ไม่พบ: {not_found}",
+        "ล้มเหลวอีกครั้ง: {failed_again} ไม่พบ: {not_found} ยังไม่ได้ส่ง: {pending}",
     ),
     "queue_empty": ("The DLQ is empty.", "DLQ ว่างแล้ว"),
     "queue_left": (
-        "Still in the DLQ: {count}. Of those, not in this export: {others}; in flight or behind others in a FIFO "
-        "group: {unseen}.",
-        "ยังอยู่ใน DLQ: {count} ในจำนวนนี้ไม่อยู่ใน export นี้: {others} และ in flight หรือติดอยู่หลังข้อความอื่นใน FIFO group: {unseen}",
+        "Still in the DLQ: {count}. Of those, not matched to this export: {others}.",
+        "ยังอยู่ใน DLQ: {count} ในจำนวนนี้จับคู่กับ export นี้ไม่ได้: {others}",
+    ),
+    "queue_unseen": (
+        "Could not be read, because they are in flight or behind others in a FIFO group: {count}.",
+        "อ่านไม่ได้เพราะยัง in flight หรือติดอยู่หลังข้อความอื่นใน FIFO group: {count}",
     ),
     "next_archive": (
-        "To remove what triage held: redrive.py archive PLAN --held --who NAME --reason TEXT, with the same queue "
-        "options.",
-        "นำข้อความที่พักไว้ในขั้นคัดแยกออกได้ด้วย redrive.py archive PLAN --held --who NAME --reason TEXT พร้อมตัวเลือกคิวชุดเดิม",
+        "To remove what triage held ({count}): redrive.py archive PLAN --held --who NAME --reason TEXT, with the same "
+        "queue options.",
+        "นำข้อความที่พักไว้ในขั้นคัดแยก ({count}) ออกได้ด้วย redrive.py archive PLAN --held --who NAME --reason TEXT "
+        "พร้อมตัวเลือกคิวชุดเดิม",
     ),
     "next_run": (
-        "To send the rest of the plan, resolve what is reported above, then: redrive.py run PLAN --execute, with the "
-        "same queue options.",
-        "หากต้องการส่งส่วนที่เหลือของแผน ให้แก้สิ่งที่รายงานไว้ด้านบน แล้วรัน redrive.py run PLAN --execute พร้อมตัวเลือกคิวชุดเดิม",
+        "To send the rest of the plan ({count}): redrive.py run PLAN --execute, with the same queue options.",
+        "ส่งส่วนที่เหลือของแผน ({count}) ได้ด้วย redrive.py run PLAN --execute พร้อมตัวเลือกคิวชุดเดิม",
     ),
     "next_round": (
-        "For the messages that this plan does not cover, export again and triage with --ledger.",
-        "สำหรับข้อความที่แผนนี้ไม่ครอบคลุม ให้ export ใหม่แล้วคัดแยกด้วย --ledger",
+        "For what this plan does not cover ({count}), export again and triage with --ledger.",
+        "สำหรับข้อความที่แผนนี้ไม่ครอบคลุม ({count}) ให้ export ใหม่แล้วคัดแยกด้วย --ledger",
     ),
     "no_note": (
         "Cannot write {path} ({detail}). Make the folder writable and run again.",
@@ -374,10 +382,6 @@ TEXT: dict[str, tuple[str, str]] = {
     "note": ("Final note: {path}", "บันทึกสรุป: {path}"),
     "note_title": ("Final incident note: {queue}", "บันทึกสรุป incident: {queue}"),
     "note_time": ("Compared with the live queue at {at}.", "เทียบกับคิวจริงเมื่อ {at}"),
-    "note_totals": (
-        "All plans for this DLQ together: {sent} sent, {archived} in the archive.",
-        "รวมทุกแผนของ DLQ นี้: ส่งแล้ว {sent} อยู่ใน archive {archived}",
-    ),
     "note_scope": (
         "Sent means that the broker accepted the message, not that it was processed. The evidence and approvals are "
         "in incident.md. IDs here are not redacted.",
@@ -394,7 +398,19 @@ TEXT: dict[str, tuple[str, str]] = {
     "state unresolved": ("Unresolved sends", "การส่งที่ยังไม่ทราบผล"),
     "state failed_again": ("Sent and failed again", "ส่งแล้วและล้มเหลวอีกครั้ง"),
     "state not_found": ("Not found", "ไม่พบ"),
+    "state pending": (
+        "Planned, but not sent yet",
+        "อยู่ในแผนแต่ยังไม่ได้ส่ง",
+    ),
     "state other": ("In the DLQ, but not in this export", "อยู่ใน DLQ แต่ไม่อยู่ใน export นี้"),
+    "state other_sent": (
+        "Sent under other plans in the last {days} days",
+        "ส่งตามแผนอื่นใน {days} วันที่ผ่านมา",
+    ),
+    "state other_archived": (
+        "Archived under other plans in the last {days} days",
+        "archive ตามแผนอื่นใน {days} วันที่ผ่านมา",
+    ),
     # The command line
     "range": ("expected a number from {low} to {high}", "ต้องเป็นตัวเลขตั้งแต่ {low} ถึง {high}"),
     "help": (

@@ -23,9 +23,11 @@ MAX_ROUNDS = 25
 STATEMENTS = ["dead", "approved", "fixed", "schema-supported", "effect-known", "unedited"]
 AUTHOR = ["--who", "on-call"]
 
+mostly = st.sampled_from([True, True, False])
 events = st.builds(
     Event,
-    operation=st.none() | st.integers(0, 5),
+    # `fail` numbers the operations.
+    operation=st.sampled_from([0, 0, None]),
     queues=st.frozensets(st.integers(0, 2), min_size=1),
     copies=st.sampled_from([1, 1, 2, 3]),
     is_poison=st.sampled_from([False, False, False, True]),
@@ -73,8 +75,8 @@ class Incident(RuleBasedStateMachine):
         self.may_change_key = False
 
     @initialize(
-        setup=st.one_of(topologies, topologies, accounts),
-        judge=st.builds(Judge, st.integers(1, 3), st.booleans(), st.booleans()),
+        setup=st.sampled_from([topologies, topologies, accounts]).flatmap(lambda setups: setups),
+        judge=st.builds(Judge, st.integers(1, 3), mostly, mostly),
         first=st.lists(events, min_size=2, max_size=6),
     )
     def begin(self, setup, judge, first):
@@ -90,10 +92,23 @@ class Incident(RuleBasedStateMachine):
             self.fail(event)
         self.triage(uses_ledger=False)
 
+    @rule(event=events, earlier=st.integers(0, 5), keeps_queues=mostly, uses_ledger=st.booleans())
+    def reuse_an_operation(self, event, earlier, keeps_queues, uses_ledger):
+        """Another body fails under an operation ID that may have been redriven, and gets its own plan."""
+        arrived = [number for number, _ in +self.judge.arrivals] or range(len(self.judge.events))
+        original = self.judge.events[arrived[earlier % len(arrived)]]
+        self.fail(replace(event, queues=original.queues) if keeps_queues else event, reuses=original)
+        self.run(self.triage(uses_ledger))
+
     @rule(event=events)
-    def fail(self, event):
-        event = replace(event, queues=frozenset(index % len(self.world.queues) for index in event.queues))
+    def fail_later(self, event):
+        self.fail(event)
+
+    def fail(self, event, reuses=None):
         number = len(self.judge.events)
+        operation = reuses.operation if reuses else None if event.operation is None else number
+        queues = frozenset(index % len(self.world.queues) for index in event.queues)
+        event = replace(event, operation=operation, queues=queues)
         body = {"event": number, "type": "poison" if event.is_poison else "order", "at": self.started}
         if event.operation is not None:
             body["op"] = f"op-{event.operation}"

@@ -50,7 +50,7 @@ topologies = st.builds(
     dead_letter_exchange=st.sampled_from(["direct", "topic", "fanout", "headers"]),
     sources=st.lists(st.builds(Source, kind=kinds, limit=st.sampled_from(["none", *LIMITS])), min_size=1, max_size=3),
     dlq_kind=kinds,
-    failure=st.sampled_from(["reject", "reject", "expire", "republish"]),
+    failure=st.sampled_from(["reject", "reject", "reject", "expire", "republish"]),
     may_declare=st.sampled_from([True, True, False]),
 )
 
@@ -82,7 +82,7 @@ class RabbitWorld:
         self.queues = [f"{self.name}.{index}" for index in range(len(topology.sources))]
         # It is bound like the source queues, and named like the routing key.
         self.bystander = self.key = f"{self.name}.order"
-        self.is_default = topology.exchange == "default" or topology.failure == "republish"
+        self.is_default = topology.exchange == "default" or topology.failure != "reject"
         self.is_restricted = not topology.may_declare
         stack.enter_context(codec_patches())
         connection = pika.BlockingConnection(pika.ConnectionParameters("127.0.0.1", self.port, heartbeat=0))
@@ -184,7 +184,7 @@ class RabbitWorld:
                     self.channel.basic_ack(method.delivery_tag)
                     continue
                 deliveries.append(self.seen(index, method, received, body))
-                if self.topology.failure == "expire" and self.is_default:
+                if self.topology.failure == "expire":
                     self.channel.basic_ack(method.delivery_tag)
                     before, received.expiration = self.count(self.dlq), "0"
                     self.channel.basic_publish("", self.queues[index], body, received)

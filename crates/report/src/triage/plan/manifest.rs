@@ -40,6 +40,9 @@ pub(super) struct Identity {
     sha256: Option<String>,
     source: Option<String>,
     fingerprint: Option<String>,
+    /// Lets a dry run tell which messages are blocked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fifo_group: Option<String>,
 }
 
 impl Identity {
@@ -52,6 +55,10 @@ impl Identity {
             sha256: message.to_send().and_then(Body::digest),
             source: route.and_then(|route| route.source.clone()),
             fingerprint: message.fingerprint().map(str::to_owned),
+            fifo_group: route
+                .filter(|route| route.broker == Broker::Sqs)
+                .and(message.ordering_key.as_ref())
+                .map(|group| group.value.clone()),
         }
     }
 }
