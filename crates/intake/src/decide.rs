@@ -216,6 +216,7 @@ pub(crate) fn evaluate(
         redrive_budget: policy.redrive_budget,
         deletion: deletion(message, policy),
         waiting: context.waiting,
+        failed_again: history.lineage.is_some() && !history.is_leftover,
         label: (is_own && cites)
             .then(|| history.lineage.map_or_else(|| label(message), |(id, _)| id.to_owned())),
         independent_queues: independent.is_some_and(|it| it.value),

@@ -235,9 +235,11 @@ impl<'a> Pass<'a> {
         let operation = operation_of(&message, policy);
         let is_own = is_own_operation(operation.as_deref(), &scope);
         self.has_operation |= operation.is_some();
+        let mut fingerprint = Fingerprint::new(&message, operation.as_deref(), is_own, strings);
+        fingerprint.failed_again = verdict.failed_again;
         results.rows.push(Row {
             place: message.place,
-            fingerprint: Fingerprint::new(&message, operation.as_deref(), is_own, strings),
+            fingerprint,
             message_id: message.broker_id.map(|id| id.value.into()),
             created: verdict.created,
             context: BatchContext::default(),

@@ -75,6 +75,8 @@ pub(crate) struct Fingerprint {
     /// Whether `operation` is the SQS message ID of a message that is its own operation. It finds one that was exported twice.
     pub(crate) is_own_operation: bool,
     is_live: bool,
+    /// Whether it came back from its operation's latest redrive.
+    pub(crate) failed_again: bool,
     is_tool_call: bool,
     call: Option<Box<ToolCall>>,
 }
@@ -116,6 +118,7 @@ impl Fingerprint {
                 operation.map(|it| it.value.as_str().into())
             },
             is_own_operation,
+            failed_again: false,
             is_tool_call: message.call_outcome.is_some(),
             schema: message.schemas.first().map(|schema| strings.intern(&schema.value)),
             body: message.body().map(|body| Sha256::digest(&body.bytes).into()),
@@ -190,8 +193,11 @@ pub(crate) fn copies(messages: &[&Fingerprint]) -> Copies {
 pub(crate) fn compare(messages: &[&Fingerprint], copies: &Copies) -> Vec<BatchContext> {
     let mut contexts = vec![BatchContext::default(); messages.len()];
     // If a copy has finished or is still live, the dead one is the duplicate, whatever their order.
-    let original =
-        |group: &[usize]| group.iter().copied().find(|at| messages[*at].is_live).unwrap_or(group[0]);
+    // After a redrive, only the copy that failed again can use the rest of the budget.
+    let original = |group: &[usize]| {
+        let first = |is: fn(&Fingerprint) -> bool| group.iter().copied().find(|at| is(messages[*at]));
+        first(|it| it.is_live).or_else(|| first(|it| it.failed_again)).unwrap_or(group[0])
+    };
     for group in &copies.at_one_consumer {
         let bodies_differ = group.iter().any(|at| messages[*at].body != messages[group[0]].body);
         let original = original(group);

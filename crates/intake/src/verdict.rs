@@ -25,6 +25,9 @@ pub struct Verdict {
     /// The creation time that the age is counted from.
     #[serde(skip)]
     pub(crate) created: Option<i64>,
+    /// Whether it came back from its operation's latest redrive.
+    #[serde(skip)]
+    pub(crate) failed_again: bool,
     /// The number of earlier redrives, if known.
     pub redrives: Option<u32>,
     /// The number including this redrive, if every gate passes.

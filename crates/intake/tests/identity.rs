@@ -211,3 +211,12 @@ fn a_terms_file_has_version_2_only_with_a_term_that_needs_it() {
         assert_eq!(serde_json::to_value(options(terms).terms).unwrap()["version"], version);
     }
 }
+
+#[test]
+fn the_copy_that_failed_again_passes_beside_an_older_duplicate() {
+    let mut options = options(json!({"created": "body.at"}));
+    options.ledger =
+        Some(ledger(&[json!({"message_id": "m-1", "destination": format!("{URL}work"), "sent_id": "m-3"})]));
+    let copy = |id| sqs(id, "work", &json!({"op": "a", "at": "2026-03-01T00:00:00Z"}));
+    assert_eq!(reasons(&[copy("m-2"), copy("m-3")], &options), ["second_copy", "redrive"]);
+}

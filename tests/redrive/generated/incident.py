@@ -30,7 +30,7 @@ events = st.builds(
     operation=st.sampled_from([0, 0, None]),
     queues=st.frozensets(st.integers(0, 2), min_size=1),
     copies=st.sampled_from([1, 1, 2, 3]),
-    is_poison=st.sampled_from([False, False, False, True]),
+    is_poison=st.sampled_from([False] * 5 + [True]),
     failures=st.sampled_from([0, 1, 99]),
     group=st.sampled_from("gh"),
 )
