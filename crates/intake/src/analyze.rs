@@ -1,6 +1,5 @@
 //! The entry point: reads exports and decides on every message in one pass.
 
-use crate::compact;
 use crate::decide::evaluate;
 use crate::error::{Error, ErrorKind, Location};
 use crate::id_column;
@@ -189,7 +188,7 @@ impl<'a> Analysis<'a> {
     pub fn operation_paths(&self) -> Vec<(String, usize)> {
         let mut paths: Vec<_> =
             self.results.operation_paths.iter().map(|(path, it)| (path.clone(), it.messages)).collect();
-        compact::sort_by_key(&mut paths, |(_, count)| Reverse(*count));
+        paths.sort_by_key(|(_, count)| Reverse(*count));
         paths
     }
 

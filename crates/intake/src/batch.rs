@@ -1,7 +1,6 @@
 //! Many records at once: grouped by what stops each, with the one question that the most of them wait for.
 
 use crate::Why;
-use crate::compact;
 use crate::question::{Inquiry, Light, Question, Standing};
 use lifecycle::Gate;
 use serde::Serialize;
@@ -63,7 +62,7 @@ impl Batch {
                 .push(at);
         }
         let mut alike: Vec<_> = alike.into_values().collect();
-        compact::sort_by_key(&mut alike, |members| (inquiries[members[0]].standing, Reverse(members.len())));
+        alike.sort_by_key(|members| (inquiries[members[0]].standing, Reverse(members.len())));
         let mut group_of = vec![0; inquiries.len()];
         let mut found = Vec::with_capacity(alike.len());
         for (place, members) in (0..).zip(alike) {
@@ -135,6 +134,6 @@ pub(crate) fn most_common<T: Ord>(values: impl Iterator<Item = T>) -> Vec<(T, u3
         *counts.entry(value).or_default() += 1;
     }
     let mut counts = Vec::from_iter(counts);
-    compact::sort_by_key(&mut counts, |(_, count)| Reverse(*count));
+    counts.sort_by_key(|(_, count)| Reverse(*count));
     counts
 }

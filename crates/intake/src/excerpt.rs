@@ -4,7 +4,6 @@
 //! because a text that only looks like a value may be another one.
 
 use crate::Decision;
-use crate::compact;
 use crate::json::Node;
 use crate::message::Message;
 use lifecycle::Gate;
@@ -81,7 +80,7 @@ pub(crate) fn passages(text: &str, record: &Message, decision: &Decision) -> Vec
             holds: gate.and_then(|judged| judged.holds),
         });
     }
-    compact::sort_by_key(&mut found, |passage| passage.range.start);
+    found.sort_by_key(|passage| passage.range.start);
     found
 }
 

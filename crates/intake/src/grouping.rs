@@ -1,6 +1,5 @@
 //! Groups messages by their values at some paths, with two bytes per message and path and a bounded number of groups.
 
-use crate::compact;
 use crate::path::{Field, Fields, HAS_ROW, Path, Target};
 use crate::{Join, Selector};
 use serde::Serialize;
@@ -155,10 +154,10 @@ impl<'a> Grouper<'a> {
         }
         let is_listed = |at: &usize| sizes[*at] > 0 && used.iter().all(|it| it.codes[*at] != OVERFLOW);
         let mut largest: Vec<usize> = (0..self.messages).filter(is_listed).collect();
-        compact::sort_by_key(&mut largest, |at| Reverse(sizes[*at]));
+        largest.sort_by_key(|at| Reverse(sizes[*at]));
         largest.truncate(if self.is_default { MAX_DEFAULT_GROUPS } else { MAX_VALUES });
         let mut keys: Vec<_> = largest.iter().map(|leader| self.key(&used, *leader)).collect();
-        let ranks: BTreeMap<usize, usize> = compact::collect(largest.into_iter().zip(0..));
+        let ranks: BTreeMap<usize, usize> = largest.into_iter().zip(0..).collect();
         let groups: Vec<_> =
             leaders.into_iter().map(|it| ranks.get(&it).copied().unwrap_or(keys.len())).collect();
         if groups.contains(&keys.len()) {
@@ -172,12 +171,8 @@ impl<'a> Grouper<'a> {
     fn key(&self, columns: &[&Column], message: usize) -> GroupKey {
         let (values, conditions): (_, Vec<_>) =
             columns.iter().map(|it| it.describe(message, self.joins)).unzip();
-        let conditions =
-            conditions.into_iter().map(|it| it.map(|(path, value)| (path, compact::collect([value]))));
-        GroupKey {
-            values,
-            selector: conditions.collect::<Option<Vec<_>>>().map(compact::collect).map(Selector),
-        }
+        let conditions = conditions.into_iter().map(|it| it.map(|(path, value)| (path, [value].into())));
+        GroupKey { values, selector: conditions.collect::<Option<_>>().map(Selector) }
     }
 }
 

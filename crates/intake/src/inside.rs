@@ -4,7 +4,6 @@
 
 use crate::body::{Body, Loss};
 use crate::body_time::BodyTime;
-use crate::compact;
 use crate::json::{Node, Object, duplicates};
 use crate::local_time::Readings;
 use crate::message::Content;
@@ -88,7 +87,7 @@ pub(crate) fn look(record: &mut Message, carried: Option<Carried<'_>>) {
         record.warn(WarningCode::DUPLICATE_MEMBER, path);
     }
     let likelier = |mut list: Vec<(usize, usize, Found)>| {
-        compact::sort_by_key(&mut list, |(first, second, _)| (*first, *second));
+        list.sort_by_key(|(first, second, _)| (*first, *second));
         list.into_iter().map(|(.., found)| found)
     };
     let candidates = likelier(inside.operations).map(|found| Candidate {

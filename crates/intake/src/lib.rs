@@ -20,7 +20,6 @@
 
 #![forbid(unsafe_code)]
 
-mod compact;
 mod id;
 mod json;
 mod time;

@@ -1,6 +1,5 @@
 //! What an analysis needs besides the exports.
 
-use crate::compact;
 use crate::error::{Error, ErrorKind};
 use crate::identity::candidate_at;
 use crate::local_time::Readings;
@@ -75,7 +74,7 @@ impl Options {
             System::from_id(id)
                 .ok_or_else(|| Error::new(ErrorKind::UnknownSystem, id).at(terms.location("system")))
         });
-        let mut names: BTreeSet<_> = compact::collect(["", "body", HAS_ROW]);
+        let mut names = BTreeSet::from(["", "body", HAS_ROW]);
         if let Some(join) = self.joins.iter().find(|join| !names.insert(join.name())) {
             return Err(Error::new(ErrorKind::JoinName, join.file()));
         }
@@ -105,9 +104,12 @@ impl Options {
             system: system.transpose()?,
             selected: terms.number("message")?,
             // Reversed, so that the first entry for an index wins.
-            overrides: compact::collect(
-                self.overrides.iter().rev().map(|(index, own)| (*index as usize, own.clone())),
-            ),
+            overrides: self
+                .overrides
+                .iter()
+                .rev()
+                .map(|(index, own)| (*index as usize, own.clone()))
+                .collect(),
         })
     }
 }

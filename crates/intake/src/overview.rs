@@ -1,7 +1,6 @@
 //! An incident at a glance: groups, results by cause, open questions and the choices for the options.
 
 use crate::batch::most_common;
-use crate::compact;
 use crate::grouping::GroupKey;
 use crate::identity::is_deduplication_id;
 use crate::path::{body_paths, in_json};
@@ -183,9 +182,8 @@ impl Analysis<'_> {
     /// Likely mistakes in the options. This does not read the rows.
     pub fn notices(&self) -> Vec<Notice> {
         let results = &self.results;
-        let paths: BTreeSet<_> = compact::collect(
-            results.unknown_paths.iter().chain(&results.grouping.unknown_paths).map(String::as_str),
-        );
+        let paths: BTreeSet<_> =
+            results.unknown_paths.iter().chain(&results.grouping.unknown_paths).map(String::as_str).collect();
         let rules = self.terms().rules().iter().zip(&results.rule_matches).filter(|(_, count)| **count == 0);
         let joins = results.joins.iter();
         let replaced_id = self.policy().operation.iter().filter(|path| is_deduplication_id(path));
@@ -266,7 +264,7 @@ fn total(outcomes: impl Iterator<Item = Outcome>) -> Vec<Outcome> {
             None => totals.push(outcome),
         }
     }
-    compact::sort_by_key(&mut totals, |it| {
+    totals.sort_by_key(|it| {
         (it.cause != Cause::Redrive, it.cause != Cause::AwaitingApproval, Reverse(it.count), it.cause)
     });
     totals

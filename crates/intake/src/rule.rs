@@ -1,7 +1,6 @@
 //! A rule of the terms file: statements about the messages that its `where` selects.
 
 use crate::Terms;
-use crate::compact;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,9 +42,9 @@ impl Selector {
         };
         let condition = |(path, value)| {
             let values = if let Value::Array(items) = value { items } else { vec![value] };
-            Some((path, compact::collect(values.into_iter().map(text).collect::<Option<Vec<_>>>()?)))
+            Some((path, values.into_iter().map(text).collect::<Option<_>>()?))
         };
-        paths.into_iter().map(condition).collect::<Option<Vec<_>>>().map(compact::collect).map(Selector)
+        paths.into_iter().map(condition).collect::<Option<_>>().map(Selector)
     }
 
     pub(crate) fn to_json(&self) -> Value {
@@ -54,7 +53,7 @@ impl Selector {
             .0
             .iter()
             .map(|(path, values)| (path.clone(), one_or_list(values.iter().map(value).collect())));
-        Value::Object(compact::collect(paths))
+        Value::Object(paths.collect())
     }
 }
 

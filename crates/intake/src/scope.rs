@@ -1,6 +1,5 @@
 //! Finds the statements that apply to one message: those of its matching rules, and then the blanket ones.
 
-use crate::compact;
 use crate::error::{Error, ErrorKind};
 use crate::join::fold_boolean;
 use crate::path::{Field, Fields, Path, Target};
@@ -140,9 +139,7 @@ impl RuleSet {
                 let path =
                     Path::resolve(path, &options.joins).map_err(|it| it.at(terms.location("rules")))?;
                 let values = match path.target {
-                    Target::Column { .. } => {
-                        compact::collect(values.iter().map(|it| fold_boolean(it).to_owned()))
-                    }
+                    Target::Column { .. } => values.iter().map(|it| fold_boolean(it).to_owned()).collect(),
                     _ => values.clone(),
                 };
                 conditions.push((set.index_of(path), values));

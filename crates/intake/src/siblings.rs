@@ -4,7 +4,6 @@
 //! different consumers are compared separately, and need the statement that their effects are independent.
 
 use crate::call_outcome::comparable;
-use crate::compact;
 use crate::intern::Interner;
 use crate::veto::Veto;
 use crate::{Broker, Candidate, Doubt, Message, Part, Reason};
@@ -219,7 +218,7 @@ pub(crate) fn compare(messages: &[&Fingerprint], copies: &Copies) -> Vec<BatchCo
     for mut group in groups(messages, |it| Some((it.ordering_key.as_deref()?, &*it.consumer))) {
         // Without a creation time for each, the order of the export decides.
         if group.iter().all(|at| messages[*at].created.is_some()) {
-            compact::sort_by_key(&mut group, |at| (messages[*at].created, *at));
+            group.sort_by_key(|at| (messages[*at].created, *at));
         }
         for (waiting, at) in (0..).zip(group.into_iter().rev()) {
             contexts[at].waiting = waiting;

@@ -1,6 +1,5 @@
 //! The terms file: limits and statements as one JSON object whose keys are the command's option names.
 
-use crate::compact;
 use crate::error::{Error, ErrorKind, Location};
 use crate::json::Node;
 use crate::path::Path;
@@ -223,7 +222,7 @@ impl Terms {
             (name, one_or_list(term.values.iter().map(|text| typed(name, text)).collect()))
         });
         let entries = std::iter::once(extra).chain(entries);
-        Value::Object(compact::collect(entries.map(|(name, value)| (name.to_owned(), value))))
+        Value::Object(entries.map(|(name, value)| (name.to_owned(), value)).collect())
     }
 
     fn insert(&mut self, name: &str, term: Term) -> Result<(), Error> {

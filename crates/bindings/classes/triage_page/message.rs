@@ -1,6 +1,6 @@
 //! The triage page's view of one message: its gates, facts, body and redrive command.
 
-use super::{collect, sentence, with_selected};
+use super::{sentence, with_selected};
 use intake::{Analysis, Detail, Message};
 use lifecycle::Gate;
 use report::Options;
@@ -79,7 +79,7 @@ impl MessageView {
             number: message.place.number,
             file: analysis.sources()[input].name.clone(),
             line: message.place.line,
-            selector: key.map(|(path, id)| collect([(path, id.to_owned())])),
+            selector: key.map(|(path, id)| [(path, id.to_owned())].into()),
             gates: gates.collect(),
             operation_id: row.operation().map(|id| options.display(id)),
             sha256: row.sha256(),

@@ -75,7 +75,7 @@ impl TriageSession {
     /// Throws for an invalid filter.
     pub fn ids(&self, filter: JsValue) -> Result<String, Error> {
         let filter: GroupFilter = from_js(filter)?;
-        let ids: BTreeSet<_> = collect(filter.rows(&self.0).filter_map(|(_, row)| id(row)));
+        let ids: BTreeSet<_> = filter.rows(&self.0).filter_map(|(_, row)| id(row)).collect();
         Ok(ids.into_iter().map(report::printable).collect::<Vec<_>>().join("\n"))
     }
 
@@ -107,13 +107,6 @@ impl TriageSession {
     pub fn body(&mut self, number: u32) -> Option<Vec<u8>> {
         with_selected(&mut self.0, number, |analysis| report::triage::body(analysis, Language::En))?.ok()
     }
-}
-
-/// Collects by insertion. `collect()` into a B-tree would compile a sort for each call site.
-fn collect<T, C: Default + Extend<T>>(items: impl IntoIterator<Item = T>) -> C {
-    let mut collection = C::default();
-    collection.extend(items);
-    collection
 }
 
 fn id(row: &Row) -> Option<&str> {

@@ -1,7 +1,7 @@
 //! The view that the triage page renders, translated and redacted.
 
 use super::message::MessageView;
-use super::{collect, id, sentence};
+use super::{id, sentence};
 use intake::{Analysis, Cause, Overview, Row, Selector, ToolCall};
 use report::Options;
 use serde::{Deserialize, Serialize};
@@ -156,11 +156,11 @@ impl TriageScreen {
         let reasons = overview.outcomes.iter().filter_map(|outcome| outcome.reason);
         let calls = analysis.tool_calls();
         TriageScreen {
-            systems: collect(analysis.rows().iter().map(|row| row.system().name())),
-            terms: collect(terms.filter(|(_, value)| !value.is_empty())),
+            systems: analysis.rows().iter().map(|row| row.system().name()).collect(),
+            terms: terms.filter(|(_, value)| !value.is_empty()).collect(),
             rules: rules.collect(),
-            causes: collect(causes.map(|id| (id, sentence("cause", id, language)))),
-            reasons: collect(reasons.map(|reason| (reason.id(), sentence("why", reason, language)))),
+            causes: causes.map(|id| (id, sentence("cause", id, language))).collect(),
+            reasons: reasons.map(|reason| (reason.id(), sentence("why", reason, language))).collect(),
             answer: stopped.map_or("redrive", |(gate, _)| gate.reason().code()),
             ledger: report::triage::ledger_summary(analysis, language),
             notices: notices.chain(report::triage::held_alerts(analysis, &options)).collect(),

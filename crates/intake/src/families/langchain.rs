@@ -3,7 +3,6 @@
 use super::tool_calls::{self, Call, Event, RESULT, Turn, objects};
 use super::{Again, Family, anthropic, openai};
 use crate::body::{Body, Loss};
-use crate::compact;
 use crate::json::{Node, Object};
 use crate::message::Content;
 use crate::recognize::{DetectionReason, Item};
@@ -46,7 +45,7 @@ pub(super) fn events<'a>(message: &Object<'a>) -> Option<Vec<Event<'a>>> {
     let copies = objects(raw)
         .chain(objects(message.get("content")))
         .filter_map(|it| anthropic::turn(&it).or_else(|| openai::turn(&it)));
-    let mut copies: BTreeMap<_, _> = compact::collect(copies);
+    let mut copies: BTreeMap<_, _> = copies.collect();
     let events = calls.map(|(id, call)| match copies.remove(&id) {
         Some(Turn::Call(copy)) if copy.signature() == call.signature() => (id, Turn::Call(copy)),
         _ => (id, Turn::Call(call)),

@@ -5,7 +5,6 @@ use super::langgraph::{INTERRUPT, TASK_ERROR};
 use super::tool_calls::{
     APPROVAL_REQUESTED, Call, Event, PAUSED, Signature, THREAD, TIME, Turn, objects, shared,
 };
-use crate::compact;
 use crate::json::{Node, Object};
 use crate::literal;
 use crate::time::read_time;
@@ -119,7 +118,7 @@ impl<'a> State<'a> {
 
     fn conversation(&self) -> Vec<Event<'a>> {
         let edits = self.values.and_then(|it| it.object("")?.object("hitl_edited_tool_calls"));
-        let mut edits: BTreeMap<_, _> = compact::collect(edits.iter().flat_map(Object::members));
+        let mut edits: BTreeMap<_, _> = edits.iter().flat_map(Object::members).collect();
         let result = |it: Object<'a>| Some((it.value("tool_call_id")?, Turn::Result(it.node())));
         let mut events = Vec::new();
         for message in messages(self.values) {

@@ -6,7 +6,6 @@ use super::tool_calls::{
     objects, signature,
 };
 use super::{Again, Family};
-use crate::compact;
 use crate::json::{Node, Object};
 use crate::recognize::{DetectionReason, Item};
 use crate::{Message, Place, System};
@@ -174,7 +173,7 @@ impl Chat {
             executed.entry((call.id.clone(), call.tool.clone())).or_default().push(at);
         }
         let anonymous: BTreeSet<_> =
-            compact::collect(calls.iter().filter(|it| it.id.is_empty()).map(SpanCall::signature));
+            calls.iter().filter(|it| it.id.is_empty()).map(SpanCall::signature).collect();
         for mut request in self.requests {
             if let Some(at) = executed.get_mut(&(request.id.clone(), request.tool.clone())).and_then(Vec::pop)
             {

@@ -16,7 +16,6 @@ pub(super) use record::{arguments, record};
 use super::{lambda_event, langgraph_state, opentelemetry, sqs};
 use crate::System;
 use crate::call_outcome::comparable;
-use crate::compact;
 use crate::json::{Node, Object, write_string};
 use crate::paste::Piece;
 use crate::recognize::{Item, recognize};
@@ -177,7 +176,7 @@ pub(crate) fn paired<'a>(pieces: &[Piece<'a>], json: Option<&'a str>) -> Option<
         return None;
     }
     found.extend(others.into_iter().cloned());
-    compact::sort_by_key(&mut found, |piece| piece.offset);
+    found.sort_by_key(|piece| piece.offset);
     Some(found)
 }
 

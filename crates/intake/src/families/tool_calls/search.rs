@@ -2,7 +2,6 @@
 
 use super::pairing::Mention;
 use super::{APPROVAL_REQUESTED, Event, THREAD, TIME, Turn, shared};
-use crate::compact;
 use crate::families::langgraph_state::State;
 use crate::families::openai_agents::{self, Run};
 use crate::families::otel_span::Span;
@@ -58,7 +57,7 @@ impl<'a> Search<'a> {
             .rev()
             .map(|(document, state)| (state.saved_at(), document, state))
             .collect();
-        compact::sort_by_key(&mut states, |(saved_at, ..)| Reverse(*saved_at));
+        states.sort_by_key(|(saved_at, ..)| Reverse(*saved_at));
         let mut threads = BTreeSet::new();
         for (_, document, state) in states {
             let transcript = search.new_transcript();
