@@ -1,10 +1,10 @@
 //! The entry point: reads exports and decides on every message in one pass.
 
 use crate::decide::evaluate;
+use crate::decide::results::Results;
 use crate::error::{Error, ErrorKind, Location};
-use crate::id_column;
-use crate::options::Settings;
-use crate::results::Results;
+use crate::evidence::id_column;
+use crate::evidence::options::Settings;
 use crate::{
     Batch, Export, ExportSummary, Flaw, Inquiry, LedgerMatches, Message, Options, Place, Policy, ReadError,
     Row, Terms, Verdict,

@@ -1,6 +1,6 @@
 //! Many dead letters to try: ten thousand payments as SQS shows them, of which some may never go.
 
-use crate::body::hexadecimal;
+use crate::read::body::hexadecimal;
 use md5::{Digest as _, Md5};
 use std::fmt::Write as _;
 

@@ -1,6 +1,7 @@
 //! The released body, whose hashes are computed in advance.
 
-use crate::{Absence, BodyEncoding, Layer, Loss, inside, message};
+use crate::read::{inside, message};
+use crate::{Absence, BodyEncoding, Layer, Loss};
 use serde::Serialize;
 
 /// A body's bytes, and how far they are those that were sent.

@@ -1,11 +1,11 @@
 //! The decision functions on [`Record`], as adapters. A later [`Reason`](crate::Reason) becomes the closest [`Why`].
 
 use crate::decide::evaluate;
-use crate::identity::{BatchEvidence, operation_of};
-use crate::intern::Interner;
-use crate::question::GateState;
-use crate::scope::Scope;
-use crate::siblings::{Fingerprint, compare, copies};
+use crate::decide::identity::{BatchEvidence, operation_of};
+use crate::decide::intern::Interner;
+use crate::decide::question::GateState;
+use crate::decide::siblings::{Fingerprint, compare, copies};
+use crate::evidence::scope::Scope;
 use crate::{
     Basis, Batch, Beside, Deletion, Inquiry, Ledger, LedgerMatches, Message, Policy, Record, Statement,
     Verdict, Why, Word,

@@ -1,7 +1,8 @@
 //! The released readers, which collect a whole export.
 
 use super::{Format, Record, Refusal};
-use crate::{Broken, Detection, Encoding, Export, Form, Mark, ReadError, ReadErrorCode, source};
+use crate::read::source;
+use crate::{Broken, Detection, Encoding, Export, Form, Mark, ReadError, ReadErrorCode};
 use serde::Serialize;
 
 /// What a paste holds.

@@ -1,9 +1,9 @@
 //! The released form of a message, and the functions that take it.
 
 use super::{Body, Caution, Content, Format, Variant, Warning};
-use crate::body_time::BodyTime;
-use crate::message::AsRead;
-use crate::veto::Veto;
+use crate::decide::body_time::BodyTime;
+use crate::read::message::AsRead;
+use crate::read::veto::Veto;
 use crate::{
     BodyEncoding, Candidate, Clocks, Count, Decision, Digest, Failure, Found, Message, MessageWarning,
     Nature, NoCommand, Origin, Passage, Piece, Place, Redrives, Resend, Schema, Time,

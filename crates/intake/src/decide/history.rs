@@ -1,0 +1,134 @@
+//! What a ledger says about one message: the attempts for its operation and queue, and the attempt that it came back from.
+
+use crate::decide::identity::label;
+use crate::decide::route::{Broker, sqs_queue_name};
+use crate::evidence::ledger::{Entry, Ledger};
+use crate::evidence::ledger_events::{Attempt, State};
+use crate::read::message::Body;
+use crate::{Message, Policy, Reason};
+use lifecycle::Gate;
+
+/// A message's earlier redrives. The default is that of a message without a ledger.
+#[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent findings")]
+pub(crate) struct History<'a> {
+    /// The redrives to its queue; `None` if the ledger does not list it.
+    pub(crate) entry: Option<Entry>,
+    /// Whether a send of its operation, to any queue, has no result.
+    pub(crate) is_pending: bool,
+    /// Whether it was redriven and nothing shows that it failed again. Such a copy is held even if budget is left.
+    pub(crate) is_leftover: bool,
+    /// Whether its operation was redriven to another queue.
+    pub(crate) in_other_queue: bool,
+    /// Whether its operation was redriven to its queue with another body.
+    has_other_body: bool,
+    /// The operation ID of the attempt that it came back from, and the time of that operation's first send.
+    pub(crate) lineage: Option<(&'a str, i64)>,
+    has_similar_id: bool,
+}
+
+impl<'a> History<'a> {
+    /// `operation` is `None` for a message without a usable operation ID.
+    pub(crate) fn new(
+        ledger: &'a Ledger,
+        message: &Message,
+        operation: Option<&str>,
+        policy: &Policy,
+    ) -> Self {
+        if !ledger.attempts.is_empty() {
+            return History::from_attempts(ledger, message, operation, policy);
+        }
+        let entry = match (operation, &message.broker_id) {
+            (Some(operation), _) => ledger.of(operation),
+            (None, Some(id)) => ledger.of(&label(message)).or_else(|| ledger.of(&id.value)),
+            (None, None) => None,
+        };
+        History {
+            entry,
+            is_leftover: entry.is_some_and(|entry| predates(message, policy, entry)),
+            has_similar_id: entry.is_none() && operation.is_some_and(|id| ledger.has_similar(id, message)),
+            ..History::default()
+        }
+    }
+
+    fn from_attempts(
+        ledger: &'a Ledger,
+        message: &Message,
+        operation: Option<&str>,
+        policy: &Policy,
+    ) -> Self {
+        let (attempts, broker, queue) = (&ledger.attempts, message.broker(), message.queue_name());
+        let is_here = |attempt: &Attempt| counts_for(attempt, broker, queue);
+        let sqs_id = message.broker_id.as_ref().filter(|_| broker == Some(Broker::Sqs)).map(|it| &*it.value);
+        let source = sqs_id.or(message.redrive_id()).and_then(|id| attempts.that_produced(id));
+        // Equal RabbitMQ messages share a fingerprint. Without an operation ID, a completed send was that of another one.
+        let sent_as =
+            match sqs_id {
+                Some(id) => attempts.that_sent(id).next(),
+                None => message.fingerprint.iter().flat_map(|it| attempts.that_sent(it)).find(|it| {
+                    it.state == State::Open || operation.is_some() && source.is_none() && is_here(it)
+                }),
+            };
+        let names = [operation, source.map(|it| &*it.operation), sent_as.map(|it| &*it.operation)];
+        let related = || names.iter().flatten().flat_map(|name| attempts.of(name));
+        let own = || related().filter(|it| is_here(it)).chain(source).chain(sent_as);
+        let sent = || own().filter(|it| it.state != State::Failed);
+
+        let entry = related().next().map(|_| Attempt::total(own()));
+        let digest = sent().next().and_then(|_| message.to_send().and_then(Body::digest));
+        let has_other_body = digest.is_some_and(|own| {
+            sent().filter_map(|it| it.sha256.as_ref()).any(|it| !it.eq_ignore_ascii_case(&own))
+        });
+        let is_leftover = sent_as.is_some()
+            || match source {
+                Some(source) => sent().any(|it| it.redrive > source.redrive || it.at > source.at),
+                None => entry.is_some_and(|entry| predates(message, policy, entry)),
+            };
+        History {
+            entry,
+            is_pending: related().any(|it| it.state == State::Open),
+            is_leftover: is_leftover && !has_other_body,
+            in_other_queue: operation.is_some() && related().any(|it| it.redrives() > 0 && !is_here(it)),
+            has_other_body,
+            lineage: source.map(|it| (&*it.operation, sent().map(|it| it.at).fold(it.at, i64::min))),
+            has_similar_id: entry.is_none() && operation.is_some_and(|id| ledger.has_similar(id, message)),
+        }
+    }
+
+    /// Why the ledger fails `gate`, whatever is stated.
+    pub(crate) fn holds(&self, gate: Gate, policy: &Policy) -> Option<Reason> {
+        match gate {
+            // A redrive resets timestamps, but the message is at least as old as its first send.
+            Gate::Age => {
+                let age = policy.now.saturating_sub(self.lineage?.1);
+                (age >= i64::from(policy.ttl_seconds?) * 1_000_000).then_some(Reason::TooOld)
+            }
+            Gate::Body if self.has_other_body => Some(Reason::LedgerOtherBody),
+            Gate::RedriveBudget if self.is_leftover && self.is_pending => Some(Reason::RedrivePending),
+            Gate::RedriveBudget if self.is_leftover => Some(Reason::AlreadyRedriven),
+            Gate::RedriveBudget if self.has_similar_id => Some(Reason::LedgerSimilarId),
+            _ => None,
+        }
+    }
+}
+
+/// An attempt counts for its origin and its destination, and for every queue if either side is unknown.
+fn counts_for(attempt: &Attempt, broker: Option<Broker>, queue: Option<&str>) -> bool {
+    let (Some(queue), Some(destination)) = (queue, &attempt.destination) else { return true };
+    attempt.origin.iter().chain([destination]).any(|address| match broker {
+        Some(Broker::Sqs) => sqs_queue_name(address).is_none_or(|name| name == queue),
+        _ => address == queue,
+    })
+}
+
+/// Whether every timestamp of the message is before its operation's last redrive.
+fn predates(message: &Message, policy: &Policy, entry: Entry) -> bool {
+    if message.redrives.known.unwrap_or(0) >= u64::from(entry.redrives) {
+        return false;
+    }
+    let times = [&message.clocks.created, &message.clocks.dead_lettered, &message.clocks.last_attempt];
+    match entry.last {
+        Some(redriven) => times.into_iter().flatten().all(|time| time.micros_since_epoch < redriven),
+        None => policy.redrive_budget.is_some_and(|budget| entry.redrives >= budget),
+    }
+}

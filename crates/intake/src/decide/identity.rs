@@ -1,0 +1,136 @@
+//! What identifies a message's operation, and when its copies in other source queues hold it.
+
+use crate::evidence::path::{Path, Target, in_json};
+use crate::evidence::scope::Scope;
+use crate::read::inside::scalar_at;
+use crate::{Candidate, Doubt, FoundIn, Message, Policy, Reason};
+use lifecycle::Gate;
+use std::borrow::Cow;
+
+/// Top-level fields of a record that hold what the producer sent.
+const PAYLOAD_FIELDS: [&str; 11] = [
+    "body",
+    "md5ofbody",
+    "payload",
+    "args",
+    "kwargs",
+    "arguments",
+    "data",
+    "input",
+    "value",
+    "key",
+    "message",
+];
+
+/// Parts of the names of headers and properties that a broker, a failure or a redrive sets.
+const TRANSIENT_NAMES: [&str; 17] = [
+    "death",
+    "deadletter",
+    "dlq",
+    "dlt",
+    "delivery",
+    "count",
+    "retr",
+    "expiration",
+    "exception",
+    "error",
+    "fault",
+    "x-original",
+    "enqueued",
+    "publishtime",
+    "sequence",
+    "offset",
+    "trace",
+];
+
+/// The operation ID at the chosen path; `None` if no path is chosen or it has no value.
+pub(crate) fn operation_of<'a>(message: &'a Message, policy: &Policy) -> Option<Cow<'a, Candidate>> {
+    let path = policy.operation.as_deref()?;
+    let mut there = message.operations.iter().filter(|candidate| candidate.path == path);
+    if let Some(candidate) = there.next() {
+        let mut operation = Cow::Borrowed(candidate);
+        if there.any(|other| other.value != candidate.value) {
+            operation.to_mut().warning = Some(Doubt::StandsTwice);
+        }
+        return Some(operation);
+    }
+    let inside = path.strip_prefix("body").filter(|it| it.starts_with(['.', '[']))?;
+    let body = message.body()?;
+    let value = scalar_at(body, inside.strip_prefix('.').unwrap_or(inside))
+        .or_else(|| Some(in_json(body.text()?, inside)?.into_owned()))
+        .filter(|value| !value.is_empty())?;
+    Some(Cow::Owned(Candidate { value, path: path.to_owned(), found_in: FoundIn::Body, warning: None }))
+}
+
+/// The operation ID at a path outside the body that no reader offers. A field that the producer did not set changes on redrive.
+pub(crate) fn candidate_at(message: &Message, path: &Path, value: String) -> Candidate {
+    let same = message.operations.iter().find(|it| it.value == value);
+    let warning = match path.target {
+        Target::MessageId => same.map_or(Some(Doubt::ChangesOnRedrive), |it| it.warning),
+        Target::Column { .. } | Target::Type | Target::Schema => None,
+        Target::Record if is_set_by_producer(&path.text) => same.and_then(|it| it.warning),
+        _ => Some(Doubt::ChangesOnRedrive),
+    };
+    Candidate { value, path: path.text.clone(), found_in: FoundIn::Header, warning }
+}
+
+fn is_set_by_producer(path: &str) -> bool {
+    // The system attributes of SQS. Pub/Sub's `attributes` are the producer's.
+    if path.starts_with("Attributes.") || path.contains("Timestamp") || path.ends_with("SenderId") {
+        return false;
+    }
+    let path = path.to_ascii_lowercase().replace("account", "").replace("discount", "");
+    let root = path.split(['.', '[']).next().unwrap_or_default();
+    let is_header = ["header", "attributes", "properties"].iter().any(|it| root.contains(it));
+    (is_header || PAYLOAD_FIELDS.contains(&root)) && !TRANSIENT_NAMES.iter().any(|it| path.contains(it))
+}
+
+pub(crate) fn changes_on_redrive(doubt: Option<Doubt>) -> bool {
+    matches!(doubt, Some(Doubt::ChangesOnRedrive | Doubt::ChangesOnEdit | Doubt::ReplacedOnTheMove))
+}
+
+/// Whether a path is that of the FIFO deduplication ID, which `redrive.py` replaces.
+pub(crate) fn is_deduplication_id(path: &str) -> bool {
+    path.eq_ignore_ascii_case("Attributes.MessageDeduplicationId")
+}
+
+/// Whether a message is its own operation: it has no usable operation ID, and its consumer is stated to be idempotent.
+pub(crate) fn is_own_operation(operation: Option<&Candidate>, scope: &Scope) -> bool {
+    scope.idempotent.as_ref().is_some_and(|it| it.value)
+        && operation.is_none_or(|it| {
+            it.value.trim().is_empty() || changes_on_redrive(it.warning) || is_deduplication_id(&it.path)
+        })
+}
+
+/// The name in a plan of a message that is its own operation.
+pub(crate) fn label(message: &Message) -> String {
+    match message.broker_id.as_ref().map(|it| &it.value).or(message.fingerprint.as_ref()) {
+        Some(id) => format!("message:{id}"),
+        None => format!("message:{}", message.place.number),
+    }
+}
+
+/// What is known about a message only after the whole batch is read.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(crate) struct BatchEvidence {
+    /// The worst evidence of a side effect among the copies of the operation in its queue.
+    pub(crate) copies: Option<Reason>,
+    /// Whether the operation also failed in another source queue.
+    pub(crate) in_other_queue: bool,
+    /// Whether a rule depends on a file or path that matches nothing.
+    pub(crate) has_unmatched_input: bool,
+}
+
+impl BatchEvidence {
+    /// Why a gate that would pass does not: it fails (`Some(false)`), or waits for a statement (`None`).
+    pub(crate) fn holds(self, gate: Gate, independent: Option<bool>) -> Option<(Option<bool>, Reason)> {
+        match (gate, independent) {
+            (Gate::KnownEffect, _) if self.has_unmatched_input => Some((None, Reason::UnmatchedInput)),
+            (Gate::Identity, None) if self.in_other_queue => Some((None, Reason::IndependenceUnknown)),
+            (Gate::Identity, Some(false)) if self.in_other_queue => {
+                Some((Some(false), Reason::NotIndependent))
+            }
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,758 @@
+//! The decision on one record: the eight gates of `lifecycle` over what the export shows and what a person states.
+//!
+//! No gate is judged twice. This module only says what each gate is based on: a field of the export, a person's statement with its
+//! source, or nothing. An unknown fact does not pass.
+//!
+//! Evidence against a redrive outweighs evidence for it: an obstacle at the destination, a hazard of the effect, the earlier of two
+//! creation times, a schema that is not in the list. A person's statement fills what the export leaves open, and never improves it.
+//!
+//! A redrive resets the broker's timestamp and digest. After that, the timestamp proves only a minimum age, and the digest no longer
+//! proves the original bytes.
+
+pub(crate) mod body_time;
+pub(crate) mod cause;
+pub(crate) mod history;
+pub(crate) mod identity;
+pub(crate) mod intern;
+pub(crate) mod question;
+pub(crate) mod reason;
+pub(crate) mod resend;
+pub(crate) mod results;
+pub(crate) mod route;
+pub(crate) mod row;
+pub(crate) mod siblings;
+pub(crate) mod verdict;
+
+use crate::decide::history::History;
+use crate::decide::identity::{BatchEvidence, changes_on_redrive, is_own_operation, label, operation_of};
+use crate::decide::siblings::BatchContext;
+use crate::evidence::ledger::Ledger;
+use crate::evidence::path::Target;
+use crate::evidence::policy::{Hazard, Obstacle, Policy, Said, Statement};
+use crate::evidence::scope::Scope;
+use crate::read::body::{Body, DigestVerdict, Loss};
+use crate::read::families::Again;
+use crate::read::format::Nature;
+use crate::read::message::{Absence, Content, Message};
+use crate::read::operation::{Candidate, Doubt};
+use crate::read::redrives::Sign;
+use crate::read::time::{Time, Trap};
+use crate::read::veto::Veto;
+use crate::{Effect, GateResult, Reason, System, Verdict, WarningCode};
+use canonical::BodyHash;
+use lifecycle::{Evidence, Fact, Gate, GateSet, REDRIVE_GATES, StateName, walk};
+use serde::Serialize;
+
+const MICROS: i64 = 1_000_000;
+
+/// How far the clocks of two machines may lie apart, in microseconds; a creation further ahead is none.
+const CLOCKS_DIFFER: i64 = 300 * MICROS;
+
+/// When the broker deletes a dead letter.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Deletion {
+    /// Microseconds since 1970-01-01T00:00:00Z.
+    pub at: i64,
+    /// Whether that moment has come.
+    pub is_past: bool,
+    /// The field that it is counted from.
+    pub path: String,
+}
+
+/// Who states a fact, and from what.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Word {
+    /// Who.
+    pub who: String,
+    /// From what.
+    pub source: String,
+    /// When: microseconds since 1970-01-01T00:00:00Z.
+    pub when: i64,
+}
+
+/// What a fact stands on.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum Basis {
+    /// The export shows it.
+    Shown,
+    /// A person states it.
+    Given,
+    /// Nobody does.
+    Unknown,
+}
+
+/// The evidence for one gate.
+#[derive(Clone, Copy)]
+struct Grounds<'a> {
+    basis: Basis,
+    why: Reason,
+    path: Option<&'a str>,
+    /// A statement's author, source and time.
+    said: Option<(&'a str, &'a str, i64)>,
+}
+
+impl<'a> Grounds<'a> {
+    fn shown(why: Reason, path: &'a str) -> Self {
+        Grounds { basis: Basis::Shown, why, path: Some(path), said: None }
+    }
+
+    fn unknown(why: Reason) -> Self {
+        Grounds { basis: Basis::Unknown, why, path: None, said: None }
+    }
+
+    fn given<T>(why: Reason, said: &'a Said<T>) -> Self {
+        Grounds { basis: Basis::Given, why, path: None, said: Some((&said.who, &said.source, said.when)) }
+    }
+
+    /// Evidence from the user's files, which has no single author.
+    fn supplied(why: Reason, path: Option<&'a str>) -> Self {
+        Grounds { basis: Basis::Given, why, path, said: None }
+    }
+
+    fn of_unknown(self) -> Self {
+        Grounds { basis: Basis::Unknown, ..self }
+    }
+}
+
+/// Evaluates the redrive gates in order. The first that is not known to pass stops the message.
+///
+/// A stated body encoding must already be applied ([`Message::answer`]). Without `cites`, the verdict omits the paths,
+/// authors and IDs, which a [`Row`](crate::Row) does not keep.
+pub(crate) fn evaluate(
+    message: &Message,
+    policy: &Policy,
+    scope: &Scope,
+    ledger: Option<&Ledger>,
+    context: BatchContext,
+    batch: BatchEvidence,
+    cites: bool,
+) -> Verdict {
+    let said = &scope.statement;
+    let operation = operation_of(message, policy);
+    let is_own = is_own_operation(operation.as_deref(), scope);
+    let operation = operation.filter(|_| !is_own);
+    let id = operation.as_ref().map(|it| it.value.as_str());
+    let history = ledger.map(|it| History::new(it, message, id, policy)).unwrap_or_default();
+    let batch = BatchEvidence { in_other_queue: batch.in_other_queue || history.in_other_queue, ..batch };
+    // The later of the two: nobody ends a window by a word.
+    let last_sent = said.last_sent.as_ref().map(|said| said.value).max(history.entry.and_then(|it| it.last));
+    let (redrives, budget_grounds) = redrives(message, policy, said, history.entry.map(|it| it.redrives));
+    let (state, state_grounds) = dead(message, said);
+    let (approved, approval_grounds) = approval(message, said);
+    let (fixed, supported, remediation_grounds) = remediation(message, policy, said, last_sent);
+    let (effect_known, effect_grounds) = effect(message, scope, history.is_pending);
+    let was_sent_again = !history.is_leftover && matches!(redrives, Fact::Known(1..));
+    let (age, ttl, age_grounds) = age_in_scope(message, policy, scope, was_sent_again);
+    let (redrives, budget_grounds) =
+        if ledger.is_some_and(|it| it.is_incomplete) && budget_grounds.why != Reason::BudgetUsedUp {
+            (Fact::Unknown, Grounds::shown(Reason::LedgerUnreadable, "ledger").of_unknown())
+        } else {
+            (redrives, budget_grounds)
+        };
+    let (intact_id, id_grounds) = match scope.idempotent.as_ref().filter(|_| is_own) {
+        Some(idempotent) => (Fact::Known(true), Grounds::given(Reason::IdempotentConsumer, idempotent)),
+        None => identity(operation.as_deref(), policy, said),
+    };
+    let (intact_body, body_grounds) = body(message, scope, was_sent_again);
+    let mut evidence = Evidence {
+        state,
+        approved,
+        remediation_fixed: fixed,
+        schema_supported: supported,
+        effect_known,
+        age,
+        ttl,
+        operation_id_intact: intact_id,
+        body_intact: intact_body,
+        candidate_intact: None,
+        redrives,
+        redrive_budget: policy.redrive_budget.map_or(Fact::Unknown, Fact::Known),
+    };
+    // By name: the walk has an order of its own, and each gate shows the reason that is its own.
+    let own = |gate: Gate| match gate {
+        Gate::Quarantined => &state_grounds,
+        Gate::Approval => &approval_grounds,
+        // Here the schema is a part of the remediation.
+        Gate::Remediation | Gate::Schema => &remediation_grounds,
+        Gate::KnownEffect => &effect_grounds,
+        Gate::Age => &age_grounds,
+        Gate::Identity => &id_grounds,
+        Gate::Body => &body_grounds,
+        Gate::RedriveBudget => &budget_grounds,
+    };
+    let independent = scope.independent.as_ref();
+    let grounds = REDRIVE_GATES.map(|gate| {
+        let hold = scope.conflict(gate).map(|why| Grounds::supplied(why, None));
+        let hold = hold.or_else(|| Some(Grounds::supplied(history.holds(gate, policy)?, Some("ledger"))));
+        let duplicate = context.sibling.fails(gate, hold.unwrap_or(*own(gate)).why, batch.copies);
+        let hold = duplicate.map(|why| Grounds::shown(why, operation_path(operation.as_deref()))).or(hold);
+        let mut grounds = hold.unwrap_or(*own(gate));
+        if hold.is_some() {
+            fail(&mut evidence, gate);
+        } else if let Some((passes, why)) = batch.holds(gate, independent.map(|it| it.value))
+            && gate.holds(&evidence) == Fact::Known(true)
+        {
+            set_batch_fact(&mut evidence, gate, passes);
+            grounds = passes.and(independent).map_or(Grounds::unknown(why), |it| Grounds::given(why, it));
+        } else if let Some(independent) =
+            independent.filter(|_| gate == Gate::Identity && batch.in_other_queue)
+        {
+            grounds.said = grounds.said.or(Grounds::given(grounds.why, independent).said);
+        }
+        if cites { grounds } else { Grounds { path: None, said: None, ..grounds } }
+    });
+    let (gates, stopped) = gate_results(&evidence, &grounds);
+    let created = created(message, said).map(|it| it.at());
+    let known = match redrives {
+        Fact::Known(redrives) => Some(redrives),
+        Fact::Unknown => None,
+    };
+    Verdict {
+        gates,
+        stopped,
+        hold_code: stopped.map(|gate| gate.reason().code()),
+        operation: id.filter(|_| cites).map(str::to_owned),
+        age_seconds: created.map(|created| (policy.now.saturating_sub(created)).div_euclid(MICROS)),
+        deadline: deadline(
+            message,
+            policy,
+            scope,
+            [created, history.lineage.map(|(_, first_sent)| first_sent)],
+        ),
+        created,
+        redrives: known,
+        redrives_after: known.filter(|_| stopped.is_none()).map(|redrives| redrives.saturating_add(1)),
+        redrive_budget: policy.redrive_budget,
+        deletion: deletion(message, policy),
+        waiting: context.waiting,
+        failed_again: history.lineage.is_some() && !history.is_leftover,
+        label: (is_own && cites)
+            .then(|| history.lineage.map_or_else(|| label(message), |(id, _)| id.to_owned())),
+        independent_queues: independent.is_some_and(|it| it.value),
+    }
+}
+
+/// Each gate's result, and the first that does not pass. `grounds` is in the order of [`REDRIVE_GATES`].
+fn gate_results(evidence: &Evidence, grounds: &[Grounds<'_>]) -> (Vec<GateResult>, Option<Gate>) {
+    let mut gates = Vec::with_capacity(REDRIVE_GATES.len());
+    let stopped = walk(&REDRIVE_GATES, GateSet::NONE, evidence, |gate, status| {
+        let passes = match gate.holds(evidence) {
+            Fact::Known(holds) => Some(holds),
+            Fact::Unknown => None,
+        };
+        let Grounds { basis, why, path, said } = grounds[gates.len()];
+        let author =
+            said.map(|(who, source, when)| Word { who: who.to_owned(), source: source.to_owned(), when });
+        gates.push(GateResult {
+            gate,
+            status,
+            passes,
+            basis,
+            reason: why,
+            path: path.map(str::to_owned),
+            author,
+        });
+    });
+    (gates, stopped)
+}
+
+/// Changes the evidence for a gate that [`BatchEvidence::holds`].
+fn set_batch_fact(evidence: &mut Evidence, gate: Gate, passes: Option<bool>) {
+    let fact =
+        if gate == Gate::Identity { &mut evidence.operation_id_intact } else { &mut evidence.effect_known };
+    *fact = passes.map_or(Fact::Unknown, Fact::Known);
+}
+
+/// Changes the evidence so that `gate` fails.
+fn fail(evidence: &mut Evidence, gate: Gate) {
+    let no = Fact::Known(false);
+    match gate {
+        Gate::Quarantined => evidence.state = Fact::Known(StateName::Ready),
+        Gate::Approval => evidence.approved = no,
+        Gate::Remediation | Gate::Schema => evidence.schema_supported = no,
+        Gate::KnownEffect => evidence.effect_known = no,
+        Gate::Age => (evidence.age, evidence.ttl) = (Fact::Known(0), Fact::Known(0)),
+        Gate::Identity => evidence.operation_id_intact = no,
+        Gate::Body => evidence.body_intact = no,
+        Gate::RedriveBudget => {
+            (evidence.redrives, evidence.redrive_budget) = (Fact::Known(0), Fact::Known(0));
+        }
+    }
+}
+
+/// The first instant at which the Age gate would hold the message.
+fn deadline(message: &Message, policy: &Policy, scope: &Scope, known: [Option<i64>; 2]) -> Option<i64> {
+    let in_body = body_time::earliest(message, scope, policy.now).map(|(at, _)| at);
+    let created = known.into_iter().flatten().chain(in_body).min();
+    let by_age = created.zip(policy.ttl_seconds).map(|(at, ttl)| at.saturating_add(i64::from(ttl) * MICROS));
+    let expiry =
+        message.expires_at.as_ref().filter(|it| it.trap != Some(Trap::NotObservedInTheDeadLetterQueue));
+    by_age.into_iter().chain(expiry.map(|it| it.micros_since_epoch)).min()
+}
+
+/// When the broker deletes it: the earlier of what the export says and what follows from the stated retention period.
+fn deletion(message: &Message, policy: &Policy) -> Option<Deletion> {
+    let shown = message.clocks.broker_deletes.as_ref().map(|it| (it.micros_since_epoch, &it.source));
+    let derived = policy.retention_seconds.zip(message.kept_since.as_ref()).map(|(retention, sent)| {
+        (sent.micros_since_epoch.saturating_add(i64::from(retention) * MICROS), &sent.source)
+    });
+    let (at, path) = shown.into_iter().chain(derived).min_by_key(|(at, _)| *at)?;
+    Some(Deletion { at, is_past: at <= policy.now, path: path.clone() })
+}
+
+/// Gate 2: a rejection in the export outweighs a stated approval.
+fn approval<'a>(message: &'a Message, said: &'a Statement) -> (Fact<bool>, Grounds<'a>) {
+    match message.vetoed(Veto::Rejected) {
+        Some(path) => (Fact::Known(false), Grounds::shown(Reason::NotApproved, path)),
+        None => {
+            given(said.approved.as_ref(), [Reason::Approved, Reason::NotApproved, Reason::ApprovalUnknown])
+        }
+    }
+}
+
+/// Gate 4: what a person says of the effect; what speaks against it goes before what speaks for it.
+fn effect<'a>(message: &'a Message, scope: &'a Scope, is_pending: bool) -> (Fact<bool>, Grounds<'a>) {
+    let said = &scope.statement;
+    if let Some(effect) = scope.effect.as_ref().filter(|it| it.value == Effect::Happened) {
+        return (Fact::Known(false), Grounds::given(Reason::EffectHappened, effect));
+    }
+    if is_pending {
+        return (Fact::Known(false), Grounds::supplied(Reason::RedrivePending, Some("ledger")));
+    }
+    for (veto, why) in [
+        (Veto::Succeeded, Reason::HasResult),
+        (Veto::LaterCallSucceeded, Reason::LaterOneDone),
+        (Veto::EarlierCallSucceeded, Reason::SecondCopy),
+    ] {
+        if let Some(path) = message.vetoed(veto) {
+            return (Fact::Known(false), Grounds::shown(why, path));
+        }
+    }
+    let Some(hazard) = &said.hazard else {
+        let known = said.effect_known.as_ref();
+        let of_a_call = message.warnings.iter().find_map(|it| match it.code {
+            WarningCode::NO_RESULT => Some(Grounds::shown(Reason::NoResult, it.path.as_str())),
+            WarningCode::HAS_RESULT => Some(Grounds::shown(Reason::HasResult, it.path.as_str())),
+            _ => None,
+        });
+        if let Some(grounds) = of_a_call.filter(|_| known.is_none()) {
+            return (Fact::Unknown, grounds.of_unknown());
+        }
+        return given(known, [Reason::EffectKnown, Reason::EffectNotKnown, Reason::EffectUnknown]);
+    };
+    let why = match hazard.value {
+        Hazard::PartlyDone => Reason::PartlyDone,
+        Hazard::LaterOneDone => Reason::LaterOneDone,
+        Hazard::MayHaveRun => Reason::MayHaveRun,
+    };
+    (Fact::Known(false), Grounds::given(why, hazard))
+}
+
+fn operation_path(operation: Option<&Candidate>) -> &str {
+    operation.map_or("", |operation| operation.path.as_str())
+}
+
+/// A person's yes or no; `[yes, no, unknown]`.
+fn given(said: Option<&Said<bool>>, [yes, no, unknown]: [Reason; 3]) -> (Fact<bool>, Grounds<'_>) {
+    match said {
+        None => (Fact::Unknown, Grounds::unknown(unknown)),
+        Some(said) => (Fact::Known(said.value), Grounds::given(if said.value { yes } else { no }, said)),
+    }
+}
+
+/// Gate 1: whether it lies among the dead letters.
+fn dead<'a>(message: &'a Message, said: &'a Statement) -> (Fact<StateName>, Grounds<'a>) {
+    match message.nature {
+        Nature::Pointer => return (Fact::Unknown, Grounds::unknown(Reason::OnlyAPointer)),
+        Nature::Related => return (Fact::Unknown, Grounds::unknown(Reason::NoMessage)),
+        Nature::Message => {}
+    }
+    if let Some(path) = message.vetoed(Veto::NotDead) {
+        return (Fact::Known(StateName::Ready), Grounds::shown(Reason::NotDead, path));
+    }
+    if let Some(dead) = &said.dead {
+        // Whatever it is instead: not put aside.
+        let state = if dead.value { StateName::Quarantined } else { StateName::Ready };
+        let why = if dead.value { Reason::DeadLettered } else { Reason::NotDead };
+        return (Fact::Known(state), Grounds::given(why, dead));
+    }
+    match &message.put_aside {
+        Some(path) => {
+            (Fact::Known(StateName::Quarantined), Grounds::shown(Reason::DeadLettered, path.as_str()))
+        }
+        None => (Fact::Unknown, Grounds::unknown(Reason::NotSaidToBeDead)),
+    }
+}
+
+/// Whether the consumer supports the schema, and what that would be held with; absent when nobody says so.
+fn support<'a>(message: &'a Message, policy: &Policy, said: &'a Statement) -> Option<(bool, Grounds<'a>)> {
+    // Only a schema that can be looked up in a list is; a person's word fills what is left.
+    match (message.schemas.first().filter(|_| !policy.supported.is_empty()), &said.schema_supported) {
+        (_, Some(stated)) if !stated.value => {
+            Some((false, Grounds::given(Reason::SchemaNotSupported, stated)))
+        }
+        (Some(schema), _) => {
+            let is_listed =
+                |listed: &String| *listed == schema.value || Some(listed) == schema.version.as_ref();
+            let path = schema.path.as_str();
+            Some((policy.supported.iter().any(is_listed), Grounds::shown(Reason::SchemaNotSupported, path)))
+        }
+        (None, Some(stated)) => Some((stated.value, Grounds::given(Reason::SchemaNotSupported, stated))),
+        (None, None) => None,
+    }
+}
+
+/// Whether somebody says if the consumer supports the schema.
+pub(crate) fn is_support_known(message: &Message, policy: &Policy, said: &Statement) -> bool {
+    support(message, policy, said).is_some()
+}
+
+/// Gate 3: the cause is fixed, the consumer supports the schema, and the destination takes the redrive for one.
+fn remediation<'a>(
+    message: &'a Message,
+    policy: &Policy,
+    said: &'a Statement,
+    last_sent: Option<i64>,
+) -> (Fact<bool>, Fact<bool>, Grounds<'a>) {
+    let schema = message.schemas.first();
+    let support = support(message, policy, said);
+    let supported = support.as_ref().map_or(Fact::Unknown, |(value, _)| Fact::Known(*value));
+    if let Some(obstacle) = &said.obstacle {
+        let why = match obstacle.value {
+            Obstacle::LockHeld => Reason::LockHeld,
+            Obstacle::CycleDropped => Reason::CycleDropped,
+            Obstacle::CountNotReset => Reason::CountNotReset,
+            Obstacle::RouteNotProven => Reason::RouteNotProven,
+            Obstacle::MovesOthersToo => Reason::MovesOthersToo,
+        };
+        return (Fact::Known(false), supported, Grounds::given(why, obstacle));
+    }
+    if let (Some(window), Some(sent)) = (policy.dedupe_seconds, last_sent)
+        && policy.now.saturating_sub(sent) < i64::from(window) * MICROS
+    {
+        return (Fact::Known(false), supported, Grounds::unknown(Reason::WithinDedupeWindow));
+    }
+    let grounds = match (&said.fixed, support) {
+        (Some(fixed), _) if !fixed.value => Grounds::given(Reason::NotFixed, fixed),
+        (_, Some((false, grounds))) => grounds,
+        (None, _) => Grounds::unknown(Reason::FixUnknown),
+        (Some(_), None) if schema.is_none() => Grounds::unknown(Reason::SchemaUnknown),
+        (Some(_), None) => Grounds::unknown(Reason::SupportUnknown),
+        (Some(fixed), Some(_)) => Grounds::given(Reason::FixedAndSupported, fixed),
+    };
+    let fixed = said.fixed.as_ref().map_or(Fact::Unknown, |fixed| Fact::Known(fixed.value));
+    (fixed, supported, grounds)
+}
+
+/// When a record was created, and who says so.
+enum Creation<'a> {
+    Shown(&'a Time),
+    Stated(&'a Said<i64>),
+}
+
+impl<'a> Creation<'a> {
+    fn at(&self) -> i64 {
+        match self {
+            Creation::Shown(time) => time.micros_since_epoch,
+            Creation::Stated(said) => said.value,
+        }
+    }
+
+    fn grounds(&self, why: Reason) -> Grounds<'a> {
+        match self {
+            Creation::Shown(time) => Grounds::shown(why, time.source.as_str()),
+            Creation::Stated(said) => Grounds::given(why, said),
+        }
+    }
+}
+
+/// The earlier of what the export shows and what a person states: a field may have been set anew on the way, and nobody makes a
+/// message younger by a word.
+fn created<'a>(message: &'a Message, said: &'a Statement) -> Option<Creation<'a>> {
+    let shown = message.clocks.created.as_ref().map(Creation::Shown);
+    let stated = said.created.as_ref().map(Creation::Stated);
+    // A stated creation time cannot be later than any timestamp of the message.
+    let bounds = [&message.earliest_time, &message.clocks.last_attempt];
+    let bounds = bounds.into_iter().flatten().filter(|_| said.created.is_some()).map(Creation::Shown);
+    let known = shown.into_iter().chain(stated).chain(bounds).min_by_key(Creation::at)?;
+    // It was there before it was put aside.
+    let aside = message.clocks.dead_lettered.as_ref().map(Creation::Shown);
+    Some(aside.filter(|aside| aside.at() < known.at()).unwrap_or(known))
+}
+
+/// Gate 5 with `created` as a path. A message without a time there does not pass on the broker's timestamp.
+fn age_in_scope<'a>(
+    message: &'a Message,
+    policy: &Policy,
+    scope: &'a Scope,
+    was_sent_again: bool,
+) -> (Fact<i64>, Fact<i64>, Grounds<'a>) {
+    let (age, ttl, grounds) = age(message, policy, scope, was_sent_again);
+    match scope.created_path.as_ref().map(|it| it.value.text.as_str()) {
+        Some(path) if scope.statement.created.is_none() && age.is_below(ttl) != Fact::Known(false) => {
+            (Fact::Unknown, ttl, Grounds::shown(Reason::CreationUnknown, path).of_unknown())
+        }
+        Some(path) if scope.is_created_from_path && grounds.said.is_some() => {
+            let is_dead_letter_time =
+                scope.created_path.as_ref().is_some_and(|it| it.value.target == Target::DeadLetterTime);
+            let is_lower_bound = is_dead_letter_time && grounds.why == Reason::Young;
+            let shown = Grounds::shown(
+                if is_lower_bound { Reason::YoungSinceDeadLettered } else { grounds.why },
+                path,
+            );
+            (age, ttl, if age == Fact::Unknown { shown.of_unknown() } else { shown })
+        }
+        _ => (age, ttl, grounds),
+    }
+}
+
+/// Gate 5: age and time to live in microseconds.
+fn age<'a>(
+    message: &'a Message,
+    policy: &Policy,
+    scope: &'a Scope,
+    was_sent_again: bool,
+) -> (Fact<i64>, Fact<i64>, Grounds<'a>) {
+    let said = &scope.statement;
+    let ttl = policy.ttl_seconds.map_or(Fact::Unknown, |ttl| Fact::Known(i64::from(ttl) * MICROS));
+    // The producer's own limit holds, whatever the policy says; but where a queue does not look at it among the dead letters, it
+    // may be the queue's own setting: there the age decides.
+    let lapsed = message.expires_at.as_ref().filter(|it| it.micros_since_epoch <= policy.now);
+    let is_watched = |it: &&Time| it.trap != Some(Trap::NotObservedInTheDeadLetterQueue);
+    if let Some(expires) = lapsed.filter(is_watched) {
+        let grounds = Grounds::shown(Reason::ProducerExpired, expires.source.as_str());
+        return (Fact::Known(policy.now.saturating_sub(expires.micros_since_epoch)), Fact::Known(0), grounds);
+    }
+    let Some(created) = created(message, said) else {
+        return (Fact::Unknown, ttl, Grounds::unknown(Reason::CreationUnknown));
+    };
+    let age = policy.now.saturating_sub(created.at());
+    if age < -CLOCKS_DIFFER {
+        return (Fact::Unknown, ttl, created.grounds(Reason::CreationAhead).of_unknown());
+    }
+    // Such a clock begins anew with each redrive: what it shows is the least that the age can be.
+    let is_set_on_sending = |time: &Time| {
+        time.trap == Some(Trap::AcceptedByTheBroker)
+            || [System::KAFKA, System::EVENTBRIDGE].contains(&message.system)
+    };
+    let is_anew = was_sent_again
+        && said.created.as_ref().is_none_or(|it| it.value > created.at().saturating_add(CLOCKS_DIFFER))
+        && matches!(&created, Creation::Shown(time) if is_set_on_sending(time));
+    if is_anew && matches!(ttl, Fact::Known(ttl) if age < ttl) {
+        return (Fact::Unknown, ttl, created.grounds(Reason::YoungSinceSentAgain).of_unknown());
+    }
+    if let Fact::Known(ttl) = ttl
+        && age < ttl
+        && let Some((at, path)) = body_time::earliest(message, scope, policy.now)
+        && at <= policy.now.saturating_sub(ttl)
+    {
+        return (Fact::Unknown, Fact::Known(ttl), Grounds::shown(Reason::OlderByItsBody, path).of_unknown());
+    }
+    let grounds = match ttl {
+        Fact::Unknown => Grounds::unknown(Reason::TtlUnknown),
+        Fact::Known(ttl) => match (age < ttl, lapsed) {
+            (false, _) => created.grounds(Reason::TooOld),
+            (true, None) => created.grounds(Reason::Young),
+            (true, Some(lapsed)) => Grounds::shown(Reason::YoungButLapsed, lapsed.source.as_str()),
+        },
+    };
+    (Fact::Known(age), ttl, grounds)
+}
+
+/// Gate 6: the operation id is the original one, and stays so.
+fn identity<'a>(
+    operation: Option<&Candidate>,
+    policy: &'a Policy,
+    said: &'a Statement,
+) -> (Fact<bool>, Grounds<'a>) {
+    let Some(path) = &policy.operation else {
+        return (Fact::Unknown, Grounds::unknown(Reason::IdNotChosen));
+    };
+    let Some(operation) = operation.filter(|it| !it.value.trim().is_empty()) else {
+        return (Fact::Known(false), Grounds::shown(Reason::IdNotThere, path.as_str()));
+    };
+    if changes_on_redrive(operation.warning) {
+        return (Fact::Known(false), Grounds::shown(Reason::IdChangesOnRedrive, path.as_str()));
+    }
+    if operation.warning == Some(Doubt::StandsTwice) {
+        return (Fact::Unknown, Grounds::shown(Reason::IdStandsTwice, path.as_str()).of_unknown());
+    }
+    match &said.original_id {
+        None => (Fact::Known(true), Grounds::shown(Reason::IdStays, path.as_str())),
+        Some(original) => {
+            let is_original = original.value == operation.value;
+            let why = if is_original { Reason::IdIsTheOriginal } else { Reason::IdIsAnother };
+            let grounds = Grounds { path: Some(path), ..Grounds::given(why, original) };
+            (Fact::Known(is_original), grounds)
+        }
+    }
+}
+
+/// Gate 7: a digest or hash decides if there is one. Otherwise a retry by ID passes, and so does a body stated to be unedited.
+fn body<'a>(message: &'a Message, scope: &'a Scope, was_sent_again: bool) -> (Fact<bool>, Grounds<'a>) {
+    if let Some(edited) = scope.unedited.as_ref().filter(|it| !it.value) {
+        return (Fact::Known(false), Grounds::given(Reason::Edited, edited));
+    }
+    let (intact, grounds) = body_by_hash(message, &scope.statement, was_sent_again);
+    // A stated hash or encoding that could not be checked stays open.
+    if intact != Fact::Unknown || grounds.said.is_some() {
+        return (intact, grounds);
+    }
+    let is_retried_by_id = matches!(message.system.family().again, Again::Job(_) | Again::Row(..));
+    if let Some(id) = message.broker_id.as_ref().filter(|_| is_retried_by_id) {
+        return (Fact::Known(true), Grounds::shown(Reason::RetryById, &id.path));
+    }
+    // No statement restores bytes that the export lost.
+    let is_whole = message.body().is_some_and(|body| body.is_exact || is_data(message, body));
+    let edit = message.redrives.evidence.iter().find(|it| it.sign == Sign::EditedCopy);
+    match (&scope.unedited, edit) {
+        (Some(_), Some(edit)) => (Fact::Known(false), Grounds::shown(Reason::Edited, &edit.path)),
+        (Some(unedited), None) if is_whole => (Fact::Known(true), Grounds::given(Reason::Unedited, unedited)),
+        (Some(_), None) if grounds.why == Reason::BytesLost => {
+            (Fact::Known(false), Grounds { basis: Basis::Shown, ..grounds })
+        }
+        _ => (intact, grounds),
+    }
+}
+
+/// Whether the consumer gets the body as parsed data, so that its formatting does not matter.
+fn is_data(message: &Message, body: &Body) -> bool {
+    match (body.loss, &message.system.family().again) {
+        (Some(Loss::KeptAsData), _)
+        | (Some(Loss::PastedSpan), Again::NoTool)
+        | (Some(Loss::PastedSpan | Loss::ParsedByTheTool), Again::Job(_) | Again::Row(..)) => true,
+        (loss, _) => loss == Some(Loss::ParsedByTheTool) && message.system == System::LAMBDA,
+    }
+}
+
+/// Whether the body is the original one, byte for byte, or as JSON where its canonical hash was approved.
+fn body_by_hash<'a>(
+    message: &'a Message,
+    said: &'a Statement,
+    was_sent_again: bool,
+) -> (Fact<bool>, Grounds<'a>) {
+    let body = match &message.body {
+        Content::Body(body) => body,
+        Content::Absent(Absence::Tombstone) => {
+            return (Fact::Unknown, Grounds::unknown(Reason::Tombstone));
+        }
+        Content::Absent(_) => return (Fact::Unknown, Grounds::unknown(Reason::NoBody)),
+    };
+    let path = body.path.as_str();
+    if !body.is_complete || body.loss == Some(Loss::LengthDiffers) {
+        return (Fact::Known(false), Grounds::shown(Reason::BodyCut, path));
+    }
+    let digest = message.declared_digest.as_ref();
+    if let Some(digest) = digest.filter(|digest| digest.verdict == DigestVerdict::DoesNotMatch) {
+        return (Fact::Known(false), Grounds::shown(Reason::DigestDiffers, digest.path.as_str()));
+    }
+    // The person's answer cannot be: what is no base64 has no other bytes by it.
+    if let Some(encoding) = said.body_encoding.as_ref().filter(|_| body.encoding.is_some() && !body.is_exact)
+    {
+        return (Fact::Unknown, Grounds::given(Reason::NotBase64, encoding));
+    }
+    if let Some(original) = &said.original_sha256 {
+        let (is_original, why) = compared(message, body, &original.value.trim().to_ascii_lowercase());
+        return (is_original, Grounds::given(why, original));
+    }
+    if let Some(original) = &said.original_canonical {
+        let (is_original, why) = match canonical_hash(body) {
+            None => (Fact::Unknown, Reason::NoCanonicalText),
+            Some(hash) if hash == original.value.trim().to_ascii_lowercase() => {
+                (Fact::Known(true), Reason::CanonicalIsTheOriginal)
+            }
+            Some(_) => (Fact::Known(false), Reason::CanonicalIsAnother),
+        };
+        return (is_original, Grounds::given(why, original));
+    }
+    if !body.is_exact {
+        return (Fact::Unknown, Grounds::shown(lost(body), path).of_unknown());
+    }
+    // The broker's digest is of what was sent last: of the original only where nothing was sent again.
+    match digest.filter(|digest| !was_sent_again && digest.verdict == DigestVerdict::Matches) {
+        Some(digest) => (Fact::Known(true), Grounds::shown(Reason::BodyHasTheDigest, digest.path.as_str())),
+        None => (Fact::Unknown, Grounds::unknown(Reason::OriginalUnknown)),
+    }
+}
+
+/// Why the bytes of a body that is not exact are not known.
+fn lost(body: &Body) -> Reason {
+    match body.loss {
+        Some(Loss::TextOrBase64) => Reason::TextOrBase64,
+        Some(Loss::KeptAsData) => Reason::KeptAsData,
+        _ => Reason::BytesLost,
+    }
+}
+
+/// SHA-256 of a JSON body's canonical text.
+fn canonical_hash(body: &Body) -> Option<String> {
+    canonical::canonical_json(&body.bytes).ok().map(|text| BodyHash::of(&text).to_string())
+}
+
+/// Holds a body against the hash of the original's bytes.
+fn compared(message: &Message, body: &Body, original: &str) -> (Fact<bool>, Reason) {
+    let is = |hash: Option<&str>| hash == Some(original);
+    let envelope = message.envelope.as_ref().and_then(Body::digest);
+    if is(body.digest().as_deref()) || is(envelope.as_deref()) {
+        return (Fact::Known(true), Reason::BodyIsTheOriginal);
+    }
+    // An event's data was sent as bytes, which the broker may have serialized again.
+    if is_data(message, body) && ![System::CLOUDEVENTS, System::EVENT_GRID].contains(&message.system) {
+        let is_same = is(canonical_hash(body).as_deref()) || is(body.span_digest().as_deref());
+        return (
+            Fact::Known(is_same),
+            if is_same { Reason::CanonicalIsTheOriginal } else { Reason::CanonicalIsAnother },
+        );
+    }
+    if !body.is_exact {
+        return (Fact::Unknown, lost(body));
+    }
+    let why = if [body.with_line_ends("\n"), body.with_line_ends("\r\n")]
+        .iter()
+        .flatten()
+        .any(|hash| hash == original)
+    {
+        Reason::OnlyLineEndsDiffer
+    } else if is(canonical_hash(body).as_deref()) {
+        Reason::SameJsonOtherBytes
+    } else {
+        Reason::BodyIsAnother
+    };
+    (Fact::Known(false), why)
+}
+
+/// Gate 8: redrives so far; a sign of one that the ledger does not know makes it unknown, unless a person says whose it is.
+fn redrives<'a>(
+    message: &'a Message,
+    policy: &Policy,
+    said: &'a Statement,
+    ledger: Option<u32>,
+) -> (Fact<u32>, Grounds<'a>) {
+    let known = message.redrives.known.and_then(|known| u32::try_from(known).ok());
+    let counted = said.redrives.as_ref().map(|said| said.value).max(ledger).max(known);
+    let Some(redrives) = counted else {
+        return (Fact::Unknown, Grounds::unknown(Reason::RedrivesUnknown));
+    };
+    let is_answered = |sign: Sign| sign.may_be_a_retry() && said.redrives.is_some();
+    let mut open = message.redrives.evidence.iter().filter(|it| !is_answered(it.sign));
+    if let Some(sign) = open.next().filter(|_| redrives == 0) {
+        let grounds = Grounds::shown(Reason::LedgerBelowTheEvidence, sign.path.as_str()).of_unknown();
+        return (Fact::Unknown, grounds);
+    }
+    let why = match policy.redrive_budget {
+        None => Reason::BudgetUnknown,
+        Some(budget) if redrives < budget => Reason::BudgetLeft,
+        Some(_) => Reason::BudgetUsedUp,
+    };
+    let grounds = match &said.redrives {
+        _ if why == Reason::BudgetUnknown => Grounds::unknown(why),
+        Some(said) => Grounds::given(why, said),
+        // A person pasted it: no export holds one.
+        None => Grounds { basis: Basis::Given, ..Grounds::shown(why, "ledger") },
+    };
+    (Fact::Known(redrives), grounds)
+}

@@ -1,0 +1,337 @@
+//! The single pass of an analysis: decides on each message, and keeps its row and the totals.
+
+use crate::analyze::refused;
+use crate::decide::evaluate;
+use crate::decide::identity::{
+    BatchEvidence, changes_on_redrive, is_deduplication_id, is_own_operation, operation_of,
+};
+use crate::decide::intern::Interner;
+use crate::decide::question::GateState;
+use crate::decide::row::Profile;
+use crate::decide::siblings::{BatchContext, Fingerprint, compare, copies};
+use crate::error::{Error, ErrorKind};
+use crate::evidence::join::JoinTally;
+use crate::evidence::options::Settings;
+use crate::evidence::path::{Field, Path, Target, body_paths, queue};
+use crate::evidence::scope::Scope;
+use crate::evidence::unmatched;
+use crate::read::families::tool_calls::THREAD;
+use crate::summary::grouping::{Grouper, Grouping};
+use crate::{
+    Broken, Broker, Doubt, ExportSummary, JoinSummary, Message, Notice, Place, ReadErrorCode, Reason, Row,
+    Source, Unreadable, WarningCode,
+};
+use lifecycle::Gate;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// How many messages are read between two progress reports.
+const PROGRESS_INTERVAL: usize = 20_000;
+
+/// How many combinations of rules are cached.
+const MAX_SCOPES: usize = 1_024;
+
+/// What one pass over the inputs yields.
+#[derive(Debug, Default)]
+pub(crate) struct Results {
+    pub(crate) rows: Vec<Row>,
+    pub(crate) unreadable: Vec<Unreadable>,
+    /// For each input, the number of records in the inputs before it.
+    pub(crate) records_before: Vec<u32>,
+    pub(crate) summary: Option<ExportSummary>,
+    pub(crate) operation_paths: BTreeMap<String, CandidateStats>,
+    /// The operation ID path to suggest if most tool calls have no stable candidate.
+    id_argument: Option<String>,
+    pub(crate) grouping: Grouping,
+    pub(crate) joins: Vec<JoinSummary>,
+    pub(crate) rule_matches: Vec<usize>,
+    /// The paths in the terms at which no message has a value.
+    pub(crate) unknown_paths: Vec<String>,
+    /// The files and paths that match nothing, and hold every message until that is recorded as expected.
+    pub(crate) unconfirmed: Vec<Notice>,
+    /// When the broker deletes each row's message: `i64::MAX` if unknown, and absent after the last that is known.
+    pub(crate) deletions: Vec<i64>,
+}
+
+/// What the messages show about a candidate path of the operation ID.
+#[derive(Debug, Default)]
+pub(crate) struct CandidateStats {
+    pub(crate) messages: usize,
+    /// Its worst position among a message's candidates, which are sorted by likelihood.
+    rank: usize,
+    doubt: Option<Doubt>,
+}
+
+impl Results {
+    pub(crate) fn read(
+        sources: &[Source<'_>],
+        settings: &Settings,
+        progress: &mut dyn FnMut(usize),
+    ) -> Result<Self, Error> {
+        let mut results =
+            Results { rule_matches: vec![0; settings.terms.rules().len()], ..Results::default() };
+        let mut pass = Pass::new(settings);
+        let mut last_number = 0_u32;
+        for (input, source) in sources.iter().enumerate() {
+            let before = last_number;
+            results.records_before.push(before);
+            let mut renumber = |place: Place| {
+                last_number = before.saturating_add(place.number);
+                Place { number: last_number, ..place }
+            };
+            let mut messages = source.export.messages();
+            for record in &mut messages {
+                match record {
+                    Ok(mut message) => {
+                        message.place = renumber(message.place);
+                        pass.push(input, message, source.export.text(), &mut results);
+                        if results.rows.len().is_multiple_of(PROGRESS_INTERVAL) {
+                            progress(results.rows.len());
+                        }
+                    }
+                    Err(Broken { place, flaw }) => {
+                        results.unreadable.push(Unreadable { input, place: renumber(place), flaw });
+                    }
+                }
+            }
+            // A paged export ends with an empty list.
+            let may_be_empty = !results.rows.is_empty() || input + 1 < sources.len();
+            match messages.finish() {
+                Ok(summary) => results.summary = results.summary.or(Some(summary)),
+                Err(error) if may_be_empty && error.code == ReadErrorCode::NO_RECORDS => {}
+                Err(error) => return Err(refused(&source.name, error)),
+            }
+        }
+        pass.finish(results)
+    }
+
+    /// The likeliest candidate that survives a redrive, preferring those that most messages have.
+    pub(crate) fn likely_operation_path(&self) -> Option<&str> {
+        let stable = self.operation_paths.iter().filter(|(path, it)| {
+            // Every call of a conversation has the same thread.
+            !path.ends_with(THREAD) && !changes_on_redrive(it.doubt) && !is_deduplication_id(path)
+        });
+        let best = stable.min_by_key(|(_, it)| {
+            (
+                it.messages * 2 <= self.rows.len(),
+                it.doubt == Some(Doubt::MayBeShared),
+                it.rank,
+                Reverse(it.messages),
+            )
+        });
+        let best = best.filter(|(_, it)| self.id_argument.is_none() || it.messages * 2 > self.rows.len());
+        best.map(|(path, _)| path.as_str()).or(self.id_argument.as_deref())
+    }
+
+    /// The row with this message number, or all rows.
+    pub(crate) fn find(&self, number: Option<u32>) -> Result<Range<usize>, Error> {
+        let Some(number) = number else { return Ok(0..self.rows.len()) };
+        match self.rows.binary_search_by_key(&number, |row| row.place.number) {
+            Ok(index) => Ok(index..index + 1),
+            Err(_) => Err(Error::new(ErrorKind::UnknownMessage, number.to_string())),
+        }
+    }
+}
+
+/// The state that is needed only while messages are read.
+struct Pass<'a> {
+    settings: &'a Settings,
+    strings: Interner<str>,
+    profiles: Interner<Profile>,
+    /// The combined statements of each set of matching rules.
+    scopes: BTreeMap<Vec<usize>, Scope>,
+    grouper: Grouper<'a>,
+    joins: Vec<JoinTally<'a>>,
+    /// Each evidence file and column that can explain a failure.
+    error_columns: Vec<(usize, usize)>,
+    unseen_paths: Vec<&'a Path>,
+    /// Whether a message has a value at the operation ID path.
+    has_operation: bool,
+}
+
+impl<'a> Pass<'a> {
+    fn new(settings: &'a Settings) -> Self {
+        Pass {
+            settings,
+            strings: Interner::default(),
+            profiles: Interner::default(),
+            scopes: BTreeMap::new(),
+            grouper: Grouper::new(&settings.by, &settings.joins),
+            joins: settings.joins.iter().map(JoinTally::new).collect(),
+            error_columns: settings
+                .joins
+                .iter()
+                .enumerate()
+                .flat_map(|(join, file)| file.error_columns().map(move |column| (join, column)))
+                .collect(),
+            unseen_paths: settings.rules.paths.iter().collect(),
+            has_operation: false,
+        }
+    }
+
+    fn push(&mut self, input: usize, mut message: Message, export: &str, results: &mut Results) {
+        let (settings, index) = (self.settings, results.rows.len());
+        let Settings { policy, rules, ledger, .. } = settings;
+        settings.prepare(index, &mut message, export);
+        let fields = settings.fields(&message, export);
+        self.grouper.push(&fields);
+        self.unseen_paths.retain(|path| matches!(fields.get(path), Field::Absent | Field::NoRow));
+        for (join, tally) in self.joins.iter_mut().enumerate() {
+            tally.add(fields.ids(), &fields.rows[join], rules.rows_conflict(&fields, join));
+        }
+        let matching = rules.matching(&fields);
+        for rule in &matching {
+            results.rule_matches[*rule] += 1;
+        }
+        if self.scopes.len() == MAX_SCOPES {
+            self.scopes.clear();
+        }
+        let shared = self.scopes.entry(matching).or_insert_with_key(|it| rules.combine(it));
+        let scope = settings.scope(index, &fields, shared);
+        let verdict = evaluate(
+            &message,
+            policy,
+            &scope,
+            ledger.as_ref(),
+            BatchContext::default(),
+            BatchEvidence::default(),
+            false,
+        );
+        if let Some(deletion) = &verdict.deletion {
+            results.deletions.resize(index, i64::MAX);
+            results.deletions.push(deletion.at);
+        }
+        let has_joined_error = self
+            .error_columns
+            .iter()
+            .any(|&(join, column)| matches!(fields.cell(join, column), Field::Text(_) | Field::Conflict));
+        if results.id_argument.is_none() {
+            results.id_argument = id_argument(&message);
+        }
+        let strings = &mut self.strings;
+        let profile = Profile {
+            gates: std::array::from_fn(|at| {
+                let it = &verdict.gates[at];
+                GateState::new(it.gate, it.passes, it.reason, &message, policy, &scope.statement)
+            }),
+            input,
+            has_exact_body: message.body().is_some_and(|body| body.is_exact && body.is_complete),
+            redrives: verdict.redrives,
+            fixed: scope.stated_fix(),
+            effect: scope.stated_effect(),
+            independent: scope.independent.as_ref().map(|it| it.value),
+            batch: BatchEvidence::default(),
+            is_fifo: message.ordering_key.is_some() && message.broker() == Some(Broker::Sqs),
+            system: message.system,
+            queue: queue(&message).map(|name| strings.intern(name)),
+            warnings: message
+                .warnings
+                .iter()
+                .filter(|it| !has_joined_error || it.code != WarningCode::REASON_MISSING)
+                .map(|it| (it.code.as_str(), strings.intern(&it.path)))
+                .collect(),
+        };
+        let operation = operation_of(&message, policy);
+        let is_own = is_own_operation(operation.as_deref(), &scope);
+        self.has_operation |= operation.is_some();
+        let mut fingerprint = Fingerprint::new(&message, operation.as_deref(), is_own, strings);
+        fingerprint.failed_again = verdict.failed_again;
+        results.rows.push(Row {
+            place: message.place,
+            fingerprint,
+            message_id: message.broker_id.map(|id| id.value.into()),
+            created: verdict.created,
+            context: BatchContext::default(),
+            group: 0,
+            profile: self.profiles.share(profile),
+        });
+        for (rank, candidate) in message.operations.into_iter().enumerate() {
+            let stats = results.operation_paths.entry(candidate.path).or_default();
+            stats.messages += 1;
+            stats.rank = stats.rank.max(rank);
+            stats.doubt = stats.doubt.or(candidate.warning);
+        }
+    }
+
+    fn finish(mut self, mut results: Results) -> Result<Results, Error> {
+        let Settings { policy, rules, terms, .. } = self.settings;
+        // A word that names no field, such as `yesterday`, was meant as a time.
+        if let Some(path) = rules.blanket.created_path.as_ref().map(|it| &it.value)
+            && path.target == Target::Record
+            && !path.text.contains('.')
+            && self.unseen_paths.contains(&path)
+        {
+            return Err(Error::new(ErrorKind::Timestamp, format!("created={}", path.text))
+                .at(terms.location("created")));
+        }
+        // `null` at a misspelled path would select every message.
+        let matched = (0..results.rule_matches.len()).filter(|rule| results.rule_matches[*rule] > 0);
+        if let Some(path) = matched.flat_map(|rule| rules.paths_of(rule)).find(|path| {
+            matches!(path.target, Target::Body | Target::Record) && self.unseen_paths.contains(path)
+        }) {
+            return Err(Error::new(ErrorKind::UnknownField, &path.text).at(terms.location("rules")));
+        }
+        let ids = || results.rows.iter().flat_map(|row| [row.operation(), row.message_id()]).flatten();
+        results.joins = self.joins.into_iter().map(|it| it.finish(ids())).collect::<Result<_, _>>()?;
+        results.unconfirmed = unmatched::unconfirmed(self.settings, &results, &self.unseen_paths);
+        results.unknown_paths = self.unseen_paths.iter().map(|path| path.text.clone()).collect();
+        if !self.has_operation {
+            results.unknown_paths.extend(policy.operation.clone());
+        }
+        let (grouping, groups) = self.grouper.finish();
+        results.grouping = grouping;
+        for (row, group) in results.rows.iter_mut().zip(groups) {
+            row.group = group;
+        }
+        let fingerprints: Vec<_> = results.rows.iter().map(|row| &row.fingerprint).collect();
+        let copies = copies(&fingerprints);
+        let contexts = compare(&fingerprints, &copies);
+        let has_unmatched_input = !results.unconfirmed.is_empty();
+        let mut evidence: Vec<_> =
+            evidence_of_copies(&results.rows, &copies.at_one_consumer, rules.has_effect_rules())
+                .into_iter()
+                .map(|copies| BatchEvidence { copies, in_other_queue: false, has_unmatched_input })
+                .collect();
+        for at in copies.at_several {
+            evidence[at].in_other_queue = true;
+        }
+        for ((row, context), batch) in results.rows.iter_mut().zip(contexts).zip(evidence) {
+            row.set_context(context, batch, &mut self.profiles);
+        }
+        Ok(results)
+    }
+}
+
+/// The path of a tool call's first argument that is named like `order_id`.
+fn id_argument(message: &Message) -> Option<String> {
+    message.call_outcome?;
+    body_paths(message).into_iter().find(|path| path.ends_with("_id") || path.ends_with("Id"))
+}
+
+/// For each row, the worst evidence of a side effect among the copies of its operation: an attempt at any copy may have had it.
+fn evidence_of_copies(rows: &[Row], copies: &[Vec<usize>], has_effect_rules: bool) -> Vec<Option<Reason>> {
+    let own = |row: &Row| match row.reason(Gate::KnownEffect)? {
+        Reason::EffectHappened | Reason::PartlyDone => Some(Reason::CopyTookEffect),
+        Reason::EffectNotKnown
+        | Reason::MayHaveRun
+        | Reason::RedrivePending
+        | Reason::ConflictingRows
+        | Reason::ConflictingRules => Some(Reason::CopyEffectUnknown),
+        // Without rules, the answer about the first copy is about the operation.
+        Reason::EffectUnknown | Reason::NoResult => has_effect_rules.then_some(Reason::CopyEffectUnknown),
+        _ => None,
+    };
+    let mut evidence: Vec<_> = rows.iter().map(own).collect();
+    let mut shared = vec![None; rows.len()];
+    if evidence.iter().any(Option::is_some) {
+        for group in copies {
+            let worst =
+                group.iter().filter_map(|at| evidence[*at]).max_by_key(|it| *it == Reason::CopyTookEffect);
+            for &at in group {
+                (evidence[at], shared[at]) = (worst, worst);
+            }
+        }
+    }
+    shared
+}

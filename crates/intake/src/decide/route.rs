@@ -1,0 +1,150 @@
+//! How a broker client finds a message in its DLQ, and the queue that it goes back to.
+
+use crate::read::json::Object;
+use crate::{Message, Origin, Part, System, VariantId};
+use serde::Serialize;
+
+/// The header in which `redrive.py` names the queue that it sent a message to.
+pub(crate) const QUEUE_HEADER: &str = "x-dlq-lab-queue";
+
+/// The header that links a message to its attempt in the ledger.
+pub(crate) const REDRIVE_ID_HEADER: &str = "x-dlq-lab-redrive-id";
+
+/// A broker that `redrive.py` supports.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Broker {
+    /// Amazon SQS, standard or FIFO.
+    Sqs,
+    /// RabbitMQ.
+    RabbitMq,
+}
+
+/// What a client needs to redrive a message by publishing it unchanged.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Route {
+    /// The broker that has the message.
+    pub broker: Broker,
+    /// The SQS `MessageId` or AMQP `message_id`, which can differ from a framework's own ID.
+    pub message_id: Option<String>,
+    /// The source queue's ARN or name, if the export has it.
+    pub source: Option<String>,
+}
+
+impl Message {
+    /// The route back to the source queue. `text` is the export that the message was read from.
+    ///
+    /// `None` for other brokers, and where publishing it unchanged is no redrive: a Lambda or EventBridge failure has no source
+    /// queue, and `EasyNetQ` wraps the message in an error report.
+    pub fn route(&self, text: &str) -> Option<Route> {
+        let broker = self.broker()?;
+        let source = self.source_queue().map(str::to_owned);
+        // A destination given by hand could contradict a queue that a framework names in a form of its own.
+        let is_framework = !matches!(self.system, System::SQS | System::SNS | System::RABBITMQ);
+        if source.is_none() && is_framework && self.source.iter().any(|it| it.part == Part::Queue) {
+            return None;
+        }
+        Some(Route { broker, message_id: self.transport_id(text), source })
+    }
+
+    /// The SQS `MessageId` or AMQP `message_id` of a message in one of these brokers, and otherwise its system's own ID.
+    pub fn transport_id(&self, text: &str) -> Option<String> {
+        let record = || Some(Object::of(text.get(self.place.range()?)?, "")?.ignoring_case());
+        let id = match self.variant {
+            VariantId::IN_SQS => record()?.found("MessageId"),
+            VariantId::IN_RABBITMQ => {
+                let properties = record()?.object("properties")?;
+                properties.found("message_id").or_else(|| properties.found("messageId"))
+            }
+            _ => self.broker_id.clone(),
+        };
+        id.map(|id| id.value)
+    }
+
+    /// The fingerprint by which `redrive.py` recognizes a RabbitMQ message, if the script wrote the export.
+    pub fn fingerprint(&self) -> Option<&str> {
+        self.fingerprint.as_deref()
+    }
+
+    pub(crate) fn broker(&self) -> Option<Broker> {
+        match (self.variant, self.system) {
+            (VariantId::EASYNETQ, _) | (_, System::LAMBDA | System::EVENTBRIDGE) => None,
+            (_, System::SQS) | (VariantId::IN_SQS, _) => Some(Broker::Sqs),
+            (_, System::SNS) if self.envelope.is_some() => Some(Broker::Sqs),
+            (_, System::RABBITMQ) | (VariantId::IN_RABBITMQ, _) => Some(Broker::RabbitMq),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn redrive_id(&self) -> Option<&str> {
+        self.redrives.evidence.iter().find(|it| it.path.ends_with(REDRIVE_ID_HEADER)).map(|it| &*it.value)
+    }
+
+    /// The source queue on SQS or RabbitMQ, in the form by which queues are compared.
+    pub(crate) fn queue_name(&self) -> Option<&str> {
+        let queue = self.source_queue()?;
+        if self.broker()? == Broker::Sqs { sqs_queue_name(queue) } else { Some(queue) }
+    }
+
+    /// The ARN or name of the queue whose consumer failed; `None` if the export names none, or two.
+    pub(crate) fn source_queue(&self) -> Option<&str> {
+        let broker = self.broker()?;
+        let is_from_broker = |path: &str| path.ends_with("QueueSourceArn") || path.contains("-death");
+        let (mut dead_lettered, mut redriven, mut reported) = (None, None, None);
+        for origin in self.source.iter().filter(|it| it.part == Part::Queue) {
+            if is_from_broker(&origin.path) {
+                dead_lettered = dead_lettered.or(Some(origin));
+            } else if origin.path.ends_with(QUEUE_HEADER) {
+                redriven = Some(&*origin.value);
+            } else if self.system != System::CELERY {
+                reported = reported.or(reported_queue(origin, broker));
+            }
+        }
+        // If a consumer republished a message that had only expired, that was in a delay queue.
+        let was_delayed =
+            self.has_only_expired && self.put_aside.as_deref().is_some_and(|it| !is_from_broker(it));
+        match (dead_lettered.filter(|_| !was_delayed).map(|it| &*it.value), redriven, reported) {
+            (Some(queue), None, Some(other)) => {
+                (queue == other || sqs_queue_name(queue) == Some(other)).then_some(queue)
+            }
+            (queue, ..) => queue.or(redriven).or(reported),
+        }
+    }
+}
+
+/// The queue in a framework's failure header, where its address certainly names one.
+fn reported_queue(origin: &Origin, broker: Broker) -> Option<&str> {
+    let mut name = &*origin.value;
+    if origin.path.contains("MT-Fault-InputAddress") {
+        let (scheme, address) = name.split_once("://")?;
+        let (address, query) = address.split_once('?').unwrap_or((address, ""));
+        let (_, path) = address.split_once('/')?;
+        name = match (broker, scheme) {
+            (Broker::RabbitMq, "rabbitmq" | "rabbitmqs" | "amqp" | "amqps") => path.rsplit('/').next()?,
+            (Broker::Sqs, "amazonsqs") => path,
+            _ => return None,
+        };
+        if name.is_empty() || name.contains('%') || query.contains("queue=") {
+            return None;
+        }
+    } else if origin.path.contains("NServiceBus.FailedQ") && name.contains('@') {
+        return None;
+    }
+    (broker != Broker::Sqs || sqs_queue_name(name) == Some(name)).then_some(name)
+}
+
+/// The name in an SQS queue's URL, ARN or name; `None` for anything else.
+pub(crate) fn sqs_queue_name(address: &str) -> Option<&str> {
+    let name = if let Some(arn) = address.strip_prefix("arn:") {
+        arn.rsplit_once(':').filter(|(scope, _)| scope.bytes().filter(|it| *it == b':').count() == 3)?.1
+    } else if let Some((_, url)) = address.split_once("://") {
+        url.trim_end_matches('/').split_once('/')?.1.rsplit_once('/')?.1
+    } else {
+        address
+    };
+    let stem = name.strip_suffix(".fifo").unwrap_or(name);
+    let is_valid = stem.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'-' | b'_'));
+    (is_valid && !stem.is_empty()).then_some(name)
+}

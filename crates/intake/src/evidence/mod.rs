@@ -1,0 +1,16 @@
+//! What the user adds to an export: terms, rules, evidence files and the ledger.
+
+pub(crate) mod id_column;
+pub(crate) mod join;
+pub(crate) mod join_header;
+pub(crate) mod ledger;
+pub(crate) mod ledger_events;
+pub(crate) mod ledger_line;
+pub(crate) mod options;
+pub(crate) mod path;
+pub(crate) mod policy;
+pub(crate) mod rule;
+pub(crate) mod scope;
+pub(crate) mod similar_id;
+pub(crate) mod terms;
+pub(crate) mod unmatched;

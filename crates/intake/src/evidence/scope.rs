@@ -1,0 +1,246 @@
+//! Finds the statements that apply to one message: those of its matching rules, and then the blanket ones.
+
+use crate::error::{Error, ErrorKind};
+use crate::evidence::join::fold_boolean;
+use crate::evidence::path::{Field, Fields, Path, Target};
+use crate::{Effect, Join, Options, Reason, Said, Statement};
+use lifecycle::Gate;
+use std::collections::BTreeSet;
+
+/// Everything that is stated about a message. [`Statement`] is released and cannot gain fields.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Scope {
+    pub(crate) statement: Statement,
+    /// Also sets `statement.effect_known`.
+    pub(crate) effect: Option<Said<Effect>>,
+    pub(crate) unedited: Option<Said<bool>>,
+    pub(crate) independent: Option<Said<bool>>,
+    pub(crate) idempotent: Option<Said<bool>>,
+    pub(crate) created_path: Option<Said<Path>>,
+    /// Whether `statement.created` was read at `created_path`.
+    pub(crate) is_created_from_path: bool,
+    /// The gates whose evidence contradicts itself.
+    pub(crate) conflicts: Vec<(Gate, Reason)>,
+}
+
+impl Scope {
+    /// Adds a rule's statements, and records a conflict where an earlier rule disagrees.
+    fn merge(&mut self, rule: &Scope) {
+        fn conflicts<T: Clone + PartialEq>(own: &mut Option<Said<T>>, other: Option<&Said<T>>) -> bool {
+            other.is_some_and(|other| own.get_or_insert_with(|| other.clone()).value != other.value)
+        }
+        let (own, other) = (&mut self.statement, &rule.statement);
+        let results = [
+            (Gate::Quarantined, conflicts(&mut own.dead, other.dead.as_ref())),
+            (Gate::Approval, conflicts(&mut own.approved, other.approved.as_ref())),
+            (Gate::Remediation, conflicts(&mut own.fixed, other.fixed.as_ref())),
+            (Gate::Remediation, conflicts(&mut own.schema_supported, other.schema_supported.as_ref())),
+            (Gate::KnownEffect, conflicts(&mut own.effect_known, other.effect_known.as_ref())),
+            (Gate::KnownEffect, conflicts(&mut self.effect, rule.effect.as_ref())),
+            (Gate::Age, conflicts(&mut own.created, other.created.as_ref())),
+            (Gate::Age, conflicts(&mut self.created_path, rule.created_path.as_ref())),
+            (Gate::Age, own.created.is_some() && self.created_path.is_some()),
+            (Gate::Identity, conflicts(&mut self.independent, rule.independent.as_ref())),
+            (Gate::Identity, conflicts(&mut self.idempotent, rule.idempotent.as_ref())),
+            (Gate::Body, conflicts(&mut own.original_sha256, other.original_sha256.as_ref())),
+            (Gate::Body, conflicts(&mut own.body_encoding, other.body_encoding.as_ref())),
+            (Gate::Body, conflicts(&mut self.unedited, rule.unedited.as_ref())),
+            (Gate::RedriveBudget, conflicts(&mut own.redrives, other.redrives.as_ref())),
+        ];
+        let gates = results.into_iter().filter_map(|(gate, is_conflict)| is_conflict.then_some(gate));
+        self.conflicts.extend(gates.map(|gate| (gate, Reason::ConflictingRules)));
+    }
+
+    /// The statements that are yes or no, by their terms.
+    fn booleans(&mut self) -> [(&'static str, &mut Option<Said<bool>>); 8] {
+        let Statement { dead, approved, fixed, schema_supported, effect_known, .. } = &mut self.statement;
+        [
+            ("dead", dead),
+            ("approved", approved),
+            ("fixed", fixed),
+            ("schema-supported", schema_supported),
+            ("effect-known", effect_known),
+            ("unedited", &mut self.unedited),
+            ("independent-queues", &mut self.independent),
+            ("idempotent-consumer", &mut self.idempotent),
+        ]
+    }
+
+    /// Whether these statements can hold a message that would otherwise pass.
+    fn can_hold(mut self) -> bool {
+        let Statement { redrives, created, original_sha256, .. } = &self.statement;
+        redrives.as_ref().is_some_and(|it| it.value > 0)
+            || created.is_some()
+            || original_sha256.is_some()
+            || self.created_path.is_some()
+            || self.booleans().iter().any(|(_, said)| said.as_ref().is_some_and(|it| !it.value))
+    }
+
+    pub(crate) fn conflict(&self, gate: Gate) -> Option<Reason> {
+        self.conflicts.iter().find(|(it, _)| *it == gate).map(|(_, reason)| *reason)
+    }
+
+    /// What is stated about the fix, unless rules conflict.
+    pub(crate) fn stated_fix(&self) -> Option<bool> {
+        self.statement
+            .fixed
+            .as_ref()
+            .map(|it| it.value)
+            .filter(|_| self.conflict(Gate::Remediation).is_none())
+    }
+
+    /// What is stated about the side effect, unless rules or rows conflict.
+    pub(crate) fn stated_effect(&self) -> Option<Effect> {
+        let known =
+            self.statement.effect_known.as_ref().filter(|_| self.conflict(Gate::KnownEffect).is_none())?;
+        Some(match &self.effect {
+            Some(effect) if effect.value == Effect::Happened => Effect::Happened,
+            _ if known.value => Effect::None,
+            _ => Effect::Unknown,
+        })
+    }
+}
+
+/// The validated statements of an analysis.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RuleSet {
+    pub(crate) blanket: Scope,
+    /// The blanket statements of "no" that rules cannot replace.
+    denied: Vec<(&'static str, Said<bool>)>,
+    /// Each path that a rule or `created` reads, once.
+    pub(crate) paths: Vec<Path>,
+    rules: Vec<CompiledRule>,
+    /// For each evidence file, the columns on which a message's rows must agree.
+    decisive_columns: Vec<Vec<usize>>,
+}
+
+#[derive(Clone, Debug)]
+struct CompiledRule {
+    /// An index into `paths`, and the accepted values.
+    conditions: Vec<(usize, BTreeSet<String>)>,
+    scope: Scope,
+}
+
+impl RuleSet {
+    pub(crate) fn new(options: &Options, joins: &[Join], now: i64) -> Result<Self, Error> {
+        let terms = &options.terms;
+        let mut set = RuleSet::default();
+        let mut blanket = terms.scope(options, now)?;
+        blanket.statement = blanket.statement.or(&options.statement);
+        set.add_created_path(&blanket);
+        for (name, said) in blanket.booleans() {
+            let is_final = options.denied.iter().any(|it| it == name);
+            set.denied.extend(said.clone().filter(|it| is_final && !it.value).map(|it| (name, it)));
+        }
+        set.blanket = blanket;
+        for rule in terms.rules() {
+            let mut conditions = Vec::new();
+            for (path, values) in &rule.selector.0 {
+                let path =
+                    Path::resolve(path, &options.joins).map_err(|it| it.at(terms.location("rules")))?;
+                let values = match path.target {
+                    Target::Column { .. } => values.iter().map(|it| fold_boolean(it).to_owned()).collect(),
+                    _ => values.clone(),
+                };
+                conditions.push((set.index_of(path), values));
+            }
+            let scope = rule.terms.scope(options, now)?;
+            set.add_created_path(&scope);
+            set.rules.push(CompiledRule { conditions, scope });
+        }
+        let is_denied = set.denied.iter().any(|(name, _)| *name == "effect-known");
+        if set.has_effect_rules() && set.blanket.statement.effect_known.is_some() && !is_denied {
+            let name = if set.blanket.effect.is_some() { "effect" } else { "effect-known" };
+            return Err(Error::new(ErrorKind::BlanketEffect, name).at(terms.location(name)));
+        }
+        set.decisive_columns = joins.iter().enumerate().map(|(at, file)| set.columns(at, file)).collect();
+        Ok(set)
+    }
+
+    fn add_created_path(&mut self, scope: &Scope) {
+        if let Some(path) = &scope.created_path {
+            self.index_of(path.value.clone());
+        }
+    }
+
+    fn index_of(&mut self, path: Path) -> usize {
+        self.paths.iter().position(|it| *it == path).unwrap_or_else(|| {
+            self.paths.push(path);
+            self.paths.len() - 1
+        })
+    }
+
+    /// The columns that rules read. If they read none, any column could matter.
+    fn columns(&self, join: usize, file: &Join) -> Vec<usize> {
+        let all = file.data_columns().map(|(column, _)| column);
+        let is_read =
+            |&column: &usize| self.paths.iter().any(|it| it.target == Target::Column { join, column });
+        let read: Vec<usize> = all.clone().filter(is_read).collect();
+        if read.is_empty() { all.collect() } else { read }
+    }
+
+    pub(crate) fn has_effect_rules(&self) -> bool {
+        self.rules.iter().any(|rule| rule.scope.statement.effect_known.is_some())
+    }
+
+    /// The paths in the `where` of the rule at this index.
+    pub(crate) fn paths_of(&self, rule: usize) -> impl Iterator<Item = &Path> {
+        self.rules[rule].conditions.iter().map(|(path, _)| &self.paths[*path])
+    }
+
+    /// The paths whose lack of values can release a message: those of a holding rule that matched nothing, and `has_row` where a
+    /// rule accepts `no`.
+    pub(crate) fn paths_relied_on<'a>(&'a self, matches: &'a [usize]) -> impl Iterator<Item = &'a Path> {
+        self.rules.iter().zip(matches).flat_map(move |(rule, matches)| {
+            let is_idle = *matches == 0 && rule.scope.clone().can_hold();
+            rule.conditions.iter().filter_map(move |(path, accepted)| {
+                let path = &self.paths[*path];
+                (is_idle || matches!(path.target, Target::HasRow { .. }) && accepted.contains("no"))
+                    .then_some(path)
+            })
+        })
+    }
+
+    pub(crate) fn has_encoding_rules(&self) -> bool {
+        self.rules.iter().any(|rule| rule.scope.statement.body_encoding.is_some())
+    }
+
+    pub(crate) fn rows_conflict(&self, fields: &Fields<'_>, join: usize) -> bool {
+        self.decisive_columns[join].iter().any(|column| fields.cell(join, *column) == Field::Conflict)
+    }
+
+    /// The indexes of the rules that select a message.
+    pub(crate) fn matching(&self, fields: &Fields<'_>) -> Vec<usize> {
+        let values: Vec<_> = self.paths.iter().map(|path| fields.get(path)).collect();
+        let is_met = |(path, accepted): &(usize, BTreeSet<String>)| match &values[*path] {
+            Field::Text(text) => accepted.contains(&**text),
+            Field::Absent => accepted.contains(""),
+            Field::NoRow | Field::Conflict => false,
+        };
+        (0..self.rules.len()).filter(|at| self.rules[*at].conditions.iter().all(is_met)).collect()
+    }
+
+    /// The statements of these rules, and the blanket statements that they leave open.
+    pub(crate) fn combine(&self, rules: &[usize]) -> Scope {
+        let mut scope = Scope::default();
+        for rule in rules {
+            scope.merge(&self.rules[*rule].scope);
+        }
+        let blanket = &self.blanket;
+        let mut scope = Scope {
+            independent: scope.independent.or_else(|| blanket.independent.clone()),
+            idempotent: scope.idempotent.or_else(|| blanket.idempotent.clone()),
+            statement: scope.statement.or(&blanket.statement),
+            effect: scope.effect.or_else(|| blanket.effect.clone()),
+            unedited: scope.unedited.or_else(|| blanket.unedited.clone()),
+            created_path: scope.created_path.or_else(|| blanket.created_path.clone()),
+            ..scope
+        };
+        for (name, said) in scope.booleans() {
+            if let Some((_, no)) = self.denied.iter().find(|(denied, _)| *denied == name) {
+                *said = Some(no.clone());
+            }
+        }
+        scope
+    }
+}

@@ -1,0 +1,37 @@
+//! Finds the evidence files and paths that match no message while a rule depends on them.
+//!
+//! A wrong file or a misspelled path looks like an absence of evidence, so the user must record that it is expected.
+
+use crate::Notice;
+use crate::decide::results::Results;
+use crate::evidence::options::Settings;
+use crate::evidence::path::{Path, Target};
+use crate::evidence::terms::EXPECT_UNMATCHED;
+
+/// A notice for each such file or path that `expect-unmatched` does not name. `unseen` are the paths without any value.
+pub(crate) fn unconfirmed(settings: &Settings, results: &Results, unseen: &[&Path]) -> Vec<Notice> {
+    let terms = &settings.terms;
+    // A name can contain a comma itself.
+    let list = format!(",{},", terms.values(EXPECT_UNMATCHED).join(","));
+    let is_expected = |name: &str| {
+        list.contains(&format!(",{name},"))
+            || terms.items(EXPECT_UNMATCHED).any(|it| it.rsplit(['/', '\\']).next() == Some(name))
+    };
+    let mut notices = Vec::new();
+    for path in settings.rules.paths_relied_on(&results.rule_matches).filter(|it| !is_expected(&it.text)) {
+        let file = match path.target {
+            Target::HasRow { join } | Target::Column { join, .. } => Some(&results.joins[join]),
+            _ => None,
+        };
+        let notice = match file.filter(|it| it.matched_rows == 0) {
+            Some(file) if is_expected(&file.file) || is_expected(&file.name) => continue,
+            Some(file) => Notice { code: "unconfirmed_file", subject: file.file.clone() },
+            None if unseen.contains(&path) => Notice { code: "unconfirmed_path", subject: path.text.clone() },
+            None => continue,
+        };
+        if !notices.contains(&notice) {
+            notices.push(notice);
+        }
+    }
+    notices
+}

@@ -1,0 +1,169 @@
+//! A Celery task: its envelope in Redis or SQS, the same in RabbitMQ's headers, or what its monitor tells of it.
+
+use super::{Again, Family, content, look_at_headers, rabbitmq, sqs};
+use crate::read::body::{Body, Layer, Loss, standard_base64};
+use crate::read::json::{Node, Object};
+use crate::read::message::Content;
+use crate::read::recognize::{DetectionReason, Item};
+use crate::read::time::{Trap, Unit};
+use crate::{
+    Absence, Doubt, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId, WarningCode,
+};
+use std::borrow::Cow;
+
+pub(super) const FAMILY: Family =
+    Family { system: System::CELERY, name: "Celery", recognizes, read, again: Again::NoTool, pieces: None };
+
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    if let Some(headers) = rabbitmq::carries(item).and_then(rabbitmq::headers) {
+        return is_task(&headers).then(|| DetectionReason::header("properties.headers.task"));
+    }
+    if let Some(carried) = item.carried() {
+        let is_here = match (plain(&carried.text.value)?, &carried.object) {
+            (Cow::Borrowed(_), object) => object.as_ref().is_some_and(is_envelope),
+            (Cow::Owned(text), _) => is_envelope(&Object::of(&text, "Body")?),
+        };
+        return is_here.then(|| DetectionReason::fields("Body.headers"));
+    }
+    let object = item.json()?;
+    if is_told(object) {
+        return Some(DetectionReason::fields("uuid"));
+    }
+    let has_encoding = object.object("properties").is_some_and(|it| it.has("body_encoding"));
+    if object.has("body") && has_encoding {
+        return Some(DetectionReason::fields("properties.body_encoding"));
+    }
+    is_envelope(object).then(|| DetectionReason::header("headers.task"))
+}
+
+fn is_task(headers: &Object<'_>) -> bool {
+    ["task", "id", "lang"].iter().all(|name| headers.has(name))
+}
+
+fn is_envelope(object: &Object<'_>) -> bool {
+    object.has("body") && object.object("headers").is_some_and(|it| is_task(&it))
+}
+
+/// The envelope as text: in SQS it is base64, or plain where a setting says so; `None` for what is neither.
+fn plain(text: &str) -> Option<Cow<'_, str>> {
+    if text.starts_with('{') {
+        return Some(Cow::Borrowed(text));
+    }
+    // `{"` as base64.
+    let bytes = text.starts_with("ey").then(|| standard_base64(text)).flatten()?;
+    String::from_utf8(bytes).ok().map(Cow::Owned)
+}
+
+/// A task as the monitor tells of it: its arguments are cut text.
+fn is_told(object: &Object<'_>) -> bool {
+    ["uuid", "name", "state", "args", "kwargs"].iter().all(|name| object.has(name))
+}
+
+/// The tasks that the monitor answers: each under its id.
+pub(crate) fn tasks_of<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
+    let (id, first) = object.members().next()?;
+    let is_of_tasks =
+        first.object("").is_some_and(|task| is_told(&task) && task.value("uuid").as_deref() == Some(id));
+    is_of_tasks.then(|| object.members().map(|(_, task)| task).collect())
+}
+
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
+    let object = item.json()?;
+    if let Some(headers) = rabbitmq::carries(item).and_then(rabbitmq::headers) {
+        let mut record = Message::new(place, System::CELERY, VariantId::IN_RABBITMQ);
+        rabbitmq::carry(object, &mut record)?;
+        task(&headers, &mut record);
+        return Some(record);
+    }
+    if sqs::carries(item).is_some() {
+        let wire = sqs::wire_body(item)?;
+        let mut record = Message::new(place, System::CELERY, VariantId::IN_SQS);
+        sqs::carry(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
+        sqs::originate(item, &mut record);
+        let text = plain(wire.text()?)?;
+        let layers: &[Layer] = if matches!(text, Cow::Owned(_)) {
+            &[Layer::JsonString, Layer::Base64, Layer::HeadersEnvelope]
+        } else {
+            &[Layer::JsonString, Layer::HeadersEnvelope]
+        };
+        envelope(&Object::of(&text, "Body")?, &mut record, layers)?;
+        record.envelope = Some(wire);
+        return Some(record);
+    }
+    if is_told(object) {
+        return Some(told(object, Message::new(place, System::CELERY, VariantId::MONITOR)));
+    }
+    let mut record = Message::new(place, System::CELERY, VariantId::IN_REDIS);
+    envelope(object, &mut record, &[])?;
+    Some(record)
+}
+
+fn envelope(object: &Object<'_>, record: &mut Message, layers: &[Layer]) -> Option<()> {
+    let node = object.get("body")?;
+    let properties = object.object("properties");
+    let encoding = properties.as_ref().and_then(|it| it.value("body_encoding"));
+    // Only the field decides: text that looks like base64 may be the text itself.
+    let body = if encoding.as_deref() == Some("base64") {
+        Body::base64(node)
+    } else {
+        Some(Body::string_or(node, Loss::ParsedByTheTool))
+    };
+    let content_type = object.found("content-type").map(|it| it.value);
+    let path = object.path_of("body");
+    record.body = content(body.map(|body| body.with_layers(layers).at(path).typed(content_type)));
+    if let Some(properties) = &properties {
+        record.broker_id = record.broker_id.take().or_else(|| properties.found("delivery_tag"));
+        record.operation(properties.found("correlation_id"), FoundIn::Header, Some(Doubt::MayBeShared));
+        if let Some(delivery) = properties.object("delivery_info") {
+            record.origin(Part::Exchange, delivery.found_even_empty("exchange"));
+            record.origin(Part::RoutingKey, delivery.found("routing_key"));
+        }
+    }
+    if let Some(headers) = object.object("headers") {
+        task(&headers, record);
+    }
+    Some(())
+}
+
+fn told(object: &Object<'_>, mut record: Message) -> Message {
+    record.nature = Nature::Pointer;
+    record.body = Content::Absent(Absence::PointerOnly);
+    record.warn(WarningCode::POINTER_ONLY, "args");
+    record.broker_id = object.found("uuid");
+    record.operation(object.found("uuid"), FoundIn::Header, Some(Doubt::NamesOneJob));
+    record.schema(object.found("name"), FoundIn::Header);
+    record.origin(Part::Worker, object.found("name"));
+    record.origin(Part::RoutingKey, object.found("routing_key"));
+    let unit = Some(Unit::EpochSeconds);
+    record.clocks.created = record
+        .time(object, "sent", unit, None)
+        .or_else(|| record.time(object, "received", unit, Some(Trap::AcceptedByTheBroker)));
+    record.clocks.last_attempt = record.time(object, "failed", unit, None);
+    retries(object, &mut record);
+    record.failure.message = object.found("exception");
+    record.failure.stack = object.found("traceback");
+    record.failure.told_by = record.failure.message.is_some().then_some(Teller::Consumer);
+    record
+}
+
+/// Each retry is a new message: what is told of its sending is no proof of youth.
+fn retries(object: &Object<'_>, record: &mut Message) {
+    if record.count(object, "retries", Meaning::Retries) != Some(0) {
+        record.clocks.created = None;
+    }
+}
+
+fn task(headers: &Object<'_>, record: &mut Message) {
+    look_at_headers(record, headers);
+    record.operation(headers.found("id"), FoundIn::Header, Some(Doubt::NamesOneJob));
+    record.schema(headers.found("task"), FoundIn::Header);
+    record.origin(Part::Worker, headers.found("task"));
+    retries(headers, record);
+    // RabbitMQ's management interface was seen to print a null as this word.
+    if headers.value("expires").as_deref() != Some("undefined") {
+        record.expires_at = record.time(headers, "expires", None, None);
+    }
+    if record.failure.message.is_none() {
+        record.warn(WarningCode::REASON_MISSING, headers.path_of("task"));
+    }
+}

@@ -1,0 +1,235 @@
+//! Headers in every form in which tools print them, and whose they are: of the producer, or of what put the record aside.
+
+use super::export::{Tool, is_maybe_base64};
+use crate::decide::resend::quoted;
+use crate::read::body::{any_base64, standard_base64};
+use crate::read::json::{Node, Object, Scalar};
+use crate::{Found, Message, VariantId, WarningCode};
+use std::borrow::Cow;
+
+/// Starts of header names that only what puts a record aside writes.
+const DEAD_LETTER: [(&str, VariantId); 13] = [
+    ("__connect.errors.", VariantId::CONNECT),
+    ("__streams.errors.", VariantId::STREAMS),
+    ("__dlq.errors.", VariantId::SHARE_GROUP),
+    ("dead-letter-", VariantId::QUARKUS),
+    ("delayed-retry-", VariantId::QUARKUS),
+    ("kafka_dlt-", VariantId::SPRING_KAFKA),
+    ("kafka_original-", VariantId::SPRING_KAFKA),
+    ("kafka_exception-", VariantId::SPRING_KAFKA),
+    ("kafka_key-exception-", VariantId::SPRING_KAFKA),
+    ("retry_topic-", VariantId::SPRING_KAFKA),
+    // RabbitMQ's binder has names like these, too, but not beside a partition and an offset.
+    ("x-original-", VariantId::SPRING_CLOUD_STREAM),
+    ("x-exception-", VariantId::SPRING_CLOUD_STREAM),
+    ("x-key-exception-", VariantId::SPRING_CLOUD_STREAM),
+];
+
+/// The form of a record that has this header; plain where any program may have set it.
+pub(super) fn variant(name: &str) -> VariantId {
+    DEAD_LETTER.iter().find(|(start, _)| name.starts_with(start)).map_or(VariantId::PLAIN, |(_, it)| *it)
+}
+
+/// Whether a text holds such a name.
+pub(super) fn has_dead_letter_header(text: &str) -> bool {
+    DEAD_LETTER.iter().any(|(start, _)| text.contains(start))
+}
+
+/// Whether it tells of a failure: what is sent again goes without it.
+pub(super) fn is_dead_letter(name: &str) -> bool {
+    variant(name) != VariantId::PLAIN
+        || name == "kafka_deliveryAttempt"
+        || name.starts_with("springDeserializerException")
+}
+
+/// One header; a name may stand more than once.
+pub(super) struct Header<'a> {
+    pub(super) name: Cow<'a, str>,
+    pub(super) path: String,
+    pub(super) value: Value<'a>,
+}
+
+pub(super) enum Value<'a> {
+    /// Bytes, as they were sent.
+    Bytes(Vec<u8>),
+    /// Text, as it was sent.
+    Text(Cow<'a, str>),
+    /// Text of a tool that may show other bytes so.
+    Guess(Cow<'a, str>),
+    Null,
+    /// The tool shows something else than a text.
+    Lost,
+}
+
+impl Header<'_> {
+    /// The value as text, when it is one.
+    pub(super) fn text(&self) -> Option<&str> {
+        match &self.value {
+            Value::Text(text) | Value::Guess(text) => Some(text),
+            Value::Bytes(bytes) => std::str::from_utf8(bytes).ok(),
+            Value::Null | Value::Lost => None,
+        }
+    }
+
+    /// The option that sends it along; `None` where a command line cannot: it carries text or null, and no name with its mark.
+    pub(super) fn option(&self) -> Option<String> {
+        let mut header = self.name.to_string();
+        match &self.value {
+            Value::Guess(_) | Value::Lost => return None,
+            _ if self.name.is_empty() || self.name.contains('=') => return None,
+            // Without the mark the value is null.
+            Value::Null => {}
+            _ => {
+                header.push('=');
+                header += self.text()?;
+            }
+        }
+        Some(" -H ".to_owned() + &quoted(&header).filter(|header| !header.contains('\u{fffd}'))?)
+    }
+}
+
+/// The headers of an export in JSON; `None` where it does not show them.
+pub(super) fn headers<'a>(tool: Tool, object: &Object<'a>) -> Option<Vec<Header<'a>>> {
+    let name = if tool == Tool::KafkaUi { "Headers" } else { "headers" };
+    let Some(node) = object.get(name) else {
+        // A record without headers has no such member in most tools.
+        return (tool != Tool::RestProxy).then(Vec::new);
+    };
+    let mut headers = Vec::new();
+    if let Some(map) = node.object(name) {
+        for (name, node) in map.members() {
+            let path = map.path_of(name);
+            // kcat lists the values of one name.
+            let values = node.items().unwrap_or_else(|| vec![node]);
+            headers.extend(values.into_iter().map(|node| Header {
+                name: name.to_owned().into(),
+                path: path.clone(),
+                value: value(tool, node),
+            }));
+        }
+        return Some(headers);
+    }
+    let items = node.items().unwrap_or_default();
+    if items.first().is_some_and(|node| node.is_string()) {
+        // kcat: names and values by turns.
+        for (index, [key, node]) in items.as_chunks::<2>().0.iter().enumerate() {
+            let path = format!("{name}[{}]", index * 2 + 1);
+            headers.extend(key.text().map(|key| Header { name: key.value, path, value: value(tool, *node) }));
+        }
+        return Some(headers);
+    }
+    let pairs = items.into_iter().enumerate();
+    headers.extend(pairs.filter_map(|(index, node)| pair(tool, node, &format!("{name}[{index}]"))));
+    Some(headers)
+}
+
+fn value(tool: Tool, node: Node<'_>) -> Value<'_> {
+    if node.is_null() {
+        return Value::Null;
+    }
+    match node.scalar() {
+        Some(text) if tool.guesses_headers() && is_maybe_a_number(&text) => Value::Guess(text),
+        Some(text) if tool == Tool::KafkaUi && text.ends_with('=') && is_maybe_base64(&text) => {
+            Value::Guess(text)
+        }
+        Some(text) => Value::Text(text),
+        None => Value::Lost,
+    }
+}
+
+/// Whether a tool that prints numbers for bytes may have printed this for others than its own letters.
+fn is_maybe_a_number(text: &str) -> bool {
+    is_decimal(text) || text.len().is_multiple_of(2) && text.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
+
+/// Whether it is a whole number in digits.
+pub(super) fn is_decimal(text: &str) -> bool {
+    let digits = text.strip_prefix('-').unwrap_or(text);
+    !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// One header as a key and a value, which is text or has its bytes beside it.
+fn pair<'a>(tool: Tool, node: Node<'a>, path: &str) -> Option<Header<'a>> {
+    let header = node.object(path)?;
+    if tool == Tool::Kaf {
+        return coded(&header);
+    }
+    let name = header.get("key")?.text()?.value;
+    let at = |member: &str| header.path_of(member);
+    let Some(shown) = header.object("value") else {
+        let member = if header.has("stringValue") { "stringValue" } else { "value" };
+        let value = header.raw(member).map_or(Value::Lost, |node| value(tool, node));
+        return Some(Header { name, path: at(member), value });
+    };
+    // The bytes are what was sent, what is shown beside them a guess.
+    if let Some(bytes) = shown.value("rawPayload").and_then(|raw| standard_base64(&raw)) {
+        return Some(Header { name, path: shown.path_of("rawPayload"), value: Value::Bytes(bytes) });
+    }
+    let is_text = shown.value("encoding").is_none_or(|encoding| encoding == "text");
+    let value = match shown.raw("payload").map(|node| value(tool, node)) {
+        Some(Value::Text(text)) if !is_text => Value::Guess(text),
+        Some(Value::Null) if shown.value("isPayloadNull").as_deref() != Some("true") => Value::Lost,
+        Some(value) => value,
+        None => Value::Lost,
+    };
+    Some(Header { name, path: shown.path_of("payload"), value })
+}
+
+/// kaf prints a value as base64, and older ones the name, too.
+fn coded<'a>(header: &Object<'a>) -> Option<Header<'a>> {
+    let name = header.get("Key")?.text()?.value;
+    let known = any_base64(&name).and_then(|name| String::from_utf8(name).ok());
+    let name = known.filter(|name| variant(name) != VariantId::PLAIN).map_or(name, Cow::Owned);
+    let value = header.value("Value").and_then(|value| standard_base64(&value));
+    Some(Header { name, path: header.path_of("Value"), value: value.map_or(Value::Null, Value::Bytes) })
+}
+
+/// The header with this start and end of its name; of equal names the first: recoverers append, so that it is the oldest.
+pub(super) fn first<'h, 'a>(headers: &'h [Header<'a>], start: &str, end: &str) -> Option<&'h Header<'a>> {
+    headers.iter().find(|header| {
+        header.name.strip_prefix(start) == Some(end) && !matches!(header.value, Value::Null | Value::Lost)
+    })
+}
+
+pub(super) fn found(headers: &[Header<'_>], start: &str, end: &str) -> Option<Found> {
+    let header = first(headers, start, end)?;
+    let value = header.text()?.to_owned();
+    (!value.is_empty()).then(|| Found { value, path: header.path.clone() })
+}
+
+/// A number that was sent as big-endian bytes of `width`, or of as few as it needs when that is 0.
+///
+/// A tool that shows bytes as text guesses: four printable bytes are a number that looks like another.
+pub(super) fn number<'a>(header: &Header<'a>, width: usize, record: &mut Message) -> Option<Scalar<'a>> {
+    let value = match &header.value {
+        Value::Bytes(bytes) => big_endian(bytes),
+        Value::Text(text) | Value::Guess(text) => {
+            let is_decimal = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+            let is_as_wide = width != 0 && text.len() == width && !text.contains('\u{fffd}');
+            if is_as_wide {
+                record.warn(WarningCode::BINARY_HEADER_IS_A_GUESS, header.path.as_str());
+            }
+            match (is_decimal, is_as_wide) {
+                (true, _) => text.parse().ok(),
+                (false, true) => big_endian(text.as_bytes()),
+                // kafkactl prints base64 for bytes that are no text.
+                (false, false) => {
+                    standard_base64(text).filter(|it| it.len() == width).and_then(|it| big_endian(&it))
+                }
+            }
+        }
+        Value::Null | Value::Lost => None,
+    };
+    let Some(value) = value else {
+        record.warn(WarningCode::HEADER_NOT_READABLE, header.path.as_str());
+        return None;
+    };
+    Some(Scalar { value: value.to_string().into(), path: header.path.clone(), is_string: false })
+}
+
+/// At most eight bytes; a negative number is none of those that are sent here.
+fn big_endian(bytes: &[u8]) -> Option<u64> {
+    let is_negative = bytes.first()? >= &0x80;
+    (bytes.len() <= 8 && !is_negative)
+        .then(|| bytes.iter().fold(0, |value, byte| value << 8 | u64::from(*byte)))
+}

@@ -1,0 +1,116 @@
+//! AWS Lambda's failure records: a destination's, by itself or in SQS, a stream's pointer to a batch, and a function's own queue.
+
+use super::{Again, Family, sqs};
+use crate::read::body::{Body, Loss};
+use crate::read::json::Object;
+use crate::read::message::Content;
+use crate::read::recognize::{DetectionReason, Item};
+use crate::read::time::{Trap, Unit};
+use crate::{
+    Absence, Doubt, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId, WarningCode,
+};
+
+pub(super) const FAMILY: Family = Family {
+    system: System::LAMBDA,
+    name: "AWS Lambda",
+    recognizes,
+    read,
+    again: Again::NoTool,
+    pieces: None,
+};
+
+const BATCHES: [&str; 5] =
+    ["KinesisBatchInfo", "DDBStreamBatchInfo", "KafkaBatchInfo", "MSKBatchInfo", "BatchInfo"];
+
+fn is_destination(object: &Object<'_>) -> bool {
+    object.object("requestContext").is_some_and(|it| it.has("condition"))
+}
+
+/// A function's own dead-letter queue: the event as it came, with three attributes.
+fn is_function_queue(item: &Item<'_>) -> bool {
+    item.message_attributes().is_some_and(|it| it.has("RequestID") && it.has("ErrorCode"))
+}
+
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    if item.json().is_some_and(is_destination) {
+        return Some(DetectionReason::fields("requestContext.condition"));
+    }
+    sqs::carries(item)?;
+    if is_function_queue(item) {
+        return Some(DetectionReason::header("MessageAttributes.ErrorCode"));
+    }
+    is_destination(item.inner()?).then(|| DetectionReason::fields("Body.requestContext.condition"))
+}
+
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
+    let object = item.json()?;
+    if is_destination(object) {
+        let mut record = Message::new(place, System::LAMBDA, VariantId::INVOCATION);
+        destination(object, &mut record);
+        return Some(record);
+    }
+    let wire = sqs::wire_body(item)?;
+    let mut record = Message::new(place, System::LAMBDA, VariantId::IN_SQS);
+    sqs::carry(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
+    record.clocks.dead_lettered = sqs::sent(item, &mut record);
+    if is_function_queue(item) {
+        let attribute = |name: &str| sqs::attribute(item, name);
+        record.failure.class = attribute("ErrorCode");
+        record.put_aside = record.failure.class.as_ref().map(|found| found.path.clone());
+        record.failure.message = attribute("ErrorMessage");
+        record.failure.told_by = Some(Teller::Transport);
+        record.operation(attribute("RequestID"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
+        record.body = Content::Body(wire);
+    } else {
+        // What is around the event tells of its failure: the function is sent the event alone.
+        destination(&Object::of(wire.text()?, "Body")?, &mut record);
+    }
+    record.operation(object.found("MessageId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
+    Some(record)
+}
+
+fn destination(object: &Object<'_>, record: &mut Message) {
+    if let Some(context) = object.object("requestContext") {
+        record.broker_id = context.found("requestId");
+        record.operation(context.found("requestId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
+        record.origin(Part::Function, context.found("functionArn"));
+        record.failure.condition = context.found("condition");
+        // A destination for what succeeded has the same form.
+        let given_up = record.failure.condition.as_ref().filter(|condition| condition.value != "Success");
+        record.put_aside = given_up.map(|condition| condition.path.clone());
+        record.not_dead(context.found("condition").filter(|it| it.value == "Success"));
+        record.count(&context, "approximateInvokeCount", Meaning::Runs);
+    }
+    record.clocks.last_attempt =
+        record.time(object, "timestamp", Some(Unit::Rfc3339), Some(Trap::FailureTime));
+    record.failure.told_by = Some(Teller::Transport);
+    let response = object.object("responseContext");
+    record.failure.class = response.as_ref().and_then(|it| it.found("functionError"));
+    if let Some(payload) = object.object("responsePayload") {
+        record.failure.class = payload.found("errorType").or(record.failure.class.take());
+        record.failure.message = payload.found("errorMessage");
+        record.failure.told_by = Some(Teller::Consumer);
+    }
+    if response.is_some_and(|it| it.has("functionError")) {
+        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, object.path_of("responseContext.functionError"));
+    }
+    if let Some(payload) = object.raw("requestPayload") {
+        let body = Body::span(payload, Loss::ParsedByTheTool).at(object.path_of("requestPayload"));
+        record.body = Content::Body(body);
+    }
+    if let Some((name, batch)) = BATCHES.iter().find_map(|name| Some((*name, object.object(name)?))) {
+        record.variant =
+            if record.variant == VariantId::INVOCATION { VariantId::STREAM_BATCH } else { record.variant };
+        record.nature = Nature::Pointer;
+        record.body = Content::Absent(Absence::PointerOnly);
+        record.warn(WarningCode::POINTER_ONLY, object.path_of(name));
+        record.count(&batch, "batchSize", Meaning::BatchSize);
+        let trap = Some(Trap::AcceptedByTheBroker);
+        record.clocks.created =
+            record.time(&batch, "approximateArrivalOfFirstRecord", Some(Unit::Rfc3339), trap);
+        record.origin(Part::Stream, batch.found("streamArn"));
+        record.origin(Part::Shard, batch.found("shardId"));
+        record.origin(Part::RangeStart, batch.found("startSequenceNumber"));
+        record.origin(Part::RangeEnd, batch.found("endSequenceNumber"));
+    }
+}

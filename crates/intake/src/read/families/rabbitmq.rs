@@ -1,0 +1,388 @@
+//! RabbitMQ as its management interface or a client prints it, with what Spring, Rebus and `EasyNetQ` add.
+
+use super::{Again, Family, content, look_at_headers};
+use crate::decide::resend::{Caveat, NoCommand, Resend, part, quoted};
+use crate::decide::route::{QUEUE_HEADER, REDRIVE_ID_HEADER};
+use crate::read::body::{Body, Layer, Loss};
+use crate::read::json::{Node, Object, write_string};
+use crate::read::recognize::{DetectionReason, Item};
+use crate::read::time::{Trap, Unit};
+use crate::{
+    Doubt, Found, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, VariantId, WarningCode,
+};
+
+pub(super) const FAMILY: Family = Family {
+    system: System::RABBITMQ,
+    name: "RabbitMQ",
+    recognizes,
+    read,
+    again: Again::Bytes { command: resend, takes_along: &["body", "properties"] },
+    pieces: None,
+};
+
+/// The deliveries that a quorum queue allows where nobody set another limit.
+const DEFAULT_DELIVERY_LIMIT: u64 = 20;
+
+/// What a message takes along when it is sent again, as the interface and as a client of Node calls it. Not among them: the time to
+/// live, after which it would die again at once, and the user, whose name only that user may send.
+const PROPERTIES: [(&str, &str); 9] = [
+    ("content_type", "contentType"),
+    ("content_encoding", "contentEncoding"),
+    ("correlation_id", "correlationId"),
+    ("reply_to", "replyTo"),
+    ("message_id", "messageId"),
+    ("timestamp", "timestamp"),
+    ("type", "type"),
+    ("app_id", "appId"),
+    ("priority", "priority"),
+];
+
+/// Headers of a death, of a failure, and of further queues that would get a copy.
+const LEFT_BEHIND: [&str; 12] = [
+    "x-death",
+    "x-first-death-",
+    "x-last-death-",
+    "x-delivery-count",
+    "x-acquired-count",
+    "x-exception-",
+    "x-original-",
+    "rbs2-error-details",
+    "rbs2-source-queue",
+    "rbs2-delivery-count",
+    "CC",
+    "BCC",
+];
+
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    let object = carries(item)?;
+    Some(DetectionReason::fields(if is_of_a_client(object) { "fields" } else { "payload_encoding" }))
+}
+
+/// The record's object, when it is a message of RabbitMQ.
+pub(super) fn carries<'i, 'a>(item: &'i Item<'a>) -> Option<&'i Object<'a>> {
+    let object = item.json()?;
+    (item.has_all(&["payload", "payload_encoding"]) || is_of_a_client(object)).then_some(object)
+}
+
+/// What a consumer of Node receives, printed as JSON.
+fn is_of_a_client(object: &Object<'_>) -> bool {
+    object.has("content")
+        && object.has("properties")
+        && object.object("fields").is_some_and(|fields| fields.has("routingKey"))
+}
+
+/// The message's headers.
+pub(super) fn headers<'a>(object: &Object<'a>) -> Option<Object<'a>> {
+    object.object("properties")?.object("headers")
+}
+
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
+    let object = carries(item)?;
+    let mut record = Message::new(place, System::RABBITMQ, VariantId::PLAIN);
+    carry(object, &mut record)?;
+    if let Some(headers) = headers(object) {
+        look_at_headers(&mut record, &headers);
+        republished(&headers, &mut record);
+        rebus(&headers, &mut record);
+    }
+    easynetq(&mut record);
+    Some(record)
+}
+
+/// What every message in RabbitMQ has, its body included.
+pub(super) fn carry(object: &Object<'_>, record: &mut Message) -> Option<()> {
+    let properties = object.object("properties");
+    let name = |(name, printed): (&'static str, &'static str)| {
+        if properties.as_ref().is_some_and(|it| it.has(printed)) { printed } else { name }
+    };
+    let property = |names| properties.as_ref().and_then(|it| it.found(name(names)));
+    let content_type = property(("content_type", "contentType")).map(|it| it.value);
+    let body = if let Some(payload) = object.get("payload") {
+        let body = match object.value("payload_encoding")?.as_ref() {
+            "base64" => Body::base64(payload),
+            _ => Some(Body::string_or(payload, Loss::ParsedByTheTool)),
+        };
+        body.map(|body| measured(body.at("payload"), object, record))
+    } else {
+        let printed = object.get("content")?;
+        let body = Body::buffer(printed).unwrap_or_else(|| Body::span(printed, Loss::ParsedByTheTool));
+        Some(body.at("content"))
+    };
+    record.body = content(body.map(|body| body.typed(content_type)));
+    // The exchange without a name leads to the queue that the key names.
+    let place = match object.object("fields") {
+        Some(fields) => fields.found("exchange").or_else(|| fields.found("routingKey")),
+        None => object.found("exchange").or_else(|| object.found("routing_key")),
+    };
+    record.origin(Part::DeadLetterPlace, place);
+    record.failure.told_by = Some(Teller::Broker);
+    record.along = Some(String::new());
+    record.fingerprint = object.object("dlq_lab").and_then(|it| it.found("fingerprint")).map(|it| it.value);
+    let Some(properties) = &properties else { return Some(()) };
+    record.clocks.created =
+        record.time(properties, "timestamp", Some(Unit::EpochSeconds), Some(Trap::SetByTheProducer));
+    let id = property(("message_id", "messageId"));
+    record.broker_id.clone_from(&id);
+    record.operation(id, FoundIn::Header, None);
+    let correlation = property(("correlation_id", "correlationId"));
+    record.operation(correlation, FoundIn::Header, Some(Doubt::MayBeShared));
+    record.schema(properties.found("type"), FoundIn::Header);
+    if let Some(headers) = properties.object("headers") {
+        deaths(&headers, record);
+        redriven(&headers, record);
+    }
+    record.along = along(properties);
+    Some(())
+}
+
+/// The properties and headers as the interface takes them; `None` where a client printed a value that it does not take.
+fn along(properties: &Object<'_>) -> Option<String> {
+    let mut text = String::new();
+    for (name, printed) in PROPERTIES {
+        let Some(value) = properties.get(name).or_else(|| properties.get(printed)) else { continue };
+        text.push_str(",\"");
+        text.push_str(name);
+        text.push_str("\":");
+        value.write(&mut text);
+    }
+    let mut separator = ",\"headers\":{";
+    for (name, value) in properties.object("headers").iter().flat_map(Object::members) {
+        if LEFT_BEHIND.iter().any(|it| name == *it || it.ends_with('-') && name.starts_with(it)) {
+            continue;
+        }
+        // A date or bytes, as a client of Node prints them.
+        if value.object("").is_some_and(|it| it.has("!") || it.value("type").as_deref() == Some("Buffer")) {
+            return None;
+        }
+        text.push_str(separator);
+        write_string(name, &mut text);
+        text.push(':');
+        value.write(&mut text);
+        separator = ",";
+    }
+    if separator == "," {
+        text.push('}');
+    }
+    Some(text)
+}
+
+/// Compares the length with `payload_bytes`, which tells the size before the request's `truncate` cut it.
+fn measured(mut body: Body, object: &Object<'_>, record: &mut Message) -> Body {
+    let declared: Option<u64> = object.value("payload_bytes").and_then(|it| it.parse().ok());
+    if let Some(declared) = declared.filter(|declared| *declared != body.length) {
+        body.lose(if declared > body.length { Loss::Truncated } else { Loss::LengthDiffers });
+        record.warn(WarningCode::LENGTH_IS_NOT_THE_DECLARED_ONE, "payload_bytes");
+    }
+    body
+}
+
+/// `x-death` has an entry for each queue and reason, the newest first; an entry's time is that of its first death.
+fn deaths(headers: &Object<'_>, record: &mut Message) {
+    let path = headers.path_of("x-death");
+    let entries = headers.get("x-death").and_then(Node::items).unwrap_or_default();
+    let entries: Vec<Object<'_>> = entries
+        .into_iter()
+        .enumerate()
+        .filter_map(|(index, node)| node.object(format!("{path}[{index}]")))
+        .collect();
+    // A message that waits for its next try, or for its hour, expires in a queue that nobody reads: it died where a consumer or a
+    // limit gave it up.
+    let has_expired = |reason: Option<&str>| reason == Some("expired");
+    let died = entries.iter().find(|it| !has_expired(it.value("reason").as_deref())).or(entries.first());
+    if let Some(died) = died {
+        record.failure.condition = died.found("reason");
+        record.origin(Part::Queue, died.found("queue"));
+    } else {
+        let reason = |which: &str| headers.found(&format!("x-{which}-death-reason"));
+        let is_delay = has_expired(reason("last").as_ref().map(|it| it.value.as_str()));
+        let which = if headers.has("x-last-death-queue") && !is_delay { "last" } else { "first" };
+        record.failure.condition = reason(which);
+        record.origin(Part::Queue, headers.found(&format!("x-{which}-death-queue")));
+    }
+    record.has_only_expired = has_expired(record.failure.condition.as_ref().map(|it| it.value.as_str()));
+    counts(headers, &entries, record);
+    // Each earlier entry shows a minimum age.
+    for earlier in entries.iter().skip(1).filter(|it| it.scalar("time").is_some()) {
+        record.time(earlier, "time", Some(Unit::EpochSeconds), Some(Trap::FirstOfItsKind));
+    }
+    if let Some((name, value)) = headers.members().find(|(name, _)| name.starts_with("x-shovelled")) {
+        let mut text = String::new();
+        value.write(&mut text);
+        record.sign(Sign::MovedByAShovel, headers.path_of(name), text);
+    }
+    if let Some(newest) = entries.first() {
+        record.warn(WarningCode::COUNT_RESTARTS_ON_REPUBLISH, path);
+        let is_only = newest.value("count").as_deref() == Some("1");
+        let trap = (!is_only).then_some(Trap::FirstOfItsKind);
+        // A client of Node prints `{"!":"timestamp","value":…}`.
+        let printed = newest.object("time");
+        let (time, name) = printed.as_ref().map_or((newest, "time"), |printed| (printed, "value"));
+        record.clocks.dead_lettered = record.time(time, name, Some(Unit::EpochSeconds), trap);
+    }
+    let Some(died) = died else { return };
+    record.origin(Part::Exchange, died.found_even_empty("exchange"));
+    let keys = died.get("routing-keys").and_then(Node::items).unwrap_or_default();
+    for (index, key) in keys.iter().enumerate() {
+        let path = format!("{}[{index}]", died.path_of("routing-keys"));
+        record.origin(Part::RoutingKey, key.scalar().map(|value| Found { value: value.into_owned(), path }));
+    }
+}
+
+/// The headers of `redrive.py`. It does not publish through the original exchange, so a later `x-death` lacks that route.
+fn redriven(headers: &Object<'_>, record: &mut Message) {
+    let Some(id) = headers.found(REDRIVE_ID_HEADER) else { return };
+    record.origin(Part::Queue, headers.found(QUEUE_HEADER));
+    record.sign(Sign::Replay, id.path, id.value);
+    for (part, name) in [(Part::Exchange, "x-dlq-lab-exchange"), (Part::RoutingKey, "x-dlq-lab-routing-key")]
+    {
+        if let Some(original) = headers.found_even_empty(name) {
+            record.source.retain(|origin| origin.part != part);
+            record.origin(part, Some(original));
+        }
+    }
+}
+
+/// Counts of the deliveries and of the deaths.
+fn counts(headers: &Object<'_>, deaths: &[Object<'_>], record: &mut Message) {
+    // Up to version 3 the dead-letter queue counts from 0; since version 4 it goes on from the count of the queue before it.
+    let is_dead = headers.has("x-death");
+    let meaning = if is_dead { Meaning::DeliveriesWithLooks } else { Meaning::Deliveries };
+    let deliveries = record.count(headers, "x-delivery-count", meaning);
+    record.count(headers, "x-acquired-count", meaning);
+    for death in deaths {
+        let part = |name: &str| death.value(name).unwrap_or_default();
+        let Some(scalar) = death.scalar("count") else { continue };
+        let mut pair = part("queue").into_owned();
+        pair.push('/');
+        pair.push_str(&part("reason"));
+        let count = record.count_of(&scalar, Meaning::DeathsAtLeast, Some(pair));
+        if let Some(count) = count.filter(|count| *count > 1 && part("reason") == "rejected") {
+            record.sign(Sign::RejectedMoreThanOnce, scalar.path, count.to_string());
+        }
+    }
+    // Where both queues have one limit, a count that was carried along is above it: the next return deletes the message.
+    let at_a_limit = deaths.first().and_then(|it| it.value("reason")).as_deref() == Some("delivery_limit");
+    let least = if at_a_limit { 1 } else { DEFAULT_DELIVERY_LIMIT };
+    if is_dead && deliveries.is_some_and(|count| count >= least) {
+        record.warn(WarningCode::NEXT_LOOK_MAY_DELETE, headers.path_of("x-delivery-count"));
+    }
+}
+
+/// What Spring's recoverer adds when it publishes the message anew.
+fn republished(headers: &Object<'_>, record: &mut Message) {
+    let message = headers.found("x-exception-message");
+    if message.is_some() || headers.has("x-exception-stacktrace") {
+        record.put_aside = Some(headers.path_of("x-exception-message"));
+        record.failure.message = message;
+        record.failure.stack = headers.found("x-exception-stacktrace");
+        record.failure.told_by = Some(Teller::Consumer);
+        record.origin(Part::Exchange, headers.found_even_empty("x-original-exchange"));
+        record.origin(Part::RoutingKey, headers.found("x-original-routingKey"));
+        // The default exchange routes to the queue that the key names.
+        if headers.scalar("x-original-exchange").is_some_and(|it| it.value.is_empty()) {
+            record.origin(Part::Queue, headers.found("x-original-routingKey"));
+        }
+    }
+}
+
+fn rebus(headers: &Object<'_>, record: &mut Message) {
+    if !headers.members().any(|(name, _)| name.starts_with("rbs2-")) {
+        return;
+    }
+    record.variant = VariantId::REBUS;
+    record.operation(headers.found("rbs2-msg-id"), FoundIn::Header, None);
+    record.operation(headers.found("rbs2-corr-id"), FoundIn::Header, Some(Doubt::MayBeShared));
+    record.schema(headers.found("rbs2-msg-type"), FoundIn::Header);
+    record.clocks.created =
+        record.time(headers, "rbs2-senttime", Some(Unit::Rfc3339), Some(Trap::SetByTheProducer));
+    record.count(headers, "rbs2-delivery-count", Meaning::Deliveries);
+    record.count(headers, "rbs2-defer-count", Meaning::DelayedRetries);
+    record.origin(Part::Queue, headers.found("rbs2-source-queue"));
+    if let Some(details) = headers.found("rbs2-error-details") {
+        record.put_aside = Some(details.path.clone());
+        record.failure.message = Some(details);
+        record.failure.told_by = Some(Teller::Consumer);
+    }
+}
+
+/// `EasyNetQ` puts a report into its error queue: the message lies inside, and so do its own properties. What stands around the report
+/// is the report's own.
+fn easynetq(record: &mut Message) {
+    let Some(text) = record.body().and_then(Body::text) else { return };
+    // Most bodies are looked at no further than this.
+    if !text.contains("\"BasicProperties\"") {
+        return;
+    }
+    let text = text.to_owned();
+    let Some(report) = Object::of(&text, "payload") else { return };
+    let Some(message) = report.get("Message").filter(|_| report.has("Exception") && report.has("RoutingKey"))
+    else {
+        return;
+    };
+    record.variant = VariantId::EASYNETQ;
+    let layers = [Layer::JsonString, Layer::HeadersEnvelope];
+    let mut body =
+        Body::string_or(message, Loss::ParsedByTheTool).with_layers(&layers).at(report.path_of("Message"));
+    if body.text().is_some_and(|text| text.contains('\u{fffd}')) {
+        body.lose(Loss::ShownAsText);
+    }
+    record.operations.clear();
+    record.schemas.clear();
+    record.source.retain(|origin| origin.part == Part::DeadLetterPlace);
+    record.clocks.created = None;
+    record.along = None;
+    record.put_aside = Some(report.path_of("Exception"));
+    record.failure.condition = None;
+    record.failure.message = report.found("Exception");
+    record.failure.told_by = Some(Teller::Consumer);
+    record.clocks.last_attempt = record.time(&report, "DateTime", None, Some(Trap::FailureTime));
+    record.origin(Part::Queue, report.found("Queue"));
+    record.origin(Part::Exchange, report.found_even_empty("Exchange"));
+    record.origin(Part::RoutingKey, report.found("RoutingKey"));
+    if let Some(properties) = report.object("BasicProperties") {
+        body = body.typed(properties.found("ContentType").map(|it| it.value));
+        if properties.value("Timestamp").is_some_and(|it| it != "0") {
+            let unit = Some(Unit::EpochSeconds);
+            record.clocks.created = record.time(&properties, "Timestamp", unit, Some(Trap::SetByTheProducer));
+        }
+        record.operation(properties.found("MessageId"), FoundIn::Header, None);
+        record.operation(properties.found("CorrelationId"), FoundIn::Header, Some(Doubt::MayBeShared));
+        record.schema(properties.found("Type"), FoundIn::Header);
+    }
+    record.body = crate::read::message::Content::Body(body);
+}
+
+/// To the queue whose consumer failed, and to no other: its exchange may have led to consumers that did their part. Through the
+/// interface that takes bytes: a shell's own substitution would drop line ends. The message is written by hand, for `jq` rounds
+/// large numbers among the headers.
+fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
+    let queue = part(record, Part::Queue).ok_or(NoCommand::NameMissing)?;
+    if record.failure.condition.as_ref().is_some_and(|reason| reason.value == "expired") {
+        return Err(NoCommand::ConsumerUnknown);
+    }
+    let along = record.along.as_deref().ok_or(NoCommand::HeadersNotCarried)?;
+    if record.source_queue() != Some(queue) {
+        return Err(NoCommand::NameMissing);
+    }
+    // The default exchange needs the queue's name as the routing key. A dead-letter route that is bound by another key would drop
+    // the message when it fails again.
+    if part(record, Part::RoutingKey).map_or(record.failure.condition.is_some(), |key| key != queue) {
+        return Err(NoCommand::HeadersNotCarried);
+    }
+    let mut message = "{\"properties\":{\"delivery_mode\":2".to_owned();
+    message.push_str(along);
+    message.push_str("},\"routing_key\":");
+    write_string(queue, &mut message);
+    message.push_str(",\"payload_encoding\":\"base64\",\"payload\":\"");
+    let names = quoted(queue).and(quoted(&message)).zip(quoted(file));
+    let (message, file) = names.ok_or(NoCommand::UnsafeName)?;
+    // The file is read first, or a missing one would publish an empty body. An unrouted message is HTTP 200, and without `-s`
+    // jq 1.6 exits 0 on the empty output of a failed request.
+    let command = format!(
+        "payload=$(base64 < {file}) &&\n{{ printf %s {message}\n  printf %s \"$payload\" | tr -d '\\n'\n  printf %s '\"}}'; }} |\n  curl -fsS -u \"$RABBITMQ_USER\" -H 'content-type: application/json' --data-binary @- \"$MANAGEMENT_URL/api/exchanges/$(printf %s \"$VHOST\" | sed 's|/|%2F|g')/amq.default/publish\" |\n  jq -es '.[0].routed == true'"
+    );
+    let is_in_danger = record.warnings.iter().any(|it| it.code == WarningCode::NEXT_LOOK_MAY_DELETE);
+    let copy = if is_in_danger { Caveat::NextLookMayDelete } else { Caveat::CopyNotMove };
+    let caveats = [Caveat::HeadersAsShown, copy, Caveat::OrderIsLost, Caveat::CountOfTries];
+    Ok(Resend::shell(command, &caveats))
+}

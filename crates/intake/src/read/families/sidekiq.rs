@@ -1,0 +1,112 @@
+//! A Sidekiq job of the dead set.
+
+use super::{Again, Family, active_job, interruption};
+use crate::decide::resend::quoted_in_a_program;
+use crate::read::body::{Body, Loss};
+use crate::read::json::{Node, Object};
+use crate::read::message::Content;
+use crate::read::message::LARGEST;
+use crate::read::recognize::{DetectionReason, Item};
+use crate::read::time::{Time, read_time};
+use crate::{
+    Console, Count, Doubt, FoundIn, Meaning, Message, Nature, NoCommand, Part, Place, System, Teller,
+    VariantId, WarningCode,
+};
+
+pub(super) const FAMILY: Family = Family {
+    system: System::SIDEKIQ,
+    name: "Sidekiq",
+    recognizes,
+    read,
+    again: Again::Job(again),
+    pieces: None,
+};
+
+fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
+    item.json().filter(|object| is_job(object)).map(|_| DetectionReason::fields("jid"))
+}
+
+/// A job of Faktory has a `jid`, too, and a `jobtype` where this system has a class.
+fn is_job(object: &Object<'_>) -> bool {
+    object.has("jid") && !object.has("jobtype")
+}
+
+/// A line of a log about a job: a job itself has no words and no severity.
+fn is_log(object: &Object<'_>) -> bool {
+    object.has("job_status") || object.has("severity") && object.has("message")
+}
+
+/// What `ActiveJob` tries again is a new job here. Before it counted, it did not try again by itself.
+fn is_first_job(object: &Object<'_>) -> bool {
+    let arguments = object.get("args").and_then(Node::items).unwrap_or_default();
+    let job = arguments.first().and_then(|it| it.object("args[0]"));
+    job.is_none_or(|job| !job.has("executions") || active_job::is_first_run(&job))
+}
+
+fn read(item: &Item<'_>, place: Place) -> Option<Message> {
+    let object = item.json().filter(|object| is_job(object))?;
+    let is_wrapped = object.has("wrapped");
+    let variant = if is_wrapped { VariantId::ACTIVE_JOB } else { VariantId::PLAIN };
+    let mut record = Message::new(place, System::SIDEKIQ, variant);
+    record.body = Content::Body(Body::span(object.get("args")?, Loss::KeptAsData).at("args"));
+    if is_log(object) {
+        record.nature = Nature::Related;
+        record.warn(WarningCode::LINE_OF_A_LOG, "jid");
+    }
+    record.broker_id = object.found("jid");
+    record.operation(object.found("jid"), FoundIn::Header, Some(Doubt::NamesOneJob));
+    record.schema(object.found("wrapped").or_else(|| object.found("class")), FoundIn::Header);
+    // Version 8 writes milliseconds, those before it seconds with a fraction: the digits tell.
+    let created = record.time(object, "created_at", None, None);
+    record.clocks.created = created.filter(|_| !is_wrapped || is_first_job(object));
+    record.clocks.last_attempt = record
+        .time(object, "retried_at", None, None)
+        .or_else(|| record.time(object, "failed_at", None, None));
+    // It is not used, but a damaged one must be told: the same writer may have damaged others.
+    record.time(object, "enqueued_at", None, None);
+    record.expires_at = record.time(object, "expires_at", None, None);
+    interruption::check_count(object.found("interrupted_count"), &mut record);
+    if let Some(retries) = object.scalar("retry_count") {
+        // The first run is no retry.
+        match retries.value.parse::<u64>().ok().filter(|count| *count < LARGEST) {
+            Some(count) => record.attempts.push(Count {
+                path: retries.path.clone(),
+                value: count + 1,
+                meaning: Meaning::RunsAtLeast,
+                of: None,
+            }),
+            None => record.warn(WarningCode::NOT_A_COUNT, retries.path.as_str()),
+        }
+        record.warn(WarningCode::MANUAL_RETRIES_ARE_INVISIBLE, retries.path);
+    }
+    if object.value("retry").is_some_and(|it| it.bytes().all(|byte| byte.is_ascii_digit())) {
+        record.count(object, "retry", Meaning::Limit);
+    }
+    record.origin(Part::Queue, object.found("queue"));
+    record.origin(Part::Worker, object.found("wrapped").or_else(|| object.found("class")));
+    record.failure.class = object.found("error_class");
+    record.failure.message = object.found("error_message");
+    record.failure.told_by = Some(Teller::Consumer);
+    if object.get("error_backtrace").is_some_and(Node::is_string) {
+        record.warn(WarningCode::STACK_IS_COMPRESSED, "error_backtrace");
+    }
+    Some(record)
+}
+
+/// Takes a number behind a job as its score in the sorted set, which is the time of its death.
+pub(crate) fn take_score(record: &mut Message, text: &str) -> bool {
+    let is_free = record.system == System::SIDEKIQ && record.clocks.dead_lettered.is_none();
+    let score = is_free.then(|| read_time(text)).flatten();
+    if let Some((micros_since_epoch, unit)) = score {
+        let source = "score".to_owned();
+        record.clocks.dead_lettered = Some(Time { micros_since_epoch, source, unit, trap: None });
+    }
+    score.is_some()
+}
+
+/// Tries the job again where it lies.
+fn again(_: &Message, id: &str) -> Result<(Console, String), NoCommand> {
+    let job = quoted_in_a_program(id).ok_or(NoCommand::UnsafeName)?;
+    // Without its page, a program has not loaded what knows the dead set.
+    Ok((Console::Ruby, format!("require 'sidekiq/api'\nSidekiq::DeadSet.new.find_job({job}).retry")))
+}

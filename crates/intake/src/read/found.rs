@@ -1,0 +1,50 @@
+//! A text and the path of the field that holds it.
+
+use crate::read::json::{Object, Scalar};
+use serde::Serialize;
+
+/// A text and the path of the field that holds it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Found {
+    /// The field's text.
+    pub value: String,
+    /// The path of the field in the record; `body` begins a path inside the body.
+    pub path: String,
+}
+
+/// Where a field stands.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum FoundIn {
+    /// In the body.
+    Body,
+    /// In a header, an attribute or a property that the producer sets.
+    Header,
+    /// In a field that the broker sets.
+    Broker,
+}
+
+impl Object<'_> {
+    /// The text of a scalar that is not empty, with its path.
+    pub(crate) fn found(&self, name: &str) -> Option<Found> {
+        self.scalar(name).filter(|scalar| !scalar.value.is_empty()).map(Found::from)
+    }
+
+    /// The path of a member that is present and null.
+    pub(crate) fn null_path(&self, name: &str) -> Option<String> {
+        self.raw(name).filter(|node| node.is_null()).map(|_| self.path_of(name))
+    }
+
+    /// As [`Object::found`], an empty text included.
+    pub(crate) fn found_even_empty(&self, name: &str) -> Option<Found> {
+        self.scalar(name).map(Found::from)
+    }
+}
+
+impl From<Scalar<'_>> for Found {
+    fn from(scalar: Scalar<'_>) -> Self {
+        Found { value: scalar.value.into_owned(), path: scalar.path }
+    }
+}

@@ -1,0 +1,31 @@
+//! Reads exports into messages: the formats, one parser per system, and what a message has.
+
+pub(crate) mod attempts;
+pub(crate) mod body;
+pub(crate) mod call_outcome;
+pub(crate) mod export;
+pub(crate) mod failure;
+pub(crate) mod families;
+pub(crate) mod format;
+pub(crate) mod found;
+pub(crate) mod id;
+pub(crate) mod index;
+pub(crate) mod inside;
+pub(crate) mod json;
+pub(crate) mod literal;
+pub(crate) mod local_time;
+pub(crate) mod look;
+pub mod message;
+pub(crate) mod operation;
+pub(crate) mod origin;
+pub(crate) mod paste;
+pub(crate) mod read_error;
+pub(crate) mod reading;
+pub(crate) mod recognize;
+pub(crate) mod redis_reply;
+pub(crate) mod redrives;
+pub(crate) mod schema;
+pub(crate) mod source;
+pub(crate) mod time;
+pub(crate) mod veto;
+pub(crate) mod warning;

@@ -1,0 +1,139 @@
+//! Which system wrote a record, told by its content in a fixed order, and by which field it was told.
+
+use crate::read::families::{FAMILIES, Family};
+use crate::read::format::System;
+use crate::read::inside::Inside;
+use crate::read::json::Object;
+use scanner::Text;
+use serde::Serialize;
+use std::borrow::Cow;
+
+/// One record as it stands in the paste.
+#[derive(Clone, Debug)]
+#[expect(clippy::large_enum_variant, reason = "one exists at a time, and a box would allocate per message")]
+pub(crate) enum Item<'a> {
+    /// A JSON object, and what it carries.
+    Json(Object<'a>, SqsParts<'a>),
+    /// Lines of text.
+    Text(&'a str),
+}
+
+/// The text that SQS delivers as a body, read once for all the systems that may lie in it.
+#[derive(Clone, Debug)]
+pub(crate) struct Carried<'a> {
+    pub(crate) text: &'a Text<'a>,
+    /// The object that it is; absent when it is none.
+    pub(crate) object: Option<Object<'a>>,
+    /// The identifying fields of that object.
+    pub(crate) inside: Option<Inside>,
+}
+
+/// The nested parts of an SQS message, parsed once for all the readers that inspect them.
+#[derive(Clone, Debug)]
+pub(crate) struct SqsParts<'a> {
+    pub(crate) body: Option<Carried<'a>>,
+    pub(crate) attributes: Option<Object<'a>>,
+    pub(crate) message_attributes: Option<Object<'a>>,
+}
+
+impl<'a> Item<'a> {
+    /// `body` is the unescaped body of an SQS message.
+    pub(crate) fn from_json(object: Object<'a>, body: Option<&'a Text<'a>>) -> Self {
+        let body = body.map(|text| {
+            let (inside, object) = Inside::with_object(&text.value, "Body").unzip();
+            Carried { text, object, inside }
+        });
+        let parts = SqsParts {
+            body,
+            attributes: object.object("Attributes"),
+            message_attributes: object.object("MessageAttributes"),
+        };
+        Item::Json(object, parts)
+    }
+
+    pub(crate) fn sqs(&self) -> Option<&SqsParts<'a>> {
+        match self {
+            Item::Json(_, parts) => Some(parts),
+            Item::Text(_) => None,
+        }
+    }
+
+    pub(crate) fn into_carried(self) -> Option<Carried<'a>> {
+        match self {
+            Item::Json(_, parts) => parts.body,
+            Item::Text(_) => None,
+        }
+    }
+}
+
+/// Which kind of mark told a system.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum Mark {
+    /// Fields of these names are there.
+    Fields,
+    /// A header of this name is there.
+    Header,
+    /// A field has a value that only this system writes.
+    Value,
+    /// A line begins so.
+    LineStart,
+    /// The person named the system.
+    Wanted,
+}
+
+/// The system that a message was detected as.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Detection {
+    /// The system.
+    #[serde(rename = "format")]
+    pub system: System,
+    /// What identified it.
+    #[serde(rename = "because")]
+    pub reason: DetectionReason,
+}
+
+/// The part of a message that identifies its system.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct DetectionReason {
+    /// The kind of evidence.
+    pub mark: Mark,
+    /// A field path, a header name or the start of a line.
+    pub path: Cow<'static, str>,
+}
+
+impl DetectionReason {
+    #[inline(never)] // A copy in every reader would enlarge the wasm module.
+    pub(crate) fn fields(path: impl Into<Cow<'static, str>>) -> Self {
+        DetectionReason { mark: Mark::Fields, path: path.into() }
+    }
+
+    pub(crate) fn header(path: impl Into<Cow<'static, str>>) -> Self {
+        DetectionReason { mark: Mark::Header, path: path.into() }
+    }
+
+    pub(crate) fn value(path: impl Into<Cow<'static, str>>) -> Self {
+        DetectionReason { mark: Mark::Value, path: path.into() }
+    }
+
+    pub(crate) fn line(path: impl Into<Cow<'static, str>>) -> Self {
+        DetectionReason { mark: Mark::LineStart, path: path.into() }
+    }
+}
+
+/// The reader of the selected system, or else the first that recognizes the record.
+pub(crate) fn recognize(item: &Item<'_>, selected: Option<System>) -> Option<(Detection, &'static Family)> {
+    let (reason, family) = match selected.map(System::family) {
+        Some(family) => {
+            let fallback = DetectionReason { mark: Mark::Wanted, path: "".into() };
+            ((family.recognizes)(item).unwrap_or(fallback), family)
+        }
+        None => FAMILIES.iter().find_map(|family| Some(((family.recognizes)(item)?, family)))?,
+    };
+    Some((Detection { system: family.system, reason }, family))
+}

@@ -1,0 +1,211 @@
+//! Groups messages by their values at some paths, with two bytes per message and path and a bounded number of groups.
+
+use crate::evidence::path::{Field, Fields, HAS_ROW, Path, Target};
+use crate::{Join, Selector};
+use serde::Serialize;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// The most values that an optional column can have and still be used.
+const FEW_VALUES: usize = 12;
+/// The most values of any column, and the most groups with `by`.
+const MAX_VALUES: usize = 1_000;
+const MAX_DEFAULT_GROUPS: usize = 50;
+/// How many columns of each evidence file the default grouping considers.
+const MAX_JOINED_COLUMNS: usize = 16;
+
+// Codes above those of a column's values.
+const ABSENT: u16 = u16::MAX - 3;
+const NO_ROW: u16 = u16::MAX - 2;
+const CONFLICT: u16 = u16::MAX - 1;
+const OVERFLOW: u16 = u16::MAX;
+
+/// What a group's messages have at one path.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct GroupValue {
+    /// The path.
+    pub path: String,
+    /// The value, if there is exactly one.
+    pub value: Option<String>,
+    /// The evidence file that has no row for these messages.
+    pub no_row_in: Option<String>,
+    /// Whether each message has rows that disagree.
+    pub is_conflict: bool,
+}
+
+/// What defines a group. The default is the group of all remaining messages.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct GroupKey {
+    pub(crate) values: Vec<GroupValue>,
+    pub(crate) selector: Option<Selector>,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Grouping {
+    pub(crate) by: Vec<String>,
+    /// The paths at which no message has a value.
+    pub(crate) unknown_paths: Vec<String>,
+    /// The largest group first.
+    pub(crate) keys: Vec<GroupKey>,
+}
+
+/// Every message's value at one path, dictionary-encoded.
+struct Column {
+    path: Path,
+    /// Whether it is dropped when it has more than [`FEW_VALUES`].
+    is_optional: bool,
+    values: BTreeMap<Box<str>, u16>,
+    codes: Vec<u16>,
+}
+
+impl Column {
+    fn new(path: Path, is_optional: bool) -> Self {
+        Column { path, is_optional, values: BTreeMap::new(), codes: Vec::new() }
+    }
+
+    fn push(&mut self, field: Field<'_>) {
+        let code = match field {
+            Field::Absent => ABSENT,
+            Field::NoRow => NO_ROW,
+            Field::Conflict => CONFLICT,
+            Field::Text(text) => match (self.values.get(&*text), u16::try_from(self.values.len())) {
+                (Some(code), _) => *code,
+                (None, Ok(code)) if self.values.len() < MAX_VALUES => {
+                    *self.values.entry(text.into()).or_insert(code)
+                }
+                (None, _) => OVERFLOW,
+            },
+        };
+        self.codes.push(code);
+    }
+
+    fn is_error(&self) -> bool {
+        matches!(self.path.target, Target::Error | Target::ErrorPattern | Target::ErrorClass)
+    }
+
+    /// Whether values repeat, as a status does and a timestamp does not. Three values are too few to tell.
+    fn is_categorical(&self) -> bool {
+        self.values.len() <= 3 || self.values.len() < self.codes.iter().filter(|code| **code < ABSENT).count()
+    }
+
+    /// A message's value, and the condition that selects it if there is one.
+    fn describe(&self, message: usize, joins: &[Join]) -> (GroupValue, Option<(String, String)>) {
+        let (path, code) = (self.path.text.clone(), self.codes[message]);
+        let value = self.values.iter().find(|(_, it)| **it == code).map(|(text, _)| text.to_string());
+        let (no_row_in, condition) = match (code, self.path.target) {
+            (NO_ROW, Target::Column { join, .. }) => (
+                Some(joins[join].file().to_owned()),
+                Some((format!("{HAS_ROW}.{}", joins[join].name()), "no".to_owned())),
+            ),
+            (NO_ROW | CONFLICT, _) => (None, None),
+            _ => (None, Some((path.clone(), value.clone().unwrap_or_default()))),
+        };
+        (GroupValue { path, value, no_row_in, is_conflict: code == CONFLICT }, condition)
+    }
+}
+
+/// Collects values while messages are read. The default paths are chosen at the end, when their cardinality is known.
+pub(crate) struct Grouper<'a> {
+    columns: Vec<Column>,
+    joins: &'a [Join],
+    is_default: bool,
+    messages: usize,
+}
+
+impl<'a> Grouper<'a> {
+    pub(crate) fn new(by: &[Path], joins: &'a [Join]) -> Self {
+        let columns = match by {
+            [] => default_columns(joins),
+            by => by.iter().map(|path| Column::new(path.clone(), false)).collect(),
+        };
+        Grouper { columns, joins, is_default: by.is_empty(), messages: 0 }
+    }
+
+    pub(crate) fn push(&mut self, fields: &Fields<'_>) {
+        self.messages += 1;
+        self.columns.retain_mut(|column| {
+            column.push(fields.get(&column.path));
+            !column.is_optional || column.values.len() <= FEW_VALUES
+        });
+    }
+
+    /// The groups, and each message's index among them.
+    pub(crate) fn finish(self) -> (Grouping, Vec<usize>) {
+        let mut used: Vec<&Column> = Vec::new();
+        let mut leaders = vec![0; self.messages];
+        for column in &self.columns {
+            let is_redundant = column.is_error() && used.iter().any(|it| it.is_error());
+            if self.is_default && (column.values.is_empty() || is_redundant) {
+                continue;
+            }
+            let (split, groups) = split(&leaders, &column.codes);
+            let is_exact_error = column.path.target == Target::Error;
+            let is_useful = column.is_categorical() || column.is_error() && !is_exact_error;
+            if !column.is_optional || is_useful && groups <= MAX_DEFAULT_GROUPS {
+                leaders = split;
+                used.push(column);
+            }
+        }
+        let mut sizes = vec![0_usize; self.messages];
+        for leader in &leaders {
+            sizes[*leader] += 1;
+        }
+        let is_listed = |at: &usize| sizes[*at] > 0 && used.iter().all(|it| it.codes[*at] != OVERFLOW);
+        let mut largest: Vec<usize> = (0..self.messages).filter(is_listed).collect();
+        largest.sort_by_key(|at| Reverse(sizes[*at]));
+        largest.truncate(if self.is_default { MAX_DEFAULT_GROUPS } else { MAX_VALUES });
+        let mut keys: Vec<_> = largest.iter().map(|leader| self.key(&used, *leader)).collect();
+        let ranks: BTreeMap<usize, usize> = largest.into_iter().zip(0..).collect();
+        let groups: Vec<_> =
+            leaders.into_iter().map(|it| ranks.get(&it).copied().unwrap_or(keys.len())).collect();
+        if groups.contains(&keys.len()) {
+            keys.push(GroupKey::default());
+        }
+        let text = |column: &&Column| column.path.text.clone();
+        let unknown_paths = used.iter().filter(|it| it.values.is_empty()).map(text).collect();
+        (Grouping { by: used.iter().map(text).collect(), unknown_paths, keys }, groups)
+    }
+
+    fn key(&self, columns: &[&Column], message: usize) -> GroupKey {
+        let (values, conditions): (_, Vec<_>) =
+            columns.iter().map(|it| it.describe(message, self.joins)).unzip();
+        let conditions = conditions.into_iter().map(|it| it.map(|(path, value)| (path, [value].into())));
+        GroupKey { values, selector: conditions.collect::<Option<_>>().map(Selector) }
+    }
+}
+
+/// Type, the most exact form of the error that has few values, schema, and evidence columns with few values.
+fn default_columns(joins: &[Join]) -> Vec<Column> {
+    let own = [
+        ("type", false),
+        ("error", true),
+        ("error_pattern", true),
+        ("error_class", false),
+        ("schema", false),
+    ];
+    let mut columns =
+        Vec::from(own.map(|(path, is_optional)| Column::new(Path::of_message(path), is_optional)));
+    for (join, file) in joins.iter().enumerate() {
+        for (column, path) in file.data_columns().take(MAX_JOINED_COLUMNS) {
+            columns.push(Column::new(
+                Path { text: path.to_owned(), target: Target::Column { join, column } },
+                true,
+            ));
+        }
+        if file.paths().is_empty() {
+            let text = format!("{HAS_ROW}.{}", file.name());
+            columns.push(Column::new(Path { text, target: Target::HasRow { join } }, true));
+        }
+    }
+    columns
+}
+
+/// Splits groups by one more column, and counts them. A group is identified by its leader: the index of its first message.
+fn split(leaders: &[usize], codes: &[u16]) -> (Vec<usize>, usize) {
+    let mut groups = BTreeMap::new();
+    let split =
+        leaders.iter().zip(codes).enumerate().map(|(at, key)| *groups.entry(key).or_insert(at)).collect();
+    (split, groups.len())
+}

@@ -1,0 +1,8 @@
+//! Views of a whole analysis: groups, counts, excerpts and tool calls.
+
+pub(crate) mod batch;
+pub(crate) mod excerpt;
+pub(crate) mod grouping;
+pub(crate) mod held;
+pub(crate) mod overview;
+pub(crate) mod tool_call;

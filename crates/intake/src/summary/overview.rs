@@ -1,0 +1,321 @@
+//! An incident at a glance: groups, results by cause, open questions and the choices for the options.
+
+use crate::decide::identity::is_deduplication_id;
+use crate::evidence::path::{body_paths, in_json};
+use crate::evidence::terms::EXPECT_UNMATCHED;
+use crate::summary::batch::most_common;
+use crate::summary::grouping::GroupKey;
+use crate::{
+    Analysis, BlockedGroup, Cause, Effect, FirstDeletion, GroupValue, JoinSummary, Question, Reason, Row,
+    Selector,
+};
+use lifecycle::Gate;
+use serde::Serialize;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// How many groups' samples are searched for paths, and how many paths are offered.
+const MAX_SAMPLES: usize = 20;
+const MAX_PATHS: usize = 100;
+
+/// The summary of all messages, whatever is selected.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "TriageOverview"))]
+#[non_exhaustive]
+pub struct Overview {
+    /// The readable messages.
+    pub total: usize,
+    /// Those that can be redriven.
+    pub redrive: usize,
+    /// Those that lack only the approval.
+    pub ready: usize,
+    /// The paths that define the groups.
+    pub by: Vec<String>,
+    /// The largest first. If there are too many, the last has all remaining messages.
+    pub groups: Vec<MessageGroup>,
+    /// The results: redrives first, and then the most common holds.
+    pub outcomes: Vec<Outcome>,
+    /// Every question that can still change a result, in gate order with approval last.
+    pub questions: Vec<OpenQuestion>,
+    /// The chosen path of the operation ID.
+    pub operation_path: Option<String>,
+    /// The likeliest path among those that survive a redrive.
+    pub likely_operation_path: Option<String>,
+    /// The candidate paths with their message counts, the most common first.
+    pub operation_paths: Vec<(String, usize)>,
+    /// The declared schemas with their message counts, the most common first.
+    pub schemas: Vec<(String, usize)>,
+    /// The source queues with their message counts, the most common first.
+    pub queues: Vec<(String, usize)>,
+    /// Suggestions for `by`.
+    pub paths: Vec<String>,
+    /// How each evidence file matches.
+    pub joins: Vec<JoinSummary>,
+    /// How many messages each rule selects.
+    pub rule_matches: Vec<usize>,
+    /// Likely mistakes in the options.
+    pub notices: Vec<Notice>,
+    /// Why the Body gate passed for the messages that can be redriven or await approval.
+    #[cfg_attr(feature = "types", ts(as = "Vec<(String, usize)>"))]
+    pub body_bases: Vec<(Reason, usize)>,
+    /// When the broker deletes the first held message, if that is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub first_deletion: Option<FirstDeletion>,
+    /// The FIFO message groups that held messages block, if there are any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub blocked_groups: Option<Vec<BlockedGroup>>,
+}
+
+/// Messages with the same values at the grouping paths.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct MessageGroup {
+    /// One value per path; empty for the group of all remaining messages.
+    pub values: Vec<GroupValue>,
+    /// The `where` that selects exactly these messages, if there is one.
+    pub selector: Option<Selector>,
+    /// The messages in the group.
+    pub count: usize,
+    /// Those that can be redriven.
+    pub redrive: usize,
+    /// Those that lack only the approval.
+    pub ready: usize,
+    /// The lowest known age.
+    pub min_age_seconds: Option<i64>,
+    /// The highest known age.
+    pub max_age_seconds: Option<i64>,
+    /// The index of its first row.
+    pub sample: usize,
+    /// The results: redrives first, and then the most common holds.
+    pub outcomes: Vec<Outcome>,
+    /// Whether the cause is stated to be fixed, if that is the same for every message.
+    pub fixed: Option<bool>,
+    /// The stated side effect, if it is the same for every message.
+    pub effect: Option<Effect>,
+}
+
+/// How many messages have one result.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "TriageOutcome"))]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The category.
+    pub cause: Cause,
+    /// The gate that holds them.
+    pub gate: Option<Gate>,
+    /// Why it does.
+    #[cfg_attr(feature = "types", ts(as = "Option<String>"))]
+    pub reason: Option<Reason>,
+    /// The number of messages.
+    pub count: usize,
+}
+
+/// A question whose answer can change a result.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct OpenQuestion {
+    /// What is asked.
+    pub question: Question,
+    /// The term that answers it.
+    pub term: &'static str,
+    /// How many messages wait for the answer.
+    pub count: usize,
+}
+
+/// A likely mistake in the options that does not stop the analysis.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "TriageNotice"))]
+#[non_exhaustive]
+pub struct Notice {
+    /// The kind of notice, such as `unknown_path`, `unmatched_rule` or `unconfirmed_file`.
+    pub code: &'static str,
+    /// The path, the rule's `where` or the file name.
+    pub subject: String,
+}
+
+impl Analysis<'_> {
+    /// Summarizes all rows. The result is not cached.
+    pub fn overview(&self) -> Overview {
+        let (rows, results) = (self.rows(), &self.results);
+        let mut members = vec![Vec::new(); results.grouping.keys.len()];
+        for (index, row) in rows.iter().enumerate() {
+            members[row.group()].push(index);
+        }
+        let groups: Vec<_> =
+            results.grouping.keys.iter().zip(members).map(|(key, it)| self.group(key, &it)).collect();
+        let outcomes = total(groups.iter().flat_map(|group| &group.outcomes).copied());
+        let passing = rows.iter().filter(|row| row.cause() <= Cause::AwaitingApproval);
+        Overview {
+            total: rows.len(),
+            redrive: count(&outcomes, Cause::Redrive),
+            ready: count(&outcomes, Cause::AwaitingApproval),
+            by: results.grouping.by.clone(),
+            questions: questions(rows),
+            operation_path: self.policy().operation.clone(),
+            likely_operation_path: results
+                .likely_operation_path()
+                .map(str::to_owned)
+                .or_else(|| self.id_like_path()),
+            operation_paths: self
+                .operation_paths()
+                .into_iter()
+                .filter(|(it, _)| !is_deduplication_id(it))
+                .collect(),
+            first_deletion: self.first_deletion(),
+            blocked_groups: Some(self.blocked_groups()).filter(|it| !it.is_empty()),
+            schemas: counted(rows.iter().filter_map(Row::schema)),
+            queues: counted(rows.iter().filter_map(|row| row.profile.queue.as_deref())),
+            paths: self.paths(&groups),
+            joins: results.joins.clone(),
+            rule_matches: results.rule_matches.clone(),
+            notices: self.notices(),
+            body_bases: counted(passing.filter_map(|row| row.reason(Gate::Body))),
+            groups,
+            outcomes,
+        }
+    }
+
+    /// Likely mistakes in the options. This does not read the rows.
+    pub fn notices(&self) -> Vec<Notice> {
+        let results = &self.results;
+        let paths: BTreeSet<_> =
+            results.unknown_paths.iter().chain(&results.grouping.unknown_paths).map(String::as_str).collect();
+        let rules = self.terms().rules().iter().zip(&results.rule_matches).filter(|(_, count)| **count == 0);
+        let joins = results.joins.iter();
+        let replaced_id = self.policy().operation.iter().filter(|path| is_deduplication_id(path));
+        let others = (paths.into_iter().map(|path| ("unknown_path", path.to_owned())))
+            .chain(replaced_id.map(|path| ("deduplication_id", path.clone())))
+            .chain(rules.map(|(rule, _)| ("unmatched_rule", rule.selector.to_string())))
+            .chain(
+                joins.clone().filter(|it| it.matched_rows == 0).map(|it| ("unmatched_join", it.file.clone())),
+            )
+            .chain(joins.filter(|it| it.conflicts > 0).map(|it| ("conflicting_rows", it.file.clone())))
+            .filter(|(_, subject)| results.unconfirmed.iter().all(|it| it.subject != *subject))
+            .map(|(code, subject)| Notice { code, subject });
+        results.unconfirmed.iter().chain(&self.settings.notices).cloned().chain(others).collect()
+    }
+
+    /// The evidence files and paths that match no message although a rule depends on them. While there is one, no message
+    /// passes; the term `expect-unmatched` records that it is expected.
+    pub fn unconfirmed(&self) -> &[Notice] {
+        &self.results.unconfirmed
+    }
+
+    /// A body field that is named like an ID, and has mostly distinct values in the first messages.
+    fn id_like_path(&self) -> Option<String> {
+        let samples: Vec<_> =
+            (0..MAX_SAMPLES).filter_map(|index| Some(self.message(index)?.message)).collect();
+        body_paths(samples.first()?).into_iter().find(|path| {
+            let word = path.rsplit(['.', '_', '-']).next().unwrap_or_default();
+            let values = samples.iter().map(|it| in_json(it.body()?.text()?, &path["body".len()..]));
+            (word.ends_with("Id") || ["id", "op", "operation", "uuid"].contains(&word))
+                && values.collect::<Option<BTreeSet<_>>>().is_some_and(|it| it.len() * 2 > samples.len())
+        })
+    }
+
+    fn group(&self, key: &GroupKey, members: &[usize]) -> MessageGroup {
+        let rows = || members.iter().map(|index| &self.rows()[*index]);
+        let ages =
+            || rows().filter_map(Row::created).map(|at| self.now().saturating_sub(at).div_euclid(1_000_000));
+        let outcomes = total(rows().map(|row| {
+            let (gate, reason) = row.deciding().unzip();
+            Outcome { cause: row.cause(), gate, reason, count: 1 }
+        }));
+        MessageGroup {
+            values: key.values.clone(),
+            selector: key.selector.clone(),
+            count: members.len(),
+            redrive: count(&outcomes, Cause::Redrive),
+            ready: count(&outcomes, Cause::AwaitingApproval),
+            min_age_seconds: ages().min(),
+            max_age_seconds: ages().max(),
+            sample: members[0],
+            outcomes,
+            fixed: unanimous(rows().map(|row| row.profile.fixed)),
+            effect: unanimous(rows().map(|row| row.profile.effect)),
+        }
+    }
+
+    fn paths(&self, groups: &[MessageGroup]) -> Vec<String> {
+        let samples = groups.iter().take(MAX_SAMPLES).filter_map(|group| self.message(group.sample));
+        let mut seen = BTreeSet::new();
+        (["type", "error", "schema", "queue"].map(str::to_owned).into_iter())
+            .chain(self.results.grouping.by.iter().cloned())
+            .chain(self.results.joins.iter().flat_map(|join| join.paths.iter().cloned()))
+            .chain(samples.flat_map(|detail| body_paths(&detail.message)))
+            .filter(|path| seen.insert(path.clone()))
+            .take(MAX_PATHS)
+            .collect()
+    }
+}
+
+fn total(outcomes: impl Iterator<Item = Outcome>) -> Vec<Outcome> {
+    let mut totals: Vec<Outcome> = Vec::new();
+    for outcome in outcomes {
+        match totals
+            .iter_mut()
+            .find(|it| (it.cause, it.gate, it.reason) == (outcome.cause, outcome.gate, outcome.reason))
+        {
+            Some(total) => total.count += outcome.count,
+            None => totals.push(outcome),
+        }
+    }
+    totals.sort_by_key(|it| {
+        (it.cause != Cause::Redrive, it.cause != Cause::AwaitingApproval, Reverse(it.count), it.cause)
+    });
+    totals
+}
+
+fn count(outcomes: &[Outcome], cause: Cause) -> usize {
+    outcomes.iter().filter(|it| it.cause == cause).map(|it| it.count).sum()
+}
+
+fn counted<T: Ord + Into<U>, U>(values: impl Iterator<Item = T>) -> Vec<(U, usize)> {
+    most_common(values).into_iter().map(|(value, count)| (value.into(), count as usize)).collect()
+}
+
+fn unanimous<T: PartialEq>(mut values: impl Iterator<Item = Option<T>>) -> Option<T> {
+    values.next()?.filter(|first| values.all(|it| it.as_ref() == Some(first)))
+}
+
+fn questions(rows: &[Row]) -> Vec<OpenQuestion> {
+    let mut counts = BTreeMap::new();
+    for (question, reason) in rows.iter().flat_map(Row::questions) {
+        // `Question` is frozen, so these two share a variant and differ in their term.
+        let term = match reason {
+            Reason::IndependenceUnknown => Some("independent-queues"),
+            Reason::UnmatchedInput => Some(EXPECT_UNMATCHED),
+            _ => None,
+        };
+        *counts.entry((question == Question::Approval, question, term)).or_default() += 1;
+    }
+    let lacks_schema =
+        |row: &Row| row.schema().is_none() && row.questions().any(|(it, _)| it == Question::Schema);
+    let term = |question| match question {
+        Question::Dead => "dead",
+        Question::Approval => "approved",
+        Question::Fix => "fixed",
+        Question::Schema if rows.iter().any(lacks_schema) => "schema-supported",
+        Question::Schema => "supports",
+        Question::Effect => "effect",
+        Question::Creation => "created",
+        Question::TimeToLive => "ttl",
+        Question::Operation => "operation",
+        Question::Encoding => "encoding",
+        Question::Original => "unedited",
+        Question::Redrives => "redrives",
+        Question::RedriveBudget => "budget",
+    };
+    counts
+        .into_iter()
+        .map(|((_, question, own), count)| OpenQuestion {
+            question,
+            term: own.unwrap_or_else(|| term(question)),
+            count,
+        })
+        .collect()
+}
