@@ -1,60 +1,8 @@
-//! The native tests as one program: each file is a module, whose name begins those of its tests.
+//! The native tests that cross crates: the course's vectors, and the data of earlier releases.
 
-// What several of them share.
+#[expect(dead_code, reason = "the exercises' own tests use the rest")]
+#[path = "../../crates/levels/tests/levels/level_files.rs"]
 mod level_files;
-mod pasted;
-mod scenarios;
-mod cron_loop;
-mod sqlite;
-mod postgres;
-mod claim_cost;
 
 mod released;
-mod story;
-mod toy;
 mod vectors;
-mod course_cases;
-mod differences;
-mod view;
-mod session;
-mod operator;
-mod laws;
-mod exhaustive;
-mod walls;
-mod stage;
-mod predict;
-mod note;
-mod agent_accidents;
-mod intake;
-mod exports;
-mod decide;
-mod questions;
-mod decisions;
-mod redrive_ledger;
-mod wrong_redrives;
-mod commands;
-mod settings;
-mod delivery;
-mod agent_runs;
-mod database;
-mod flow;
-mod flow_claims;
-mod flow_theory;
-mod flow_tracks;
-mod crontab;
-mod crontab_files;
-mod crontab_hand;
-mod crontab_week;
-mod crontab_spread;
-mod periodic;
-mod timers;
-mod bulk;
-mod timers_database;
-mod clocks;
-mod workflow;
-mod levels;
-mod crash_levels;
-mod flow_levels;
-mod schedule_levels;
-mod walls_levels;
-mod solution_prefixes;

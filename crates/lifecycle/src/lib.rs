@@ -42,7 +42,7 @@
 //!
 //! # Differences from the course's Python
 //!
-//! Each has a test named after it in `tests/native/differences.rs`.
+//! Each has a test named after it in `crates/lifecycle/tests/lifecycle/differences.rs`.
 //!
 //! - A HELD from `receive_cycle` has a reason too. The answer text for conformance stays `HELD`.
 //! - A body whose `schema_version` is missing or no integer has an unsupported schema. The Python raises.

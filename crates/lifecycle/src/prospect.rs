@@ -2,7 +2,7 @@
 //!
 //! The answers are searched, not listed. Every combination of the controls is tried on a copy, with two positions for
 //! each, as far as a gate can tell them apart. The result is each possible answer with the setting that changes the
-//! fewest controls, and at most one impossible answer. `tests/native/predict.rs` compares it with all of a finer grid.
+//! fewest controls, and at most one impossible answer. `crates/lifecycle/tests/lifecycle/predict.rs` compares it with all of a finer grid.
 
 use crate::action::{Action, Fixture, Move};
 use crate::answer::Answer;

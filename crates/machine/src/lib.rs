@@ -41,7 +41,7 @@
 //! # Decisions
 //!
 //! - **A new model supplies only its rules, link encoding and views.** History, links and check work for every model;
-//!   `tests/native/toy.rs` shows all of it for a model of a few lines.
+//!   `crates/machine/tests/toy.rs` shows all of it for a model of a few lines.
 //! - **A scenario supplies only its settings, scenes, interventions and simulation.** Twins, seeds, links and earlier
 //!   interventions work for every [`Scenario`], so a bug is mended once.
 //! - **The history keeps states, not events.** Events are reported once, when the step runs. Going back shows the state

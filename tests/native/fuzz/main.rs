@@ -1,7 +1,7 @@
 //! Fuzzing of what reads people's files: samples are broken at random, for as many minutes as are given.
 //!
 //! `cargo xtask fuzz 60 letters`. A panic, an input that takes longer than ten seconds, or one that needs more than a multiple of
-//! its size ends the run with a failure; the input is written to `target/fuzz/` and becomes a test. The same number of inputs is
+//! its size ends the run with a failure; the input is written to `target/tmp/fuzz/` and becomes a test. The same number of inputs is
 //! the same run: chance is a seed.
 
 #![expect(
@@ -57,7 +57,7 @@ fn main() {
         eprintln!("Unknown target `{name}`. Use one of: {}.", names.join(", "));
         std::process::exit(1);
     };
-    let found = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/fuzz").join(name);
+    let found = Path::new(env!("CARGO_TARGET_TMPDIR")).join("fuzz").join(name);
     let samples = target.samples();
     assert!(!samples.is_empty(), "every target has a sample");
     let mut chance = Chance(0x9e37_79b9_7f4a_7c15);

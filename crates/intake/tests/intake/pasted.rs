@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 pub(crate) fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("intake")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake")
 }
 
 pub(crate) fn table<T: for<'de> Deserialize<'de>>(file: &str) -> Vec<T> {

@@ -305,7 +305,7 @@ fn a_full_history_says_so_and_stays() {
 
 #[test]
 fn every_prepared_situation_opens_one_move_before_the_answer_it_names() {
-    let file = include_str!("../../web/src/labs/lifecycle/situations.json");
+    let file = include_str!("../../../../web/src/labs/lifecycle/situations.json");
     let situations: Vec<serde_json::Value> = serde_json::from_str(file).unwrap();
     let mut codes = std::collections::BTreeSet::new();
     for situation in &situations {

@@ -2,7 +2,7 @@
 #![expect(clippy::disallowed_methods, reason = "the files are read where they stand")]
 
 use crate::cron_loop::zone;
-use schedule::crontab::{
+use crontab::{
     Clocks, Cron, Crontab, CrontabView, Demand, Extent, FaultCode, Field, FindingCode, MendCode, System,
     Terms,
 };
@@ -11,7 +11,7 @@ use schedule::crontab::{
 const MONDAY: i32 = 20_458;
 
 fn file(name: &str) -> Vec<u8> {
-    std::fs::read(format!("{}/crontabs/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    std::fs::read(format!("{}/../../tests/crontabs/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
 fn read(name: &str) -> Crontab {
@@ -230,7 +230,7 @@ fn eventbridge_counts_weekdays_from_sunday_as_one() {
     assert_eq!((view.system, view.faults.clone()), (System::Eventbridge, vec![]));
     let names: Vec<_> = view.entries.iter().map(|it| &*it.command).collect();
     assert_eq!(names, ["daily-report", "evening", "last", "poll"]);
-    let utc = vec![("UTC".to_owned(), schedule::crontab::Zone::default())];
+    let utc = vec![("UTC".to_owned(), crontab::Zone::default())];
     let clocks = Clocks { others: utc, ..Clocks::default() };
     // The last Friday of January is the 30th; Monday to Friday are 2 to 6.
     let starts = |first_day: i32| {
@@ -324,7 +324,7 @@ fn a_clock_change_is_told_as_before() {
 }
 
 /// The crontab after a spread.
-fn spread(name: &str, minutes: &[u32], max_shift: u32) -> (schedule::crontab::Spread, u32) {
+fn spread(name: &str, minutes: &[u32], max_shift: u32) -> (crontab::Spread, u32) {
     let crontab = read(name);
     let view = crontab.view();
     let demand = |(line, minutes): (u32, u32)| Demand { line, minutes, ..Demand::default() };

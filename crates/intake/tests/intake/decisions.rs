@@ -79,7 +79,7 @@ fn its_own() -> Option<String> {
 }
 
 fn folder() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
+    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests"))
 }
 
 fn rows() -> Vec<Row> {

@@ -1,7 +1,7 @@
 //! A pasted crontab is read as cron reads it: nothing is lost, nothing is run, and a bad line costs only itself.
 
+use crontab::{Clocks, Crontab, Demand, Extent, FaultCode, Field, Refusal, System, Terms, Zone};
 use proptest::prelude::*;
-use schedule::crontab::{Clocks, Crontab, Demand, Extent, FaultCode, Field, Refusal, System, Terms, Zone};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -21,7 +21,7 @@ struct FaultRow {
 const MONDAY: i32 = 20_458;
 
 fn table() -> Table {
-    serde_json::from_str(include_str!("../vectors/crontab.json")).unwrap()
+    serde_json::from_str(include_str!("../../../../tests/vectors/crontab.json")).unwrap()
 }
 
 fn read(text: &str) -> Crontab {

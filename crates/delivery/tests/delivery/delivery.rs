@@ -59,10 +59,11 @@ fn matrix() -> String {
 
 #[test]
 fn the_matrix_is_the_pinned_one() {
-    let pinned = include_str!("../vectors/delivery.txt");
+    let pinned = include_str!("../../../../tests/vectors/delivery.txt");
     let found = matrix();
     if std::env::var_os("PIN").is_some() {
-        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/delivery.txt"), &found).unwrap();
+        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors/delivery.txt"), &found)
+            .unwrap();
     }
     assert_eq!(
         found, pinned,

@@ -50,7 +50,7 @@ struct Arrival {
 }
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("intake/commands")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake/commands")
 }
 
 fn table<T: for<'de> Deserialize<'de>>(file: &str) -> Vec<T> {
@@ -124,7 +124,7 @@ fn every_command_was_run_and_brought_the_bytes_and_what_belongs_to_them() {
     assert!(wrong.is_empty(), "\n{wrong}Run the scripts of tests/intake/commands again.\n");
 }
 
-/// What the scripts run: `cargo test -p conformance --test native commands:: -- --ignored` writes it to the file that `COMMANDS` names.
+/// What the scripts run: `cargo test -p intake --test intake commands:: -- --ignored` writes it to the file that `COMMANDS` names.
 #[test]
 #[ignore = "writes a file for the scripts of tests/intake/commands"]
 fn the_commands_as_a_file() {

@@ -9,7 +9,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("settings")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/settings")
 }
 
 fn cases() -> Vec<(String, Value, Vec<u8>)> {

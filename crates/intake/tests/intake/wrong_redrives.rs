@@ -11,7 +11,7 @@ const TODAY: &str = "2026-03-14T09:00:00Z";
 const OLD: &str = "2026-03-01T09:00:00Z";
 
 fn fixture(name: &str) -> Value {
-    let path = format!("{}/intake/redrives/{name}.json", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../../tests/intake/redrives/{name}.json", env!("CARGO_MANIFEST_DIR"));
     serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap()
 }
 

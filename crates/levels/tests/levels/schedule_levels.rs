@@ -62,14 +62,14 @@ fn each_variant_of_a_choice_is_right_or_hears_why_it_is_not() {
 
 #[test]
 fn every_claim_of_the_course_names_tests_that_are_there() {
-    let (_, table) = include_str!("../CLAIMS.md").split_once("## Schedulers").unwrap();
+    let (_, table) = include_str!("../../../../tests/CLAIMS.md").split_once("## Schedulers").unwrap();
     let tests = [
-        include_str!("periodic.rs"),
-        include_str!("timers.rs"),
-        include_str!("clocks.rs"),
-        include_str!("workflow.rs"),
-        include_str!("crontab_week.rs"),
-        include_str!("crontab_spread.rs"),
+        include_str!("../../../schedule/tests/schedule/periodic.rs"),
+        include_str!("../../../schedule/tests/schedule/timers.rs"),
+        include_str!("../../../schedule/tests/schedule/clocks.rs"),
+        include_str!("../../../schedule/tests/schedule/workflow.rs"),
+        include_str!("../../../crontab/tests/crontab/crontab_week.rs"),
+        include_str!("../../../crontab/tests/crontab/crontab_spread.rs"),
     ];
     let rows: Vec<&str> = table.lines().filter(|line| line.ends_with("` |")).collect();
     assert!(rows.len() >= 14, "{}", rows.len());

@@ -65,7 +65,7 @@ impl Answers {
 }
 
 fn samples() -> Vec<(String, Vec<u8>)> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("intake/samples");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake/samples");
     let mut files: Vec<_> = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     files.sort();
     let is_sample = |path: &&std::path::PathBuf| !path.ends_with("index.json");

@@ -1,8 +1,8 @@
 //! The week of a crontab: it starts what cron starts, clock changes included, and shows where jobs meet.
 
 use crate::cron_loop::{day, starts, zone};
+use crontab::{Clocks, Crontab, Demand, Meeting, Starts, Touched, Zone};
 use proptest::prelude::*;
-use schedule::crontab::{Clocks, Crontab, Demand, Meeting, Starts, Touched, Zone};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -26,7 +26,7 @@ struct Row {
 const MONDAY: i32 = 20_458;
 
 fn table() -> Table {
-    serde_json::from_str(include_str!("../vectors/crontab.json")).unwrap()
+    serde_json::from_str(include_str!("../../../../tests/vectors/crontab.json")).unwrap()
 }
 
 fn read(text: &str) -> Crontab {
@@ -210,6 +210,6 @@ proptest! {
         let view = week.view(1);
         prop_assert_eq!(view.minutes.len(), 10_080);
         prop_assert_eq!(view.minutes.iter().max(), Some(&view.peak.load));
-        prop_assert!(week.spread(&schedule::crontab::Terms::default()).unwrap().after <= view.peak.load);
+        prop_assert!(week.spread(&crontab::Terms::default()).unwrap().after <= view.peak.load);
     }
 }

@@ -1,7 +1,7 @@
 //! A crontab that is spread: the least moves under a bound, told with what stays, and a crontab again.
 
+use crontab::{After, Clocks, Crontab, Demand, Order, Reason, Refusal, Spread, Terms};
 use proptest::prelude::*;
-use schedule::crontab::{After, Clocks, Crontab, Demand, Order, Reason, Refusal, Spread, Terms};
 
 /// Monday, 2026-01-05.
 const MONDAY: i32 = 20_458;
@@ -165,7 +165,7 @@ proptest! {
         let crontab = Crontab::read(text.as_bytes(), false).unwrap();
         // Berlin's clock goes from one hour ahead to two at 01:00 UTC on 2026-03-29, and back on 2026-10-25.
         let offsets = vec![(0, 3_600), (1_774_746_000, 7_200), (1_792_890_000, 3_600)];
-        let clocks = Clocks { home: schedule::crontab::Zone { offsets }, ..Clocks::default() };
+        let clocks = Clocks { home: crontab::Zone { offsets }, ..Clocks::default() };
         let first_day = if is_spring { 20_535 } else { 20_745 };
         let week = crontab.week(first_day, &clocks, &[]).unwrap();
         let spread = week.spread(&Terms { bound, max_shift: 20 }).unwrap();

@@ -112,9 +112,10 @@ fn pinned() -> String {
 fn the_pinned_runs_are_those_of_every_scene_and_of_a_hundred_scenarios() {
     let found = pinned();
     if std::env::var_os("PIN").is_some() {
-        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/runs.json"), &found).unwrap();
+        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors/runs.json"), &found)
+            .unwrap();
     }
-    let pinned = include_str!("../vectors/runs.json");
+    let pinned = include_str!("../../../../tests/vectors/runs.json");
     assert!(
         found == pinned,
         "with PIN=1 the new runs are written; read each changed line before it is accepted"
@@ -256,4 +257,14 @@ fn a_link_that_says_nothing_is_refused() {
     // An intervention that is refused where it stands makes no run.
     let mut session = Session::new(Flow::default());
     assert_eq!(session.open("1.flow.b9~h5"), Err(LinkFault::Broken));
+}
+
+#[test]
+fn ten_thousand_letters_are_those_of_the_flow_lab() {
+    let crossing = flow::CrossingView::shipped().unwrap();
+    assert_eq!(crossing.letters, 10_000);
+    let held: u64 = crossing.held.iter().map(|held| held.count).sum();
+    assert_eq!(held + crossing.redriven, crossing.letters);
+    assert_eq!(crossing.held[0].reason, lifecycle::HoldReason::UnknownEffect);
+    assert_eq!((crossing.redriven, crossing.failed, crossing.done), (9_515, 3_869, 5_646));
 }

@@ -1,10 +1,10 @@
 //! Cron's own loop, lived minute by minute with another crate's reading of schedules: what a crontab's starts are held against.
 
 use cronexpr::MakeTimestamp;
+use crontab::Zone;
 use jiff::Timestamp;
 use jiff::civil::{Date, date};
 use jiff::tz::{TimeZone, TimeZoneDatabase};
-use schedule::crontab::Zone;
 
 /// The number of a day, from 1970-01-01.
 pub(crate) fn day(named: &str) -> i32 {

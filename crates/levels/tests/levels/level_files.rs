@@ -13,7 +13,9 @@ use std::path::{Path, PathBuf};
 pub(crate) const GUIDANCE: &str = "next:";
 
 fn web(place: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../web").join(place)
+    // The tests of released codes include this file from another package.
+    let mut folders = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().map(|folder| folder.join("web"));
+    folders.find(|folder| folder.is_dir()).unwrap().join(place)
 }
 
 /// Every level of a folder of `web/levels` by its name: the file's, without the number that orders it.

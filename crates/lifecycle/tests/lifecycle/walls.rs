@@ -246,13 +246,3 @@ fn a_letter_that_was_held_stays_where_it_met_the_wall() {
     let last = screen.way.last().unwrap();
     assert_eq!((last.is_held, last.lane, last.row), (true, Lane::EffectUnknown, 0));
 }
-
-#[test]
-fn ten_thousand_letters_are_those_of_the_flow_lab() {
-    let crossing = flow::CrossingView::shipped().unwrap();
-    assert_eq!(crossing.letters, 10_000);
-    let held: u64 = crossing.held.iter().map(|held| held.count).sum();
-    assert_eq!(held + crossing.redriven, crossing.letters);
-    assert_eq!(crossing.held[0].reason, lifecycle::HoldReason::UnknownEffect);
-    assert_eq!((crossing.redriven, crossing.failed, crossing.done), (9_515, 3_869, 5_646));
-}

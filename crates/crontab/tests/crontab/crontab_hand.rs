@@ -1,8 +1,6 @@
 //! Jobs of a crontab that a person moves: where they come to stand, what is said when they do not, and the crontab again.
 
-use schedule::crontab::{
-    After, Clocks, Crontab, Demand, Held, Obstacle, Order, Refusal, Shift, Spread, Terms,
-};
+use crontab::{After, Clocks, Crontab, Demand, Held, Obstacle, Order, Refusal, Shift, Spread, Terms};
 
 /// Monday, 2026-01-05.
 const MONDAY: i32 = 20_458;
@@ -131,7 +129,7 @@ fn a_file_in_columns_stays_in_columns() {
 
 #[test]
 fn a_spread_made_by_hand_is_the_same_crontab() {
-    let text = include_str!("../crontabs/33-pollers-and-nightly.cron");
+    let text = include_str!("../../../../tests/crontabs/33-pollers-and-nightly.cron");
     let crontab = Crontab::read(text.as_bytes(), false).unwrap();
     let week = crontab.week(MONDAY, &Clocks::default(), &[]).unwrap();
     let spread = week.spread(&Terms { bound: 7, max_shift: 90 }).unwrap();

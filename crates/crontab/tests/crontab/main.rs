@@ -1,0 +1,8 @@
+//! The tests of `crontab` as one program, which links faster than one per file.
+
+mod cron_loop;
+mod crontab;
+mod crontab_files;
+mod crontab_hand;
+mod crontab_spread;
+mod crontab_week;

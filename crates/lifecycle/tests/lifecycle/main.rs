@@ -1,0 +1,14 @@
+//! The tests of `lifecycle` as one program, which links faster than one per file.
+
+mod agent_accidents;
+mod course_cases;
+mod differences;
+mod exhaustive;
+mod laws;
+mod note;
+mod operator;
+mod predict;
+mod session;
+mod story;
+mod view;
+mod walls;

@@ -1,0 +1,7 @@
+//! The tests of `schedule` as one program, which links faster than one per file.
+
+mod bulk;
+mod clocks;
+mod periodic;
+mod timers;
+mod workflow;
