@@ -1,0 +1,13 @@
+# The pinned Rust and Node.js versions of every workflow, with their caches.
+name: Toolchain
+description: Installs Rust and Node.js, and restores their caches
+runs:
+  using: composite
+  steps:
+    - run: rustup toolchain install 1.95.0 --profile minimal --component clippy,rustfmt && rustup default 1.95.0
+      shell: bash
+    - uses: Swatinem/rust-cache@v2
+    - uses: actions/setup-node@v4
+      with:
+        node-version: 20
+        cache: npm

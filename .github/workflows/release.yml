@@ -1,0 +1,47 @@
+# Publishes a release for a version tag: the site, the packages, and the CLI for Linux, macOS and Windows.
+name: Release
+on:
+  push:
+    tags: ['v*']
+permissions:
+  contents: read
+jobs:
+  build:
+    strategy:
+      matrix:
+        include:
+          # An older glibc lets the binary run on more systems. This job also builds what is the same on every platform.
+          - { os: ubuntu-22.04, options: '' }
+          - { os: macos-14, options: --cli }
+          - { os: windows-2022, options: --cli }
+    runs-on: ${{ matrix.os }}
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/toolchain
+      - name: Check that the tag is the version
+        run: grep -q "^version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
+      - run: cargo xtask dist ${{ matrix.options }}
+        env:
+          DLQ_LAB_SITE: ${{ vars.DLQ_LAB_SITE }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.os }}
+          path: dist/release
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+      - name: Join the checksums and publish
+        run: |
+          cat -- */SHA256SUMS | sort -k 2 > SHA256SUMS
+          mv -- */dlq-lab-* .
+          sha256sum --check SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes dlq-lab-* SHA256SUMS
+        env:
+          GH_TOKEN: ${{ github.token }}
