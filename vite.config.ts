@@ -54,7 +54,7 @@ const common: UserConfig = {
   root: path('web'),
   base: './',
   clearScreen: false,
-  resolve: { alias: { bindings: bindings(root) } },
+  resolve: { alias: { bindings: bindings } },
   define: { FORM: 'undefined' },
 };
 

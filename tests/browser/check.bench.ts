@@ -1,11 +1,9 @@
 // The exhaustive check in Node and in Chromium beside the native one, of one model in one run. Results are asserted, times only printed.
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { nativeNumbers, numbersIn, sized } from './benchmark.ts';
 import { expect, test } from './lab.ts';
 import { checkTexts } from './words.ts';
-
-const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
+import { target } from '../../web/build/target.ts';
 
 const words = checkTexts.en;
 
@@ -15,8 +13,8 @@ const bounds = sized({ receives: 10, redrives: 5, ttl: 60 }, { receives: 2, redr
 const WIDE = `p${bounds.receives}-${bounds.redrives}-${bounds.ttl}~vaq`;
 
 async function inNode(states: number): Promise<number> {
-  const { initSync, CheckLab } = await import(path('../../target/bindings/check.js'));
-  initSync({ module: readFileSync(path('../../target/bindings/check_bg.wasm')) });
+  const { initSync, CheckLab } = await import(`${target}/bindings/check.js`);
+  initSync({ module: readFileSync(`${target}/bindings/check_bg.wasm`) });
   let best = 0;
   for (let round = 0; round < sized(3, 1); round++) {
     const check = new CheckLab(WIDE);

@@ -6,13 +6,14 @@ import { expect, test } from '@playwright/test';
 import type { Decision, Record, Summary } from '../../web/src/engine/types/intake.ts';
 import { type PeriodicView, scenes } from '../../web/src/engine/types/periodic.ts';
 import { ledTwice } from '../../web/src/labs/periodic/day-events.ts';
+import { target } from '../../web/build/target.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
 
 /** A module of the core, without a page. */
 async function core(name: string) {
-  const module = await import(path(`../../target/bindings/${name}.js`));
-  module.initSync({ module: readFileSync(path(`../../target/bindings/${name}_bg.wasm`)) });
+  const module = await import(`${target}/bindings/${name}.js`);
+  module.initSync({ module: readFileSync(`${target}/bindings/${name}_bg.wasm`) });
   return module;
 }
 

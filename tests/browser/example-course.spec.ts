@@ -11,6 +11,7 @@ import handler from 'serve-handler';
 import { order } from '../../web/src/site/structure.ts';
 import { texts } from '../../web/src/text/language.ts';
 import { launchFirefox, withoutFirefox } from './firefox.ts';
+import { archive } from './installed-package.ts';
 import { launchWebKit, withoutWebKit } from './webkit.ts';
 import { deliveryTexts, labWords, storiesOf, timersTexts, wallsTexts } from './words.ts';
 
@@ -29,15 +30,7 @@ test.beforeAll(async () => {
   cpSync(source, project, { recursive: true, filter: (path) => !/\/(node_modules|public|cache|dist)$/.test(path) });
   cpSync(`${root}dist/site`, `${project}/docs/public/lab`, { recursive: true });
   const npm = (...args: string[]) => promisify(execFile)('npm', args, { cwd: project });
-  await npm(
-    'install',
-    '--include=dev',
-    '--no-save',
-    '--prefer-offline',
-    '--ignore-scripts',
-    '--no-audit',
-    `${root}target/pack/dlq-lab-0.1.0.tgz`,
-  );
+  await npm('install', '--include=dev', '--no-save', '--prefer-offline', '--ignore-scripts', '--no-audit', archive);
   await npm('run', 'build', '--', '--base', '/course/', '--outDir', `${project}/host/course`);
   // A static host without CORS headers.
   server = createServer((request, response) => handler(request, response, { public: `${project}/host`, cleanUrls: false }));

@@ -1,13 +1,11 @@
 // The flows' simulation beside the same M/M/8 with failures and backoff by hand and by a library, in one run. Results are asserted, times only printed.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { fileURLToPath } from 'node:url';
 import { nativeNumbers, sized } from './benchmark.ts';
 import { byHand, bySimJs, type Counted, type SimJs } from './flow-peers.ts';
 import { expect, test, whole } from './lab.ts';
 import { flowTexts } from './words.ts';
-
-const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
+import { target } from '../../web/build/target.ts';
 
 /** 800 messages a second, eight workers of 8 ms, a tenth of the tries fails, five tries, waits from a second on with full jitter. */
 const link = (seconds: number) => `1.flow....guarantees~1~l${seconds * 1000}~r48000~w8~s8000~ss1~f100000~t1000~j2~n5`;
@@ -53,8 +51,8 @@ function simjs(): SimJs {
 
 test('the flows in wasm beside the native core, a heap by hand and simjs; the page meanwhile', async ({ page }) => {
   test.setTimeout(600_000);
-  const { initSync, FlowLab } = await import(path('../../target/bindings/flow.js'));
-  initSync({ module: readFileSync(path('../../target/bindings/flow_bg.wasm')) });
+  const { initSync, FlowLab } = await import(`${target}/bindings/flow.js`);
+  initSync({ module: readFileSync(`${target}/bindings/flow_bg.wasm`) });
   /** Runs the first worlds of a link in Node: their events in total, and the digest of each. */
   const inNode = (link: string, worlds: number) => {
     const lab = new FlowLab();

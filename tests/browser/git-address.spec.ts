@@ -1,7 +1,7 @@
 // The package from a git address: what npm makes of the checkout is what the build has written into dist/package.
 //
 // A real install compiles the core from scratch, so that test is opt-in. The others test prepare.js under npm with the built package and
-// a stubbed cargo. The real build runs in `npm pack`, whose archive package.spec.ts installs.
+// a stubbed cargo. package.spec.ts installs the archive of the real build.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -81,20 +81,11 @@ test('who works on the lab installs its tools without a build, and packs it with
   expect(modified()).toBe('');
 });
 
-test('a linked checkout keeps its docs, and an interrupted pack loses neither the docs nor an edit', () => {
+test('no tracked file changes while a checkout is linked or packed', () => {
   const prepare = (command: string, ...args: string[]) =>
     spawnSync(process.execPath, ['web/package/prepare.js', ...args], { cwd: checkout, encoding: 'utf8', env: { ...env(), npm_command: command } });
-  const readme = `${checkout}/README.md`;
-  expect(prepare('link').status).toBe(0);
-  expect(modified()).toBe('');
-  expect([prepare('pack').status, prepare('pack').status]).toEqual([0, 0]);
-  expect(modified()).toContain('README.md');
-  writeFileSync(readme, 'An edit');
-  expect(prepare('pack', '--undo')).toMatchObject({ status: 1, stderr: expect.stringContaining('README.md changed during a pack') });
-  expect(readFileSync(readme, 'utf8')).toBe('An edit');
-  cpSync(`${checkout}/.pack-backup/original/README.md`, readme);
+  for (const command of ['link', 'pack']) expect([prepare(command).status, modified()]).toEqual([0, '']);
   expect(prepare('pack', '--undo').status).toBe(0);
-  expect(modified()).toBe('');
 });
 
 test('without Rust it says what it needs', () => {

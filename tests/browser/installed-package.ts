@@ -2,14 +2,14 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
+import { target } from '../../web/build/target.ts';
 import { type Elsewhere, expect, page as hostPage, leadToSuccess } from './elsewhere.ts';
 
 const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { version: string };
 
-/** What `npm pack` made of the checkout; `cargo xtask test` runs it before the page tests. */
-export const archive = fileURLToPath(new URL(`../../target/pack/dlq-lab-${version}.tgz`, import.meta.url));
+/** What `npm pack` made of the built package; `cargo xtask test --all` runs it before the page tests. */
+export const archive = `${target}/pack/dlq-lab-${version}.tgz`;
 
 /** The contents of every file in a folder, by relative path. */
 export const files = (folder: string): Record<string, string> =>

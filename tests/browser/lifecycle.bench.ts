@@ -1,11 +1,10 @@
 // Speeds of the window and of the page. Results are asserted, times only printed.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { sized } from './benchmark.ts';
 import { expect, test } from './lab.ts';
 
-const window = (file: string) => fileURLToPath(new URL(`../../target/bindings/${file}`, import.meta.url));
+const window = (file: string) => `${target}/bindings/${file}`;
 
 const spread = (times: number[]) => {
   const sorted = [...times].sort((a, b) => a - b);
@@ -72,6 +71,7 @@ for _ in range(10):
     best = min(best, time.perf_counter() - start)
 print(best * 1000)
 `;
+import { target } from '../../web/build/target.ts';
 
 test('from action to paint, on a processor slowed four times', async ({ lab }) => {
   const { page } = lab;

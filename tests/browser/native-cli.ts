@@ -1,8 +1,8 @@
 // Runs the native `dlq-lab` that the native tests built.
 import { spawnSync } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
+import { target } from '../../web/build/target.ts';
 
-const program = fileURLToPath(new URL('../../target/debug/dlq-lab', import.meta.url));
+const program = `${target}/debug/dlq-lab`;
 
 export function nativeCli(args: string[], options: { input?: string | Uint8Array; cwd?: string } = {}) {
   const result = spawnSync(program, args, { ...options, encoding: 'utf8', maxBuffer: 1 << 28 });

@@ -3,6 +3,8 @@ import { availableParallelism } from 'node:os';
 import { defineConfig, devices } from '@playwright/test';
 
 const port = Number(process.env['DLQ_LAB_PORT'] ?? 4173);
+// The journey runs on the development server, and the others on the built site.
+const server = process.env['DLQ_LAB_PROJECT'] === 'journey' ? 'dev' : 'preview';
 const chromium = process.env['CHROMIUM'];
 
 export default defineConfig({
@@ -25,11 +27,12 @@ export default defineConfig({
     launchOptions: chromium ? { executablePath: chromium } : {},
   },
   projects: [
+    { name: 'journey', testMatch: '*.journey.ts' },
     { name: 'page', testMatch: '*.spec.ts' },
     { name: 'bench', testMatch: '*.bench.ts' },
   ],
   webServer: {
-    command: `npx vite preview --host 127.0.0.1 --port ${port} --strictPort --logLevel warn`,
+    command: `npx vite ${server} --host 127.0.0.1 --port ${port} --strictPort --logLevel warn`,
     cwd: '../..',
     port,
     reuseExistingServer: false,

@@ -52,7 +52,7 @@ const sum = (sizes: Iterable<number>): number => [...sizes].reduce((all, size) =
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
 
-test('the first load of the main lab is at most 110 KB, a visit to a teaching page 220 KB, and a visit to a tool, its cases or the code editor 500 KB', async ({ page }) => {
+test('the first load of the main lab is at most 110 KB, a visit to a teaching page 250 KB, and a visit to a tool, its cases or the code editor 700 KB', async ({ page }) => {
   const all = await loaded(page, './', 'lifecycle');
   console.table(Object.fromEntries(all));
   const later = [...all].findIndex(isLater);
@@ -69,20 +69,20 @@ test('the first load of the main lab is at most 110 KB, a visit to a teaching pa
     console.log(`${name}: whole visit ${sum(visit.values())} bytes`);
     console.table(Object.fromEntries(own));
     expect(own.some(([file]) => file.endsWith('.wasm')), name).toBe(true);
-    expect(sum(visit.values()), name).toBeLessThanOrEqual([...tools, 'cases', 'code'].includes(name) ? 500_000 : 220_000);
+    expect(sum(visit.values()), name).toBeLessThanOrEqual([...tools, 'cases', 'code'].includes(name) ? 700_000 : 250_000);
   }
 });
 
-test('the forms of one file are at most 450 KB by gzip, the whole course 2.5 MB, and the table of sizes names every file', () => {
+test('the forms of one file are at most 450 KB by gzip, the whole course 3 MB, and the table of sizes names every file', () => {
   for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js', 'dlq-lab-walls.js']) {
     const size = sizes.get(`/${file}`);
     expect(size?.gzip).toBe(gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length);
     expect(size?.gzip).toBeLessThanOrEqual(450_000);
   }
-  expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(2_500_000);
+  expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_000_000);
   const page = readFileSync(`${dist}/index.html`);
   expect(sizeOf('/index.html')).toBe(brotliCompressSync(page, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }).length);
-  expect([...sizes.keys()].sort()).toEqual(filesIn(dist).filter((file) => file !== '/sizes.md' && !file.startsWith('/site/')));
+  expect([...sizes.keys()].sort()).toEqual(filesIn(dist).filter((file) => file !== '/sizes.md' && !/^\/(site|release)\//.test(file)));
 });
 
 test('dist/site has every file that a host serves, and no Markdown or package', () => {

@@ -1,12 +1,10 @@
 // Timers by the million: each store in Node and in the page, beside the native one, in one run. Results are asserted, times only printed.
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import type { Kind as StoreKind, Tally } from '../../web/src/engine/types/bulk.ts';
 import { nativeNumbers, numbersIn, sized } from './benchmark.ts';
 import { expect, test, whole } from './lab.ts';
 import { timersTexts } from './words.ts';
-
-const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
+import { target } from '../../web/build/target.ts';
 
 const counts = sized([1_000_000, 10_000_000], [100_000]);
 
@@ -23,8 +21,8 @@ test('a bucket calendar beside a heap and a wheel, natively, in Node and in the 
   /** For one count, every store fires the same timers in the same order, in Node and in the page. */
   const digests = new Set<string>();
 
-  const { initSync, BulkLab } = await import(path('../../target/bindings/timers.js'));
-  initSync({ module: readFileSync(path('../../target/bindings/timers_bg.wasm')) });
+  const { initSync, BulkLab } = await import(`${target}/bindings/timers.js`);
+  initSync({ module: readFileSync(`${target}/bindings/timers_bg.wasm`) });
   const inNode = (store: number, count: number): number => {
     const start = performance.now();
     const lab = new BulkLab(store, String(count));

@@ -1,6 +1,7 @@
 // Builds rustdoc JSON for the library crates, and types the parts of that format which the guard reads.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { target as targetDirectory } from '../../web/build/target.ts';
 
 /** The `format_version` that these types describe. In an enum such as `Type`, exactly one property is present. */
 const FORMAT = 57;
@@ -117,7 +118,7 @@ export function documentWorkspace(root: string): Crate[] {
     }
   }
   // Build scripts rerun when RUSTC_BOOTSTRAP changes, which would invalidate every other build in a shared target directory.
-  const target = `${root}/target/api`;
+  const target = `${targetDirectory}/api`;
   const selected = [...libraries].map(({ name }) => `--package=${name}`);
   cargo('doc', '--quiet', '--lib', '--no-deps', '--no-default-features', '--target-dir', target, ...selected);
   return [...libraries].map(({ name, features }) => readCrate(`${target}/doc/${name.replaceAll('-', '_')}.json`, Object.keys(features)));

@@ -70,7 +70,8 @@ def isolated_environment() -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def cli() -> Path:
-    path = Path(os.environ.get("DLQ_LAB_BIN", ROOT / "target/debug/dlq-lab")).absolute()
+    target = ROOT / os.environ.get("CARGO_TARGET_DIR", "target")
+    path = Path(os.environ.get("DLQ_LAB_BIN", target / "debug/dlq-lab")).absolute()
     require(path.exists(), "Run cargo build -p dlq-lab, or set DLQ_LAB_BIN")
     return path
 

@@ -17,6 +17,7 @@ fn every_canonical_body_agrees() {
     assert_eq!(report.total, 500);
 }
 
+#[cfg(feature = "all")]
 #[wasm_bindgen_test]
 fn every_link_shows_what_it_shows_natively() {
     let report = conformance::check(include_str!("../vectors/moments.json")).unwrap();
@@ -24,6 +25,7 @@ fn every_link_shows_what_it_shows_natively() {
     assert_eq!(report.total, 22);
 }
 
+#[cfg(feature = "all")]
 #[wasm_bindgen_test]
 fn every_run_has_the_figures_that_it_has_natively() {
     let report = conformance::check(include_str!("../vectors/runs.json")).unwrap();
@@ -31,6 +33,7 @@ fn every_run_has_the_figures_that_it_has_natively() {
     assert_eq!(report.total, 133);
 }
 
+#[cfg(feature = "all")]
 #[wasm_bindgen_test]
 fn every_check_finds_what_it_finds_natively() {
     let report = conformance::check(include_str!("../vectors/checks.json")).unwrap();
@@ -38,6 +41,7 @@ fn every_check_finds_what_it_finds_natively() {
     assert_eq!(report.total, 28);
 }
 
+#[cfg(feature = "all")]
 #[wasm_bindgen_test]
 fn every_run_of_the_schedules_comes_to_what_it_comes_to_natively() {
     for matrix in conformance::matrices() {

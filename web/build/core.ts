@@ -2,14 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { build, type Plugin } from 'vite';
+import { target } from './target.ts';
 
 /** The folder of the core's modules, each a `NAME.js` with its `NAME_bg.wasm`. */
-export const bindings = (root: string): string => `${root}/target/bindings`;
+export const bindings = `${target}/bindings`;
 
 /** The sources `core:NAME` of the core's modules, and `core:LAB/NAME-worker` of its workers; `root` is the checkout. */
 export function core(root: string, isCarried: boolean): Plugin {
   const source = (name: string): string | Promise<string> => {
-    if (name.endsWith('.base64')) return packed(`${bindings(root)}/${name.replace('.base64', '_bg.wasm')}`);
+    if (name.endsWith('.base64')) return packed(`${bindings}/${name.replace('.base64', '_bg.wasm')}`);
     if (name.endsWith('-worker')) return isCarried ? carriedWorker(root, name) : address(`/src/labs/${name}.ts?worker&url`);
     return isCarried ? carried(name) : address(`bindings/${name}_bg.wasm?url`);
   };
@@ -51,7 +52,7 @@ async function carriedWorker(root: string, name: string): Promise<string> {
     root: `${root}/web`,
     logLevel: 'warn',
     plugins: [prepended, core(root, true)],
-    resolve: { alias: { bindings: bindings(root) } },
+    resolve: { alias: { bindings: bindings } },
     // A classic script: a page opened from a disk may start no other.
     build: { write: false, rollupOptions: { input: `${root}/web/src/labs/${name}.ts`, output: { format: 'iife' } } },
   });

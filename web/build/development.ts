@@ -9,26 +9,27 @@ import type { Plugin, UserConfig } from 'vite';
 import { address } from './core.ts';
 import { formsTold } from './forms.ts';
 import { pages } from './pages.ts';
+import { target } from './target.ts';
 
 /** Where `cargo xtask serve` puts both modules. */
-const folder = (root: string): string => `${root}/target/serve`;
+const folder = `${target}/serve`;
 
 /** The module of the first page. */
 const FIRST = 'lifecycle';
 
 /** The wasm of the module that has what is asked for. */
-const core = (root: string): Plugin => ({
+const core = (): Plugin => ({
   name: 'core-in-development',
   enforce: 'pre',
   resolveId: (id) => (id.startsWith('core:') ? `\0${id}` : undefined),
   load(id) {
     if (!id.startsWith('\0core:')) return undefined;
     const name = id.slice('\0core:'.length);
-    return address(name.endsWith('-worker') ? `/src/labs/${name}.ts?worker&url` : `${folder(root)}/${name === FIRST ? FIRST : 'every'}_bg.wasm?url`);
+    return address(name.endsWith('-worker') ? `/src/labs/${name}.ts?worker&url` : `${folder}/${name === FIRST ? FIRST : 'every'}_bg.wasm?url`);
   },
   configureServer({ watcher, ws }) {
     // The last file of a module that is put in place.
-    const modules = [FIRST, 'every'].map((name) => `${folder(root)}/${name}.js`);
+    const modules = [FIRST, 'every'].map((name) => `${folder}/${name}.js`);
     watcher.add(modules);
     const reload = (file: string) => modules.includes(file) && ws.send({ type: 'full-reload' });
     watcher.on('add', reload).on('change', reload);
@@ -48,7 +49,7 @@ function pageServer(root: string): Plugin {
         const html = page(`${web}${file}`)?.replace(/<meta\s+http-equiv="Content-Security-Policy"[^>]*>/, '').replace(/<link vite-ignore rel="manifest"[^>]*>/, '');
         if (!html) return next();
         // Its core is still being compiled.
-        while (file !== '/index.html' && !existsSync(`${folder(root)}/every.js`)) await setTimeout(200);
+        while (file !== '/index.html' && !existsSync(`${folder}/every.js`)) await setTimeout(200);
         response.setHeader('Content-Type', 'text/html; charset=utf-8');
         response.end(await server.transformIndexHtml(file, html));
       });
@@ -61,13 +62,13 @@ export const development = (root: string, common: UserConfig): UserConfig => ({
   appType: 'custom',
   resolve: {
     alias: [
-      { find: `bindings/${FIRST}.js`, replacement: `${folder(root)}/${FIRST}.js` },
-      { find: /^bindings\/.*/, replacement: `${folder(root)}/every.js` },
+      { find: `bindings/${FIRST}.js`, replacement: `${folder}/${FIRST}.js` },
+      { find: /^bindings\/.*/, replacement: `${folder}/every.js` },
     ],
   },
-  plugins: [core(root), pageServer(root), formsTold('./', undefined), ...(common.plugins ?? [])],
+  plugins: [core(), pageServer(root), formsTold('./', undefined), ...(common.plugins ?? [])],
   // The page's libraries are modules as they are: none needs preparing, and none loads the page again when it is found.
   optimizeDeps: { noDiscovery: true, include: [] },
-  server: { fs: { allow: [root] } },
-  worker: { format: 'es', plugins: () => [core(root)] },
+  server: { fs: { allow: [root, folder] } },
+  worker: { format: 'es', plugins: () => [core()] },
 });

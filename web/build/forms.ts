@@ -17,18 +17,19 @@ import { labOutline } from './outline.ts';
 import { writePackage } from './package.ts';
 import { writeScorm } from './scorm.ts';
 import { writeSizes } from './sizes.ts';
+import { target as targetDirectory } from './target.ts';
 
 /** Where the forms are built to; the site's build takes them from there. */
-const built = (root: string) => `${root}/target/forms`;
+const built = `${targetDirectory}/forms`;
 
 /** The modules that `forms` stands for; the check's is made to be fast, and runs in a worker. */
 const inOne = ['lifecycle', 'levels', 'delivery', 'crash_levels'];
 
 /** What is asked for, by where it is found. */
-const oneModule = (root: string): Record<string, string> =>
+const oneModule = (): Record<string, string> =>
   Object.fromEntries(
     inOne.flatMap((module) => [
-      [`bindings/${module}.js`, `${bindings(root)}/forms.js`],
+      [`bindings/${module}.js`, `${bindings}/forms.js`],
       [`core:${module}`, 'core:forms'],
     ]),
   );
@@ -68,9 +69,9 @@ export function forms(root: string, { plugins = [], resolve, ...common }: UserCo
     publicDir: false,
     plugins: [core(root, true), labOutline(), formsTold('./', undefined), ownSizes, ...plugins, assemble(root)],
     define: { 'import.meta.url': 'FORM.url' },
-    resolve: { alias: { ...oneModule(root), ...(resolve?.alias as Record<string, string>) } },
+    resolve: { alias: { ...oneModule(), ...(resolve?.alias as Record<string, string>) } },
     build: {
-      outDir: built(root),
+      outDir: built,
       emptyOutDir: true,
       target,
       modulePreload: false,
@@ -92,7 +93,7 @@ export function forms(root: string, { plugins = [], resolve, ...common }: UserCo
 
 /** The build of the core without a page, which completes the package. Each machine is a file that is loaded when it is first used. */
 export function engine(root: string, { plugins = [], ...common }: UserConfig, target: string[]): UserConfig {
-  const folder = `${built(root)}/package`;
+  const folder = `${built}/package`;
   const closeBundle = () => {
     writePackage(root, folder);
     rmSync(`${root}/dist/package`, { recursive: true, force: true });
@@ -147,13 +148,13 @@ export function besideSite(root: string): Plugin[] {
   const place: Plugin = {
     name: 'beside-site',
     async closeBundle() {
-      if (existsSync(built(root))) {
-        cpSync(built(root), `${root}/dist`, { recursive: true });
+      if (existsSync(built)) {
+        cpSync(built, `${root}/dist`, { recursive: true });
         writeScorm(root, `${root}/dist`);
       }
       await writeSizes(`${root}/dist`);
       writeSiteFolder(`${root}/dist`);
     },
   };
-  return [formsTold('../', `${built(root)}/dlq-lab.js`), place];
+  return [formsTold('../', `${built}/dlq-lab.js`), place];
 }

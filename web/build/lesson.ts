@@ -23,6 +23,7 @@ import { byLanguage, type Language, languages, texts } from '../src/text/languag
 import { tokens } from '../src/tokens.ts';
 import { still } from './still.ts';
 import { wallFigure } from './walls.ts';
+import { target } from './target.ts';
 
 const links = new Map(situations.map(({ name, link }) => [name, link]));
 
@@ -64,8 +65,8 @@ const modules = ['bindings', 'serve'];
 let asked: Core | undefined;
 
 /** The core, once it is compiled: the development server shows pages before that. */
-function core(web: string): Core | undefined {
-  const file = modules.map((folder) => `${web}/../target/${folder}/lifecycle`).find((file) => existsSync(`${file}.js`) && existsSync(`${file}_bg.wasm`));
+function core(): Core | undefined {
+  const file = modules.map((folder) => `${target}/${folder}/lifecycle`).find((file) => existsSync(`${file}.js`) && existsSync(`${file}_bg.wasm`));
   if (asked || !file) return asked;
   const { initSync, LifecycleLab } = createRequire(import.meta.url)(`${file}.js`);
   initSync({ module: readFileSync(`${file}_bg.wasm`) });
@@ -89,7 +90,7 @@ function unguarded(value: unknown): unknown {
 
 /** The state diagram with the message in READY. */
 function stillDiagram(web: string, language: Language): string {
-  const screen = core(web)?.run(START, '');
+  const screen = core()?.run(START, '');
   const picture = screen && stateDiagram(screen, texts[language], labWords[language], figureWords(web, language));
   return `<figure class="state-diagram" aria-label="${texts[language].lab.title}">${still(unguarded(picture))}</figure>`;
 }
@@ -99,7 +100,7 @@ function stillFigure(web: string, named: string, language: Language): string {
   const name = figureNames.find((name) => name === named);
   if (!name) throw new Error(`the lesson shows ${named}, which is no figure`);
   const words = figureWords(web, language);
-  const answers = core(web);
+  const answers = core();
   const first = firstOf(name);
   const picture = answers ? still(figure(name, first, (link) => momentOf(answers, name, link), words)) : '';
   return `<figure data-figure="${name}" aria-label="${words.names[name]}">${picture}</figure>`;
@@ -135,7 +136,7 @@ function render(web: string, markdown: string, language: Language, addresses: Ad
       code({ text, lang }) {
         if (lang === 'lab') return lab(text, language);
         if (lang === 'figure') return text === 'states' ? stillDiagram(web, language) : stillFigure(web, text, language);
-        if (lang === 'walls') return wallFigure(web, language);
+        if (lang === 'walls') return wallFigure(language);
         return `<pre tabindex="0">${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</pre>`;
       },
     },

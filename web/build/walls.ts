@@ -9,6 +9,7 @@ import { words as en } from '../src/labs/walls/words.en.ts';
 import { words as th } from '../src/labs/walls/words.th.ts';
 import type { Language } from '../src/text/language.ts';
 import { tokens } from '../src/tokens.ts';
+import { target } from './target.ts';
 
 const texts: Record<Language, WallsText> = { en, th };
 
@@ -33,8 +34,8 @@ interface Frames {
 }
 
 /** A class of the core, from the module that ships, or from that of the development server; none before either is compiled. */
-function classOf<Class>(web: string, module: string, name: string): Class | undefined {
-  const file = [`bindings/${module}`, 'serve/every'].map((file) => `${web}/../target/${file}`).find((file) => existsSync(`${file}.js`) && existsSync(`${file}_bg.wasm`));
+function classOf<Class>(module: string, name: string): Class | undefined {
+  const file = [`bindings/${module}`, 'serve/every'].map((file) => `${target}/${file}`).find((file) => existsSync(`${file}.js`) && existsSync(`${file}_bg.wasm`));
   if (!file) return undefined;
   const glue = createRequire(import.meta.url)(`${file}.js`);
   glue.initSync({ module: readFileSync(`${file}_bg.wasm`) });
@@ -53,9 +54,9 @@ function colours(theme: 0 | 1): Float32Array {
 }
 
 /** The pictures with what is said of them, one below the other. */
-export function wallFigure(web: string, language: Language): string {
-  const Walls = classOf<new () => Lab>(web, 'walls', 'WallsLab');
-  const Frames = classOf<new (width: number, height: number) => Frames>(web, 'frames', 'Frames');
+export function wallFigure(language: Language): string {
+  const Walls = classOf<new () => Lab>('walls', 'WallsLab');
+  const Frames = classOf<new (width: number, height: number) => Frames>('frames', 'Frames');
   if (!Walls || !Frames) return '';
   const words = texts[language];
   const pictures = moments.map(({ link, act }) => {

@@ -2,7 +2,7 @@
 //
 // npm runs this after `npm install` in a checkout as well. There it does nothing: whoever works on the lab builds what they need.
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { relative } from 'node:path';
 
 const built = 'dist/package';
@@ -16,36 +16,10 @@ function isOwnInstall() {
   return /^(ci|install)/.test(npm_command) && !npm_config_global && !relative(process.cwd(), INIT_CWD).startsWith('..');
 }
 
-/** Holds the checkout's docs while the package's versions replace them: npm packs only what is in the checkout. */
-const backup = '.pack-backup';
+/** npm's own clone of a git address. Only there may the package's docs replace the checkout's, which git tracks. */
+const isTemporaryClone = () => /_cacache[\\/]tmp[\\/]/.test(process.cwd());
 
-const markdownFiles = (folder) => (existsSync(folder) ? readdirSync(folder, { recursive: true }) : []).filter((name) => name.endsWith('.md'));
-
-/** Whether `postpack` follows, or this is npm's temporary clone. After `npm link`, nothing would restore the docs. */
-const canReplaceDocs = () => /^(pack|publish)$/.test(process.env.npm_command ?? '') || /_cacache[\\/]tmp[\\/]/.test(process.cwd());
-
-const isSame = (file, other) => existsSync(file) && existsSync(other) && readFileSync(file).equals(readFileSync(other));
-
-function replaceDocs() {
-  for (const name of markdownFiles(built).filter((name) => !isSame(name, `${built}/${name}`))) {
-    cpSync(name, `${backup}/original/${name}`, { preserveTimestamps: true });
-    cpSync(`${built}/${name}`, `${backup}/packed/${name}`);
-    cpSync(`${built}/${name}`, name);
-  }
-}
-
-/** Restores the checkout's docs, also after an interrupted pack. It never overwrites an edit. */
-function restoreDocs() {
-  for (const name of markdownFiles(`${backup}/original`)) {
-    if (isSame(name, `${backup}/packed/${name}`)) cpSync(`${backup}/original/${name}`, name, { preserveTimestamps: true });
-  }
-  const edited = markdownFiles(`${backup}/original`).filter((name) => !isSame(name, `${backup}/original/${name}`));
-  if (edited.length > 0) {
-    console.error(`dlq-lab: ${edited.join(', ')} changed during a pack. Merge with the copy in ${backup}/original, then delete ${backup}.`);
-    process.exit(1);
-  }
-  rmSync(backup, { recursive: true, force: true });
-}
+const docs = () => readdirSync(built).filter((name) => name === 'docs' || name.endsWith('.md'));
 
 /** Ends with what is needed; what failed has said so before. */
 function fail(what) {
@@ -62,12 +36,9 @@ An archive made by \`npm pack\` in a checkout needs none of these.`);
 
 if (process.argv.includes('--undo')) {
   for (const name of added()) rmSync(name, { recursive: true, force: true });
-  restoreDocs();
 } else if (!isOwnInstall()) {
-  restoreDocs();
   if (spawnSync('cargo', ['--version']).status !== 0) fail('cargo, the build tool of Rust, is missing.');
   // npm takes the name of the archive from standard output.
   if (spawnSync('cargo', ['xtask', 'package'], { stdio: ['ignore', 2, 2] }).status !== 0) fail('the build failed, as told above.');
-  for (const name of added()) cpSync(`${built}/${name}`, name, { recursive: true });
-  if (canReplaceDocs()) replaceDocs();
+  for (const name of [...added(), ...(isTemporaryClone() ? docs() : [])]) cpSync(`${built}/${name}`, name, { recursive: true });
 }

@@ -31,6 +31,8 @@ pub mod lifecycle_arguments;
 mod named_levels;
 #[cfg(feature = "readers")]
 pub mod regexp;
+#[cfg(all(target_family = "wasm", debug_assertions))]
+mod panic_hook;
 mod stepped;
 #[cfg(feature = "readers")]
 pub mod tool;

@@ -2,21 +2,18 @@
 //!
 //! It is a program of its own, so that `cargo xtask` starts before it is compiled.
 
-mod panics;
-
 use std::process::ExitCode;
 use wasm_bindgen_cli_support::Bindgen;
 
 const USAGE: &str = "\
-usage: glue write MODULE.wasm NAME FOLDER [--shrink]
+usage: glue write MODULE.wasm NAME FOLDER
        glue test ARGUMENTS   (built with `--features runner`)";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let outcome = match words.as_slice() {
-        ["write", module, name, folder] => write(module, name, folder, false),
-        ["write", module, name, folder, "--shrink"] => write(module, name, folder, true),
+        ["write", module, name, folder] => write(module, name, folder),
         ["test", arguments @ ..] => test(arguments),
         _ => Err(USAGE.into()),
     };
@@ -29,8 +26,8 @@ fn main() -> ExitCode {
     }
 }
 
-/// Writes the module and its glue into a folder. `shrink` removes panic messages, and keeps the function names for `wasm-opt`.
-fn write(module: &str, name: &str, folder: &str, shrink: bool) -> Result<(), String> {
+/// Writes the module and its glue into a folder.
+fn write(module: &str, name: &str, folder: &str) -> Result<(), String> {
     Bindgen::new()
         .input_path(module)
         .out_name(name)
@@ -39,16 +36,9 @@ fn write(module: &str, name: &str, folder: &str, shrink: bool) -> Result<(), Str
             bindgen
                 .typescript(true)
                 .omit_default_module_path(true)
-                .remove_name_section(!shrink)
+                .remove_name_section(true)
                 .remove_producers_section(true)
-                .generate_output()
-        })
-        .and_then(|mut output| {
-            if shrink {
-                panics::replace_with_traps(output.wasm_mut());
-                panics::remove_jiff_messages(output.wasm_mut());
-            }
-            output.emit(folder)
+                .generate(folder)
         })
         .map_err(|error| format!("{module}: {error}"))
 }

@@ -1,25 +1,29 @@
 //! The benchmarks: results are asserted; speeds are printed as ratios taken in one run.
 
-use crate::browsers::browsers;
 use crate::failure::Outcome;
 use crate::process::{cargo, output, run};
-use crate::test::{native_tests, playwright};
-use crate::{build, parts, setup};
+use crate::{build, parts, playwright, test};
 use std::process::Command;
 
 const BENCHES: [&str; 4] = ["--bench=speed", "--bench=config", "--bench=triage_csv", "--bench=check_code"];
 
 /// Measures natively, then in wasm and in the page.
 pub(crate) fn bench() -> Outcome {
-    let native =
-        ["bench", "--quiet", "--package=conformance", "--package=dlq-lab", "--features=conformance/speed"];
+    let native = [
+        "bench",
+        "--quiet",
+        "--profile=dist",
+        "--package=conformance",
+        "--package=dlq-lab",
+        "--features=conformance/speed",
+    ];
     run_all(cargo(&native).args(BENCHES), "full")
 }
 
 /// Runs every benchmark once at a tiny size. It reuses what `test` compiled, so the times mean nothing. Stateright is left out: it
 /// enables features of serde, and every crate would be compiled again.
 pub(crate) fn smoke() -> Outcome {
-    let mut native = native_tests(setup::find_postgres().as_deref(), setup::has_systemd());
+    let mut native = test::native(&["--features=conformance/databases"]);
     run_all(native.args(BENCHES).args(["--", "--smoke"]), "smoke")
 }
 
@@ -32,13 +36,15 @@ fn run_all(native: &mut Command, size: &str) -> Outcome {
     build::site()?;
     parts::begin("browser benchmarks");
     let workers = if size == "smoke" { "100%" } else { "1" };
-    let mut browser = playwright(&browsers()?, &["--project", "bench", "--workers", workers])?;
+    let mut browser = playwright::command(&playwright::chromium()?, "bench")?;
+    browser.args(["--workers", workers]);
     run(browser.env("DLQ_LAB_BENCH_SIZE", size).env("DLQ_LAB_BENCH_NATIVE", report), next)
 }
 
 /// Breaks samples at random for so many minutes, and reads them: dead letters, or what the reader of that name reads.
 pub(crate) fn fuzz(minutes: &str, reader: &[String]) -> Outcome {
-    let next = "The input that it names is a bug: make it a test in tests/native/.";
-    let fuzz = ["bench", "--quiet", "--package", "conformance", "--bench", "fuzz", "--", minutes];
+    let next = "The input that it names is a bug: make it a test of its reader's crate.";
+    let fuzz =
+        ["bench", "--quiet", "--profile=dist", "--package", "conformance", "--bench", "fuzz", "--", minutes];
     run(cargo(&fuzz).args(reader), next)
 }

@@ -1,29 +1,22 @@
 //! The brokers that the redrive script is tested against: moto for SQS, and `RabbitMQ` 4.
 
 use crate::failure::Outcome;
-use crate::process::{is_ci, program, run};
+use crate::process::{find, is_ci, program, run};
 use crate::stamp::Stamp;
-use crate::{python, root, say};
+use crate::test::READ;
+use crate::{python, root, say, target};
 use std::path::PathBuf;
-use std::process::Command;
 
 const RABBITMQ_PACKAGE: &str = "rabbitmq-server=4.2.5";
-const RABBITMQ_PREFIX: &str = "target/rabbitmq";
+const RABBITMQ_PREFIX: &str = "rabbitmq";
 const RABBITMQ_VARIABLE: &str = "DLQ_LAB_RABBITMQ";
 
-/// In CI, installs both. Elsewhere, only updates a Python environment that exists.
-pub(crate) fn install() -> Outcome {
-    if is_ci() || python::is_installed() {
-        python::install()?;
+/// Installs it into the target directory, unless another is named or micromamba is missing.
+pub(crate) fn install_rabbitmq() -> Outcome {
+    if std::env::var_os(RABBITMQ_VARIABLE).is_some() || find("micromamba").is_none() {
+        return Ok(());
     }
-    if is_ci() && std::env::var_os(RABBITMQ_VARIABLE).is_none() {
-        install_rabbitmq()?;
-    }
-    Ok(())
-}
-
-fn install_rabbitmq() -> Outcome {
-    let prefix = root().join(RABBITMQ_PREFIX);
+    let prefix = target().join(RABBITMQ_PREFIX);
     // A conda environment has its absolute path built in, so a moved one is installed again.
     let stamp = Stamp::of("rabbitmq", &[])?.made_with(&[RABBITMQ_PACKAGE, &prefix.to_string_lossy()]);
     if stamp.is_fresh(&prefix) {
@@ -33,7 +26,7 @@ fn install_rabbitmq() -> Outcome {
     let create = ["create", "--yes", "--quiet", "--override-channels", "-c", "conda-forge", RABBITMQ_PACKAGE];
     run(
         program("micromamba", &create).arg("--prefix").arg(prefix),
-        "Install micromamba, or set DLQ_LAB_RABBITMQ to a conda environment that has RabbitMQ 4.",
+        "Check that conda-forge is reachable, or set DLQ_LAB_RABBITMQ to a conda environment that has RabbitMQ 4.",
     )?;
     stamp.remember();
     Ok(())
@@ -41,12 +34,14 @@ fn install_rabbitmq() -> Outcome {
 
 /// The conda environment that has `RabbitMQ`.
 pub(crate) fn rabbitmq() -> Option<PathBuf> {
-    let prefix = root().join(std::env::var_os(RABBITMQ_VARIABLE).unwrap_or_else(|| RABBITMQ_PREFIX.into()));
+    let prefix = std::env::var_os(RABBITMQ_VARIABLE)
+        .map_or_else(|| target().join(RABBITMQ_PREFIX), |it| root().join(it));
     prefix.join("bin/rabbitmq-server").is_file().then_some(prefix)
 }
 
 /// pytest for tests/redrive, which starts the brokers on loopback and runs the CLI's debug build.
-pub(crate) fn tests() -> Command {
+pub(crate) fn test() -> Outcome {
+    python::install()?;
     let mut command = python::module(&["pytest", "--quiet", "tests/redrive"]);
     // No client may find the developer's own AWS account.
     command.env_remove("AWS_PROFILE").env_remove("AWS_SESSION_TOKEN").envs([
@@ -61,5 +56,5 @@ pub(crate) fn tests() -> Command {
     if is_ci() {
         command.env("DLQ_LAB_REQUIRE_BROKERS", "1");
     }
-    command
+    run(&mut command, READ)
 }

@@ -1,118 +1,109 @@
-//! The browsers that tests drive and the fonts they draw with: those installed, else installed here, else said what to install.
+//! Finds the browsers that tests drive, and gets a Chromium for the journey if there is none.
 
 use crate::failure::{Failure, Outcome};
-use crate::process::{find, npm_tool, output, program, run};
-use crate::setup::{can_install, install};
-use crate::{root, say};
-use std::path::PathBuf;
+use crate::process::{find, npm_tool, program, run};
+use crate::system_packages;
+use crate::{say, target};
+use std::path::{Path, PathBuf};
 
-/// The browsers that tests can drive.
-pub(crate) struct Browsers {
-    /// The Chromium that Playwright starts; `None` for Playwright's own.
-    pub(crate) page: Option<PathBuf>,
-    /// The Chromium that chromedriver starts.
-    chromium: Option<PathBuf>,
-    /// The driver that wasm-bindgen's test runner needs.
-    pub(crate) chromedriver: PathBuf,
-    /// The second engine; without one its walk is skipped.
-    pub(crate) firefox: Option<PathBuf>,
-    /// The third engine, if its driver and a virtual display are installed too.
-    pub(crate) webkit: Option<PathBuf>,
+/// Chromium without windows, which opens a page in less than half the time.
+pub(crate) const SHELL: &str = "chromium-headless-shell";
+
+const NAMES: [&str; 6] = [
+    "chromium",
+    "chromium-browser",
+    "google-chrome",
+    "google-chrome-stable",
+    "microsoft-edge",
+    "microsoft-edge-stable",
+];
+
+/// A Chrome, Chromium or Edge that Playwright can start.
+pub(crate) enum Chromium {
+    Installed(PathBuf),
+    /// The build that Playwright downloads.
+    Playwright,
 }
 
-impl Browsers {
-    /// A file that tells chromedriver which Chromium to start, for one that it would not find by itself.
-    pub(crate) fn webdriver_options(&self) -> Outcome<Option<PathBuf>> {
-        let Some(chromium) = &self.chromium else { return Ok(None) };
-        let file = root().join("target/webdriver.json");
-        let binary = chromium.to_string_lossy().replace('\\', "\\\\").replace('"', "\\\"");
-        let options = format!(r#"{{"goog:chromeOptions":{{"binary":"{binary}"}}}}"#);
-        std::fs::write(&file, options)
-            .map_err(|error| Failure::new(format!("{}: {error}", file.display()), "Is target/ writable?"))?;
-        Ok(Some(file))
+impl Chromium {
+    /// The one that is on this machine and starts.
+    pub(crate) fn find() -> Option<Self> {
+        let installed = named_or_found("CHROMIUM", &[SHELL]).into_iter().chain(full_browsers());
+        installed.map(Chromium::Installed).chain([Chromium::Playwright]).find(Chromium::starts)
     }
-}
 
-const INSTALL: &str = "Install Chromium and its driver so that `chromium` (or `google-chrome`) and `chromedriver` \
-                       of the same version are on the PATH, or name them in the variables CHROMIUM and CHROMEDRIVER.";
+    /// Also tries to install one: from apt as root, and otherwise into Playwright's cache.
+    pub(crate) fn find_or_install() -> Option<Self> {
+        Chromium::find()
+            .or_else(|| {
+                system_packages::is_root_with_apt().then(|| system_packages::install(&[SHELL]))?;
+                Chromium::find()
+            })
+            .or_else(|| {
+                say("downloading Playwright's Chromium");
+                run(&mut npm_tool("playwright", &["install", "--only-shell", "chromium"]), "").ok()?;
+                Chromium::find()
+            })
+    }
 
-/// Finds what tests need of browsers and fonts, or installs it.
-pub(crate) fn browsers() -> Outcome<Browsers> {
-    let missing = missing_packages();
-    if can_install() {
-        if !missing.is_empty() {
-            install(&missing);
+    pub(crate) fn path(&self) -> Option<&Path> {
+        match self {
+            Chromium::Installed(path) => Some(path),
+            Chromium::Playwright => None,
         }
-        // Each by itself: what the others need must not fail with it.
-        if shell().is_none() {
-            install(&[SHELL]);
-        }
-        if webkit().is_none() {
-            install(&["webkit2gtk-driver", "xvfb"]);
-        }
-    } else if chromium().is_none() && find("brew").is_some() {
-        say("installing Chromium and its driver with brew");
-        run(&mut program("brew", &["install", "--cask", "chromium", "chromedriver"]), INSTALL)?;
     }
-    if !draws_thai() {
-        say("no Thai font: install one (Noto Sans Thai), or the tests that draw Thai will fail");
+
+    /// A browser can be there and still lack a system library.
+    fn starts(&self) -> bool {
+        let script = "require('playwright-core').chromium.launch({ executablePath: process.argv[1] }).then((it) => it.close())";
+        program("node", &["--eval", script]).args(self.path()).output().is_ok_and(|it| it.status.success())
     }
-    let chromedriver =
-        chromedriver().ok_or_else(|| Failure::new("no Chromium, or no chromedriver, was found", INSTALL))?;
-    let chromium = chromium();
-    if chromium.is_none() {
-        say("installing Playwright's Chromium");
-        run(&mut npm_tool("playwright", &["install", "chromium"]), INSTALL)?;
-    }
-    Ok(Browsers {
-        page: shell().or_else(|| chromium.clone()),
-        chromium,
-        chromedriver,
-        firefox: firefox(),
-        webkit: webkit(),
-    })
 }
 
-/// What Debian has of all that is not here.
-fn missing_packages() -> Vec<&'static str> {
-    let mut missing = Vec::new();
-    if chromium().is_none() || chromedriver().is_none() {
-        missing.extend(["chromium", "chromium-driver"]);
-    }
-    if firefox().is_none() {
-        missing.push("firefox-esr");
-    }
-    if !draws_thai() {
-        missing.extend(["fontconfig", "fonts-noto-core"]);
-    }
-    // The tests run the redrive commands that the product prints.
-    if find("jq").is_none() {
-        missing.push("jq");
-    }
-    missing
+/// The browsers that chromedriver can drive too.
+pub(crate) fn full_browsers() -> impl Iterator<Item = PathBuf> {
+    let variable = |name: &str| std::env::var_os(name).map(PathBuf::from);
+    let usual = usual_locations(std::env::consts::OS, variable).into_iter().filter(|path| path.is_file());
+    variable("CHROMIUM").into_iter().chain(NAMES.into_iter().filter_map(find)).chain(usual)
 }
 
-fn chromium() -> Option<PathBuf> {
-    named_or_found("CHROMIUM", &["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"])
+/// Where installers put a browser without adding it to the PATH.
+fn usual_locations(os: &str, variable: impl Fn(&str) -> Option<PathBuf>) -> Vec<PathBuf> {
+    let (folders, files): (Vec<_>, _) = match os {
+        "macos" => (
+            vec![Some("/Applications".into()), variable("HOME").map(|home| home.join("Applications"))],
+            ["Google Chrome", "Chromium", "Microsoft Edge"]
+                .map(|name| format!("{name}.app/Contents/MacOS/{name}")),
+        ),
+        "windows" => (
+            ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"].map(variable).into(),
+            [("Google/Chrome", "chrome"), ("Chromium", "chrome"), ("Microsoft/Edge", "msedge")]
+                .map(|(folder, name)| format!("{folder}/Application/{name}.exe")),
+        ),
+        _ => return Vec::new(),
+    };
+    files.iter().flat_map(|file| folders.iter().flatten().map(move |folder| folder.join(file))).collect()
 }
 
-/// Chromium without windows, as Playwright's own is: a page opens in less than half the time.
-const SHELL: &str = "chromium-headless-shell";
-
-fn shell() -> Option<PathBuf> {
-    named_or_found("CHROMIUM", &[SHELL])
-}
-
-fn chromedriver() -> Option<PathBuf> {
+pub(crate) fn chromedriver() -> Option<PathBuf> {
     named_or_found("CHROMEDRIVER", &["chromedriver"])
 }
 
-fn firefox() -> Option<PathBuf> {
+/// Writes the file that tells chromedriver which browser to start.
+pub(crate) fn webdriver_options(browser: &Path) -> Outcome<PathBuf> {
+    let file = target().join("webdriver.json");
+    let binary = browser.to_string_lossy().replace('\\', "\\\\").replace('"', "\\\"");
+    std::fs::write(&file, format!(r#"{{"goog:chromeOptions":{{"binary":"{binary}"}}}}"#))
+        .map_err(|error| Failure::io(&file, &error))?;
+    Ok(file)
+}
+
+pub(crate) fn firefox() -> Option<PathBuf> {
     named_or_found("FIREFOX", &["firefox-esr", "firefox"])
 }
 
-/// `MiniBrowser`, which is installed beside the libraries of `WebKitGTK`.
-fn webkit() -> Option<PathBuf> {
+/// `MiniBrowser`, which is installed beside the libraries of `WebKitGTK`. It also needs its driver and a virtual display.
+pub(crate) fn webkit() -> Option<PathBuf> {
     find("WebKitWebDriver").and(find("Xvfb"))?;
     let roots = ["/usr/lib", "/usr/libexec"].map(PathBuf::from);
     let subfolders = roots.iter().flat_map(std::fs::read_dir).flatten().flatten().map(|entry| entry.path());
@@ -128,12 +119,22 @@ fn named_or_found(variable: &str, names: &[&str]) -> Option<PathBuf> {
     std::env::var_os(variable).map(PathBuf::from).or_else(|| names.iter().find_map(|name| find(name)))
 }
 
-/// Whether there is a font with Thai letters. Where fontconfig does not rule, the system brings one.
-fn draws_thai() -> bool {
-    if !cfg!(target_os = "linux") {
-        return true;
+#[cfg(test)]
+mod tests {
+    use super::{PathBuf, usual_locations};
+
+    #[test]
+    fn browsers_are_found_where_macos_and_windows_install_them() {
+        for (os, expected) in [
+            ("macos", "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"),
+            ("macos", "HOME/Applications/Chromium.app/Contents/MacOS/Chromium"),
+            ("windows", "ProgramFiles(x86)/Microsoft/Edge/Application/msedge.exe"),
+            ("windows", "LOCALAPPDATA/Google/Chrome/Application/chrome.exe"),
+        ] {
+            assert!(
+                usual_locations(os, |name| Some(name.into())).contains(&PathBuf::from(expected)),
+                "{expected}"
+            );
+        }
     }
-    find("fc-list").is_some()
-        && output(&mut program("fc-list", &[":lang=th", "family"]), INSTALL)
-            .is_ok_and(|families| !families.trim().is_empty())
 }

@@ -1,10 +1,10 @@
 //! Building what ships: the modules of the core, and the page around them.
 
 use crate::failure::{Failure, Outcome};
-use crate::process::{npm_tool, program, run};
+use crate::process::{npm, npm_tool, run};
 use crate::stamp::Stamp;
-use crate::{modules, parts, root};
-use std::path::PathBuf;
+use crate::{modules, parts, root, target, test};
+use std::path::{Path, PathBuf};
 
 /// What the stamp of the whole site is called.
 const PAGE: &str = "page";
@@ -13,10 +13,10 @@ const PAGE: &str = "page";
 const FORMS: &str = "forms-and-package";
 
 /// The environment variables that `web/build` reads.
-const VARIABLES: [&str; 1] = ["DLQ_LAB_SITE"];
+const VARIABLES: [&str; 2] = ["CARGO_TARGET_DIR", "DLQ_LAB_SITE"];
 
 /// Adds them to a cache key.
-pub(crate) fn with_environment(stamp: Stamp) -> Stamp {
+fn with_environment(stamp: Stamp) -> Stamp {
     stamp.with_variables(&VARIABLES, |name| std::env::var(name).ok())
 }
 
@@ -46,21 +46,23 @@ pub(crate) fn package() -> Outcome {
     forms()
 }
 
-/// What the page tests read: the archive that `npm pack` writes into target/pack/, and the site.
-pub(crate) fn archive_and_site() -> Outcome {
-    // Before npm runs: its PATH would hide a native wasm-opt.
-    modules::all()?;
-    parts::begin("npm pack");
-    let folder = root().join("target/pack");
-    std::fs::create_dir_all(&folder)
-        .map_err(|error| Failure::new(format!("{}: {error}", folder.display()), "Is target/ writable?"))?;
-    // The `prepare` script runs `cargo xtask package`, whose forms the site then reuses.
-    run(
-        program("npm", &["pack", "--ignore-scripts=false", "--loglevel=warn", "--pack-destination"])
-            .arg(folder),
-        "Fix the error above, then run the command again.",
-    )?;
-    site().map(|_| ())
+/// What the page tests read: the site, the npm archive in target/pack/, and the native CLI.
+pub(crate) fn for_page_tests() -> Outcome {
+    cli_for_tests()?;
+    site()?;
+    npm_archive(&target().join("pack"))
+}
+
+/// The debug build of the CLI. The native tests' command builds it without compiling their dependencies again.
+pub(crate) fn cli_for_tests() -> Outcome {
+    run(&mut test::native(&["--no-run"]), test::COMPILE)
+}
+
+/// Packs the built package into a folder.
+pub(crate) fn npm_archive(folder: &Path) -> Outcome {
+    std::fs::create_dir_all(folder).map_err(|error| Failure::io(folder, &error))?;
+    let mut pack = npm(&["pack", "./dist/package", "--loglevel=warn", "--pack-destination"]);
+    run(pack.arg(folder), "Fix the error above, then run the command again.")
 }
 
 /// The cache key of a Vite build.
@@ -73,8 +75,8 @@ fn stamp_of_sources(name: &str) -> Outcome<Stamp> {
 /// Builds the single-file forms, and then the engine, which completes the package.
 fn forms() -> Outcome {
     let stamp = stamp_of_sources(FORMS)?;
-    let products = ["target/forms/package/package.json", "dist/package/package.json"];
-    if products.iter().all(|product| stamp.is_fresh(&root().join(product))) {
+    let products = [target().join("forms"), root().join("dist")];
+    if products.iter().all(|folder| stamp.is_fresh(&folder.join("package/package.json"))) {
         return Ok(());
     }
     Stamp::forget(FORMS);

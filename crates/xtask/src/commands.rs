@@ -2,14 +2,14 @@
 
 use crate::failure::Outcome;
 use crate::process::{cargo, program, run};
-use crate::{root, say};
+use crate::{say, target};
 
 /// Writes `tests/intake/commands/arrivals.json` anew; its README says what each program needs.
 pub(crate) fn commands() -> Outcome {
-    let printed = root().join("target/commands.json");
+    let printed = target().join("commands.json");
     say("asking the core for its commands");
     let tests =
-        ["test", "--quiet", "--package", "conformance", "--test", "native", "commands::", "--", "--ignored"];
+        ["test", "--quiet", "--package", "intake", "--test", "intake", "commands::", "--", "--ignored"];
     run(cargo(&tests).env("COMMANDS", &printed), "Read the first failing test above.")?;
     say("running them");
     let script =

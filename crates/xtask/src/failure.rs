@@ -13,6 +13,10 @@ pub(crate) struct Failure {
 pub(crate) type Outcome<T = ()> = Result<T, Failure>;
 
 impl Failure {
+    pub(crate) fn io(path: &std::path::Path, error: &std::io::Error) -> Self {
+        Failure::new(format!("{}: {error}", path.display()), "Check its permissions and the free disk space.")
+    }
+
     pub(crate) fn new(what: impl Into<String>, next: impl Into<String>) -> Self {
         Failure { what: what.into(), next: next.into() }
     }

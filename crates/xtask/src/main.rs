@@ -5,7 +5,10 @@ mod process;
 mod parts;
 mod stamp;
 mod setup;
+mod system_packages;
+mod prerequisites;
 mod browsers;
+mod playwright;
 mod python;
 mod brokers;
 mod modules;
@@ -19,6 +22,7 @@ mod api;
 mod check;
 mod conformance;
 mod test;
+mod dist;
 mod bench;
 mod commands;
 
@@ -32,11 +36,13 @@ usage: cargo xtask COMMAND
 
   serve                 set up and serve the lab on a free local port; a change is seen at once
   preview               build what ships, and serve that
-  test                  set up and run every test: native, the redrive script, wasm in Node and in Chromium, the page
-  test --again          the same, with those that passed and have not changed since
+  test                  the native tests, the course's vectors in wasm, and a journey through the main lab
+  test --all            every test; `setup` installs what they need
+  test --rest           only what --all adds
   test --page NAME      only the tests of the page whose file or title has NAME
   test --redrive        only the tests of the redrive script
   test --soak N         the tests of the page N times, with every core kept busy
+  setup                 list, then install, the browsers, brokers and other programs for `test --all`
   check                 formatting, lints, tidy rules, types, released interfaces
   check --python        only Ruff and mypy
   api                   only compare the Rust API and the package's types with every recorded release
@@ -45,6 +51,8 @@ usage: cargo xtask COMMAND
   build                 the static site, into dist/
   build MODULE          one module of the core alone, for who works on its lab
   package               the npm package alone, into dist/package/
+  dist                  the files of a release with their checksums, into dist/release/
+  dist --cli            only this platform's CLI
   conformance FILE...   compare files of vectors with the core
   bench                 measure, as ratios within one run
   bench --smoke         run each benchmark once at a tiny size, checking results and not times
@@ -60,11 +68,15 @@ fn main() -> ExitCode {
     let outcome = match (command.as_deref(), rest.as_slice()) {
         (Some("serve"), []) => serve::serve(),
         (Some("preview"), []) => serve::preview(),
-        (Some("test"), []) => test::test(false),
-        (Some("test"), [again]) if again == "--again" => test::test(true),
-        (Some("test"), [page, name]) if page == "--page" => test::some_of_the_page(name),
-        (Some("test"), [soak, rounds]) if soak == "--soak" => test::soak(rounds),
-        (Some("test"), [redrive]) if redrive == "--redrive" => test::only_redrive(),
+        (Some("test"), []) => test::quick(),
+        (Some("test"), [all]) if all == "--all" || all == "--again" => in_turn(&[test::quick, test::rest]),
+        (Some("test"), [rest]) if rest == "--rest" => test::rest(),
+        (Some("test"), [page, name]) if page == "--page" => playwright::named(name),
+        (Some("test"), [soak, rounds]) if soak == "--soak" => playwright::soak(rounds),
+        (Some("test"), [redrive]) if redrive == "--redrive" => test::redrive(),
+        (Some("setup"), []) => prerequisites::install(),
+        (Some("dist"), []) => dist::all(),
+        (Some("dist"), [cli]) if cli == "--cli" => dist::cli(),
         (Some("check"), []) => check::check(),
         (Some("check"), [python]) if python == "--python" => python::check(),
         (Some("api"), []) => api::prepare().and_then(|()| api::check()),
@@ -82,6 +94,7 @@ fn main() -> ExitCode {
         _ => Err(Failure::new("no such command", USAGE)),
     };
     parts::report();
+    parts::print_remarks();
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
@@ -97,6 +110,13 @@ fn root() -> PathBuf {
     root.pop();
     root.pop();
     root
+}
+
+/// Cargo's target directory, wherever its settings put it: this program is in its `debug` folder.
+fn target() -> PathBuf {
+    let program = std::env::current_exe().unwrap_or_default();
+    let profile = program.ancestors().find(|folder| folder.ends_with("debug"));
+    profile.and_then(std::path::Path::parent).map_or_else(|| root().join("target"), Into::into)
 }
 
 /// Says what is being done.

@@ -4,74 +4,36 @@ use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, find, npm_tool, program, run};
 use crate::setup::{self, WASM};
 use crate::stamp::Stamp;
-use crate::{parts, root, say, together};
+use crate::{parts, root, say, target, together};
 use std::num::NonZero;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
-/// How modules are compiled that have the same settings; what they share is compiled once.
+/// How a group of modules is built.
 struct Optimisation {
-    folder: &'static str,
+    /// A profile of Cargo.toml.
+    profile: &'static str,
     /// The features of `bindings` that its modules need.
     features: &'static str,
-    /// What is asked of the compiler beyond the release profile.
-    settings: &'static [&'static str],
-    /// Options for LLVM, separated by spaces.
-    llvm_args: Option<&'static str>,
     wasm_opt: &'static [&'static str],
 }
 
 const SMALL: Optimisation = Optimisation {
-    folder: "small",
+    profile: "wasm-small",
     features: "default",
-    // Its readers are much code that runs once a record.
-    settings: &[
-        "profile.release.package.intake.opt-level=\"z\"",
-        "profile.release.package.settings.opt-level=\"z\"",
-        "profile.release.package.report.opt-level=\"z\"",
-        "profile.release.package.dlq-lab.opt-level=\"z\"",
-        "profile.release.package.clap_builder.opt-level=\"z\"",
-        "profile.release.package.saphyr-parser.opt-level=\"z\"",
-        "profile.release.package.annotate-snippets.opt-level=\"z\"",
-        "profile.release.package.jiff.opt-level=\"z\"",
-        "profile.release.package.regex-lite.opt-level=\"z\"",
-        "profile.release.package.regress.opt-level=\"z\"",
-        "profile.release.package.bindings.opt-level=\"z\"",
-        // What reads every character of a large export.
-        "profile.release.package.scanner.opt-level=3",
-    ],
-    // Small stack frames repeat the same offsets, so a large module compresses 4% better, although it has more bytes.
-    llvm_args: Some("--inline-threshold=25 --inline-max-stacksize=16"),
-    // The compiler has written out what is worth it; to look again takes half of the time, and saves a thousandth.
+    // The compiler has already inlined; this pass takes half of the time and saves a thousandth.
     wasm_opt: &["-Oz", "--skip-pass=inlining-optimizing"],
 };
 
-/// Two thirds of native speed instead of two fifths, for a fortieth more bytes.
-const FAST: Optimisation = Optimisation {
-    folder: "fast",
-    features: "later-labs",
-    settings: &[
-        "profile.release.package.machine.opt-level=3",
-        "profile.release.package.lifecycle.opt-level=3",
-        "profile.release.package.flow.opt-level=3",
-        // Dependencies of `levels` that these modules never call.
-        "profile.release.package.schedule.opt-level=0",
-        "profile.release.package.crontab.opt-level=0",
-        "profile.release.package.jiff.opt-level=0",
-        "profile.release.package.saphyr-parser.opt-level=0",
-    ],
-    llvm_args: None,
-    wasm_opt: &["-O3"],
-};
+const FAST: Optimisation = Optimisation { profile: "wasm-fast", features: "later-labs", wasm_opt: &["-O3"] };
+
+/// The profile of the development server's modules.
+const UNOPTIMIZED: &str = "unoptimized";
 
 /// The modules that count or simulate millions; every other one is small.
 const FAST_MODULES: [&str; 2] = ["check", "flow"];
-
-/// The largest downloads. They lose their panic messages, and their functions are sorted by name, because the instances of a
-/// generic function compress better next to each other.
-const LARGE_MODULES: [&str; 2] = ["dead_letter", "settings"];
 
 /// The module of the first page.
 const FIRST: &str = "lifecycle";
@@ -101,7 +63,7 @@ pub(crate) fn all() -> Outcome {
 
 /// What was written of every module: wasm, glue and types.
 pub(crate) fn built() -> Outcome<Vec<PathBuf>> {
-    let folder = root().join("target/bindings");
+    let folder = target().join("bindings");
     let listed =
         || std::fs::read_dir(&folder)?.map(|entry| Ok(entry?.path())).collect::<std::io::Result<Vec<_>>>();
     let mut files = listed()
@@ -132,40 +94,34 @@ pub(crate) fn first() -> Outcome {
 
 /// The module with every class: for the development server, and for the page's types.
 pub(crate) fn every() -> Outcome {
-    unoptimised(EVERY, &[])
+    unoptimised(EVERY, &[])?;
+    // tsconfig.json cannot name a path in a target directory that may be anywhere.
+    let (from, to) = (target().join("serve/every.d.ts"), root().join("web/bindings.d.ts"));
+    std::fs::copy(from, &to).map(drop).map_err(|error| Failure::io(&to, &error))
 }
 
 /// A module without optimisation, into target/serve/.
 fn unoptimised(name: &str, features: &[&str]) -> Outcome {
     setup::wasm_target()?;
-    let built = root().join("target");
     run(
         cargo(&["build", "--quiet", "--package", "bindings", "--example", name])
-            .args(["--target", WASM])
-            .args(UNOPTIMISED)
+            .args(["--target", WASM, "--profile", UNOPTIMIZED])
             .args(features),
         COMPILER,
     )?;
-    let module = examples(&built, "debug").join(format!("{name}.wasm"));
+    let module = compiled(UNOPTIMIZED, name);
     let stamp = Stamp::of(&format!("serve-{name}"), &[&module])?;
-    let folder = root().join("target/serve");
+    let folder = target().join("serve");
     if stamp.is_fresh(&folder.join(format!("{name}.js"))) {
         return Ok(());
     }
-    let draft = built.join("serve-draft");
+    let draft = target().join("drafts/serve");
     glue_program()?;
     glue(&module, name, &draft)?;
     put_in_place(&draft, &folder)?;
     stamp.remember();
     Ok(())
 }
-
-/// Compiles in seconds; simulations run slower.
-pub(crate) const UNOPTIMISED: [&str; 3] = [
-    "--config=profile.dev.package.crontab.opt-level=0",
-    "--config=profile.dev.package.flow.opt-level=0",
-    "--config=profile.dev.package.schedule.opt-level=0",
-];
 
 const COMPILER: &str = "Mend what the compiler names above, then run the command again.";
 
@@ -191,24 +147,19 @@ pub(crate) fn tests(named: &[&str]) -> Command {
     tests
 }
 
-/// A command of cargo for wasm that is compiled with these settings.
-fn optimised(command: &str, aim: &Optimisation) -> Command {
-    let mut optimised = cargo(&[command, "--quiet", "--release", "--target", WASM]);
-    // In one folder everything would be compiled anew each time: cargo does not tell flags apart once one of them shortens paths.
-    optimised.arg("--target-dir").arg(folder(aim));
-    optimised.args(["--config", &rustflags(aim.llvm_args)]);
-    optimised.args(["--config", "profile.release.opt-level=\"s\""]);
-    optimised.args(aim.settings.iter().flat_map(|setting| ["--config", setting]));
-    optimised
+/// The course's vectors alone, without optimisation and without the bindings.
+pub(crate) fn course_vectors() -> Command {
+    let mut tests = cargo(&["test", "--quiet", "--target", WASM, "--profile", UNOPTIMIZED]);
+    tests.args(["--package", "wasm-tests", "--no-default-features", "--test", "vectors"]);
+    tests
 }
 
-/// Where modules with these settings are compiled.
-fn folder(aim: &Optimisation) -> PathBuf {
-    root().join("target/modules").join(aim.folder)
+/// A command of cargo for wasm that ships.
+fn optimised(command: &str, aim: &Optimisation) -> Command {
+    cargo(&[command, "--quiet", "--target", WASM, "--profile", aim.profile, "--config", &rustflags()])
 }
 
 fn modules(aim: &Optimisation, names: &[String]) -> Outcome {
-    let built = folder(aim);
     run(
         optimised("build", aim)
             .args(["--package", "bindings", "--no-default-features", "--features", aim.features])
@@ -220,7 +171,7 @@ fn modules(aim: &Optimisation, names: &[String]) -> Outcome {
     let next = AtomicUsize::new(0);
     let finish_all = || {
         while let Some(name) = names.get(next.fetch_add(1, Ordering::Relaxed)) {
-            finish(aim, &built, name)?;
+            finish(aim, name)?;
         }
         Ok(())
     };
@@ -229,33 +180,27 @@ fn modules(aim: &Optimisation, names: &[String]) -> Outcome {
 }
 
 /// Writes a module's glue, makes it smaller, and puts both in place; one that did not change stays as it is.
-fn finish(aim: &Optimisation, built: &Path, name: &str) -> Outcome {
-    let module = examples(built, "release").join(format!("{name}.wasm"));
+fn finish(aim: &Optimisation, name: &str) -> Outcome {
+    let module = compiled(aim.profile, name);
     // These say how the glue is made, and the module smaller.
-    let made_by = [
-        "crates/glue/src/main.rs",
-        "crates/glue/src/panics.rs",
-        "crates/xtask/src/modules.rs",
-        "Cargo.lock",
-        "package-lock.json",
-    ]
-    .map(|file| root().join(file));
+    let made_by =
+        ["crates/glue/src/main.rs", "crates/xtask/src/modules.rs", "Cargo.lock", "package-lock.json"]
+            .map(|file| root().join(file));
     let sources: Vec<&Path> = [&module].into_iter().chain(&made_by).map(PathBuf::as_path).collect();
     let stamp = Stamp::of(name, &sources)?;
-    let folder = root().join("target/bindings");
+    let folder = target().join("bindings");
     if stamp.is_fresh(&folder.join(format!("{name}.js"))) {
         return Ok(());
     }
     say(&format!("writing the glue of {name}, and making the wasm smaller"));
-    let draft = built.join(name);
+    let draft = target().join("drafts").join(name);
     glue(&module, name, &draft)?;
     let wasm = draft.join(format!("{name}_bg.wasm"));
     let wasm = wasm.to_string_lossy();
     let memory = ["--low-memory-unused", "--zero-filled-memory", &wasm, "-o", &wasm];
-    let order: &[&str] = if LARGE_MODULES.contains(&name) { &["--reorder-functions-by-name"] } else { &[] };
     // The CLI's module is the largest, and no page downloads it.
     if name != "command" {
-        run(&mut wasm_opt(&[aim.wasm_opt, order, &memory].concat()), "Run `npm ci` and the command again.")?;
+        run(&mut wasm_opt(&[aim.wasm_opt, &memory].concat()), "Run `npm ci` and the command again.")?;
     }
     put_in_place(&draft, &folder)?;
     stamp.remember();
@@ -270,7 +215,8 @@ fn wasm_opt(arguments: &[&str]) -> Command {
         String::from_utf8(output.stdout).ok()?.split_whitespace().nth(2).map(str::to_owned)
     };
     // It is wasm itself and runs for seconds: V8's fast compiler alone takes two thirds of the time that both of its take.
-    let packaged = program("node", &[&["--liftoff-only", "node_modules/.bin/wasm-opt"], arguments].concat());
+    let packaged =
+        program("node", &[&["--liftoff-only", "node_modules/binaryen/bin/wasm-opt"], arguments].concat());
     let native = find("wasm-opt").filter(|native| {
         version(Command::new(native)).is_some_and(|own| Some(own) == version(npm_tool("wasm-opt", &[])))
     });
@@ -281,9 +227,9 @@ fn wasm_opt(arguments: &[&str]) -> Command {
     })
 }
 
-/// Where cargo puts the modules of a profile.
-fn examples(target: &Path, profile: &str) -> PathBuf {
-    target.join(WASM).join(profile).join("examples")
+/// Where cargo puts a module.
+fn compiled(profile: &str, name: &str) -> PathBuf {
+    target().join(WASM).join(profile).join(format!("examples/{name}.wasm"))
 }
 
 /// Compiles the program that writes the glue.
@@ -293,25 +239,18 @@ pub(crate) fn glue_program() -> Outcome {
 
 fn glue(module: &Path, name: &str, folder: &Path) -> Outcome {
     run(
-        Command::new(root().join("target/debug/glue"))
-            .arg("write")
-            .arg(module)
-            .arg(name)
-            .arg(folder)
-            .args(LARGE_MODULES.contains(&name).then_some("--shrink")),
+        program(target().join("debug/glue"), &["write"]).arg(module).arg(name).arg(folder),
         "Is wasm-bindgen the same in every Cargo.toml?",
     )
 }
 
-/// The compiler's flags: a module's own, and those that keep this machine's folders out of it, which a panic would name.
-fn rustflags(llvm_args: Option<&str>) -> String {
-    let home = |name: &str| std::env::var(name).map(PathBuf::from);
-    let registry =
-        home("CARGO_HOME").or_else(|_| home("HOME").map(|home| home.join(".cargo"))).unwrap_or_default();
-    let places = [registry.join("registry/src"), root()].map(|place| place.display().to_string());
-    let [registry, checkout] = places.map(|place| format!("--remap-path-prefix={place}="));
-    let own = llvm_args.map(|args| format!(",'-Cllvm-args={args}'"));
-    format!("target.{WASM}.rustflags=['{registry}','{checkout}'{}]", own.unwrap_or_default())
+/// The flags that keep this machine's folders out of a module, where a panic would name them.
+fn rustflags() -> String {
+    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
+    let home = home.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).unwrap_or_default();
+    let [registry, checkout] = [home.join("registry/src"), root()]
+        .map(|folder| format!("--remap-path-prefix={}=", folder.display()));
+    format!("target.{WASM}.rustflags=[{registry:?},{checkout:?}]")
 }
 
 /// Moves every file of `draft` into `folder`, the scripts last: who sees a new one finds its wasm there. What was made aside and

@@ -4,11 +4,10 @@ use crate::failure::Outcome;
 use crate::files::files;
 use crate::process::{program, run};
 use crate::stamp::Stamp;
-use crate::{root, say};
+use crate::{root, say, target};
 use std::path::PathBuf;
 use std::process::Command;
 
-const ENVIRONMENT: &str = "target/python";
 const REQUIREMENTS: &str = "tests/redrive/requirements.txt";
 const CONSTRAINTS: &str = "tests/redrive/constraints.txt";
 const CONFIG: &str = "tests/redrive/pyproject.toml";
@@ -29,7 +28,7 @@ const EXEMPT: [&str; 8] = [
 ];
 
 fn interpreter() -> PathBuf {
-    root().join(ENVIRONMENT).join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" })
+    target().join("python").join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" })
 }
 
 /// Whether the environment exists, with any version of the requirements.
@@ -46,22 +45,26 @@ pub(crate) fn install() -> Outcome {
     say("installing the pinned Python packages");
     Stamp::forget("python");
     let next = "Install Python 3.11 or later with pip, and check that PyPI is reachable.";
-    let mut pip =
-        program("python3", &["-m", "pip", "install", "--quiet", "--upgrade", "--target=target/uv", UV]);
-    run(pip.env("PIP_ROOT_USER_ACTION", "ignore"), next)?;
-    let uv =
-        || program(&root().join("target/uv/bin/uv").to_string_lossy(), &["--quiet", "--no-python-downloads"]);
-    run(uv().args(["venv", "--clear", "--python=python3", ENVIRONMENT]), next)?;
-    run(uv().args(["pip", "install", "--python", ENVIRONMENT, "-r", REQUIREMENTS, "-c", CONSTRAINTS]), next)?;
+    let (python, environment) = (if cfg!(windows) { "python" } else { "python3" }, target().join("python"));
+    let mut pip = program(python, &["-m", "pip", "install", "--quiet", "--upgrade", UV, "--target"]);
+    run(pip.arg(target().join("uv")).env("PIP_ROOT_USER_ACTION", "ignore"), next)?;
+    let uv = || program(target().join("uv/bin/uv"), &["--quiet", "--no-python-downloads"]);
+    run(uv().args(["venv", "--clear", "--python", python]).arg(&environment), next)?;
+    run(
+        uv().args(["pip", "install", "-r", REQUIREMENTS, "-c", CONSTRAINTS, "--python"]).arg(&environment),
+        next,
+    )?;
     stamp.remember();
     Ok(())
 }
 
 /// `python -m` in the environment, with its caches in target/.
 pub(crate) fn module(arguments: &[&str]) -> Command {
-    let mut command = program(&interpreter().to_string_lossy(), &["-m"]);
+    let mut command = program(interpreter(), &["-m"]);
     command.args(arguments).env_remove("PYTHONDONTWRITEBYTECODE");
-    command.env("PYTHONPYCACHEPREFIX", root().join("target/pycache"));
+    for cache in ["PYTHONPYCACHEPREFIX", "RUFF_CACHE_DIR", "MYPY_CACHE_DIR", "HYPOTHESIS_STORAGE_DIRECTORY"] {
+        command.env(cache, target().join("python-caches").join(cache));
+    }
     command
 }
 
@@ -76,7 +79,7 @@ pub(crate) fn check() -> Outcome {
     )?;
     run(
         module(&["ruff", "format", "--check", "--config", CONFIG]).args(linted()),
-        &format!("Run `{ENVIRONMENT}/bin/ruff format --config {CONFIG}` on the files above."),
+        &format!("Run `{} -m ruff format --config {CONFIG}` on the files above.", interpreter().display()),
     )?;
     run(
         module(&["mypy", "--config-file", CONFIG]).args(linted().filter(|file| is_source(file))),

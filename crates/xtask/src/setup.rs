@@ -1,10 +1,10 @@
-//! What a bare machine lacks and this project brings: the wasm target, the locked npm packages and system packages.
+//! What a bare machine lacks and this project brings: the wasm target and the locked npm packages.
 
 use crate::failure::{Failure, Outcome};
-use crate::process::{self, find, output, program, run};
+use crate::process::{find, npm, output, program, run};
 use crate::stamp::Stamp;
 use crate::{root, say};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// The target of the core in a page.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
@@ -51,7 +51,7 @@ fn packages(options: &[&str]) -> Outcome {
         return Ok(());
     }
     say("installing the locked npm packages");
-    let mut install = process::program("npm", &["ci", "--no-audit", "--no-fund", "--ignore-scripts"]);
+    let mut install = npm(&["ci", "--no-audit", "--no-fund", "--ignore-scripts"]);
     // Playwright's own browser is asked for later, and only where no Chromium is found.
     install.args(options).env("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
     run(&mut install, "Is the npm registry reachable? Try `npm ci` by hand.")?;
@@ -80,61 +80,6 @@ fn node() -> Outcome {
 fn is_recent(version: &str) -> bool {
     let mut parts = version.trim_start_matches('v').split('.').map_while(|part| part.parse::<u32>().ok());
     (parts.next().unwrap_or(0), parts.next().unwrap_or(0)) >= (20, 19)
-}
-
-/// The folder of the `PostgreSQL` server's programs. Only CI installs them, because Debian's package also starts a service.
-pub(crate) fn postgres() -> Option<PathBuf> {
-    if process::is_ci() && find_postgres().is_none() && can_install() {
-        install(&["postgresql"]);
-    }
-    find_postgres()
-}
-
-/// Looks in `POSTGRES_BIN` if that is set; otherwise where `pg_config` says, on the PATH, and in Debian's folders.
-pub(crate) fn find_postgres() -> Option<PathBuf> {
-    let has_server = |folder: &PathBuf| {
-        ["initdb", "pg_ctl", "postgres", "psql"].iter().all(|name| folder.join(name).is_file())
-    };
-    if let Some(folder) = std::env::var_os("POSTGRES_BIN") {
-        return std::path::absolute(folder).ok().filter(has_server);
-    }
-    let configured = program("pg_config", &["--bindir"]).output().ok();
-    let configured = configured.map(|it| PathBuf::from(String::from_utf8_lossy(&it.stdout).trim()));
-    let on_path = find("initdb").and_then(|initdb| initdb.parent().map(Path::to_path_buf));
-    let versions = std::fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
-    let debian = versions.map(|version| version.path().join("bin")).filter(has_server).max();
-    [configured, on_path, debian].into_iter().flatten().find(has_server)
-}
-
-/// Whether `systemd-analyze` is available. Only CI installs it, because Debian's package is a whole init system.
-pub(crate) fn systemd() -> bool {
-    if process::is_ci() && !has_systemd() && can_install() {
-        install(&["systemd", "tzdata"]);
-    }
-    has_systemd()
-}
-
-/// Whether `systemd-analyze` and the time zone database that it reads are installed.
-pub(crate) fn has_systemd() -> bool {
-    find("systemd-analyze").is_some() && Path::new("/usr/share/zoneinfo/Europe/Berlin").is_file()
-}
-
-/// Whether [`install`] can work here.
-pub(crate) fn can_install() -> bool {
-    find("apt-get").is_some() && program("id", &["-u"]).output().is_ok_and(|id| id.stdout == b"0\n")
-}
-
-/// Installs Debian packages. A failure is only printed: the caller checks what is still missing.
-pub(crate) fn install(packages: &[&str]) {
-    say(&format!("installing {} with apt-get", packages.join(", ")));
-    let apt = |arguments: &[&str]| {
-        let next = "Install these packages manually.";
-        run(program("apt-get", arguments).env("DEBIAN_FRONTEND", "noninteractive"), next)
-    };
-    let words = [&["install", "-y", "-qq", "--no-install-recommends"], packages].concat();
-    if let Err(failure) = apt(&["update", "-qq"]).and_then(|()| apt(&words)) {
-        eprintln!("{failure}");
-    }
 }
 
 #[cfg(test)]

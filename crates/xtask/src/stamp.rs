@@ -2,7 +2,7 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::files::files;
-use crate::root;
+use crate::{root, target};
 use std::hash::{DefaultHasher, Hasher};
 use std::path::{Path, PathBuf};
 
@@ -17,6 +17,8 @@ impl Stamp {
     /// The stamp of `name`, made from the contents of `sources`.
     pub(crate) fn of(name: &str, sources: &[&Path]) -> Outcome<Self> {
         let mut hasher = DefaultHasher::new();
+        // Checkouts can share a target directory, and some products are in the checkout.
+        hasher.write(root().as_os_str().as_encoded_bytes());
         for source in sources {
             let content = std::fs::read(source).map_err(|error| {
                 Failure::new(
@@ -24,11 +26,11 @@ impl Stamp {
                     "Is the checkout complete? `git status`",
                 )
             })?;
-            // A file that was moved counts as changed; the whole checkout may move.
-            hasher.write(source.strip_prefix(root()).unwrap_or(source).to_string_lossy().as_bytes());
+            // A file that was moved counts as changed.
+            hasher.write(source.as_os_str().as_encoded_bytes());
             hasher.write(&content);
         }
-        let file = root().join("target/stamps").join(name);
+        let file = target().join("stamps").join(name);
         Ok(Stamp { file, fingerprint: Some(format!("{:016x}", hasher.finish())) })
     }
 
@@ -74,7 +76,7 @@ impl Stamp {
     /// Forgets that it was made, before something changes a part of it.
     pub(crate) fn forget(name: &str) {
         // Without it there is nothing to forget.
-        let _ = std::fs::remove_file(root().join("target/stamps").join(name));
+        let _ = std::fs::remove_file(target().join("stamps").join(name));
     }
 
     /// Remembers that it was made. Not remembering costs only time.

@@ -2,7 +2,7 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, run};
-use crate::{modules, root, say};
+use crate::{root, say, target};
 use std::collections::BTreeMap;
 use std::io::Result;
 use std::path::Path;
@@ -36,7 +36,7 @@ pub(crate) fn compare() -> Outcome {
 
 /// The text of each file, as the Rust types are now.
 fn fresh() -> Outcome<BTreeMap<String, String>> {
-    let folder = root().join("target/types");
+    let folder = target().join("types");
     // Without it there is nothing to remove.
     let _ = std::fs::remove_dir_all(&folder);
     run(
@@ -48,10 +48,10 @@ fn fresh() -> Outcome<BTreeMap<String, String>> {
             "--no-default-features",
             "--features",
             "types",
+            "--profile=unoptimized",
             "--example",
             "types",
         ])
-        .args(modules::UNOPTIMISED)
         .arg("--")
         .arg(&folder),
         "Mend what the compiler names above.",

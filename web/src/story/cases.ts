@@ -1,4 +1,4 @@
-// The cases of the tour. Each step is a link that the core replays; `tests/native/story.rs` checks every outcome.
+// The cases of the tour. Each step is a link that the core replays; `crates/lifecycle/tests/lifecycle/story.rs` checks every outcome.
 import data from './cases.json' with { type: 'json' };
 import type { StoryGate } from './gates.ts';
 

@@ -73,7 +73,7 @@ fn root(language: Language) -> Command {
     build(PROGRAM, "", vec![version])
         .bin_name(PROGRAM)
         .no_binary_name(true)
-        .version(env!("CARGO_PKG_VERSION"))
+        .version(env!("DLQ_LAB_VERSION"))
         .disable_version_flag(true)
         .disable_help_subcommand(true)
         .subcommand_help_heading(text("headings.commands"))

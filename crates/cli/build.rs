@@ -1,0 +1,24 @@
+//! Gives `--version` the commit, if the source is a git checkout of this project.
+
+use std::path::Path;
+use std::process::Command;
+
+fn git(arguments: &[&str]) -> Option<String> {
+    let output = Command::new("git").args(arguments).output().ok().filter(|it| it.status.success())?;
+    Some(String::from_utf8(output.stdout).ok()?.trim().to_owned())
+}
+
+fn main() {
+    println!("cargo::rerun-if-changed=build.rs");
+    // A vendored copy is inside another project's repository.
+    let is_own = git(&["rev-parse", "--show-prefix"]).is_some_and(|prefix| prefix == "crates/cli/");
+    let commit = git(&["rev-parse", "--short=8", "HEAD"]).filter(|_| is_own);
+    // The reflog changes with every commit and checkout.
+    let watched =
+        ["HEAD", "logs/HEAD"].into_iter().filter_map(|name| git(&["rev-parse", "--git-path", name]));
+    for path in watched.filter(|path| is_own && Path::new(path).exists()) {
+        println!("cargo::rerun-if-changed={path}");
+    }
+    let suffix = commit.map(|commit| format!(" ({commit})")).unwrap_or_default();
+    println!("cargo::rustc-env=DLQ_LAB_VERSION={}{suffix}", env!("CARGO_PKG_VERSION"));
+}

@@ -1,0 +1,77 @@
+//! Runs the browser tests.
+
+use crate::browsers::{self, Chromium};
+use crate::failure::{Failure, Outcome};
+use crate::process::{is_ci, npm_tool, run};
+use crate::serve::free_port;
+use crate::test::READ;
+use crate::{build, say};
+use std::hint;
+use std::num::NonZero;
+use std::process::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread;
+
+pub(crate) const GET_A_BROWSER: &str = "Install Chrome, Chromium or Edge, set CHROMIUM to its executable, or run `npx playwright install chromium`.";
+
+pub(crate) fn chromium() -> Outcome<Chromium> {
+    Chromium::find().ok_or_else(|| Failure::new("no browser was found", GET_A_BROWSER))
+}
+
+/// One project of `playwright.config.ts`, on a free port.
+pub(crate) fn command(chromium: &Chromium, project: &str) -> Outcome<Command> {
+    let mut command = npm_tool(
+        "playwright",
+        &["test", "--config", "tests/browser/playwright.config.ts", "--project", project],
+    );
+    command.env("DLQ_LAB_PORT", free_port()?.to_string()).env("DLQ_LAB_PROJECT", project);
+    let paths = [
+        ("CHROMIUM", chromium.path().map(Into::into)),
+        ("FIREFOX", browsers::firefox()),
+        ("WEBKIT", browsers::webkit()),
+    ];
+    for (name, path) in paths {
+        match path {
+            Some(path) => command.env(name, path),
+            None => command.env_remove(name),
+        };
+    }
+    // The specs only ask whether it is set.
+    if !is_ci() {
+        command.env_remove("CI");
+    }
+    Ok(command)
+}
+
+/// Builds the site, and runs the page tests whose file or title has this name.
+pub(crate) fn named(name: &str) -> Outcome {
+    build::for_page_tests()?;
+    run(command(&chromium()?, "page")?.args(["--grep", name]), READ)
+}
+
+/// Repeats the page tests with every core busy, which fails a test that depends on timing.
+pub(crate) fn soak(rounds: &str) -> Outcome {
+    let rounds: NonZero<u32> = rounds.parse().map_err(|_| {
+        Failure::new(
+            format!("`{rounds}` is not a number of rounds"),
+            "For example: `cargo xtask test --soak 10`.",
+        )
+    })?;
+    build::for_page_tests()?;
+    let (chromium, is_over) = (chromium()?, AtomicBool::new(false));
+    thread::scope(|scope| {
+        for _ in 0..thread::available_parallelism().map_or(1, NonZero::get) {
+            scope.spawn(|| {
+                while !is_over.load(Ordering::Relaxed) {
+                    hint::spin_loop();
+                }
+            });
+        }
+        let outcome = (1..=rounds.get()).try_for_each(|round| {
+            say(&format!("testing the page on busy cores, round {round} of {rounds}"));
+            run(&mut command(&chromium, "page")?, READ)
+        });
+        is_over.store(true, Ordering::Relaxed);
+        outcome
+    })
+}
