@@ -186,3 +186,16 @@ def test_topic_matching_agrees_with_the_broker(rabbitmq, pattern):
     for key in ("", "a", "b", "a.b", "a.c.b", "a.b.c", "a..b", "a."):
         rabbitmq.channel.basic_publish("amq.topic", key, b"")
         assert topic_matches(pattern, key) == bool(rabbitmq.channel.queue_purge(rabbitmq.dlq).method.message_count), key
+
+
+def test_a_byte_limit_is_not_checked_against_stale_statistics(shell, rabbitmq):
+    shell.plan(rabbitmq, rabbitmq.seed([order("a")]))
+    rabbitmq.delete_source()
+    rabbitmq.create_source({"x-max-length-bytes": 100})
+    rabbitmq.channel.basic_publish("", rabbitmq.source, b"small")
+    wait_until(lambda: rabbitmq.api(f"queues/%2F/{rabbitmq.source}").get("message_bytes_ready") == 5)
+    with shell.paused(rabbitmq, rabbitmq.RECEIVE, "request") as (process, proxy):
+        rabbitmq.channel.queue_purge(rabbitmq.source)
+        rabbitmq.channel.basic_publish("", rabbitmq.source, bytes(90))
+        proxy.resume()
+        assert "queue_full: " in finish(process, 1)

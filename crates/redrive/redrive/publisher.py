@@ -8,7 +8,7 @@ from .broker import NotSentError
 from .console import RedriveError, RefusalError, printable
 from .management import STATISTICS, Management, queue_limit
 from .rabbitmq_message import EXCHANGE_PREFIX
-from .records import digest
+from .records import Json, digest
 
 ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED = 403, 404, 406
 
@@ -93,15 +93,33 @@ class Publisher:
                 raise RefusalError("queue_full", queue=name, setting=f"max-length-bytes={limit}")
 
     def ready_bytes(self, name: str, count: int, room: int) -> int | None:
-        """Returns an upper bound for the size of a queue's `count` ready messages, or None if it is unknown."""
-        known_count, size = self.sizes.get(name, (0, 0)) if count else (0, 0)
-        if count > known_count or (count < known_count and size > room):
-            queue = self.management.describe(name, lambda it: it.get("messages_ready") == count, STATISTICS)
-            if queue.get("messages_ready", -1) < count or "message_bytes_ready" not in queue:
-                return None
-            known_count, size = queue["messages_ready"], queue["message_bytes_ready"]
-        self.sizes[name] = known_count, size
-        return size
+        """Estimates the size of a queue's `count` ready messages on the high side. Returns None if it is unknown."""
+
+        def estimate() -> int | None:
+            known_count, size = self.sizes.get(name, (0, 0))
+            if count <= known_count:
+                return size
+            # What producers have added since is taken to be twice the average size.
+            return size + 2 * (count - known_count) * size // known_count if known_count else None
+
+        if count == 0:
+            self.sizes[name] = 0, 0
+        elif (size := estimate()) is None or (size > room and count != self.sizes[name][0]):
+            queue = self.fresh_statistics(name)
+            self.sizes[name] = queue.get("messages_ready", 0), queue.get("message_bytes_ready", 0)
+        return estimate()
+
+    def fresh_statistics(self, name: str) -> Json:
+        """Waits for two refreshes, because the first may have been collected before this call."""
+        samples = set()
+
+        def is_fresh(queue: Json) -> bool:
+            # An idle classic queue publishes no statistics.
+            self.channel.queue_declare(name, passive=True)
+            samples.add(queue.get("reductions"))
+            return len(samples) > 2
+
+        return self.management.describe(name, is_fresh, STATISTICS)
 
     def publish(self, queue: str, key: str | bytes, body: bytes, properties: Properties) -> None:
         """Without an exchange for the queue, this uses the default exchange, and the key becomes the queue's name."""
