@@ -125,10 +125,13 @@ fn the_cli_keeps_the_contract_of_every_release() {
         entries(&folder()).filter(|path| path.is_dir() && !path.ends_with("inputs")).collect();
     assert!(!releases.is_empty());
     let mut found = Vec::new();
+    // Releases share most of their command lines.
+    let mut observed = BTreeMap::new();
     for release in releases {
         let text = fs::read_to_string(release.join("cli.json")).unwrap();
         for (line, contract) in serde_json::from_str::<BTreeMap<String, Contract>>(&text).unwrap() {
-            let breaks = contract.breaks(&observe(program, &line));
+            let breaks =
+                contract.breaks(observed.entry(line.clone()).or_insert_with(|| observe(program, &line)));
             found.extend(breaks.iter().map(|what| format!("dlq-lab {line}: {what}")));
         }
     }
