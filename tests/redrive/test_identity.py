@@ -6,7 +6,7 @@ import shutil
 import pytest
 
 from brokers import Message, operations, order
-from operator_shell import EXECUTE, ROOT, Shell
+from operator_shell import ARCHIVE, EXECUTE, ROOT, Shell
 
 RELEASED = ROOT / "tests/released/cd438bb8"
 
@@ -95,3 +95,19 @@ def test_a_released_plan_resumes_from_its_released_ledger(shell, rabbitmq):
     )
     assert "Sent: 1. Sent earlier: 1." in shell.run(rabbitmq, *EXECUTE)
     assert operations(rabbitmq.drain(queue)) == ["op-2"]
+
+
+def test_a_message_that_was_exported_twice_is_sent_and_not_archived(shell, queues):
+    messages = queues.seed([order("a")])
+    shell.plan(queues, messages, messages)
+    shell.start(queues.options(), *ARCHIVE, "--held").wait()
+    shell.run(queues, *EXECUTE)
+    assert operations(queues.drain(queues.source)) == ["a"]
+
+
+def test_a_body_that_was_edited_in_the_export_is_held(shell, rabbitmq):
+    messages = rabbitmq.seed([order("a")])
+    shell.run(rabbitmq, "export", "--output", "export.json")
+    fingerprint = json.loads((shell.folder / "export.json").read_bytes())["dlq_lab"]["fingerprint"]
+    shell.plan(rabbitmq, messages, fingerprint=fingerprint, sha256="0" * 64)
+    assert " body_changed: " in shell.run(rabbitmq, *EXECUTE, status=1)

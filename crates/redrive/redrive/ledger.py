@@ -88,6 +88,7 @@ class Ledger:
         elif last is None or last.redrive != redrive:
             raise ValueError("redrive")
         elif (last.event, event) == ("intent", "failed"):
+            last.event = event
             for index in self.indexes(last):
                 index.remove(last)
         elif (last.event, event) in {("intent", "sent"), ("sent", "deleted")}:

@@ -55,6 +55,7 @@ class Matcher:
 
     def __init__(self, messages: list[Message], entries: list[Entry], ledger: Ledger) -> None:
         self.ledger = ledger
+        self.keys = {entry.key for entry in entries}
         self.matches = {message: Match(message) for message in messages}
         self.by_fingerprint: dict[str, list[Message]] = defaultdict(list)
         self.by_content: dict[tuple[str | None, str | None], list[Message]] = defaultdict(list)
@@ -124,8 +125,9 @@ class Matcher:
         return parent.redrive if parent else 0
 
     def assign(self, group: list[Entry], candidates: list[Message]) -> None:
-        # If copies are missing, another plan sent them first.
-        present = sorted(group, key=lambda it: not isinstance(it, Planned))[max(0, len(group) - len(candidates)) :]
+        # A missing copy is a planned one only if another plan sent it.
+        sent = min(max(0, len(group) - len(candidates)), self.sent_by_other_plans(group[0]))
+        present = sorted(group, key=lambda it: not isinstance(it, Planned))[sent:][: len(candidates)]
         if any(self.redrives(it) for it in candidates):
             candidates = sorted(candidates, key=self.redrives, reverse=True)
         else:
@@ -135,7 +137,14 @@ class Matcher:
         for entry, message in zip(present, candidates, strict=False):
             # Any copy will do for a redrive, but a held one may be confused with a later arrival.
             is_guess = not is_exact and len(candidates) > len(group) and not isinstance(entry, Planned)
-            self.matches[message] = Match(message, entry, "ambiguous" if is_guess else None, rivals)
+            doubt = "body_changed" if entry.sha256 not in {None, message.sha256} else "ambiguous" if is_guess else None
+            self.matches[message] = Match(message, entry, doubt, rivals)
+
+    def sent_by_other_plans(self, entry: Entry) -> int:
+        attempts = (
+            self.ledger.by_fingerprint[entry.fingerprint] if entry.fingerprint else self.ledger.by_body[entry.sha256]
+        )
+        return sum(it.message_id == entry.message_id and it.entry not in self.keys for it in attempts)
 
 
 def differ(messages: list[Message]) -> bool:

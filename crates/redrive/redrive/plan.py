@@ -74,6 +74,12 @@ class Plan:
         self.entries.sort(key=lambda entry: entry.number)
         if len({entry.number for entry in self.entries}) < len(self.entries):
             raise ValueError("number")
+        if broker == "sqs":
+            # An export can have a message twice. Triage holds the second as a duplicate, but there is only one.
+            first: dict[object, Entry] = {}
+            for entry in sorted(self.entries, key=lambda it: it.cause is not None):
+                first.setdefault(entry.message_id or entry.number, entry)
+            self.entries = sorted(first.values(), key=lambda entry: entry.number)
 
     def entry(self, record: Json, cause: str) -> Entry:
         number = required(record, "number", int)

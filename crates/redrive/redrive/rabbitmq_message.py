@@ -97,7 +97,8 @@ def original_route(message: Message, source: str) -> tuple[str | bytes, str | by
     header = Properties.decode(message.raw.properties).get
     deaths = deaths_in(header(b"x-death"))
     death = next((it for it in deaths if it.get("queue") == source), deaths[0] if deaths else {})
-    if header(b"x-original-routingKey") is not None and death.get("reason") in {None, "expired"}:
+    died_there = death.get("queue") == source and death.get("reason") != "expired"
+    if header(b"x-original-routingKey") is not None and not died_there:
         exchange, key = header(b"x-original-exchange"), header(b"x-original-routingKey")
     elif death.get("routing-keys"):
         # The other keys came from CC.
