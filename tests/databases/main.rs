@@ -1,4 +1,4 @@
-//! The transaction and timer models compared with SQLite and `PostgreSQL`.
+//! The transaction and timer models compared with real databases.
 
 mod claim_cost;
 mod postgres;

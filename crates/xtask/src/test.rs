@@ -73,7 +73,7 @@ pub(crate) fn native(arguments: &[&str]) -> Command {
     cargo(&[&["test", "--quiet"], arguments].concat())
 }
 
-/// The tests against SQLite, `PostgreSQL` and systemd. Those that need a server or systemd are marked as ignored.
+/// The tests against databases and systemd. Those that need a server or systemd are marked as ignored.
 fn comparisons(postgres: Option<&Path>, has_systemd: bool) -> Vec<Command> {
     let mut databases = native(&["--features=conformance/databases", "--test=databases"]);
     if let Some(folder) = postgres {
