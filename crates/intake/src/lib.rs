@@ -4,7 +4,7 @@
 //! export's evidence and the user's [`Options`]. The `report` crate formats the resulting [`Analysis`]. To read messages without
 //! deciding, use [`Export`].
 //!
-//! [`read`], [`decide()`] and the other functions on [`Record`] are adapters for earlier releases.
+//! [`read()`], [`decide()`] and the other functions on [`Record`] are adapters for earlier releases.
 //!
 //! # Decisions
 //!

@@ -73,11 +73,11 @@ pub(crate) fn native(arguments: &[&str]) -> Command {
     cargo(&[&["test", "--quiet"], arguments].concat())
 }
 
-/// The tests against databases and systemd. Those that need a server or systemd are marked as ignored.
+/// The tests against databases and systemd. The second is marked as ignored: enabling its feature would recompile most crates.
 fn comparisons(postgres: Option<&Path>, has_systemd: bool) -> Vec<Command> {
     let mut databases = native(&["--features=conformance/databases", "--test=databases"]);
     if let Some(folder) = postgres {
-        databases.args(["--", "--include-ignored"]).env("POSTGRES_BIN", folder);
+        databases.arg("--features=conformance/postgres").env("POSTGRES_BIN", folder);
     }
     let systemd = has_systemd.then(|| native(&["--test=systemd", "--", "--ignored"]));
     [databases].into_iter().chain(systemd).collect()
@@ -109,7 +109,7 @@ mod tests {
     #[test]
     fn the_postgres_tests_are_enabled_exactly_when_it_is_installed() {
         assert_eq!(
-            [Some(Path::new("bin")), None].map(|it| has(it, true, "--include-ignored")),
+            [Some(Path::new("bin")), None].map(|it| has(it, true, "--features=conformance/postgres")),
             [true, false]
         );
     }
