@@ -1,4 +1,4 @@
-//! Gives `--version` the commit, if the source is a git checkout of this project.
+//! Gives the native CLI's `--version` the commit, if the source is a git checkout of this project.
 
 use std::path::Path;
 use std::process::Command;
@@ -12,6 +12,8 @@ fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     // A vendored copy is inside another project's repository.
     let is_own = git(&["rev-parse", "--show-prefix"]).is_some_and(|prefix| prefix == "crates/cli/");
+    // In wasm, each commit would rebuild every module.
+    let is_own = is_own && cfg!(feature = "terminal");
     let commit = git(&["rev-parse", "--short=8", "HEAD"]).filter(|_| is_own);
     // The reflog changes with every commit and checkout.
     let watched =

@@ -9,7 +9,7 @@ import { bindings, wasmName } from './core.ts';
 export const archiveReader = 'engine/archive.ts';
 
 /** Like `chunks.register(names)`, but each wasm chunk reads its module from the archive. */
-export async function registerArchived(root: string, chunks: Chunks, names: string[]): Promise<string> {
+export async function registerArchived(chunks: Chunks, names: string[]): Promise<string> {
   const modules: Buffer[] = [];
   const code: Record<string, string> = {};
   let start = 0;
@@ -18,7 +18,7 @@ export async function registerArchived(root: string, chunks: Chunks, names: stri
     const module = moduleIds.map(wasmName).find(Boolean);
     if (!module) continue;
     if (exports.length !== 1) throw new Error(`${name} must export only its wasm module`);
-    const bytes = readFileSync(`${bindings(root)}/${module}_bg.wasm`);
+    const bytes = readFileSync(`${bindings}/${module}_bg.wasm`);
     code[name] = `exports.${exports[0]} = () => require('wasm-archive').read(${start}, ${start + bytes.length});`;
     modules.push(bytes);
     start += bytes.length;
