@@ -31,7 +31,7 @@ test.afterAll(() => rmSync(project, { recursive: true, force: true }));
 test('what is packed is what belongs', () => {
   const paths = Object.keys(packed);
   const built = contents(`${dist}/package`);
-  expect(Object.keys({ ...built, ...packed }).filter((path) => packed[path] !== built[path])).toEqual(['package.json']);
+  expect(Object.keys({ ...built, ...packed }).filter((path) => packed[path] !== built[path])).toEqual([]);
   const docs = readdirSync(new URL('../../docs', import.meta.url)).map((name) => `docs/${name}`);
   expect(paths.filter((path) => !/^(engine\/|labs\/.*\.js$)/.test(path)).sort()).toEqual(
     [...docs, 'EMBEDDING.md', 'LICENSE-APACHE', 'LICENSE-MIT', 'README.md', 'custom-elements.json', 'dlq-lab.d.ts', 'dlq-lab.js', 'engine.js', 'package.json', 'react.d.ts', 'terminal.js', 'vue.d.ts'].sort(),

@@ -25,6 +25,9 @@ const VITE: &str = "Mend what Vite names above, then run the command again.";
 /// The static site and the other forms, into dist/; gives that folder.
 pub(crate) fn site() -> Outcome<PathBuf> {
     modules::all()?;
+    // Tests import the modules. Outside the checkout, nothing else tells Node.js that they are ES modules.
+    let manifest = target().join("bindings/package.json");
+    std::fs::write(&manifest, r#"{"type":"module"}"#).map_err(|error| Failure::io(&manifest, &error))?;
     parts::begin("page");
     let site = root().join("dist");
     let stamp = stamp_of_sources(PAGE)?;
