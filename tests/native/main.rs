@@ -7,4 +7,5 @@ mod level_files;
 mod cases;
 mod incident_triage;
 mod released;
+mod released_171afe9c;
 mod vectors;

@@ -139,6 +139,14 @@ fn the_cli_keeps_the_contract_of_every_release() {
 }
 
 #[test]
+fn the_code_download_of_171afe9c_names_its_task_and_passes() {
+    let mut check = Command::new(env!("CARGO_BIN_EXE_dlq-lab"));
+    check.args(["check", "../171afe9c/download.py", "--json", "--timeout", "60"]).current_dir(folder());
+    let report: Value = serde_json::from_slice(&check.output().unwrap().stdout).unwrap();
+    assert_eq!([&report["task"], &report["verdict"]], ["inbox", "passes"]);
+}
+
+#[test]
 fn breaks_are_reported_and_additions_are_not() {
     let contract = |status, header: &str, json| {
         let mut contract =
