@@ -2,11 +2,15 @@
 
 import base64
 import json
+import os
+import subprocess
 import time
 import urllib.request
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any
 
 
@@ -32,6 +36,29 @@ def management_api(url: str, path: str, body: object = None, method: str | None 
 
 
 @dataclass
+class Node:
+    """The running RabbitMQ."""
+
+    ports: tuple[int, int]
+    rabbitmqctl: Path
+    environment: dict[str, str]
+
+    @contextmanager
+    def alarm(self) -> Iterator[None]:
+        """Blocks every publisher, as a full disk does."""
+
+        def set_limit(limit: str) -> None:
+            command = [str(self.rabbitmqctl), "set_disk_free_limit", limit]
+            subprocess.run(command, env=os.environ | self.environment, check=True, capture_output=True)
+
+        set_limit("1000000GB")
+        try:
+            yield
+        finally:
+            set_limit("1MB")
+
+
+@dataclass
 class Message:
     body: bytes
     id: str | None = None
@@ -44,8 +71,12 @@ def order(operation: str, **extra: Any) -> Message:
     return Message(json.dumps({"operation_id": operation}).encode(), str(uuid.uuid4()), extra=extra)
 
 
+def in_order(messages: list[Message]) -> list[str]:
+    return [json.loads(message.body)["operation_id"] for message in messages]
+
+
 def operations(messages: list[Message]) -> list[str]:
-    return sorted(json.loads(message.body)["operation_id"] for message in messages)
+    return sorted(in_order(messages))
 
 
 class SqsQueues:
@@ -124,6 +155,12 @@ class SqsQueues:
                 messages.append(Message(raw["Body"].encode(), raw["MessageId"], attributes, raw["Attributes"]))
         return messages
 
+    def reject(self, queue: str) -> None:
+        """Has every message of a queue from `add_source` fail."""
+        while self.depth(queue):
+            self.client.receive_message(QueueUrl=queue, MaxNumberOfMessages=10)
+            self.client.tag_queue(QueueUrl=queue, Tags={"visibility": "ended"})
+
     def delete_source(self) -> None:
         self.client.delete_queue(QueueUrl=self.source)
 
@@ -135,6 +172,8 @@ class RabbitQueues:
     broker = "rabbitmq"
     # The class and method IDs of basic.get, basic.publish and basic.ack.
     RECEIVE, SEND, DELETE = b"\0\x3c\0\x46", b"\0\x3c\0\x28", b"\0\x3c\0\x50"
+    # A quorum queue is read with basic.consume.
+    CONSUME = b"\0\x3c\0\x14"
 
     def __init__(self, port: int, management_port: int) -> None:
         import pika
@@ -159,6 +198,7 @@ class RabbitQueues:
 
     def use_quorum_dlq(self, limit: int | None) -> None:
         self.channel.queue_delete(self.dlq)
+        self.RECEIVE = self.CONSUME
         arguments = {} if limit is None else {"x-delivery-limit": limit}
         self.channel.queue_declare(self.dlq, durable=True, arguments={"x-queue-type": "quorum", **arguments})
         wait_until(self.reported_limit)
@@ -192,11 +232,24 @@ class RabbitQueues:
     def depth(self, queue: str) -> int:
         return int(self.channel.queue_declare(queue, passive=True).method.message_count)
 
+    def declare(self, suffix: str, **arguments: Any) -> str:
+        """Declares another queue. `message_ttl=1` stands for `x-message-ttl`."""
+        name = f"{self.source}.{suffix}"
+        arguments = {"x-" + key.replace("_", "-"): value for key, value in arguments.items()}
+        self.channel.queue_declare(name, durable=True, arguments=arguments)
+        return name
+
+    def publish(self, key: str, operation: str, headers: dict[str, Any] | None = None, exchange: str = "") -> None:
+        import pika
+
+        properties = pika.BasicProperties(headers=headers, timestamp=int(time.time()))
+        self.channel.basic_publish(exchange, key, order(operation).body, properties, mandatory=True)
+
     def drain(self, queue: str) -> list[Message]:
         messages = []
         while (delivery := self.channel.basic_get(queue, auto_ack=True))[0]:
             method, properties, body = delivery
-            headers = {name: value for name, value in properties.headers.items() if not name.startswith("x-")}
+            headers = {name: value for name, value in (properties.headers or {}).items() if not name.startswith("x-")}
             messages.append(Message(body, properties.message_id, headers, vars(properties) | vars(method)))
         return messages
 

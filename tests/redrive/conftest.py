@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from brokers import Queues, RabbitQueues, SqsQueues, management_api, wait_until
+from brokers import Node, Queues, RabbitQueues, SqsQueues, management_api, wait_until
 from operator_shell import ROOT, Shell
 
 
@@ -93,13 +93,13 @@ def moto_port(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
 
 
 @pytest.fixture(scope="session")
-def rabbitmq_ports(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[int, int]]:
+def rabbitmq_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
     require(importlib.util.find_spec("pika"), "Install tests/redrive/requirements.txt")
     require(os.environ.get("DLQ_LAB_RABBITMQ"), "Set DLQ_LAB_RABBITMQ to a conda environment with rabbitmq-server 4")
     prefix = Path(os.environ["DLQ_LAB_RABBITMQ"]).absolute()
     home = tmp_path_factory.mktemp("rabbitmq")
     amqp, management, epmd, distribution = free_ports(4)
-    (home / "plugins").write_text("[rabbitmq_management].\n")
+    (home / "plugins").write_text("[rabbitmq_management,rabbitmq_shovel].\n")
     (home / "rabbitmq.conf").write_text(
         f"listeners.tcp.1 = 127.0.0.1:{amqp}\n"
         "management.tcp.ip = 127.0.0.1\n"
@@ -131,11 +131,16 @@ def rabbitmq_ports(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[i
         server([str(prefix / "bin/epmd")], home / "epmd.log", [epmd], env),
         server([str(prefix / "lib/rabbitmq/sbin/rabbitmq-server")], home / "server.log", [amqp, management], env),
     ):
-        # This user may use queues and the default exchange, but no temporary exchange.
+        # This user may use queues and the default exchange, but none of the script's exchanges.
         url, others = f"http://127.0.0.1:{management}", r"^(?!dlq-lab\.).*"
         management_api(url, "users/restricted", {"password": "restricted", "tags": "management"})
         management_api(url, "permissions/%2F/restricted", {"configure": "^$", "write": "^amq.default$", "read": others})
-        yield amqp, management
+        yield Node((amqp, management), prefix / "lib/rabbitmq/sbin/rabbitmqctl", env)
+
+
+@pytest.fixture(scope="session")
+def rabbitmq_ports(rabbitmq_node: Node) -> tuple[int, int]:
+    return rabbitmq_node.ports
 
 
 @pytest.fixture
@@ -161,5 +166,5 @@ def queues(request: pytest.FixtureRequest) -> Queues:
 
 
 @pytest.fixture
-def shell(tmp_path: Path, script: Path) -> Shell:
-    return Shell(tmp_path, script)
+def shell(tmp_path: Path, script: Path, cli: Path) -> Shell:
+    return Shell(tmp_path, script, cli)

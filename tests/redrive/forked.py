@@ -1,9 +1,10 @@
-# Runs a script in its own process, forked from one that has already imported boto3 and pika.
+# Runs a script in its own process, forked from one that has already imported the clients and the frameworks.
 
 import functools
 import multiprocessing
 import os
 import runpy
+import signal
 import sys
 import tempfile
 from pathlib import Path
@@ -14,6 +15,9 @@ CONTEXT.set_forkserver_preload(["forked"])
 
 def warm_up():
     import boto3
+    import celery.apps.worker
+    import celery.worker.consumer  # noqa: F401
+    import dramatiq.brokers.rabbitmq  # noqa: F401
     import pika  # noqa: F401
     from botocore.loaders import JSONFileLoader
 
@@ -49,6 +53,9 @@ class Forked:
         """Returns the exit status and the output."""
         self.process.join()
         return self.process.exitcode, Path(self.log).read_text(encoding="utf-8")
+
+    def interrupt(self):
+        os.kill(self.process.pid, signal.SIGINT)
 
     def kill(self):
         self.process.kill()

@@ -3,6 +3,7 @@
 import hashlib
 import json
 import os
+import subprocess
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -18,6 +19,10 @@ EXECUTE = ("run", "plan", "--execute", "--rate", "10000")
 ARCHIVE = ("archive", "plan", "--execute", "--who", "on-call", "--reason", "INC-1")
 RESTORE = ("restore", "--all", "--execute", "--who", "on-call")
 
+# An answer that releases every message, for each of triage's questions.
+YES = {"operation": "body.operation_id", "ttl": "1d", "budget": 1, "redrives": 0, "who": "on-call", "source": "INC-1"}
+YES |= dict.fromkeys(["dead", "approved", "fixed", "schema-supported", "effect-known", "unedited"], True)
+
 
 def finish(process: Forked, status: int) -> str:
     actual, output = process.wait()
@@ -30,6 +35,7 @@ def finish(process: Forked, status: int) -> str:
 class Shell:
     folder: Path
     script: Path
+    cli: Path | None = None
 
     def start(self, options: list[str], command: str, *arguments: str) -> Forked:
         environment = os.environ | {"DLQ_LAB_STATE_DIR": str(self.folder / "state")}
@@ -69,6 +75,18 @@ class Shell:
 
     def events(self) -> list[str]:
         return [json.loads(line)["event"] for line in self.ledger.read_bytes().splitlines()[1:]]
+
+    def triage(self, queues: Queues, folder: str = "plan", **terms: object) -> dict[str, Any]:
+        """Exports the DLQ, and returns the plan that triage writes. A term of None is left unanswered."""
+        export = self.folder / f"{folder}.json"
+        export.unlink(missing_ok=True)
+        self.run(queues, "export", "--output", export.name)
+        terms = YES | {name.replace("_", "-"): value for name, value in terms.items()}
+        (self.folder / "terms.json").write_text(json.dumps(terms))
+        command = [str(self.cli), "triage", export.name, "--terms", "terms.json", "--plan", folder]
+        result = subprocess.run(command, cwd=self.folder, capture_output=True, text=True)
+        assert result.returncode < 2, result.stderr
+        return dict(json.loads((self.folder / folder / "plan.json").read_bytes()))
 
     def plan(
         self,

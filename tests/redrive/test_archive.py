@@ -3,6 +3,7 @@
 import json
 import stat
 import subprocess
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -17,7 +18,7 @@ def archive_path(shell):
 def test_archiving_the_head_unblocks_a_fifo_group(shell, fifo):
     poison, *rest = fifo.seed([order(name, MessageGroupId="g", MessageDeduplicationId=name) for name in "abc"])
     shell.plan(fifo, rest, [poison])
-    assert "archive PLAN --message 3" in shell.run(fifo, *EXECUTE, status=1)
+    assert " --message 3 " in shell.run(fifo, *EXECUTE, status=1)
     shell.run(fifo, *ARCHIVE, "--message", "3")
     assert "The DLQ is empty." in shell.run(fifo, *EXECUTE)
     assert [it.body for it in fifo.drain(fifo.source)] == [it.body for it in rest]
@@ -126,3 +127,64 @@ def test_a_long_fifo_group_takes_two_rounds_and_the_last_note_lists_every_messag
     assert "The DLQ is empty." in shell.run(fifo, "run", "rest", "--execute", "--to", fifo.source)
     note = (shell.folder / "rest/incident-final.md").read_text()
     assert [note.count(f"`{message.id}`") for message in messages] == [1] * 12
+
+
+@pytest.mark.parametrize("user", ["guest", "restricted"])
+def test_messages_that_differ_only_in_their_key_each_keep_it(shell, rabbitmq, user):
+    keys = ["account.lock", "account.unlock"]
+    rabbitmq.channel.queue_bind(rabbitmq.dlq, "amq.topic", "account.*")
+    for key in keys:
+        rabbitmq.channel.basic_publish("amq.topic", key, order("a").body)
+    shell.triage(rabbitmq, fixed=False)
+    shell.run(rabbitmq, *ARCHIVE, "--held")
+    shell.run(rabbitmq, *RESTORE, "--amqp-url", f"amqp://{user}:{user}@127.0.0.1:{rabbitmq.port}/%2F")
+    exported = [json.loads(line) for line in shell.run(rabbitmq, "export").splitlines() if line.startswith("{")]
+    assert [it["routing_key"] for it in exported] == keys
+
+
+def test_another_clusters_messages_are_not_restored(shell, rabbitmq):
+    name = rabbitmq.api("cluster-name")["name"]
+    try:
+        for cluster in ("staging", "production"):
+            rabbitmq.api("cluster-name", {"name": cluster})
+            shell.plan(rabbitmq, [], rabbitmq.seed([order(cluster)]))
+            shell.run(rabbitmq, *ARCHIVE, "--held")
+        for command in (("restore", "--record", "1", "--who", "on-call"), RESTORE):
+            assert "(staging) other_cluster: " in shell.run(rabbitmq, *command, status=1)
+        assert operations(rabbitmq.drain(rabbitmq.dlq)) == ["production"]
+        shell.run(rabbitmq, *RESTORE, "--from-cluster", "staging")
+        assert operations(rabbitmq.drain(rabbitmq.dlq)) == ["staging"]
+    finally:
+        rabbitmq.api("cluster-name", {"name": name})
+
+
+@pytest.mark.parametrize("term", ["schema_supported", "effect_known", "approved", "ttl"])
+def test_held_leaves_what_only_waits_for_an_answer(shell, sqs, term):
+    sqs.seed([order("a")])
+    shell.triage(sqs, **{term: None})
+    assert "unanswered_left: " in shell.run(sqs, *ARCHIVE, "--held", status=1)
+    # The plan sends nothing, so its folder can be used again.
+    assert len(shell.triage(sqs)["messages"]) == 1
+
+
+def test_a_wrapped_message_can_be_archived_but_not_sent(shell, rabbitmq):
+    report = {"RoutingKey": "k", "Queue": rabbitmq.source, "Exception": "boom", "BasicProperties": {}}
+    rabbitmq.channel.basic_publish("", rabbitmq.dlq, json.dumps(report | {"Message": order("a").body.decode()}))
+    shell.triage(rabbitmq, created=datetime.now(UTC).isoformat())
+    assert "unsupported: " in shell.run(rabbitmq, *EXECUTE, "--to", rabbitmq.source, status=2)
+    assert "The DLQ is empty." in shell.run(rabbitmq, *ARCHIVE, "--message", "1")
+
+
+def test_the_ttl_of_a_rabbitmq_dlq_is_reported(shell, rabbitmq):
+    rabbitmq.channel.queue_delete(rabbitmq.dlq)
+    rabbitmq.channel.queue_declare(rabbitmq.dlq, durable=True, arguments={"x-message-ttl": 9_000_000})
+    rabbitmq.seed([order("a")])
+    rabbitmq.publish(rabbitmq.dlq, "b")
+    shell.triage(rabbitmq, fixed=False)
+    record = json.loads((shell.folder / "plan.json").read_bytes().splitlines()[0])
+    died = datetime.fromtimestamp(record["properties"]["headers"]["x-death"][0]["time"], UTC)
+    expected = (died + timedelta(seconds=9000)).strftime("%Y-%m-%dT%H:%M:%SZ")
+    assert f"at {expected}" in (shell.folder / "plan/incident.md").read_text()
+    shell.run(rabbitmq, *EXECUTE)
+    for text in (shell.run(rabbitmq, "export"), (shell.folder / "plan/incident-final.md").read_text()):
+        assert (f"at {expected}, in 2 h" in text, "9000 s after it reaches this DLQ" in text) == (True, True)

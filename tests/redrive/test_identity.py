@@ -73,7 +73,7 @@ def test_equal_messages_without_ids_are_each_sent_within_their_budget(shell, rab
     assert "Sent: 1. Sent earlier: 0." in shell.run(rabbitmq, *EXECUTE)
     rabbitmq.reject(2)
     plan(2, redrives=0)
-    shell.run(rabbitmq, *EXECUTE)
+    shell.run(rabbitmq, *EXECUTE, status=1)
     assert rabbitmq.depth(rabbitmq.source) == 0
     plan(2, redrives=1)
     shell.run(rabbitmq, *EXECUTE)

@@ -82,7 +82,7 @@ def test_a_second_redrive_is_only_for_the_copy_that_failed_again(shell: Shell, r
     shell.run(rabbitmq, *EXECUTE)
     rabbitmq.reject(1)
     # It has the same ID and body again, and the old plan neither sends nor deletes it.
-    shell.run(rabbitmq, *EXECUTE)
+    shell.run(rabbitmq, *EXECUTE, status=1)
     shell.plan(rabbitmq, [duplicate], [first], redrives=1)
     assert "duplicate:" in shell.run(rabbitmq, *EXECUTE, status=1)
     assert rabbitmq.depth(rabbitmq.dlq) == 2

@@ -91,7 +91,8 @@ def test_the_sqs_export_says_when_retention_ends(cli):
 
 def test_the_archive_is_restored_and_the_plan_resumes(shell, queues, receipts):
     # Records 1 and 3 are messages 4 and 3. The release restored record 2 itself.
-    assert "Restored: 2." in shell.run(queues, *RESTORE)
+    cluster = json_lines(shell.ledger)[0]["cluster"]
+    assert "Restored: 2." in shell.run(queues, *RESTORE, *(["--from-cluster", cluster] if cluster else []))
     released = json_lines(SAMPLES[queues.broker] / "export.json")
     assert [identity(it) for it in export(shell, queues)] == [identity(released[index]) for index in (3, 2)]
 

@@ -1,7 +1,9 @@
 # A redriven message reaches only its own source queue, evicts nothing, and returns to the DLQ if it fails again.
 
 import json
+import shlex
 import time
+from contextlib import ExitStack
 
 import pika
 import pytest
@@ -28,7 +30,7 @@ def restricted(rabbitmq):
     return "--amqp-url", f"amqp://restricted:restricted@127.0.0.1:{rabbitmq.port}/%2F"
 
 
-def temporary_exchanges(rabbitmq):
+def script_exchanges(rabbitmq):
     bindings = rabbitmq.api(f"queues/%2F/{rabbitmq.source}/bindings")
     return [it["source"] for it in bindings if it["source"].startswith("dlq-lab.")]
 
@@ -37,17 +39,106 @@ def test_a_message_that_fails_again_returns_to_the_dlq(shell, keyed):
     shell.plan(keyed, keyed.seed([order("a")]))
     shell.run(keyed, *EXECUTE)
     keyed.reject(1)
-    assert "Sent: 0. Archived: 0. Held: 0. Unresolved: 0. Failed again: 1." in shell.run(keyed, *EXECUTE)
+    assert "Sent: 0. Archived: 0. Held: 0. Unresolved: 0. Failed again: 1." in shell.run(keyed, *EXECUTE, status=1)
     assert operations(keyed.drain(keyed.dlq)) == ["a"]
 
 
-def test_the_next_run_removes_the_exchange_that_a_crash_left(shell, keyed):
+def test_the_exchange_outlives_the_run_and_goes_with_its_queue(shell, keyed):
     shell.plan(keyed, keyed.seed([order("a")]))
-    shell.kill_at(keyed, keyed.DELETE, "request")
-    assert len(temporary_exchanges(keyed)) == 1
-    wait_until(lambda: keyed.depth(keyed.dlq) == 1)
-    shell.run(keyed, *EXECUTE)
-    assert temporary_exchanges(keyed) == []
+    output = shell.run(keyed, *EXECUTE)
+    [name] = script_exchanges(keyed)
+    assert output.index(f"through exchange {name}") < output.index("sent: ")
+    assert (
+        keyed.api(f"exchanges/%2F/{name}").items() >= {"type": "fanout", "durable": True, "auto_delete": True}.items()
+    )
+    keyed.delete_source()
+    assert name not in [it["name"] for it in keyed.api("exchanges/%2F")]
+
+
+def test_a_key_that_is_the_queue_name_needs_no_exchange(shell, rabbitmq):
+    rabbitmq.publish(rabbitmq.source, "a")
+    rabbitmq.reject(1)
+    shell.triage(rabbitmq)
+    assert "exchange_permission" not in shell.run(rabbitmq, *EXECUTE)
+    assert ([it.extra["exchange"] for it in rabbitmq.drain(rabbitmq.source)], script_exchanges(rabbitmq)) == ([""], [])
+
+
+def test_a_user_with_permission_only_for_the_exchanges_uses_them(shell, rabbitmq):
+    rabbitmq.api("users/exchanges", {"password": "exchanges", "tags": "management"})
+    rabbitmq.api("permissions/%2F/exchanges", {"configure": ".*", "write": "^(?!amq.default)", "read": ".*"})
+    rabbitmq.publish(rabbitmq.source, "a")
+    rabbitmq.reject(1)
+    shell.triage(rabbitmq)
+    shell.run(rabbitmq, *EXECUTE, "--amqp-url", f"amqp://exchanges:exchanges@127.0.0.1:{rabbitmq.port}/%2F")
+    assert operations(rabbitmq.drain(rabbitmq.source)) == ["a"]
+
+
+def test_an_exchange_with_another_binding_is_refused_and_left_alone(shell, keyed):
+    keyed.seed([order("a"), order("b")])
+    shell.triage(keyed, created="dead_letter_time")
+    shell.run(keyed, *EXECUTE, "--max", "1")
+    [name], other = script_exchanges(keyed), keyed.declare("other")
+    keyed.channel.queue_bind(other, name)
+    for command in (("run", "plan"), EXECUTE):
+        assert f"also bound to {other}" in shell.run(keyed, *command, status=1)
+    assert (keyed.depth(other), len(keyed.api(f"exchanges/%2F/{name}/bindings/source"))) == (0, 2)
+
+
+def test_a_dry_run_finds_a_broken_route_and_a_queue_that_would_fill_up(shell, keyed):
+    keyed.seed([order(name) for name in "abc"])
+    shell.triage(keyed, created="dead_letter_time")
+    keyed.channel.queue_unbind(keyed.dlq, f"{keyed.source}.dlx", "order.created")
+    assert "no_return_route: " in shell.run(keyed, "run", "plan", status=1)
+    keyed.delete_source()
+    keyed.create_source({"x-max-length": 2})
+    output = shell.run(keyed, "run", "plan", status=1)
+    assert ("Would send: 2." in output, "(c) queue_full: " in output, "Not checked " in output) == (True, True, True)
+    assert script_exchanges(keyed) == []
+
+
+@pytest.mark.parametrize("route", [{}, {"dead_letter_exchange": "amq.direct"}], ids=["none", "unbound"])
+def test_a_message_is_not_sent_where_it_would_expire_unread(shell, rabbitmq, route):
+    work = rabbitmq.declare("work", message_ttl=60_000, **route)
+    rabbitmq.publish(rabbitmq.dlq, "a", {"NServiceBus.FailedQ": work})
+    shell.triage(rabbitmq, created="properties.timestamp")
+    for command in (("run", "plan"), EXECUTE):
+        assert "no_consumer: " in shell.run(rabbitmq, *command, status=1)
+    rabbitmq.channel.basic_consume(work, lambda *_: None)
+    assert "Sent: 1." in shell.run(rabbitmq, *EXECUTE)
+
+
+def test_a_blocked_send_cannot_be_resolved_as_not_sent_while_it_can_arrive(shell, rabbitmq, rabbitmq_node):
+    shell.plan(rabbitmq, rabbitmq.seed([order("a")]))
+    not_sent = ("resolve", "a", "--not-sent", "--who", "on-call")
+    with ExitStack() as alarm:
+        with shell.paused(rabbitmq, rabbitmq.SEND, "request") as (_, proxy):
+            alarm.enter_context(rabbitmq_node.alarm())
+            proxy.resume()
+            wait_until(lambda: any(it.get("state") == "blocked" for it in rabbitmq.api("connections")))
+        assert "send_pending: " in shell.run(rabbitmq, *not_sent, status=2)
+        shell.plan(rabbitmq, [order("b")], folder="other")
+        assert " alarm: " in shell.run(rabbitmq, "run", "other", status=1)
+    wait_until(lambda: rabbitmq.depth(rabbitmq.source) == 1)
+    assert shell.events() == ["intent"]
+
+
+def test_a_send_cannot_be_resolved_as_not_sent_while_the_broker_has_its_connection(shell, rabbitmq):
+    shell.plan(rabbitmq, rabbitmq.seed([order("a")]))
+    with shell.paused(rabbitmq, rabbitmq.SEND, "request") as (process, _):
+        process.kill()
+        assert "send_pending: " in shell.run(rabbitmq, "resolve", "a", "--not-sent", "--who", "on-call", status=2)
+
+
+def test_the_suggested_command_has_the_given_values_but_no_password(shell, rabbitmq):
+    shell.plan(rabbitmq, rabbitmq.seed([order("a"), order("b")]))
+    output = shell.run(rabbitmq, *EXECUTE, "--max", "1", "--returns-to", "other dlq")
+    command = shlex.split(output.partition("To send the rest of the plan (1): ")[2].splitlines()[0])
+    assert "guest:guest" not in output
+    finish(shell.start([], *(word.replace("PASSWORD", "guest") for word in command[2:])), 0)
+    assert operations(rabbitmq.drain(rabbitmq.source)) == ["a", "b"]
+    for flag in ("--amqp-url", "--management-url"):
+        url = ("amqp" if flag == "--amqp-url" else "http") + "://guest:hunter/2@127.0.0.1:1"
+        assert "hunter" not in shell.run(rabbitmq, "export", flag, url, status=2)
 
 
 def test_without_permission_a_route_that_needs_the_key_is_refused(shell, keyed):

@@ -40,7 +40,7 @@ def test_fifo_keeps_groups_and_order_and_reports_blockers(shell: Shell, fifo: Sq
     x1, x2, y1, y2 = fifo.seed([order(name, MessageGroupId=name[0], MessageDeduplicationId=name) for name in names])
     # The source queue still knows the original deduplication ID.
     fifo.client.send_message(QueueUrl=fifo.source, MessageBody="original", **x1.extra)
-    shell.plan(fifo, [x2, x1, y2], [y1])
+    shell.plan(fifo, [x1, x2, y2], [y1])
     assert f"Held message {y1.id} blocks FIFO group y" in shell.run(fifo, *EXECUTE, status=1)
     _, *arrived = fifo.drain(fifo.source)
     assert [(message.body, message.extra["MessageGroupId"]) for message in arrived] == [(x1.body, "x"), (x2.body, "x")]

@@ -142,6 +142,10 @@ fn equal_rabbitmq_messages_without_an_id_wait_only_for_an_open_intent() {
 fn the_source_queue_is_given_only_where_it_is_certain() {
     let death = |reason, queue| json!([{"reason": reason, "queue": queue, "count": 1}]);
     let address = |address| json!({"MT-Reason": "fault", "MT-Fault-InputAddress": address});
+    let redriven = |mut headers: Value| {
+        (headers["x-dlq-lab-redrive-id"], headers["x-dlq-lab-queue"]) = (json!("1"), json!("work"));
+        headers
+    };
     for (headers, expected) in [
         (json!({"x-death": death("expired", "delay"), "x-exception-message": "e"}), None),
         (json!({"x-death": death("rejected", "a"), "NServiceBus.FailedQ": "b"}), None),
@@ -149,10 +153,13 @@ fn the_source_queue_is_given_only_where_it_is_certain() {
             json!({"x-exception-message": "e", "x-original-exchange": "events", "x-original-routingKey": "k"}),
             None,
         ),
+        (redriven(json!({"x-exception-message": "e"})), None),
         (
-            json!({"x-exception-message": "e", "x-dlq-lab-redrive-id": "1", "x-dlq-lab-queue": "work"}),
+            redriven(json!({"x-exception-message": "e", "x-original-exchange": "dlq-lab.redrive.to.1"})),
             Some("work"),
         ),
+        (redriven(json!({"NServiceBus.FailedQ": "ship"})), Some("ship")),
+        (redriven(json!({"x-death": death("rejected", "ship")})), Some("ship")),
         (json!({"NServiceBus.FailedQ": "Sales"}), Some("Sales")),
         (json!({"NServiceBus.FailedQ": "Sales@host"}), None),
         (address("rabbitmq://host:5672/vhost/bills?durable=true"), Some("bills")),

@@ -6,6 +6,6 @@
 # ///
 """Run `uv run redrive.py --help`, or install the dependencies above and use `python`.
 
-This file is the same in every plan. Each section starts with `# ----`. `Redrive.redrive` has the
-order of steps that makes a crash safe: check, record the intent, send, record the result, delete.
+This file is the same in every plan. Each section starts with `# ----`. `Redrive.send` has the
+order of steps that makes a crash safe: record the intent, send, record the result, delete.
 """

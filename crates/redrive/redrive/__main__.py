@@ -2,17 +2,20 @@
 
 import argparse
 import io
+import json
 import signal
 import sys
+import time
 from contextlib import ExitStack
 from pathlib import Path
 
 from .archive import Archiver
 from .archive_file import Archive
-from .arguments import parse_arguments
+from .arguments import command_parts, parse_arguments
 from .broker import Broker
 from .console import Console, RedriveError
 from .export import export
+from .inspect_queue import inspect_queue
 from .ledger import Ledger
 from .plan import Plan
 from .rabbitmq import RabbitMq
@@ -34,17 +37,21 @@ def dispatch(options: argparse.Namespace, console: Console) -> int:
         broker: Broker = RabbitMq(options, console, connection) if is_rabbitmq else Sqs(options, console, connection)
         ledger = Ledger(directory.expanduser().absolute(), broker, files)
         console.say("ledger", path=ledger.path)
+        console.event("connected", ledger=ledger.path, dlq=[broker.identity, broker.cluster], **console.command)
         if ledger.cluster != broker.cluster:
             console.warn("shared_ledger", recorded=ledger.cluster, cluster=broker.cluster)
         queue = Queue(broker, ledger, Archive(ledger, broker, files), console)
         if options.command == "resolve":
             return resolve(queue, options)
         broker.check_readable()
+        if options.command == "inspect":
+            return inspect_queue(queue, options.name, options.routing_key)
         if options.command == "restore":
             return restore(queue, options)
         # Until then, the restored message would look new, with no age and no redrives.
         for archived in queue.archive.having("restoring"):
-            raise RedriveError("restore_pending", number=archived.number)
+            if archived.cluster == broker.cluster:
+                raise RedriveError("restore_pending", number=archived.number)
         if plan is None:
             return export(queue, options.output)
         return Redrive(plan, queue, options).run() if options.command == "run" else Archiver(plan, queue, options).run()
@@ -56,10 +63,15 @@ def main() -> int:
             stream.reconfigure(encoding="utf-8", errors="backslashreplace")
     language = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
     language.add_argument("--lang", default="en")
-    console = Console(language.parse_known_args()[0].lang)
-    options = parse_arguments(console)
+    # `dlq-lab redrive` passes the arguments on standard input, where no other process sees a password.
+    is_driven = sys.argv[1:] == ["--driven"]
+    arguments, delay = json.loads(sys.stdin.buffer.readline()) if is_driven else (sys.argv[1:], 0)
+    console = Console(language.parse_known_args(arguments)[0].lang, is_driven)
+    options = parse_arguments(arguments, console)
+    console.command = command_parts(options)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
+        time.sleep(delay)
         return dispatch(options, console)
     except KeyboardInterrupt:
         console.warn("interrupted")

@@ -98,6 +98,6 @@ class Properties:
 
     def to_json(self) -> Json:
         shown = {name: value for name, value in vars(self.fields).items() if value is not None}
-        if "headers" in shown:
+        if "headers" in shown or self.headers:
             shown["headers"] = {name.decode(errors="backslashreplace"): self.get(name) for name in self.headers}
         return dict(to_json(shown))

@@ -14,7 +14,7 @@ from .scan import Queue, Scan
 def select_entries(plan: Plan, options: argparse.Namespace) -> set[Entry]:
     selected = set(plan.numbered(options.message))
     if options.held:
-        selected.update(entry for entry in plan.entries if entry.cause not in NOT_HELD)
+        selected.update(entry for entry in plan.entries if entry.cause not in NOT_HELD and not entry.is_unanswered)
     for cause in options.cause:
         if not (found := [entry for entry in plan.entries if entry.cause == cause]):
             causes = sorted({entry.cause for entry in plan.entries if entry.cause})
@@ -53,6 +53,7 @@ class Archiver:
             for match in scan.match(self.plan.entries, unsettled_entries(self.plan, self.queue)):
                 if match.entry in self.selected:
                     self.archive(match, scan)
+            scan.add_arrivals()
         earlier = fates(self.plan, self.queue, [match.entry for match in scan.remaining.values()] if scan else ())
         for entry in sorted(self.selected - set(self.outcomes), key=lambda it: it.number):
             if entry in earlier and earlier[entry].event != "intent":
@@ -65,16 +66,21 @@ class Archiver:
         done = sum(outcome in {"archived", "would_archive"} for outcome in self.outcomes.values())
         refused, gone = len(self.outcomes) - done, len(self.selected) - len(self.outcomes)
         console.say("archive_summary" if scan else "archive_dry_run", count=done, earlier=gone, refused=refused)
+        skipped = [it for it in self.plan.entries if it.is_unanswered and it not in self.selected and it not in earlier]
+        if is_partial := bool(skipped and self.options.held):
+            console.warn("unanswered_left", count=len(skipped), cause=skipped[0].cause)
         if scan:
             Reconciliation(self.plan, self.queue, scan, self.outcomes).report()
-        return int(refused > 0 or (scan is not None and scan.needs_attention))
+        return int(refused > 0 or is_partial or (scan is not None and scan.needs_attention))
 
     def archive(self, match: Match, scan: Scan) -> None:
         message, entry, archive = match.message, match.entry, self.queue.archive
         assert entry is not None
+        # An ID or fingerprint settles which message it is. The plan's hash may be that of a body inside it.
+        doubt = None if self.queue.broker.has_unique_ids or entry.fingerprint else match.doubt
         try:
-            if match.doubt or not self.selected.issuperset(match.rivals):
-                raise RefusalError(match.doubt or "ambiguous")
+            if doubt or not self.selected.issuperset(match.rivals):
+                raise RefusalError(doubt or "ambiguous")
             check_resolved(self.queue.ledger, entry, message.fingerprint, message.lineage)
         except RefusalError as refusal:
             self.report(entry, refusal.code)

@@ -35,6 +35,7 @@ class Archived:
     reason: str
     # How many equal messages were in the DLQ before it was removed, or before it was restored.
     copies: int
+    cluster: str | None
     event: str = "archived"
 
     @property
@@ -46,8 +47,10 @@ class Archive:
     """A queue's archive, under its ledger's lock. The file is created for the first message."""
 
     def __init__(self, ledger: Ledger, broker: Broker, stack: ExitStack) -> None:
-        self.broker = broker
+        self.broker, self.first_cluster = broker, ledger.cluster
         self.records: list[Archived] = []
+        # In the order in which they went back to the end of the DLQ.
+        self.restored: list[Archived] = []
         self.by_fingerprint: dict[str, list[Archived]] = defaultdict(list)
         self.path = ledger.path.parent / "archives" / ledger.path.name
         self.journal = Journal(self.path, {**ARCHIVE_HEADER, "queue": ledger.queue}, self.apply, stack)
@@ -65,6 +68,7 @@ class Archive:
                 who=required(record, "who", str),
                 reason=required(record, "reason", str),
                 copies=required(record, "copies", int),
+                cluster=optional(record, "cluster") or self.first_cluster,
             )
             self.records.append(archived)
             self.by_fingerprint[archived.message.fingerprint].append(archived)
@@ -76,6 +80,7 @@ class Archive:
         if event == "restoring":
             archived.copies = required(record, "copies", int)
         elif event == "restored":
+            self.restored.append(archived)
             self.broker.remember_restored(archived.message, optional(record, "sent_id"))
 
     def message_of(self, record: Json) -> Message:
@@ -97,6 +102,7 @@ class Archive:
             entry=entry.key,
             operation_id=entry.operation_id,
             copies=copies,
+            cluster=self.broker.cluster,
             sha256=message.sha256,
             content=self.broker.content(message),
             message=saved,

@@ -2,6 +2,9 @@
 
 import argparse
 import os
+import re
+import shlex
+import sys
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
@@ -10,7 +13,7 @@ from typing import Any
 from .console import Console
 
 
-def parse_arguments(console: Console) -> argparse.Namespace:
+def parse_arguments(arguments: list[str], console: Console) -> argparse.Namespace:
     def between(kind: Callable[[str], float], low: float, high: float) -> Callable[[str], float]:
         def number(text: str) -> float:
             with suppress(ValueError):
@@ -51,6 +54,9 @@ def parse_arguments(console: Console) -> argparse.Namespace:
     count = between(int, 1, 1_000_000_000)
     numbers = {"type": count, "action": "extend", "nargs": "+", "default": [], "metavar": "NUMBER"}
     add(command("export"), "--output", type=Path, metavar="FILE")
+    inspector = command("inspect")
+    add(inspector, "name", nargs="?")
+    add(inspector, "--routing-key", metavar="KEY")
     run, archive, restorer, resolver = map(command, ("run", "archive", "restore", "resolve"))
     for subparser in (run, archive):
         add(subparser, "plan", type=Path, nargs="?", default=Path(__file__).parent)
@@ -58,7 +64,7 @@ def parse_arguments(console: Console) -> argparse.Namespace:
     for subparser in (run, archive, restorer):
         add(subparser, "--execute", action="store_true")
     add(run, "--rate", type=between(float, 0.01, 10_000), default=10)
-    add(run, "--max", type=count, metavar="COUNT")
+    add(run, "--max", type=between(int, 0, 1_000_000_000), metavar="COUNT")
     add(run, "--to", metavar="QUEUE")
     add(run, "--reroute", action="append", nargs=2, default=[], metavar=("ORIGIN", "QUEUE"))
     add(run, "--returns-to", action="append", default=[], metavar="NAME")
@@ -67,6 +73,7 @@ def parse_arguments(console: Console) -> argparse.Namespace:
     add(archive, "--reason", type=words, required=True, metavar="TEXT")
     add(restorer, "--all", action="store_true")
     add(restorer, "--record", **numbers)
+    add(restorer, "--from-cluster", metavar="NAME")
     for subparser in (archive, restorer):
         add(subparser, "--id", action="append", default=[])
     add(resolver, "operation")
@@ -77,8 +84,35 @@ def parse_arguments(console: Console) -> argparse.Namespace:
     for subparser in (archive, restorer, resolver):
         add(subparser, "--who", type=words, required=True, metavar="NAME")
 
-    options = parser.parse_args()
+    options = parser.parse_args(arguments)
     selectors = {"archive": ["held", "cause", "message", "id"], "restore": ["all", "record", "id"]}
     if (names := selectors.get(options.command)) and not any(getattr(options, name) for name in names):
         commands.choices[options.command].error(console.text("select", flags=", ".join(f"--{it}" for it in names)))
     return options
+
+
+def command_parts(options: argparse.Namespace) -> dict[str, str]:
+    """Returns this command's values as shell words without a password, for the commands that the output suggests."""
+
+    def flags(*names: str) -> list[str]:
+        given = {f"--{name}": getattr(options, name.replace("-", "_"), None) for name in names}
+        return [word for name, value in given.items() if value is not None for word in (name, str(value))]
+
+    connection = flags("queue", "amqp-url", "management-url", "endpoint-url", "region", "state-dir")
+    connection = [re.sub(r"(://[^:/@]*:).*@|(?i:(\?).*password.*)", hide_password, word) for word in connection]
+    routes = [
+        *flags("to"),
+        *(word for pair in getattr(options, "reroute", []) for word in ("--reroute", *pair)),
+        *(word for name in getattr(options, "returns_to", []) for word in ("--returns-to", name)),
+    ]
+    return {
+        "script": shlex.join([*(["uv", "run"] if "UV" in os.environ else [Path(sys.executable).name]), sys.argv[0]]),
+        "plan": shlex.quote(str(getattr(options, "plan", "PLAN"))),
+        "options": shlex.join(connection),
+        "run_options": shlex.join([*connection, *routes]),
+        "who": shlex.quote(getattr(options, "who", None) or "NAME"),
+    }
+
+
+def hide_password(found: re.Match[str]) -> str:
+    return f"{found[1]}PASSWORD@" if found[1] else "?OPTIONS"

@@ -3,9 +3,10 @@
 import hashlib
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, Protocol
 
+from .origin import Origin
 from .records import Json
 
 TIMEOUT_SECONDS = 30
@@ -13,18 +14,6 @@ TIMEOUT_SECONDS = 30
 
 class NotSentError(Exception):
     """The message certainly was not enqueued. Any other error in a send is an unknown effect."""
-
-
-@dataclass(frozen=True)
-class Origin:
-    """Where a message says that it failed."""
-
-    # A queue, or EXCHANGE/KEY if the message names no queue.
-    label: str
-    # Every queue that it names.
-    queues: frozenset[str] = frozenset()
-    # False if it only expired there, since a delay queue has no consumer.
-    is_consumer_queue: bool = False
 
 
 @dataclass(eq=False)
@@ -40,11 +29,13 @@ class Message:
     raw: Any
     # What the broker deletes it by.
     receipt: Any = None
-    origin: Origin | None = None
+    # Every queue that it names, the likeliest source first.
+    queues: tuple[str, ...] = ()
     # The new SQS message ID or the AMQP header that an earlier redrive would have given it.
     lineage: str | None = None
     sent_at: datetime | None = None
-    retention_ends: datetime | None = None
+    # When the broker deletes it; or, if its arrival was not recorded, how long after that.
+    retention: datetime | timedelta | None = None
     fifo_group: str | None = None
     # Whether a later arrival cannot have the same fingerprint.
     is_dated: bool = True
@@ -62,6 +53,8 @@ class Broker(Protocol):
     cluster: str | None
     # Whether the broker gives each message its own ID.
     has_unique_ids: bool
+    # Identifies this connection, if a send can still arrive while it is open.
+    connection_name: str | None
 
     def check_readable(self) -> None:
         """Raises unless receiving leaves messages in the queue."""
@@ -74,6 +67,8 @@ class Broker(Protocol):
 
     def delete(self, message: Message) -> None: ...
 
+    def origin(self, message: Message) -> Origin: ...
+
     def queue_name(self, address: str | None) -> str | None:
         """Returns the same name for every spelling of a source queue, or None if it cannot be resolved."""
 
@@ -83,11 +78,17 @@ class Broker(Protocol):
     def source_queues(self) -> list[str]:
         """Lists the queues that dead-letter into the DLQ, if the broker tells."""
 
-    def check_send(self, destination: str, message: Message | None) -> None:
+    def summarize(self, destination: str, origin: Origin | None) -> Json:
+        """Returns a queue's `consumers` and the `route` of a message that fails there, for people."""
+
+    def check_send(self, destination: str, origin: Origin | None, size: int, message: Message | None) -> None:
         """Raises `RefusalError` if a send could lose this message or another. A dry run has no message."""
 
     def send(self, message: Message, destination: str, redrive_id: str) -> str | None:
         """Sends without retries and waits for the confirmation. Returns the new ID, if any."""
+
+    def check_settled(self, connection_name: str | None) -> None:
+        """Raises if an unconfirmed send of that connection can still arrive."""
 
     def serialize(self, message: Message) -> Json:
         """Returns everything about a message, without loss."""
@@ -98,7 +99,7 @@ class Broker(Protocol):
         """Returns a digest of what `restore` preserves."""
 
     def restore(self, message: Message, token: str) -> str | None:
-        """Puts a message back into the DLQ, and returns its new ID, if any."""
+        """Puts a message back into the DLQ, and returns the ID that `remember_restored` needs."""
 
     def remember_restored(self, original: Message, new_id: str | None) -> None:
         """Makes `receive` show a restored message with its original ID, origin and age."""

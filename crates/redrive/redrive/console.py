@@ -1,9 +1,14 @@
 """Errors, and output in the operator's language."""
 
+import json
+import os
 import sys
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from .text import TEXT
+
+MAX_LISTED = 20
 
 
 class RedriveError(Exception):
@@ -21,34 +26,60 @@ class RefusalError(RedriveError):
 
 @dataclass
 class Console:
-    """Writes to standard error."""
+    """Writes lines to standard error, or events to the standard output that `dlq-lab redrive` reads."""
 
     language: str
+    is_driven: bool = False
+    # The parts of the commands that sentences suggest.
+    command: dict[str, str] = field(default_factory=dict)
     said: set[str] = field(default_factory=set)
+    # Whether `dlq-lab redrive` has stopped reading.
+    is_closed: bool = False
 
     def text(self, code: str, **values: object) -> str:
         english, thai = TEXT[code]
         template = thai if self.language == "th" else english
-        return template.format_map({name: printable(value) for name, value in values.items()})
+        return template.format_map({name: printable(value) for name, value in (self.command | values).items()})
 
     def say(self, code: str, **values: object) -> str:
         line = self.text(code, **values)
-        print(line, file=sys.stderr)
+        self.write(line, code, line, values)
         return line
 
     def progress(self, done: int, total: int, number: int, name: str, outcome: str, /, **values: object) -> None:
         text = self.text(outcome, **values)
-        self.say("progress", done=done, total=total, number=number, operation=name, outcome=outcome, text=text)
+        facts = {"number": number, "operation": name, "outcome": outcome, "queue": values.get("queue")}
+        self.say("progress", done=done, total=total, text=text, **facts)
 
     def warn(self, code: str, **values: object) -> None:
         """Prints a line with its code, unless the same line was printed before."""
-        line = f"redrive.py: {code}: {self.text(code, **values)}"
-        if line not in self.said:
-            self.said.add(line)
+        text = self.text(code, **values)
+        if text not in self.said:
+            self.said.add(text)
+            self.write(f"redrive.py: {code}: {text}", code, text, values)
+
+    def write(self, line: str, code: str, text: str, values: dict[str, object]) -> None:
+        if self.is_driven:
+            self.event(code, text, **values)
+        else:
             print(line, file=sys.stderr)
+
+    def event(self, code: str, text: str = "", /, **values: object) -> None:
+        """Tells only `dlq-lab redrive`. That program and this script are one build, so events have no version."""
+        if self.is_driven:
+            try:
+                print(json.dumps({"code": code, "text": text, "values": values}, default=str), flush=True)
+            except OSError:
+                self.is_closed = True
+                os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
 
 
 def printable(value: object) -> str:
     """Escapes control characters, so that a message's text cannot drive the terminal."""
     text = (str(value) or repr(value)) if isinstance(value, Exception) else str(value)
     return "".join(char if char.isprintable() else ascii(char)[1:-1] for char in text)
+
+
+def listed(names: Iterable[str]) -> str:
+    unique = sorted(set(names))
+    return ", ".join([*unique[:MAX_LISTED], *(["…"] if len(unique) > MAX_LISTED else [])]) or "-"

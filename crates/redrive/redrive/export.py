@@ -4,6 +4,8 @@ import sys
 from pathlib import Path
 
 from .console import RedriveError
+from .destinations import doubts, reason_to_ask
+from .origin import Origin
 from .reconcile import say_retention
 from .records import json_line
 from .scan import Queue
@@ -19,6 +21,14 @@ def export(queue: Queue, output: Path | None) -> int:
         messages.append(message)
         if len(messages) % 1000 == 0:
             console.say("exporting", count=len(messages), depth=depth)
+    origins: dict[int, Origin | None] = {}
+    for number, message in enumerate(messages, 1):
+        origins[number] = origin = broker.origin(message)
+        message.record["dlq_lab"]["origin"] = origin.to_json()
+    for group in doubts(origins):
+        origin, labels = next(iter(group.values())), {number: it.label for number, it in group.items()}
+        # `dlq-lab redrive` fills in the labels of the messages that it asks about.
+        console.event("doubt", labels=labels, why=reason_to_ask(origin, "{labels}", console), **origin.to_json())
     lines = (json_line(message.record) for message in messages)
     if output:
         output.touch(mode=0o600, exist_ok=False)

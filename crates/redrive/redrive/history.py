@@ -48,8 +48,7 @@ def fates(plan: Plan, queue: Queue, live: Iterable[Entry | None]) -> dict[Entry,
         if operation_of(entry) not in {None, record.operation_id}:
             return False
         if isinstance(record, Archived):
-            origin = record.message.origin
-            return not (entry.source and origin and origin.queues) or entry.source in origin.queues
+            return not (entry.source and record.message.queues) or entry.source in record.message.queues
         is_later = not isinstance(entry, Planned) or record.redrive > entry.redrives
         return is_later and identity.counts_for(record, entry.source)
 

@@ -32,6 +32,7 @@ class Attempt:
     origin: str | None
     destination: str | None
     redrive_id: str
+    connection: str | None
     event: str = "intent"
     sent_id: str | None = None
 
@@ -81,6 +82,7 @@ class Ledger:
                 origin=optional(record, "origin"),
                 destination=optional(record, "destination"),
                 redrive_id=optional(record, "redrive_id") or digest(self.queue, fingerprint, redrive),
+                connection=optional(record, "connection"),
             )
             for index in self.indexes(attempt):
                 index.append(attempt)

@@ -66,7 +66,8 @@ class Management:
 
     def get(self, *path: str, query: str = "") -> Any:
         """Returns None for what does not exist."""
-        if self.url.scheme not in {"http", "https"}:
+        # An unescaped character in a password would end up in the path, and so in an error message.
+        if self.url.scheme not in {"http", "https"} or "@" in self.url.path + self.url.query + self.url.fragment:
             raise RedriveError("management_url")
         root = (
             f"{self.url.scheme}://{self.url.netloc.rpartition('@')[2]}{self.url.path.rstrip('/').removesuffix('/api')}"
@@ -79,7 +80,17 @@ class Management:
         except (OSError, HTTPException, ValueError) as error:
             if isinstance(error, HTTPError) and error.code == 404 and len(path) > 1:
                 return None
+            if isinstance(error, HTTPError) and error.code == 503 and path[0] == "health":
+                return {"status": "failed"}
             raise RedriveError("limit_unknown", queue="/".join(path[2:]) or self.vhost, detail=error) from error
+
+    def has_alarm(self) -> bool:
+        """Whether a node is low on memory or disk space. The cluster then blocks every publisher."""
+        return dict(self.get("health", "checks", "alarms") or {}).get("status") == "failed"
+
+    def connection_names(self) -> set[str | None]:
+        """These lag like statistics. Without the monitoring tag, a user sees only their own connections."""
+        return {it.get("user_provided_name") for it in self.get("vhosts", self.vhost, "connections") or []}
 
     def cached(self, kind: str, *path: str) -> Any:
         if (kind, *path) not in self.cache:
@@ -104,7 +115,10 @@ class Management:
             def is_current(it: Json) -> bool:
                 return "effective_policy_definition" in it and (it.get("policy") or None) == policy
 
-            if queue and not is_current(queue) and not is_current(queue := self.describe(name, is_current, STATISTICS)):
-                raise RedriveError("limit_unknown", queue=name, detail="effective_policy_definition")
-            self.cache["queues", name] = queue
+            is_known = (
+                not queue or is_current(queue) or is_current(queue := self.describe(name, is_current, STATISTICS))
+            )
+            self.cache["queues", name] = queue if is_known else None
+        if self.cache["queues", name] is None:
+            raise RedriveError("limit_unknown", queue=name, detail="effective_policy_definition")
         return dict(self.cache["queues", name])

@@ -102,7 +102,7 @@ class Matcher:
         found = self.unclaimed(self.by_content[key])
         if entry.source:
             # A fanout can dead-letter equal messages from different queues.
-            found = [it for it in found if not (it.origin and it.origin.queues) or self.is_from(it, entry.source)]
+            found = [it for it in found if not it.queues or entry.source in it.queues]
         if redrives := [it.redrives for it in group if isinstance(it, Planned)]:
             found = [it for it in found if self.redrives(it) <= redrives[0]]
         operation = operation_of(entry)
@@ -115,10 +115,6 @@ class Matcher:
             return [it for it in labelled if not others & labels(it)] or None
         is_in_body = any(it.encode() in found[0].body for it in (operation, json.dumps(operation)[1:-1]))
         return found if not others and (entry.message_id or is_in_body) else None
-
-    @staticmethod
-    def is_from(message: Message, source: str) -> bool:
-        return message.origin is not None and source in message.origin.queues
 
     def redrives(self, message: Message) -> int:
         parent = self.ledger.by_lineage.get(message.lineage)

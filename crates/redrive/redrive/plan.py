@@ -7,6 +7,7 @@ from datetime import datetime
 from pathlib import Path
 
 from .console import RedriveError
+from .origin import Origin
 from .records import Json, check_header, optional, required, timestamp
 
 PLAN_VERSIONS = (1, 2)
@@ -14,6 +15,8 @@ PLAN_VERSIONS = (1, 2)
 LABEL_PREFIX = "message:"
 # The causes of messages that triage did not hold.
 NOT_HELD = {None, "manual", "not_selected"}
+# The causes that can stand for an open question in a plan that does not say so.
+OPEN_CAUSES = {"unanswered", "awaiting_approval", "effect_unknown"}
 
 
 @dataclass(frozen=True, eq=False)
@@ -31,6 +34,8 @@ class Entry:
     fifo_group: str | None
     # Why the script does not redrive it.
     cause: str | None
+    # Whether it is held only because a question is open.
+    is_unanswered: bool
 
     @property
     def name(self) -> str:
@@ -46,6 +51,10 @@ class Planned(Entry):
     redrives: int
     independent_queues: bool
     idempotent_consumer: bool
+    size: int
+    # What the script's own export showed, and the queue that the operator named for it.
+    origin: Origin | None
+    destination: str | None
 
 
 class Plan:
@@ -93,6 +102,7 @@ class Plan:
             fingerprint=optional(record, "fingerprint"),
             fifo_group=optional(record, "fifo_group"),
             cause=optional(record, "cause") or cause,
+            is_unanswered=record.get("unanswered", optional(record, "cause") in OPEN_CAUSES) is True,
         )
 
     @staticmethod
@@ -106,6 +116,9 @@ class Plan:
             redrives=required(record, "redrives", int),
             independent_queues=record.get("independent_queues") is True,
             idempotent_consumer=record.get("idempotent_consumer") is True,
+            size=required(record, "size", int) if record.get("size") else 0,
+            origin=Origin.from_json(record["origin"]) if record.get("origin") else None,
+            destination=optional(record, "destination"),
         )
 
     def numbered(self, numbers: list[int]) -> list[Entry]:

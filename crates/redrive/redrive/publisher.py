@@ -1,29 +1,30 @@
 """Publishes to exactly one RabbitMQ queue, if that queue has room."""
 
-from contextlib import suppress
 from typing import Any
 
 from .amqp import Properties, wire_properties_class
 from .broker import NotSentError
-from .console import RedriveError, RefusalError, printable
+from .console import Console, RedriveError, RefusalError, listed, printable
 from .management import STATISTICS, Management, queue_limit
-from .rabbitmq_message import EXCHANGE_PREFIX
-from .records import Json, digest
+from .rabbitmq_message import exchange_name
+from .records import Json
 
 ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED = 403, 404, 406
 
 
 class Publisher:
-    """Keeps a message's routing key by publishing through a fanout exchange that is bound only to its queue."""
+    """Keeps a routing key that is not the queue's name by publishing through a fanout exchange of that queue.
 
-    def __init__(self, connection: Any, management: Management, dlq: str) -> None:
-        self.connection, self.management, self.dlq = connection, management, dlq
-        # The same in every run, so that the next run finds the exchanges that a crash left.
-        self.prefix = f"{EXCHANGE_PREFIX}{digest(dlq)[:16]}."
+    The exchange is never deleted or unbound, since a consumer may publish its retries there. It goes with its queue.
+    """
+
+    def __init__(self, connection: Any, management: Management, console: Console, dlq: str) -> None:
+        self.connection, self.management, self.console, self.dlq = connection, management, console, dlq
         self.wire_properties = wire_properties_class()
         self.open_channel: Any = None
         # The exchange for each queue, or None if the user may not declare or bind it.
         self.exchanges: dict[str, str | None] = {}
+        self.may_use_default = True
         # For each queue with a byte limit: a number of ready messages, and their total size.
         self.sizes: dict[str, tuple[int, int]] = {}
 
@@ -35,40 +36,39 @@ class Publisher:
             self.open_channel.confirm_delivery()
         return self.open_channel
 
-    def exchange_name(self, queue: str) -> str:
-        return self.prefix + digest(queue)[:16]
+    def check_bindings(self, queue: str) -> None:
+        name = exchange_name(queue)
+        bindings = self.management.cached("exchanges", name, "bindings", "source") or []
+        if others := {(it["destination_type"], it["destination"]) for it in bindings} - {("queue", queue)}:
+            raise RefusalError("other_binding", exchange=name, queue=queue, found=listed(it for _, it in others))
+
+    def announce(self, queue: str) -> None:
+        if queue != self.dlq:
+            self.console.warn("exchange_permission", exchange=exchange_name(queue), queue=queue)
 
     def exchange(self, queue: str) -> str | None:
         from pika.exceptions import ChannelClosedByBroker
 
         if queue not in self.exchanges:
-            name = self.exchange_name(queue)
+            name = exchange_name(queue)
+            self.check_bindings(queue)
             try:
-                self.channel.exchange_delete(name)
-                self.channel.exchange_declare(name, "fanout", auto_delete=True)
-                self.exchanges[queue] = name
+                self.channel.exchange_declare(name, "fanout", durable=True, auto_delete=True)
                 self.channel.queue_bind(queue, name)
             except ChannelClosedByBroker as error:
                 if error.reply_code != ACCESS_REFUSED:
                     raise RefusalError("send_failed", detail=error.reply_text) from error
                 self.exchanges[queue] = None
+            else:
+                self.exchanges[queue] = name
+                self.announce(queue)
         return self.exchanges[queue]
 
-    def remove_exchanges(self) -> None:
-        from pika.exceptions import AMQPError
-
-        query = f"?page=1&page_size=500&disable_stats=true&name={self.prefix}"
-        with suppress(AMQPError, RedriveError):
-            for exchange in (self.management.get("exchanges", self.management.vhost, query=query) or {}).get(
-                "items", []
-            ):
-                if exchange["name"].startswith(self.prefix):
-                    self.channel.exchange_delete(exchange["name"])
-
-    def check_room(self, name: str, size: int, held: tuple[int, int] = (0, 0)) -> None:
+    def check_room(self, name: str, size: int, held: tuple[int, int], keeps_expired: bool) -> None:
         """Raises if the queue would refuse or drop a message, or evict another.
 
-        `held` is the number and size of the messages that this connection will return to it.
+        `held` is the number and size of the messages that this connection will return to it, or would have sent.
+        `keeps_expired` says that a message that expires there reaches a DLQ.
         """
         from pika.exceptions import ChannelClosedByBroker
 
@@ -81,10 +81,12 @@ class Publisher:
         except ChannelClosedByBroker as error:
             raise RefusalError("send_failed", detail=error.reply_text) from error
         if not state.consumer_count and name != self.dlq:
-            if limits["message-ttl"] == 0:
-                raise RefusalError("no_consumer", queue=name, setting="message-ttl=0")
+            if (ttl := limits["message-ttl"]) is not None and (ttl == 0 or not keeps_expired):
+                raise RefusalError("no_consumer", queue=name, setting=f"message-ttl={ttl}")
             if limits["expires"] is not None:
                 raise RefusalError("no_consumer", queue=name, setting=f"expires={limits['expires']}")
+        if state.consumer_count and name != self.dlq:
+            held = 0, 0
         if (limit := limits["max-length"]) is not None and state.message_count + held[0] >= limit:
             raise RefusalError("queue_full", queue=name, setting=f"max-length={limit}")
         if (limit := limits["max-length-bytes"]) is not None:
@@ -122,12 +124,14 @@ class Publisher:
         return self.management.describe(name, is_fresh, STATISTICS)
 
     def publish(self, queue: str, key: str | bytes, body: bytes, properties: Properties) -> None:
-        """Without an exchange for the queue, this uses the default exchange, and the key becomes the queue's name."""
+        """Without permission for the queue's exchange, the key becomes the queue's name."""
         from pika.exceptions import AMQPError, ChannelClosedByBroker, UnroutableError
 
-        exchange = self.exchanges[queue]
         try:
+            exchange = None if key == queue and self.may_use_default else self.exchange(queue)
             wire, channel = self.wire_properties(properties.encode()), self.channel
+        except RedriveError as error:
+            raise NotSentError(self.console.text(error.code, **error.values)) from error
         except AMQPError as error:
             raise NotSentError(printable(error)) from error
         try:
@@ -137,6 +141,11 @@ class Publisher:
         except UnroutableError as error:
             raise NotSentError("NO_ROUTE") from error
         except ChannelClosedByBroker as error:
+            if error.reply_code == ACCESS_REFUSED and not exchange and self.may_use_default:
+                # The user may have permission only for the script's exchanges.
+                self.may_use_default = False
+                self.publish(queue, key, body, properties)
+                return
             if error.reply_code in {ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED}:
                 raise NotSentError(error.reply_text) from error
             raise

@@ -4,18 +4,26 @@ import argparse
 import base64
 import os
 import time
+import uuid
 import warnings
 from contextlib import ExitStack, suppress
 from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 from urllib.parse import quote, unquote, urlsplit
 
 from .broker import TIMEOUT_SECONDS, Message
-from .console import Console, RedriveError, RefusalError
-from .management import STATISTICS, TOTALS, Management, delivery_limit, queue_setting
+from .console import Console, RedriveError, RefusalError, listed
+from .management import REFRESH_SECONDS, STATISTICS, TOTALS, Management, delivery_limit, queue_limit, queue_setting
+from .origin import Origin
 from .publisher import Publisher
-from .rabbitmq_message import Delivery, is_moved_by_consumer, original_route, publishable, redrive_properties
-from .records import Json, digest, to_json
+from .rabbitmq_message import EXCHANGE_PREFIX, RESTORED_HEADER, Delivery, deaths_in, headers_of, publishable, redriven
+from .rabbitmq_origin import Origins
+from .rabbitmq_reader import Reader
+from .records import Json, digest, rfc3339, to_json
 from .routing import Router
+
+# How often a run asks for alarms.
+ALARM_SECONDS = 1
 
 
 class RabbitMq:
@@ -27,10 +35,15 @@ class RabbitMq:
         import pika
 
         amqp_url = options.amqp_url or os.environ.get("DLQ_LAB_AMQP_URL", "")
-        url = urlsplit(amqp_url)
+        try:
+            url, parameters = urlsplit(amqp_url), pika.URLParameters(amqp_url)
+        except Exception:
+            # The error could quote the password.
+            raise RedriveError("amqp_url") from None
         if url.scheme not in {"amqp", "amqps"} or not url.hostname:
             raise RedriveError("amqp_url")
-        parameters = pika.URLParameters(amqp_url)
+        self.connection_name: str | None = f"dlq-lab redrive {uuid.uuid4()}"
+        parameters.client_properties = {"connection_name": self.connection_name}
         parameters.blocked_connection_timeout = TIMEOUT_SECONDS
         self.options, self.console = options, console
         self.user = unquote(url.username or "guest")
@@ -40,7 +53,8 @@ class RabbitMq:
         with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
             self.connection = pika.BlockingConnection(parameters)
         self.management = Management(options.management_url or "", amqp_url, vhost, self.sleep)
-        self.publisher = Publisher(self.connection, self.management, self.queue)
+        self.publisher = Publisher(self.connection, self.management, console, self.queue)
+        self.origins = Origins(self.management, self.queue)
         stack.callback(self.close)
         self.channel = self.connection.channel()
         self.channel.queue_declare(self.queue, passive=True)
@@ -51,13 +65,16 @@ class RabbitMq:
         self.version = str(server.get("version"))
         # The body size of each unacknowledged message, by its delivery tag.
         self.held: dict[int, int] = {}
-        self.originals: dict[str, Delivery] = {}
+        self.originals: dict[tuple[str, object], Delivery] = {}
+        self.reader = Reader(self.channel, self.queue, self.ready)
+        self.is_quorum = False
+        self.next_alarm_check = 0.0
+        # In a dry run, the number and size of the messages that each queue would have received.
+        self.previewed: dict[str, tuple[int, int]] = {}
 
     def close(self) -> None:
         from pika.exceptions import AMQPError
 
-        if getattr(self.options, "execute", False):
-            self.publisher.remove_exchanges()
         # However the connection ends, the broker requeues what was not acknowledged.
         with suppress(AMQPError):
             self.connection.close()
@@ -74,6 +91,7 @@ class RabbitMq:
             raise RedriveError("limit_unknown", queue=self.queue, detail=f"type={queue.get('type')}")
         if limit != "unlimited":
             raise RedriveError("delivery_limit", queue=self.queue, limit=limit)
+        self.is_quorum = queue.get("type") == "quorum"
 
     def ready(self) -> int:
         return int(self.channel.queue_declare(self.queue, passive=True).method.message_count or 0)
@@ -85,24 +103,46 @@ class RabbitMq:
 
     def receive(self) -> list[Message]:
         messages: list[Message] = []
-        while True:
-            method, properties, body = self.channel.basic_get(self.queue)
-            if method is None:
-                return messages
+        for method, properties, body in self.reader.consume() if self.is_quorum else self.reader.get():
             delivery = Delivery(method.exchange or "", method.routing_key or "", vars(properties)["wire"])
             message = delivery.to_message(body or b"", bool(method.redelivered))
-            is_ours = method.exchange in {"", self.publisher.exchange_name(self.queue)}
-            if self.originals and is_ours and (original := self.originals.get(self.content(message))):
-                message = original.to_message(message.body)
-            message.receipt = method.delivery_tag
+            if self.originals and (not method.exchange or str(method.exchange).startswith(EXCHANGE_PREFIX)):
+                mark = headers_of(message).get(RESTORED_HEADER) or delivery.routing_key
+                if original := self.originals.get((self.content(message), str(mark))):
+                    message = original.to_message(message.body)
+            message.receipt, message.retention = method.delivery_tag, self.retention(message)
+            if isinstance(message.retention, datetime):
+                message.record["dlq_lab"]["retention_ends"] = rfc3339(message.retention)
             self.held[message.receipt] = len(message.body)
             messages.append(message)
+        return messages
+
+    def retention(self, message: Message) -> datetime | timedelta | None:
+        try:
+            queue = self.management.queue(self.queue)
+        except RedriveError as error:
+            self.console.warn(error.code, **error.values)
+            return None
+        now, expiration = datetime.now(UTC), str(message.record["properties"].get("expiration"))
+        ttls = [queue_limit(queue, "message-ttl"), int(expiration) if expiration.isdecimal() else None]
+        unused = queue_limit(queue, "expires")
+        ends = [] if unused is None else [now + timedelta(milliseconds=unused)]
+        if (ttl := min((it for it in ttls if it is not None), default=None)) is not None:
+            # An entry has the time of its first death, so this can be too early but not too late.
+            died = next((it.get("time") for it in deaths_in(headers_of(message).get("x-death"))), None)
+            if not (isinstance(died, int) and 0 <= now.timestamp() - died < ttl / 1000):
+                return timedelta(milliseconds=min(ttl, unused or ttl))
+            ends.append(datetime.fromtimestamp(died, UTC) + timedelta(milliseconds=ttl))
+        return min(ends, default=None)
 
     def delete(self, message: Message) -> None:
         self.channel.basic_ack(message.receipt)
         # An acknowledgement has no reply. This round trip shows that the broker has read it.
         self.ready()
         del self.held[message.receipt]
+
+    def origin(self, message: Message) -> Origin:
+        return self.origins.of(message)
 
     def queue_name(self, address: str | None) -> str | None:
         return address
@@ -117,36 +157,82 @@ class RabbitMq:
         # A message that the broker dead-lettered always names its source.
         return []
 
-    def check_send(self, destination: str, message: Message | None) -> None:
-        self.publisher.check_room(destination, len(message.body) if message else 0)
+    def summarize(self, destination: str, origin: Origin | None) -> Json:
+        consumers = self.publisher.channel.queue_declare(destination, passive=True).method.consumer_count
+        key = destination if origin is None or origin.routing_key is None else str(to_json(origin.routing_key))
+        route = Router(self.management, None, trusts_plugins=True).after_failure(destination, key, self.queue)
+        return {"consumers": consumers, "route": listed(route) if route else self.console.text("no_route")}
+
+    def check_alarms(self) -> None:
+        if time.monotonic() >= self.next_alarm_check:
+            if self.management.has_alarm():
+                raise RefusalError("alarm")
+            self.next_alarm_check = time.monotonic() + ALARM_SECONDS
+
+    def route(self, destination: str, origin: Origin, message: Message | None) -> tuple[str | bytes, str | bytes]:
+        exchange, key = origin.exchange, origin.routing_key
+        if message and not origin.queue:
+            exchange, key = self.origins.route(message, destination)
+        return exchange, destination if key is None else key
+
+    def check_send(self, destination: str, origin: Origin | None, size: int, message: Message | None) -> None:
+        self.check_alarms()
+        count, total = self.previewed.get(destination, (0, 0))
+        if origin is None:
+            has_route = queue_setting(self.management.queue(destination), "dead-letter-exchange") is not None
+            self.publisher.check_room(destination, size, (count, total), keeps_expired=has_route)
+        else:
+            self.check_route(destination, origin, size, message)
         if message is None:
-            return
-        key = str(to_json(original_route(message, destination)[1]))
-        # The broker adds these headers before it routes the message.
-        headers = redrive_properties(message, self.user, destination, "").to_json()["headers"]
-        headers |= {
-            name: value for name, value in message.record["properties"].get("headers", {}).items() if "-death-" in name
-        }
+            self.previewed[destination] = count + 1, total + size
+
+    def check_route(self, destination: str, origin: Origin, size: int, message: Message | None) -> None:
+        sent_by = self.route(destination, origin, message)
+        key, headers = str(to_json(sent_by[1])), None
+        if message:
+            # The broker adds these headers before it routes the message.
+            headers = redriven(message, self.user, destination, sent_by, "").to_json()["headers"]
+            headers |= {name: value for name, value in headers_of(message).items() if "-death-" in name}
         dlqs = {self.queue, *self.options.returns_to}
-        is_automatic = not is_moved_by_consumer(message)
         route = Router(self.management, headers, trusts_plugins=True).after_failure(destination, key, self.queue)
+        previewed = self.previewed.get(destination, (0, 0))
+        self.publisher.check_room(destination, size, previewed, keeps_expired=bool(route & dlqs))
+        is_automatic = origin.kind == "dead_lettered"
         # A route back to the source queue is a retry loop, which the consumer ends.
         if is_automatic and not route & {*dlqs, destination}:
-            raise RefusalError("no_return_route", queue=destination, key=key, found=", ".join(sorted(route)) or "-")
-        if self.publisher.exchange(destination) or key == destination:
+            raise RefusalError("no_return_route", queue=destination, key=key, found=listed(route))
+        if key == destination:
             return
-        has_fixed_key = queue_setting(self.management.queue(destination), "dead-letter-routing-key") is not None
-        changed = Router(self.management, headers, trusts_plugins=False).after_failure(
-            destination, destination, self.queue
-        )
-        if not (is_automatic and (has_fixed_key or (changed == route and route & dlqs))):
-            raise RefusalError("key_needed", queue=destination, key=key)
-        self.console.warn("key_changes", queue=destination)
+        if message is None:
+            self.publisher.check_bindings(destination)
+            self.publisher.announce(destination)
+        elif not self.publisher.exchange(destination):
+            has_fixed_key = queue_setting(self.management.queue(destination), "dead-letter-routing-key") is not None
+            router = Router(self.management, headers, trusts_plugins=False)
+            is_unchanged = router.after_failure(destination, destination, self.queue) == route and route & dlqs
+            if not (is_automatic and (has_fixed_key or is_unchanged)):
+                raise RefusalError("key_needed", queue=destination, key=key)
+            self.console.warn("key_changes", queue=destination)
 
     def send(self, message: Message, destination: str, redrive_id: str) -> str | None:
-        properties = redrive_properties(message, self.user, destination, redrive_id)
-        self.publisher.publish(destination, original_route(message, destination)[1], message.body, properties)
+        route = self.route(destination, self.origin(message), message)
+        properties = redriven(message, self.user, destination, route, redrive_id)
+        self.publisher.publish(destination, route[1], message.body, properties)
         return None
+
+    def check_settled(self, connection_name: str | None) -> None:
+        # The broker keeps a blocked connection after its client has gone, and reads its publish once the alarm ends.
+        if self.management.has_alarm():
+            raise RedriveError("send_pending")
+        deadline = time.monotonic() + REFRESH_SECONDS[STATISTICS]
+        while connection_name:
+            names, is_late = self.management.connection_names(), time.monotonic() > deadline
+            # Once the list has this connection, it would also have an older one.
+            if connection_name not in names and (self.connection_name in names or is_late):
+                return
+            if is_late:
+                raise RedriveError("send_pending")
+            self.sleep(0.1)
 
     def serialize(self, message: Message) -> Json:
         names = {name: getattr(message.raw, name) for name in ("exchange", "routing_key")}
@@ -170,14 +256,18 @@ class RabbitMq:
         return digest(message.body, headers, replace(properties, headers={}).to_json() | {"headers": None})
 
     def restore(self, message: Message, token: str) -> str | None:
-        self.publisher.check_room(self.queue, len(message.body), (len(self.held), sum(self.held.values())))
-        # A fanout exchange ignores CC.
-        properties = publishable(message, self.user, keeps_cc=self.publisher.exchange(self.queue) is not None)
+        self.check_alarms()
+        held = len(self.held), sum(self.held.values())
+        self.publisher.check_room(self.queue, len(message.body), held, keeps_expired=True)
+        properties = publishable(message, self.user)
+        properties.set(RESTORED_HEADER, token)
         self.publisher.publish(self.queue, message.raw.routing_key, message.body, properties)
-        return None
+        return token
 
     def remember_restored(self, original: Message, new_id: str | None) -> None:
-        self.originals[self.content(original)] = original.raw
+        # An earlier release did not mark the message. It kept the key, or else used the default exchange.
+        for mark in [new_id] if new_id else [original.raw.routing_key, self.queue]:
+            self.originals[self.content(original), str(mark)] = original.raw
 
     def sleep(self, seconds: float) -> None:
         from pika.exceptions import ChannelClosedByBroker

@@ -4,10 +4,9 @@ import base64
 import re
 from dataclasses import dataclass
 from typing import Any
-from urllib.parse import unquote, urlsplit
 
 from .amqp import Properties
-from .broker import Message, Origin
+from .broker import Message
 from .records import Json, digest, to_json
 
 # Headers that change with each receive, and those that describe a failure.
@@ -17,8 +16,10 @@ CONSUMER_FAILURE = re.compile(
     rb"x-exception-.*|x-original-(exchange|routingKey)|rbs2-(error-details|delivery-count)"
     rb"|MT-(Reason|Fault-.*)|NServiceBus\.(FailedQ|ExceptionInfo\..*)"
 )
-# The script's temporary exchanges start with this.
+# The script's exchanges start with this.
 EXCHANGE_PREFIX = "dlq-lab.redrive."
+# Links a restored message to its record in the archive.
+RESTORED_HEADER = "x-dlq-lab-restored"
 
 
 @dataclass(frozen=True)
@@ -48,80 +49,58 @@ class Delivery:
             "payload_encoding": encoding,
             "dlq_lab": {"fingerprint": fingerprint},
         }
-        redrive_id = headers.get("x-dlq-lab-redrive-id")
+        redrive_id, deaths = headers.get("x-dlq-lab-redrive-id"), deaths_in(headers.get("x-death"))
         return Message(
             message_id=shown.get("message_id") or None,
             body=body,
             fingerprint=fingerprint,
             record=record,
             raw=self,
-            origin=origin_of(headers),
+            queues=(*reported_queues(headers), *(str(it.get("queue")) for it in deaths)),
             lineage=redrive_id if isinstance(redrive_id, str) else None,
-            is_dated=bool(deaths_in(headers.get("x-death"))),
+            is_dated=bool(deaths),
         )
 
 
+def exchange_name(queue: str) -> str:
+    return f"{EXCHANGE_PREFIX}to.{digest(queue)[:16]}"
+
+
+def headers_of(message: Message) -> Json:
+    return dict(message.record["properties"].get("headers", {}))
+
+
 def deaths_in(header: Any) -> list[Json]:
-    """Returns the entries of `x-death`, the newest first. Expiry in a delay queue comes last."""
-    deaths = [death for death in header if isinstance(death, dict)] if isinstance(header, list) else []
-    return sorted(deaths, key=lambda death: death.get("reason") == "expired")
+    """Returns the entries of `x-death`, the newest first."""
+    return [death for death in header if isinstance(death, dict)] if isinstance(header, list) else []
 
 
-def origin_of(headers: Json) -> Origin | None:
-    deaths = deaths_in(headers.get("x-death"))
+def reported_queues(headers: Json) -> dict[str, bool]:
+    """Returns each address in a consumer's failure headers, and whether it is certainly a queue's name."""
+    found = {}
+    if queue := headers.get("rbs2-source-queue"):
+        found[str(queue)] = True
+    if queue := headers.get("NServiceBus.FailedQ"):
+        found[str(queue)] = "@" not in str(queue)
+    if address := str(headers.get("MT-Fault-InputAddress") or ""):
+        url = re.fullmatch(r"(?:rabbitmq|amqp)s?://[^?]+/([^/?%]+)(\?.*)?", address)
+        found |= {url[1]: True} if url and "queue=" not in (url[2] or "") else {address: False}
     exchange, key = headers.get("x-original-exchange"), headers.get("x-original-routingKey")
-    fault_address = urlsplit(str(headers.get("MT-Fault-InputAddress", ""))).path
-    named = [
-        headers.get("rbs2-source-queue"),
-        headers.get("NServiceBus.FailedQ"),
-        unquote(fault_address.rpartition("/")[2]),
-        key if exchange == "" else None,
-        headers.get("x-dlq-lab-queue") if not deaths or str(exchange).startswith(EXCHANGE_PREFIX) else None,
-        *(death.get("queue") for death in deaths if death.get("reason") != "expired"),
-    ]
-    consumed = [str(queue) for queue in named if queue]
-    queues = [*consumed, *(str(death.get("queue")) for death in deaths)]
-    if not consumed and key is not None:
-        return Origin(f"{exchange}/{key}", frozenset(queues))
-    return Origin(queues[0], frozenset(queues), is_consumer_queue=bool(consumed)) if queues else None
+    if exchange == "" and key:
+        found[str(key)] = True
+    # The exchanges of earlier releases end in the same digest.
+    if (queue := headers.get("x-dlq-lab-queue")) and str(exchange).startswith(EXCHANGE_PREFIX):
+        found |= {str(queue): True} if str(exchange).endswith(digest(queue)[:16]) else {}
+    return found
 
 
-def is_moved_by_consumer(message: Message) -> bool:
-    """Whether the consumer published it to the DLQ, so that the source queue's dead-letter route was not used."""
-    headers = Properties.decode(message.raw.properties).headers
-    return not message.is_dated or any(CONSUMER_FAILURE.fullmatch(name) for name in headers)
-
-
-def original_route(message: Message, source: str) -> tuple[str | bytes, str | bytes]:
-    """Returns the exchange and routing key with which the message reached its source queue."""
-    header = Properties.decode(message.raw.properties).get
-    deaths = deaths_in(header(b"x-death"))
-    death = next((it for it in deaths if it.get("queue") == source), deaths[0] if deaths else {})
-    died_there = death.get("queue") == source and death.get("reason") != "expired"
-    if header(b"x-original-routingKey") is not None and not died_there:
-        exchange, key = header(b"x-original-exchange"), header(b"x-original-routingKey")
-    elif death.get("routing-keys"):
-        # The other keys came from CC.
-        exchange, key = death.get("exchange"), death["routing-keys"][0]
-    else:
-        exchange, key = message.raw.exchange, message.raw.routing_key
-    is_redriven = exchange == "" or str(exchange).startswith(EXCHANGE_PREFIX)
-    if is_redriven and header(b"x-dlq-lab-routing-key") is not None and header(b"x-dlq-lab-queue") in {None, source}:
-        exchange, key = header(b"x-dlq-lab-exchange"), header(b"x-dlq-lab-routing-key")
-    return as_name(exchange), as_name(key)
-
-
-def as_name(value: object) -> str | bytes:
-    return value if isinstance(value, str | bytes) else ""
-
-
-def publishable(message: Message, user: str | None, keeps_cc: bool = False) -> Properties:
+def publishable(message: Message, user: str | None) -> Properties:
     """Moves to headers what would route further copies, expire the message, or make the broker refuse it."""
     properties = Properties.decode(message.raw.properties)
     headers, fields = properties.headers, properties.fields
-    for name in COUNTERS:
+    for name in (*COUNTERS, RESTORED_HEADER):
         headers.pop(name.encode(), None)
-    for routing in () if keeps_cc else (b"CC", b"BCC"):
+    for routing in (b"CC", b"BCC"):
         if routing in headers:
             headers[b"x-dlq-lab-" + routing.lower()] = headers.pop(routing)
     if fields.expiration is not None:
@@ -133,8 +112,10 @@ def publishable(message: Message, user: str | None, keeps_cc: bool = False) -> P
     return properties
 
 
-def redrive_properties(message: Message, user: str, queue: str, redrive_id: str) -> Properties:
-    exchange, key = original_route(message, queue)
+def redriven(
+    message: Message, user: str, queue: str, route: tuple[str | bytes, str | bytes], redrive_id: str
+) -> Properties:
+    exchange, key = route
     properties = publishable(message, user)
     for name in list(properties.headers):
         if BROKER_FAILURE.fullmatch(name) or CONSUMER_FAILURE.fullmatch(name):

@@ -37,7 +37,7 @@ def code_span(value: object) -> str:
 
 
 def origin_label(message: Message) -> str | None:
-    return message.origin.label if message.origin else None
+    return message.queues[0] if message.queues else None
 
 
 def archive_reason(archived: Archived) -> str:
@@ -45,12 +45,14 @@ def archive_reason(archived: Archived) -> str:
 
 
 def say_retention(messages: list[Message], console: Console) -> list[str]:
-    """Prints and returns a line on when the broker deletes the first of these messages, if it does."""
-    first = min((it.retention_ends for it in messages if it.retention_ends), default=None)
-    if first is None:
-        return []
-    hours = max(0, int((first - datetime.now(UTC)).total_seconds() // 3600))
-    return [console.say("retention", at=rfc3339(first), hours=hours)]
+    """Prints and returns the lines on when the broker deletes the first of these messages, if it does."""
+    lines = []
+    if first := min((it.retention for it in messages if isinstance(it.retention, datetime)), default=None):
+        hours = max(0, int((first - datetime.now(UTC)).total_seconds() // 3600))
+        lines.append(console.say("retention", at=rfc3339(first), hours=hours))
+    if ttls := [it.retention for it in messages if isinstance(it.retention, timedelta)]:
+        lines.append(console.say("retention_unknown", count=len(ttls), seconds=round(min(ttls).total_seconds())))
+    return lines
 
 
 class Reconciliation:
@@ -93,7 +95,12 @@ class Reconciliation:
             *([console.say("queue_unseen", count=scan.unseen)] if scan.unseen else []),
             *say_retention(list(scan.remaining), console),
         ]
-        held = sum(account.state == "held" and entry.cause not in NOT_HELD for entry, account in self.accounts.items())
+        held = sum(
+            account.state == "held" and entry.cause not in NOT_HELD and not entry.is_unanswered
+            for entry, account in self.accounts.items()
+        )
+        states = {entry.number: account.state for entry, account in self.accounts.items()}
+        console.event("states", states=states, left=left, others=others)
         for advice, count in (
             ("next_run", counts["pending"]),
             ("next_archive", held),

@@ -37,23 +37,31 @@ def restore(queue: Queue, options: argparse.Namespace) -> int:
             text=console.text(outcome, **values),
         )
 
+    # Clusters that have a DLQ of the same name share an archive.
+    clusters = {None, broker.cluster, options.from_cluster}
+    foreign = [it for it in selected if it.cluster not in clusters]
+    selected = [it for it in selected if it.cluster in clusters]
+    for archived in foreign:
+        report(archived, "other_cluster", recorded=archived.cluster, cluster=broker.cluster)
     if not options.execute:
         for archived in selected:
             report(archived, "would_restore", who=archived.who, reason=archived.reason)
         console.say("restore_dry_run", count=len(selected))
-        return 0
+        return int(bool(foreign))
     scan = Scan(queue)
     equal: dict[str, list[Message]] = defaultdict(list)
     for match in scan.match([], []):
         equal[broker.content(match.message)].append(match.message)
     counts = {content: len(messages) for content, messages in equal.items()}
+    groups = {message.fifo_group for message in scan.remaining} - {None}
     restored = 0
     for archived in selected:
         content = broker.content(archived.message)
         try:
             if archived.event == "restoring" and counts.get(content, 0) > archived.copies:
                 newest = max(equal[content], key=lambda it: it.sent_at.timestamp() if it.sent_at else 0)
-                archive.record("restored", archived, sent_id=newest.receipt if broker.has_unique_ids else None)
+                sent_id = newest.receipt if broker.has_unique_ids else restore_token(archive, archived)
+                archive.record("restored", archived, sent_id=sent_id)
             else:
                 send_back(queue, archived, counts.get(content, 0), scan, options)
                 counts[content] = counts.get(content, 0) + 1
@@ -62,8 +70,15 @@ def restore(queue: Queue, options: argparse.Namespace) -> int:
         else:
             restored += 1
             report(archived, "restored")
-    console.say("restore_summary", count=restored, refused=len(selected) - restored)
-    return int(restored < len(selected) or scan.needs_attention)
+            if archived.message.fifo_group in groups:
+                console.warn("restored_behind", group=archived.message.fifo_group)
+    refused = len(selected) + len(foreign) - restored
+    console.say("restore_summary", count=restored, refused=refused)
+    return int(refused > 0 or scan.needs_attention)
+
+
+def restore_token(archive: Archive, archived: Archived) -> str:
+    return digest(archive.path.name, archived.number, archived.entry)
 
 
 def send_back(queue: Queue, archived: Archived, copies: int, scan: Scan, options: argparse.Namespace) -> None:
@@ -77,7 +92,7 @@ def send_back(queue: Queue, archived: Archived, copies: int, scan: Scan, options
         archive.record("removed", archived)
     archive.record("restoring", archived, who=options.who, copies=copies)
     try:
-        sent_id = queue.broker.restore(archived.message, digest(archive.path.name, archived.number, archived.entry))
+        sent_id = queue.broker.restore(archived.message, restore_token(archive, archived))
     except (NotSentError, RefusalError) as error:
         archive.record("removed", archived)
         raise error if isinstance(error, RefusalError) else RefusalError("restore_failed", detail=error) from None

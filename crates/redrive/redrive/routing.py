@@ -32,8 +32,11 @@ def headers_match(arguments: Json, headers: Json) -> bool:
 class Router:
     """Follows bindings as the broker's built-in exchange types do."""
 
-    def __init__(self, management: Management, headers: Json, trusts_plugins: bool) -> None:
-        """`trusts_plugins` assumes that an exchange of another type routes to all its bindings, instead of none."""
+    def __init__(self, management: Management, headers: Json | None, trusts_plugins: bool) -> None:
+        """`trusts_plugins` assumes that an exchange of another type routes to all its bindings, instead of none.
+
+        Without `headers`, a headers exchange counts as one of those.
+        """
         self.management, self.headers, self.trusts_plugins = management, headers, trusts_plugins
 
     def after_failure(self, source: str, key: str, dlq: str) -> set[str]:
@@ -42,15 +45,20 @@ class Router:
         steps, seen = [(source, key)], {(source, key)}
         while steps:
             name, key = steps.pop()
-            queue = self.management.queue(name)
-            exchange, new_key = (queue_setting(queue, it) for it in ("dead-letter-exchange", "dead-letter-routing-key"))
-            key = key if new_key is None else new_key
-            for target in set() if exchange is None else self.route(exchange, key, set()):
+            targets, key = self.next_queues(name, key)
+            for target in targets:
                 found.add(target)
                 if target not in {source, dlq} and (target, key) not in seen:
                     seen.add((target, key))
                     steps.append((target, key))
         return found
+
+    def next_queues(self, name: str, key: str) -> tuple[set[str], str]:
+        """Returns the queues that a queue dead-letters into, and the routing key that the message then has."""
+        queue = self.management.queue(name)
+        exchange, new_key = (queue_setting(queue, it) for it in ("dead-letter-exchange", "dead-letter-routing-key"))
+        key = key if new_key is None else new_key
+        return set() if exchange is None else self.route(exchange, key, set()), key
 
     def route(self, name: str, key: str, visited: set[str]) -> set[str]:
         if name == "":
@@ -75,7 +83,7 @@ class Router:
             return bool(binding["routing_key"] == key)
         if kind == "topic":
             return topic_matches(binding["routing_key"], key)
-        if kind == "headers":
+        if kind == "headers" and self.headers is not None:
             return headers_match(dict(binding.get("arguments") or {}), self.headers)
         return kind == "fanout" or self.trusts_plugins
 

@@ -3,6 +3,7 @@
 import argparse
 import time
 from collections import Counter
+from collections.abc import Iterable
 from datetime import UTC, datetime
 
 from .archive_file import Archived
@@ -11,10 +12,14 @@ from .console import RefusalError
 from .destinations import Destinations
 from .history import Fate, fates, own_fates, unsettled_entries
 from .identity import Identity
+from .interrupts import deferred_interrupt
 from .matching import Match
+from .order import Order, expected_order
+from .origin import Origin
 from .plan import Entry, Plan, Planned
 from .reconcile import Reconciliation
-from .records import digest, rfc3339
+from .records import digest
+from .resolve import warn_unresolved
 from .scan import Queue, Scan
 
 
@@ -25,13 +30,16 @@ class Redrive:
         self.plan, self.queue, self.options = plan, queue, options
         self.broker, self.ledger, self.console = queue.broker, queue.ledger, queue.console
         self.identity = Identity(queue.ledger, queue.broker)
-        self.destinations = Destinations(queue.broker, options.to, options.reroute)
+        self.destinations = Destinations(queue.broker, queue.console, options.to, options.reroute)
         chosen = plan.numbered(options.message) if options.message else plan.entries
         self.selected = {entry: None for entry in chosen if isinstance(entry, Planned)}
         self.outcomes: dict[Entry, str] = {}
+        self.order = Order(plan)
+        # The origin of each message that has no destination, by its number.
+        self.doubts: dict[int, Origin | None] = {}
         self.sends = 0
         self.next_send = 0.0
-        self.is_stopped = False
+        self.is_stopped = options.max == 0
         self.needs_attention = False
 
     def run(self) -> int:
@@ -42,11 +50,17 @@ class Redrive:
                 self.warn("not_planned", number=entry.number)
         self.report_fates(own_fates(self.plan, self.queue))
         earlier = fates(self.plan, self.queue, live=())
-        self.destinations.check_plan([entry for entry in self.pending() if entry not in earlier])
+        unsent = [entry for entry in self.pending() if entry not in earlier]
+        self.destinations.check_plan(unsent)
+        self.check_origins((entry, entry.origin) for entry in unsent)
+        self.order.gone.update(entry for entry, fate in earlier.items() if fate.event != "intent")
         if not self.options.execute:
             self.report_fates(earlier)
-            self.preview(earlier)
+            self.preview()
             self.summarize("dry_run", held=len([it for it in self.plan.entries if it.cause and it not in earlier]))
+            self.console.say("unchecked")
+            if any(entry.origin is None for entry in unsent):
+                self.console.say("unchecked_origins")
             return int(self.needs_attention)
         scan = Scan(self.queue)
         try:
@@ -54,8 +68,9 @@ class Redrive:
         finally:
             held = [match.entry for match in scan.remaining.values() if match.entry and match.entry.cause]
             self.summarize("summary", held=len(held))
-        Reconciliation(self.plan, self.queue, scan, self.outcomes).report()
-        return int(self.needs_attention or scan.needs_attention)
+        reconciliation = Reconciliation(self.plan, self.queue, scan, self.outcomes)
+        reconciliation.report()
+        return int(self.needs_attention or scan.needs_attention or reconciliation.counts["failed_again"] > 0)
 
     def pending(self) -> list[Planned]:
         return [entry for entry in self.selected if entry not in self.outcomes]
@@ -67,74 +82,96 @@ class Redrive:
             elif fate:
                 self.report(entry, "unknown_effect" if fate.event == "intent" else "already_sent")
 
-    def check(self, entry: Planned, destination: str | None, message: Message | None) -> None:
-        self.identity.check(entry, destination, message)
-        if destination:
-            self.broker.check_send(destination, message)
-        # Last, because the other checks can wait for the broker.
-        if datetime.now(UTC) >= entry.deadline:
-            raise RefusalError("expired")
+    def check_origins(self, pairs: Iterable[tuple[Planned, Origin | None]]) -> None:
+        self.destinations.check_origins(pairs, is_selected=bool(self.options.message))
 
-    def preview(self, earlier: dict[Entry, Fate]) -> None:
+    def check(self, entry: Planned, message: Message | None) -> str | None:
+        """Returns the destination, or reports why the message stays. A dry run has no message."""
+        origin = self.broker.origin(message) if message else entry.origin
+        destination = None
+        try:
+            destination = self.destinations.choose(entry, origin)
+            self.identity.check(entry, destination, message)
+            self.order.check(entry, destination)
+            if destination:
+                self.broker.check_send(destination, origin, len(message.body) if message else entry.size, message)
+            # Last, because the other checks can wait for the broker.
+            if datetime.now(UTC) >= entry.deadline:
+                raise RefusalError("expired")
+        except RefusalError as refusal:
+            self.order.note_refusal(refusal, destination)
+            if refusal.code == "no_source":
+                self.doubts[entry.number] = origin
+            self.report(entry, refusal.code, **refusal.values)
+            return None
+        return destination or "--reroute"
+
+    def preview(self) -> None:
         blockers: dict[str | None, Entry] = {}
-        for entry in self.plan.entries:
+        for entry in expected_order(self.plan, self.queue.archive):
             if self.sends == self.options.max:
                 return
             if isinstance(entry, Planned) and entry in self.selected and entry not in self.outcomes:
                 if blocker := blockers.get(entry.fifo_group):
                     self.report(entry, "blocked", blocker=blocker.message_id)
-                    self.warn("blocks_group", blocker=blocker.message_id, group=entry.fifo_group, number=blocker.number)
-                else:
-                    self.preview_send(entry)
-            is_gone = entry in earlier and earlier[entry].event != "intent"
-            if entry.fifo_group and not is_gone and self.outcomes.get(entry) != "would_send":
+                    self.warn_blocker(blocker, blocker.message_id, entry.fifo_group)
+                elif destination := self.check(entry, None):
+                    self.sends += 1
+                    self.order.gone.add(entry)
+                    self.report(entry, "would_send", queue=self.destinations.name(destination))
+            if entry.fifo_group and entry not in self.order.gone:
                 blockers.setdefault(entry.fifo_group, entry)
 
-    def preview_send(self, entry: Planned) -> None:
-        destination = self.destinations.of_entry(entry)
-        try:
-            self.check(entry, destination, None)
-        except RefusalError as refusal:
-            self.report(entry, refusal.code, **refusal.values)
-        else:
-            self.sends += 1
-            self.report(entry, "would_send", queue=destination or "--reroute")
+    def matches(self, scan: Scan) -> Iterable[Match]:
+        """Reads the whole DLQ first if a check needs it. Otherwise SQS messages are sent as they are received."""
+        matches: Iterable[Match] = scan.match(self.plan.entries, unsettled_entries(self.plan, self.queue))
+        is_unchecked = self.options.to and any(not it.origin and not it.source for it in self.pending())
+        if self.broker.has_unique_ids and not is_unchecked:
+            return matches
+        matches = list(matches)
+        live = {match.entry: match.message for match in matches}
+        if self.options.to:
+            self.check_origins((it, self.broker.origin(live[it])) for it in self.pending() if it in live)
+        if scan.unseen and not self.broker.has_unique_ids:
+            self.order.missing = next(
+                (it for it in self.pending() if it not in live and it not in self.order.gone), None
+            )
+        return matches
 
     def execute(self, scan: Scan) -> None:
         # The first message that stays in each FIFO group.
         blockers: dict[str | None, Match] = {}
-        for index, match in enumerate(scan.match(self.plan.entries, unsettled_entries(self.plan, self.queue))):
-            if index == 0:
-                unnamed = {entry for entry in self.pending() if entry.source is None}
-                self.destinations.check_origins([it.message for it in scan.remaining.values() if it.entry in unnamed])
+        for match in self.matches(scan):
             message, entry = match.message, match.entry
             if isinstance(entry, Planned) and entry in self.selected and entry not in self.outcomes:
                 if blocker := blockers.get(message.fifo_group):
                     self.report(entry, "blocked", blocker=blocker.message.message_id)
-                    self.warn_blocker(blocker)
+                    self.warn_blocker(blocker.entry, blocker.message.message_id, message.fifo_group)
                 elif match.doubt:
                     self.report(entry, match.doubt)
                 elif not self.is_stopped:
                     self.redrive(entry, message, scan)
             if message.fifo_group and message in scan.remaining and not self.is_stopped:
                 blockers.setdefault(message.fifo_group, match)
+        scan.add_arrivals()
         live = {match.entry for match in scan.remaining.values()}
         self.report_fates(fates(self.plan, self.queue, live))
         missing = [entry for entry in self.pending() if entry not in live and not self.is_stopped]
         for entry in missing:
             self.report(entry, "not_found")
-        for blocker in blockers.values() if missing and scan.unseen else ():
-            self.warn_blocker(blocker)
+        for group, blocker in blockers.items() if missing and scan.unseen else ():
+            self.warn_blocker(blocker.entry, blocker.message.message_id, group)
 
     def redrive(self, entry: Planned, message: Message, scan: Scan) -> None:
         # Wait first, so that the deadline cannot pass between the check and the send.
         self.broker.sleep(max(0, self.next_send - time.monotonic()))
-        try:
-            destination = self.destinations.of_message(entry, message, bool(self.options.message))
-            self.check(entry, destination, message)
-        except RefusalError as refusal:
-            self.report(entry, refusal.code, **refusal.values)
-            return
+        if self.console.is_closed:
+            raise KeyboardInterrupt
+        if destination := self.check(entry, message):
+            with deferred_interrupt():
+                self.send(entry, message, destination, scan)
+
+    def send(self, entry: Planned, message: Message, destination: str, scan: Scan) -> None:
         self.next_send = time.monotonic() + 1 / self.options.rate
         self.sends += 1
         self.is_stopped = self.sends == self.options.max
@@ -155,6 +192,7 @@ class Redrive:
             origin=entry.source,
             destination=destination,
             redrive_id=redrive_id,
+            connection=self.broker.connection_name,
         )
         try:
             sent_id = self.broker.send(message, destination, redrive_id)
@@ -166,7 +204,8 @@ class Redrive:
             self.report(entry, "unconfirmed", detail=error)
         else:
             self.ledger.record("sent", operation, redrive, sent_id=sent_id)
-            self.report(entry, "sent", queue=destination)
+            self.order.gone.add(entry)
+            self.report(entry, "sent", queue=self.destinations.name(destination))
             scan.delete(message, operation)
             self.ledger.record_deleted(self.ledger.by_operation[operation][-1])
 
@@ -175,10 +214,11 @@ class Redrive:
         if outcome != "already_sent":
             self.console.progress(len(self.outcomes), len(self.selected), entry.number, entry.name, outcome, **values)
 
-    def warn_blocker(self, blocker: Match) -> None:
-        code = "blocks_group" if blocker.entry else "blocks_group_unexported"
-        number = blocker.entry.number if blocker.entry else None
-        self.warn(code, blocker=blocker.message.message_id, group=blocker.message.fifo_group, number=number)
+    def warn_blocker(self, entry: Entry | None, message_id: str | None, group: str | None) -> None:
+        if entry is None:
+            self.warn("blocks_group_unexported", blocker=message_id, group=group)
+        elif self.outcomes.get(entry) != "out_of_order":
+            self.warn("blocks_group", blocker=message_id, group=group, number=entry.number)
 
     def warn(self, code: str, **values: object) -> None:
         self.needs_attention = True
@@ -186,11 +226,8 @@ class Redrive:
 
     def summarize(self, code: str, held: int) -> None:
         """`held` counts the messages that the plan does not redrive."""
-        for attempt in self.ledger.attempts():
-            if attempt.event == "intent":
-                self.warn(
-                    "unresolved", operation=attempt.operation_id, at=rfc3339(attempt.at), queue=attempt.destination
-                )
+        self.destinations.ask(self.doubts)
+        self.needs_attention |= warn_unresolved(self.queue)
         counts = Counter(self.outcomes.values())
         sent, earlier = counts["sent"] + counts["would_send"], counts["already_sent"]
         self.needs_attention |= counts.total() > sent + earlier

@@ -41,7 +41,7 @@ class Scan:
         return max(0, self.depth - self.received)
 
     def match(self, entries: list[Entry], unsettled: list[Entry]) -> Iterator[Match]:
-        """Yields each live message with its entry. On SQS, the next is received only when it is asked for."""
+        """Yields each live message with its entry: in the plan's order, or on SQS as each is received."""
         if self.broker.has_unique_ids:
             by_id = {entry.message_id: entry for entry in unsettled}
             for message in self.broker.receive():
@@ -57,12 +57,19 @@ class Scan:
         messages = [self.add(message) for message in self.broker.receive()]
         messages = [message for message in messages if not self.finish_delete(message)]
         self.close_records()
+        if self.unseen:
+            self.warn("incomplete", count=self.received, depth=self.depth)
         matches = Matcher(messages, entries, self.ledger).match(unsettled)
+        matches.sort(key=lambda match: match.entry.number if match.entry else 0)
         self.remaining.update((match.message, match) for match in matches)
         yield from matches
-        # Only the final count needs what arrived meanwhile, and a failed send may have closed the connection.
-        with suppress(Exception):
-            self.remaining.update((message, Match(message)) for message in self.broker.receive())
+
+    def add_arrivals(self) -> None:
+        """Adds what arrived since the queue was read in one go. Only the final count needs that."""
+        if not self.broker.has_unique_ids:
+            # A failed send may have closed the connection.
+            with suppress(Exception):
+                self.remaining.update((message, Match(message)) for message in self.broker.receive())
 
     def add(self, message: Message) -> Message:
         self.received += 1

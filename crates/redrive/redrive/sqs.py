@@ -2,17 +2,21 @@
 
 import argparse
 import base64
+import json
 import re
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, suppress
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
-from .broker import TIMEOUT_SECONDS, Message, NotSentError, Origin
+from .broker import TIMEOUT_SECONDS, Message, NotSentError
 from .console import Console, RedriveError, RefusalError
+from .origin import UNNAMED_KINDS, Origin, only
 from .records import Json, digest, rfc3339, to_json
+from .sqs_origin import FAILURE_ATTRIBUTES, sqs_origin
 
 
 def sent_at(record: Json) -> datetime:
@@ -26,6 +30,7 @@ class Sqs:
     # Even a long poll can be empty while the queue is not.
     MAX_EMPTY_POLLS = 3
     has_unique_ids = True
+    connection_name: str | None = None
 
     def __init__(self, options: argparse.Namespace, console: Console, stack: ExitStack) -> None:
         import boto3
@@ -113,7 +118,7 @@ class Sqs:
         if original := self.originals.get(live_id):
             record |= {"MessageId": original["MessageId"], "Attributes": original["Attributes"]}
         message = self.deserialize(record | {"dlq_lab": {"retention_ends": rfc3339(ends)}})
-        message.receipt, message.retention_ends = live_id, ends
+        message.receipt, message.retention = live_id, ends
         return message
 
     def serialize(self, message: Message) -> Json:
@@ -128,7 +133,7 @@ class Sqs:
             fingerprint=message_id,
             record=saved,
             raw=None,
-            origin=Origin(source, frozenset([source]), is_consumer_queue=True) if source else None,
+            queues=(source,) if source else (),
             lineage=message_id,
             sent_at=sent_at(saved),
             fifo_group=system["MessageGroupId"] if self.identity.endswith(".fifo") else None,
@@ -137,6 +142,12 @@ class Sqs:
     def delete(self, message: Message) -> None:
         self.client.delete_message(QueueUrl=self.url, ReceiptHandle=self.handles[message.receipt])
         del self.handles[message.receipt]
+
+    def origin(self, message: Message) -> Origin:
+        origin = sqs_origin(message.record)
+        if origin.kind in ("topic", *UNNAMED_KINDS):
+            return replace(origin, suggestion=only(self.source_queues()))
+        return origin
 
     def queue_name(self, address: str | None) -> str | None:
         # A source queue is in the account and region of its DLQ.
@@ -159,16 +170,31 @@ class Sqs:
                 self.sources = self.client.list_dead_letter_source_queues(QueueUrl=self.url).get("queueUrls", [])
         return self.sources
 
-    def check_send(self, destination: str, message: Message | None) -> None:
-        if self.identity.endswith(".fifo") != destination.endswith(".fifo") and message and message.origin:
+    def dlq_of(self, destination: str) -> str | None:
+        policy = json.loads(self.queues[destination].get("RedrivePolicy") or "{}")
+        return str(policy["deadLetterTargetArn"]) if "deadLetterTargetArn" in policy else None
+
+    def summarize(self, destination: str, origin: Origin | None) -> Json:
+        in_flight = self.queues[destination].get("ApproximateNumberOfMessagesNotVisible", "?")
+        return {
+            "consumers": self.console.text("sqs_consumers", count=in_flight),
+            "route": self.queue_name(self.dlq_of(destination)) or self.console.text("no_route"),
+        }
+
+    def check_send(self, destination: str, origin: Origin | None, size: int, message: Message | None) -> None:
+        is_automatic = origin is not None and origin.kind == "dead_lettered"
+        if self.identity.endswith(".fifo") != destination.endswith(".fifo") and is_automatic:
             raise RefusalError("queue_type", queue=destination)
-        policy = self.queues[destination].get("RedrivePolicy", "").replace("\\/", "/")
-        if f'"{self.identity}"' in policy or any(f':{name}"' in policy for name in self.options.returns_to):
+        dlq = self.dlq_of(destination)
+        if dlq == self.identity or self.queue_name(dlq) in self.options.returns_to:
             return
-        # A message without a source was put in the DLQ by its consumer, which can do so again.
-        if message and message.origin:
+        # Any other message was put in the DLQ by its consumer, SNS or EventBridge, which can do so again.
+        if is_automatic:
             raise RefusalError("no_redrive_policy", queue=destination)
         self.console.warn("check_redrive_policy", queue=destination)
+
+    def check_settled(self, connection_name: str | None) -> None:
+        pass
 
     def request(self, message: Message) -> Json:
         system = message.record["Attributes"]
@@ -185,12 +211,18 @@ class Sqs:
         return request
 
     def send(self, message: Message, destination: str, redrive_id: str) -> str | None:
+        request = self.request(message)
+        # The consumer does not expect these, and with them a message can exceed the limit of ten attributes.
+        for name in FAILURE_ATTRIBUTES.get(sqs_origin(message.record).kind, ()):
+            request.get("MessageAttributes", {}).pop(name, None)
+        return self.send_request(request, destination, redrive_id)
+
+    def send_request(self, request: Json, destination: str, deduplication_id: str) -> str:
         from botocore import exceptions
 
-        request = self.request(message)
         if destination.endswith(".fifo"):
             # For five minutes, SQS confirms and discards a message with a known deduplication ID.
-            request["MessageDeduplicationId"] = redrive_id
+            request["MessageDeduplicationId"] = deduplication_id
         try:
             return str(self.sender.send_message(QueueUrl=destination, **request)["MessageId"])
         except exceptions.ClientError as error:
@@ -208,7 +240,7 @@ class Sqs:
         return digest(self.request(message))
 
     def restore(self, message: Message, token: str) -> str | None:
-        return self.send(message, self.url, token)
+        return self.send_request(self.request(message), self.url, token)
 
     def remember_restored(self, original: Message, new_id: str | None) -> None:
         self.originals[new_id] = original.record

@@ -46,10 +46,10 @@ TEXT: dict[str, tuple[str, str]] = {
         "ติดอยู่หลังข้อความ {blocker} ที่พักไว้ใน FIFO group เดียวกัน",
     ),
     "blocks_group": (
-        "Held message {blocker} blocks FIFO group {group}. Redrive it, or remove it with: redrive.py archive PLAN "
-        "--message {number} --who NAME --reason TEXT --execute. Then run the plan again.",
-        "ข้อความ {blocker} ที่พักไว้ขวาง FIFO group {group} ให้ redrive หรือนำออกด้วย redrive.py archive PLAN --message "
-        "{number} --who NAME --reason TEXT --execute แล้วรันแผนอีกครั้ง",
+        "Held message {blocker} blocks FIFO group {group}. Redrive it, or remove it and run the plan again: {script} "
+        "archive {plan} {options} --message {number} --who {who} --reason TEXT --execute",
+        "ข้อความ {blocker} ที่พักไว้ขวาง FIFO group {group} ให้ redrive หรือนำออกแล้วรันแผนอีกครั้ง: {script} archive {plan} "
+        "{options} --message {number} --who {who} --reason TEXT --execute",
     ),
     "send_failed": (
         "Not sent ({detail}). It stays in the DLQ. Fix the cause and run again.",
@@ -65,9 +65,9 @@ TEXT: dict[str, tuple[str, str]] = {
     ),
     "unresolved": (
         "Operation {operation} may have been sent to {queue} at {at}. Check that queue and the consumer's log, then "
-        "run: redrive.py resolve OPERATION --sent (or --not-sent) --who NAME, with the same queue options.",
-        "operation {operation} อาจถูกส่งไปยัง {queue} แล้วเมื่อ {at} ให้ตรวจคิวนั้นและ log ของ consumer แล้วรัน redrive.py "
-        "resolve OPERATION --sent (หรือ --not-sent) --who NAME พร้อมตัวเลือกคิวชุดเดิม",
+        "run this with --sent or --not-sent: {script} resolve {word} {options} --who {who}",
+        "operation {operation} อาจถูกส่งไปยัง {queue} แล้วเมื่อ {at} ให้ตรวจคิวนั้นและ log ของ consumer แล้วรันคำสั่งนี้พร้อม --sent "
+        "หรือ --not-sent: {script} resolve {word} {options} --who {who}",
     ),
     "resolved_sent": (
         "Recorded {operation} as sent. Run the plan again to delete it from the DLQ.",
@@ -142,13 +142,13 @@ TEXT: dict[str, tuple[str, str]] = {
         "ส่วนระบบอื่นให้ใช้คำสั่งในแผน",
     ),
     "no_source": (
-        "The export does not name the source queue of message {number}. Pass it with --to.",
-        "ไฟล์ export ไม่ได้ระบุคิวต้นทางของข้อความที่ {number} ให้ระบุด้วย --to",
+        "The source queue of message {number} is not certain. Name it with --to QUEUE, or with --reroute ORIGIN QUEUE.",
+        "ไม่ทราบคิวต้นทางของข้อความที่ {number} แน่ชัด ให้ระบุด้วย --to QUEUE หรือ --reroute ORIGIN QUEUE",
     ),
     "other_source": (
-        "Message {number} came from {queue}, and would go to another queue. Remove --to. If that queue was replaced, "
-        "pass --reroute ORIGIN QUEUE.",
-        "ข้อความที่ {number} มาจาก {queue} แต่จะถูกส่งไปคิวอื่น ให้เอา --to ออก หากคิวเดิมถูกแทนที่แล้ว ให้ระบุ --reroute ORIGIN QUEUE",
+        "Message {number} came from {queue}, and would go to another queue. Check --to. To send it elsewhere on "
+        "purpose, pass --reroute ORIGIN QUEUE.",
+        "ข้อความที่ {number} มาจาก {queue} แต่จะถูกส่งไปคิวอื่น ให้ตรวจ --to หากตั้งใจส่งไปคิวอื่น ให้ระบุ --reroute ORIGIN QUEUE",
     ),
     "bad_source": (
         "Cannot access source queue {queue} ({detail}). Check its name and your permissions. If it was replaced, "
@@ -170,8 +170,10 @@ TEXT: dict[str, tuple[str, str]] = {
         "นั้นออกก่อน",
     ),
     "amqp_url": (
-        "Set --amqp-url or DLQ_LAB_AMQP_URL to amqps://USER:PASSWORD@HOST/VHOST. Write the virtual host / as %2F.",
-        "ตั้ง --amqp-url หรือ DLQ_LAB_AMQP_URL เป็น amqps://USER:PASSWORD@HOST/VHOST โดยเขียน virtual host / เป็น %2F",
+        "Set --amqp-url or DLQ_LAB_AMQP_URL to amqps://USER:PASSWORD@HOST/VHOST. Write the virtual host / as %2F, "
+        "and percent-encode the password.",
+        "ตั้ง --amqp-url หรือ DLQ_LAB_AMQP_URL เป็น amqps://USER:PASSWORD@HOST/VHOST โดยเขียน virtual host / เป็น %2F "
+        "และเข้ารหัส password แบบ percent-encoding",
     ),
     "management_url": (
         "Queue limits must be checked before reading. Pass --management-url, such as https://HOST:15671.",
@@ -239,8 +241,9 @@ TEXT: dict[str, tuple[str, str]] = {
         "ลบ {operation} ออกจาก DLQ แล้ว ข้อความนี้ถูก archive ในการรันครั้งก่อน",
     ),
     "retention": (
-        "SQS deletes the first message that stays in the DLQ at {at}, in {hours} h. Redrive or archive it before then.",
-        "SQS จะลบข้อความแรกที่ยังอยู่ใน DLQ เมื่อ {at} (อีก {hours} ชั่วโมง) ให้ redrive หรือ archive ก่อนเวลานั้น",
+        "The broker deletes the first message that stays in the DLQ at {at}, in {hours} h. Redrive or archive it "
+        "before then.",
+        "broker จะลบข้อความแรกที่ยังอยู่ใน DLQ เมื่อ {at} (อีก {hours} ชั่วโมง) ให้ redrive หรือ archive ก่อนเวลานั้น",
     ),
     "bad_archive": (
         "Cannot read line {line} of {path} as this queue's version 1 archive ({detail}). Check the disk and restore "
@@ -278,9 +281,9 @@ TEXT: dict[str, tuple[str, str]] = {
         "บน ^dlq-lab\\.redrive\\. และสิทธิ์ write บน {queue} แก่ผู้ใช้นี้",
     ),
     "key_changes": (
-        "This user cannot declare and bind a temporary exchange, so the routing key changes to {queue}. The original "
-        "is in the header x-dlq-lab-routing-key.",
-        "ผู้ใช้นี้สร้างและ bind exchange ชั่วคราวไม่ได้ routing key จึงเปลี่ยนเป็น {queue} ค่าเดิมอยู่ใน header x-dlq-lab-routing-key",
+        "This user cannot declare and bind an exchange, so the routing key changes to {queue}. The original is in "
+        "the header x-dlq-lab-routing-key.",
+        "ผู้ใช้นี้สร้างและ bind exchange ไม่ได้ routing key จึงเปลี่ยนเป็น {queue} ค่าเดิมอยู่ใน header x-dlq-lab-routing-key",
     ),
     "no_redrive_policy": (
         "The redrive policy of {queue} does not name this DLQ, so a message that fails again would not return. Fix "
@@ -289,9 +292,9 @@ TEXT: dict[str, tuple[str, str]] = {
         "--returns-to NAME",
     ),
     "check_redrive_policy": (
-        "The redrive policy of {queue} does not name this DLQ. Only messages that the consumer itself moved to the "
-        "DLQ are sent.",
-        "redrive policy ของ {queue} ไม่ได้ระบุ DLQ นี้ จึงส่งได้เฉพาะข้อความที่ consumer ย้ายมายัง DLQ เอง",
+        "The redrive policy of {queue} does not name this DLQ, so SQS would not move a message that fails there back "
+        "to it.",
+        "redrive policy ของ {queue} ไม่ได้ระบุ DLQ นี้ SQS จึงจะไม่ย้ายข้อความที่ล้มเหลวในคิวนั้นกลับมา",
     ),
     "queue_type": (
         "Only one of {queue} and the DLQ is a FIFO queue. Choose a queue of the same type.",
@@ -342,8 +345,9 @@ TEXT: dict[str, tuple[str, str]] = {
         "จะ restore: {count} นี่คือ dry run จึงไม่ได้ส่งข้อความใด เพิ่ม --execute เพื่อ restore จริง",
     ),
     "restore_pending": (
-        "A restore was interrupted. Finish it first: redrive.py restore --record {number} --who NAME --execute.",
-        "การ restore ถูกขัดจังหวะ ให้ทำให้เสร็จก่อนด้วย redrive.py restore --record {number} --who NAME --execute",
+        "A restore was interrupted. Finish it first: {script} restore {options} --record {number} --who {who} "
+        "--execute",
+        "การ restore ถูกขัดจังหวะ ให้ทำให้เสร็จก่อน: {script} restore {options} --record {number} --who {who} --execute",
     ),
     "reconciled": (
         "Exported: {total}. Sent: {sent}. Archived: {archived}. Held: {held}. Unresolved: {unresolved}. "
@@ -361,14 +365,14 @@ TEXT: dict[str, tuple[str, str]] = {
         "อ่านไม่ได้เพราะยัง in flight หรือติดอยู่หลังข้อความอื่นใน FIFO group: {count}",
     ),
     "next_archive": (
-        "To remove what triage held ({count}): redrive.py archive PLAN --held --who NAME --reason TEXT, with the same "
-        "queue options.",
-        "นำข้อความที่พักไว้ในขั้นคัดแยก ({count}) ออกได้ด้วย redrive.py archive PLAN --held --who NAME --reason TEXT "
-        "พร้อมตัวเลือกคิวชุดเดิม",
+        "Held messages ({count}) can stay. Archive them only if they must not be redriven: {script} archive {plan} "
+        "{options} --held --who {who} --reason TEXT",
+        "ข้อความที่พักไว้ ({count}) อยู่ต่อได้ ให้ archive เฉพาะเมื่อไม่ควร redrive แล้ว: {script} archive {plan} {options} --held "
+        "--who {who} --reason TEXT",
     ),
     "next_run": (
-        "To send the rest of the plan ({count}): redrive.py run PLAN --execute, with the same queue options.",
-        "ส่งส่วนที่เหลือของแผน ({count}) ได้ด้วย redrive.py run PLAN --execute พร้อมตัวเลือกคิวชุดเดิม",
+        "To send the rest of the plan ({count}): {script} run {plan} {run_options} --execute",
+        "ส่งส่วนที่เหลือของแผน ({count}) ได้ด้วย: {script} run {plan} {run_options} --execute",
     ),
     "next_round": (
         "For what this plan does not cover ({count}), export again and triage with --ledger.",
@@ -378,15 +382,119 @@ TEXT: dict[str, tuple[str, str]] = {
         "Cannot write {path} ({detail}). Make the folder writable and run again.",
         "เขียน {path} ไม่ได้ ({detail}) ให้เปิดสิทธิ์เขียนโฟลเดอร์แล้วรันอีกครั้ง",
     ),
+    "retention_unknown": (
+        "The broker deletes a message {seconds} s after it reaches this DLQ. The arrival of {count} is not recorded, "
+        "so they may go at any time. Redrive or archive them now.",
+        "broker จะลบข้อความหลังเข้า DLQ นี้ {seconds} วินาที มี {count} ข้อความที่ไม่มีบันทึกเวลาเข้า จึงอาจถูกลบเมื่อใดก็ได้ ให้ redrive "
+        "หรือ archive ทันที",
+    ),
+    "unchecked": (
+        "Not checked without receiving or sending: that each message is still in the DLQ and unchanged, routes that "
+        "depend on its headers, and your permission to send.",
+        "สิ่งที่ตรวจไม่ได้หากไม่รับหรือส่งข้อความ: แต่ละข้อความยังอยู่ใน DLQ และไม่เปลี่ยนแปลง เส้นทางที่ขึ้นกับ header และสิทธิ์ในการส่ง",
+    ),
+    "unchecked_origins": (
+        "Also not checked, because this script did not write the export: each message's origin, and its route back "
+        "to the DLQ.",
+        "ยังไม่ได้ตรวจต้นทางของแต่ละข้อความและเส้นทางกลับมายัง DLQ เพราะไฟล์ export ไม่ได้มาจากสคริปต์นี้",
+    ),
+    "alarm": (
+        "The broker has a memory or disk alarm, and blocks every publisher. Clear the alarm, then run again.",
+        "broker มี alarm ด้านหน่วยความจำหรือดิสก์ และบล็อก publisher ทั้งหมด ให้แก้ alarm แล้วรันอีกครั้ง",
+    ),
+    "send_pending": (
+        "That send can still arrive: the broker has an alarm, or still has the connection that made it. When both "
+        "are gone, check the queue again before you resolve it.",
+        "การส่งนั้นยังอาจไปถึงคิวได้ เพราะ broker มี alarm หรือยังมี connection ที่ใช้ส่งอยู่ เมื่อทั้งสองอย่างหมดไปแล้ว ให้ตรวจคิวอีกครั้งก่อน "
+        "resolve",
+    ),
+    "other_binding": (
+        "Exchange {exchange} must lead only to {queue}, but is also bound to {found}. Remove that binding, then run "
+        "again.",
+        "exchange {exchange} ต้องส่งไปยัง {queue} เท่านั้น แต่ยัง bind กับ {found} ด้วย ให้ลบ binding นั้นแล้วรันอีกครั้ง",
+    ),
+    "exchange_permission": (
+        "To keep their routing keys, messages reach {queue} through exchange {exchange}, which is created for that "
+        "queue and stays. A consumer that publishes its retries to the delivery's exchange, as Celery does, needs "
+        "write permission on it, or those retries can be lost.",
+        "เพื่อคง routing key เดิม ข้อความจะไปถึง {queue} ผ่าน exchange {exchange} ซึ่งสร้างขึ้นสำหรับคิวนี้และคงอยู่ต่อไป หาก consumer "
+        "ส่ง retry ไปยัง exchange ที่รับข้อความมา (เช่น Celery) ต้องมีสิทธิ์ write บน exchange นี้ มิฉะนั้น retry อาจสูญหาย",
+    ),
+    "out_of_order": (
+        "The plan has message {first} before it in its FIFO group, but the DLQ no longer does. If that one was "
+        "restored, archive the others and restore them too. To accept the new order, export and triage again.",
+        "ในแผน ข้อความที่ {first} อยู่ก่อนข้อความนี้ใน FIFO group แต่ใน DLQ ไม่เป็นเช่นนั้นแล้ว หากข้อความนั้นถูก restore ให้ archive "
+        "ข้อความที่เหลือแล้ว restore ด้วย หากยอมรับลำดับใหม่ ให้ export และคัดแยกใหม่",
+    ),
+    "behind_missing": (
+        "It would overtake message {first}, which could not be read. Stop the DLQ's other consumers, then run again.",
+        "ข้อความนี้จะแซงข้อความที่ {first} ซึ่งอ่านไม่ได้ ให้หยุด consumer อื่นของ DLQ แล้วรันอีกครั้ง",
+    ),
+    "restored_behind": (
+        "Restored messages are now behind the others in FIFO group {group}. If they must come first, archive the "
+        "others and restore them too.",
+        "ข้อความที่ restore อยู่หลังข้อความอื่นใน FIFO group {group} แล้ว หากต้องให้อยู่ก่อน ให้ archive ข้อความอื่นแล้ว restore ด้วย",
+    ),
+    "other_cluster": (
+        "It was archived from cluster {recorded}, and this is {cluster}. If that cluster was only renamed, pass "
+        "--from-cluster with its old name.",
+        "ข้อความนี้ถูก archive จาก cluster {recorded} แต่ที่นี่คือ {cluster} หาก cluster เพียงเปลี่ยนชื่อ ให้ระบุ --from-cluster "
+        "ด้วยชื่อเดิม",
+    ),
+    "unanswered_left": (
+        "--held leaves the messages that only wait for an answer: {count}. Answer triage's open questions, or select "
+        "them with --cause {cause}.",
+        "--held ไม่รวมข้อความที่เพียงรอคำตอบ: {count} ให้ตอบคำถามที่ค้างอยู่ในขั้นคัดแยก หรือเลือกด้วย --cause {cause}",
+    ),
+    "name_queue": (
+        "Held until you name their queue: {count}. {why} Pass --to QUEUE, or --reroute {answer}",
+        "พักไว้จนกว่าจะระบุคิว: {count} {why} ให้ระบุ --to QUEUE หรือ --reroute {answer}",
+    ),
+    "origin conflict": ("Their headers disagree: {queues}.", "header ระบุคิวไม่ตรงกัน: {queues}"),
+    "origin delay": (
+        "They record only an expiry in the delay queue {origin}.",
+        "มีเพียงบันทึกว่าหมดอายุใน delay queue {origin}",
+    ),
+    "origin exchange": (
+        "They name only an exchange and routing key: {origin}. Queues bound there: {queues}.",
+        "ระบุเพียง exchange และ routing key: {origin} คิวที่ bind อยู่: {queues}",
+    ),
+    "origin topic": (
+        "SNS could not deliver them from {origin}. Name a queue only if it was the subscriber.",
+        "SNS ส่งจาก {origin} ไม่สำเร็จ ให้ระบุคิวเฉพาะเมื่อคิวนั้นเป็น subscriber",
+    ),
+    "origin subscription": (
+        "SNS could not deliver them, and they name no topic. Name a queue only if it was the subscriber.",
+        "SNS ส่งไม่สำเร็จและข้อความไม่ระบุ topic ให้ระบุคิวเฉพาะเมื่อคิวนั้นเป็น subscriber",
+    ),
+    "origin rule": ("EventBridge could not deliver them to {queues}.", "EventBridge ส่งไปยัง {queues} ไม่สำเร็จ"),
+    "origin unknown": ("They do not name the queue in which they failed.", "ข้อความไม่ได้ระบุคิวที่ล้มเหลว"),
+    "input_transformer": (
+        "EventBridge messages are sent as they are in the DLQ. If the target has an input transformer, check that "
+        "the consumer can read them.",
+        "ข้อความจาก EventBridge จะถูกส่งตามที่อยู่ใน DLQ หาก target ใช้ input transformer ให้ตรวจว่า consumer อ่านได้",
+    ),
+    "destination": (
+        "Queue {queue}. Consumers: {consumers}. A message that fails there goes to: {route}.",
+        "คิว {queue} consumer: {consumers} ข้อความที่ล้มเหลวในคิวนี้จะไปที่: {route}",
+    ),
+    "no_route": (
+        "no DLQ, so it is kept only if the consumer itself moves it to one",
+        "ไม่มี DLQ รองรับ จึงเก็บไว้ได้เฉพาะเมื่อ consumer ย้ายเข้า DLQ เอง",
+    ),
+    "sqs_consumers": (
+        "SQS does not report them (messages in flight: {count})",
+        "SQS ไม่รายงาน (ข้อความที่ in flight: {count})",
+    ),
     # The final note
     "note": ("Final note: {path}", "บันทึกสรุป: {path}"),
     "note_title": ("Final incident note: {queue}", "บันทึกสรุป incident: {queue}"),
     "note_time": ("Compared with the live queue at {at}.", "เทียบกับคิวจริงเมื่อ {at}"),
     "note_scope": (
-        "Sent means that the broker accepted the message, not that it was processed. The evidence and approvals are "
-        "in incident.md. IDs here are not redacted.",
-        "ส่งแล้ว หมายถึง broker รับข้อความแล้ว ไม่ได้หมายความว่าประมวลผลสำเร็จ หลักฐานและการอนุมัติอยู่ใน incident.md ส่วน ID "
-        "ในไฟล์นี้ไม่ได้ปิดบัง",
+        "Sent means that the broker accepted the message, not that it was processed. Triage's note has the evidence "
+        "and approvals. IDs here are not redacted.",
+        "ส่งแล้ว หมายถึง broker รับข้อความแล้ว ไม่ได้หมายความว่าประมวลผลสำเร็จ หลักฐานและการอนุมัติอยู่ในบันทึกการคัดแยก ส่วน ID "
+        "ในส่วนนี้ไม่ได้ปิดบัง",
     ),
     "note_columns": (
         "| Number | Message ID | Operation ID | Source queue | Destination or reason |",
@@ -458,8 +566,11 @@ TEXT: dict[str, tuple[str, str]] = {
     "help --output": ("A new file to write (default: standard output)", "ไฟล์ใหม่ที่จะเขียน (ค่าเริ่มต้น: standard output)"),
     "help --execute": ("Change the queues; without it, nothing is received", "ดำเนินการกับคิวจริง หากไม่ระบุจะไม่รับข้อความใด"),
     "help --rate": ("Maximum sends per second (default: 10)", "จำนวนการส่งสูงสุดต่อวินาที (ค่าเริ่มต้น: 10)"),
-    "help --max": ("Stop after this many sends", "หยุดเมื่อส่งครบจำนวนนี้"),
-    "help --to": ("The source queue, if the export does not name it", "คิวต้นทาง กรณีที่ไฟล์ export ไม่ได้ระบุ"),
+    "help --max": (
+        "Stop after this many sends; 0 only updates the note",
+        "หยุดเมื่อส่งครบจำนวนนี้ ค่า 0 จะปรับปรุงบันทึกสรุปเท่านั้น",
+    ),
+    "help --to": ("The source queue of one origin that does not name it", "คิวต้นทางของข้อความจากต้นทางเดียวที่ไม่ได้ระบุคิว"),
     "help --sent": ("The message reached the source queue", "ข้อความไปถึงคิวต้นทางแล้ว"),
     "help --not-sent": ("The message did not reach the source queue", "ข้อความไปไม่ถึงคิวต้นทาง"),
     "help --who": ("Who decided or checked", "ผู้ตัดสินใจหรือผู้ตรวจสอบ"),
@@ -474,13 +585,26 @@ TEXT: dict[str, tuple[str, str]] = {
         "Accept that a message that fails again goes to this other DLQ; repeatable",
         "ยอมให้ข้อความที่ล้มเหลวอีกครั้งไปยัง DLQ อื่นนี้ ระบุซ้ำได้",
     ),
-    "help --held": ("Select every message that triage held", "เลือกทุกข้อความที่พักไว้ในขั้นคัดแยก"),
+    "help --held": (
+        "Select every message that triage held, unless it only waits for an answer",
+        "เลือกทุกข้อความที่พักไว้ในขั้นคัดแยก ยกเว้นที่เพียงรอคำตอบ",
+    ),
     "help --cause": (
         "Select the messages held for this cause, such as duplicate or expired; repeatable",
         "เลือกข้อความที่พักไว้ด้วยสาเหตุนี้ เช่น duplicate หรือ expired ระบุซ้ำได้",
     ),
     "help --id": ("Select a message by its message ID; repeatable", "เลือกข้อความตาม message ID ระบุซ้ำได้"),
     "help --reason": ("Why the messages are not redriven, with the ticket", "เหตุผลที่ไม่ redrive ข้อความ พร้อม ticket"),
+    "help inspect": (
+        "Show a queue's consumers and failure route, or list unresolved sends",
+        "แสดง consumer และเส้นทางเมื่อล้มเหลวของคิว หรือรายการส่งที่ยังไม่ทราบผล",
+    ),
+    "help --routing-key": ("The routing key of a message that fails there", "routing key ของข้อความที่ล้มเหลวในคิวนั้น"),
+    "help name": ("The queue to describe", "คิวที่ต้องการดู"),
+    "help --from-cluster": (
+        "Also restore what was archived under this earlier name of the cluster",
+        "restore ข้อความที่ archive ไว้ภายใต้ชื่อเดิมของ cluster นี้ด้วย",
+    ),
     "help --all": ("Select every archived message", "เลือกทุกข้อความใน archive"),
     "help --record": (
         "Select messages by their record numbers in the archive",

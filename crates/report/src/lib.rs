@@ -41,4 +41,4 @@ pub use json::write_json;
 pub use options::{Format, Options};
 pub use redaction::redact;
 pub use table::{Color, Table};
-pub use text::printable;
+pub use text::{printable, shell_word};

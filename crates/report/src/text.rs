@@ -18,6 +18,15 @@ pub fn printable(text: &str) -> Cow<'_, str> {
     escape(text, is_unsafe)
 }
 
+/// Quotes text, if it needs that, so that a POSIX shell reads it as one word.
+pub fn shell_word(text: &str) -> Cow<'_, str> {
+    if !text.is_empty() && text.chars().all(|it| it.is_alphanumeric() || "._-/:".contains(it)) {
+        text.into()
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''")).into()
+    }
+}
+
 pub(crate) fn escape(text: &str, needs_escape: fn(char) -> bool) -> Cow<'_, str> {
     if is_printable_ascii(text) {
         return text.into();

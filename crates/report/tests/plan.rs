@@ -82,16 +82,17 @@ fn a_plan_has_exact_bodies_and_ids_under_generated_names() {
         "messages": [{
             "number": 1, "broker": "sqs", "message_id": "../m-1", "operation_id": "../user@example.com", "sha256": sha256,
             "body": "bodies/000001.bin", "source": ARN, "deadline": "2026-03-17T09:00:00Z", "redrives": 0,
-            "fingerprint": null,
+            "fingerprint": null, "size": files["bodies/000001.bin"].len(),
         }],
         "held": [
             {
                 "number": 2, "message_id": "m-2", "operation_id": "../user@example.com", "sha256": sha256,
                 "source": "arn:aws:sqs:eu-west-1:123456789012:orders", "fingerprint": null, "cause": "duplicate",
+                "unanswered": false,
             },
             {
                 "number": 3, "message_id": null, "operation_id": null, "sha256": null, "source": null,
-                "fingerprint": null, "cause": "unreadable",
+                "fingerprint": null, "cause": "unreadable", "unanswered": false,
             },
         ],
     });

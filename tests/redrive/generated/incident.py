@@ -62,6 +62,8 @@ class Plan:
     arrivals: dict
     exported: int
     is_whole: bool
+    # Selects what is held for any cause, also an open question.
+    causes: tuple = ()
 
 
 class Incident(RuleBasedStateMachine):
@@ -159,8 +161,9 @@ class Incident(RuleBasedStateMachine):
         result = subprocess.run(command, cwd=folder, capture_output=True, text=True)
         self.judge.log.append(f"$ triage {name} {ledger}\n{result.stdout}{result.stderr}")
         assert result.returncode < 2, result.stderr
-        entries = json.loads((folder / name / "plan.json").read_bytes())["messages"]
-        plan.planned = [self.world.exported(records[entry["number"] - 1]) for entry in entries]
+        entries = json.loads((folder / name / "plan.json").read_bytes())
+        plan.planned = [self.world.exported(records[entry["number"] - 1]) for entry in entries["messages"]]
+        plan.causes = tuple(sorted({f"--cause={entry['cause']}" for entry in entries["held"]}))
         return plan
 
     def choose(self, age):
@@ -178,7 +181,10 @@ class Incident(RuleBasedStateMachine):
         if "no_source" in output:
             status, output = self.command(*arguments, "--to", self.world.queues[0])
         self.may_change_key = "key_changes" in output
-        self.world.consume(lambda seen: self.judge.deliver(seen, self.may_change_key))
+        arrived = []
+        self.world.consume(lambda seen: arrived.append(seen) or self.judge.deliver(seen, self.may_change_key))
+        if isinstance(self.world, RabbitWorld):
+            self.judge.check_order(plan.planned, arrived)
         if status == 0 and not limit:
             self.judge.check_plan_arrived(plan.planned, plan.arrivals)
         if status is None:
@@ -226,7 +232,7 @@ class Incident(RuleBasedStateMachine):
                 self.judge.require(plan.is_whole, "empty export is incomplete", plan)
                 break
             if self.release.is_current:
-                self.archive(plan, "--held")
+                self.archive(plan, "--held", *plan.causes)
             output = self.run(plan)
             refused = re.findall(r"message (\d+) \S+ (?:duplicate|conflict|other_queue|stale_plan):", output)
             if refused and self.release.is_current:

@@ -104,6 +104,13 @@ class Judge:
             has_arrived = self.arrivals[pair] - arrivals_at_export[pair] >= count
             self.require(has_arrived, f"exit 0, but a planned message did not arrive ({case})", pair)
 
+    def check_order(self, planned, arrived):
+        """What one run sent to a queue must be in the plan's order."""
+        for queue in {seen.queue for seen in arrived}:
+            events = [seen.event for seen in arrived if seen.queue == queue and seen.event is not None]
+            expected = iter([event for event, source in planned if source == queue])
+            self.require(all(event in expected for event in events), "out of order", (events, planned))
+
     def check_end(self, left):
         """`left` has everything in the DLQ after the archive was restored."""
         self.require(self.live_messages == 0, "live message evicted", self.live_messages)

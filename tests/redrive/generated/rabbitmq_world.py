@@ -49,7 +49,7 @@ topologies = st.builds(
     exchange=st.sampled_from(["direct", "topic", "fanout", "headers", "default"]),
     dead_letter_exchange=st.sampled_from(["direct", "topic", "fanout", "headers"]),
     sources=st.lists(st.builds(Source, kind=kinds, limit=st.sampled_from(["none", *LIMITS])), min_size=1, max_size=3),
-    dlq_kind=kinds,
+    dlq_kind=st.sampled_from(["classic", "quorum", "auto-delete", "ttl"]),
     failure=st.sampled_from(["reject", "reject", "reject", "expire", "republish"]),
     may_declare=st.sampled_from([True, True, False]),
 )
@@ -71,6 +71,11 @@ def codec_patches():
     return patch.multiple(pika.data, encode_value=encode_value, decode_value=decode_value)
 
 
+def declare_dlq(channel, name, kind):
+    arguments = {"quorum": {"x-queue-type": "quorum", "x-delivery-limit": -1}, "ttl": {"x-message-ttl": 86_400_000}}
+    channel.queue_declare(name, durable=True, auto_delete=kind == "auto-delete", arguments=arguments.get(kind))
+
+
 class RabbitWorld:
     RECEIVE, SEND, DELETE = RabbitQueues.RECEIVE, RabbitQueues.SEND, RabbitQueues.DELETE
 
@@ -84,6 +89,8 @@ class RabbitWorld:
         self.bystander = self.key = f"{self.name}.order"
         self.is_default = topology.exchange == "default" or topology.failure != "reject"
         self.is_restricted = not topology.may_declare
+        if topology.dlq_kind == "quorum":
+            self.RECEIVE = RabbitQueues.CONSUME
         stack.enter_context(codec_patches())
         connection = pika.BlockingConnection(pika.ConnectionParameters("127.0.0.1", self.port, heartbeat=0))
         self.channel = stack.enter_context(connection).channel()
@@ -100,8 +107,7 @@ class RabbitWorld:
         channel, topology = self.channel, self.topology
         channel.exchange_declare(self.name, "direct" if self.is_default else topology.exchange)
         channel.exchange_declare(self.dlx, topology.dead_letter_exchange)
-        unlimited = {"x-delivery-limit": -1} if topology.dlq_kind == "quorum" else {}
-        channel.queue_declare(self.dlq, durable=True, arguments={"x-queue-type": topology.dlq_kind, **unlimited})
+        declare_dlq(channel, self.dlq, topology.dlq_kind)
         channel.queue_declare(self.bystander, durable=True)
         for queue, source in zip(self.queues, topology.sources, strict=True):
             settings = {"dead-letter-exchange": self.dlx, **LIMITS[source.limit]}

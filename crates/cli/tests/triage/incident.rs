@@ -120,6 +120,17 @@ fn a_plan_is_never_written_over_another() {
 }
 
 #[test]
+fn a_plan_that_sends_nothing_is_replaced_unless_other_files_are_beside_it() {
+    let directory = tempfile::tempdir().unwrap();
+    let plan = |line| decide(line, &[directory.path()]);
+    plan("--fixed=no --plan").assert_prints(1, &["0 to redrive"]);
+    fs::write(directory.path().join("notes.txt"), "").unwrap();
+    plan("--plan").assert_prints(2, &["plan_exists"]);
+    fs::remove_file(directory.path().join("notes.txt")).unwrap();
+    plan("--plan").assert_prints(1, &["170 to redrive"]);
+}
+
+#[test]
 fn an_export_over_the_stated_limit_is_refused() {
     Run::new("", "--help", &[]).assert_prints(0, &["1024 MiB", "--message-attribute-names All"]);
     let sparse = tempfile::NamedTempFile::new().unwrap();

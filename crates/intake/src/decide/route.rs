@@ -1,11 +1,15 @@
 //! How a broker client finds a message in its DLQ, and the queue that it goes back to.
 
+use crate::decide::resend::part;
 use crate::read::json::Object;
 use crate::{Message, Origin, Part, System, VariantId};
 use serde::Serialize;
 
 /// The header in which `redrive.py` names the queue that it sent a message to.
 pub(crate) const QUEUE_HEADER: &str = "x-dlq-lab-queue";
+
+/// How the names of the exchanges of `redrive.py` start.
+pub(crate) const EXCHANGE_PREFIX: &str = "dlq-lab.redrive.";
 
 /// The header that links a message to its attempt in the ledger.
 pub(crate) const REDRIVE_ID_HEADER: &str = "x-dlq-lab-redrive-id";
@@ -31,22 +35,45 @@ pub struct Route {
     pub message_id: Option<String>,
     /// The source queue's ARN or name, if the export has it.
     pub source: Option<String>,
+    /// What `redrive.py` recorded about the origin, as JSON for the plan.
+    pub origin: Option<String>,
+}
+
+/// The origin that `redrive.py` found when it exported a message. It can see the bindings, which the headers lack.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct ExportedOrigin {
+    json: String,
+    /// The source queue, if it is certain.
+    queue: Option<String>,
+    /// Whether the script found no clue, so that a framework's own header may still name the queue.
+    is_unknown: bool,
+}
+
+impl ExportedOrigin {
+    pub(crate) fn read(origin: &Object<'_>) -> Self {
+        ExportedOrigin {
+            json: origin.node().span().to_owned(),
+            queue: origin.value("queue").map(Into::into),
+            is_unknown: origin.value("kind").is_none_or(|kind| kind == "unknown"),
+        }
+    }
 }
 
 impl Message {
     /// The route back to the source queue. `text` is the export that the message was read from.
     ///
-    /// `None` for other brokers, and where publishing it unchanged is no redrive: a Lambda or EventBridge failure has no source
-    /// queue, and `EasyNetQ` wraps the message in an error report.
+    /// `None` for other brokers, and where publishing it unchanged is no redrive: a Lambda failure has no source queue, nor has
+    /// an EventBridge failure unless its target is a queue, and `EasyNetQ` wraps the message in an error report.
     pub fn route(&self, text: &str) -> Option<Route> {
         let broker = self.broker()?;
         let source = self.source_queue().map(str::to_owned);
-        // A destination given by hand could contradict a queue that a framework names in a form of its own.
-        let is_framework = !matches!(self.system, System::SQS | System::SNS | System::RABBITMQ);
+        // A destination given by hand could contradict a framework's address, which the script reads only on RabbitMQ.
+        let is_framework = broker == Broker::Sqs && !matches!(self.system, System::SQS | System::SNS);
         if source.is_none() && is_framework && self.source.iter().any(|it| it.part == Part::Queue) {
             return None;
         }
-        Some(Route { broker, message_id: self.transport_id(text), source })
+        let origin = self.exported_origin.as_ref().map(|it| it.json.clone());
+        Some(Route { broker, message_id: self.transport_id(text), source, origin })
     }
 
     /// The SQS `MessageId` or AMQP `message_id` of a message in one of these brokers, and otherwise its system's own ID.
@@ -70,7 +97,8 @@ impl Message {
 
     pub(crate) fn broker(&self) -> Option<Broker> {
         match (self.variant, self.system) {
-            (VariantId::EASYNETQ, _) | (_, System::LAMBDA | System::EVENTBRIDGE) => None,
+            (VariantId::EASYNETQ, _) | (_, System::LAMBDA) => None,
+            (_, System::EVENTBRIDGE) => self.target_queue().map(|_| Broker::Sqs),
             (_, System::SQS) | (VariantId::IN_SQS, _) => Some(Broker::Sqs),
             (_, System::SNS) if self.envelope.is_some() => Some(Broker::Sqs),
             (_, System::RABBITMQ) | (VariantId::IN_RABBITMQ, _) => Some(Broker::RabbitMq),
@@ -84,33 +112,32 @@ impl Message {
 
     /// The source queue on SQS or RabbitMQ, in the form by which queues are compared.
     pub(crate) fn queue_name(&self) -> Option<&str> {
-        let queue = self.source_queue()?;
+        let queue = self.source_queue().or_else(|| self.target_queue())?;
         if self.broker()? == Broker::Sqs { sqs_queue_name(queue) } else { Some(queue) }
+    }
+
+    /// The queue that an EventBridge rule could not deliver to. A schedule's DLQ has the API request instead of the message.
+    fn target_queue(&self) -> Option<&str> {
+        let has_rule = self.source.iter().any(|it| it.part == Part::Rule && it.path.contains("RULE_ARN"));
+        part(self, Part::Target).filter(|arn| has_rule && arn.split(':').nth(2) == Some("sqs"))
     }
 
     /// The ARN or name of the queue whose consumer failed; `None` if the export names none, or two.
     pub(crate) fn source_queue(&self) -> Option<&str> {
         let broker = self.broker()?;
-        let is_from_broker = |path: &str| path.ends_with("QueueSourceArn") || path.contains("-death");
-        let (mut dead_lettered, mut redriven, mut reported) = (None, None, None);
-        for origin in self.source.iter().filter(|it| it.part == Part::Queue) {
-            if is_from_broker(&origin.path) {
-                dead_lettered = dead_lettered.or(Some(origin));
-            } else if origin.path.ends_with(QUEUE_HEADER) {
-                redriven = Some(&*origin.value);
-            } else if self.system != System::CELERY {
-                reported = reported.or(reported_queue(origin, broker));
-            }
+        if let Some(origin) = self.exported_origin.as_ref().filter(|it| !it.is_unknown) {
+            return origin.queue.as_deref();
         }
+        let is_from_broker = |path: &str| path.ends_with("QueueSourceArn") || path.contains("-death");
         // If a consumer republished a message that had only expired, that was in a delay queue.
         let was_delayed =
             self.has_only_expired && self.put_aside.as_deref().is_some_and(|it| !is_from_broker(it));
-        match (dead_lettered.filter(|_| !was_delayed).map(|it| &*it.value), redriven, reported) {
-            (Some(queue), None, Some(other)) => {
-                (queue == other || sqs_queue_name(queue) == Some(other)).then_some(queue)
-            }
-            (queue, ..) => queue.or(redriven).or(reported),
-        }
+        let clues = || self.source.iter().filter(|it| it.part == Part::Queue);
+        let recorded = clues().find(|it| is_from_broker(&it.path) && !was_delayed).map(|it| &*it.value);
+        let reported = clues().filter(|it| !is_from_broker(&it.path) && self.system != System::CELERY);
+        let mut queues = recorded.into_iter().chain(reported.filter_map(|it| reported_queue(it, broker)));
+        let queue = queues.next()?;
+        queues.all(|other| other == queue || sqs_queue_name(queue) == Some(other)).then_some(queue)
     }
 }
 

@@ -124,6 +124,9 @@ pub struct Message {
     /// The fingerprint in an export of `redrive.py`.
     #[serde(skip)]
     pub(crate) fingerprint: Option<String>,
+    /// The origin in an export of `redrive.py`.
+    #[serde(skip)]
+    pub(crate) exported_origin: Option<Box<crate::decide::route::ExportedOrigin>>,
     /// Whether RabbitMQ dead-lettered it for no other reason than expiry.
     #[serde(skip)]
     pub(crate) has_only_expired: bool,
@@ -236,6 +239,7 @@ impl Message {
             earliest_time: None,
             body_times: Vec::new(),
             fingerprint: None,
+            exported_origin: None,
             has_only_expired: false,
         }
     }

@@ -14,8 +14,8 @@ mod tool_calls;
 
 pub use command::{Unavailable, body, command};
 
-use crate::{Catalog, Format, Language, Options, printable};
-use intake::{Analysis, Detail, Error, Row, System};
+use crate::{Catalog, Format, Language, Options, Table, printable};
+use intake::{Analysis, Detail, Error, MessageGroup, Reason, Row, System};
 use lifecycle::Gate;
 use serde::Serialize;
 use serde_json::Value;
@@ -87,6 +87,16 @@ pub fn ledger_summary(analysis: &Analysis<'_>, language: Language) -> Option<Str
         "report.ledger",
         &[("matched", &counts.matched), ("entries", &counts.entries)],
     ))
+}
+
+/// A group's size and name, and below them its ages and a sample, for a terminal.
+pub fn describe_group(analysis: &Analysis<'_>, group: &MessageGroup, options: &Options) -> String {
+    text::group(&Report { analysis, options }, group, Table::default())
+}
+
+/// The gate that holds a message, and why.
+pub fn explain(analysis: &Analysis<'_>, hold: (Gate, Reason), options: &Options) -> String {
+    Report { analysis, options }.explain(hold)
 }
 
 /// When the broker deletes the first held message, and which FIFO message groups held messages block.

@@ -2,7 +2,7 @@
 
 use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, id};
-use crate::{Color, Table, redact, write_json};
+use crate::{Color, Table, redact, shell_word, write_json};
 use intake::{Overview, Question, Reason};
 use lifecycle::Gate;
 use std::collections::BTreeSet;
@@ -84,12 +84,7 @@ fn answer(report: &Report<'_>, overview: &Overview, term: &str) -> String {
 
 /// A value from the export as one shell word.
 fn argument(report: &Report<'_>, value: &str) -> String {
-    let value = report.options.display(value);
-    if value.chars().all(|it| it.is_alphanumeric() || "._-/:".contains(it)) {
-        value
-    } else {
-        format!("'{}'", value.replace('\'', r"'\''"))
-    }
+    shell_word(&report.options.display(value)).into_owned()
 }
 
 /// `--effect-known` is offered only without effect rules, because together they are an error.

@@ -67,15 +67,21 @@ fn groups(report: &Report<'_>, overview: &Overview) -> Vec<String> {
         if let Some(holds) = report.holds(&group.outcomes) {
             table.row(["", &options.paint(Color::Yellow, "HOLD"), &holds]);
         }
-        table.row(["", &report.lookup("note", "age"), &report.age_range(group)]);
-        if let Some(sample) = sample(report, group) {
-            table.row(["", &report.lookup("summary", "sample"), &options.paint(Color::Dim, &sample)]);
-        }
-        let name = report.group_name(group, &|value| options.display(value));
-        lines.push(format!("{}: {name}\n{table}", options.paint(Color::Bold, &report.count(group.count))));
+        lines.push(self::group(report, group, table));
     }
     lines.extend(report.omitted_groups(overview));
     lines
+}
+
+/// A group's heading, the rows of `table`, its ages and a sample.
+pub(super) fn group(report: &Report<'_>, group: &MessageGroup, mut table: Table) -> String {
+    let options = report.options;
+    table.row(["", &report.lookup("note", "age"), &report.age_range(group)]);
+    if let Some(sample) = sample(report, group) {
+        table.row(["", &report.lookup("summary", "sample"), &options.paint(Color::Dim, &sample)]);
+    }
+    let name = report.group_name(group, &|value| options.display(value));
+    format!("{}: {name}\n{table}", options.paint(Color::Bold, &report.count(group.count)))
 }
 
 /// The number of a group's sample message, and the start of its body or else its ID.

@@ -21,7 +21,7 @@ pub(super) const FAMILY: Family = Family {
 const NOT_REACHED: [&str; 2] = ["NO_PERMISSIONS", "NO_RESOURCE"];
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
-    let attributes = sqs::carries(item).and(item.message_attributes())?;
+    let attributes = sqs::carries(item).and(item.message_attributes()).filter(|_| !sqs::has_source(item))?;
     let name = ["RULE_ARN", "TARGET_ARN", "SCHEDULE_ARN"].into_iter().find(|name| attributes.has(name))?;
     Some(DetectionReason::header(attributes.path_of(name)))
 }

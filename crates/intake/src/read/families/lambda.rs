@@ -26,16 +26,18 @@ fn is_destination(object: &Object<'_>) -> bool {
     object.object("requestContext").is_some_and(|it| it.has("condition"))
 }
 
-/// A function's own dead-letter queue: the event as it came, with three attributes.
+/// A function's own dead-letter queue: the event as it came, with three attributes. SNS adds the same three, but its
+/// error code is a name, not an HTTP status.
 fn is_function_queue(item: &Item<'_>) -> bool {
     item.message_attributes().is_some_and(|it| it.has("RequestID") && it.has("ErrorCode"))
+        && sqs::attribute(item, "ErrorCode").is_none_or(|code| code.value.parse::<u16>().is_ok())
 }
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if item.json().is_some_and(is_destination) {
         return Some(DetectionReason::fields("requestContext.condition"));
     }
-    sqs::carries(item)?;
+    sqs::carries(item).filter(|_| !sqs::has_source(item))?;
     if is_function_queue(item) {
         return Some(DetectionReason::header("MessageAttributes.ErrorCode"));
     }

@@ -1,11 +1,13 @@
 //! The systems: one file for each, which says all that is known of it.
 
+use crate::decide::route::ExportedOrigin;
 use crate::read::body::{Body, Loss};
 use crate::read::inside::look_at_header;
 use crate::read::json::{Node, Object};
 use crate::read::message::Content;
 use crate::read::paste::Piece;
 use crate::read::recognize::{Carried, DetectionReason, Item};
+use crate::read::time::{Time, read_time};
 use crate::{Absence, Console, Found, Message, NoCommand, Place, Resend, System, WarningCode};
 
 mod active_job;
@@ -193,6 +195,22 @@ pub(crate) fn warn_of_repeated(object: &Object<'_>, record: &mut Message) {
             envelope.lose(Loss::DuplicateMember);
         }
         record.warn(WarningCode::DUPLICATE_MEMBER, path);
+    }
+}
+
+/// What `redrive.py` adds to a record that it exports.
+fn read_script_fields(object: &Object<'_>, record: &mut Message) {
+    let Some(fields) = object.object("dlq_lab") else { return };
+    record.fingerprint = fields.found("fingerprint").map(|it| it.value);
+    record.exported_origin = fields.object("origin").map(|it| Box::new(ExportedOrigin::read(&it)));
+    if let Some(ends) = fields.found("retention_ends") {
+        match read_time(&ends.value) {
+            Some((micros_since_epoch, unit)) => {
+                record.clocks.broker_deletes =
+                    Some(Time { micros_since_epoch, source: ends.path, unit, trap: None });
+            }
+            None => record.warn(WarningCode::NOT_A_TIME, ends.path),
+        }
     }
 }
 

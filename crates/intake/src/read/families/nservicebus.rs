@@ -78,6 +78,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let mut record = record(VariantId::IN_SQS);
     sqs::carry(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
     record.clocks.dead_lettered = sqs::sent(item, &mut record);
+    if sqs::has_source(item) {
+        sqs::source(item, &mut record);
+    }
     if let Some(headers) = sqs::attribute(item, "NServiceBus.AmazonSQS.Headers") {
         record.body = Content::Body(wire);
         read_headers(&Headers::of(&Object::of(&headers.value, headers.path)?), &mut record);

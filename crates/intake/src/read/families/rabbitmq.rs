@@ -1,8 +1,8 @@
 //! RabbitMQ as its management interface or a client prints it, with what Spring, Rebus and `EasyNetQ` add.
 
-use super::{Again, Family, content, look_at_headers};
+use super::{Again, Family, content, look_at_headers, read_script_fields};
 use crate::decide::resend::{Caveat, NoCommand, Resend, part, quoted};
-use crate::decide::route::{QUEUE_HEADER, REDRIVE_ID_HEADER};
+use crate::decide::route::{EXCHANGE_PREFIX, QUEUE_HEADER, REDRIVE_ID_HEADER};
 use crate::read::body::{Body, Layer, Loss};
 use crate::read::json::{Node, Object, write_string};
 use crate::read::recognize::{DetectionReason, Item};
@@ -117,7 +117,7 @@ pub(super) fn carry(object: &Object<'_>, record: &mut Message) -> Option<()> {
     record.origin(Part::DeadLetterPlace, place);
     record.failure.told_by = Some(Teller::Broker);
     record.along = Some(String::new());
-    record.fingerprint = object.object("dlq_lab").and_then(|it| it.found("fingerprint")).map(|it| it.value);
+    read_script_fields(object, record);
     let Some(properties) = &properties else { return Some(()) };
     record.clocks.created =
         record.time(properties, "timestamp", Some(Unit::EpochSeconds), Some(Trap::SetByTheProducer));
@@ -231,7 +231,10 @@ fn deaths(headers: &Object<'_>, record: &mut Message) {
 /// The headers of `redrive.py`. It does not publish through the original exchange, so a later `x-death` lacks that route.
 fn redriven(headers: &Object<'_>, record: &mut Message) {
     let Some(id) = headers.found(REDRIVE_ID_HEADER) else { return };
-    record.origin(Part::Queue, headers.found(QUEUE_HEADER));
+    // A consumer may copy these headers to another message, so the queue counts only if the failed delivery was the script's.
+    if headers.value("x-original-exchange").is_some_and(|it| it.starts_with(EXCHANGE_PREFIX)) {
+        record.origin(Part::Queue, headers.found(QUEUE_HEADER));
+    }
     record.sign(Sign::Replay, id.path, id.value);
     for (part, name) in [(Part::Exchange, "x-dlq-lab-exchange"), (Part::RoutingKey, "x-dlq-lab-routing-key")]
     {

@@ -1,14 +1,14 @@
 //! Amazon SQS as `receive-message` answers, and what the systems that lie in its bodies take from it.
 
-use super::{Again, Family};
+use super::{Again, Family, read_script_fields};
 use crate::decide::resend::{Caveat, NoCommand, Resend, quoted};
 use crate::read::body::{Body, Digest, Loss};
 use crate::read::inside::look_at_header;
 use crate::read::json::{Node, Object, write_string};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
-use crate::read::time::{Time, Trap, Unit, read_time};
-use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, VariantId, WarningCode};
+use crate::read::time::{Time, Trap, Unit};
+use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
 use scanner::Text;
 
 pub(super) const FAMILY: Family = Family {
@@ -66,8 +66,22 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.body = Content::Body(wire);
     point(&mut record);
     originate(item, &mut record);
-    record.warn(WarningCode::REASON_MISSING, "");
+    // With raw delivery, these attributes are all that shows that SNS could not deliver it.
+    match attribute(item, "RequestID").and(attribute(item, "ErrorCode")).filter(|_| !has_source(item)) {
+        Some(code) => {
+            record.put_aside = Some(code.path.clone());
+            record.failure.class = Some(code);
+            record.failure.message = attribute(item, "ErrorMessage");
+            record.failure.told_by = Some(Teller::Transport);
+        }
+        None => record.warn(WarningCode::REASON_MISSING, ""),
+    }
     Some(record)
+}
+
+/// Whether SQS itself moved it to the DLQ. Its body and attributes are then a queue's message, whatever they describe.
+pub(super) fn has_source(item: &Item<'_>) -> bool {
+    item.sqs_attributes().is_some_and(|it| it.has("DeadLetterQueueSourceArn"))
 }
 
 /// Where it came from, when, and the name that the service gave it.
@@ -127,15 +141,7 @@ pub(super) fn source(item: &Item<'_>, record: &mut Message) {
 pub(super) fn carry(item: &Item<'_>, wire: &Body, record: &mut Message, receives: Meaning) {
     let Some(object) = item.json() else { return };
     record.broker_id = object.found("MessageId");
-    if let Some(ends) = object.object("dlq_lab").and_then(|it| it.found("retention_ends")) {
-        match read_time(&ends.value) {
-            Some((micros_since_epoch, unit)) => {
-                record.clocks.broker_deletes =
-                    Some(Time { micros_since_epoch, source: ends.path, unit, trap: None });
-            }
-            None => record.warn(WarningCode::NOT_A_TIME, ends.path),
-        }
-    }
+    read_script_fields(object, record);
     if let Some(declared) = object.found("MD5OfBody") {
         record.declared_digest = Some(Digest::md5(declared.value, declared.path, Some(wire)));
     }

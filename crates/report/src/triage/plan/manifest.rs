@@ -5,6 +5,7 @@ use intake::{Broker, Detail, Route};
 use jiff::Timestamp;
 use lifecycle::Gate;
 use serde::Serialize;
+use serde_json::Value;
 use std::io;
 use std::ops::Not;
 
@@ -69,11 +70,13 @@ pub(super) struct Held {
     #[serde(flatten)]
     pub(super) identity: Identity,
     pub(super) cause: &'static str,
+    /// Whether an answer could still release it.
+    pub(super) unanswered: bool,
 }
 
 impl Held {
     pub(super) fn unreadable(number: u32) -> Self {
-        Held { identity: Identity { number, ..Identity::default() }, cause: "unreadable" }
+        Held { identity: Identity { number, ..Identity::default() }, cause: "unreadable", unanswered: false }
     }
 }
 
@@ -92,6 +95,13 @@ pub(super) struct Planned {
     independent_queues: bool,
     #[serde(skip_serializing_if = "Not::not")]
     idempotent_consumer: bool,
+    /// The body's length in bytes, and the origin in the script's own export. A dry run checks with these.
+    size: Option<usize>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    origin: Option<Value>,
+    /// The queue that the operator named, because `source` is in doubt.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) destination: Option<String>,
 }
 
 impl Planned {
@@ -112,6 +122,9 @@ impl Planned {
             redrives,
             independent_queues: detail.verdict.independent_queues,
             idempotent_consumer: detail.verdict.label.is_some(),
+            size: detail.message.to_send().map(|body| body.bytes.len()),
+            origin: route.and_then(|route| serde_json::from_str(route.origin.as_ref()?).ok()),
+            destination: None,
         })
     }
 }

@@ -6,9 +6,10 @@ mod commands;
 mod manifest;
 
 use crate::{Format, Options, write_json};
-use intake::{Analysis, Broker, Cause};
+use intake::{Analysis, Broker, Cause, Standing};
 use manifest::{Held, Identity, Manifest, Planned};
 use serde::Serialize;
+use std::collections::BTreeMap;
 use std::io;
 
 /// The script that exports an SQS or RabbitMQ queue and executes a plan.
@@ -50,7 +51,30 @@ pub struct Summary {
 /// # Errors
 /// When `emit` fails, or the analysis has [unconfirmed](Analysis::unconfirmed) files or paths.
 pub fn write(analysis: &Analysis<'_>, options: &Options, emit: &mut Emit<'_>) -> io::Result<Summary> {
-    if let Some(reason) = refusal(analysis, options) {
+    write_plan(analysis, *options, None, emit)
+}
+
+/// Like [`write()`], with the queues that the operator named for messages without a source queue, by message number. Any other
+/// such message is held.
+///
+/// # Errors
+/// As [`write()`].
+pub fn write_with_destinations(
+    analysis: &Analysis<'_>,
+    options: &Options,
+    destinations: &BTreeMap<u32, String>,
+    emit: &mut Emit<'_>,
+) -> io::Result<Summary> {
+    write_plan(analysis, *options, Some(destinations), emit)
+}
+
+fn write_plan(
+    analysis: &Analysis<'_>,
+    options: Options,
+    destinations: Option<&BTreeMap<u32, String>>,
+    emit: &mut Emit<'_>,
+) -> io::Result<Summary> {
+    if let Some(reason) = refusal(analysis, &options) {
         return Err(io::Error::other(reason));
     }
     let (mut messages, mut held, mut commands) = (Vec::new(), Vec::new(), Vec::new());
@@ -65,10 +89,16 @@ pub fn write(analysis: &Analysis<'_>, options: &Options, emit: &mut Emit<'_>) ->
             (None, None) => (!analysis.selection().contains(&index)).then_some("not_selected"),
         };
         if let Some(cause) = cause {
-            held.push(Held { identity, cause });
+            held.push(Held { identity, cause, unanswered: row.inquiry().standing == Standing::Open });
             continue;
         }
-        let planned = Planned::new(&detail, identity, route.as_ref())?;
+        let destination = destinations.map(|named| named.get(&row.place().number).cloned());
+        if destination == Some(None) && route.as_ref().is_some_and(|route| route.source.is_none()) {
+            held.push(Held { identity, cause: "no_source", unanswered: true });
+            continue;
+        }
+        let mut planned = Planned::new(&detail, identity, route.as_ref())?;
+        planned.destination = destination.flatten();
         if let Some((path, body)) = planned.body.as_ref().zip(detail.message.to_send()) {
             emit(path, &body.bytes)?;
         }
@@ -86,7 +116,7 @@ pub fn write(analysis: &Analysis<'_>, options: &Options, emit: &mut Emit<'_>) ->
     };
 
     let mut buffer = Vec::new();
-    super::write(analysis, Format::Markdown, options, &mut buffer)?;
+    super::write(analysis, Format::Markdown, &options, &mut buffer)?;
     emit(NOTE_NAME, &buffer)?;
     if !commands.is_empty() {
         emit(COMMANDS_NAME, commands::document(&commands, options.language).as_bytes())?;

@@ -1,0 +1,56 @@
+"""Reads a RabbitMQ queue without acknowledging, in a way that leaves the queue and its order as they were."""
+
+import time
+from collections.abc import Callable
+from typing import Any
+
+# AMQP's largest prefetch. Without a limit, a quorum queue stops delivering at 2,000.
+PREFETCH = 65_535
+# How long to wait for a message that the queue counted. Another consumer may have taken it.
+STALL_SECONDS = 5
+
+# pika's method, properties and body.
+Frames = tuple[Any, Any, bytes | None]
+
+
+class Reader:
+    """Returns each ready message once. Closing the channel puts them back."""
+
+    def __init__(self, channel: Any, queue: str, ready: Callable[[], int]) -> None:
+        self.channel, self.queue, self.ready = channel, queue, ready
+        self.consumers = 0
+        self.delivered = 0
+        self.unread: list[Frames] = []
+
+    def get(self) -> list[Frames]:
+        """For a classic queue, which a departing consumer would delete if it is auto-delete."""
+        frames = []
+        while (message := self.channel.basic_get(self.queue))[0] is not None:
+            frames.append(message)
+        return frames
+
+    def consume(self) -> list[Frames]:
+        """For a quorum queue. It returns each `basic.get` separately, in the order of their tags as text."""
+        expected = self.delivered + self.ready()
+        deadline = time.monotonic() + STALL_SECONDS
+        while self.delivered < expected and time.monotonic() < deadline:
+            if self.delivered >= self.consumers * PREFETCH:
+                self.add_consumer()
+            before = self.delivered
+            self.channel.connection.process_data_events(0.01)
+            if self.delivered > before:
+                deadline = time.monotonic() + STALL_SECONDS
+        frames, self.unread = self.unread, []
+        return frames
+
+    def add_consumer(self) -> None:
+        def on_message(_channel: object, method: Any, properties: Any, body: bytes) -> None:
+            self.delivered += 1
+            self.unread.append((method, properties, body))
+
+        self.channel.basic_qos(prefetch_count=PREFETCH)
+        # pika's public method would reject late arrivals when the channel closes, which puts them ahead of the rest.
+        self.channel._basic_consume_ok_result.reset()
+        # The broker returns the consumers' messages in the order of these tags.
+        self.channel._impl.basic_consume(self.queue, on_message, consumer_tag=f"dlq-lab.{self.consumers:06}")
+        self.consumers += 1
