@@ -31,6 +31,8 @@ extern "C" {
     fn zone_offsets(this: &NodeHost, name: &str, from: f64, to: f64) -> Option<Vec<f64>>;
     #[wasm_bindgen(method, catch)]
     fn read(this: &NodeHost, path: Option<&str>, max_bytes: usize) -> Result<Uint8Array, SystemError>;
+    #[wasm_bindgen(method, catch, js_name = readLine)]
+    fn read_line(this: &NodeHost) -> Result<Uint8Array, SystemError>;
     #[wasm_bindgen(method, catch, js_name = readDir)]
     fn read_dir(this: &NodeHost, path: &str) -> Result<Vec<Dirent>, SystemError>;
     #[wasm_bindgen(method, catch)]
@@ -134,6 +136,10 @@ impl Host for HostAdapter {
 
     fn read(&self, path: Option<&str>, max_bytes: usize) -> io::Result<Vec<u8>> {
         Ok(self.0.read(path, max_bytes)?.to_vec())
+    }
+
+    fn read_line(&self) -> io::Result<Vec<u8>> {
+        Ok(self.0.read_line()?.to_vec())
     }
 
     fn read_dir(&self, path: &str) -> io::Result<Vec<(String, FileKind)>> {

@@ -14,6 +14,7 @@ mod time;
 mod check;
 mod config;
 mod cron;
+mod redrive;
 mod triage;
 
 pub use compat::{Around, Output, Read, Zones, run};
@@ -23,13 +24,14 @@ use arguments::Arguments;
 use context::Context;
 use error::Error;
 use parser::Request;
-use report::{Catalog, Format};
+use report::{Catalog, Format, shell_word};
 
 /// The messages that all subcommands share.
 static MESSAGES: Catalog =
     Catalog::new(include_str!("../../messages/cli.en.json"), include_str!("../../messages/cli.th.json"));
 
-static SUBCOMMANDS: &[&Subcommand] = &[&triage::COMMAND, &config::COMMAND, &cron::COMMAND, &check::COMMAND];
+static SUBCOMMANDS: &[&Subcommand] =
+    &[&redrive::COMMAND, &triage::COMMAND, &config::COMMAND, &cron::COMMAND, &check::COMMAND];
 
 /// The definition of a subcommand.
 struct Subcommand {
@@ -37,7 +39,7 @@ struct Subcommand {
     aliases: &'static [&'static str],
     /// Has the keys `about`, `description`, `after_help`, `options.FLAG`, `headings.NAME` and `errors.CODE`.
     messages: Catalog,
-    /// The values of `--format`.
+    /// The values of `--format`, which is left out if there are none.
     formats: &'static [Format],
     /// Its own flags, built with the functions in [`flag`].
     flags: fn() -> Vec<clap::Arg>,

@@ -114,15 +114,18 @@ fn localized(
         .args(flags)
 }
 
-/// A subcommand's own flags and the shared ones.
+/// A subcommand's own flags and the shared ones. It takes files, unless its first positional argument is its own.
 pub(super) fn flags_of(command: &Subcommand) -> Vec<Arg> {
     let files = Arg::new(FILES).value_name("FILE").action(ArgAction::Append).value_hint(ValueHint::AnyPath);
     let names: Vec<String> = command.formats.iter().copied().map(format_name).collect();
-    let mut output = vec![flag::value("format", "FORMAT").value_parser(PossibleValuesParser::new(&names))];
+    let format = flag::value("format", "FORMAT").value_parser(PossibleValuesParser::new(&names));
+    let mut output = Vec::from_iter((!names.is_empty()).then_some(format));
     let shorthands = ["json", "csv", "markdown"].into_iter().filter(|it| names.iter().any(|name| name == it));
     output.extend(shorthands.chain(["no-redact"]).map(flag::switch));
     let output = output.into_iter().map(|flag| flag.help_heading("output"));
-    [files.index(1)].into_iter().chain((command.flags)()).chain(output).chain(common_flags()).collect()
+    let own = (command.flags)();
+    let files = (!own.iter().any(|flag| flag.get_index() == Some(1))).then(|| files.index(1));
+    files.into_iter().chain(own).chain(output).chain(common_flags()).collect()
 }
 
 fn common_flags() -> [Arg; 2] {

@@ -1,12 +1,17 @@
 //! Saves a redrive plan for `dlq-lab triage --plan`.
 
-use super::{Context, Error};
+use super::{Context, Error, shell_word};
+use crate::host::FileKind;
 use intake::{Analysis, Broker};
 use report::printable;
 use report::triage::plan;
+use serde_json::{Value, json};
 use std::io::ErrorKind;
 
-/// A directory that is new or empty, so that a plan is never mixed with an older plan's files.
+/// The note that the script writes beside a plan.
+pub(super) const FINAL_NOTE: &str = "incident-final.md";
+
+/// A directory that is new, empty or has a plan that sends nothing, so that the files of two plans never mix.
 pub(super) struct PlanDirectory<'a>(&'a str);
 
 impl<'a> PlanDirectory<'a> {
@@ -15,7 +20,8 @@ impl<'a> PlanDirectory<'a> {
         if path.is_empty() || path.starts_with('-') {
             return Err(Error::new("no_value", "--plan <DIR>"));
         }
-        match context.host.read_dir(path).map(|entries| entries.is_empty()) {
+        let is_free = |entries: Vec<_>| entries.is_empty() || sends_nothing(path, &entries, context);
+        match context.host.read_dir(path).map(is_free) {
             Ok(true) => Ok(PlanDirectory(path)),
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(PlanDirectory(path)),
             Err(error) if error.kind() != ErrorKind::NotADirectory => {
@@ -54,11 +60,20 @@ impl<'a> PlanDirectory<'a> {
             } else {
                 "DLQ_NAME --amqp-url URL --management-url URL"
             };
-            lines.push(context.message("plan.run", &[("queue", &queue)]));
+            lines.push(context.message("plan.run", &[("directory", &shell_word(&shown)), ("queue", &queue)]));
         }
         if summary.manual > 0 {
             lines.push(context.message("plan.manual", &[("count", &summary.manual)]));
         }
         Ok(lines.join("\n"))
     }
+}
+
+/// Whether the directory has only a plan without messages to redrive, as after a run with a missing answer.
+fn sends_nothing(directory: &str, entries: &[(String, FileKind)], context: &Context<'_>) -> bool {
+    let own = [plan::PLAN_NAME, plan::NOTE_NAME, plan::SCRIPT_NAME, FINAL_NOTE];
+    entries.iter().all(|(name, _)| own.contains(&name.as_str()))
+        && context.read_file(&format!("{directory}/{}", plan::PLAN_NAME)).is_ok_and(|file| {
+            serde_json::from_slice::<Value>(&file.bytes).is_ok_and(|plan| plan["messages"] == json!([]))
+        })
 }

@@ -127,12 +127,7 @@ fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<(Options,
     arguments.add_defaults(
         options.terms.values("join").iter().map(|path| ("join".into(), path.clone())).collect(),
     )?;
-    let (mut seen, mut evidence) = (BTreeSet::new(), Vec::new());
-    for path in arguments.all("join").filter(|path| seen.insert(*path)) {
-        let file = context.read_file(path)?;
-        options.joins.push(Join::parse(file.input()).map_err(|error| diagnostic(&error, [&file], context))?);
-        evidence.push(file);
-    }
+    let evidence = read_evidence(arguments, context, &mut options)?;
     // Using only the last ledger would forget the redrives in the others.
     if arguments.all("ledger").collect::<BTreeSet<_>>().len() > 1 {
         return Err(Error::new("bad_option", "--ledger").explained_by("one_ledger"));
@@ -169,8 +164,23 @@ fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<(Options,
     Ok((options, evidence))
 }
 
+/// Adds the files of `--join` to the options, and returns them.
+pub(super) fn read_evidence(
+    arguments: &Arguments,
+    context: &Context<'_>,
+    options: &mut Options,
+) -> Result<Vec<Source>, Error> {
+    let (mut seen, mut evidence) = (BTreeSet::new(), Vec::new());
+    for path in arguments.all("join").filter(|path| seen.insert(*path)) {
+        let file = context.read_file(path)?;
+        options.joins.push(Join::parse(file.input()).map_err(|error| diagnostic(&error, [&file], context))?);
+        evidence.push(file);
+    }
+    Ok(evidence)
+}
+
 /// An error with an excerpt of the source that it names.
-fn diagnostic<'a>(
+pub(super) fn diagnostic<'a>(
     error: &intake::Error,
     sources: impl IntoIterator<Item = &'a Source>,
     context: &Context<'_>,

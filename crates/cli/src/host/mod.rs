@@ -83,6 +83,14 @@ pub trait Host {
         unsupported()
     }
 
+    /// Reads one line of standard input, with its line end. It is empty at the end of the input.
+    ///
+    /// # Errors
+    /// If standard input cannot be read.
+    fn read_line(&self) -> io::Result<Vec<u8>> {
+        unsupported()
+    }
+
     /// The names and types of a directory's entries, in any order.
     ///
     /// # Errors

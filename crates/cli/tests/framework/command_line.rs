@@ -57,7 +57,7 @@ fn is_thai(text: &str) -> bool {
 
 #[test]
 fn help_is_translated_including_its_headings() {
-    for command in ["", "triage", "config", "cron", "check", "completions", "help"] {
+    for command in ["", "redrive", "triage", "config", "cron", "check", "completions", "help"] {
         let (status, english, _) = run(&format!("{command} --help"), "");
         assert!(status == 0 && english.contains("Usage: dlq-lab") && !is_thai(&english), "{english}");
         assert_eq!(run(&format!("help {command}"), "").1, english);

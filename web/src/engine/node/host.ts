@@ -3,7 +3,7 @@ import { type Dirent, mkdirSync, readdirSync, realpathSync } from 'node:fs';
 import { sep } from 'node:path';
 import { isatty } from 'node:tty';
 import { zoneOf } from '../zones.ts';
-import { readLimited, writeAll, writeAtomically } from './io.ts';
+import { readLimited, readLine, writeAll, writeAtomically } from './io.ts';
 import { SyncProcess } from './sync-process.ts';
 
 const STDERR = 2;
@@ -11,6 +11,7 @@ const CLEAR_LINE = '\r\x1b[2K';
 
 export class NodeHost {
   readonly read = readLimited;
+  readonly readLine = readLine;
   readonly write = writeAll;
   readonly writeFile = writeAtomically;
   readonly isTerminal = isatty;

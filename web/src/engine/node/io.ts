@@ -5,6 +5,7 @@ import { dirname, sep } from 'node:path';
 
 const POLL_INTERVAL_MS = 2;
 const CHUNK_BYTES = 64 << 10;
+const LINE_FEED = 10;
 const sleeper = new Int32Array(new SharedArrayBuffer(4));
 
 export function systemError(code: string, message = code): Error {
@@ -50,6 +51,14 @@ export function readLimited(path: string | undefined, maxBytes: number): Uint8Ar
   } finally {
     if (path !== undefined) fs.closeSync(descriptor);
   }
+}
+
+/** Reads standard input up to a line feed, a byte at a time so that the next line stays unread. */
+export function readLine(): Uint8Array {
+  const line: number[] = [];
+  const byte = Buffer.alloc(1);
+  while (line.at(-1) !== LINE_FEED && blocking(() => fs.readSync(0, byte, 0, 1, null)) > 0) line.push(byte.readUInt8());
+  return Uint8Array.from(line);
 }
 
 /** Replaces a file by renaming a complete temporary file over it. */

@@ -8,7 +8,7 @@ use indicatif::ProgressBar;
 use jiff::{Timestamp, tz::TimeZone};
 use std::cell::RefCell;
 use std::fs::{self, File};
-use std::io::{self, IsTerminal as _, Read, Write};
+use std::io::{self, BufRead as _, IsTerminal as _, Read, Write};
 use std::time::Duration;
 
 /// How long to wait before asking again when the system has no blocking call.
@@ -74,6 +74,12 @@ impl Host for NativeHost {
         }
         let size = usize::try_from(metadata.len()).ok().filter(|size| *size <= max_bytes);
         read_limited(file, size.ok_or(io::ErrorKind::FileTooLarge)?, max_bytes)
+    }
+
+    fn read_line(&self) -> io::Result<Vec<u8>> {
+        let mut line = Vec::new();
+        blocking(|| io::stdin().lock().read_until(b'\n', &mut line))?;
+        Ok(line)
     }
 
     fn read_dir(&self, path: &str) -> io::Result<Vec<(String, FileKind)>> {

@@ -1,0 +1,153 @@
+//! The values and statements about all messages, which are proposed together and confirmed or edited at once.
+
+use super::Incident;
+use super::terminal::Answer;
+use super::triage::{Triage, is_settled};
+use crate::command::Error;
+use intake::{Overview, Question, Reason, Row};
+use lifecycle::Gate;
+use report::Table;
+
+/// Each term with its proposed value. The first two are proposed from the messages.
+const FACTS: [(&str, Option<&str>); 8] = [
+    ("operation", None),
+    ("created", None),
+    ("ttl", Some("1d")),
+    ("redrives", Some("0")),
+    ("budget", Some("1")),
+    ("dead", Some("yes")),
+    ("unedited", Some("yes")),
+    ("schema-supported", Some("yes")),
+];
+
+/// The key of the answer that confirms them.
+const CONFIRMED: &str = "facts";
+
+/// How many paths a hint lists.
+const MAX_PATHS: usize = 8;
+
+impl Incident<'_> {
+    pub(super) fn ask_facts(&mut self, triage: &mut Triage<'_>) -> Result<(), Error> {
+        let overview = triage.analysis.overview();
+        for (term, proposed) in FACTS {
+            let value = match (self.folder.state.answers.get(term), term) {
+                (Some(saved), _) => Some(saved.clone()).filter(|it| !it.is_empty()),
+                (None, "operation") => overview.likely_operation_path.clone(),
+                (None, "created") => propose_creation(triage, &overview).map_err(|it| self.invalid(&it))?,
+                (None, _) => proposed.map(str::to_owned),
+            };
+            triage.state(None, term, value.as_deref()).map_err(|it| self.invalid(&it))?;
+        }
+        loop {
+            self.show_facts(triage)?;
+            if self.folder.state.answers.contains_key(CONFIRMED) {
+                return self.say("answered", &[("answer", &Answer::Yes.id())]);
+            }
+            let term = loop {
+                let line = self.read(&self.text("facts.hint", &[]))?;
+                if Answer::parse(&line) == Some(Answer::Yes) {
+                    // A later release may propose other values.
+                    let terms = &triage.options.terms;
+                    let values =
+                        FACTS.map(|(term, _)| (term.into(), terms.get(term).unwrap_or_default().into()));
+                    self.folder.state.answers.extend(values);
+                    return self.remember(CONFIRMED, Answer::Yes.id());
+                }
+                if let Some((term, _)) =
+                    line.parse::<usize>().ok().and_then(|it| FACTS.get(it.checked_sub(1)?))
+                {
+                    break term;
+                }
+            };
+            self.edit_fact(triage, term, &overview)?;
+        }
+    }
+
+    fn show_facts(&self, triage: &Triage<'_>) -> Result<(), Error> {
+        let (rows, options) = (triage.analysis.rows(), &self.context.options);
+        self.print_question(&self.text("facts.question", &[("count", &rows.len())]))?;
+        let mut table = Table::default();
+        for (number, (term, _)) in (1..).zip(FACTS) {
+            let value = match (triage.options.terms.get(term), term) {
+                (Some(word @ ("yes" | "no" | "dead_letter_time")), _) => {
+                    self.text(&format!("values.{word}"), &[])
+                }
+                (Some(path), "operation") => match rows.iter().find_map(Row::operation) {
+                    Some(id) => self.text("values.example", &[("path", &path), ("id", &options.display(id))]),
+                    None => options.display(path),
+                },
+                (Some(value), _) => options.display(value),
+                (None, "operation") => self.text("values.none", &[]),
+                (None, "created") if !rows.iter().any(lacks_creation) => self.text("values.timestamp", &[]),
+                (None, _) => self.text("values.unknown", &[]),
+            };
+            table.row([format!("  {number}"), self.text(&format!("terms.{term}.label"), &[]), value]);
+        }
+        self.print(table.to_string().trim_end())?;
+        // A missing operation ID gets a question of its own.
+        let held = rows
+            .iter()
+            .filter(|row| is_settled(row) && row.reason(Gate::Identity) != Some(Reason::IdNotThere));
+        triage.holds(held, self).iter().try_for_each(|line| self.print(line))
+    }
+
+    fn edit_fact(&mut self, triage: &mut Triage<'_>, term: &str, overview: &Overview) -> Result<(), Error> {
+        let known = overview.operation_paths.iter().map(|(path, _)| path).filter(|_| term == "operation");
+        let in_body = overview.paths.iter().filter(|path| path.starts_with("body"));
+        let mut paths: Vec<_> = Vec::new();
+        for path in known.chain(in_body) {
+            if !paths.contains(&path.as_str()) && paths.len() < MAX_PATHS {
+                paths.push(path);
+            }
+        }
+        self.print_question(&self.text(&format!("terms.{term}.question"), &[("paths", &paths.join(", "))]))?;
+        let value = self.read_term(triage, None, term)?;
+        self.remember(term, value.as_deref().unwrap_or_default())
+    }
+
+    /// Reads a term's value until triage accepts it. "I don't know" clears it, and names the evidence to look for.
+    pub(super) fn read_term(
+        &self,
+        triage: &mut Triage<'_>,
+        selector: Option<&intake::Selector>,
+        term: &str,
+    ) -> Result<Option<String>, Error> {
+        let is_statement = FACTS.contains(&(term, Some("yes")));
+        loop {
+            let line =
+                self.read(&self.text(if is_statement { "statement_hint" } else { "value_hint" }, &[]))?;
+            let value = match Answer::parse(&line) {
+                Some(Answer::Unknown) => None,
+                Some(answer @ (Answer::Yes | Answer::No)) if is_statement => Some(answer.id()),
+                None if !is_statement && !line.is_empty() => Some(line.as_str()),
+                _ => continue,
+            };
+            match triage.state(selector, term, value) {
+                Ok(()) if value.is_some() => return Ok(value.map(str::to_owned)),
+                Ok(()) => return self.say(&format!("terms.{term}.evidence"), &[]).map(|()| None),
+                Err(error) => self.print(&self.invalid(&error).message(self.context))?,
+            }
+        }
+    }
+}
+
+pub(super) fn lacks_creation(row: &Row) -> bool {
+    row.inquiry().open.contains(&Question::Creation)
+}
+
+/// The first of these that leaves the fewest messages without a time: their own timestamp, a body field that is named like
+/// one, or the time of the move to the DLQ.
+fn propose_creation(triage: &mut Triage<'_>, overview: &Overview) -> Result<Option<String>, intake::Error> {
+    let names = ["created_at", "createdAt", "created", "timestamp"].map(|name| format!("body.{name}"));
+    let fields = names.iter().filter(|path| overview.paths.contains(path)).map(String::as_str);
+    let mut best = (usize::MAX, None);
+    for path in [None].into_iter().chain(fields.chain(["dead_letter_time"]).map(Some)) {
+        triage.state(None, "created", path)?;
+        let unknown = |row: &&Row| row.reason(Gate::Age) == Some(Reason::CreationUnknown);
+        let count = triage.analysis.rows().iter().filter(unknown).count();
+        if count < best.0 {
+            best = (count, path);
+        }
+    }
+    Ok(best.1.map(str::to_owned))
+}

@@ -1,0 +1,165 @@
+//! The folder of one incident, and the state from which an interrupted run resumes.
+
+use crate::command::{Context, Error};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::ErrorKind;
+
+const STATE_NAME: &str = "answers.json";
+const STATE_VERSION: u32 = 1;
+
+/// How many characters of the queue's name a folder's name has.
+const MAX_NAME: usize = 60;
+
+/// Messages whose source queue is in doubt, and that one answer can cover.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Doubt {
+    /// Each message's origin, by its number.
+    pub(super) labels: BTreeMap<u32, String>,
+    /// A sentence with the placeholder `{labels}`.
+    pub(super) why: String,
+    pub(super) suggestion: Option<String>,
+    pub(super) routing_key: Option<String>,
+}
+
+/// The messages that share their answers, and so one canary for each destination.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Group {
+    /// The same for the same kind of message in every round.
+    pub(super) key: String,
+    pub(super) numbers: Vec<u32>,
+}
+
+/// What belongs to one export. Its answers cover no other messages.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Round {
+    pub(super) exported_at: String,
+    pub(super) doubts: Vec<Doubt>,
+    pub(super) answers: BTreeMap<String, String>,
+    /// Set once the plan is written.
+    pub(super) groups: Option<Vec<Group>>,
+    /// Whether the plan has only messages that the script cannot send.
+    pub(super) is_manual: bool,
+    /// The number and operation ID of the canary of each group and destination.
+    pub(super) canaries: BTreeMap<String, (u32, String)>,
+}
+
+impl Round {
+    pub(super) fn is_exported(&self) -> bool {
+        !self.exported_at.is_empty()
+    }
+
+    pub(super) fn has_answers(&self) -> bool {
+        !self.answers.is_empty()
+    }
+}
+
+/// What lasts for the whole incident.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Progress {
+    version: u32,
+    dlq: Value,
+    pub(super) round: u32,
+    pub(super) is_finished: bool,
+    pub(super) who: Option<String>,
+    pub(super) source: Option<String>,
+    /// The groups and destinations whose canary was processed.
+    pub(super) verified: BTreeSet<String>,
+    /// What was said about each canary, as lines of Markdown.
+    pub(super) log: Vec<String>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+struct Saved<P, R> {
+    #[serde(flatten)]
+    progress: P,
+    current: R,
+}
+
+pub(super) struct Folder<'a> {
+    context: &'a Context<'a>,
+    path: String,
+    pub(super) progress: Progress,
+    pub(super) state: Round,
+}
+
+impl<'a> Folder<'a> {
+    /// Opens this DLQ's unfinished incident in the working directory, or else starts one. `dlq` is `None` until it is known.
+    pub(super) fn open(context: &'a Context<'a>, queue: &str, dlq: Option<&Value>) -> Result<Self, Error> {
+        let name = queue.trim_end_matches('/').rsplit(['/', ':']).next().unwrap_or_default();
+        let safe = |it: char| if it.is_ascii_alphanumeric() || "._-".contains(it) { it } else { '_' };
+        let stem = format!("redrive-{}", name.chars().take(MAX_NAME).map(safe).collect::<String>());
+        let mut number = 0_u32;
+        loop {
+            number += 1;
+            let path = if number == 1 { stem.clone() } else { format!("{stem}-{number}") };
+            let file = format!("{path}/{STATE_NAME}");
+            let saved: Saved<Progress, Round> = match context.host.read(Some(&file), usize::MAX) {
+                Ok(bytes) => serde_json::from_slice(&bytes)
+                    .ok()
+                    .filter(|it: &Saved<Progress, Round>| it.progress.version == STATE_VERSION)
+                    .ok_or_else(|| Error::new("bad_answers", &file))?,
+                Err(error) if error.kind() == ErrorKind::NotADirectory => continue,
+                Err(error) if error.kind() != ErrorKind::NotFound => {
+                    return Err(Error::io("cannot_read", &file, &error));
+                }
+                // Somebody else's folder.
+                Err(_) if context.host.read_dir(&path).is_ok_and(|it| !it.is_empty()) => continue,
+                Err(_) => Saved::default(),
+            };
+            let Saved { mut progress, current } = saved;
+            let is_other = dlq.is_some_and(|dlq| !progress.dlq.is_null() && progress.dlq != *dlq);
+            if !progress.is_finished && !is_other {
+                progress.dlq = dlq.cloned().unwrap_or(progress.dlq);
+                (progress.version, progress.round) = (STATE_VERSION, progress.round.max(1));
+                let folder = Folder { context, path, progress, state: current };
+                return folder.save().map(|()| folder);
+            }
+        }
+    }
+
+    pub(super) fn path(&self) -> &str {
+        &self.path
+    }
+
+    /// The path of a file in the folder.
+    pub(super) fn file(&self, name: &str) -> String {
+        format!("{}/{name}", self.path)
+    }
+
+    /// The name within the folder of a round's file. The round's folder is also its plan.
+    pub(super) fn in_round(round: u32, name: &str) -> String {
+        format!("round-{round}/{name}")
+    }
+
+    /// The path of the current round's folder.
+    pub(super) fn plan(&self) -> String {
+        self.file(Self::in_round(self.progress.round, "").trim_end_matches('/'))
+    }
+
+    pub(super) fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Error> {
+        let (host, path) = (self.context.host, self.file(name));
+        host.create_dir_all(path.rsplit_once('/').map_or(&self.path, |(parent, _)| parent))
+            .and_then(|()| host.write_file(&path, bytes))
+            .map_err(|error| Error::io("cannot_write", &path, &error))
+    }
+
+    pub(super) fn save(&self) -> Result<(), Error> {
+        let saved = serde_json::to_vec(&Saved { progress: &self.progress, current: &self.state });
+        self.write(STATE_NAME, &saved.map_err(|error| Error::io("cannot_write", STATE_NAME, &error.into()))?)
+    }
+
+    /// Keeps only the record. What was said earlier may have been about another incident.
+    pub(super) fn start_again(&mut self) -> Result<(), Error> {
+        (self.progress.who, self.progress.source) = (None, None);
+        self.progress.verified.clear();
+        if self.state.is_exported() { self.start_round() } else { self.save() }
+    }
+
+    pub(super) fn start_round(&mut self) -> Result<(), Error> {
+        self.progress.round += 1;
+        self.state = Round::default();
+        self.save()
+    }
+}

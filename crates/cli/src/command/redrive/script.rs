@@ -1,0 +1,234 @@
+//! Finds Python, runs `redrive.py` with it, and shows the script's events.
+
+use super::folder::Folder;
+use super::terminal::{print_line, wrap};
+use crate::command::{Context, Error};
+use crate::host::Child;
+use report::printable;
+use report::triage::plan::{SCRIPT, SCRIPT_NAME};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+use std::io::ErrorKind;
+use std::time::Duration;
+
+/// How long an interpreter may take to start, and how often a silent script is polled.
+const PATIENCE: Duration = Duration::from_mins(1);
+
+/// How many seconds an interrupted script may take to release its lock.
+const LOCK_SECONDS: u32 = 5;
+
+/// The events that are not printed as they arrive.
+const QUIET: &[&str] = &[
+    "ledger",
+    "progress",
+    "exporting",
+    "summary",
+    "dry_run",
+    "note",
+    "next_run",
+    "next_round",
+    "unresolved",
+    "unsupported",
+    "unchecked",
+    "locked",
+];
+
+/// The printed events that end in a command, which must stay on one line.
+const HAS_COMMAND: &[&str] = &["blocks_group", "restore_pending"];
+
+/// The lines of a run's result, which only the last run of a round shows.
+pub(super) const RESULT: &[&str] = &[
+    "reconciled",
+    "queue_empty",
+    "queue_left",
+    "queue_unseen",
+    "retention",
+    "retention_unknown",
+    "next_archive",
+];
+
+/// One line of the script's output.
+#[derive(Deserialize)]
+pub(super) struct Event {
+    pub(super) code: String,
+    pub(super) text: String,
+    pub(super) values: Value,
+}
+
+/// What the script reports once it is connected.
+#[derive(Deserialize)]
+pub(super) struct Connection {
+    /// Identifies the queue and its cluster.
+    pub(super) dlq: Value,
+    pub(super) ledger: String,
+    /// The queue's options as shell words, without a password.
+    pub(super) options: String,
+}
+
+/// A send that has no recorded result.
+#[derive(Deserialize)]
+pub(super) struct Unresolved {
+    pub(super) operation: String,
+    pub(super) queue: Option<String>,
+    pub(super) at: String,
+}
+
+/// The events of one finished command.
+pub(super) struct Output {
+    pub(super) events: Vec<Event>,
+    /// Whether the script did its job, even if a message needs attention.
+    pub(super) is_complete: bool,
+}
+
+impl Output {
+    /// The values of each event with this code.
+    pub(super) fn all<T: DeserializeOwned>(&self, code: &str) -> Result<Vec<T>, Error> {
+        let events = self.events.iter().filter(|event| event.code == code);
+        events.map(|event| T::deserialize(&event.values).map_err(|_| stopped())).collect()
+    }
+
+    pub(super) fn one<T: DeserializeOwned>(&self, code: &str) -> Result<T, Error> {
+        self.all(code)?.pop().ok_or_else(stopped)
+    }
+}
+
+/// The script has already said why.
+fn stopped() -> Error {
+    Error::new("script_stopped", "")
+}
+
+pub(super) struct Script<'a> {
+    context: &'a Context<'a>,
+    /// The program, and its arguments before the script's path.
+    pub(super) interpreter: &'static [&'static str],
+    path: String,
+    /// The arguments of every command. They can contain a password.
+    options: Vec<String>,
+    /// The lines that were printed, since each command repeats its warnings.
+    shown: RefCell<BTreeSet<String>>,
+}
+
+impl<'a> Script<'a> {
+    /// Prefers a Python that has the broker's client, since `uv` may have to download one.
+    pub(super) fn find(
+        context: &'a Context<'a>,
+        is_rabbitmq: bool,
+        options: Vec<String>,
+    ) -> Result<Self, Error> {
+        let (package, minimum) = if is_rabbitmq { ("pika", "1, 5, 2") } else { ("boto3", "1, 35") };
+        let probe = format!(
+            "from importlib.metadata import version\n\
+             assert ({minimum}) <= tuple(map(int, version('{package}').split('.')[:3])) < (2,)"
+        );
+        let works = |command: &[&str], arguments: &[&str]| {
+            let child = Child::spawn(context.host, command[0], &[&command[1..], arguments].concat());
+            child.and_then(|mut child| child.wait(PATIENCE)).is_ok_and(|status| status == Some(0))
+        };
+        // `-P` needs Python 3.11, and keeps the working directory's files from being imported.
+        let pythons: [&'static [&'static str]; 3] = [&["python3", "-P"], &["python", "-P"], &["py", "-P"]];
+        let interpreter = pythons
+            .into_iter()
+            .find(|python| works(python, &["-c", &probe]))
+            .or_else(|| works(&["uv"], &["--version"]).then_some(&["uv", "run", "--quiet", "--script"]))
+            .ok_or_else(|| Error::new("no_python", package))?;
+        Ok(Script { context, interpreter, path: String::new(), options, shown: RefCell::default() })
+    }
+
+    /// Writes this build's script into the folder, and uses it from now on.
+    pub(super) fn install(&mut self, folder: &Folder<'_>) -> Result<(), Error> {
+        self.path = folder.file(SCRIPT_NAME);
+        folder.write(SCRIPT_NAME, SCRIPT.as_bytes())
+    }
+
+    /// Connects, and lists the sends that have no result.
+    pub(super) fn inspect(&self) -> Result<(Connection, Vec<Unresolved>), Error> {
+        let output =
+            self.run(&["inspect".to_owned()], 0, &mut |_| self.context.message("progress.connecting", &[]))?;
+        Ok((output.one("connected")?, output.all("unresolved")?))
+    }
+
+    /// Runs a command after `delay` seconds. `progress` gives the progress line, at first and for each progress event.
+    pub(super) fn run(
+        &self,
+        command: &[String],
+        delay: u32,
+        progress: &mut dyn FnMut(Option<&Event>) -> String,
+    ) -> Result<Output, Error> {
+        let output = self.attempt(command, delay, progress)?;
+        if output.is_complete { Ok(output) } else { Err(stopped()) }
+    }
+
+    /// Like [`Script::run`], for a command that the user can correct if it fails.
+    pub(super) fn attempt(
+        &self,
+        command: &[String],
+        delay: u32,
+        progress: &mut dyn FnMut(Option<&Event>) -> String,
+    ) -> Result<Output, Error> {
+        let mut output = self.spawn(command, delay, progress)?;
+        let lock =
+            |output: &Output| output.events.iter().find(|it| it.code == "locked").map(|it| it.text.clone());
+        for _ in 0..LOCK_SECONDS {
+            if lock(&output).is_some() {
+                output = self.spawn(command, 1, progress)?;
+            }
+        }
+        lock(&output).map_or(Ok(output), |text| Err(Error::new("locked", text).explained_by("refused")))
+    }
+
+    /// Lets lines be printed again, for a command that the user repeats.
+    pub(super) fn forget_lines(&self) {
+        self.shown.take();
+    }
+
+    fn spawn(
+        &self,
+        command: &[String],
+        delay: u32,
+        progress: &mut dyn FnMut(Option<&Event>) -> String,
+    ) -> Result<Output, Error> {
+        let (host, program) = (self.context.host, self.interpreter[0]);
+        let failed = |error| Error::io("cannot_read", program, &error);
+        let arguments = [&self.interpreter[1..], &[&self.path, "--driven"]].concat();
+        let mut child = Child::spawn(host, program, &arguments).map_err(failed)?;
+        let words = [&command[..1], &self.options, &command[1..]].concat();
+        child.send(&[json!([words, delay]).to_string()]);
+        let (mut events, mut line) = (Vec::new(), progress(None));
+        loop {
+            host.progress(Some(&line));
+            let received = match child.receive(1, PATIENCE) {
+                Ok(lines) => lines.concat(),
+                Err(error) if error.kind() == ErrorKind::TimedOut => continue,
+                Err(error) if error.kind() == ErrorKind::UnexpectedEof => break,
+                Err(error) => return Err(failed(error)),
+            };
+            let Ok(event) = serde_json::from_str::<Event>(&received) else { continue };
+            let code = event.code.as_str();
+            if matches!(code, "progress" | "exporting") {
+                line = progress(Some(&event));
+            }
+            let is_quiet = event.text.is_empty() || QUIET.contains(&code) || RESULT.contains(&code);
+            if !is_quiet && self.shown.borrow_mut().insert(event.text.clone()) {
+                let text = printable(&event.text);
+                print_line(
+                    self.context,
+                    &if HAS_COMMAND.contains(&code) { text.into_owned() } else { wrap(&text) },
+                )?;
+            }
+            events.push(event);
+        }
+        host.progress(None);
+        let status = child.wait(PATIENCE).map_err(failed)?;
+        // Python exits with 1 after a crash too, but then the script has reported nothing.
+        let is_complete = matches!(status, Some(0 | 1)) && !events.is_empty();
+        if !is_complete {
+            for line in String::from_utf8_lossy(child.stderr()).lines() {
+                self.context.eprint(&format!("{}\n", printable(line)));
+            }
+        }
+        Ok(Output { events, is_complete })
+    }
+}

@@ -1,0 +1,86 @@
+//! One export under triage, decided again after each answer.
+
+use super::Incident;
+use super::terminal::wrap;
+use crate::command::Error;
+use crate::command::context::Source;
+use crate::command::triage::{diagnostic, read_evidence};
+use intake::{Analysis, Ledger, Options, Row, Selector, Standing};
+use report::triage::explain;
+use std::collections::BTreeMap;
+
+pub(super) struct Triage<'a> {
+    pub(super) analysis: Analysis<'a>,
+    pub(super) options: Options,
+}
+
+impl<'a> Triage<'a> {
+    pub(super) fn new(export: &'a Source, incident: &Incident<'_>) -> Result<Self, Error> {
+        let context = incident.context;
+        let ledger = context.read_file(&incident.connection.ledger)?;
+        let mut options = Options::default();
+        let evidence = read_evidence(incident.arguments, context, &mut options)?;
+        let invalid = |error| diagnostic(&error, [export, &ledger].into_iter().chain(&evidence), context);
+        options.ledger = Some(Ledger::parse(ledger.input()).map_err(invalid)?);
+        options.now = Some(context.host.now());
+        // The author is asked last.
+        options.draft = true;
+        let mut by: Vec<_> = incident.arguments.all("by").map(str::to_owned).collect();
+        let mut analysis = intake::analyze(&[export.input()], &options).map_err(invalid)?;
+        let overview = analysis.overview();
+        // Each queue has its own consumer, and so its own fix.
+        if !by.is_empty() || overview.queues.len() > 1 {
+            by.extend((overview.queues.len() > 1).then(|| "queue".to_owned()));
+            let paths = overview.by.iter().chain(by.iter().filter(|it| !overview.by.contains(it)));
+            options.terms.set("by", &paths.cloned().collect::<Vec<_>>().join(",")).map_err(invalid)?;
+            analysis.update(&options).map_err(invalid)?;
+        }
+        Ok(Triage { analysis, options })
+    }
+
+    /// Sets or clears a term, for all messages or those of a selector. An invalid value changes nothing.
+    pub(super) fn state(
+        &mut self,
+        selector: Option<&Selector>,
+        term: &str,
+        value: Option<&str>,
+    ) -> Result<(), intake::Error> {
+        let mut options = self.options.clone();
+        match (selector, value) {
+            (Some(selector), _) => options.terms.set_for(selector, term, value)?,
+            (None, Some(value)) => options.terms.set(term, value)?,
+            (None, None) => options.terms.remove(term),
+        }
+        self.analysis.update(&options)?;
+        self.options = options;
+        Ok(())
+    }
+
+    /// A line for each reason that holds some of these messages.
+    pub(super) fn holds<'r>(
+        &self,
+        rows: impl Iterator<Item = &'r Row>,
+        incident: &Incident<'_>,
+    ) -> Vec<String> {
+        let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+        for hold in rows.filter_map(Row::deciding) {
+            *counts.entry(explain(&self.analysis, hold, &incident.context.options)).or_default() += 1;
+        }
+        counts
+            .iter()
+            .map(|(why, count)| wrap(&incident.text("held", &[("count", count), ("why", why)])))
+            .collect()
+    }
+}
+
+/// Whether no further answer can release the message.
+pub(super) fn is_settled(row: &Row) -> bool {
+    row.inquiry().standing == Standing::Hold
+}
+
+impl Incident<'_> {
+    /// Triage's error as this command's.
+    pub(super) fn invalid(&self, error: &intake::Error) -> Error {
+        diagnostic(error, [], self.context)
+    }
+}

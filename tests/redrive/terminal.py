@@ -1,0 +1,53 @@
+# Runs `dlq-lab redrive` in a pseudo-terminal, as an on-call engineer does.
+
+import os
+import re
+import sys
+from pathlib import Path
+
+import pexpect
+
+PROMPT = r"  [^\n]* > $"
+
+
+class Terminal:
+    def __init__(self, shell, queues, *arguments, port=None):
+        _, queue, *options = queues.options(port)
+        # The script runs in this test's Python, which has the clients.
+        environment = {"PATH": str(Path(sys.executable).parent), "USER": "on-call", "TERM": "xterm", "NO_COLOR": "1"}
+        environment = os.environ | environment | {"DLQ_LAB_STATE_DIR": str(shell.folder / "state")}
+        arguments = ["redrive", queue, *options, "--rate", "10000", "--canary-wait", "0", *arguments]
+        self.process = pexpect.spawn(str(shell.cli), arguments, cwd=shell.folder, env=environment, encoding="utf-8")
+        self.process.timeout, self.process.delaybeforesend = 120, None
+        self.output, self.prompts = "", 0
+
+    def read(self):
+        """Returns the text up to the next prompt or the end, on one line, and whether it is a prompt."""
+        is_prompt = self.process.expect([PROMPT, pexpect.EOF]) == 0
+        text = self.process.before + (self.process.after if is_prompt else "")
+        text = " ".join(re.sub(r"\x1b\[[\d;]*\w", "", text).split())
+        self.output += f"{text}\n"
+        self.prompts += is_prompt
+        return text, is_prompt
+
+    def expect(self, question):
+        text, is_prompt = self.read()
+        assert is_prompt, self.output
+        assert question in text, self.output
+
+    def answer(self, *pairs):
+        """Each pair has a part of the next question, and the answer to type."""
+        for question, answer in pairs:
+            self.expect(question)
+            self.process.sendline(answer)
+
+    def interrupt(self):
+        self.process.sendintr()
+        self.process.expect(pexpect.EOF)
+        self.process.close()
+
+    def finish(self, status):
+        assert not self.read()[1], self.output
+        self.process.close()
+        assert self.process.exitstatus == status, self.output
+        return self.output
