@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pexpect
 
-PROMPT = r"  [^\n]* > $"
+PROMPT = r" > $"
 
 
 class Terminal:
@@ -23,7 +23,8 @@ class Terminal:
 
     def read(self):
         """Returns the text up to the next prompt or the end, on one line, and whether it is a prompt."""
-        is_prompt = self.process.expect([PROMPT, pexpect.EOF]) == 0
+        # The progress line has no line breaks. A search of all of it would starve the proxy's threads.
+        is_prompt = self.process.expect([PROMPT, pexpect.EOF], searchwindowsize=200) == 0
         text = self.process.before + (self.process.after if is_prompt else "")
         text = " ".join(re.sub(r"\x1b\[[\d;]*\w", "", text).split())
         self.output += f"{text}\n"
