@@ -2,7 +2,9 @@
 
 import os
 import re
+import signal
 import sys
+from functools import partial
 from pathlib import Path
 
 import pexpect
@@ -17,7 +19,11 @@ class Terminal:
         environment = {"PATH": str(Path(sys.executable).parent), "USER": "on-call", "TERM": "xterm", "NO_COLOR": "1"}
         environment = os.environ | environment | {"DLQ_LAB_STATE_DIR": str(shell.folder / "state")}
         arguments = ["redrive", queue, *options, "--rate", "10000", "--canary-wait", "0", *arguments]
-        self.process = pexpect.spawn(str(shell.cli), arguments, cwd=shell.folder, env=environment, encoding="utf-8")
+        # A test run in the background ignores Ctrl+C, and its children would inherit that.
+        restore = partial(signal.signal, signal.SIGINT, signal.SIG_DFL)
+        self.process = pexpect.spawn(
+            str(shell.cli), arguments, cwd=shell.folder, env=environment, encoding="utf-8", preexec_fn=restore
+        )
         self.process.timeout, self.process.delaybeforesend = 120, None
         self.output, self.prompts = "", 0
 
