@@ -13,12 +13,12 @@ PROMPT = r" > $"
 
 
 class Terminal:
-    def __init__(self, shell, queues, *arguments, port=None):
+    def __init__(self, shell, queues, *arguments, port=None, before=()):
         _, queue, *options = queues.options(port)
         # The script runs in this test's Python, which has the clients.
         environment = {"PATH": str(Path(sys.executable).parent), "USER": "on-call", "TERM": "xterm", "NO_COLOR": "1"}
         environment = os.environ | environment | {"DLQ_LAB_STATE_DIR": str(shell.folder / "state")}
-        arguments = ["redrive", queue, *options, "--rate", "10000", "--canary-wait", "0", *arguments]
+        arguments = [*before, "redrive", queue, *options, "--rate", "10000", "--canary-wait", "0", *arguments]
         # A test run in the background ignores Ctrl+C, and its children would inherit that.
         restore = partial(signal.signal, signal.SIGINT, signal.SIG_DFL)
         self.process = pexpect.spawn(

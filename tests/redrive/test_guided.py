@@ -218,9 +218,9 @@ def test_a_new_arrival_is_not_covered_by_earlier_answers(shell, rabbitmq):
 
 def test_the_printed_commands_do_the_same(shell, rabbitmq, cli):
     fail(rabbitmq, [order(name) for name in "ab"])
-    terminal = Terminal(shell, rabbitmq, "--lang", "th")
+    terminal = Terminal(shell, rabbitmq, before=["--lang", "th"])
     terminal.answer(*((">", answer) for _, answer in ORDINARY[:6]), ("เริ่มส่ง", "n"))
-    terminal.finish(1)
+    assert "Messages exported" not in terminal.finish(1)
     lines = [line for line in terminal.process.before.splitlines() if line.startswith(("  python3", "  dlq-lab"))]
     assert len(lines) == 4
     for program, *words in (shlex.split(line.replace("PASSWORD", "guest")) for line in lines):

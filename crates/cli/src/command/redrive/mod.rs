@@ -19,7 +19,7 @@ use super::{Arguments, Context, Error, Status, Subcommand, flag};
 use crate::host::Stream;
 use clap::{Arg, ArgAction};
 use folder::Folder;
-use report::Catalog;
+use report::{Catalog, Language};
 use script::{Connection, Script, Unresolved};
 use std::collections::BTreeSet;
 use terminal::Answer;
@@ -86,7 +86,7 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     }
     let mut options = vec![format!("--queue={queue}")];
     options.extend(script_flags(arguments, &CONNECTION_FLAGS));
-    options.extend(script_flags(arguments, &["lang"]));
+    options.extend((context.options.language == Language::Th).then(|| "--lang=th".to_owned()));
     let is_rabbitmq = arguments.has("amqp-url") || arguments.has("management-url");
     let mut script = Script::find(context, is_rabbitmq, options)?;
 
