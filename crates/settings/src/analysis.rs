@@ -1,6 +1,6 @@
 //! The result of [`analyze`](crate::analyze()). Durations are in milliseconds.
 
-use crate::{Error, Fix, Location, Margins, Rule, SettingId, Severity, Step, Text};
+use crate::{Caveat, Error, Fix, Location, Margins, Rule, SettingId, Severity, Step, Text};
 use serde::Serialize;
 
 /// The queues of all inputs.
@@ -78,6 +78,10 @@ pub struct QueueReport {
     pub adjustments: Vec<Fix>,
     /// A share link with the numbers only, if they are all known.
     pub link: Option<String>,
+    /// What its result assumed or did not check.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<Caveat>>", optional))]
+    pub caveats: Vec<Caveat>,
 }
 
 /// The overall result for a queue.

@@ -47,6 +47,7 @@ impl Checker<'_> {
             dlq: model.dlq,
             consumer: model.consumer,
             margins: model.margins,
+            caveats: crate::caveat::normalize(model.caveats),
         }
     }
 

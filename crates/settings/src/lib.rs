@@ -23,6 +23,7 @@
 
 mod analyze;
 mod analysis;
+mod caveat;
 mod error;
 mod source;
 mod setting;
@@ -72,6 +73,7 @@ pub use analysis::{
 pub use analyze::{Options, analyze, analyze_with_regex};
 pub use autofix::{Fixed, apply_fixes, apply_fixes_with_regex};
 pub use baseline::Baseline;
+pub use caveat::Caveat;
 pub use error::{Error, ErrorKind};
 pub use fix::{Applicability, FileChange, Fix, TextEdit};
 pub use link::text_of;

@@ -6,7 +6,7 @@ use crate::order::{Behavior, Hazard};
 use crate::rules::deploy_refused::Constraint;
 use crate::rules::ignored_setting::IgnoredSetting;
 use crate::source::Span;
-use crate::{Adjustable, Answer, AnswerKind, Assumption, Margins, Measure, Rule, SettingId, Severity};
+use crate::{Adjustable, Answer, AnswerKind, Assumption, Caveat, Margins, Measure, Rule, SettingId, Severity};
 
 #[derive(Clone, Debug)]
 pub(crate) struct QueueModel {
@@ -36,6 +36,7 @@ pub(crate) struct QueueModel {
     pub(crate) adjustable: Vec<Adjustable>,
     pub(crate) adjustments: Vec<(&'static Rule, Patch)>,
     pub(crate) qualifiers: Vec<(&'static Rule, Qualifier)>,
+    pub(crate) caveats: Vec<Caveat>,
 }
 
 /// What a reader knows about a rule's finding, should there be one.
@@ -69,6 +70,7 @@ impl QueueModel {
             adjustable: Vec::new(),
             adjustments: Vec::new(),
             qualifiers: Vec::new(),
+            caveats: Vec::new(),
         }
     }
 
@@ -85,6 +87,11 @@ impl QueueModel {
     /// States what a rule's finding depends on.
     pub(crate) fn assume(&mut self, rule: &'static Rule, assumption: Assumption) {
         self.qualifiers.push((rule, Qualifier::Assumption(assumption)));
+    }
+
+    /// States what the queue's result assumes or leaves out.
+    pub(crate) fn caveat(&mut self, caveat: Caveat) {
+        self.caveats.push(caveat);
     }
 
     /// Sets where a rule's finding is reported.

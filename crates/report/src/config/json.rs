@@ -78,7 +78,7 @@ fn released_queue(queue: &QueueReport, language: Language) -> Value {
         .settings
         .iter()
         .map(|it| json!({ "name": it.id, "value": it.value, "source": Source::from(&it.origin) }));
-    json!({
+    let mut value = json!({
         "queue": queue.name,
         "dlq": queue.dlq,
         "reader": queue.consumer,
@@ -89,7 +89,11 @@ fn released_queue(queue: &QueueReport, language: Language) -> Value {
         "changes": queue.adjustments.iter().map(released_fix).collect::<Value>(),
         "link": queue.link,
         "status": queue.status,
-    })
+    });
+    if !queue.caveats.is_empty() {
+        value["caveats"] = json!(queue.caveats);
+    }
+    value
 }
 
 fn released_diagnostic(diagnostic: &Diagnostic, language: Language) -> Value {

@@ -31,7 +31,8 @@ pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Writ
         write!(output, "\n{title} {name}, {}\n\n{block}", code(fix.rule))?;
     }
     let undecidable = messages::undecidable(analysis, options, code).map(|(_, sentence)| sentence);
-    for gap in undecidable.chain(messages::skipped(analysis, language, code)) {
+    let caveats = messages::caveats(analysis, options, code);
+    for gap in undecidable.chain(messages::skipped(analysis, language, code)).chain(caveats) {
         writeln!(output, "\n{gap}")?;
     }
     let questions = messages::questions(analysis);

@@ -3,10 +3,13 @@
 use crate::{Catalog, Language, Options, interpolate, printable};
 use serde::Serialize;
 use settings::{
-    Analysis, AnswerKind, Applicability, Diagnostic, Error, ErrorKind, Fix, Location, Measure, OpenQuestion,
+    Analysis, AnswerKind, Applicability, Caveat, Diagnostic, Error, ErrorKind, Fix, Location, Measure, OpenQuestion,
     QueueReport, QueueStatus, Text,
 };
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// How many subjects the sentence of a caveat names.
+const MAX_SUBJECTS: usize = 10;
 
 pub(super) static MESSAGES: Catalog = Catalog::new(
     include_str!("../../messages/config.en.json"),
@@ -94,6 +97,32 @@ pub(super) fn undecidable(
         );
         Some((queue, format!("{}: {sentence}", quote(&position(&queue.location)))))
     })
+}
+
+/// One sentence for each kind of caveat, with its subjects. `quote` formats text from the input.
+pub fn caveat_messages<'a>(
+    caveats: impl IntoIterator<Item = &'a Caveat>,
+    language: Language,
+    quote: impl Fn(&str) -> String,
+) -> Vec<String> {
+    let mut kinds = BTreeMap::new();
+    for caveat in caveats {
+        kinds.entry(caveat.id).or_insert((caveat.text, BTreeSet::new())).1.insert(caveat.subject.as_str());
+    }
+    let sentence = |(text, subjects): (Text, BTreeSet<&str>)| {
+        let mut names = subjects.iter().take(MAX_SUBJECTS).map(|it| quote(it)).collect::<Vec<_>>().join(", ");
+        if let hidden @ 1.. = subjects.len().saturating_sub(MAX_SUBJECTS) {
+            names = MESSAGES.format(language, "report.more_queues", &[("names", &names), ("count", &hidden)]);
+        }
+        interpolate(localize(text, language), &[("subjects", &names), ("count", &subjects.len())])
+    };
+    kinds.into_values().map(sentence).collect()
+}
+
+/// What the whole result assumed or did not check.
+pub(super) fn caveats(analysis: &Analysis, options: Options, quote: fn(&str) -> String) -> Vec<String> {
+    let all = analysis.queues.iter().flat_map(|it| &it.caveats);
+    caveat_messages(all, options.language, |it| quote(&options.display(it)))
 }
 
 /// A sentence for each input that was not checked, and for each warning.

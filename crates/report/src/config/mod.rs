@@ -14,7 +14,9 @@ mod text;
 
 pub use explain::{explain, explain_all};
 pub use json::write_project_json;
-pub use messages::{DiagnosticText, describe_error, error_message, localize, problem_line, question_message};
+pub use messages::{
+    DiagnosticText, caveat_messages, describe_error, error_message, localize, problem_line, question_message,
+};
 pub use summary::Totals;
 pub use text::{Detail, write_text};
 

@@ -60,7 +60,8 @@ pub fn write_text(
         questions.insert(0, options.paint(Color::Bold, MESSAGES.get(language, "report.questions")));
     }
     let skipped = messages::skipped(analysis, language, str::to_owned).collect();
-    for lines in [note_lines(&notes, options), shorten(undecidable.collect()), skipped, questions] {
+    let caveats = messages::caveats(analysis, options, str::to_owned);
+    for lines in [note_lines(&notes, options), shorten(undecidable.collect()), skipped, questions, caveats] {
         if !lines.is_empty() {
             writeln!(output, "{}\n", lines.join("\n"))?;
         }

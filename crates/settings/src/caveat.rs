@@ -1,0 +1,53 @@
+//! What a result assumed or left out. A reader attaches a caveat with `QueueModel::caveat`.
+
+use crate::Text;
+use serde::Serialize;
+
+/// Something that a result assumed or did not check. It does not change the status.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Caveat {
+    /// Its kind, such as `env_fallback`. The set is open.
+    pub id: &'static str,
+    /// The variable, profile or file that it is about; empty if its kind has none.
+    pub subject: String,
+    /// The sentence that states it. `{subjects}` stands for the subjects of all caveats of this kind.
+    #[serde(skip)]
+    pub text: Text,
+}
+
+impl Caveat {
+    const fn new(id: &'static str, en: &'static str, th: &'static str) -> Self {
+        Caveat { id, subject: String::new(), text: Text { en, th } }
+    }
+
+    pub(crate) fn about(self, subject: impl Into<String>) -> Self {
+        Caveat { subject: subject.into(), ..self }
+    }
+}
+
+/// Sorts caveats by kind and subject, and removes the duplicates.
+pub(crate) fn normalize(mut caveats: Vec<Caveat>) -> Vec<Caveat> {
+    caveats.sort_by(|a, b| (a.id, &a.subject).cmp(&(b.id, &b.subject)));
+    caveats.dedup();
+    caveats
+}
+
+pub(crate) const ENV_FALLBACK: Caveat = Caveat::new(
+    "env_fallback",
+    "Assumed: the fallback value of each of these environment variables: {subjects}.",
+    "สมมติว่าใช้ค่า fallback ของ environment variable ต่อไปนี้: {subjects}",
+);
+
+pub(crate) const CELERY_ROUTING: Caveat = Caveat::new(
+    "celery_routing",
+    "Not checked: Celery's routing, including whether a worker consumes each task's queue.",
+    "ไม่ได้ตรวจ routing ของ Celery รวมถึงไม่ได้ตรวจว่า queue ของแต่ละ task มี worker รับงานหรือไม่",
+);
+
+pub(crate) const SPRING_PROFILE: Caveat = Caveat::new(
+    "spring_profile",
+    "Assumed: the active Spring profile is {subjects}.",
+    "สมมติว่า Spring profile ที่ใช้งานคือ {subjects}",
+);
