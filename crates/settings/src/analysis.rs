@@ -265,6 +265,8 @@ pub struct OpenQuestion {
     pub kind: AnswerKind,
     /// The name of the missing config value; `None` for a question about run-time behavior.
     pub missing: Option<String>,
+    /// The source code that makes the value unknown.
+    pub location: Option<Location>,
     /// The answers that would add findings.
     pub consequences: Vec<Consequence>,
 }

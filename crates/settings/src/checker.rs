@@ -116,6 +116,7 @@ impl Checker<'_> {
             id: ask.id.clone(),
             kind: ask.kind,
             missing: ask.missing.clone(),
+            location: ask.span.map(|it| self.locate(model, Some(it))),
             consequences,
         })
     }

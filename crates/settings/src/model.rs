@@ -1,12 +1,16 @@
 //! What a reader knows about one queue and its consumer. Rules see only this.
 
+use crate::caveat::ENV_FALLBACK;
 use crate::edit::Patch;
 use crate::fact::Fact;
 use crate::order::{Behavior, Hazard};
+use crate::program::{self, Language};
 use crate::rules::deploy_refused::Constraint;
 use crate::rules::ignored_setting::IgnoredSetting;
-use crate::source::Span;
-use crate::{Adjustable, Answer, AnswerKind, Assumption, Caveat, Margins, Measure, Rule, SettingId, Severity};
+use crate::source::{Sources, Span};
+use crate::{
+    Adjustable, Answer, AnswerKind, Assumption, Caveat, Margins, Measure, Rule, SettingId, Severity,
+};
 
 #[derive(Clone, Debug)]
 pub(crate) struct QueueModel {
@@ -94,6 +98,25 @@ impl QueueModel {
         self.caveats.push(caveat);
     }
 
+    /// States the environment variables whose fallbacks give the facts, or the value at `other`.
+    pub(crate) fn state_fallbacks(&mut self, other: Option<Span>, language: Language, sources: &Sources) {
+        let places = self
+            .facts
+            .iter()
+            .filter_map(|it| if let Fact::Known { place, .. } = it.1 { place } else { None });
+        let variables = places.chain(other).flat_map(|it| program::fallbacks(it, language, sources));
+        self.caveats.extend(variables.map(|it| ENV_FALLBACK.about(&*it)));
+    }
+
+    /// Asks once for a fact that is unknown because of the code at `span`.
+    pub(crate) fn ask(&mut self, fact: &Fact, span: Option<Span>) {
+        if let Fact::Unknown(name) = fact
+            && self.asks.iter().all(|it| it.missing.as_ref() != Some(name))
+        {
+            self.asks.push(Ask { span, ..Ask::value(name) });
+        }
+    }
+
     /// Sets where a rule's finding is reported.
     pub(crate) fn point(&mut self, rule: &'static Rule, span: Span) {
         self.qualifiers.push((rule, Qualifier::Span(span)));
@@ -110,13 +133,15 @@ pub(crate) struct Ask {
     pub(crate) id: String,
     pub(crate) kind: AnswerKind,
     pub(crate) missing: Option<String>,
+    /// The code that makes the value unknown.
+    pub(crate) span: Option<Span>,
     /// Each class of answers, with the resulting behavior and its threshold.
     pub(crate) replies: Vec<(Answer, Behavior, Option<i64>)>,
 }
 
 impl Ask {
     pub(crate) fn new(id: &str, kind: AnswerKind, replies: Vec<(Answer, Behavior, Option<i64>)>) -> Self {
-        Ask { id: id.to_owned(), kind, missing: None, replies }
+        Ask { id: id.to_owned(), kind, missing: None, span: None, replies }
     }
 
     /// Asks for a value that the reader could not resolve.

@@ -158,6 +158,7 @@ pub fn is_relevant(input: &Input) -> bool {
             text.contains('\0')
                 || mentions_queue(input.name, &text)
                 || mentions_process(input.name, &text)
+                || limits_celery(input.name, &text)
                 || is_cdk(&text)
                 || is_handler(input.name, &text)
         })
@@ -196,6 +197,13 @@ pub(crate) fn is_launcher(name: &str) -> bool {
 
 pub(crate) fn mentions_sidekiq(name: &str, text: &str) -> bool {
     name.contains("sidekiq") || ["sidekiq", "Sidekiq", "SIDEKIQ"].iter().any(|it| text.contains(it))
+}
+
+/// Whether a file may start a Celery worker with a time limit.
+pub(crate) fn limits_celery(name: &str, text: &str) -> bool {
+    (is_launcher(name) || FileType::of(name) == Some(FileType::Document))
+        && text.contains("-time-limit")
+        && text.contains("celery")
 }
 
 /// Whether a file may say which queues a Sidekiq process serves.

@@ -191,6 +191,8 @@ pub(crate) struct Sources {
     pub(crate) programs: crate::program::Programs,
     /// The queues that Sidekiq serves, which are read when a job needs them.
     pub(crate) sidekiq: OnceCell<crate::readers::SidekiqProcesses>,
+    /// The files that start a Celery worker with a time limit.
+    pub(crate) celery_launchers: OnceCell<Vec<FileId>>,
 }
 
 impl Sources {

@@ -3,7 +3,7 @@
 //! For example, `visibility = 6 * var.timeout` with `timeout = var.timeout` is fine for any value of the variable.
 
 use crate::checker::Checker;
-use crate::model::QueueModel;
+use crate::model::{Ask, QueueModel};
 use crate::readers::{Context, Reader, is_aws};
 use crate::rules::deploy_refused::{self, Constraint};
 use crate::source::SourceFile;
@@ -63,7 +63,10 @@ pub(crate) fn sample(
                 let Some(id) = varied(queue, &slots, slot) else { continue };
                 let Some(model) = model_of(queue, &models) else { continue };
                 if model.violated.iter().all(|(it, _)| *it != Constraint::OutOfRange) {
-                    let is_resolved = model.asks.iter().all(|it| it.id != *id);
+                    // A value also matters if it raises a question that is not asked yet.
+                    let is_new =
+                        |ask: &Ask| ask.missing.is_some() && queue.questions.iter().all(|it| it.id != ask.id);
+                    let is_resolved = model.asks.iter().all(|it| it.id != *id && !is_new(it));
                     samples.push(Sample {
                         id,
                         baseline,

@@ -11,6 +11,11 @@ mod bullmq;
 #[path = "jobs/node.rs"]
 mod node;
 
+#[path = "jobs/certainty.rs"]
+mod certainty;
+#[path = "jobs/programs.rs"]
+mod programs;
+
 use settings::{Analysis, Input, Options, QueueStatus, Severity, analyze, apply_fixes};
 
 macro_rules! case {
@@ -91,7 +96,7 @@ fn celery_durations_are_compared_with_the_visibility_timeout() {
         ("work.apply_async(countdown=600)", ""),
         ("from .constants import HOUR\nwork.apply_async(countdown=2 * HOUR)", "wait_outlives_lease"),
         ("work.apply_async(eta=now() + timedelta(days=1))", "wait_outlives_lease"),
-        ("def a():\n    wait = 9000\ndef b(wait):\n    work.apply_async(countdown=wait)", ""),
+        ("def a():\n    wait = 9000\ndef b(wait):\n    work.apply_async(countdown=wait)", "?countdown"),
         ("SLOW = {'time_limit': 9000}\n@shared_task(**SLOW)\ndef work(): pass", "run_outlives_lease"),
         ("@shared_task(base=Other)\ndef work(): pass", "?Other.task_acks_late"),
     ] {

@@ -3,8 +3,8 @@
 use crate::{Catalog, Language, Options, interpolate, printable};
 use serde::Serialize;
 use settings::{
-    Analysis, AnswerKind, Applicability, Caveat, Diagnostic, Error, ErrorKind, Fix, Location, Measure, OpenQuestion,
-    QueueReport, QueueStatus, Text,
+    Analysis, AnswerKind, Applicability, Caveat, Diagnostic, Error, ErrorKind, Fix, Location, Measure,
+    OpenQuestion, QueueReport, QueueStatus, Text,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -95,7 +95,8 @@ pub(super) fn undecidable(
             "report.undecidable",
             &[("queue", &name), ("missing", &missing)],
         );
-        Some((queue, format!("{}: {sentence}", quote(&position(&queue.location)))))
+        let location = queue.questions.iter().find_map(|it| it.location.as_ref()).unwrap_or(&queue.location);
+        Some((queue, format!("{}: {sentence}", quote(&position(location)))))
     })
 }
 

@@ -75,8 +75,19 @@ impl Heap<'_> {
     }
 
     fn join_nested(&mut self, name: &str, first: &Val, second: &Val, depth: u32) -> Val {
+        if first.is_same(second) {
+            return second.clone();
+        }
+        let (joined, originals) =
+            (self.join_different(name, first, second, depth), self.gather(&[first, second]));
+        if let Some(id) = self.as_map(&joined) {
+            self.objects[id].originals = originals;
+        }
+        joined.inside(originals)
+    }
+
+    fn join_different(&mut self, name: &str, first: &Val, second: &Val, depth: u32) -> Val {
         match (first, second) {
-            _ if first.is_same(second) => second.clone(),
             // Only the scheme of a broker's URL matters.
             (Val::Text(a), Val::Text(b)) if a.contains("://") && a.get(..4) == b.get(..4) => second.clone(),
             (Val::Null, it @ Val::Unknown(_)) | (it @ Val::Unknown(_), Val::Null) => it.forgotten(name),

@@ -133,7 +133,10 @@ impl Evaluator<'_> {
             }
             _ if !is_standard => return self.environment_variable(call),
             "assign" if owner == "Object" => {
-                let Some(target) = self.heap.as_map(first?) else { return Some(self.merged(None, call, 0)) };
+                let Some(target) = self.heap.as_map(first?) else {
+                    self.heap.invalidate(first?, unknown(&call.name).at(call.span));
+                    return Some(self.merged(None, call, 0));
+                };
                 return Some(self.merged(Some(target), call, 1));
             }
             "freeze" | "seal" => first.cloned(),
@@ -172,10 +175,10 @@ impl Evaluator<'_> {
         };
         let variable = listed.first().filter(|_| is_env)?;
         let default = named.iter().rfind(|it| &*it.key == "default").map(|it| &it.item).or(listed.get(1));
-        let Some(default) = default.map(|it| &it.value) else {
-            let name = clip(variable.value.text().unwrap_or(&call.name));
-            return Some(Unknown { name, is_env: true, ..Unknown::default() }.into());
-        };
+        let name = clip(variable.value.text().unwrap_or(&call.name));
+        let variable = Unknown { name, is_env: true, ..Unknown::default() }.into();
+        let Some(default) = default.map(|it| &it.value) else { return Some(variable) };
+        self.assume_fallback(&variable, call.span);
         Some(self.invoke(default, None, &Arguments::default(), &call.name).unwrap_or_else(|| default.clone()))
     }
 
@@ -249,7 +252,11 @@ impl Evaluator<'_> {
             Some(Kind::Map) => self.language != Language::JavaScript,
             kind => matches!(kind, Some(Kind::List(..))),
         };
-        if is_collection && (MUTATORS.contains(&method) || method.ends_with('!')) {
+        let may_be_map = self.language != Language::JavaScript && receiver.as_unknown().is_some();
+        let is_mutator = MUTATORS.contains(&method) || method.ends_with('!');
+        if (is_collection && is_mutator)
+            || (may_be_map && (is_mutator || matches!(method, "update" | "setdefault")))
+        {
             self.heap.invalidate(receiver, unknown(&call.name).at(call.span));
         }
         None

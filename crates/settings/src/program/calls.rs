@@ -3,7 +3,7 @@
 use super::batch::is_loader;
 use super::evaluator::Evaluator;
 use super::heap::Kind;
-use super::value::{Entry, Item, Unknown, Val, clip, referring};
+use super::value::{Entry, Item, Unknown, Val, clip, referring, unknown};
 use super::walk::trailing_path;
 use super::{DefinitionKind, Language, Reference, Role};
 use crate::source::Span;
@@ -13,13 +13,11 @@ use syntax::ast::{self, Expr, ExprKind};
 pub(super) struct CallSite<'a> {
     pub(super) expression: &'a Expr,
     pub(super) role: Role,
-    /// Whether its result is discarded.
-    pub(super) is_statement: bool,
 }
 
 impl<'a> CallSite<'a> {
     pub(super) fn new(expression: &'a Expr, role: Role) -> Self {
-        CallSite { expression, role, is_statement: false }
+        CallSite { expression, role }
     }
 }
 
@@ -50,6 +48,44 @@ impl Call {
         let name = origin.map(|it| &*it.name).filter(|it| !it.is_empty() && !it.ends_with(')'));
         name.unwrap_or(&self.name).rsplit('.').next().unwrap_or_default()
     }
+
+    /// Whether it is one of the framework's calls, which change no options that they are given.
+    fn keeps_options(&self) -> bool {
+        let origin = self.callee.as_unknown().and_then(|it| it.reference.origin.as_ref());
+        let method = self.method();
+        let is_class = |it: &&str| method.ends_with(it) && method.starts_with(char::is_uppercase);
+        origin.is_some_and(|it| is_framework(&it.module))
+            || FRAMEWORK_METHODS.contains(&method)
+            || ["Queue", "Worker", "Celery"].iter().any(is_class)
+    }
+}
+
+/// The framework's methods that take options, for a receiver that cannot be traced to its import.
+const FRAMEWORK_METHODS: [&str; 12] = [
+    "add",
+    "addBulk",
+    "upsertJobScheduler",
+    "super",
+    "update",
+    "from_mapping",
+    "config_from_object",
+    "add_defaults",
+    "task",
+    "apply_async",
+    "send_task",
+    "retry",
+];
+
+/// Whether a module is Celery or BullMQ.
+pub(crate) fn is_framework(module: &str) -> bool {
+    module.split(['.', '/']).next() == Some("celery") || module.contains("bullmq")
+}
+
+/// Whether a function of the standard library, or a logger, only reads its arguments.
+pub(crate) fn is_read_only(name: &str) -> bool {
+    let owner = name.rsplit('.').nth(1).unwrap_or_default();
+    matches!(owner, "console" | "JSON" | "json" | "logger" | "logging" | "log")
+        || matches!(name, "print" | "len" | "isinstance" | "Object.keys" | "Object.values" | "Object.entries")
 }
 
 impl<'a> Evaluator<'a> {
@@ -61,7 +97,7 @@ impl<'a> Evaluator<'a> {
         let (receiver, function) = self.member_of(callee);
         let arguments = self.arguments(entries);
         let call = self.describe_call(site.expression, receiver, function, arguments);
-        self.finish_call(&call, site.role, site.is_statement)
+        self.finish_call(&call, site.role)
     }
 
     fn describe_call(
@@ -98,7 +134,7 @@ impl<'a> Evaluator<'a> {
         arguments
     }
 
-    fn finish_call(&mut self, call: &Call, role: Role, is_statement: bool) -> Val {
+    fn finish_call(&mut self, call: &Call, role: Role) -> Val {
         // The arguments are recorded before the call can change them.
         let recorded = self.record_call(call, role);
         if self.active.is_empty() {
@@ -106,7 +142,7 @@ impl<'a> Evaluator<'a> {
         } else if self.called.is_some() && call.callee.as_unknown().is_some() {
             self.inner_calls.insert(call.span, call.clone());
         }
-        let result = self.apply(call, is_statement);
+        let result = self.apply(call);
         if let Some(index) = recorded {
             self.record_forwarding(index, &result);
         }
@@ -118,14 +154,14 @@ impl<'a> Evaluator<'a> {
         let is_method = matches!(self.heap.kind(&value), Some(Kind::Function { function, .. }) if !function.name.is_empty());
         let call = self.describe_call(expression, receiver, value, Arguments::default());
         if is_method {
-            return self.apply(&call, false);
+            return self.apply(&call);
         }
         let is_attribute =
             call.callee.as_unknown().is_none() || !call.method().starts_with(char::is_lowercase);
         if is_attribute { call.callee } else { self.method(&call).unwrap_or(call.callee) }
     }
 
-    fn apply(&mut self, call: &Call, is_statement: bool) -> Val {
+    fn apply(&mut self, call: &Call) -> Val {
         if self.is_annotation(call) {
             let values = call.arguments.listed.iter().map(|it| Entry {
                 key: "value".into(),
@@ -143,19 +179,21 @@ impl<'a> Evaluator<'a> {
             return self.require(module);
         }
         let known = self.instantiate(&call.callee, &call.arguments, call.span);
+        let may_change =
+            matches!(self.language, Language::Python | Language::JavaScript) && !call.keeps_options();
+        if known.is_some() && may_change {
+            self.invalidate_arguments(call);
+        }
+        self.expose_to_callback(call);
         if let Some(value) = known.or_else(|| self.method(call)).or_else(|| self.builtin(call)) {
             return value;
         }
         let callee = call.callee.as_unknown();
         let origin = callee.and_then(|it| it.reference.origin.as_ref());
-        // The project's own function, called only for its effects, may fill in the options that it is given.
-        if is_statement
-            && origin.is_some_and(|it| {
-                [".", "@/", "~"].iter().any(|prefix| it.module.starts_with(prefix))
-                    && it.name.starts_with(char::is_lowercase)
-                    && !it.name.contains(['.', '('])
-            })
-        {
+        let mut container = call.receiver.as_ref().and_then(|it| self.heap.container(it));
+        if is_read_only(&call.name) {
+            container = call.arguments.listed.first().and_then(|it| self.heap.container(&it.value));
+        } else if may_change {
             self.invalidate_arguments(call);
         }
         let reference = Reference {
@@ -164,12 +202,12 @@ impl<'a> Evaluator<'a> {
             ..Reference::default()
         };
         let name = if call.name.is_empty() { callee.map_or("result", |it| &it.name) } else { &call.name };
-        referring(name, reference)
+        referring(name, reference).inside(container)
     }
 
     fn apply_function(&mut self, call: &Call) -> Val {
         let definition = self.reference(&call.callee).definition;
-        if !self.frame.is_conditional && self.active.is_empty() {
+        if self.frame.guard.is_certain() && self.active.is_empty() {
             let definitions = self.frame.definition.iter().flat_map(|it| it.ancestors());
             let caller = { definitions }.find(|it| it.kind != DefinitionKind::Class).map(|it| it.whole);
             self.callees.entry(caller).or_default().extend(definition);
@@ -179,7 +217,8 @@ impl<'a> Evaluator<'a> {
             Some(Val::Unknown(it)) => self.environment_variable(call).unwrap_or_else(|| {
                 let created_by = it.reference.created_by.or(Some(call.span));
                 let reference = Reference { created_by, ..it.reference.clone() };
-                Unknown { name: clip(&call.name), reference, ..Unknown::default() }.into()
+                Unknown { name: clip(&call.name), reference, container: it.container, ..Unknown::default() }
+                    .into()
             }),
             Some(value) => value,
             None => {
@@ -192,9 +231,17 @@ impl<'a> Evaluator<'a> {
     fn invalidate_arguments(&mut self, call: &Call) {
         let cause = self.heap.describe(&call.callee, &call.name).at(call.span);
         for item in call.arguments.listed.iter().chain(call.arguments.named.iter().map(|it| &it.item)) {
-            if self.heap.as_map(&item.value).is_some() {
-                self.heap.invalidate(&item.value, cause.clone());
-            }
+            self.heap.expose(&item.value, &cause);
+        }
+    }
+
+    /// A callback, as in `forEach`, may change the elements of the receiver.
+    fn expose_to_callback(&mut self, call: &Call) {
+        let is_function = |it: &Item| matches!(self.heap.kind(&it.value), Some(Kind::Function { .. }));
+        if let Some(receiver) =
+            call.receiver.as_ref().filter(|_| call.arguments.listed.iter().any(is_function))
+        {
+            self.heap.expose_elements(self.heap.container(receiver), &unknown(&call.name).at(call.span));
         }
     }
 

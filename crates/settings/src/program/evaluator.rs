@@ -4,8 +4,9 @@ use super::calls::Call;
 use super::heap::{Heap, Kind, Region, ScopeKind, Tick, Volatile};
 use super::imports::Star;
 use super::modules::Modules;
+use super::record::Shared;
 use super::value::{Entry, ObjectId, Val, unknown};
-use super::{Definition, Language, Program, SPREAD};
+use super::{Definition, Guard, Language, Program, SPREAD};
 use crate::source::{SourceFile, Span};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
@@ -46,7 +47,8 @@ pub(super) struct Frame {
     pub(super) file: usize,
     pub(super) scope: ObjectId,
     pub(super) definition: Option<Rc<Definition>>,
-    pub(super) is_conditional: bool,
+    /// The conditions inside the current function or module.
+    pub(super) guard: Guard,
     /// The names that Python's `global` and `nonlocal` have declared.
     pub(super) outer_names: BTreeSet<Rc<str>>,
     pub(super) returns: Vec<Val>,
@@ -75,6 +77,10 @@ pub(super) struct Evaluator<'a> {
     pub(super) active: Vec<Span>,
     /// The calls that those functions made, by the span of their name.
     pub(super) inner_calls: BTreeMap<Span, Call>,
+    /// The statements of the current region that received an object.
+    pub(super) shared: Vec<Shared>,
+    /// The values of the parts of the innermost expression that is not evaluated as a whole.
+    pub(super) mentioned: Option<Vec<Val>>,
     /// The nesting of the syntax that is being evaluated.
     pub(super) depth: u32,
     /// Each Ruby and JVM class by its simple name, with its file and qualified name.
@@ -112,6 +118,8 @@ impl<'a> Evaluator<'a> {
             deferred: VecDeque::new(),
             active: Vec::new(),
             inner_calls: BTreeMap::new(),
+            shared: Vec::new(),
+            mentioned: None,
             depth: 0,
             classes: BTreeMap::new(),
             callees: BTreeMap::new(),
@@ -147,6 +155,7 @@ impl<'a> Evaluator<'a> {
         self.heap.region = Region { test, ..Region::new(self.heap.tick()) };
         self.heap.fuel = self.namespaces[file].fuel;
         evaluate(self);
+        self.record_changes();
         self.namespaces[file].fuel = self.heap.fuel;
     }
 

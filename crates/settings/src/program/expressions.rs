@@ -2,6 +2,7 @@
 
 use super::calls::CallSite;
 use super::evaluator::Evaluator;
+use super::guard::Condition;
 use super::heap::{Kind, MAX_ENTRIES};
 use super::members::is_environment;
 use super::operators::{self, MAX_TEXT, derived, equals, truth};
@@ -35,8 +36,14 @@ impl<'a> Evaluator<'a> {
             ExprKind::Assign(sign, target, value) => self.assignment(sign, target, value, expression.span),
             ExprKind::Function(_) | ExprKind::Class(_) => self.evaluate_named(expression, ""),
             ExprKind::Other(body) => {
+                let outer = self.mentioned.replace(Vec::new());
                 self.repeated([body]);
-                unknown(&self.excerpt(expression.span))
+                // Such as a loop's variable, which is an element of what the loop names.
+                let values = std::mem::replace(&mut self.mentioned, outer).unwrap_or_default();
+                let elements = values.iter().map(|it| unknown("").inside(self.heap.container(it)));
+                let elements: Vec<_> = elements.collect();
+                let container = self.heap.gather(&Vec::from_iter(&elements));
+                unknown(&self.excerpt(expression.span)).inside(container)
             }
         };
         self.depth -= 1;
@@ -73,11 +80,12 @@ impl<'a> Evaluator<'a> {
     }
 
     pub(super) fn expression_statement(&mut self, expression: &'a Expr) {
-        match expression.kind {
-            ExprKind::Call { .. } => {
-                _ = self.call(CallSite { is_statement: true, ..CallSite::new(expression, Role::Plain) });
-            }
-            _ => _ = self.evaluate_statement_value(expression),
+        let value = match expression.kind {
+            ExprKind::Call { .. } => self.call(CallSite::new(expression, Role::Plain)),
+            _ => self.evaluate_statement_value(expression),
+        };
+        if let Some(mentioned) = &mut self.mentioned {
+            mentioned.push(value);
         }
     }
 
@@ -129,7 +137,9 @@ impl<'a> Evaluator<'a> {
     fn subscript(&mut self, object: &'a Expr, index: &'a Expr) -> Val {
         let (value, key) = (self.evaluate(object), self.evaluate(index));
         let written = path_of(object).unwrap_or_else(|| self.excerpt(object.span));
-        let Some(text) = key.key() else { return derived(&[&value], &written, false) };
+        let Some(text) = key.key() else {
+            return derived(&[&value], &written, false).inside(self.heap.container(&value));
+        };
         let result = self.index(&value, &text, &written);
         if matches!(key, Val::Text(_)) && value.as_unknown().is_some() {
             result.renamed(&text)
@@ -246,10 +256,14 @@ impl<'a> Evaluator<'a> {
         let is_true = truth(a, self.language).or(size.map(|it| it > 0 || !is_collection));
         match (sign, is_true) {
             // An environment variable counts as its fallback.
-            ("||" | "or" | "??" | "?:", _) if a.is_env() || matches!(a, Val::Null) => b.clone(),
+            ("||" | "or" | "??" | "?:", _) if a.is_env() || matches!(a, Val::Null) => {
+                self.assume_fallback(a, right.span);
+                b.clone()
+            }
             (",", _) | ("||" | "or", Some(false)) | ("&&" | "and", Some(true)) => b.clone(),
+            ("??" | "?:", None) if a.as_unknown().is_some() => a.clone().inside(self.heap.gather(&[a, b])),
             ("??" | "?:", _) | ("||" | "or" | "&&" | "and", Some(_)) => a.clone(),
-            ("||" | "or", None) => a.forgotten(sign),
+            ("||" | "or", None) => a.forgotten(sign).inside(self.heap.gather(&[a, b])),
             ("|", _) if self.heap.as_map(a).or(self.heap.as_map(b)).is_some() => {
                 let entries = [self.heap.spread(left), self.heap.spread(right)].concat();
                 self.heap.map(entries, span)
@@ -274,12 +288,16 @@ impl<'a> Evaluator<'a> {
 
     fn conditional(&mut self, test: &'a Expr, then: &'a Expr, otherwise: &'a Expr) -> Val {
         let condition = self.evaluate(test);
-        let (first, a) = self.branch(false, |this| this.evaluate(then));
-        let (second, b) = self.branch(false, |this| this.evaluate(otherwise));
+        let id = self.heap.tick();
+        let (first, a) = self.branch(Condition::Side(id, true), |this| this.evaluate(then));
+        let (second, b) = self.branch(Condition::Side(id, false), |this| this.evaluate(otherwise));
         self.merge(&first, &second);
         match (condition.as_unknown(), a.as_unknown()) {
             // `process.env.X ? Number(process.env.X) : 5` is another way to write a fallback.
-            (Some(tested), Some(used)) if tested.is_env && used.is_env && tested.name == used.name => b,
+            (Some(tested), Some(used)) if tested.is_env && used.is_env && tested.name == used.name => {
+                self.assume_fallback(&condition, self.span(otherwise.span));
+                b
+            }
             _ => self.heap.join(&self.excerpt(test.span), &a, &b),
         }
     }

@@ -51,6 +51,9 @@ pub(super) struct Object<'a> {
     /// The code that created it.
     pub(super) site: Span,
     pub(super) created: Tick,
+    pub(super) modified: Tick,
+    /// If this map stands for one of several: their container.
+    pub(super) originals: Option<ObjectId>,
     pub(super) cells: BTreeMap<Rc<str>, Cell>,
 }
 
@@ -130,7 +133,8 @@ impl<'a> Heap<'a> {
 
     pub(super) fn create(&mut self, kind: Kind<'a>, parent: Option<ObjectId>, site: Span) -> ObjectId {
         let created = self.tick();
-        self.objects.push(Object { kind, parent, site, created, cells: BTreeMap::new() });
+        let cells = BTreeMap::new();
+        self.objects.push(Object { kind, parent, site, created, modified: 0, originals: None, cells });
         self.objects.len() - 1
     }
 
@@ -184,7 +188,8 @@ impl<'a> Heap<'a> {
         let is_stale = region.defined < cell.changed && cell.changed < region.start;
         let mut cell = cell.clone();
         if is_stale || (is_volatile && !is_fresh) {
-            cell.item.value = cell.item.value.forgotten(label(key));
+            let container = self.gather(&[&cell.item.value]);
+            cell.item.value = cell.item.value.forgotten(label(key)).inside(container);
             cell.written = now;
         }
         Some(cell)
@@ -270,7 +275,11 @@ impl<'a> Heap<'a> {
             let before = old.as_ref().map_or(Val::Null, |it| it.item.value.clone());
             item.value = self.join(label(&key), &before, &item.value);
         }
+        if let Some(originals) = self.objects[id].originals.take() {
+            self.expose_elements(Some(originals), &unknown(label(&key)).at(item.span));
+        }
         let written = self.tick();
+        self.objects[id].modified = written;
         let cell = Cell { item, at, written, changed: if is_initial { 0 } else { written }, read };
         if self.open_branches > 0 {
             self.journal.push((id, Rc::clone(&key), old));
@@ -288,6 +297,8 @@ impl<'a> Heap<'a> {
             (value, self.kind(value))
         {
             self.set(*id, SPREAD, cause);
+        } else if let Val::Unknown(it) = value {
+            self.expose_elements(it.container, &cause);
         }
     }
 }

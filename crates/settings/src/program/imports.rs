@@ -72,7 +72,7 @@ impl<'a> Evaluator<'a> {
 
     fn add_star(&mut self, module: &str) {
         let (origin, file, tick) = (self.origin(module), self.resolve(module), self.heap.tick());
-        let star = Star { origin, file, tick, is_conditional: self.frame.is_conditional };
+        let star = Star { origin, file, tick, is_conditional: !self.frame.guard.is_certain() };
         self.namespaces[self.frame.file].stars.push(star);
     }
 

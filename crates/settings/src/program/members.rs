@@ -49,7 +49,12 @@ impl Evaluator<'_> {
         let found = match &self.heap.objects[id].kind {
             Kind::Map => match self.heap.get(id, key) {
                 Ok(item) => Some(item.map_or(Val::Null, |it| it.value)),
-                Err(rest) => rest.value.as_unknown().map(|it| self.unknown_member(it, key)),
+                Err(rest) => {
+                    let own =
+                        self.heap.objects[id].cells.get(key).map_or(Val::Null, |it| it.item.value.clone());
+                    let container = self.heap.gather(&[&own, &rest.value]);
+                    rest.value.as_unknown().map(|it| self.unknown_member(it, key).inside(container))
+                }
             },
             Kind::List(..) => {
                 let item = key.parse().ok().and_then(|it: usize| self.heap.items(object)?.get(it));
@@ -61,7 +66,8 @@ impl Evaluator<'_> {
             }
             _ => None,
         };
-        found.unwrap_or_else(|| self.heap.describe(object, written).renamed(written))
+        let container = self.heap.container(object);
+        found.unwrap_or_else(|| self.heap.describe(object, written).renamed(written).inside(container))
     }
 
     /// The attribute of a class or instance, which may be inherited.
@@ -85,8 +91,16 @@ impl Evaluator<'_> {
     pub(super) fn unknown_member(&mut self, object: &Unknown, key: &str) -> Val {
         let name = format!("{}.{key}", object.name);
         let attributes = self.namespaces[self.frame.file].attributes;
+        // What an earlier call of this function assigned belongs to the object that it created then.
+        let scope = self.frame.definition.as_ref().map(|it| it.whole).zip(object.reference.created_by);
+        let is_own = scope
+            .is_some_and(|(whole, it)| it.file == whole.file && (whole.from..whole.to).contains(&it.from));
+        let is_earlier = |key: &str| {
+            self.heap.objects[attributes].cells.get(key).is_some_and(|it| it.written < self.heap.region.start)
+        };
         if self.heap.size(attributes) > 0
-            && let Some(cell) = attribute_key(object, key).and_then(|it| self.heap.read(attributes, &it))
+            && let Some(key) = attribute_key(object, key).filter(|it| !is_own || !is_earlier(it))
+            && let Some(cell) = self.heap.read(attributes, &key)
         {
             return cell.item.value.renamed(&name);
         }
@@ -102,6 +116,7 @@ impl Evaluator<'_> {
             is_env: is_env || object.is_env,
             is_unbound: object.is_unbound,
             module: None,
+            container: object.container,
         }
         .into()
     }
@@ -109,6 +124,9 @@ impl Evaluator<'_> {
     /// Assigns `object[key]`. Without a key, any entry may have changed.
     pub(super) fn set_member(&mut self, object: &Val, key: Option<&str>, item: Item, target: &Expr) {
         let at = target.span.start;
+        if let Val::Unknown(it) = object {
+            self.heap.expose_elements(it.container, &unknown(&it.name).at(self.span(target.span)));
+        }
         let place = match (object, key) {
             (Val::Unknown(it), Some(key)) => match it.module.and_then(|it| self.module_scope(it)) {
                 Some(scope) => Some((scope, key.into())),

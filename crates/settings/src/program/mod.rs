@@ -1,13 +1,16 @@
 //! Evaluates the constants of Python, JavaScript, Ruby and JVM source, and lists its assignments and calls. Nothing is run.
 //!
 //! A value is known only if every assignment that can reach it is understood. Otherwise it is a `Value::Unknown`, named
-//! after the variable, the environment variable or the function that it comes from.
+//! after the variable, the environment variable or the function that it comes from. The same holds for an entry of a map
+//! that changes after a call has received the map. Each statement has a [`Guard`], which says when it runs.
 //!
 //! All files of a language are evaluated together, in two passes: the first finds what other functions and modules may
 //! change (`heap.rs`), and the second records the statements. Time and memory are linear in the input. A value that would
 //! exceed a limit is unknown, and its statement is still recorded.
 
 mod definition;
+mod fallbacks;
+mod guard;
 mod paths;
 mod statement;
 mod walk;
@@ -19,6 +22,7 @@ mod evaluator;
 mod value;
 mod heap;
 mod branches;
+mod aliases;
 mod statements;
 mod expressions;
 mod variables;
@@ -31,7 +35,10 @@ mod builtins;
 mod record;
 
 pub(crate) use builtins::timedelta;
+pub(crate) use calls::{is_framework, is_read_only};
 pub(crate) use definition::{Definition, DefinitionKind};
+pub(crate) use fallbacks::fallbacks;
+pub(crate) use guard::{Guard, survivors};
 pub(crate) use missing::needed_files;
 pub(crate) use paths::{is_module, nearest};
 pub(crate) use statement::{Given, Origin, Reference, Role, SPREAD, Statement, option, spread};
@@ -40,7 +47,7 @@ pub(crate) use walk::{Visit, path_of, walk};
 use crate::error::{ErrorKind, SyntaxError};
 use crate::relevance::FileType;
 use crate::source::{FileId, SourceFile, Sources, Span};
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use syntax::ast::Module;
@@ -80,6 +87,10 @@ pub(crate) struct Program {
     /// Every import and `require`, in source order.
     pub(crate) imports: Vec<Import>,
     pub(crate) error: Option<SyntaxError>,
+    /// The environment variables that count as their fallback, by the position of that fallback.
+    fallbacks: BTreeMap<usize, Rc<str>>,
+    /// The index that [`fallbacks()`] searches.
+    named: OnceCell<BTreeMap<String, Vec<Span>>>,
 }
 
 /// One imported name.

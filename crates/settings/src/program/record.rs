@@ -2,10 +2,11 @@
 
 use super::calls::Call;
 use super::evaluator::Evaluator;
-use super::heap::{Kind, MAX_ENTRIES};
-use super::value::{Entry, Item, Val};
+use super::guard::Condition;
+use super::heap::{Kind, MAX_ENTRIES, Tick};
+use super::value::{Entry, Item, ObjectId, Val};
 use super::variables::Binding;
-use super::{Given, Reference, Role, SPREAD, Statement};
+use super::{Given, Guard, Language, Reference, Role, SPREAD, Statement};
 use crate::source::Span;
 use crate::tree::{Member, Node, Value};
 use std::rc::Rc;
@@ -22,6 +23,46 @@ struct Conversion {
     literal: usize,
     /// How many more nodes it may take from variables.
     borrowed: usize,
+    /// The maps and lists that were converted.
+    objects: Vec<ObjectId>,
+}
+
+/// A recorded statement that holds objects, which later statements can change.
+pub(super) struct Shared {
+    index: usize,
+    recorded: Tick,
+    /// The assigned value, or all arguments.
+    items: Vec<Item>,
+    objects: Vec<ObjectId>,
+}
+
+/// Makes unknown what differs between a call's argument and its later state. The callee may have kept it or copied it.
+fn doubt_changes(node: &mut Node, later: Node, name: &str) {
+    match (&mut node.value, later.value) {
+        (Value::Map(members), Value::Map(later)) => {
+            for mut member in later {
+                match members.iter().position(|it| it.name == member.name) {
+                    Some(index) if member.name != SPREAD => {
+                        doubt_changes(&mut members[index].node, member.node, &member.name);
+                    }
+                    Some(index) if members[index].node.span == member.node.span => {}
+                    _ if member.name == SPREAD => members.push(member),
+                    _ => {
+                        member.node.value = Value::Unknown(member.name.clone());
+                        members.push(member);
+                    }
+                }
+            }
+        }
+        (Value::List(items), Value::List(later)) => {
+            items.iter_mut().zip(later).for_each(|(item, later)| doubt_changes(item, later, name));
+        }
+        (Value::Unknown(_), _) => {}
+        (value, changed) if *value != changed => {
+            *node = Node { value: Value::Unknown(name.to_owned()), span: later.span };
+        }
+        _ => {}
+    }
 }
 
 impl Evaluator<'_> {
@@ -55,27 +96,80 @@ impl Evaluator<'_> {
         }
         let mut conversion = Conversion::default();
         let node = self.root_node(item, None, &mut conversion);
+        self.share(std::mem::take(&mut conversion.objects), || vec![item.clone()]);
         let statement = self.statement_at(name, span, self.span(whole), Given::Value(node), conversion);
-        self.outputs[self.frame.file].statements.push(Statement { target: reference, ..statement });
+        let is_applied = member.is_some_and(|it| self.heap.as_map(it.0).is_some());
+        self.outputs[self.frame.file].statements.push(Statement {
+            target: reference,
+            is_applied,
+            ..statement
+        });
+    }
+
+    /// Notes the objects of the statement that is recorded next.
+    fn share(&mut self, objects: Vec<ObjectId>, items: impl FnOnce() -> Vec<Item>) {
+        if !objects.is_empty() && matches!(self.language, Language::Python | Language::JavaScript) {
+            let index = self.outputs[self.frame.file].statements.len();
+            self.shared.push(Shared { index, recorded: self.heap.tick(), items: items(), objects });
+        }
+    }
+
+    /// Updates the statements of the finished region whose objects have changed since.
+    pub(super) fn record_changes(&mut self) {
+        for Shared { index, recorded, items, objects } in std::mem::take(&mut self.shared) {
+            if objects.iter().all(|id| self.heap.objects[*id].modified < recorded) {
+                continue;
+            }
+            let mut conversion = Conversion::default();
+            let mut later =
+                items.iter().map(|it| self.root_node(it, None, &mut conversion)).collect::<Vec<_>>();
+            let statement = &mut self.outputs[self.frame.file].statements[index];
+            statement.references.extend(conversion.references);
+            match &mut statement.given {
+                Given::Value(node) => *node = later.remove(0),
+                Given::Call(listed, Node { value: Value::Map(named), .. }) => {
+                    let named = named.iter_mut().map(|it| (&mut it.node, &*it.name));
+                    let nodes = listed.iter_mut().map(|it| (it, "options")).chain(named);
+                    nodes.zip(later).for_each(|((node, name), later)| doubt_changes(node, later, name));
+                }
+                Given::Call(..) => {}
+            }
+        }
+    }
+
+    /// Records that a value, if it is an environment variable, counts as the fallback at this place.
+    pub(super) fn assume_fallback(&mut self, variable: &Val, fallback: Span) {
+        if let Some(variable) =
+            variable.as_unknown().filter(|it| it.is_env && fallback.file == self.file().id)
+        {
+            let name = variable.name.rsplit('.').next().unwrap_or_default();
+            self.outputs[self.frame.file].fallbacks.insert(fallback.from, name.into());
+        }
     }
 
     /// Returns the statement's index.
     pub(super) fn record_call(&mut self, call: &Call, role: Role) -> Option<usize> {
-        let statement = self.is_recording().then(|| self.call_statement(call))?;
+        let (statement, objects) = self.is_recording().then(|| self.call_statement(call))?;
+        let named = call.arguments.named.iter().map(|it| &it.item);
+        self.share(objects, || call.arguments.listed.iter().chain(named).cloned().collect());
         let statements = &mut self.outputs[self.frame.file].statements;
         statements.push(Statement { role, ..statement });
         Some(statements.len() - 1)
     }
 
     pub(super) fn record_forwarding(&mut self, index: usize, result: &Val) {
+        // What a call does to its own arguments does not change what it was given.
+        if let Some(shared) = self.shared.last_mut().filter(|it| it.index == index) {
+            shared.recorded = self.heap.tick();
+        }
         let creator = result.as_unknown().and_then(|it| it.reference.created_by);
         if let Some(inner) = creator.and_then(|it| self.inner_calls.remove(&it)) {
-            let inner = self.call_statement(&inner);
+            let (inner, _) = self.call_statement(&inner);
             self.outputs[self.frame.file].statements[index].forwards_to = Some(Box::new(inner));
         }
     }
 
-    fn call_statement(&mut self, call: &Call) -> Statement {
+    fn call_statement(&mut self, call: &Call) -> (Statement, Vec<ObjectId>) {
         let mut conversion = Conversion::default();
         let listed =
             call.arguments.listed.iter().map(|it| self.root_node(it, None, &mut conversion)).collect();
@@ -86,6 +180,7 @@ impl Evaluator<'_> {
         });
         let named =
             Node { value: Value::Map(members.collect()), span: Span { from: call.span.to, ..call.whole } };
+        let objects = std::mem::take(&mut conversion.objects);
         let statement = self.statement_at(
             call.name.clone(),
             call.span,
@@ -93,7 +188,8 @@ impl Evaluator<'_> {
             Given::Call(listed, named),
             conversion,
         );
-        Statement { target: self.reference(&call.callee), ..statement }
+        let is_applied = call.receiver.as_ref().is_some_and(|it| self.heap.as_map(it).is_some());
+        (Statement { target: self.reference(&call.callee), is_applied, ..statement }, objects)
     }
 
     fn statement_at(
@@ -112,13 +208,19 @@ impl Evaluator<'_> {
             role: Role::Plain,
             target: Reference::default(),
             scope: self.frame.definition.clone(),
-            is_conditional: self.frame.is_conditional,
+            guard: self.frame.guard.clone(),
+            is_conditional: !self.frame.guard.is_certain(),
+            is_applied: false,
             may_not_run: false,
             forwards_to: None,
             references: conversion.references,
         };
         let is_called = |whole| self.called.as_ref().is_some_and(|it| it.contains(&whole));
         statement.may_not_run = statement.function().is_some_and(|it| !is_called(it.whole));
+        if statement.may_not_run {
+            let function = Guard::default().and(Condition::Maybe(self.heap.region.start));
+            statement.guard = statement.guard.within(&function);
+        }
         statement
     }
 
@@ -142,6 +244,11 @@ impl Evaluator<'_> {
     }
 
     fn node(&mut self, item: &Item, key: Option<&Rc<str>>, conversion: &mut Conversion, depth: u32) -> Node {
+        if let (Val::Object(id), Some(Kind::Map | Kind::List(..))) =
+            (&item.value, self.heap.kind(&item.value))
+        {
+            conversion.objects.push(*id);
+        }
         let value = match &item.value {
             Val::Null => Some(Value::Null),
             Val::Bool(truth) => Some(Value::Bool(*truth)),

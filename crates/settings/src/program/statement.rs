@@ -1,6 +1,6 @@
 //! An evaluated assignment or call, and how readers look up the options in it.
 
-use super::{Definition, DefinitionKind};
+use super::{Definition, DefinitionKind, Guard};
 use crate::source::{FileId, Span};
 use crate::tree::{Member, Node, Value};
 use std::rc::Rc;
@@ -24,8 +24,12 @@ pub(crate) struct Statement {
     pub(crate) target: Reference,
     /// The innermost class or function around it. A decorator is outside of what it decorates.
     pub(crate) scope: Option<Rc<Definition>>,
-    /// Whether it is in a branch, a loop or a `try` of its own function or module.
+    /// When it runs. Pass the guards of competing assignments to [`survivors`](super::survivors).
+    pub(crate) guard: Guard,
+    /// Whether it is in a branch, a loop or a `try` of its own function or module, or follows a `return`.
     pub(crate) is_conditional: bool,
+    /// Whether it changes a map that the evaluator follows, so that the map's own statement already has the result.
+    pub(crate) is_applied: bool,
     /// Whether it is in a function that the top level of no module is seen to call unconditionally.
     pub(crate) may_not_run: bool,
     /// If this calls a function among the inputs that returns the result of another call: that call, evaluated with these

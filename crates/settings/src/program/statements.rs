@@ -3,6 +3,7 @@
 use super::Language;
 use super::branches::Changes;
 use super::evaluator::Evaluator;
+use super::guard::Condition;
 use super::heap::{Kind, ScopeKind};
 use super::value::Val;
 use syntax::ast::{Expr, ExprKind, Stmt, StmtKind};
@@ -45,7 +46,11 @@ impl<'a> Evaluator<'a> {
         self.depth += 1;
         for current in 0..3 {
             for statement in body.iter().filter(|it| phase(it) == current) {
+                let returns = self.frame.returns.len();
                 self.statement(statement);
+                if self.frame.returns.len() > returns {
+                    self.frame.guard = self.frame.guard.and(Condition::NotReturned(self.heap.tick()));
+                }
             }
         }
         self.depth -= 1;
@@ -92,25 +97,28 @@ impl<'a> Evaluator<'a> {
 
     fn condition(&mut self, test: &'a Expr, then: &'a [Stmt], otherwise: &'a [Stmt]) {
         self.evaluate(test);
-        if otherwise.is_empty() && self.is_fallback(test, then) {
+        if let Some(tested) = self.tested_variable(test, then).filter(|_| otherwise.is_empty()) {
+            self.assume_fallback(&tested, self.span(then[0].span));
             return self.nested_block(then);
         }
-        let (first, ()) = self.branch(false, |this| this.nested_block(then));
-        let (second, ()) = self.branch(false, |this| this.nested_block(otherwise));
+        let id = self.heap.tick();
+        let (first, ()) = self.branch(Condition::Side(id, true), |this| this.nested_block(then));
+        let (second, ()) = self.branch(Condition::Side(id, false), |this| this.nested_block(otherwise));
         self.merge(&first, &second);
     }
 
-    /// Whether this is `if not name: name = …`, for a name that holds an environment variable.
-    fn is_fallback(&mut self, test: &Expr, then: &[Stmt]) -> bool {
+    /// The environment variable that `name` holds, if this is `if not name: name = …`.
+    fn tested_variable(&mut self, test: &Expr, then: &[Stmt]) -> Option<Val> {
         let tested = match &test.kind {
             ExprKind::Unary("!" | "not", it) => it,
             ExprKind::Binary("is" | "==" | "===", it, null) if null.kind == ExprKind::Null => it,
-            _ => return false,
+            _ => return None,
         };
-        let ExprKind::Name(name) = &tested.kind else { return false };
+        let ExprKind::Name(name) = &tested.kind else { return None };
         matches!(then, [Stmt { kind: StmtKind::Expr(Expr { kind: ExprKind::Assign("=", target, _), .. }), .. }]
             if target.kind == tested.kind)
-            && self.variable(name).is_env()
+        .then(|| self.variable(name))
+        .filter(Val::is_env)
     }
 
     /// Evaluates blocks that may each run any number of times, or in part.
@@ -118,7 +126,7 @@ impl<'a> Evaluator<'a> {
         let start = self.heap.tick();
         self.heap.region.loops.push(start);
         for body in blocks {
-            let (changes, ()) = self.branch(true, |this| this.nested_block(body));
+            let (changes, ()) = self.branch(Condition::Interrupted, |this| this.nested_block(body));
             self.merge(&changes, &Changes::new());
         }
         self.heap.region.loops.pop();
@@ -126,21 +134,23 @@ impl<'a> Evaluator<'a> {
 
     /// Evaluates an expression that may be skipped.
     pub(super) fn optional(&mut self, expression: &'a Expr) -> Val {
-        let (changes, value) = self.branch(false, |this| this.evaluate(expression));
+        let condition = Condition::Maybe(self.heap.tick());
+        let (changes, value) = self.branch(condition, |this| this.evaluate(expression));
         self.merge(&changes, &Changes::new());
         value
     }
 
     pub(super) fn branch<T>(
         &mut self,
-        may_stop: bool,
+        condition: Condition,
         evaluate: impl FnOnce(&mut Self) -> T,
     ) -> (Changes, T) {
-        let was_conditional = std::mem::replace(&mut self.frame.is_conditional, true);
+        let inner = self.frame.guard.and(condition);
+        let outer = std::mem::replace(&mut self.frame.guard, inner);
         let branch = self.heap.open_branch();
         let result = evaluate(self);
-        self.frame.is_conditional = was_conditional;
-        (self.heap.close_branch(branch, may_stop), result)
+        self.frame.guard = outer;
+        (self.heap.close_branch(branch, condition == Condition::Interrupted), result)
     }
 
     pub(super) fn merge(&mut self, first: &Changes, second: &Changes) {

@@ -32,6 +32,8 @@ pub(super) struct Unknown {
     pub(super) is_unbound: bool,
     /// The index of a file, if this is that module.
     pub(super) module: Option<usize>,
+    /// An object that reaches every map that this may be; see `aliases.rs`.
+    pub(super) container: Option<ObjectId>,
 }
 
 /// A value and the expression that gave it.
@@ -126,6 +128,7 @@ impl Val {
 
     /// An unknown value in place of this one. It still refers to the same thing, so that calls on it can be traced.
     pub(super) fn forgotten(&self, name: &str) -> Val {
-        self.as_unknown().map_or_else(|| unknown(name), |it| referring(&it.name, it.reference.clone()))
+        let forget = |it: &Unknown| referring(&it.name, it.reference.clone()).inside(it.container);
+        self.as_unknown().map_or_else(|| unknown(name), forget)
     }
 }

@@ -183,6 +183,7 @@ impl<'a> Evaluator<'a> {
             ExprKind::Assign(_, inner, default) => {
                 let default = self.optional(default).at(self.span(default.span));
                 let is_unset = matches!(item.value, Val::Null) || item.value.is_env();
+                self.assume_fallback(&item.value, default.span);
                 self.bind(inner, if is_unset { default } else { item }, binding);
             }
             ExprKind::List(targets) => self.bind_list(targets, &item, binding),
@@ -193,12 +194,15 @@ impl<'a> Evaluator<'a> {
     }
 
     fn bind_list(&mut self, targets: &'a [Expr], list: &Item, binding: Binding) {
+        let container = self.heap.container(&list.value);
         let items = self.heap.items(&list.value).unwrap_or_default();
         let known = targets.iter().take_while(|it| !matches!(it.kind, ExprKind::Spread(_))).count();
         let items: Vec<_> = items.iter().take(known).cloned().collect();
         for (index, target) in targets.iter().enumerate() {
-            let item =
-                items.get(index).cloned().unwrap_or_else(|| unknown(&pattern_name(target)).at(list.span));
+            let item = items
+                .get(index)
+                .cloned()
+                .unwrap_or_else(|| unknown(&pattern_name(target)).inside(container).at(list.span));
             self.bind(target, item, binding);
         }
     }

@@ -79,8 +79,11 @@ fn removes(node: Option<&Node>, answers: &Answers) -> Fact {
     match &node.value {
         Value::Number(number) => Fact::Known { value: i64::from(*number == 0), place },
         Value::Map(_) => {
-            let is_none =
-                ["count", "age"].iter().any(|it| node.get(it).and_then(Node::thousandths) == Some(0));
+            let count = Fact::count(option(node, "count").as_ref(), "removeOnFail.count", None, answers);
+            if matches!(count, Fact::Unknown(_)) {
+                return count;
+            }
+            let is_none = count.known() == Some(0) || node.get("age").and_then(Node::thousandths) == Some(0);
             Fact::Known { value: i64::from(is_none), place }
         }
         _ => Fact::truth(Some(node), "removeOnFail", None, answers),
@@ -132,10 +135,11 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
         let longer = Behavior { run_may_outlive: true, ..behavior };
         model.asks.push(Ask::new(id, AnswerKind::Seconds, vec![(Answer::More, longer, lock.known())]));
     }
-    for fact in [&attempts, &removed, &retention].into_iter().chain(run.and(Some(&lock))) {
-        if let Fact::Unknown(name) = fact {
-            model.asks.push(Ask::value(name));
-        }
+    let places = [get("attempts"), removal.clone(), age.clone()].map(|it| it.map(|it| it.span));
+    for (fact, span) in
+        [&attempts, &removed, &retention].into_iter().zip(places).chain(run.and(Some((&lock, None))))
+    {
+        model.ask(fact, span);
     }
     let change = |remedy, name, node: Option<Node>, value: &str| {
         let at = node?.span;
@@ -178,6 +182,7 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
     if retention.is_set() {
         model.facts.push((SettingId::DLQ_RETENTION, retention));
     }
+    model.state_fallbacks(None, Language::JavaScript, context.sources);
     job_severity::rate_failures(&mut model, is_discard_intended);
     model
 }

@@ -107,6 +107,14 @@ fn unknown(name: &str, span: Span) -> Node {
     Node { value: Value::Unknown(name.to_owned()), span }
 }
 
+/// A queue's name. If a call computes it, the whole call tells it from the other queues of that function.
+fn queue_name<'a>(file: &'a SourceFile, name: &'a Node) -> &'a str {
+    let written = file.text().get(name.span.from..name.span.to).filter(|_| name.span.file == file.id);
+    let is_call = |it: &&str| it.len() < 80 && it.ends_with(')') && !it.ends_with("()") && !it.contains('\n');
+    let call = written.filter(is_call).filter(|_| matches!(name.value, Value::Unknown(_)));
+    call.or(name.name().filter(|it| *it != "$")).unwrap_or("queue")
+}
+
 /// The options that a NestJS registration provides, directly or through a factory.
 fn provided(call: &Statement, argument: &Node) -> Node {
     let provider = ["useFactory", "useClass", "useExisting"].iter().find_map(|it| argument.get(it));
@@ -226,8 +234,7 @@ impl<'a> Project<'a> {
             && self.is_library_call(statement)
         {
             let defaults = rest.last().and_then(|it| option(it, "defaultJobOptions"));
-            let index =
-                self.add(file, name.name().filter(|it| *it != "$").unwrap_or("queue"), name.span, defaults);
+            let index = self.add(file, queue_name(file, name), name.span, defaults);
             self.created.insert(statement.span, index);
             self.queues[index].misplaced.extend(misplaced(rest.last(), &JOB_OPTIONS));
             for alias in self.passed_names(statement, name).unwrap_or_default() {
@@ -258,8 +265,14 @@ impl<'a> Project<'a> {
         }
     }
 
-    /// Records the variable that gets a queue from a factory.
+    /// Records the variable that gets a queue from a factory, or a change to an existing queue's options.
     fn assign(&mut self, file: &'a SourceFile, statement: &Statement) {
+        if let Some(index) = statement.target.created_by.and_then(|it| self.created.get(&it))
+            && matches!(statement.given, Given::Value(_))
+            && statement.name.split('.').any(|it| matches!(it, "defaultJobOptions" | "jobsOpts"))
+        {
+            self.queues[*index].defaults = Some(unknown("defaultJobOptions", statement.span));
+        }
         let (variable, source) = match (&statement.given, &statement.role) {
             (Given::Call(..), Role::AssignedTo(variable)) => {
                 (variable, self.callee(statement).map_or(statement.name.as_str(), |it| &it.name))
@@ -303,7 +316,7 @@ impl<'a> Project<'a> {
             (_, Some(([first, rest @ ..], _))) => (first, rest.first()),
             _ => return,
         };
-        let name = first.get("name").unwrap_or(first).name().unwrap_or("queue");
+        let name = queue_name(file, first.get("name").unwrap_or(first));
         let mut queues = self.consumed(file, statement, name, first);
         if queues.is_empty() {
             // Job options are set by the producer.
@@ -311,7 +324,13 @@ impl<'a> Project<'a> {
         }
         for index in queues {
             let queue = &mut self.queues[index];
-            queue.worker = options.cloned();
+            // Any of a queue's workers may take a job.
+            let removal = |it: Option<&Node>| option(it?, "removeOnFail").map(|it| it.value);
+            queue.worker = match (removal(queue.worker.as_ref()), removal(options)) {
+                (Some(_), None) => queue.worker.take(),
+                (Some(a), Some(b)) if a != b => Some(unknown("worker", statement.span)),
+                _ => options.cloned(),
+            };
             queue.has_listener |= self.listeners.contains(&file.id);
             // A worker has a `removeOnFail` of its own.
             queue.misplaced.extend(misplaced(options, &JOB_OPTIONS[..2]));

@@ -9,17 +9,19 @@ use super::rabbitmq::CONSUMER_TIMEOUT;
 use super::{Context, Reader, Scope, applications, job_severity};
 use crate::Applicability;
 use crate::analysis::{Answer, AnswerKind, Measure};
+use crate::caveat::CELERY_ROUTING;
 use crate::edit::{Edit, Patch, Remedy};
 use crate::fact::{Answers, Fact};
 use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
-use crate::program::{self, Language, SPREAD, Statement, option};
+use crate::program::{self, Language, SPREAD, Statement, option, survivors};
+use crate::relevance::limits_celery;
 use crate::rules::ignored_setting::{Cause, IgnoredSetting};
 use crate::rules::wait_outlives_lease;
 use crate::setting::SettingId;
 use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Default visibility timeouts, in milliseconds: the longest and the shortest of all brokers.
 const REDIS_TIMEOUT: i64 = 3_600_000;
@@ -70,15 +72,19 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     }
     let classes: Vec<_> = modules.iter().flat_map(|it| &it.tasks).filter(|it| it.class.is_some()).collect();
     let mut models = Vec::new();
-    for config in configs(&modules, context.sources) {
+    for mut config in configs(&modules, context.sources) {
+        config.settings.extend(command_line_limits(files[0], context.sources));
         let for_all = annotations(&config, "*");
         let with = |own: &[Found]| [&config.settings, own, &for_all].concat();
         let delays = config.modules.iter().flat_map(|it| &it.delays);
-        let delay = delays.filter(|it| it.thousandths().is_some()).max_by_key(|it| it.thousandths());
+        let delay = delays.clone().filter(|it| it.thousandths().is_some()).max_by_key(|it| it.thousandths());
+        let unknown = delays.clone().find(|it| it.thousandths().is_none() && it.value != Value::Null);
         let mut app = model("celery", config.span, &with(&[]), context);
-        add_countdown(&mut app, delay, &config.settings, context);
+        add_countdown(&mut app, delay, unknown, &config.settings, context);
         app.ignored = ignored(&config.settings, &config, &modules, context);
         let is_configured = config.has_app || config.settings.iter().any(|it| it.key != SPREAD);
+        let defined = config.modules.iter().flat_map(|it| &it.tasks).filter(|it| !it.is_message);
+        let defined: BTreeMap<_, _> = defined.map(|it| (&it.name, it)).collect();
         let (mut plain, mut tasks) = (Vec::new(), Vec::new());
         for task in config
             .modules
@@ -86,7 +92,8 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
             .flat_map(|it| &it.tasks)
             .filter(|it| it.class.is_none() || !it.options.is_empty())
         {
-            let own = task_options(task, &config, &classes);
+            let sent = defined.get(&task.name).copied().filter(|_| task.is_message);
+            let own = task_options(task, sent, &config, &classes);
             if own.is_empty() && is_configured {
                 plain.push(task.name.as_str());
                 continue;
@@ -104,6 +111,14 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
             if is_configured {
                 omit_inherited(&mut model, &app);
             }
+            // Its task reports everything that does not depend on the time limit.
+            if task.is_message {
+                (model.behavior.kill_loses, model.behavior.kill_settles) = (false, false);
+                model.ignored.clear();
+                if model.fact(SettingId::ACKS_LATE).known() == Some(0) {
+                    continue;
+                }
+            }
             tasks.push(model);
         }
         if plain.len() > MAX_LISTED_TASKS {
@@ -118,6 +133,23 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     models
 }
 
+/// A time limit on a worker's command line replaces the app's. Which workers get it is not known.
+fn command_line_limits(app: &SourceFile, sources: &Sources) -> Vec<Found> {
+    let launchers = sources.celery_launchers.get_or_init(|| {
+        sources.files().iter().filter(|it| limits_celery(&it.name, it.text())).map(|it| it.id).collect()
+    });
+    let launchers = launchers.iter().filter_map(|it| sources.get(*it)).map(|it| (it, it));
+    let Some(file) = program::nearest(app, launchers).pop() else { return Vec::new() };
+    let limit = |(flag, key): (&str, &str)| {
+        let at = file.text().find(flag)?;
+        let node =
+            Node { value: Value::Unknown(key.to_owned()), span: Span::new(file.id, at, at + flag.len()) };
+        Some(Found { is_anchor: false, ..Found::new(key, Site::Conf, at, &node)? })
+    };
+    let flags = [("--time-limit", "task_time_limit"), ("--soft-time-limit", "task_soft_time_limit")];
+    flags.into_iter().filter_map(limit).collect()
+}
+
 /// Hazards that a task merely inherits are reported once, on the app.
 fn omit_inherited(task: &mut QueueModel, app: &QueueModel) {
     let [acks, rejects, limit] =
@@ -128,29 +160,52 @@ fn omit_inherited(task: &mut QueueModel, app: &QueueModel) {
     task.behavior.run_may_outlive &= limit || !app.behavior.run_may_outlive;
 }
 
-/// The effective value of a setting. It is unknown if branches, or functions that may not run, disagree about it.
-fn get(found: &[Found], key: &str) -> Option<Node> {
-    let mut candidates = found.iter().rev().filter(|it| {
+/// Each assignment that can decide a setting, from the last to the first. `None` stands for Celery's default.
+fn possible<'a>(found: &'a [Found], key: &str) -> Vec<Option<&'a Found>> {
+    let candidates = found.iter().rev().filter(|it| {
         !it.is_ignored
             && (it.key == key || (it.key == SPREAD && (it.site != Site::Task || key.starts_with("task_"))))
     });
-    let last = candidates.next()?;
-    if last.key == SPREAD {
-        return option(&last.node, key);
+    let mut possible = Vec::new();
+    let mut rest: Vec<_> = candidates.collect();
+    // A function that runs at an unknown time may precede what seems to come before it.
+    let mut is_set = false;
+    while let Some(function) = rest.first().and_then(|it| it.deferred) {
+        let own = rest.drain(..rest.iter().take_while(|it| it.deferred == Some(function)).count());
+        let own = survivors(own.map(|it| (&it.guard, it)));
+        is_set |= own.iter().all(Option::is_some);
+        possible.extend(own.into_iter().filter(Option::is_some));
     }
-    let meaning = |node: &Node| match key {
-        "broker_url" => node.text().map(|it| Value::Text(it.chars().take(4).collect())),
-        TRANSPORT_OPTIONS => option(node, "visibility_timeout").map(|it| it.value),
-        _ => Some(node.value.clone()),
+    possible.extend(survivors(rest.into_iter().map(|it| (&it.guard, it))));
+    possible.retain(|it| it.is_some() || !is_set);
+    possible
+}
+
+/// The value that an assignment gives a setting.
+fn value(found: Option<&Found>, key: &str) -> Option<Node> {
+    let Found { node, key: assigned, .. } = found?;
+    if *assigned == SPREAD { option(node, key) } else { (node.value != Value::Null).then(|| node.clone()) }
+}
+
+/// The effective value of a setting. It is unknown unless every possible assignment has the same meaning.
+fn get(found: &[Found], key: &str) -> Option<Node> {
+    let possible = possible(found, key);
+    let meaning = |found: Option<&Found>| {
+        let node = value(found, key)?;
+        match key {
+            "broker_url" => {
+                Some(node.text().map_or(node.value.clone(), |it| Value::Text(it.chars().take(4).collect())))
+            }
+            TRANSPORT_OPTIONS => option(&node, "visibility_timeout").map(|it| it.value),
+            _ => Some(node.value).filter(|it| *it != Value::Bool(false)),
+        }
     };
-    let is_unused = last.site == Site::Conf && last.deferred.is_some_and(|it| !it.is_used);
-    let may_win =
-        |it: &&Found| last.is_conditional || (last.deferred.is_some() && it.deferred != last.deferred);
-    let mut rivals = candidates.filter(may_win).peekable();
-    if (is_unused && rivals.peek().is_none()) || rivals.any(|it| meaning(&it.node) != meaning(&last.node)) {
-        return Some(Node { value: Value::Unknown(last.written.clone()), span: last.node.span });
+    let last = possible[0]?;
+    let is_agreed = possible.iter().all(|it| meaning(*it) == meaning(Some(last)));
+    if is_agreed || last.key == SPREAD || matches!(meaning(Some(last)), Some(Value::Unknown(_))) {
+        return value(Some(last), key);
     }
-    (last.node.value != Value::Null).then(|| last.node.clone())
+    Some(Node { value: Value::Unknown(last.written.clone()), span: last.node.span })
 }
 
 /// The settings that Celery ignores and that nothing else replaces or uses.
@@ -187,6 +242,8 @@ fn ignored(found: &[Found], config: &Config, modules: &[Module], context: &Conte
 /// How long a task may stay unacknowledged.
 struct Timeout {
     fact: Fact,
+    /// The setting that gives it.
+    span: Option<Span>,
     /// Its least and greatest possible value.
     range: (i64, i64),
     /// Whether it is RabbitMQ's `consumer_timeout`, which Celery cannot change.
@@ -195,17 +252,29 @@ struct Timeout {
 
 impl Timeout {
     fn of(found: &[Found], answers: &Answers) -> Self {
-        let options = get(found, TRANSPORT_OPTIONS);
         let url = get(found, "broker_url");
+        let mut timeout = Timeout::with(get(found, TRANSPORT_OPTIONS), url.as_ref(), answers);
+        if matches!(timeout.fact, Fact::Unknown(_)) {
+            let options =
+                possible(found, TRANSPORT_OPTIONS).into_iter().map(|it| value(it, TRANSPORT_OPTIONS));
+            let ranges = options.map(|it| Timeout::with(it, url.as_ref(), answers).range);
+            timeout.range = ranges.reduce(|a, b| (a.0.min(b.0), a.1.max(b.1))).unwrap_or(timeout.range);
+        }
+        timeout
+    }
+
+    fn with(options: Option<Node>, url: Option<&Node>, answers: &Answers) -> Self {
         let is = |schemes: &[&str]| {
-            url.as_ref().and_then(Node::text).is_some_and(|url| schemes.iter().any(|it| url.starts_with(it)))
+            url.and_then(Node::text).is_some_and(|url| schemes.iter().any(|it| url.starts_with(it)))
         };
         let is_rabbitmq = is(&["amqp", "pyamqp", "librabbitmq"]);
         let asked = |name: &str| {
             Fact::seconds(Some(&Node::new(Value::Unknown(name.to_owned()), 0, 0)), name, None, answers)
         };
         let mut range = (0, i64::MAX);
-        let fact = match options.as_ref().and_then(|it| option(it, "visibility_timeout")) {
+        let written = options.as_ref().and_then(|it| option(it, "visibility_timeout"));
+        let span = written.as_ref().or(url).map(|it| it.span);
+        let fact = match written {
             // From RabbitMQ 4.3 only quorum queues have this timeout, and Celery's are classic.
             _ if is_rabbitmq && answers.number("broker_version").is_some_and(|it| it == 43 || it >= 403) => {
                 Fact::Absent
@@ -223,13 +292,13 @@ impl Timeout {
                 Fact::Unknown("broker_url".to_owned())
             }
         };
-        Timeout { range: fact.known().map_or(range, |it| (it, it)), fact, is_rabbitmq }
+        Timeout { range: fact.known().map_or(range, |it| (it, it)), fact, span, is_rabbitmq }
     }
 
     /// Whether a duration exceeds the timeout. If that depends on a missing value, the model asks for it.
     fn is_exceeded(&self, duration: i64, model: &mut QueueModel) -> bool {
         if duration > self.range.0 && duration <= self.range.1 {
-            ask(model, &self.fact);
+            model.ask(&self.fact, self.span);
         }
         duration > self.range.1
     }
@@ -239,22 +308,16 @@ impl Timeout {
     }
 }
 
-fn ask(model: &mut QueueModel, fact: &Fact) {
-    if let Fact::Unknown(name) = fact
-        && model.asks.iter().all(|it| it.missing.as_ref() != Some(name))
-    {
-        model.asks.push(Ask::value(name));
-    }
-}
-
 fn model(name: &str, span: Span, found: &[Found], context: &Context) -> QueueModel {
     let answers = context.answers;
     let keys = ["task_acks_late", "task_reject_on_worker_lost"];
     let [late, rejects] = keys.map(|key| Fact::truth(get(found, key).as_ref(), key, Some(false), answers));
+    let place = |key| get(found, key).map(|it| it.span);
     // The soft limit ends a task first, unless the task catches the exception.
     let limits = ["task_time_limit", "task_soft_time_limit"].into_iter().filter_map(|key| get(found, key));
     let limit =
         limits.filter(|it| it.thousandths() != Some(0)).min_by_key(|it| it.thousandths().unwrap_or(i64::MAX));
+    let limit_place = limit.as_ref().map(|it| it.span);
     let limit = Fact::seconds(limit.as_ref(), "task_time_limit", None, answers);
     let timeout = Timeout::of(found, answers);
     let is_late = late.known() == Some(1);
@@ -266,10 +329,10 @@ fn model(name: &str, span: Span, found: &[Found], context: &Context) -> QueueMod
         ..Behavior::default()
     };
     let mut model = QueueModel::new(name.to_owned(), span, behavior);
-    ask(&mut model, &late);
+    model.ask(&late, place(keys[0]));
     if is_late {
-        ask(&mut model, &rejects);
-        ask(&mut model, &limit);
+        model.ask(&rejects, place(keys[1]));
+        model.ask(&limit, limit_place);
         model.behavior.run_may_outlive = !matches!(limit, Fact::Unknown(_))
             && timeout.is_exceeded(limit.known().unwrap_or(i64::MAX), &mut model);
         model.margins.run_doubled_after = timeout.fact.known();
@@ -297,11 +360,19 @@ fn model(name: &str, span: Span, found: &[Found], context: &Context) -> QueueMod
         (SettingId::VISIBILITY_TIMEOUT, timeout.fact),
     ];
     job_severity::rate_redelivery(&mut model, SQS_TIMEOUT);
+    model.caveat(CELERY_ROUTING);
+    model.state_fallbacks(place("broker_url"), Language::Python, context.sources);
     model
 }
 
 /// A task with a countdown waits in a worker unacknowledged, with or without `acks_late`.
-fn add_countdown(app: &mut QueueModel, longest: Option<&Node>, found: &[Found], context: &Context) {
+fn add_countdown(
+    app: &mut QueueModel,
+    longest: Option<&Node>,
+    unknown: Option<&Node>,
+    found: &[Found],
+    context: &Context,
+) {
     let timeout = Timeout::of(found, context.answers);
     let written = Fact::seconds(longest, "countdown", None, context.answers);
     let answer = context.answers.number("countdowns").map(|it| it * 1000);
@@ -318,13 +389,17 @@ fn add_countdown(app: &mut QueueModel, longest: Option<&Node>, found: &[Found], 
         }
     } else if answer.is_none() && timeout.fact.known().is_some() && !app.behavior.run_may_outlive {
         let waits = Behavior { wait_may_outlive: true, ..app.behavior };
-        app.asks.push(Ask::new(
-            "countdowns",
-            AnswerKind::Seconds,
-            vec![(Answer::More, waits, timeout.fact.known())],
-        ));
+        let ask =
+            Ask::new("countdowns", AnswerKind::Seconds, vec![(Answer::More, waits, timeout.fact.known())]);
+        app.asks.push(match unknown {
+            Some(delay) => Ask { span: Some(delay.span), ..ask.missing("countdown") },
+            None => ask,
+        });
+    } else if answer.is_none() && unknown.is_some() && !app.behavior.run_may_outlive {
+        app.ask(&timeout.fact, timeout.span);
     }
     if written.is_set() {
         app.facts.push((SettingId::DELIVERY_DELAY, written));
+        app.state_fallbacks(None, Language::Python, context.sources);
     }
 }

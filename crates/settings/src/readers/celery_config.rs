@@ -1,6 +1,6 @@
 //! The names of Celery's settings. Which name works depends on where it is written.
 
-use crate::program::SPREAD;
+use crate::program::{Guard, SPREAD};
 use crate::source::Span;
 use crate::tree::{Node, Value};
 
@@ -62,14 +62,6 @@ pub(super) enum Site {
     Task,
 }
 
-/// A function that may run at any time after the top level of its module, or never.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Deferred {
-    pub(super) function: Span,
-    /// Whether anything suggests that the application calls it.
-    pub(super) is_used: bool,
-}
-
 /// A setting in the text.
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
@@ -79,11 +71,14 @@ pub(super) struct Found {
     pub(super) written: String,
     /// Whether Celery does not read this name here.
     pub(super) is_ignored: bool,
-    /// Whether it applies in one branch only, such as `if DEBUG:`.
+    /// When it applies, given that the app exists.
+    pub(super) guard: Guard,
+    /// Whether it is written in a branch, such as `if DEBUG:`.
     pub(super) is_conditional: bool,
     /// Whether it is outside of every function and class.
     pub(super) is_global: bool,
-    pub(super) deferred: Option<Deferred>,
+    /// The function that sets it, if that may run at any time after the top level of its module.
+    pub(super) deferred: Option<Span>,
     /// Whether a fix can add a setting next to it.
     pub(super) is_anchor: bool,
     /// The scheme for a setting that is added next to it.
@@ -109,6 +104,7 @@ impl Found {
             key: intended(written)?,
             written: written.to_owned(),
             is_ignored: false,
+            guard: Guard::default(),
             is_conditional: false,
             is_global: false,
             deferred: None,
@@ -167,5 +163,6 @@ pub(super) fn unresolved(name: &str, span: Span, site: Site) -> Vec<Found> {
 pub(super) fn is_wanted(name: &str) -> bool {
     DECORATORS.contains(&name)
         || matches!(name, "Celery" | "broker" | "update" | "apply_async" | "retry" | "countdown")
+        || name.contains("retry_")
         || intended(name).is_some()
 }

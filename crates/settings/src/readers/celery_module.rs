@@ -1,10 +1,12 @@
 //! Reads what one Python file contributes to a Celery project: an app, settings, tasks and delays.
 
-use super::celery_config::{Deferred, Found, NAMES, Site, TRANSPORT_OPTIONS, entries, intended, unresolved};
-use super::celery_tasks::{Task, delays, program_at};
+use super::celery_config::{Found, NAMES, Site, TRANSPORT_OPTIONS, entries, intended, unresolved};
+use super::celery_delays::{delays, retry_delay};
+use super::celery_tasks::{Task, program_at};
 use super::celery_usage::{Names, Schedule, creates_app};
 use crate::program::{
-    self, DefinitionKind, Given, Language, Program, Reference, SPREAD, Statement, Visit, spread, walk,
+    self, DefinitionKind, Given, Guard, Language, Program, Reference, SPREAD, Statement, Visit, is_framework,
+    is_read_only, option, spread, walk,
 };
 use crate::source::{FileId, SourceFile, Sources, Span};
 use crate::tree::{Member, Node, Value};
@@ -24,6 +26,10 @@ pub(super) struct Module<'a> {
     pub(super) source: Option<Node>,
     /// The file that defines that object, if it is certain.
     pub(super) source_file: Option<FileId>,
+    /// When the app loads that object.
+    pub(super) source_guard: Guard,
+    /// The settings module that `DJANGO_SETTINGS_MODULE` defaults to.
+    pub(super) django_settings: Option<FileId>,
     pub(super) settings: Vec<Found>,
     pub(super) tasks: Vec<Task>,
     /// Countdowns, in seconds.
@@ -31,6 +37,13 @@ pub(super) struct Module<'a> {
     /// The index in `tasks` of each class, by its start.
     classes: BTreeMap<usize, usize>,
     names: OnceCell<Names>,
+}
+
+/// Whether a statement assigns an entry of the transport options, or calls a method of them.
+fn is_on_transport_options(statement: &Statement) -> bool {
+    let owner = statement.target.origin.as_ref().and_then(|it| it.name.rsplit('.').nth(1));
+    let names = [statement.receiver()].into_iter().chain(owner.filter(|_| !statement.receiver().is_empty()));
+    names.map(intended).any(|it| it == Some(TRANSPORT_OPTIONS))
 }
 
 /// Whether a statement assigns an attribute of `app.conf`, or calls a method of it.
@@ -51,6 +64,8 @@ impl<'a> Module<'a> {
             namespace: None,
             source: None,
             source_file: None,
+            source_guard: Guard::default(),
+            django_settings: None,
             settings: Vec::new(),
             classes: tasks.iter().zip(0..).filter_map(|(it, index)| Some((it.class?.from, index))).collect(),
             tasks,
@@ -62,32 +77,33 @@ impl<'a> Module<'a> {
         statements.sort_by_key(|it| schedule.position(it));
         for statement in statements {
             let known = module.settings.len();
-            let deferred = schedule.deferred(statement);
+            let guard = schedule.guard(statement);
             match &statement.given {
-                _ if intended(statement.receiver()) == Some(TRANSPORT_OPTIONS) => {
-                    module.update_transport_options(statement, deferred);
-                }
+                _ if is_on_transport_options(statement) => module.update_transport_options(statement),
                 Given::Value(node) => module.assignment(statement, node),
-                Given::Call(listed, named) => module.call(statement, listed, named, sources),
+                Given::Call(listed, named) => module.call(statement, (listed, named), &guard, sources),
             }
-            for setting in module.settings[known..].iter_mut().filter(|it| it.site != Site::Constructor) {
-                setting.is_conditional = statement.is_conditional;
-                setting.is_global = statement.scope.is_none();
-                setting.deferred = deferred;
+            for setting in &mut module.settings[known..] {
+                setting.guard = guard.clone();
+                if setting.site != Site::Constructor {
+                    setting.is_conditional = statement.is_conditional;
+                    setting.is_global = statement.scope.is_none();
+                    setting.deferred = schedule.deferred(statement);
+                }
             }
         }
         // Baselines depend on this order, because a finding's fingerprint includes the first task names.
         module.tasks.sort_by_key(|it| (it.is_bare, it.span.from));
         // `config_from_envvar` names a variable, which the file may give a fallback.
-        let mut fallbacks = program
-            .statements
-            .iter()
-            .filter(|it| it.receiver().ends_with("environ"))
-            .filter_map(Statement::default_entry);
-        if let Some(entry) =
-            fallbacks.find(|it| module.source.as_ref().and_then(Node::text) == Some(&it.name))
-        {
-            module.source = Some(entry.node);
+        let environment = program.statements.iter().filter(|it| it.receiver().ends_with("environ"));
+        for Member { name, node, .. } in environment.filter_map(Statement::default_entry) {
+            if let Some(path) = node.text().filter(|_| name == "DJANGO_SETTINGS_MODULE") {
+                module.django_settings =
+                    program::resolve(file, path, Language::Python, sources).map(|it| it.id);
+            }
+            if module.source.as_ref().and_then(Node::text) == Some(&name) {
+                module.source = Some(node);
+            }
         }
         module.source_file = module.source_file.or_else(|| module.source_module(sources));
         module
@@ -122,6 +138,9 @@ impl<'a> Module<'a> {
 
     fn assignment(&mut self, statement: &Statement, node: &Node) {
         self.settings.extend(entries(node, Site::Module).into_iter().filter(|it| it.key != SPREAD));
+        if statement.method() == "default_retry_delay" {
+            self.delays.push(node.clone());
+        }
         let site = if is_on_conf(statement) { Site::Conf } else { Site::Module };
         if site == Site::Conf && statement.method() == "[]" {
             return self.settings.extend(unresolved(statement.receiver(), statement.span, site));
@@ -137,6 +156,7 @@ impl<'a> Module<'a> {
             Some(task) => {
                 task.options.push(Found {
                     site: Site::Task,
+                    guard: if statement.is_conditional { statement.guard.clone() } else { Guard::default() },
                     is_conditional: statement.is_conditional,
                     ..setting
                 });
@@ -153,38 +173,66 @@ impl<'a> Module<'a> {
             && !self.names().global.contains(&statement.name)
     }
 
-    /// Applies `options[key] = value`, `options.update(…)` or `options.setdefault(…)`.
-    fn update_transport_options(&mut self, statement: &Statement, deferred: Option<Deferred>) {
+    /// Applies `options[key] = value` or a method of the options, if the evaluator does not follow them.
+    fn update_transport_options(&mut self, statement: &Statement) {
+        const KEY: &str = "visibility_timeout";
+        let existing = self.settings.iter().rfind(|it| it.key == TRANSPORT_OPTIONS);
         let (at, method) = (statement.span.from, statement.method());
-        let mut members = match &statement.given {
-            Given::Value(node) => vec![Member { name: method.to_owned(), at, node: node.clone() }],
-            Given::Call(..) if method == "update" => statement.nodes().cloned().flat_map(spread).collect(),
-            Given::Call(..) => Vec::from_iter(statement.default_entry()),
+        let unknown = |span| Member {
+            name: KEY.to_owned(),
+            at,
+            node: Node { value: Value::Unknown(KEY.to_owned()), span },
         };
-        let existing = self.settings.iter_mut().rfind(|it| it.key == TRANSPORT_OPTIONS);
-        if let Some(Found {
-            node: Node { value: Value::Map(known), .. },
-            deferred: defined,
-            is_conditional,
-            ..
-        }) = existing
-        {
-            let may_not_apply = (statement.is_conditional && !*is_conditional) || deferred != *defined;
-            for member in members.iter_mut().filter(|_| may_not_apply) {
-                let old = known.iter().rfind(|it| it.name == member.name);
-                let is_unused = deferred.is_some_and(|it| !it.is_used);
-                if old.map_or(is_unused, |it| it.node.value != member.node.value) {
-                    member.node.value = Value::Unknown(member.name.clone());
-                }
+        let key = statement.nodes().next().and_then(Node::text);
+        let mut members = match (&statement.given, method) {
+            _ if statement.is_applied && existing.is_some() => return,
+            (Given::Value(_), "[]") | (Given::Call(..), "clear" | "popitem") => vec![unknown(statement.span)],
+            (Given::Value(node), _) => vec![Member { name: method.to_owned(), at, node: node.clone() }],
+            (_, "update") => statement.nodes().cloned().flat_map(spread).collect(),
+            (_, "setdefault") if existing.is_none() => Vec::from_iter(statement.default_entry()),
+            (_, "setdefault" | "pop") if key.is_none_or(|it| it == KEY) => vec![unknown(statement.span)],
+            _ => return,
+        };
+        if members.iter().all(|it| it.name != KEY && it.name != SPREAD) {
+            return;
+        }
+        // The same dictionary may be changed later under another name.
+        let before = existing.filter(|it| it.node.is_map()).and_then(|it| option(&it.node, KEY));
+        members.extend(before.filter(|it| matches!(it.value, Value::Unknown(_))).map(|it| unknown(it.span)));
+        members.extend(
+            existing
+                .and_then(|it| it.node.members().iter().find(|it| it.name == "predefined_queues"))
+                .cloned(),
+        );
+        let name = statement.receiver().rsplit('.').next().filter(|it| intended(it).is_some());
+        let target = name.and_then(|it| statement.receiver().strip_suffix(it));
+        let site = if target == Some("") { Site::Module } else { Site::Conf };
+        let found = Found::new(
+            name.unwrap_or(TRANSPORT_OPTIONS),
+            site,
+            at,
+            &Node { value: Value::Map(members), span: statement.span },
+        );
+        let target = target.map(|it| (it.to_owned(), String::new()));
+        self.settings.extend(found.map(|it| Found { is_anchor: target.is_some(), target, ..it }));
+    }
+
+    /// Any setting may change in a call that receives the app's configuration, or an unread call that receives the app.
+    fn hand_over(&mut self, call: &Statement) {
+        let is_own = call.target.origin.as_ref().is_some_and(|it| is_framework(&it.module));
+        let is_exposed = |node: &Node| {
+            let origin = call.reference(node).and_then(|it| it.origin.as_ref());
+            let path =
+                origin.filter(|it| is_framework(&it.module)).and_then(|it| it.name.split_once("Celery()"));
+            match path.map(|it| it.1) {
+                Some("") => call.target.definition.is_none(),
+                path => matches!(path, Some(".conf" | ".conf.broker_transport_options")),
             }
-            let at = if method == "setdefault" { 0 } else { known.len() };
-            known.splice(at..at, members);
-        } else if members.iter().any(|it| it.name == "visibility_timeout" || it.name == SPREAD) {
-            let name = statement.receiver().rsplit('.').next().unwrap_or_default();
-            let target = statement.receiver().strip_suffix(name).map(|it| (it.to_owned(), String::new()));
-            let site = if name == statement.receiver() { Site::Module } else { Site::Conf };
-            let node = Node { value: Value::Map(members), span: statement.span };
-            self.settings.extend(Found::new(name, site, at, &node).map(|it| Found { target, ..it }));
+        };
+        let Given::Call(listed, named) = &call.given else { return };
+        let mut arguments = listed.iter().chain(named.members().iter().map(|it| &it.node));
+        if !is_own && !is_read_only(&call.name) && arguments.any(is_exposed) {
+            self.settings.extend(unresolved(&call.name, call.span, Site::Conf));
         }
     }
 
@@ -203,35 +251,47 @@ impl<'a> Module<'a> {
         }
     }
 
-    fn load_from(&mut self, statement: &Statement, source: Option<&Node>) {
-        self.source = source.cloned();
+    fn load_from(&mut self, statement: &Statement, source: Option<&Node>, guard: &Guard) {
+        // Only the last object is read, and an earlier one applies if that is not loaded.
+        if let Some(earlier) = self.source.as_ref().filter(|_| !guard.is_certain()) {
+            self.settings.extend(unresolved(earlier.name().unwrap_or("config"), earlier.span, Site::Module));
+        }
+        (self.source, self.source_guard) = (source.cloned(), guard.clone());
         self.source_file = source.and_then(|it| statement.reference(it)?.definition).map(|it| it.file);
     }
 
-    fn call(&mut self, statement: &Statement, listed: &[Node], named: &Node, sources: &Sources) {
-        if let Some((mut task, delay)) = Task::of_decorator(statement, sources) {
+    fn call(
+        &mut self,
+        statement: &Statement,
+        (listed, named): (&[Node], &Node),
+        guard: &Guard,
+        sources: &Sources,
+    ) {
+        if let Some((mut task, options)) = Task::of_decorator(statement, sources) {
             let root = statement.name.split('.').next();
             let import = self.program.imports.iter().find(|it| it.local.as_deref() == root);
             task.app = task.app.or(import.and_then(|it| it.file));
             self.tasks.push(task);
-            return self.delays.extend(delay);
+            return self.delays.extend(retry_delay(statement, &options, &self.program));
         }
-        self.tasks.extend(Task::of_call(statement));
+        self.tasks.extend(Task::of_call(statement).or_else(|| Task::of_message(statement)));
         let method = statement.method();
         let site = match method {
             "setattr" => return self.set_attribute(listed),
             _ if creates_app(statement) => {
                 self.app = Some(statement.span);
-                self.load_from(statement, named.get("config_source"));
+                if let Some(source) = named.get("config_source") {
+                    self.load_from(statement, Some(source), guard);
+                }
                 Site::Constructor
             }
             "config_from_object" | "config_from_envvar" | "add_defaults" => {
-                self.load_from(statement, listed.first().or(named.get("obj")));
+                self.load_from(statement, listed.first().or(named.get("obj")), guard);
                 Site::Module
             }
             "update" if is_on_conf(statement) => Site::Conf,
             "update" | "dict" | "from_mapping" => Site::Module,
-            _ => return,
+            _ => return self.hand_over(statement),
         };
         if site == Site::Constructor || method == "config_from_object" {
             self.namespace =

@@ -79,6 +79,19 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
             });
             let candidates = nearest(app.file, candidates.map(|it| (it.file, *it)));
             variants = environments(&candidates, &others, sources);
+            // A settings module that others extend is still loaded by default.
+            let is_default =
+                |it: &&Module| modules.iter().any(|module| module.django_settings == Some(it.file.id));
+            let default = candidates
+                .iter()
+                .copied()
+                .find(is_default)
+                .or_else(|| candidates.iter().copied().find(|it| is_module(it.file, "settings")));
+            if let Some(default) =
+                default.filter(|it| variants.iter().all(|other| other.0.file.id != it.file.id))
+            {
+                variants.splice(..0, environments(&[default], &others, sources));
+            }
             loaded.extend(variants.iter().flat_map(|it| &it.1).map(|it| it.node.span.file));
             let is_local = name == "__name__"
                 || app.defines_class(name)
@@ -98,6 +111,10 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
             if variants.is_empty() && !is_local {
                 own.splice(..0, unresolved(name.rsplit(':').next().unwrap_or(name), span, Site::Module));
             }
+        }
+        let local = own.iter_mut().filter(|it| it.site == Site::Module);
+        for setting in variants.iter_mut().flat_map(|it| &mut it.1).chain(local) {
+            setting.guard = setting.guard.within(&app.source_guard);
         }
         if variants.is_empty() {
             configs.push(Config::new(app, &own));
@@ -210,9 +227,16 @@ fn environments<'a>(
 }
 
 /// The options of a task's base classes, its own, and its annotations, in ascending precedence.
-pub(super) fn task_options(task: &Task, config: &Config, classes: &[&Task]) -> Vec<Found> {
-    let mut options = task.options.clone();
-    let mut current = task;
+///
+/// `sent` is the task that a message belongs to.
+pub(super) fn task_options(
+    task: &Task,
+    sent: Option<&Task>,
+    config: &Config,
+    classes: &[&Task],
+) -> Vec<Found> {
+    let mut options = [sent.map_or(&[][..], |it| &it.options), &task.options].concat();
+    let mut current = sent.unwrap_or(task);
     for _ in 0..MAX_ANCESTORS {
         let Some(base) = &current.base else { break };
         let defined = classes.iter().find(|it| it.class == base.definition);

@@ -1,17 +1,13 @@
-//! Finds Celery's tasks in a Python file, also behind a wrapper of the task decorator, and the delays that they are sent with.
+//! Finds Celery's tasks in a Python file, also behind a wrapper of the task decorator.
 
 use super::celery_config::{DECORATORS, Found, Site, entries, unresolved};
+use super::celery_delays::SCHEDULERS;
 use crate::program::{
-    self, Definition, DefinitionKind, Given, Language, Program, Reference, Role, Statement, Visit, option,
-    path_of, walk,
+    self, Definition, DefinitionKind, Given, Language, Program, Reference, Role, Statement,
 };
 use crate::source::{FileId, Sources, Span};
 use crate::tree::{Node, Value};
-use std::collections::BTreeMap;
 use std::rc::Rc;
-use syntax::ast::{Expr, ExprKind};
-
-const SCHEDULERS: [&str; 5] = ["apply_async", "apply_async_on_commit", "send_task", "retry", "set"];
 
 /// A task function or class.
 pub(super) struct Task {
@@ -22,6 +18,8 @@ pub(super) struct Task {
     pub(super) class: Option<Span>,
     /// Whether its decorator has no parentheses.
     pub(super) is_bare: bool,
+    /// Whether it is one call's message, whose options override those of the task of this name.
+    pub(super) is_message: bool,
     /// The calls that give a decorator its options.
     pub(super) calls: Vec<Span>,
     /// The file that defines the app of its decorator.
@@ -60,18 +58,31 @@ impl Task {
             base: Some(base),
             class: Some(class.whole),
             is_bare: false,
+            is_message: false,
             calls: Vec::new(),
             app: None,
             options: Vec::new(),
         })
     }
 
-    /// The task that a decorator defines, and the delay of its automatic retries.
-    pub(super) fn of_decorator(decorator: &Statement, sources: &Sources) -> Option<(Self, Option<Node>)> {
+    /// The task that a decorator defines, and all of its keyword arguments.
+    pub(super) fn of_decorator(decorator: &Statement, sources: &Sources) -> Option<(Self, Node)> {
         let Role::Decorates(function) = &decorator.role else { return None };
-        let (mut task, delay) = Task::new(&function.name, decorator, &task_calls(decorator, sources)?);
+        let calls = task_calls(decorator, sources)?;
+        let mut task = Task::new(&function.name, decorator, &calls);
         task.is_bare = decorator.whole.to == decorator.span.to;
-        Some((task, delay))
+        let options = calls.iter().filter_map(|it| it.nodes().last()).flat_map(Node::members).cloned();
+        Some((task, Node { value: Value::Map(options.collect()), span: decorator.span }))
+    }
+
+    /// The message of a call such as `build.apply_async(time_limit=9)`, if the call sets a time limit.
+    pub(super) fn of_message(call: &Statement) -> Option<Self> {
+        let (listed, named) = call.call_of(&SCHEDULERS)?;
+        let mut options = entries(named, Site::Task);
+        options.retain(|it| matches!(&*it.written, "time_limit" | "soft_time_limit"));
+        let name = listed.first().and_then(Node::text).unwrap_or(call.receiver());
+        let name = name.rsplit('.').next().filter(|it| !it.is_empty()).unwrap_or(call.method());
+        (!options.is_empty()).then(|| Task { options, is_message: true, ..Task::new(name, call, &[]) })
     }
 
     /// The task of a call such as `app.task(run, time_limit=9)`, which is no decorator, if the call sets an option.
@@ -81,23 +92,23 @@ impl Task {
             Role::AssignedTo(name) => name,
             _ => call.function().map_or(call.method(), |it| &it.name),
         };
-        let (task, _) = Task::new(name, call, std::slice::from_ref(call));
+        let task = Task::new(name, call, std::slice::from_ref(call));
         let sets_option = task.options.iter().any(|it| it.key.starts_with("task_"));
         sets_option.then_some(Task { calls: Vec::new(), ..task })
     }
 
-    fn new(name: &str, decorator: &Statement, calls: &[Statement]) -> (Self, Option<Node>) {
+    fn new(name: &str, decorator: &Statement, calls: &[Statement]) -> Self {
         let mut task = Task {
             name: name.to_owned(),
             span: decorator.span,
             base: None,
             class: None,
             is_bare: false,
+            is_message: false,
             calls: calls.iter().map(|it| it.span).collect(),
             app: None,
             options: Vec::new(),
         };
-        let mut delay = None;
         if calls.is_empty() {
             task.options = unresolved(decorator.method(), decorator.span, Site::Task);
         }
@@ -106,12 +117,8 @@ impl Task {
             task.options.extend(entries(named, Site::Task));
             task.base = named.get("base").and_then(|it| Base::new(it, call.reference(it))).or(task.base);
             task.app = task.app.or(call.target.created_by.map(|it| it.file));
-            if named.get("autoretry_for").is_some() && named.get("retry_backoff").is_none() {
-                let countdown = named.get("retry_kwargs").and_then(|it| option(it, "countdown"));
-                delay = countdown.or_else(|| option(named, "default_retry_delay"));
-            }
         }
-        (task, delay)
+        task
     }
 }
 
@@ -156,39 +163,4 @@ fn task_calls(decorator: &Statement, sources: &Sources) -> Option<Vec<Statement>
 fn is_function(program: &Program, whole: Span) -> bool {
     let index = program.definitions.partition_point(|it| it.whole.from < whole.from);
     program.definitions.get(index).is_some_and(|it| it.kind != DefinitionKind::Class)
-}
-
-/// The `countdown` and `eta` of each call that sends a task, in seconds.
-pub(super) fn delays(program: &Program) -> Vec<Node> {
-    let (mut delays, mut offsets) = (Vec::new(), None);
-    for (_, named) in program.statements.iter().filter_map(|it| it.call_of(&SCHEDULERS)) {
-        delays.extend(named.get("countdown").cloned());
-        if let Some(eta) = named.get("eta")
-            && let Some(offset) =
-                offsets.get_or_insert_with(|| offsets_from_now(program)).get(&(eta.span.from, eta.span.to))
-            && let Some(delta) =
-                program.within(eta.span).iter().find(|it| (it.whole.from, it.whole.to) == *offset)
-            && let Given::Call(listed, named) = &delta.given
-            && delta.original_method() == "timedelta"
-            && let Some(seconds) = program::timedelta(listed, named)
-        {
-            delays.push(Node { value: Value::Number(seconds), span: eta.span });
-        }
-    }
-    delays
-}
-
-/// The range of `offset` in each `now() + offset`, by the range of the sum.
-fn offsets_from_now(program: &Program) -> BTreeMap<(usize, usize), (usize, usize)> {
-    let is_now = |it: &Expr| {
-        let name = if let ExprKind::Call { callee, .. } = &it.kind { callee } else { it };
-        path_of(name).is_some_and(|it| it.contains("now"))
-    };
-    let sums = walk(&program.module.body).filter_map(|node| match node {
-        Visit::Expr(Expr { kind: ExprKind::Binary("+", left, right), span }) if is_now(left) => {
-            Some(((span.start, span.end), (right.span.start, right.span.end)))
-        }
-        _ => None,
-    });
-    sums.collect()
 }

@@ -1,9 +1,10 @@
 //! Finds when the functions of a Python file run, and which of Celery's setting names the file reads.
 
-use super::celery_config::{Deferred, intended};
-use crate::program::{Given, Program, Role, Statement, Visit, walk};
+use super::celery_config::intended;
+use crate::program::{Given, Guard, Program, Role, Statement, Visit, walk};
+use crate::source::Span;
 use std::collections::{BTreeMap, BTreeSet};
-use syntax::ast::{ExprKind, Stmt, StmtKind};
+use syntax::ast::{Expr, ExprKind, Stmt, StmtKind};
 
 pub(super) fn creates_app(statement: &Statement) -> bool {
     let name = statement.original_method();
@@ -12,35 +13,42 @@ pub(super) fn creates_app(statement: &Statement) -> bool {
         && name.starts_with(char::is_uppercase)
 }
 
-/// When the functions of a file run. Each is identified by its start.
+/// When the statements of a file take effect. A function is identified by its start.
 pub(super) struct Schedule {
     /// The functions that create an app. Whenever that app exists, they have run.
     factories: BTreeSet<usize>,
-    /// Where the top level last calls a function.
+    /// Where the top level last calls a function that nothing else refers to.
     called_at: BTreeMap<usize, usize>,
-    /// The functions that are decorated, or called anywhere in the file.
-    used: BTreeSet<usize>,
+    /// What holds whenever the file's only app exists.
+    creation: Guard,
+    /// Whether the file has several apps at once, whose settings are not told apart.
+    is_ambiguous: bool,
 }
 
 impl Schedule {
     pub(super) fn of(program: &Program) -> Self {
-        let mut schedule =
-            Schedule { factories: BTreeSet::new(), called_at: BTreeMap::new(), used: BTreeSet::new() };
-        for statement in &program.statements {
-            if creates_app(statement) {
-                schedule.factories.extend(statement.function().map(|it| it.whole.from));
-            }
-            if let Role::Decorates(function) = &statement.role {
-                schedule.used.insert(function.whole.from);
-            }
-            if let Some(callee) = statement.target.definition.filter(|it| it.file == statement.span.file) {
-                schedule.used.insert(callee.from);
-                if statement.function().is_none() && !statement.is_conditional {
-                    schedule.called_at.insert(callee.from, statement.span.from);
-                }
+        let apps: Vec<_> = program.statements.iter().filter(|it| creates_app(it)).collect();
+        let factories = apps.iter().filter_map(|it| Some(it.function()?.whole.from)).collect();
+        let variable =
+            |it: &Statement| if let Role::AssignedTo(name) = &it.role { Some(name.clone()) } else { None };
+        let is_ambiguous = apps.len() > 1
+            && apps.iter().any(|it| it.guard.is_certain() || variable(it) != variable(apps[0]));
+        let creation = if let [only] = apps[..] { only.guard.clone() } else { Guard::default() };
+
+        let mut calls: BTreeMap<usize, Vec<&Statement>> = BTreeMap::new();
+        for call in program.statements.iter().filter(|it| it.function().is_none() && !it.is_conditional) {
+            let callee = call.target.definition.filter(|it| it.file == call.span.file);
+            callee.into_iter().for_each(|it| calls.entry(it.from).or_default().push(call));
+        }
+        let mut mentions: BTreeMap<&str, usize> = BTreeMap::new();
+        for node in walk(&program.module.body) {
+            if let Visit::Expr(Expr { kind: ExprKind::Name(name) | ExprKind::Member(_, name), .. }) = node {
+                *mentions.entry(name).or_default() += 1;
             }
         }
-        schedule
+        calls.retain(|_, calls| mentions.get(calls[0].method()) == Some(&calls.len()));
+        let called_at = calls.into_iter().map(|(start, calls)| (start, calls[calls.len() - 1].span.from));
+        Schedule { factories, called_at: called_at.collect(), creation, is_ambiguous }
     }
 
     /// The position at which a statement takes effect.
@@ -49,13 +57,15 @@ impl Schedule {
         call.copied().unwrap_or(statement.span.from)
     }
 
-    pub(super) fn deferred(&self, statement: &Statement) -> Option<Deferred> {
-        let function = statement.function()?;
-        let start = function.whole.from;
-        // A function with parameters, such as `init_celery(flask_app)`, is the application's way to configure Celery.
-        let is_used = self.used.contains(&start) || !function.parameters.is_empty() || !statement.may_not_run;
-        (!self.factories.contains(&start) && !self.called_at.contains_key(&start))
-            .then_some(Deferred { function: function.whole, is_used })
+    /// The function around a statement, if it may run at any time.
+    pub(super) fn deferred(&self, statement: &Statement) -> Option<Span> {
+        let whole = statement.function()?.whole;
+        (!self.factories.contains(&whole.from) && !self.called_at.contains_key(&whole.from)).then_some(whole)
+    }
+
+    /// When a statement applies to the file's app.
+    pub(super) fn guard(&self, statement: &Statement) -> Guard {
+        if self.is_ambiguous { statement.guard.doubted() } else { statement.guard.given(&self.creation) }
     }
 }
 

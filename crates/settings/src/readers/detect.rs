@@ -5,7 +5,7 @@ use super::{
     spring, terraform,
 };
 use crate::error::{ErrorKind, SyntaxError};
-use crate::relevance::{FileType, is_cdk, mentions_process};
+use crate::relevance::{FileType, is_cdk, limits_celery, mentions_process};
 use crate::source::{SourceFile, Sources};
 use crate::tree::Node;
 use crate::{hcl, properties};
@@ -28,8 +28,10 @@ pub(crate) fn detect(file: &SourceFile, sources: &Sources) -> Result<Vec<&'stati
         Some(FileType::Jvm) => spring::is_program(text).then_some(&spring::READER),
 
         Some(FileType::OtherCode) => None,
-        // The Sidekiq reader looks these up itself.
-        None if mentions_process(&file.name, text) => return Ok(Vec::new()),
+        // The Sidekiq and Celery readers look these up themselves.
+        None if mentions_process(&file.name, text) || limits_celery(&file.name, text) => {
+            return Ok(Vec::new());
+        }
         file_type => return by_structure(file, sources, file_type == Some(FileType::Document)),
     };
     reader.map(|it| vec![it]).ok_or_else(|| unrecognized(text))

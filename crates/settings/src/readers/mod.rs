@@ -10,6 +10,7 @@ mod rabbitmq_broker;
 mod rabbitmq_fixes;
 mod celery;
 mod celery_config;
+mod celery_delays;
 mod celery_fixes;
 mod celery_module;
 mod celery_project;

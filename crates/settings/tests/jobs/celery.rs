@@ -58,7 +58,7 @@ fn a_function_that_may_not_run_overrides_nothing() {
         ),
         (
             "def make():\n    app = Celery(broker='redis://')\n    app.conf.task_time_limit = 7200\n",
-            "run_outlives_lease",
+            "?task_acks_late",
         ),
     ] {
         expect(&[("app.py", &format!("{APP}{}", code.replace("SLOW", slow)))], expected);

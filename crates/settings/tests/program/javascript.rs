@@ -40,7 +40,7 @@ fn changes_to_an_options_object_are_followed_or_unknown() {
         ("const copy = { ...o }; copy.attempts = 5;", Some(3)),
         ("function tune(it) { it.attempts = 5; } tune(o);", Some(5)),
         ("delete o.attempts;", Some(1)),
-        ("QUEUE o.attempts = 5;", Some(3)),
+        ("QUEUE o.attempts = 5;", None),
         ("function tune(it) { if (a) return; it.attempts = 5; } tune(o);", None),
         ("o[key] = 5;", None),
         ("if (a) o.attempts = 5;", None),
