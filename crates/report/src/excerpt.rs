@@ -26,18 +26,21 @@ pub struct Excerpt {
 impl Excerpt {
     /// Lines and columns count from 1; columns are in characters.
     pub fn new(input: Input<'_>, line: Option<u32>, column: Option<u32>) -> Self {
+        let source = line.map(|_| decode(input.bytes).text).unwrap_or_default();
+        let text = line.and_then(|line| source_lines(&source).nth((line as usize).checked_sub(1)?));
+        Self::of_line(input.name, text.unwrap_or_default(), line, column)
+    }
+
+    /// Takes one of the [`source_lines`], so that many excerpts of a file need only one pass over it.
+    pub(crate) fn of_line(name: &str, text: &str, line: Option<u32>, column: Option<u32>) -> Self {
         let line = line.filter(|line| *line > 0);
         let column = line.and(column).filter(|column| *column > 0);
-        let source = line.map(|_| decode(input.bytes).text).unwrap_or_default();
-        let mut lines = source.split(if source.contains('\n') { '\n' } else { '\r' });
-        let text =
-            line.and_then(|line| lines.nth(line as usize - 1)).unwrap_or_default().trim_end_matches('\r');
         let offset = match column {
             Some(column) => byte_offset(text, column as usize - 1),
             None => text.len() - text.trim_start().len(),
         };
         let kept = window(text, offset, MAX_SCANNED);
-        let path = if input.name.is_empty() { "<stdin>".into() } else { printable(input.name).into_owned() };
+        let path = if name.is_empty() { "<stdin>".into() } else { printable(name).into_owned() };
         Excerpt { path, line, column, offset: offset - kept.start, text: text[kept].to_owned() }
     }
 
@@ -75,6 +78,11 @@ impl Excerpt {
         let length = if self.column.is_some() { byte_offset(after, 1) } else { after.trim_end().len() };
         ([&before, after, ellipsis(shown.end < text.len())].concat(), before.len()..before.len() + length)
     }
+}
+
+/// The lines of a decoded file. A lone CR ends a line only in a file without LF.
+pub(crate) fn source_lines(source: &str) -> impl Iterator<Item = &str> {
+    source.split(if source.contains('\n') { '\n' } else { '\r' }).map(|line| line.trim_end_matches('\r'))
 }
 
 fn byte_offset(text: &str, characters: usize) -> usize {

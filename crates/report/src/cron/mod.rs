@@ -31,7 +31,7 @@ pub fn write(
     options: &Options,
     output: &mut dyn Write,
 ) -> io::Result<()> {
-    let summary = Summary { analysis, options: *options };
+    let summary = Summary::new(analysis, *options);
     match format {
         Format::Text => text::write(&summary, output),
         Format::Json => data::write_json(analysis, options.language, output),

@@ -6,7 +6,7 @@ use crate::markdown::{code, table, text};
 use std::io::{self, Write};
 
 pub(super) fn write(summary: &Summary, output: &mut dyn Write) -> io::Result<()> {
-    let Summary { analysis, options } = summary;
+    let Summary { analysis, options, .. } = summary;
     let message = |key| summary.message(key, &[]);
     let value = |value: &str| if value.is_empty() { String::new() } else { code(&options.display(value)) };
     let location = |file, line| text(&summary.location(file, line));

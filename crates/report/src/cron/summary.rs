@@ -4,6 +4,7 @@ use super::{MESSAGES, diagnostic, error, fix, system_name};
 use crate::{Language, Options, printable};
 use crontab::{Analysis, Date, Diagnostic, Job, Pair, Reason, RunTime, Severity};
 use jiff::{Timestamp, civil::DateTime, tz::Offset};
+use std::collections::BTreeMap;
 use std::fmt::Display;
 
 /// What a job's description leaves out: skipped and cancelled runs, and a schedule that has ended.
@@ -85,9 +86,20 @@ impl Statement<'_> {
 pub(super) struct Summary<'a> {
     pub(super) analysis: &'a Analysis,
     pub(super) options: Options,
+    by_key: BTreeMap<u32, &'a Job>,
 }
 
 impl<'a> Summary<'a> {
+    pub(super) fn new(analysis: &'a Analysis, options: Options) -> Self {
+        Summary { analysis, options, by_key: analysis.jobs.iter().map(|job| (job.key, job)).collect() }
+    }
+
+    /// The jobs are in input order, so those of one file are adjacent.
+    pub(super) fn jobs_of(&self, file: usize) -> &'a [Job] {
+        let jobs = &self.analysis.jobs;
+        &jobs[jobs.partition_point(|job| job.file < file)..jobs.partition_point(|job| job.file <= file)]
+    }
+
     pub(super) fn message(&self, key: &str, arguments: &[(&str, &dyn Display)]) -> String {
         MESSAGES.format(self.options.language, key, arguments)
     }
@@ -95,7 +107,7 @@ impl<'a> Summary<'a> {
     /// A file's name, scheduler and number of jobs.
     pub(super) fn file(&self, index: usize) -> String {
         let file = &self.analysis.files[index];
-        let count = self.analysis.jobs.iter().filter(|job| job.file == index).count();
+        let count = self.jobs_of(index).len();
         let name =
             if file.name.is_empty() { self.message("pasted", &[]).into() } else { printable(&file.name) };
         let system = system_name(file.system, self.options.language);
@@ -140,7 +152,7 @@ impl<'a> Summary<'a> {
     fn about(&self, text: String, jobs: impl Iterator<Item = (u32, String)>) -> Statement<'a> {
         Statement {
             text,
-            jobs: jobs.filter_map(|(key, detail)| Some((self.analysis.job(key)?, detail))).collect(),
+            jobs: jobs.filter_map(|(key, detail)| Some((*self.by_key.get(&key)?, detail))).collect(),
         }
     }
 
@@ -220,7 +232,7 @@ impl<'a> Summary<'a> {
 
     fn out_of_order(&self, text: String, pairs: &[Pair]) -> Option<Statement<'a>> {
         let jobs = pairs.iter().filter_map(|pair| {
-            let first = self.analysis.job(pair.first)?;
+            let first = self.by_key.get(&pair.first)?;
             Some((
                 pair.second,
                 self.message("dependency.early", &[("other", &self.location(first.file, first.line))]),

@@ -2,8 +2,10 @@
 
 use super::summary::{Statement, Summary, severity};
 use super::{description, job_notes};
+use crate::excerpt::source_lines;
 use crate::{Color, Excerpt, Options, Table};
-use crontab::{Analysis, File, Input, Job, Severity};
+use crontab::{Analysis, File, Job, Severity};
+use scanner::decode;
 use std::io::{self, Write};
 
 pub(super) fn write(summary: &Summary, output: &mut dyn Write) -> io::Result<()> {
@@ -12,7 +14,7 @@ pub(super) fn write(summary: &Summary, output: &mut dyn Write) -> io::Result<()>
             writeln!(output)?;
         }
         writeln!(output, "{}", summary.options.paint(Color::Bold, &summary.file(index)))?;
-        for job in summary.analysis.jobs.iter().filter(|job| job.file == index) {
+        for job in summary.jobs_of(index) {
             write_job(summary, job, output)?;
         }
         write_diagnostics(summary, file, output)?;
@@ -25,7 +27,7 @@ pub(super) fn write(summary: &Summary, output: &mut dyn Write) -> io::Result<()>
 /// # Errors
 /// When `output` fails.
 pub fn write_changes(analysis: &Analysis, options: &Options, output: &mut dyn Write) -> io::Result<()> {
-    let summary = Summary { analysis, options: *options };
+    let summary = Summary::new(analysis, *options);
     for (index, file) in analysis.files.iter().enumerate() {
         writeln!(output, "{}", summary.file(index))?;
         write_diagnostics(&summary, file, output)?;
@@ -48,6 +50,8 @@ fn write_job(summary: &Summary, job: &Job, output: &mut dyn Write) -> io::Result
 fn write_diagnostics(summary: &Summary, file: &File, output: &mut dyn Write) -> io::Result<()> {
     let options = summary.options;
     let lines: Vec<_> = file.text.lines().collect();
+    let source = decode(file.text.as_bytes()).text;
+    let shown_lines: Vec<_> = source_lines(&source).collect();
     for diagnostic in &file.diagnostics {
         let color = match diagnostic.severity {
             Severity::Error => Color::Red,
@@ -60,8 +64,8 @@ fn write_diagnostics(summary: &Summary, file: &File, output: &mut dyn Write) -> 
         let line = lines.get(diagnostic.line.saturating_sub(1) as usize);
         let before = line.and_then(|line| line.get(..diagnostic.column.saturating_sub(1) as usize));
         let column = before.and_then(|text| u32::try_from(text.chars().count() + 1).ok());
-        let excerpt =
-            Excerpt::new(Input::new(&file.name, file.text.as_bytes()), Some(diagnostic.line), column);
+        let shown = (diagnostic.line as usize).checked_sub(1).and_then(|index| shown_lines.get(index));
+        let excerpt = Excerpt::of_line(&file.name, shown.unwrap_or(&""), Some(diagnostic.line), column);
         writeln!(output, "{}", excerpt.render(options, options.color))?;
     }
     Ok(())
