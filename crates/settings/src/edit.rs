@@ -149,9 +149,9 @@ pub(crate) fn line_end(text: &str, at: usize) -> usize {
 
 /// What stands before a member in its line, if that is white space alone.
 pub(crate) fn indent(text: &str, at: usize) -> Option<&str> {
-    let start = text[..at].rfind('\n').map_or(0, |it| it + 1);
-    let before = &text[start..at];
-    before.trim().is_empty().then_some(before)
+    // Searching for the start of the line would read all of a minified file.
+    let before = text[..at].trim_end_matches(|it: char| it != '\n' && it.is_whitespace());
+    (before.is_empty() || before.ends_with('\n')).then(|| &text[before.len()..at])
 }
 
 impl Edit {

@@ -63,6 +63,27 @@ impl<'a> Pattern<'a> {
     }
 }
 
+/// A text that starts every name that this [linear](Pattern::Linear) pattern matches. It may be empty.
+pub(crate) fn literal_prefix(source: &str) -> String {
+    let mut rest = source.strip_prefix('^').filter(|it| !it.contains('|')).unwrap_or_default().chars();
+    let mut prefix = String::new();
+    while let Some(next) = rest.next() {
+        let literal = match next {
+            '$' => break,
+            '\\' => rest.next().filter(char::is_ascii_punctuation),
+            '.' | '^' | '*' | '+' | '?' | '(' | '[' | '{' => None,
+            _ => Some(next),
+        };
+        let Some(literal) = literal else {
+            // What follows may make the last character optional.
+            prefix.pop();
+            break;
+        };
+        prefix.push(literal);
+    }
+    prefix
+}
+
 /// Estimates from above the paths through a valid pattern, up to the end of the current group.
 fn paths(pattern: &mut std::str::Chars, positions: usize) -> usize {
     let (mut alternatives, mut sequence, mut last) = (0_usize, 1_usize, 1_usize);
@@ -128,7 +149,7 @@ pub(crate) fn routes(binding: &str, key: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Pattern, builtin_engine, routes};
+    use super::{Pattern, builtin_engine, literal_prefix, routes};
 
     #[test]
     fn a_policy_fits_as_the_broker_would_say() {
@@ -147,6 +168,20 @@ mod tests {
             ("^(?!a)(x+)+y", "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxx", None),
         ] {
             assert_eq!(Pattern::new(pattern, builtin_engine).matches(name), wanted, "{pattern}");
+        }
+    }
+
+    #[test]
+    fn every_match_starts_with_the_literal_prefix() {
+        assert_eq!(literal_prefix(r"^orders\.eu-1$"), "orders.eu-1");
+        let parts = ["", "a", "b", r"\.", r"\w", ".", "*", "?", "{0}", "|", "(a)", "[ab]", "$", "^", "(?i)"];
+        let pairs = || parts.iter().flat_map(|a| parts.map(|b| format!("{a}{b}")));
+        for source in pairs().flat_map(|it| parts.map(|last| format!("^{it}{last}"))).chain(pairs()) {
+            let Pattern::Linear(regex) = Pattern::new(&source, |_, _| None) else { continue };
+            let prefix = literal_prefix(&source);
+            for name in ["", "a", "b", ".", "A", "aa", "ab", "aB", "ba", "a.", ".b", "aab", "a.b"] {
+                assert!(name.starts_with(&prefix) || !regex.is_match(name), "{source} {name}");
+            }
         }
     }
 

@@ -35,10 +35,15 @@ impl Fix {
 pub(crate) fn rewrite<'a>(bytes: &[u8], edits: impl IntoIterator<Item = &'a TextEdit>) -> Option<Vec<u8>> {
     let decoded = decode(bytes);
     let lines = lines(&decoded.text);
-    let locate = |line: u32, column: u32| {
-        let line = lines.get((line as usize).checked_sub(1)?)?;
-        let mut offsets = line.text.char_indices().map(|(at, _)| at).chain([line.text.len()]);
-        Some((line.start + offsets.nth((column as usize).checked_sub(1)?)?, line.end))
+    // The last line, column and offset in the line. Resuming there reads a minified file once, not once per edit.
+    let mut cursor = (0, 1, 0);
+    let mut locate = |number: u32, column: u32| {
+        let line = lines.get((number as usize).checked_sub(1)?)?;
+        let (_, from, start) = if cursor.0 == number && cursor.1 <= column { cursor } else { (number, 1, 0) };
+        let rest = &line.text[start..];
+        let mut offsets = rest.char_indices().map(|(at, _)| at).chain([rest.len()]);
+        cursor = (number, column, start + offsets.nth(column.checked_sub(from)? as usize)?);
+        Some((line.start + cursor.2, line.end))
     };
     let (mut result, mut copied) = (String::new(), 0);
     for TextEdit { location, replacement } in edits {

@@ -8,6 +8,7 @@ mod attributes;
 mod rabbitmq;
 mod rabbitmq_broker;
 mod rabbitmq_fixes;
+mod rabbitmq_index;
 mod celery;
 mod celery_config;
 mod celery_delays;

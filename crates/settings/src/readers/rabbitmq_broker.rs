@@ -1,7 +1,8 @@
 //! What RabbitMQ makes of its definitions: each queue's policy and effective settings, and where dead letters are routed.
 
+use super::rabbitmq_index::{Bindings, Policies};
 use crate::fact::{Answers, Fact};
-use crate::pattern::{Pattern, RegexEngine, routes};
+use crate::pattern::{RegexEngine, routes};
 use crate::tree::Node;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,11 +18,12 @@ pub(super) struct Broker<'a> {
     /// 4.1.4 is 401.
     pub(super) version: Option<i64>,
     pub(super) queues: Vec<Queue<'a>>,
-    pub(super) policies: Vec<(&'a Node, Pattern<'a>)>,
+    pub(super) policies: Policies<'a>,
+    vhosts: BTreeMap<&'a str, &'a Node>,
     /// Indexes into `queues`.
     by_name: BTreeMap<Key<'a>, usize>,
     exchanges: BTreeMap<Key<'a>, &'a Node>,
-    outgoing: BTreeMap<Key<'a>, Vec<&'a Node>>,
+    outgoing: BTreeMap<Key<'a>, Bindings<'a>>,
     incoming: BTreeMap<Key<'a>, Vec<&'a Node>>,
 }
 
@@ -106,7 +108,7 @@ pub(super) fn priority(policy: &Node) -> i64 {
     policy.get("priority").and_then(Node::thousandths).unwrap_or_default() / 1000
 }
 
-fn is_placeholder(text: &str) -> bool {
+pub(super) fn is_placeholder(text: &str) -> bool {
     text.contains("${") || text.contains("{{")
 }
 
@@ -169,17 +171,13 @@ impl<'a> Broker<'a> {
         regex: RegexEngine,
     ) -> Self {
         let key = |it| (vhost(it), field(it, "name"));
-        let compile = |it| {
-            Node::get(it, "pattern")
-                .and_then(Node::text)
-                .map_or(Pattern::Unsupported, |source| Pattern::new(source, regex))
-        };
         let mut broker = Broker {
             root,
             answers,
             version: version(root, answers),
             queues: Vec::new(),
-            policies: policies.iter().map(|it| (it, compile(it))).collect(),
+            policies: Policies::new(policies, regex),
+            vhosts: list(root, "vhosts").iter().rev().map(|it| (field(it, "name"), it)).collect(),
             by_name: queues.iter().map(key).zip(0..).collect(),
             exchanges: list(root, "exchanges").iter().map(|it| (key(it), it)).collect(),
             outgoing: BTreeMap::new(),
@@ -206,7 +204,7 @@ impl<'a> Broker<'a> {
 
     fn queue_type(&self, queue: &Node) -> QueueType {
         let of_vhost = || {
-            let own = list(self.root, "vhosts").iter().find(|it| field(it, "name") == vhost(queue))?;
+            let own = self.vhosts.get(vhost(queue))?;
             own.get("default_queue_type").or_else(|| own.at(&["metadata", "default_queue_type"]))?.text()
         };
         let declared =
@@ -228,9 +226,8 @@ impl<'a> Broker<'a> {
         kind: QueueType,
     ) -> (Option<&'a Node>, Vec<String>) {
         let (mut matching, mut unknown) = (Vec::new(), Vec::new());
-        for (policy, pattern) in &self.policies {
-            let applies = kind.is_target_of(policy) && kind.unsupported(policy).is_none();
-            if !applies || vhost(policy) != host {
+        for (policy, pattern) in self.policies.candidates(host, name) {
+            if !kind.is_target_of(policy) || kind.unsupported(policy).is_some() {
                 continue;
             }
             let id = || format!("policy:{}/{name}", field(policy, "name"));
@@ -247,13 +244,12 @@ impl<'a> Broker<'a> {
 
     /// The setting that keeps a matching policy from giving the queue its dead-letter exchange.
     pub(super) fn disqualifying_setting(&self, queue: &Queue) -> Option<&'a Node> {
-        self.policies.iter().find_map(|(policy, pattern)| {
+        self.policies.candidates(queue.vhost, queue.name).find_map(|(policy, pattern)| {
             policy.at(&["definition", "dead-letter-exchange"])?;
-            queue.kind.unsupported(policy).filter(|_| {
-                vhost(policy) == queue.vhost
-                    && queue.kind.is_target_of(policy)
-                    && pattern.matches(queue.name) == Some(true)
-            })
+            queue
+                .kind
+                .unsupported(policy)
+                .filter(|_| queue.kind.is_target_of(policy) && pattern.matches(queue.name) == Some(true))
         })
     }
 
@@ -261,12 +257,14 @@ impl<'a> Broker<'a> {
     pub(super) fn bound_to_policy_dlx(&self) -> impl Iterator<Item = usize> {
         let named = self
             .policies
-            .iter()
-            .filter_map(|(it, _)| Some((vhost(it), it.at(&["definition", "dead-letter-exchange"])?.text()?)));
+            .nodes()
+            .filter_map(|it| Some((vhost(it), it.at(&["definition", "dead-letter-exchange"])?.text()?)));
         let used: BTreeSet<_> =
             self.queues.iter().filter_map(|it| Some((it.vhost, it.text("dead-letter-exchange")?))).collect();
-        let bindings =
-            named.filter(move |it| !used.contains(it)).filter_map(|it| self.outgoing.get(&it)).flatten();
+        let bindings = named
+            .filter(move |it| !used.contains(it))
+            .filter_map(|it| self.outgoing.get(&it))
+            .flat_map(|it| &it.all);
         bindings.filter_map(|it| self.find(vhost(it), field(it, "destination")))
     }
 
@@ -318,9 +316,9 @@ impl<'a> Broker<'a> {
 
     fn alternate_exchange(&self, host: &'a str, name: &'a str) -> Option<&'a str> {
         let by_policy = || {
-            let matching = self.policies.iter().filter(|(it, pattern)| {
+            let matching = self.policies.candidates(host, name).filter(|(it, pattern)| {
                 let applies = matches!(field(it, "apply-to"), "" | "all" | "exchanges");
-                applies && vhost(it) == host && pattern.matches(name) == Some(true)
+                applies && pattern.matches(name) == Some(true)
             });
             matching
                 .map(|(it, _)| *it)
@@ -353,7 +351,7 @@ impl<'a> Broker<'a> {
             let Some(kind) = self.exchange_type(queue.vhost, source) else { continue };
             let mut next = Vec::new();
             let mut is_routed = false;
-            for binding in bindings.into_iter().flatten() {
+            for binding in bindings.into_iter().flat_map(|it| it.candidates(kind, keys.as_deref())) {
                 let matches = matches_binding(kind, field(binding, "routing_key"), keys.as_deref());
                 if matches == Some(false) {
                     continue;

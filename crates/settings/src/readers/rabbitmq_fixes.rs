@@ -160,7 +160,7 @@ impl Fixes<'_> {
         settings: &[Setting],
     ) -> Option<String> {
         let mut name = format!("{queue}-dead-lettering");
-        while self.broker.policies.iter().any(|(it, _)| field(it, "name") == name) {
+        while self.broker.policies.has_name(&name) {
             name.push_str("-2");
         }
         let members: Option<Vec<_>> =
