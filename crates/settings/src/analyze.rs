@@ -42,6 +42,10 @@ pub struct Options {
     pub discovered: BTreeSet<String>,
     /// Whether applying all fixes includes the unsafe ones.
     pub unsafe_fixes: bool,
+    /// Whether the changes in [`Fixed::applied`](crate::Fixed::applied) have an empty `before` and `after`. Each can be as long
+    /// as its file, so omitting them keeps the time and memory of many fixes linear.
+    #[serde(skip)]
+    pub omit_applied_previews: bool,
 }
 
 impl Options {
@@ -89,6 +93,8 @@ pub(crate) struct Engine<'a> {
     searches: Searches,
     /// A handler is in another unit than the template that deploys it.
     handlers: HandlerIndex,
+    /// Whether checks build fixes without their `before` and `after` lines.
+    pub(crate) omits_previews: bool,
 }
 
 impl<'a> Engine<'a> {
@@ -114,6 +120,7 @@ impl<'a> Engine<'a> {
             regex,
             searches: Searches::default(),
             handlers: HandlerIndex::default(),
+            omits_previews: false,
         })
     }
 
@@ -131,6 +138,7 @@ impl<'a> Engine<'a> {
     /// Checks one unit. The result may have no queues.
     pub(crate) fn check(&mut self, unit: &[Input]) -> Analysis {
         let (mut sources, mut analysis) = (Sources::default(), Analysis::empty());
+        sources.omits_previews = self.omits_previews;
         analysis.errors.extend(unit.iter().filter_map(|it| sources.add(it).err()));
         let context = Context {
             sources: &sources,

@@ -3,7 +3,9 @@
 use crate::analyze::Engine;
 use crate::pattern::{RegexEngine, builtin_engine};
 use crate::trial::{Candidate, Contents, Failure, Key, Trial, key, overlay};
-use crate::{Analysis, Applicability, Diagnostic, Error, Fix, FixedFile, Input, Options, Severity, risk};
+use crate::{
+    Analysis, Applicability, Diagnostic, Error, Fix, FixedFile, Input, Options, QueueReport, Severity, risk,
+};
 use std::collections::BTreeMap;
 
 /// A fix can bring back another's finding. The limit ends the loop if two fixes undo each other.
@@ -48,6 +50,7 @@ pub fn apply_fixes_with_regex(
     let mut engine = Engine::new(options, regex)?;
     let (mut files, mut applied, mut parts) = (Contents::new(), Vec::new(), Vec::new());
     for unit in engine.units(inputs) {
+        engine.omits_previews = options.omit_applied_previews;
         let (contents, analysis) = fix_unit(&mut engine, &unit, options.unsafe_fixes, &mut applied);
         files.extend(contents);
         parts.push(analysis);
@@ -109,6 +112,13 @@ fn fix_unit(
         let accepted = (0..MAX_TRIALS)
             .find_map(|_| Trial::run(engine, &current, &analysis, &mut pending, allows_unsafe).accepted);
         let Some(accepted) = accepted else {
+            // The fixes that remain are shown, so they need their previews.
+            let has_fix = |it: &QueueReport| {
+                !it.adjustments.is_empty() || it.diagnostics.iter().any(|it| it.fix.is_some())
+            };
+            if std::mem::take(&mut engine.omits_previews) && analysis.queues.iter().any(has_fix) {
+                analysis = engine.check(&current);
+            }
             verify(engine, &current, &mut analysis);
             return (contents, analysis);
         };

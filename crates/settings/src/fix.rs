@@ -91,7 +91,7 @@ impl Fix {
         for edits in patch.edits.chunk_by(|a, b| a.at.file == b.at.file) {
             let file = sources.get(edits[0].at.file)?;
             is_editable &= file.is_editable;
-            changes.push(FileChange::new(file, edits)?);
+            changes.push(FileChange::new(file, edits, sources.omits_previews)?);
         }
         let applicability =
             if applicability == Applicability::Safe { patch.applicability } else { applicability };
@@ -126,24 +126,28 @@ fn overwrites_expression(edit: &Edit, sources: &Sources) -> bool {
 }
 
 impl FileChange {
-    fn new(file: &SourceFile, edits: &[Edit]) -> Option<Self> {
+    fn new(file: &SourceFile, edits: &[Edit], omits_preview: bool) -> Option<Self> {
         let text = file.text();
         let start = file.line_at(edits.first()?.at.from).1.start;
         let end = file.line_at(edits.last()?.at.to).1.end;
+        let restore = |text: &str| text.replace('\n', file.line_end);
+        let edit = |it: &Edit| TextEdit { location: file.locate(it.at), replacement: restore(&it.text) };
+        let change = FileChange {
+            file: file.name.clone(),
+            edits: edits.iter().map(edit).collect(),
+            line: file.position(start)[0],
+            before: String::new(),
+            after: String::new(),
+        };
+        if omits_preview {
+            return edits.iter().all(|it| text.get(it.at.from..it.at.to).is_some()).then_some(change);
+        }
         let (mut after, mut copied) = (String::new(), start);
         for edit in edits {
             after.extend([text.get(copied..edit.at.from)?, &edit.text]);
             copied = edit.at.to;
         }
         after.push_str(text.get(copied..end)?);
-        let restore = |text: &str| text.replace('\n', file.line_end);
-        let edit = |it: &Edit| TextEdit { location: file.locate(it.at), replacement: restore(&it.text) };
-        Some(FileChange {
-            file: file.name.clone(),
-            edits: edits.iter().map(edit).collect(),
-            line: file.position(start)[0],
-            before: restore(text.get(start..end)?),
-            after: restore(&after),
-        })
+        Some(FileChange { before: restore(text.get(start..end)?), after: restore(&after), ..change })
     }
 }

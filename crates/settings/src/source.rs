@@ -188,6 +188,8 @@ pub(crate) struct Sources {
     by_module: OnceCell<BTreeMap<String, Vec<FileId>>>,
     /// Detection and reading share one parse. Keeping only the latest bounds the memory.
     parsed: Cell<Option<Rc<Documents>>>,
+    /// Whether fixes are built without their `before` and `after` lines.
+    pub(crate) omits_previews: bool,
     pub(crate) programs: crate::program::Programs,
     /// The queues that Sidekiq serves, which are read when a job needs them.
     pub(crate) sidekiq: OnceCell<crate::readers::SidekiqProcesses>,

@@ -142,3 +142,20 @@ fn rabbitmq_queues_are_routed_to_an_existing_dlq_or_a_new_one() {
     let remaining = check(file.0, &text, &only("no_letters"));
     assert!(remaining.diagnostics().all(|(_, it)| it.severity == Severity::Note), "{text}");
 }
+
+#[test]
+fn omitting_previews_changes_only_the_applied_fixes() {
+    let queues = ["ก", "b", "c"].map(|it| format!(r#"{{"name": "{it}", "vhost": "/", "durable": false}}"#));
+    let text = format!(r#"{{"rabbit_version": "4.0.0", "queues": [{}]}}"#, queues.join(", "));
+    let files = [("definitions.json", text.as_str()), case!("fix-adds-dlq/main.tf")];
+    for mut options in [Options::default(), with_unsafe_fixes(Options::default())] {
+        let mut expected = apply_fixes(&inputs(&files), &options).unwrap();
+        assert!(!options.unsafe_fixes || expected.applied.len() > 3);
+        for change in expected.applied.iter_mut().flat_map(|it| &mut it.changes) {
+            change.before.clear();
+            change.after.clear();
+        }
+        options.omit_applied_previews = true;
+        assert_eq!(apply_fixes(&inputs(&files), &options).unwrap(), expected);
+    }
+}

@@ -39,6 +39,7 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     let mut options = options::parse(arguments, &file)?;
     let project = Project::read(arguments, &file, context)?;
     options.discovered.clone_from(&project.discovered);
+    options.omit_applied_previews = true;
     if let Some(path) = arguments.get("baseline").filter(|_| !arguments.has("write-baseline")) {
         options.baseline = Some(baseline::read(path, &project, context)?);
     }
