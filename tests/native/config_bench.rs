@@ -1,4 +1,4 @@
-//! Benchmarks the queue config checker on generated trees. Results and memory are asserted; times are only printed.
+//! Benchmarks how the queue config checker and the cron analyzer scale. Results and memory are asserted; times are only printed.
 //!
 //! It is a program of its own, because peak memory is measured per process.
 #![allow(
@@ -7,7 +7,8 @@
     reason = "a benchmark needs a clock and files"
 )]
 
-use settings::{Analysis, Input, Options, analyze, is_candidate, is_relevant, referenced_files};
+use serde_json::json;
+use settings::{Analysis, Input, Options, analyze, apply_fixes, is_candidate, is_relevant, referenced_files};
 use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -131,6 +132,9 @@ fn main() -> io::Result<()> {
         large.as_millis(),
         large.div_duration_f64(small)
     );
+    let (queues, jobs) = if is_smoke { (2, 2) } else { (100, 200) };
+    print_growth("config unsafe RabbitMQ fixes", runs, queues, fix_rabbitmq)?;
+    print_growth("cron text report", runs, jobs, report_crontab)?;
     paths.retain(|path| path.extension().is_some_and(|it| it == "yaml"));
     paths.truncate(templates);
     let ours = best_time(runs, templates, || check(&paths))?;
@@ -207,6 +211,56 @@ fn check_imports(constants: usize, queues: usize) -> io::Result<Analysis> {
     let mut options = Options::default();
     options.discovered.extend(inputs.iter().map(|it| it.name.to_owned()));
     analyze(&inputs, &options).map_err(io::Error::other)
+}
+
+/// Adds a policy and a DLQ for each queue in a minified export, as `dlq-lab config --fix --unsafe-fixes` does.
+fn fix_rabbitmq(queues: usize) -> io::Result<()> {
+    let arguments = json!({"x-queue-type": "quorum", "x-message-ttl": 60_000});
+    let queue = |it| json!({"name": format!("orders.{it}"), "durable": true, "arguments": arguments});
+    let export = json!({
+        "rabbitmq_version": "4.1.0",
+        "policies": [{"name": "all", "pattern": ".*", "definition": {"max-length": 1000}}],
+        "queues": (0..queues).map(queue).collect::<Vec<_>>(),
+        "exchanges": [],
+        "bindings": [],
+    });
+    let mut options = Options::default();
+    (options.unsafe_fixes, options.omit_applied_previews) = (true, true);
+    let fixed = apply_fixes(&[Input::new("rabbitmq.json", export.to_string().as_bytes())], &options);
+    assert_eq!(fixed.map_err(io::Error::other)?.applied.len(), queues);
+    Ok(())
+}
+
+/// Writes the text report of a crontab whose jobs all start together, each with a diagnostic.
+fn report_crontab(jobs: usize) -> io::Result<()> {
+    let lines: Vec<_> =
+        (0..jobs).map(|it| format!("0 2 * * * /usr/bin/สำรองข้อมูล {it} $(date +%F)\n")).collect();
+    let text = lines.concat();
+    let mut options = crontab::Options::default();
+    options.week = Some("2026-06-03".into());
+    let analysis = crontab::analyze(&[Input::new("crontab", text.as_bytes())], &options, &|_, _, _| None)
+        .map_err(io::Error::other)?;
+    assert_eq!(analysis.jobs.len(), jobs);
+    assert!(analysis.files[0].diagnostics.len() >= jobs);
+    report::cron::write(&analysis, report::Format::Text, &report::Options::default(), &mut Vec::new())
+}
+
+/// Prints how much longer `work` takes for 10 times the size.
+fn print_growth(title: &str, runs: u32, size: usize, work: fn(usize) -> io::Result<()>) -> io::Result<()> {
+    let [small, large] = [size, 10 * size].map(|size| {
+        (0..runs).try_fold(Duration::MAX, |best, _| {
+            let start = Instant::now();
+            work(size).map(|()| best.min(start.elapsed()))
+        })
+    });
+    let (small, large) = (small?, large?);
+    println!(
+        "{title}: {} in {} ms; 10 times the input takes {:.1} times as long (budget: 15)",
+        10 * size,
+        large.as_millis(),
+        large.div_duration_f64(small)
+    );
+    Ok(())
 }
 
 fn best_time(runs: u32, queues: usize, work: impl Fn() -> io::Result<Analysis>) -> io::Result<Duration> {
