@@ -5,7 +5,7 @@ use crate::tool::{self, Files};
 use bindings::{from_js, to_js};
 use js_sys::{Array, Error, Uint8Array};
 use report::Language;
-use report::config::{DiagnosticText, Totals, describe_error, localize, question_message};
+use report::config::{DiagnosticText, Totals, caveat_messages, describe_error, localize, question_message};
 use serde::Serialize;
 use settings::{Analysis, Fix, FixedFile, Input, Options, Refusal, Report, Rule, Severity};
 use std::collections::BTreeSet;
@@ -32,6 +32,10 @@ struct ConfigMessages {
     rules: Vec<ConfigRule>,
     diagnostics: Vec<Vec<DiagnosticText>>,
     questions: Vec<Vec<String>>,
+    /// What the whole result assumed or did not check.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<String>>", optional))]
+    caveats: Vec<String>,
 }
 
 /// A rule with its default severity.
@@ -204,6 +208,11 @@ impl ConfigAnalyzer {
             rules: rules.collect(),
             diagnostics: queues().map(|it| it.diagnostics.iter().map(diagnostic).collect()).collect(),
             questions: queues().map(|it| it.questions.iter().map(question).collect()).collect(),
+            caveats: caveat_messages(
+                self.outcome.iter().flat_map(Analysis::all_caveats),
+                language,
+                str::to_owned,
+            ),
         }
     }
 }

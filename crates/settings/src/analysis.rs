@@ -1,5 +1,6 @@
 //! The result of [`analyze`](crate::analyze()). Durations are in milliseconds.
 
+use crate::snapshot::Snapshot;
 use crate::{Caveat, Error, Fix, Location, Margins, Rule, SettingId, Severity, Step, Text};
 use serde::Serialize;
 
@@ -23,6 +24,13 @@ pub struct Analysis {
     pub baselined: usize,
     /// How many rules were selected.
     pub rule_count: usize,
+    /// The files that were seen but left out, such as tests. Each queue has its own caveats too.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<Caveat>>", optional))]
+    pub caveats: Vec<Caveat>,
+    /// The settings of a unit's queues, while its fixes are tried.
+    #[serde(skip)]
+    pub(crate) snapshots: Vec<Snapshot>,
 }
 
 impl Analysis {
@@ -35,12 +43,19 @@ impl Analysis {
             ignored: 0,
             baselined: 0,
             rule_count: 0,
+            caveats: Vec::new(),
+            snapshots: Vec::new(),
         }
     }
 
     /// Every diagnostic, with its queue.
     pub fn diagnostics(&self) -> impl Iterator<Item = (&QueueReport, &Diagnostic)> {
         self.queues.iter().flat_map(|queue| queue.diagnostics.iter().map(move |it| (queue, it)))
+    }
+
+    /// The caveats of every queue, and those of the run.
+    pub fn all_caveats(&self) -> impl Iterator<Item = &Caveat> {
+        self.queues.iter().flat_map(|it| &it.caveats).chain(&self.caveats)
     }
 
     /// Whether every input that may define a queue was checked.
@@ -90,9 +105,9 @@ pub struct QueueReport {
 #[non_exhaustive]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum QueueStatus {
-    /// At least one rule is violated.
+    /// It has an error or a warning.
     Findings,
-    /// No rule is violated under the assumptions.
+    /// It has at most notes, under the assumptions.
     Clean,
     /// The result depends on config that is not in the inputs.
     Undecidable {
@@ -108,7 +123,7 @@ impl QueueReport {
         self.status = match self.diagnostics.iter().map(|it| it.severity).max() {
             // A note must not hide that the queue could not be decided.
             None | Some(Severity::Note) if !missing.is_empty() => QueueStatus::Undecidable { missing },
-            None => QueueStatus::Clean,
+            None | Some(Severity::Note) => QueueStatus::Clean,
             Some(_) => QueueStatus::Findings,
         };
     }

@@ -7,11 +7,12 @@ use crate::error::SyntaxError;
 use crate::order::Searches;
 use crate::pattern::{RegexEngine, builtin_engine};
 use crate::program;
-use crate::readers::{Context, Reader, Scope, detect, missing_includes};
-use crate::relevance::{mentions_job_options, names_queue_system};
+use crate::readers::{Context, Reader, Scope, detect, missing_includes, unused_variable_files};
+use crate::relevance::{is_test, mentions_job_options, names_queue_system};
+use crate::snapshot::Snapshot;
 use crate::source::{SourceFile, Sources};
 use crate::{
-    Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, Rule, Severity, answers, filter,
+    Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, Rule, Severity, answers, caveat, filter,
     is_candidate, units, unknowns,
 };
 use serde::Deserialize;
@@ -163,9 +164,18 @@ impl<'a> Engine<'a> {
             }
         }
         for (reader, files) in deferred.into_values() {
+            let mut tests: BTreeSet<_> = files.iter().map(|it| &it.name).filter(|it| is_test(it)).collect();
             for project in reader.group(files, &sources) {
+                for file in &project {
+                    tests.remove(&file.name);
+                }
                 check_project(reader, &project, context, &mut self.searches, &mut analysis);
             }
+            analysis.caveats.extend(tests.into_iter().map(|it| caveat::TEST_FILE.about(it)));
+        }
+        if analysis.queues.iter().any(|it| it.system == "terraform") {
+            let files = unused_variable_files(&sources);
+            analysis.caveats.extend(files.map(|it| caveat::VARIABLE_FILE.about(&it.name)));
         }
         report_syntax_errors(&mut analysis, unit, &sources, self.options);
         filter::duplicates(&mut analysis);
@@ -186,9 +196,11 @@ impl<'a> Engine<'a> {
             all.queues.extend(part.queues);
             all.errors.extend(part.errors);
             all.warnings.extend(part.warnings);
+            all.caveats.extend(part.caveats);
             all.ignored += part.ignored;
             all.baselined += part.baselined;
         }
+        all.caveats = caveat::normalize(all.caveats);
         // Source code found in a directory is listed as not checked, even if it may hold the only queue.
         let is_unread_code = |it: &Error| {
             matches!(it.kind, ErrorKind::InvalidCode | ErrorKind::CodeTooDeep)
@@ -251,6 +263,7 @@ fn check_project(
             analysis.errors.extend(files.iter().map(|file| error.in_file(file)));
         }
         Ok(models) => {
+            analysis.snapshots.extend(models.iter().map(|it| Snapshot::of(it, first_file, context.sources)));
             let mut checker = Checker { system: reader.system, context, first_file, searches };
             let mut queues: Vec<_> = models.into_iter().map(|it| checker.report(it)).collect();
             // The instances of one `for_each` block are often identical.

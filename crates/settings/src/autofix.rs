@@ -79,13 +79,15 @@ fn verify(engine: &mut Engine, unit: &[Input], analysis: &mut Analysis) {
             failures.extend(candidate.keys().map(|key| (key, failure)));
         }
     }
+    // What is left competes with other fixes for the same lines, and was not tried.
+    failures.extend(pending.iter().flat_map(Candidate::keys).map(|key| (key, Failure::Shared)));
+    analysis.snapshots = Vec::new();
     for queue in &mut analysis.queues {
         for diagnostic in queue.diagnostics.iter_mut().filter(|it| is_safe(it)) {
             let failure = failures.get(&key(&queue.location, diagnostic));
             match (failure, &mut diagnostic.fix) {
-                (Some(Failure::AddsFinding), Some(fix)) => {
-                    (fix.applicability, fix.risk) = (Applicability::NeedsDecision, Some(risk::ADDS_FINDING));
-                }
+                (Some(Failure::AddsFinding), Some(fix)) => fix.mark_unsafe(risk::ADDS_FINDING),
+                (Some(Failure::Shared), Some(fix)) => fix.mark_unsafe(risk::SHARED_VALUE),
                 (Some(Failure::Ineffective), Some(fix)) => fix.applicability = Applicability::Manual,
                 _ => {}
             }

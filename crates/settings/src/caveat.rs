@@ -51,3 +51,30 @@ pub(crate) const SPRING_PROFILE: Caveat = Caveat::new(
     "Assumed: the active Spring profile is {subjects}.",
     "สมมติว่า Spring profile ที่ใช้งานคือ {subjects}",
 );
+
+pub(crate) const PARAMETER_DEFAULT: Caveat = Caveat::new(
+    "parameter_default",
+    "Assumed: the default value of {subjects}.",
+    "สมมติว่าใช้ค่า default ของ {subjects}",
+);
+
+pub(crate) const TFVARS_VALUE: Caveat = Caveat::new(
+    "tfvars_value",
+    "Assumed: the value of {subjects} in terraform.tfvars or *.auto.tfvars.",
+    "สมมติว่าใช้ค่าของ {subjects} จาก terraform.tfvars หรือ *.auto.tfvars",
+);
+
+pub(crate) const STAGE: Caveat =
+    Caveat::new("stage", "Assumed: the stage is {subjects}.", "สมมติว่า stage คือ {subjects}");
+
+pub(crate) const VARIABLE_FILE: Caveat = Caveat::new(
+    "variable_file",
+    "Not checked: the values in {subjects}. To check them, pass a plan that was made with -var-file.",
+    "ไม่ได้ตรวจค่าใน {subjects} หากต้องการตรวจ ให้ใช้ plan ที่สร้างด้วย -var-file",
+);
+
+pub(crate) const TEST_FILE: Caveat = Caveat::new(
+    "test_file",
+    "Files skipped as tests ({count}): {subjects}.",
+    "ข้ามไฟล์ test {count} ไฟล์: {subjects}",
+);

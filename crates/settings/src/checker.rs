@@ -95,7 +95,14 @@ impl Checker<'_> {
             merged: Vec::new(),
             fix: violation.fix.and_then(|(patch, applicability)| {
                 let risk = crate::risk::of(&patch, model, self.system);
-                Fix::new(rule.id, &patch, applicability, risk, self.context.sources)
+                let mut fix = Fix::new(rule.id, &patch, applicability, risk, self.context.sources)?;
+                if fix.applicability == Applicability::Safe
+                    && let Some(risk) =
+                        crate::risk::of_reach(&patch, model, self.system, self.context.sources)
+                {
+                    fix.mark_unsafe(risk);
+                }
+                Some(fix)
             }),
             adjustable: model.adjustable.iter().find(|it| Some(it.setting) == violation.adjustable).cloned(),
         }

@@ -78,6 +78,10 @@ impl Fix {
         !matches!(self.applicability, Applicability::Safe | Applicability::Manual)
     }
 
+    pub(crate) fn mark_unsafe(&mut self, risk: Risk) {
+        (self.applicability, self.risk) = (Applicability::NeedsDecision, Some(risk));
+    }
+
     /// Returns `None` if an edit has no position in an input.
     pub(crate) fn new(
         rule: &'static str,

@@ -16,7 +16,8 @@
 //! - **Two layers of search.** `order.rs` explores the orders of events without durations. `replay.rs` finds thresholds by
 //!   bisection. Closed formulas are only their tests.
 //! - **Unknown is not the default.** A value that is defined elsewhere raises a question, unless all sampled values agree.
-//! - **Fixes are verified.** A fix is safe only if `risk.rs` finds no reason against it, and checking its result shows no new finding.
+//! - **Fixes are verified.** A fix is safe only if `risk.rs` finds no reason against it, and checking its result shows no new finding
+//!   and no change to another queue.
 //! - **Clean is relative** to the assumptions in [`Options`].
 
 #![forbid(unsafe_code)]
@@ -54,6 +55,7 @@ mod checker;
 mod fix;
 mod rewrite;
 mod risk;
+mod snapshot;
 mod trial;
 mod autofix;
 mod bounds;

@@ -225,7 +225,20 @@ pub(crate) fn is_cdk(text: &str) -> bool {
 
 /// Whether a path is that of a test, by the conventions of the supported languages.
 pub(crate) fn is_test(path: &str) -> bool {
-    let mut parts = path.rsplit(['/', '\\']);
-    let is_marker = |it: &str| matches!(it, "test" | "tests" | "spec" | "conftest" | "__tests__");
-    parts.next().is_some_and(|name| name.split(['.', '_']).any(is_marker)) || parts.any(is_marker)
+    let name = base_name(path);
+    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
+    let ends_with = |suffixes: &[&str]| suffixes.iter().any(|it| stem.ends_with(it));
+    let is_in = |names: &[&str]| path.rsplit(['/', '\\']).skip(1).any(|it| names.contains(&it));
+    is_in(&["test", "tests", "spec", "__tests__"])
+        || match FileType::of(name) {
+            Some(FileType::Python) => {
+                matches!(stem, "test" | "tests" | "conftest")
+                    || stem.starts_with("test_")
+                    || ends_with(&["_test"])
+            }
+            Some(FileType::JavaScript) => stem == "test" || ends_with(&[".test", ".spec", ".e2e-spec"]),
+            // Rails loads everything in `app`.
+            Some(FileType::Ruby) => ends_with(&["_test", "_spec"]) && !is_in(&["app"]),
+            _ => false,
+        }
 }

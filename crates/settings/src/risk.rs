@@ -1,11 +1,14 @@
 //! Why a fix is unsafe. A safe fix corrects a value that the provider rejects, or raises a default.
 
 use crate::aws::RETENTION;
-use crate::edit::{Patch, Remedy};
+use crate::caveat::{ENV_FALLBACK, SPRING_PROFILE};
+use crate::edit::{Edit, Patch, Remedy};
 use crate::fact::Fact;
 use crate::model::QueueModel;
+use crate::program::{self, Language};
 use crate::readers::is_aws;
 use crate::rules::deploy_refused::Constraint;
+use crate::source::Sources;
 use crate::{Applicability, SettingId};
 
 /// The ID of a reason, as in [`Fix::risk`](crate::Fix::risk).
@@ -17,7 +20,9 @@ pub(crate) const DELAYS_RETRIES: Risk = "delays_retries";
 pub(crate) const EXISTING_DLQ: Risk = "existing_dlq";
 pub(crate) const OVERRIDES_CHOICE: Risk = "overrides_choice";
 pub(crate) const SHARED_VALUE: Risk = "shared_value";
+const CONDITIONAL_CODE: Risk = "conditional_code";
 const HANDLER_CHANGE: Risk = "handler_change";
+const ONE_STAGE: Risk = "one_stage";
 const PERMISSION: Risk = "permission";
 const TRADE_OFF: Risk = "trade_off";
 
@@ -40,6 +45,35 @@ pub(crate) fn of(patch: &Patch, model: &QueueModel, system: &str) -> Option<Risk
         }
         _ => Some(TRADE_OFF),
     })
+}
+
+/// The risk that an otherwise safe patch does not take effect on every run, or is not right for every deployment.
+pub(crate) fn of_reach(patch: &Patch, model: &QueueModel, system: &str, sources: &Sources) -> Option<Risk> {
+    if patch.edits.iter().any(|it| may_not_run(it, system, sources)) {
+        return Some(CONDITIONAL_CODE);
+    }
+    let varies = if is_aws(system) {
+        // The longest retention period suits any consumer.
+        model.aws.queue_varies || (model.aws.consumer_varies && patch.remedy != Remedy::ExtendDlqRetention)
+    } else {
+        model.caveats.iter().any(|it| [ENV_FALLBACK.id, SPRING_PROFILE.id].contains(&it.id))
+    };
+    varies.then_some(ONE_STAGE)
+}
+
+/// Whether an edit is in source code, other than in or after an unconditional statement at the top level of its module.
+fn may_not_run(edit: &Edit, system: &str, sources: &Sources) -> bool {
+    let language = match system {
+        "celery" => Language::Python,
+        "bullmq" => Language::JavaScript,
+        "sidekiq" => Language::Ruby,
+        _ => return false,
+    };
+    let Some(file) = sources.get(edit.at.file) else { return true };
+    let program = program::read(file, language, sources);
+    let earlier =
+        &program.statements[..program.statements.partition_point(|it| it.span.from <= edit.at.from)];
+    earlier.last().is_none_or(|it| it.is_conditional || it.scope.is_some())
 }
 
 /// Combines what a rule says about its fix with the risk of the patch. Work that remains to be done is named first.

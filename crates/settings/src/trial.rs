@@ -2,6 +2,7 @@
 
 use crate::analyze::Engine;
 use crate::rewrite::rewrite;
+use crate::snapshot::{self, Change};
 use crate::{Analysis, Diagnostic, Fix, Harm, Input, Location, Origin, QueueReport, Severity, TextEdit};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -82,6 +83,8 @@ pub(crate) enum Failure {
     /// The finding remains, or a file no longer parses.
     Ineffective,
     AddsFinding,
+    /// It changes the settings of more than one queue.
+    Shared,
 }
 
 /// Fixes that work together, with their result.
@@ -98,8 +101,8 @@ pub(crate) struct Trial<'a> {
 }
 
 impl<'a> Trial<'a> {
-    /// Takes the candidates that can be applied together out of `pending`. If `is_lenient`, they may add findings other than
-    /// deployment errors.
+    /// Takes the candidates that can be applied together out of `pending`. If `is_lenient`, they may change several queues,
+    /// and add findings other than deployment errors.
     pub(crate) fn run(
         engine: &mut Engine,
         inputs: &[Input],
@@ -214,18 +217,41 @@ fn failures(
         (!is_lenient || it.rule.harm == Harm::Refused) && new.count(queue, it) > old.count(queue, it)
     });
     let suspects = suspects(batch, before, &worse.map(|(queue, _)| id(queue)).collect());
-    let failure = |(candidate, is_suspect): (&Candidate, bool)| {
+    let shared = if is_lenient { vec![false; batch.len()] } else { shared(batch, before, after) };
+    let failure = |((candidate, is_suspect), is_shared): ((&Candidate, bool), bool)| {
         if edits(candidate.fix).any(|(file, _)| broken.contains(file))
             || !candidate.findings.iter().any(is_resolved)
         {
             return Some(Failure::Ineffective);
         }
-        is_suspect.then_some(Failure::AddsFinding)
+        is_shared.then_some(Failure::Shared).or(is_suspect.then_some(Failure::AddsFinding))
     };
-    batch.iter().zip(suspects).map(failure).collect()
+    batch.iter().zip(suspects).zip(shared).map(failure).collect()
 }
 
-/// Which candidates may have made these queues worse: the queues' own fixes, or else the fixes of queues that share a
+/// Which candidates changed more than one queue. A change belongs to the fix that asked for that value in that queue, or
+/// else to the fix that wrote the same place.
+fn shared(batch: &[Candidate], before: &Analysis, after: &Analysis) -> Vec<bool> {
+    let changes = snapshot::changes(&before.snapshots, &after.snapshots);
+    let by_queue: BTreeMap<_, _> =
+        batch.iter().enumerate().flat_map(|(index, it)| it.queues().map(move |it| (id(it), index))).collect();
+    let requested_by = |change: &Change| {
+        let index = *by_queue.get(&(change.report.file.as_str(), change.report.name.as_str()))?;
+        (batch[index].fix.duration.unwrap_or(change.value?) == change.value?).then_some(index)
+    };
+    let by_place: BTreeMap<_, _> = changes.iter().filter_map(|it| it.place.zip(requested_by(it))).collect();
+    let (mut owners, mut unexplained) = (vec![BTreeSet::new(); batch.len()], BTreeSet::new());
+    for change in &changes {
+        match requested_by(change).or_else(|| by_place.get(&change.place?).copied()) {
+            Some(index) => owners[index].insert(change.owner),
+            None => unexplained.insert((change.report.file.as_str(), change.report.name.as_str())),
+        };
+    }
+    let shared: Vec<_> = owners.iter().map(|it| it.len() > 1).collect();
+    if shared.contains(&true) { shared } else { suspects(batch, before, &unexplained) }
+}
+
+/// Which candidates may have affected these queues: the queues' own fixes, or else the fixes of queues that share a
 /// definition with them, or else a file, or else all. The next check shows whether that was enough.
 fn suspects(batch: &[Candidate], before: &Analysis, worse: &BTreeSet<QueueId>) -> Vec<bool> {
     fn definitions(queue: &QueueReport) -> impl Iterator<Item = (&str, u32)> {

@@ -117,8 +117,12 @@ fn a_service_is_read_with_its_variables_included_files_and_constructs() {
             "sweep push_drops:Note"
         ]
     );
-    let fixed = apply_fixes(&inputs, &Options::default()).unwrap();
-    assert_eq!(summary(&fixed.analysis)[0], "Orders no_letters:Error batch_repeats:Warning");
+    // The batch size depends on the stage.
+    let mut options = Options::default();
+    assert_eq!(apply_fixes(&inputs, &options).unwrap().files, []);
+    (options.unsafe_fixes, options.select) = (true, vec!["deploy_refused".to_owned()]);
+    let fixed = apply_fixes(&inputs, &options).unwrap();
+    assert_eq!(fixed.analysis.diagnostics().count(), 0);
     assert!(
         String::from_utf8_lossy(&fixed.files[0].bytes).contains("\n          maximumBatchingWindow: 1\n")
     );

@@ -107,9 +107,11 @@ fn celery_durations_are_compared_with_the_visibility_timeout() {
 #[test]
 fn a_celery_fix_edits_the_settings_file_once() {
     let tasks = Input::new("tasks.py", b"@shared_task(time_limit=5000)\ndef work(): pass\n");
-    let fix = |settings: &[u8]| {
-        apply_fixes(&[Input::new("settings.py", settings), tasks], &Options::default()).unwrap().files
-    };
+    // The visibility timeout also applies to the app's other tasks.
+    let mut options = Options::default();
+    options.unsafe_fixes = true;
+    let fix =
+        |settings: &[u8]| apply_fixes(&[Input::new("settings.py", settings), tasks], &options).unwrap().files;
     let expected = format!("{RELIABLE}CELERY_BROKER_TRANSPORT_OPTIONS = {{\"visibility_timeout\": 6000}}\n");
     assert_eq!(fix(RELIABLE.as_bytes())[0].bytes, expected.as_bytes());
     assert_eq!(fix(expected.as_bytes()), []);

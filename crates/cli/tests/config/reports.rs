@@ -47,6 +47,21 @@ fn findings_and_fixes_are_in_the_file_of_their_setting() {
 }
 
 #[test]
+fn a_report_names_what_was_assumed_and_left_out() {
+    let main = include_str!("../../../../tests/settings/cases/tf-prod-tfvars/main.tf");
+    let analysis = check(&[("main.tf", main), ("prod.tfvars", "dlq = false")]);
+    for format in [Format::Text, Format::Markdown] {
+        for language in [Language::En, Language::Th] {
+            let text = render(&analysis, format, language);
+            assert!(text.contains("var.dlq") && text.contains("prod.tfvars"), "{text}");
+        }
+    }
+    let report: Value = serde_json::from_str(&render(&analysis, Format::Json, Language::En)).unwrap();
+    assert_eq!(report["caveats"], json!([{"id": "variable_file", "subject": "prod.tfvars"}]));
+    assert_eq!(report["queues"][0]["caveats"], json!([{"id": "parameter_default", "subject": "var.dlq"}]));
+}
+
+#[test]
 fn a_missing_value_or_unreadable_file_is_never_clean() {
     let job = ("a.rb", "class A\n  sidekiq_options retry: 5\nend\n");
     let is_clean = |it: &Analysis| render(it, Format::Text, Language::En).contains("No issues found");

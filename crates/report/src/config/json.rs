@@ -5,7 +5,7 @@ use super::summary::Totals;
 use crate::{Language, write_json};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
-use settings::{Analysis, Diagnostic, Error, Fix, OpenQuestion, QueueReport, Source};
+use settings::{Analysis, Caveat, Diagnostic, Error, Fix, OpenQuestion, QueueReport, Source};
 use std::io::{self, Write};
 
 const VERSION: u32 = 1;
@@ -23,6 +23,8 @@ enum Document<'a> {
         queues: Queues<'a>,
         errors: &'a [Error],
         warnings: &'a [Error],
+        #[serde(skip_serializing_if = "<[_]>::is_empty")]
+        caveats: &'a [Caveat],
         summary: Totals,
     },
 }
@@ -59,6 +61,7 @@ pub fn write_project_json(analysis: &Analysis, language: Language, output: &mut 
         queues: Queues { reports: &analysis.queues, language, convert: queue },
         errors: &analysis.errors,
         warnings: &analysis.warnings,
+        caveats: &analysis.caveats,
         summary: Totals::of(analysis),
     };
     write_json(&document, true, output)

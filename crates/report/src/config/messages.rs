@@ -122,8 +122,7 @@ pub fn caveat_messages<'a>(
 
 /// What the whole result assumed or did not check.
 pub(super) fn caveats(analysis: &Analysis, options: Options, quote: fn(&str) -> String) -> Vec<String> {
-    let all = analysis.queues.iter().flat_map(|it| &it.caveats);
-    caveat_messages(all, options.language, |it| quote(&options.display(it)))
+    caveat_messages(analysis.all_caveats(), options.language, |it| quote(&options.display(it)))
 }
 
 /// A sentence for each input that was not checked, and for each warning.

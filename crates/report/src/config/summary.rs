@@ -37,7 +37,7 @@ impl Totals {
         for queue in &analysis.queues {
             let outcome = match queue.status {
                 QueueStatus::Undecidable { .. } => Outcome::Undecidable,
-                _ if queue.diagnostics.iter().any(|it| it.severity > Severity::Note) => Outcome::Findings,
+                QueueStatus::Findings => Outcome::Findings,
                 _ => Outcome::Clean,
             };
             let worst =

@@ -5,6 +5,7 @@ mod dlq;
 mod editor;
 mod handlers;
 mod index;
+mod inputs;
 mod limits;
 mod patches;
 mod pushed;
@@ -15,6 +16,7 @@ mod values;
 pub(crate) use dlq::is_dlq_name;
 pub(crate) use editor::Editor;
 pub(crate) use handlers::{Handler, HandlerIndex, may_be_handler};
+pub(crate) use inputs::{Inputs, MAX_INPUTS, is_setting};
 pub(crate) use limits::Limit;
 pub(crate) use pushed::PERMISSION as DLQ_PERMISSION;
 pub(crate) use values::{is_stream, partial, redrive, sources};
@@ -27,7 +29,7 @@ use crate::source::Span;
 use crate::tree::Node;
 use case::Case;
 use index::Index;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What a queue has when nobody sets it, in seconds.
 pub(crate) const VISIBILITY: i64 = 30;
@@ -64,6 +66,7 @@ pub(crate) struct Stack {
     pub(crate) subscribers: Vec<String>,
     /// Where a queue names the AWS managed KMS key, by the queue's name.
     pub(crate) managed_keys: BTreeMap<String, Span>,
+    pub(crate) inputs: Inputs,
 }
 
 /// Of a function's asynchronous triggers, the one whose events are hardest to recover.
@@ -86,6 +89,10 @@ pub(crate) struct Details {
     pub(crate) throws_in_batch: bool,
     /// Where a queue that is subscribed to an SNS topic names the AWS managed KMS key.
     pub(crate) managed_key: Option<Span>,
+    /// Another deployment may give the queue or its DLQ other settings or instances.
+    pub(crate) queue_varies: bool,
+    /// Likewise for any of its consumers.
+    pub(crate) consumer_varies: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -128,7 +135,7 @@ pub(crate) enum Declaration {
     Resource,
     /// `AWS::Serverless::Function`.
     Sam,
-    /// A call of a Terraform module whose source is not available, so its DLQ is unknown.
+    /// A Terraform function whose DLQ is unknown: its module's source is not available, or its destination may not be created.
     Module,
     /// A function in `serverless.yml`.
     Serverless,
@@ -191,11 +198,18 @@ impl Stack {
             function,
             mapping,
         };
-        let mut models = Vec::new();
+        let (mut models, mut with_varying_consumer) = (Vec::new(), BTreeSet::new());
         for (at, mapping) in self.mappings.iter().enumerate() {
             let (queue, function) = index.link(at);
-            models.push(case(queue, function, Some(mapping)).model());
+            let mut model = case(queue, function, Some(mapping)).model();
+            let function = function.map(|it| it.name.as_str());
+            self.state_inputs(&mut model, function);
+            if self.inputs.has(&mapping.name) || function.is_some_and(|it| self.inputs.has(it)) {
+                with_varying_consumer.insert(model.queue.clone());
+            }
+            models.push(model);
         }
+        let consumed = models.len();
         for queue in self.queues.iter().filter(|it| index.readers(Some(it)).next().is_none()) {
             let case = case(Some(queue), None, None);
             if !index.is_letterbox(queue) || matches!(queue.redrive, Redrive::To { .. }) {
@@ -209,6 +223,13 @@ impl Stack {
                 pushed::model(function, index.spare.for_function(function), editor, sources, answers);
             model.aws.trigger = trigger;
             models.push(model);
+        }
+        for model in &mut models[consumed..] {
+            self.state_inputs(model, None);
+        }
+        for model in &mut models {
+            model.aws.consumer_varies =
+                self.inputs.has(Inputs::ANY_CONSUMER) || with_varying_consumer.contains(&model.queue);
         }
         models
     }

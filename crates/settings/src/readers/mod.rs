@@ -36,6 +36,7 @@ mod job_severity;
 pub(crate) use detect::detect;
 pub(crate) use serverless::missing_includes;
 pub(crate) use sidekiq_processes::Processes as SidekiqProcesses;
+pub(crate) use terraform::unused_variable_files;
 
 use crate::model::QueueModel;
 use crate::program::{self, Language};

@@ -36,6 +36,14 @@ export type Assumption = {
   duration: number | null;
 };
 
+/** Something that a result assumed or did not check. It does not change the status. */
+export type Caveat = {
+  /** Its kind, such as `env_fallback`. The set is open. */
+  id: string;
+  /** The variable, profile or file that it is about; empty if its kind has none. */
+  subject: string;
+};
+
 /** A way in which settings do harm. */
 export type Code =
   | 'no_letters'
@@ -77,7 +85,13 @@ export type ConfigError = {
 };
 
 /** The sentences of an analysis. `diagnostics` and `questions` have one list per queue. */
-export type ConfigMessages = { rules: Array<ConfigRule>; diagnostics: Array<Array<DiagnosticText>>; questions: Array<Array<string>> };
+export type ConfigMessages = {
+  rules: Array<ConfigRule>;
+  diagnostics: Array<Array<DiagnosticText>>;
+  questions: Array<Array<string>>;
+  /** What the whole result assumed or did not check. */
+  caveats?: Array<string>;
+};
 
 /** What to report, and what the config does not say. */
 export type ConfigOptions = {
@@ -115,6 +129,8 @@ export type ConfigResult = {
   baselined: number;
   /** How many rules were selected. */
   rule_count: number;
+  /** The files that were seen but left out, such as tests. Each queue has its own caveats too. */
+  caveats?: Array<Caveat>;
 };
 
 /** A rule with its default severity. */
@@ -439,6 +455,8 @@ export type QueueReport = {
   adjustments: Array<Fix>;
   /** A share link with the numbers only, if they are all known. */
   link: string | null;
+  /** What its result assumed or did not check. */
+  caveats?: Array<Caveat>;
 };
 
 /** The overall result for a queue. */

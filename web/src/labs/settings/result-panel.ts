@@ -12,7 +12,8 @@ function queueList({ session, words }: View, queues: QueueReport[]): TemplateRes
   const label = ({ name, consumer, location, status, diagnostics }: QueueReport) => {
     const details = queues.length > 1 ? [consumer, session.project.files.length > 1 && location.file] : [];
     const count = diagnostics.every(({ severity }) => severity === 'note') ? words.result.notes : words.result.findings;
-    const state = status.kind === 'findings' ? count(diagnostics.length) : words.result.status[status.kind];
+    const decided = diagnostics.length > 0 ? count(diagnostics.length) : words.result.status.clean;
+    const state = status.kind === 'undecidable' ? words.result.status.undecidable : decided;
     return [name, state, ...details].filter(Boolean).join(' · ');
   };
   if (queues.length === 1) return html`<p class="note">${queues.map(label)}</p>`;
@@ -63,6 +64,7 @@ function analysisOf(view: View, analysis: ConfigResult, queue: QueueReport, step
     ${problems(view, analysis)}
     ${status.kind === 'undecidable' ? html`<p class="caution">${words.result.missing(status.missing.join(', '))}</p>` : nothing}
     ${queue.diagnostics.length > 0 ? findingList(view, queue, step) : nothing}
+    ${view.messages?.caveats?.map((caveat) => html`<p class="note">${caveat}</p>`)}
     ${status.kind === 'clean' ? checked() : nothing}`;
 }
 

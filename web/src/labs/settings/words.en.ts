@@ -76,9 +76,11 @@ export const words = {
     },
     risks: {
       adds_finding: 'Review first: this fix causes another finding.',
+      conditional_code: 'Review first: this fix edits code that may not run.',
       creates_dlq: 'Review first: this fix creates a DLQ and limits retries. The new DLQ has no alarm.',
       delays_retries: 'Review first: with this fix, failed messages wait longer for a retry.',
       existing_dlq: 'Review first: this fix connects a DLQ that already exists, and limits retries.',
+      one_stage: 'Review first: this fix was checked for one stage or one set of inputs only.',
       overrides_choice: 'Review first: this fix overrides a limit that the config sets explicitly.',
       shared_value: 'Review first: this fix changes a variable or a shared value.',
     },

@@ -1,6 +1,7 @@
 //! Evaluates intrinsic functions and conditions with the parameters' defaults.
 
 use super::Template;
+use crate::caveat::PARAMETER_DEFAULT;
 use crate::tree::{DEEPEST, Member, Node, Value};
 
 /// The name and argument of an intrinsic function.
@@ -23,7 +24,7 @@ impl Template<'_> {
     fn evaluate(&mut self, node: &Node, depth: u32) -> Node {
         let value = match (as_call(node), &node.value) {
             (Some((name, argument)), _) => {
-                let before = self.origins.defaults_used;
+                let before = self.origins.defaults_used.len();
                 let result = if depth < DEEPEST { self.call(name, argument, depth + 1) } else { None };
                 match result {
                     Some(result) => return self.origins.substitute(node.span, result, before),
@@ -94,7 +95,7 @@ impl Template<'_> {
         let is_path =
             parameter.get("Type").and_then(Node::text).is_some_and(|it| it.starts_with("AWS::SSM::"));
         let default = parameter.get("Default").filter(|it| !is_path && self.origins.may_expand(it))?;
-        self.origins.defaults_used += 1;
+        self.origins.defaults_used.push(PARAMETER_DEFAULT.about(name));
         Some(default.clone())
     }
 

@@ -1,8 +1,11 @@
 //! Records where the value of each reference is defined, so that a fix changes the definition.
 
+use crate::Caveat;
+use crate::aws::MAX_INPUTS;
 use crate::source::{FileId, Span};
 use crate::tree::{DEEPEST, Node};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// How many values references may expand to, so that a small file cannot grow without limit.
 const MAX_EXPANSION: usize = 200_000;
@@ -10,10 +13,10 @@ const MAX_EXPANSION: usize = 200_000;
 #[derive(Default)]
 pub(crate) struct Origins {
     definitions: BTreeMap<(FileId, usize), Span>,
-    /// The references whose value a deployment can override.
-    overridable: BTreeSet<(FileId, usize)>,
-    /// How often a parameter's or variable's default was used so far.
-    pub(crate) defaults_used: usize,
+    /// The references whose value a deployment can override, each with its part of `defaults_used`.
+    overridable: BTreeMap<(FileId, usize), Range<usize>>,
+    /// Each use of a parameter's default, a variable's fallback or the default stage so far.
+    pub(crate) defaults_used: Vec<Caveat>,
     expanded: usize,
 }
 
@@ -23,8 +26,8 @@ impl Origins {
         if value.span != usage {
             self.definitions.insert((usage.file, usage.from), value.span);
         }
-        if self.defaults_used > defaults_before {
-            self.overridable.insert((usage.file, usage.from));
+        if self.defaults_used.len() > defaults_before {
+            self.overridable.insert((usage.file, usage.from), defaults_before..self.defaults_used.len());
         }
         Node { span: usage, ..value }
     }
@@ -44,6 +47,12 @@ impl Origins {
     }
 
     pub(super) fn is_overridable(&self, usage: Span) -> bool {
-        self.overridable.contains(&(usage.file, usage.from))
+        self.overridable.contains_key(&(usage.file, usage.from))
+    }
+
+    /// The defaults that a reference was resolved with.
+    pub(super) fn assumed(&self, usage: Span) -> impl Iterator<Item = &Caveat> {
+        let range = self.overridable.get(&(usage.file, usage.from)).cloned().unwrap_or_default();
+        self.defaults_used[range].iter().take(MAX_INPUTS)
     }
 }

@@ -148,6 +148,31 @@ impl<'a> Template<'a> {
         self.resolve(resource.get("Properties").unwrap_or(&empty))
     }
 
+    /// Records the defaults that the resolved settings of a queue, function or mapping depend on.
+    pub(crate) fn note_inputs(&mut self, resource: &str, properties: &Node) {
+        // The name of a resource in an `Fn::ForEach` has a placeholder, and stands for several resources.
+        if resource.contains('{') {
+            self.stack.inputs.add(resource, []);
+        }
+        self.note_reference(resource, properties.span);
+        for setting in properties.members().iter().filter(|it| aws::is_setting(&it.name)) {
+            self.note_setting(resource, &setting.node);
+        }
+    }
+
+    pub(crate) fn note_setting(&mut self, resource: &str, value: &Node) {
+        self.note_reference(resource, value.span);
+        for part in value.items().iter().chain(value.members().iter().map(|it| &it.node)) {
+            self.note_setting(resource, part);
+        }
+    }
+
+    fn note_reference(&mut self, resource: &str, usage: Span) {
+        if self.origins.is_overridable(usage) {
+            self.stack.inputs.add(resource, self.origins.assumed(usage).cloned());
+        }
+    }
+
     fn read_resource(&mut self, resource: &Member) {
         let kind = type_of(&resource.node);
         if !["AWS::SQS::", "AWS::Lambda::", "AWS::Serverless::Function"].iter().any(|it| kind.starts_with(it))
@@ -164,6 +189,7 @@ impl<'a> Template<'a> {
                 if name[stem.len()..].bytes().all(|it| it.is_ascii_hexdigit()) && aws::is_dlq_name(stem) {
                     self.stack.letterboxes.push(name.clone());
                 }
+                self.note_inputs(&name, &properties);
                 self.stack.add_key(&name, properties.get("KmsMasterKeyId"));
                 let queue = queue(name, group.whole, &properties, self.context.answers);
                 self.stack.queues.push(Queue { group: Some(group), ..queue });
@@ -249,6 +275,7 @@ impl<'a> Template<'a> {
     ) {
         const RESERVED: &str = "ReservedConcurrentExecutions";
         let (answers, get) = (self.context.answers, |name| property(properties, name));
+        self.note_inputs(&name, properties);
         self.stack.managed_functions.extend(get("CapacityProviderConfig").map(|_| name.clone()));
         let code = properties.get("CodeUri").or(properties.get("Code"));
         // Without `CodeUri`, SAM deploys the template's directory. Code in S3 or in the template is in no file here.
@@ -291,6 +318,7 @@ impl<'a> Template<'a> {
         if is_disabled || is_other_source || aws::is_stream(&queue) {
             return;
         }
+        self.note_inputs(&name, properties);
         let (answers, get) = (self.context.answers, |name| property(properties, name));
         let concurrency = get("ScalingConfig").and_then(|it| property(&it, CONCURRENCY));
         let scaling = properties

@@ -24,6 +24,10 @@ pub(super) fn add(template: &mut Template, name: &str, function: &Member, provid
     let get = |name| property(&settings, name);
     let count = |name, default| Fact::count(get(name).as_ref(), name, default, answers);
     let timeout = get("timeout").or_else(|| property(provider, "timeout"));
+    template.note_inputs(name, &settings);
+    if let Some(timeout) = &timeout {
+        template.note_setting(name, timeout);
+    }
     let destination = get("destinations").and_then(|it| property(&it, "onFailure"));
     template.stack.aliases.push((logical_id(name), name.to_owned()));
     template.stack.managed_functions.extend(get("capacityProvider").map(|_| name.to_owned()));
@@ -41,6 +45,9 @@ pub(super) fn add(template: &mut Template, name: &str, function: &Member, provid
         group: Some(template.group(function, &function.node)),
     });
     for event in settings.get("events").into_iter().flat_map(Node::items).flat_map(Node::members) {
+        if event.name == "sqs" {
+            template.note_inputs(name, &event.node);
+        }
         if event.node.get("enabled").and_then(Node::truth) == Some(false) {
             continue;
         }
@@ -87,6 +94,7 @@ pub(super) fn extend(template: &mut Template, resources: &Node) {
         for extension in ["Resources", "extensions"].iter().filter_map(|it| resources.at(&[it, &id])) {
             template.find_dlqs(extension, false);
             let properties = template.properties(extension);
+            template.note_inputs(&function.name, &properties);
             function.keeps_failures |= properties.get("DeadLetterConfig").is_some();
             if let timeout @ Some(_) = properties.get("Timeout") {
                 function.timeout = Fact::seconds(timeout, "Timeout", None, template.context.answers);

@@ -23,8 +23,10 @@ pub(super) fn add(template: &mut Template, construct: &Member, functions: &Node,
     let [mut source, mut dlq] =
         [("queue", name.clone()), ("dlq", format!("{name}-dlq"))].map(|(key, name)| {
             let overrides = template.properties(settings.at(&["extensions", key]).unwrap_or(settings));
+            template.note_inputs(&name, &overrides);
             queue(name, group.whole, &overrides, answers)
         });
+    template.note_inputs(name, settings);
     let count = |name, default| Fact::count(settings.get(name), name, default, answers);
     let seconds = |name| Fact::seconds(settings.get(name), name, Some(0), answers);
     let window = seconds("maxBatchingWindow");

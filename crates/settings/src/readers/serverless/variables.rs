@@ -1,5 +1,6 @@
 //! Resolves `${source:address, fallback}` variables, for a deployment without options or environment variables.
 
+use crate::caveat::{ENV_FALLBACK, PARAMETER_DEFAULT, STAGE};
 use crate::readers::Context;
 use crate::readers::cloudformation::Origins;
 use crate::source::{Documents, FileId, SourceFile, Sources, Span};
@@ -56,7 +57,7 @@ impl<'a> Variables<'a> {
     pub(super) fn resolve(&mut self, node: &Node, depth: u32) -> Node {
         let value = match &node.value {
             Value::Text(text) if text.contains("${") => {
-                let before = self.origins.defaults_used;
+                let before = self.origins.defaults_used.len();
                 let result = self.interpolate(text, node.span, depth);
                 return self.origins.substitute(node.span, result, before);
             }
@@ -95,9 +96,19 @@ impl<'a> Variables<'a> {
             return None;
         }
         let (first, fallback) = split_outer(expression, ',').unzip();
-        match self.source(first.unwrap_or(expression).trim(), span, depth) {
+        let first = first.unwrap_or(expression).trim();
+        match self.source(first, span, depth) {
             Ok(value) => Some(value),
-            Err(Missing::Unset) => self.variable(fallback?, span, depth + 1),
+            Err(Missing::Unset) => {
+                let value = self.variable(fallback?, span, depth + 1)?;
+                self.origins.defaults_used.extend(match first.split_once(':') {
+                    Some(("opt", "stage")) => value.interpolated().map(|it| STAGE.about(it)),
+                    Some(("opt", _)) => Some(PARAMETER_DEFAULT.about(first)),
+                    Some(("env", name)) => Some(ENV_FALLBACK.about(name)),
+                    _ => None,
+                });
+                Some(value)
+            }
             Err(Missing::Unknown) => None,
         }
     }
@@ -114,17 +125,15 @@ impl<'a> Variables<'a> {
         let text = resolved.text().filter(|it| !it.contains("${")).ok_or(Missing::Unknown)?;
         match split_outer(text, ':').unwrap_or((text, "")) {
             ("sls", "stage") | ("self", "provider.stage") => {
-                self.origins.defaults_used += 1;
-                match self.look_up(self.root, "provider.stage", depth) {
+                let stage = match self.look_up(self.root, "provider.stage", depth) {
                     Err(Missing::Unset) => new(Value::Text("dev".to_owned())),
                     stage => stage,
-                }
+                }?;
+                self.origins.defaults_used.extend(stage.interpolated().map(|it| STAGE.about(it)));
+                Ok(stage)
             }
             ("self", address) => self.look_up(self.root, address.trim(), depth),
-            ("opt" | "env", _) => {
-                self.origins.defaults_used += 1;
-                Err(Missing::Unset)
-            }
+            ("opt" | "env", _) => Err(Missing::Unset),
             ("param", name) => {
                 let places = ["${sls:stage}", "default"].map(|it| {
                     [format!("self:stages.{it}.params.{name}"), format!("self:params.{it}.{name}")]

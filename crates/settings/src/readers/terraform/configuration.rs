@@ -1,8 +1,10 @@
 //! Expands a root module and its local modules into resource instances, resolving names on demand.
 
 use super::files::{self, Module};
-use super::resource::{Arguments, FUNCTION, QUEUE, Resource, Site, names_dlq};
-use crate::aws::{RETENTION, TIMEOUT, VISIBILITY};
+use super::resource::{Arguments, FUNCTION, Guard, MAPPING, QUEUE, Resource, Site, names_dlq};
+use crate::Caveat;
+use crate::aws::{MAX_INPUTS, RETENTION, TIMEOUT, VISIBILITY, is_setting};
+use crate::caveat::{PARAMETER_DEFAULT, TFVARS_VALUE};
 use crate::expression::{
     Bindings, Evaluator, Expression, Scope, Trace, entries, integer, is_unknown, member, string, unknown,
 };
@@ -38,27 +40,59 @@ struct Instance<'a> {
     block: &'a Block,
     address: String,
     bindings: Bindings,
+    /// The variables that decide whether it exists.
+    assumed: Assumed,
+    guards: Vec<Guard>,
+}
+
+/// Variables of the root module whose values a deployment can override.
+#[derive(Clone, Default)]
+struct Assumed(Vec<Rc<Caveat>>);
+
+impl Assumed {
+    fn extend(&mut self, other: &Assumed) {
+        for caveat in &other.0 {
+            if self.0.len() < MAX_INPUTS && self.0.iter().all(|it| it.subject != caveat.subject) {
+                self.0.push(Rc::clone(caveat));
+            }
+        }
+    }
+
+    fn caveats(&self) -> Vec<Caveat> {
+        self.0.iter().map(|it| Caveat::clone(it)).collect()
+    }
 }
 
 struct Configuration<'a> {
     context: Context<'a>,
     modules: &'a BTreeMap<String, Module>,
     /// By address. A value is unknown while it is being evaluated, which ends cycles.
-    values: BTreeMap<String, Rc<Node>>,
+    values: BTreeMap<String, (Rc<Node>, Assumed)>,
     instances: BTreeMap<String, Instance<'a>>,
     trace: Trace,
+    /// What the current evaluation has used.
+    assumed: Assumed,
+    /// What turns off an event source mapping.
+    absent_consumers: Assumed,
 }
 
-/// Every block instance below a root module, other than the calls of local modules.
+/// Every block instance below a root module, other than the calls of local modules, and the variables that turn off a consumer.
 pub(super) fn expand<'a>(
     modules: &'a BTreeMap<String, Module>,
     root: &str,
     budget: usize,
     context: Context<'a>,
-) -> (Vec<Resource<'a>>, Trace) {
+) -> (Vec<Resource<'a>>, Trace, Vec<Caveat>) {
     let trace = Trace { budget, ..Trace::default() };
-    let mut configuration =
-        Configuration { context, modules, values: BTreeMap::new(), instances: BTreeMap::new(), trace };
+    let mut configuration = Configuration {
+        context,
+        modules,
+        values: BTreeMap::new(),
+        instances: BTreeMap::new(),
+        trace,
+        assumed: Assumed::default(),
+        absent_consumers: Assumed::default(),
+    };
     let mut instances = Vec::new();
     if let Some((directory, module)) = modules.get_key_value(root) {
         configuration.collect(
@@ -71,7 +105,7 @@ pub(super) fn expand<'a>(
         .iter()
         .partition(|it| super::RELEVANT.iter().any(|prefix| kind(it.block).starts_with(prefix)));
     let resources = first.into_iter().chain(rest).map(|it| configuration.resource(it)).collect();
-    (resources, configuration.trace)
+    (resources, configuration.trace, configuration.absent_consumers.caveats())
 }
 
 fn kind(block: &Block) -> &str {
@@ -97,14 +131,54 @@ impl<'a> Configuration<'a> {
     }
 
     fn resource(&mut self, instance: &Instance<'a>) -> Resource<'a> {
-        let Instance { frame, block, address, bindings } = instance;
+        let Instance { frame, block, address, bindings, guards, .. } = instance;
+        let (values, mut assumed) = self.track(|it| it.object(frame, bindings, block));
+        assumed.extend(&instance.assumed);
+        if kind(block) == MAPPING && values.get("enabled").and_then(Node::truth) == Some(false) {
+            self.absent_consumers.extend(&assumed);
+        }
         let call = frame.call.as_ref().map(|it| it.block);
         Resource {
             kind: kind(block),
             address: address.clone(),
-            values: self.object(frame, bindings, block),
+            values,
+            assumed: assumed.caveats(),
+            guards: guards.clone(),
             site: Some(Site { block, module: frame.module, call, arguments: Arguments::Prefixed("") }),
         }
+    }
+
+    /// Evaluates something, and returns the variables that it used instead of adding them to the current evaluation.
+    fn track<T>(&mut self, evaluate: impl FnOnce(&mut Self) -> T) -> (T, Assumed) {
+        let outer = std::mem::take(&mut self.assumed);
+        let value = evaluate(self);
+        (value, std::mem::replace(&mut self.assumed, outer))
+    }
+
+    /// Evaluates an argument or nested block. Its variables count only if the rules depend on it.
+    fn argument<T>(&mut self, name: &str, evaluate: impl FnOnce(&mut Self) -> T) -> T {
+        let (value, assumed) = self.track(evaluate);
+        if !assumed.0.is_empty() && is_setting(name) {
+            self.assumed.extend(&assumed);
+        }
+        value
+    }
+
+    /// The guards of a block whose `count` or `for_each` has this unknown value.
+    fn guards(&self, frame: &Frame, attribute: &Attribute, name: &str) -> Vec<Guard> {
+        // `for_each = aws_sqs_queue.jobs` and `count = length(aws_sqs_queue.jobs)` follow that resource.
+        if let Some(other) = self.instances.get(name).filter(|it| !it.guards.is_empty()) {
+            return other.guards.clone();
+        }
+        // A condition or a filter may differ although it depends on the same value.
+        let text = files::text(self.context.sources, attribute.expression);
+        let is_whole = !text.contains('?') && !text.contains(" if ");
+        let key = if is_whole {
+            name.trim_end_matches("[*]").to_owned()
+        } else {
+            frame.prefix.chars().chain(text.chars().filter(|it| !it.is_whitespace())).collect()
+        };
+        vec![Guard { name: name.to_owned(), key }]
     }
 
     /// The module that an instance calls, if it is among the files and does not call itself.
@@ -134,8 +208,22 @@ impl<'a> Configuration<'a> {
         block: &'a Block,
     ) -> (Vec<Instance<'a>>, Node) {
         let (address, span) = (format!("{}{name}", frame.prefix), block.span);
-        let [count, each] = ["count", "for_each"]
-            .map(|it| Some(self.evaluate(frame, &Vec::new(), block.body.attribute(it)?)));
+        let attributes = ["count", "for_each"].map(|it| block.body.attribute(it));
+        let ([count, each], mut assumed) =
+            self.track(|this| attributes.map(|it| Some(this.evaluate(frame, &Vec::new(), it?))));
+        let mut guards = Vec::new();
+        if let Some(call) = &frame.call {
+            assumed.extend(&call.assumed);
+            guards.clone_from(&call.guards);
+        }
+        for (attribute, value) in attributes.into_iter().zip([&count, &each]) {
+            if let (Some(attribute), Some(Node { value: Value::Unknown(name), .. })) = (attribute, value) {
+                let own = self.guards(frame, attribute, name);
+                let own: Vec<_> =
+                    own.into_iter().filter(|new| guards.iter().all(|it: &Guard| it.key != new.key)).collect();
+                guards.extend(own);
+            }
+        }
         let mut instances = Vec::new();
         let mut add = |address: String, binding: Option<_>| {
             instances.push(Instance {
@@ -143,6 +231,8 @@ impl<'a> Configuration<'a> {
                 block,
                 address: address.clone(),
                 bindings: Vec::from_iter(binding),
+                assumed: assumed.clone(),
+                guards: guards.clone(),
             });
             unknown(address, span)
         };
@@ -168,6 +258,10 @@ impl<'a> Configuration<'a> {
         } else {
             add(address, each.map(|it| iterator("each", unknown("each.key", span), it))).value
         };
+        if instances.is_empty() && kind(block) == MAPPING {
+            self.absent_consumers.extend(&assumed);
+        }
+        self.assumed.extend(&assumed);
         self.trace.budget =
             self.trace.budget.saturating_sub(instances.len() * (INSTANCE_COST + block.body.attributes.len()));
         (instances, Node { value, span })
@@ -193,16 +287,23 @@ impl<'a> Configuration<'a> {
         };
         let arguments = block.body.attributes.iter().filter(is_argument);
         let mut members: Vec<_> = arguments
-            .map(|it| Member { name: it.name.clone(), at: it.at, node: self.evaluate(frame, bindings, it) })
+            .map(|it| Member {
+                name: it.name.clone(),
+                at: it.at,
+                node: self.argument(&it.name, |this| this.evaluate(frame, bindings, it)),
+            })
             .collect();
         let mut nested = BTreeMap::<_, Vec<_>>::new();
         for inner in &block.body.blocks {
             match inner.labels.first().filter(|_| inner.kind == "dynamic") {
-                Some(name) => nested
-                    .entry(name)
+                Some(name) => nested.entry(name).or_default().extend(
+                    self.argument(name, |it| it.dynamic(frame, bindings, name, &inner.body))
+                        .unwrap_or_default(),
+                ),
+                None => nested
+                    .entry(&inner.kind)
                     .or_default()
-                    .extend(self.dynamic(frame, bindings, name, &inner.body).unwrap_or_default()),
-                None => nested.entry(&inner.kind).or_default().push(self.object(frame, bindings, inner)),
+                    .push(self.argument(&inner.kind, |it| it.object(frame, bindings, inner))),
             }
         }
         members.extend(
@@ -250,7 +351,11 @@ impl<'a> Configuration<'a> {
         let is_nullable =
             declared("nullable").is_none_or(|it| files::text(sources, it.expression) != "false");
         let given = given.filter(|it| is_nullable || it.value != Value::Null);
+        let caveat = if given.is_some() { TFVARS_VALUE } else { PARAMETER_DEFAULT };
         let mut node = given.or_else(|| Some(self.evaluate(frame, &Vec::new(), declared("default")?)))?;
+        if frame.call.is_none() {
+            self.assumed.extend(&Assumed(vec![Rc::new(caveat.about(format!("var.{name}")))]));
+        }
         if let Some(attribute) = declared("type") {
             let constraint = match attribute.json.as_ref().and_then(Node::text) {
                 Some(text) => Expression::parse(text, Span::new(FileId::DETACHED, 0, text.len())),
@@ -299,16 +404,19 @@ impl<'a> Configuration<'a> {
         if let Some(answer) = self.context.answers.value(&address) {
             return Rc::new(Node { value: Value::Number(answer.saturating_mul(1000)), span });
         }
-        if let Some(known) = self.values.get(&address) {
+        if let Some((known, assumed)) = self.values.get(&address) {
+            self.assumed.extend(assumed);
             return Rc::clone(known);
         }
         let unresolved = Rc::new(unknown(&address, span));
-        self.values.insert(address.clone(), Rc::clone(&unresolved));
-        let Some(node) = compute(self).map(Rc::new) else {
+        self.values.insert(address.clone(), (Rc::clone(&unresolved), Assumed::default()));
+        let (node, assumed) = self.track(compute);
+        self.assumed.extend(&assumed);
+        let Some(node) = node.map(Rc::new) else {
             self.values.remove(&address);
             return unresolved;
         };
-        self.values.insert(address, Rc::clone(&node));
+        self.values.insert(address, (Rc::clone(&node), assumed));
         node
     }
 }

@@ -45,6 +45,17 @@ pub(super) fn directory(file: &SourceFile) -> String {
     normalize(file.directory())
 }
 
+/// The variable files that Terraform loads only with `-var-file`, because of their name or their directory.
+pub(crate) fn unused_variable_files(sources: &Sources) -> impl Iterator<Item = &SourceFile> {
+    let files = || sources.files().iter();
+    let modules: BTreeSet<_> = files().filter(|it| role(it) == Role::Configuration).map(directory).collect();
+    files().filter(move |file| match role(file) {
+        Role::OptionalVariables => true,
+        Role::Variables | Role::AutoVariables => !modules.contains(&directory(file)),
+        _ => false,
+    })
+}
+
 /// The `source` of a module call, which is always a literal.
 pub(super) fn source<'a>(call: &Block, sources: impl Fn(FileId) -> &'a str) -> &'a str {
     let span = call.body.attribute("source").map(|it| it.expression);

@@ -9,7 +9,10 @@ mod resource;
 mod show;
 mod stack;
 
+pub(crate) use files::unused_variable_files;
+
 use super::{Context, Reader, Scope};
+use crate::aws::Inputs;
 use crate::error::Error;
 use crate::model::QueueModel;
 use crate::source::SourceFile;
@@ -58,11 +61,14 @@ fn models(
     budget: usize,
     context: &Context,
 ) -> Vec<QueueModel> {
-    let (mut resources, trace) = configuration::expand(modules, root, budget, *context);
+    let (mut resources, trace, absent_consumers) = configuration::expand(modules, root, budget, *context);
     let shared = fixes::shared_definitions(&resources, trace.operands);
     let created: Vec<_> =
         resources.iter().filter(|it| it.kind == "module").flat_map(remote::resources).collect();
     resources.extend(created);
-    let (stack, origins) = stack::build(&resources, trace.alternatives, context);
+    let (mut stack, origins) = stack::build(&resources, trace.alternatives, context);
+    if !absent_consumers.is_empty() {
+        stack.inputs.add(Inputs::ANY_CONSUMER, absent_consumers);
+    }
     stack.models_with(context, Some(&fixes::Fixes { sources: context.sources, origins, shared }))
 }

@@ -46,7 +46,14 @@ fn part<'a>(call: &Resource<'a>, kind: &'a str, arguments: Arguments) -> Resourc
 /// A resource that refers to the module's function.
 fn attached<'a>(call: &Resource<'a>, kind: &'a str, values: Node) -> Resource<'a> {
     let site = call.site.map(|it| Site { arguments: Arguments::Nested, ..it });
-    let mut resource = Resource { kind, address: call.address.clone(), values, site };
+    let mut resource = Resource {
+        kind,
+        address: call.address.clone(),
+        values,
+        site,
+        assumed: call.assumed.clone(),
+        guards: call.guards.clone(),
+    };
     resource.set("function_name", unknown(&call.address, call.values.span));
     resource
 }

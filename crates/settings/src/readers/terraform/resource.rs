@@ -1,6 +1,7 @@
 //! A resource instance with evaluated arguments, from a configuration, a plan or a state.
 
 use super::files::Module;
+use crate::Caveat;
 use crate::expression::{is_unknown, member};
 use crate::hcl::Block;
 use crate::source::Span;
@@ -22,6 +23,19 @@ pub(super) struct Resource<'a> {
     pub(super) values: Node,
     /// `None` in a plan or state, which has no fixes.
     pub(super) site: Option<Site<'a>>,
+    /// The root module's variables that its settings or its instances depend on.
+    pub(super) assumed: Vec<Caveat>,
+    /// Its unknown `count` or `for_each`, and those of the module calls around it.
+    pub(super) guards: Vec<Guard>,
+}
+
+/// A `count` or `for_each` whose value is unknown, so that the block may have no instance, or many.
+#[derive(Clone)]
+pub(super) struct Guard {
+    /// The name of the unknown value.
+    pub(super) name: String,
+    /// Blocks with the same key have the same instances.
+    pub(super) key: String,
 }
 
 /// Where a resource is declared.
@@ -57,6 +71,12 @@ pub(super) enum Arguments {
 }
 
 impl Resource<'_> {
+    /// The unknown value that decides whether this resource exists where `owner` does.
+    pub(super) fn condition(&self, owner: &Resource) -> Option<&str> {
+        let mut guards = self.guards.iter();
+        guards.find(|guard| owner.guards.iter().all(|it| it.key != guard.key)).map(|it| it.name.as_str())
+    }
+
     pub(super) fn set(&mut self, name: &str, node: Node) {
         if let Value::Map(members) = &mut self.values.value {
             members.retain(|it| it.name != name);

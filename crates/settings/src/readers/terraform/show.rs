@@ -84,7 +84,14 @@ impl<'a> Plan<'a> {
             // Without the configuration, any unknown argument may be set.
             None => complete(&mut values, unknowns, unknowns, address, &resolve),
         }
-        Some(Resource { kind, address: address.to_owned(), values, site: None })
+        Some(Resource {
+            kind,
+            address: address.to_owned(),
+            values,
+            site: None,
+            assumed: Vec::new(),
+            guards: Vec::new(),
+        })
     }
 
     /// The configuration of the module at a path such as `module.a[0].module.b`.

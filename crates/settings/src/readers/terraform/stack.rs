@@ -14,6 +14,8 @@ use crate::source::{Sources, Span};
 use crate::tree::{DEEPEST, Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
+const REDRIVE_POLICY: &str = "aws_sqs_queue_redrive_policy";
+
 /// Lambda's default for asynchronous invocations.
 const RETRIES: i64 = 2;
 
@@ -31,8 +33,7 @@ pub(super) struct Origins<'a> {
 impl<'a> Origins<'a> {
     /// A queue's policy, which may be a resource of its own.
     pub(super) fn policy(&self, queue: &'a Resource, name: &str) -> Option<&'a Node> {
-        let mut attachments =
-            ["aws_sqs_queue_redrive_policy", "aws_sqs_queue_redrive_allow_policy"].into_iter();
+        let mut attachments = [REDRIVE_POLICY, "aws_sqs_queue_redrive_allow_policy"].into_iter();
         attachments
             .find_map(|kind| self.attachments.get(&(kind, queue.address.clone()))?.values.get(name))
             .or(queue.values.get(name))
@@ -121,7 +122,7 @@ impl<'a> Builder<'a> {
     fn connect(&mut self, resource: &'a Resource<'a>) {
         let function = self.link(resource, &["function_name"]);
         match resource.kind {
-            "aws_sqs_queue_redrive_policy" | "aws_sqs_queue_redrive_allow_policy" => {
+            REDRIVE_POLICY | "aws_sqs_queue_redrive_allow_policy" => {
                 let queue = self.link(resource, &["queue_url"]).unwrap_or_default();
                 let is_external = ["var.", "data.", "https:"].iter().any(|it| queue.starts_with(it));
                 if !is_external
@@ -219,7 +220,24 @@ impl<'a> Builder<'a> {
         }
     }
 
+    /// Records that the settings of `name` depend on a deployment's inputs, if those of this resource do.
+    fn note_inputs(&mut self, name: &str, resource: &Resource) {
+        if !resource.assumed.is_empty() || !resource.guards.is_empty() {
+            self.stack.inputs.add(name, resource.assumed.iter().cloned());
+        }
+    }
+
+    fn attachment(&self, kind: &'a str, owner: &Resource) -> Option<&'a Resource<'a>> {
+        self.origins.attachments.get(&(kind, owner.address.clone())).copied()
+    }
+
     fn declare(&mut self, resource: &'a Resource<'a>) {
+        if matches!(resource.kind, QUEUE | FUNCTION) {
+            let attachments = [REDRIVE_POLICY, INVOKE_CONFIG].map(|it| self.attachment(it, resource));
+            for part in attachments.into_iter().flatten().chain([resource]) {
+                self.note_inputs(&resource.address, part);
+            }
+        }
         match resource.kind {
             QUEUE => {
                 self.origins.queues.insert(&resource.address, resource);
@@ -237,6 +255,7 @@ impl<'a> Builder<'a> {
             }
             MAPPING => {
                 let Some(mapping) = self.mapping(resource) else { return };
+                self.note_inputs(&mapping.name, resource);
                 self.origins
                     .mappings
                     .insert([&mapping.name, &mapping.queue, &mapping.function].map(String::clone), resource);
@@ -264,6 +283,10 @@ impl<'a> Builder<'a> {
 
     fn queue(&self, resource: &'a Resource<'a>) -> Queue {
         let sources = aws::sources(self.origins.policy(resource, "redrive_allow_policy"));
+        let redrive = match self.attachment(REDRIVE_POLICY, resource).and_then(|it| it.condition(resource)) {
+            Some(condition) => Redrive::Unknown(condition.trim_start_matches(MISSING).to_owned()),
+            None => self.redrive(self.origins.policy(resource, "redrive_policy")),
+        };
         Queue {
             span: resource.values.span,
             name: resource.address.clone(),
@@ -272,8 +295,7 @@ impl<'a> Builder<'a> {
             retention: self.seconds(resource, "message_retention_seconds", RETENTION),
             delay: self.seconds(resource, "delay_seconds", 0),
             fifo: Fact::truth(resource.values.get("fifo_queue"), "fifo_queue", Some(false), self.answers),
-            redrive: match (self.redrive(self.origins.policy(resource, "redrive_policy")), self.stray_policy)
-            {
+            redrive: match (redrive, self.stray_policy) {
                 (Redrive::None, Some(policy)) => Redrive::Unknown(format!("{policy}.queue_url")),
                 (Redrive::To { dlq, tries, place }, _) => {
                     Redrive::To { dlq, tries: at_call(tries, resource), place }
@@ -287,19 +309,20 @@ impl<'a> Builder<'a> {
     }
 
     fn function(&self, resource: &Resource) -> Function {
-        let config = self.origins.attachments.get(&(INVOKE_CONFIG, resource.address.clone()));
+        let config = self.attachment(INVOKE_CONFIG, resource);
         let has_destination =
             config.is_some_and(|it| it.nested(&["destination_config", "on_failure"]).is_some());
+        let has_dlq = resource.nested(&["dead_letter_config"]).is_some();
+        let is_dlq_unknown = if has_destination {
+            !has_dlq && config.is_some_and(|it| it.condition(resource).is_some())
+        } else {
+            resource.site.is_some_and(|it| {
+                it.arguments == Arguments::Closed
+                    && it.block.body.attributes.iter().all(|it| !names_dlq(&it.name))
+            })
+        };
         Function {
-            declaration: if !has_destination
-                && resource.site.is_some_and(|it| {
-                    it.arguments == Arguments::Closed
-                        && it.block.body.attributes.iter().all(|it| !names_dlq(&it.name))
-                }) {
-                Declaration::Module
-            } else {
-                Declaration::Resource
-            },
+            declaration: if is_dlq_unknown { Declaration::Module } else { Declaration::Resource },
             name: resource.address.clone(),
             own_name: text(resource, "function_name").map(str::to_owned),
             timeout: self.seconds(resource, "timeout", TIMEOUT),
@@ -308,7 +331,7 @@ impl<'a> Builder<'a> {
                 Fact::Known { value: -1, .. } => Fact::Absent,
                 fact => fact,
             },
-            keeps_failures: has_destination || resource.nested(&["dead_letter_config"]).is_some(),
+            keeps_failures: has_destination || has_dlq,
             is_pushed: false,
             retries: config.map_or(Fact::default(RETRIES), |it| {
                 self.count(it, &["maximum_retry_attempts"], Some(RETRIES))
