@@ -34,13 +34,13 @@ fn a_timeout_that_may_not_apply_is_undecidable_at_its_line_until_it_is_answered(
         assert!(matches!(queue.status, QueueStatus::Undecidable { .. }), "{files:?}");
         let question = queue.questions.iter().find(|it| it.missing.is_some()).unwrap();
         assert_eq!(question.location.as_ref().unwrap().line, line, "{files:?}");
-        for (seconds, is_too_short) in [(10_800, false), (3600, true)] {
+        for (seconds, status, is_too_short) in [(10_800, QueueStatus::Clean, false), (3600, QueueStatus::Findings, true)] {
             let mut options = Options::default();
             options.answers.insert(question.id.clone(), seconds);
             let inputs: Vec<_> = files.iter().map(|(name, text)| Input::new(name, text.as_bytes())).collect();
             let queue = analyze(&inputs, &options).unwrap().queues.remove(0);
             let is_found = queue.diagnostics.iter().any(|it| it.rule.id == "run_outlives_lease");
-            assert_eq!((queue.status, is_found), (QueueStatus::Findings, is_too_short), "{files:?}");
+            assert_eq!((queue.status, is_found), (status, is_too_short), "{files:?}");
         }
     }
 }
