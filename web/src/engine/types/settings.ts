@@ -412,6 +412,8 @@ export type OpenQuestion = {
   kind: Kind;
   /** The name of the missing config value; `None` for a question about run-time behavior. */
   missing: string | null;
+  /** The source code that makes the value unknown. */
+  location: Location | null;
   /** The answers that would add findings. */
   consequences: Array<Consequence>;
 };
