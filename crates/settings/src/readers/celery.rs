@@ -5,6 +5,7 @@ use super::celery_fixes::Editor;
 use super::celery_module::Module;
 use super::celery_project::{Config, annotations, configs, task_options};
 use super::celery_usage::creates_app;
+use super::celery_values::{command_line_limits, get, possible, value};
 use super::rabbitmq::CONSUMER_TIMEOUT;
 use super::{Context, Reader, Scope, applications, job_severity};
 use crate::Applicability;
@@ -14,8 +15,7 @@ use crate::edit::{Edit, Patch, Remedy};
 use crate::fact::{Answers, Fact};
 use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
-use crate::program::{self, Language, SPREAD, Statement, option, survivors};
-use crate::relevance::limits_celery;
+use crate::program::{self, Language, SPREAD, Statement, option};
 use crate::rules::ignored_setting::{Cause, IgnoredSetting};
 use crate::rules::wait_outlives_lease;
 use crate::setting::SettingId;
@@ -133,23 +133,6 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     models
 }
 
-/// A time limit on a worker's command line replaces the app's. Which workers get it is not known.
-fn command_line_limits(app: &SourceFile, sources: &Sources) -> Vec<Found> {
-    let launchers = sources.celery_launchers.get_or_init(|| {
-        sources.files().iter().filter(|it| limits_celery(&it.name, it.text())).map(|it| it.id).collect()
-    });
-    let launchers = launchers.iter().filter_map(|it| sources.get(*it)).map(|it| (it, it));
-    let Some(file) = program::nearest(app, launchers).pop() else { return Vec::new() };
-    let limit = |(flag, key): (&str, &str)| {
-        let at = file.text().find(flag)?;
-        let node =
-            Node { value: Value::Unknown(key.to_owned()), span: Span::new(file.id, at, at + flag.len()) };
-        Some(Found { is_anchor: false, ..Found::new(key, Site::Conf, at, &node)? })
-    };
-    let flags = [("--time-limit", "task_time_limit"), ("--soft-time-limit", "task_soft_time_limit")];
-    flags.into_iter().filter_map(limit).collect()
-}
-
 /// Hazards that a task merely inherits are reported once, on the app.
 fn omit_inherited(task: &mut QueueModel, app: &QueueModel) {
     let [acks, rejects, limit] =
@@ -158,54 +141,6 @@ fn omit_inherited(task: &mut QueueModel, app: &QueueModel) {
     task.behavior.kill_loses &= acks || !task.ignored.is_empty();
     task.behavior.kill_settles &= acks || rejects;
     task.behavior.run_may_outlive &= limit || !app.behavior.run_may_outlive;
-}
-
-/// Each assignment that can decide a setting, from the last to the first. `None` stands for Celery's default.
-fn possible<'a>(found: &'a [Found], key: &str) -> Vec<Option<&'a Found>> {
-    let candidates = found.iter().rev().filter(|it| {
-        !it.is_ignored
-            && (it.key == key || (it.key == SPREAD && (it.site != Site::Task || key.starts_with("task_"))))
-    });
-    let mut possible = Vec::new();
-    let mut rest: Vec<_> = candidates.collect();
-    // A function that runs at an unknown time may precede what seems to come before it.
-    let mut is_set = false;
-    while let Some(function) = rest.first().and_then(|it| it.deferred) {
-        let own = rest.drain(..rest.iter().take_while(|it| it.deferred == Some(function)).count());
-        let own = survivors(own.map(|it| (&it.guard, it)));
-        is_set |= own.iter().all(Option::is_some);
-        possible.extend(own.into_iter().filter(Option::is_some));
-    }
-    possible.extend(survivors(rest.into_iter().map(|it| (&it.guard, it))));
-    possible.retain(|it| it.is_some() || !is_set);
-    possible
-}
-
-/// The value that an assignment gives a setting.
-fn value(found: Option<&Found>, key: &str) -> Option<Node> {
-    let Found { node, key: assigned, .. } = found?;
-    if *assigned == SPREAD { option(node, key) } else { (node.value != Value::Null).then(|| node.clone()) }
-}
-
-/// The effective value of a setting. It is unknown unless every possible assignment has the same meaning.
-fn get(found: &[Found], key: &str) -> Option<Node> {
-    let possible = possible(found, key);
-    let meaning = |found: Option<&Found>| {
-        let node = value(found, key)?;
-        match key {
-            "broker_url" => {
-                Some(node.text().map_or(node.value.clone(), |it| Value::Text(it.chars().take(4).collect())))
-            }
-            TRANSPORT_OPTIONS => option(&node, "visibility_timeout").map(|it| it.value),
-            _ => Some(node.value).filter(|it| *it != Value::Bool(false)),
-        }
-    };
-    let last = possible[0]?;
-    let is_agreed = possible.iter().all(|it| meaning(*it) == meaning(Some(last)));
-    if is_agreed || last.key == SPREAD || matches!(meaning(Some(last)), Some(Value::Unknown(_))) {
-        return value(Some(last), key);
-    }
-    Some(Node { value: Value::Unknown(last.written.clone()), span: last.node.span })
 }
 
 /// The settings that Celery ignores and that nothing else replaces or uses.

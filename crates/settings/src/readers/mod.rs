@@ -17,6 +17,7 @@ mod celery_module;
 mod celery_project;
 mod celery_tasks;
 mod celery_usage;
+mod celery_values;
 mod connect;
 mod spring;
 mod spring_code;
