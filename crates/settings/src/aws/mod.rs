@@ -80,6 +80,7 @@ pub(crate) enum Trigger {
 
 /// What the rules need to know about an AWS queue besides its settings.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct Details {
     pub(crate) out_of_range: Option<limits::OutOfRange>,
     pub(crate) trigger: Trigger,
