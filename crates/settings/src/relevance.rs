@@ -120,7 +120,9 @@ impl FileType {
                 "worker('",
                 "worker(\"",
             ],
-            Self::Ruby => &["sidekiq", "queue_as", "queue_name_prefix"],
+            Self::Ruby => {
+                &["sidekiq", "queue_as", "queue_name", "applicationjob", "activejob::base", ".set("]
+            }
             Self::Jvm => &["kafka", "retryabletopic", "defaulterrorhandler"],
             Self::OtherCode => &[],
         }
