@@ -46,10 +46,22 @@ pub(crate) const CELERY_ROUTING: Caveat = Caveat::new(
     "ไม่ได้ตรวจ routing ของ Celery รวมถึงไม่ได้ตรวจว่า queue ของแต่ละ task มี worker รับงานหรือไม่",
 );
 
-pub(crate) const SPRING_PROFILE: Caveat = Caveat::new(
-    "spring_profile",
-    "Assumed: the active Spring profile is {subjects}.",
-    "สมมติว่า Spring profile ที่ใช้งานคือ {subjects}",
+pub(crate) const PLACEHOLDER_DEFAULT: Caveat = Caveat::new(
+    "placeholder_default",
+    "Assumed: the default of each of these Spring placeholders, which no checked file sets: {subjects}.",
+    "สมมติว่าใช้ค่า default ของ Spring placeholder ต่อไปนี้ ซึ่งไม่มีไฟล์ที่ตรวจกำหนดค่าไว้: {subjects}",
+);
+
+pub(crate) const HANDLER_SCOPE: Caveat = Caveat::new(
+    "spring_handler_scope",
+    "Assumed: every Kafka listener uses one of the checked error handlers, in every Spring profile.",
+    "สมมติว่า Kafka listener ทุกตัวใช้ error handler ที่ตรวจแล้ว ในทุก Spring profile",
+);
+
+pub(crate) const SIDEKIQ_ENVIRONMENT: Caveat = Caveat::new(
+    "sidekiq_environment",
+    "Assumed: Sidekiq runs in the {subjects} environment.",
+    "สมมติว่า Sidekiq รันใน environment {subjects}",
 );
 
 pub(crate) const PARAMETER_DEFAULT: Caveat = Caveat::new(

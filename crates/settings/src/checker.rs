@@ -118,7 +118,10 @@ impl Checker<'_> {
             }
         }
         // The consequences of an unresolved value or pattern are not known in advance.
-        let is_relevant = !consequences.is_empty() || ask.id.contains(':') || ask.kind == AnswerKind::Number;
+        let is_relevant = !consequences.is_empty()
+            || ask.id.contains(':')
+            || (ask.missing.is_some() && ask.replies.is_empty())
+            || ask.kind == AnswerKind::Number;
         is_relevant.then(|| OpenQuestion {
             id: ask.id.clone(),
             kind: ask.kind,

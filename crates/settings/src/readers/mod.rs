@@ -23,15 +23,18 @@ mod spring;
 mod spring_code;
 mod spring_config;
 mod spring_consumer;
+mod spring_objects;
 mod spring_source;
 mod bullmq;
 mod bullmq_project;
 mod bullmq_usage;
 mod sidekiq;
 mod sidekiq_code;
+mod sidekiq_options;
 mod sidekiq_processes;
 mod sidekiq_routing;
 mod applications;
+mod flow;
 mod job_severity;
 
 pub(crate) use detect::detect;

@@ -1,14 +1,17 @@
 //! Sidekiq: the options of jobs and of the server, in Ruby code or in `sidekiq.yml`.
 
-use super::sidekiq_code::{Application, Job, Server, methods};
+use super::flow::located;
+use super::sidekiq_code::{Application, Job, methods};
+use super::sidekiq_options::{Timing, Values};
 use super::{Reader, Scope, applications, job_severity, sidekiq_routing};
 use crate::Assumption;
 use crate::analysis::{Answer, AnswerKind, Measure};
+use crate::caveat::SIDEKIQ_ENVIRONMENT;
 use crate::edit::{Edit, Patch, Remedy};
-use crate::fact::{Answers, Fact};
+use crate::fact::Fact;
 use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
-use crate::program::{Language, option, parse};
+use crate::program::{Language, parse};
 use crate::readers::Context;
 use crate::rules::ignored_setting::{Cause, IgnoredSetting};
 use crate::rules::no_letters;
@@ -29,9 +32,10 @@ const RETRIES: i64 = 25;
 
 /// Whether a text is worth parsing.
 pub(crate) fn is_program(text: &str) -> bool {
-    ["sidekiq_options", "Sidekiq::", "Sidekiq.", "queue_as", "queue_adapter", "queue_name_prefix"]
-        .iter()
-        .any(|it| text.contains(it))
+    let has = |words: &[&str]| words.iter().any(|it| text.contains(it));
+    has(&["sidekiq_options", "Sidekiq::", "Sidekiq.", "queue_as", "queue_adapter", "queue_name_prefix"])
+        || has(&["< ApplicationJob", "< ActiveJob::Base", "default_queue_name"])
+        || (has(&[".set("]) && has(&[".perform_"]))
 }
 
 /// Whether a file is an application's initializer.
@@ -69,54 +73,75 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
                 .into_iter()
                 .chain([root])
                 .find_map(|it| setting(it, "max_retries"));
-            server.max_retries = server.max_retries.take().or(retries.cloned());
+            if let Some(retries) = retries {
+                // Each config file may belong to another process.
+                let is_first = server.configured_retries.is_empty();
+                server
+                    .configured_retries
+                    .set(retries.clone(), if is_first { Timing::Certain } else { Timing::Deferred });
+            }
+            server.has_environment |= setting(root, "production").is_some();
             server.span.get_or_insert(root.span);
         } else {
             application.add(file, context.sources);
         }
     }
     let server = &application.server;
-    let defaults = server.span.map(|span| model(&[&Job::unnamed()], span, server, context.answers));
-    let describe = |job: &Job| {
+    let defaults = server.span.map(|span| model(&[&Job::unnamed()], span, &application, context));
+    let (mut own, mut inherited) = (Vec::new(), Vec::new());
+    for job in &application.jobs {
         let lineage = application.lineage(job);
-        let mut model = if let Some(span) = job.span() {
-            model(&lineage, span, server, context.answers)
-        } else {
+        let queue_as = Values::of([&job.queue_as]).all().next().map(|it| it.span);
+        let mut model = match (job.span(), queue_as.or(job.definition)) {
+            (Some(span), _) => model(&lineage, span, &application, context),
             // Active Job has its own retries, so only the queue is checked.
-            let behavior = Behavior { tries: 2, has_letters: true, ..Behavior::default() };
-            QueueModel::new(job.name.clone(), job.queue_as.as_ref()?.span, behavior)
+            (None, Some(span)) => QueueModel::new(
+                job.name.clone(),
+                span,
+                Behavior { tries: 2, has_letters: true, ..Behavior::default() },
+            ),
+            (None, None) => continue,
         };
-        sidekiq_routing::check(&mut model, &lineage, &application, context.sources);
-        (job.span().is_some() || model.unserved.is_some()).then_some(model)
-    };
-    let mut models: Vec<_> =
-        defaults.into_iter().chain(application.jobs.iter().filter_map(describe)).collect();
-    job_severity::rate_convention(&mut models);
+        sidekiq_routing::check(&mut model, &lineage, &application, context);
+        if job.span().is_some() || model.unserved.is_some() || !model.asks.is_empty() {
+            let inherits = job.options.retry.is_empty() && job.options.dead.is_empty();
+            if inherits && !model.behavior.has_letters { &mut inherited } else { &mut own }.push(model);
+        }
+    }
+    // Jobs that inherit a setting do not make a convention of it, or fixing one of them would raise its severity.
+    job_severity::rate_convention(&mut own);
+    job_severity::rate_convention(&mut inherited);
+    let mut models: Vec<_> = defaults.into_iter().chain(own).chain(inherited).collect();
+    if let Some(model) = models.first_mut().filter(|_| server.has_environment) {
+        model.caveat(SIDEKIQ_ENVIRONMENT.about("production"));
+    }
     models
 }
 
 /// A retry count under a name that `sidekiq_options` does not read.
 fn misnamed_retry(job: &Job) -> Option<IgnoredSetting> {
-    let mut members = job.options.iter().flat_map(Node::members);
-    let member = members.find(|it| matches!(&*it.name, "retries" | "max_retries"))?;
+    let (member, timing) = job.misnamed.as_ref().filter(|_| job.options.retry.is_empty())?;
     let span = Span { from: member.at, to: member.node.span.from, ..member.node.span };
     let patch = Patch::of(Remedy::UseValidValue, vec![Edit { at: span, text: "retry: ".to_owned() }], None);
-    job.options.iter().all(|it| option(it, "retry").is_none()).then_some(IgnoredSetting {
-        cause: Cause::Name,
-        span,
-        patch,
-    })
+    Some(IgnoredSetting { cause: Cause::Name, span, patch: patch.filter(|_| *timing == Timing::Certain) })
 }
 
 /// `lineage` is a job class followed by its superclasses.
-fn model(lineage: &[&Job], span: Span, server: &Server, answers: &Answers) -> QueueModel {
-    let job = lineage[0];
-    let get = |name: &str| {
-        let own = lineage.iter().flat_map(|it| it.options.iter().rev());
-        own.chain(server.defaults.iter().rev()).find_map(|it| option(it, name))
-    };
-    let (retry, dead) = (get("retry").filter(|it| it.truth() != Some(true)), get("dead"));
-    let (retry, dead) = (retry.as_ref().or(server.max_retries.as_ref()), dead.as_ref());
+fn model(lineage: &[&Job], span: Span, application: &Application, context: &Context) -> QueueModel {
+    let (job, server, answers) = (lineage[0], &application.server, context.answers);
+    let (mut retry, dead) =
+        (application.values(lineage, |it| &it.retry), application.values(lineage, |it| &it.dead));
+    let mut retry_name = "retry";
+    if retry.all().all(|it| it.truth() == Some(true)) {
+        (retry, retry_name) = (Values::of([&server.max_retries, &server.configured_retries]), "max_retries");
+    }
+    let is_certain = retry.uncertain.is_empty() && dead.uncertain.is_empty();
+    let doubts = [retry.uncertain.first(), dead.uncertain.first()].map(|it| it.map(|it| it.span));
+    // An answer does not tell 0 from `false`, which deletes the job.
+    let disabled = retry.all().find(|it| it.value == Value::Bool(false));
+    let disabled = disabled.filter(|_| doubts[0].is_some() && answers.value(retry_name) == Some(0));
+    let (retry, dead) = (disabled.cloned().or_else(|| retry.node(retry_name)), dead.node("dead"));
+    let (retry, dead) = (retry.as_ref(), dead.as_ref());
     let is_never = retry.is_some_and(|it| it.value == Value::Bool(false));
     let retries = match retry {
         Some(Node { value: Value::Bool(retry), span }) => {
@@ -133,7 +158,9 @@ fn model(lineage: &[&Job], span: Span, server: &Server, answers: &Answers) -> Qu
     let is_kept = !is_never && keeps.known() != Some(0);
     // The fetch strategy is reported once, on the server.
     let is_reported = server.span.is_some_and(|it| it != span);
-    let fetches = is_reported.then_some(true).or(server.has_super_fetch).or(answers.truth("super_fetch"));
+    let uncertain_fetch = server.uncertain_fetch.filter(|_| server.has_super_fetch != Some(true));
+    let has_super_fetch = server.has_super_fetch.filter(|_| uncertain_fetch.is_none());
+    let fetches = is_reported.then_some(true).or(has_super_fetch).or(answers.truth("super_fetch"));
     let behavior = Behavior {
         tries: if attempts.known() == Some(1) { 1 } else { 2 },
         has_letters: is_kept,
@@ -151,11 +178,16 @@ fn model(lineage: &[&Job], span: Span, server: &Server, answers: &Answers) -> Qu
     model.measures = vec![(Hazard::FailureDiscarded, Measure { attempts: tries, ..Measure::default() })];
     if fetches.is_none() {
         let loses = Behavior { kill_loses: true, ..behavior };
-        model.asks.push(Ask::new("super_fetch", AnswerKind::Truth, vec![(Answer::No, loses, None)]));
+        let missing = uncertain_fetch.map(|it| located("super_fetch!", it, context.sources));
+        model.asks.push(Ask {
+            missing,
+            ..Ask::new("super_fetch", AnswerKind::Truth, vec![(Answer::No, loses, None)])
+        });
     }
-    for fact in [&attempts, &keeps] {
+    for (fact, doubt) in [&attempts, &keeps].into_iter().zip(doubts) {
         if let Fact::Unknown(name) = fact {
-            model.asks.push(Ask::value(name));
+            let missing = doubt.map_or(name.clone(), |it| located(name, it, context.sources));
+            model.asks.push(Ask::value(name).missing(&missing));
         }
     }
     let change = |remedy: Remedy, node: Option<&Node>, value: &str| {
@@ -170,7 +202,9 @@ fn model(lineage: &[&Job], span: Span, server: &Server, answers: &Answers) -> Qu
     } else {
         change(Remedy::KeepFailures, dead, "true")
     };
-    model.patches = [letters, change(Remedy::AllowRetries, retry, "5")].into_iter().flatten().collect();
+    if is_certain {
+        model.patches = [letters, change(Remedy::AllowRetries, retry, "5")].into_iter().flatten().collect();
+    }
     model.facts = vec![(SettingId::MAX_ATTEMPTS, attempts)];
     job_severity::rate_failures(&mut model, is_discard_intended);
     // `retry: false` deletes jobs as a side effect, but `dead: false` has no other purpose.

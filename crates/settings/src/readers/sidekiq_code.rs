@@ -1,21 +1,45 @@
 //! Collects the job classes and the global settings of a Sidekiq application from its Ruby files.
 
+use super::flow::Flow;
+use super::sidekiq_options::{Options, Setting, Timing, Values};
 use crate::program::{self, Definition, DefinitionKind, Given, Language, Statement, Visit, path_of, walk};
 use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Member, Node, Value};
-use std::collections::{BTreeMap, BTreeSet};
-use syntax::ast::{ExprKind, Module};
+use std::collections::BTreeMap;
+use syntax::ast::{Expr, ExprKind, Module};
 
 /// The most superclasses that are followed.
 const MAX_ANCESTORS: usize = 8;
+
+/// The methods of Sidekiq and Rails that run their block whenever the application starts.
+const HOOKS: [&str; 8] = [
+    "configure_server",
+    "configure_client",
+    "configure_embed",
+    "configure",
+    "capsule",
+    "after_initialize",
+    "to_prepare",
+    "included",
+];
+
+const DEFAULTS: [&str; 2] = ["default_job_options", "default_worker_options"];
 
 /// The settings that apply to all jobs of an application.
 #[derive(Default)]
 pub(super) struct Server {
     pub(super) span: Option<Span>,
-    pub(super) defaults: Vec<Node>,
-    pub(super) max_retries: Option<Node>,
+    pub(super) defaults: Options,
+    /// As Ruby code sets it, which takes precedence over the config file.
+    pub(super) max_retries: Setting,
+    pub(super) configured_retries: Setting,
+    /// Whether `sidekiq.yml` has a section for production.
+    pub(super) has_environment: bool,
     pub(super) has_super_fetch: Option<bool>,
+    /// A `super_fetch!` that may not run.
+    pub(super) uncertain_fetch: Option<Span>,
+    /// Active Job's `default_queue_name`.
+    pub(super) active_job_queue: Setting,
     pub(super) has_death_handler: bool,
     /// Whether Active Job enqueues to Sidekiq.
     pub(super) is_active_job_adapter: bool,
@@ -35,10 +59,16 @@ pub(super) struct Job {
     options_span: Option<Span>,
     /// Where it includes `Sidekiq::Job`.
     pub(super) mixin: Option<Span>,
-    /// In ascending precedence.
-    pub(super) options: Vec<Node>,
-    /// The argument of `queue_as`.
-    pub(super) queue_as: Option<Node>,
+    /// Where it is first defined.
+    pub(super) definition: Option<Span>,
+    /// With the queue of `queue_as`.
+    pub(super) options: Options,
+    /// The queue of `queue_as` alone.
+    pub(super) queue_as: Setting,
+    /// A retry count under a name that `sidekiq_options` does not read.
+    pub(super) misnamed: Option<(Member, Timing)>,
+    /// Whether it selects its own Active Job adapter.
+    pub(super) has_adapter: bool,
     pub(super) handles_exhaustion: bool,
     pub(super) has_perform: bool,
     /// Whether it includes another module, which may set options.
@@ -62,14 +92,45 @@ pub(super) struct Application {
     pub(super) server: Server,
     pub(super) jobs: Vec<Job>,
     by_path: BTreeMap<String, usize>,
-    /// The classes that are enqueued with `set(queue: …)`, without their modules.
-    pub(super) rerouted: BTreeSet<String>,
+    /// The options that other code gives a class, as with `set(retry: false)`, by the class's name without its modules.
+    /// The name is empty if the class is not known.
+    overrides: BTreeMap<String, Options>,
+}
+
+/// When the statements of a Ruby file run.
+pub(super) struct Schedule {
+    flow: Flow,
+    /// Whether Rails loads the file only outside production.
+    is_other_environment: bool,
+}
+
+impl Schedule {
+    pub(super) fn new(file: &SourceFile, module: &Module) -> Self {
+        let is_hook = |expr: &Expr| {
+            matches!(&expr.kind, ExprKind::Call { callee, .. }
+                if matches!(&callee.kind, ExprKind::Name(name) | ExprKind::Member(_, name) if HOOKS.contains(&name.as_str())))
+        };
+        Schedule {
+            flow: Flow::new(file.text(), module, is_hook),
+            is_other_environment: file.directory().ends_with("environments")
+                && !file.name.ends_with("production.rb"),
+        }
+    }
+
+    pub(super) fn timing(&self, at: usize) -> Timing {
+        match self.flow.function(at) {
+            Some(_) => Timing::Deferred,
+            None if self.flow.always_runs(at) && !self.is_other_environment => Timing::Certain,
+            None => Timing::Conditional,
+        }
+    }
 }
 
 impl Application {
     pub(super) fn add(&mut self, file: &SourceFile, sources: &Sources) {
         let program = program::read(file, Language::Ruby, sources);
-        self.add_server(file, &program.module);
+        let schedule = Schedule::new(file, &program.module);
+        self.add_server(file, &program.module, &schedule);
         for definition in &program.definitions {
             let owner = definition.parent.as_deref().filter(|it| it.kind == DefinitionKind::Class);
             match definition.kind {
@@ -81,36 +142,68 @@ impl Application {
             }
         }
         for statement in &program.statements {
+            let timing = schedule.timing(statement.span.from);
             match &statement.given {
-                Given::Call(listed, named) => self.add_call(statement, listed, named),
-                Given::Value(node) => self.add_assignment(statement, node),
+                Given::Call(listed, named) => self.add_call(statement, listed, named, timing),
+                Given::Value(node) => self.add_assignment(statement, node, timing),
             }
         }
     }
 
-    fn add_server(&mut self, file: &SourceFile, module: &Module) {
+    fn add_server(&mut self, file: &SourceFile, module: &Module, schedule: &Schedule) {
         let server = &mut self.server;
-        let is_reliable = methods(module).any(|(name, _)| matches!(name, "super_fetch!" | "reliable_fetch!"));
-        let find = |wanted| methods(module).find(|(name, _)| *name == wanted).map(|(_, at)| at);
-        if let Some(at) = find("configure_server").or_else(|| find("super_fetch!")) {
+        let calls =
+            |names: &'static [&str]| methods(module).filter(move |it| names.contains(&it.0)).map(|it| it.1);
+        let is_certain = |at| schedule.timing(at) == Timing::Certain;
+        let fetches = || calls(&["super_fetch!", "reliable_fetch!"]);
+        if let Some(at) = calls(&["configure_server"]).chain(calls(&["super_fetch!"])).next() {
             server.span = Some(Span::new(file.id, at, at));
-            server.has_super_fetch = server.has_super_fetch.max(Some(is_reliable));
+            server.has_super_fetch = server.has_super_fetch.max(Some(fetches().any(is_certain)));
+            server.uncertain_fetch =
+                server.uncertain_fetch.or(fetches().next().map(|at| Span::new(file.id, at, at)));
         }
-        server.has_death_handler |= find("death_handlers").is_some();
+        server.has_death_handler |= calls(&["death_handlers"]).any(is_certain);
     }
 
-    fn add_call(&mut self, statement: &Statement, listed: &[Node], named: &Node) {
+    /// Records options that may replace those of a class. `path` is its name, or an expression that returns it.
+    fn add_override(&mut self, statement: &Statement, path: &str, hash: &Node) {
+        let name = match path.rsplit(['.', ':']).next().unwrap_or_default() {
+            "" | "self" | "class" => statement.class().and_then(|it| it.name.rsplit("::").next()),
+            name => Some(name).filter(|it| it.starts_with(char::is_uppercase)),
+        };
+        // Any object may have a `set` method, so an unknown one counts only with Sidekiq's keys.
+        let is_explicit = hash.get("retry").or(hash.get("dead")).is_some();
+        if name.is_some() || is_explicit {
+            let options = self.overrides.entry(name.unwrap_or_default().to_owned()).or_default();
+            options.merge(hash, Timing::Deferred);
+        }
+    }
+
+    fn add_call(&mut self, statement: &Statement, listed: &[Node], named: &Node, timing: Timing) {
         let class = statement.class();
+        let (owner, hash) = statement.receiver().rsplit_once('.').unwrap_or(("", statement.receiver()));
         match statement.method() {
             "sidekiq_options" => {
                 let job = self.job(class);
                 job.options_span.get_or_insert(statement.span);
-                job.options.extend(statement.nodes().map(|it| unless_conditional(statement, it)));
+                for hash in statement.nodes() {
+                    job.options.merge(hash, timing);
+                    let misnamed =
+                        hash.members().iter().find(|it| matches!(&*it.name, "retries" | "max_retries"));
+                    job.misnamed = job.misnamed.take().or(misnamed.map(|it| (it.clone(), timing)));
+                }
+                if statement.receiver().starts_with(char::is_uppercase) {
+                    statement.nodes().for_each(|it| self.add_override(statement, statement.receiver(), it));
+                }
             }
             "queue_as" => {
-                self.job(class).queue_as = listed.first().map(|it| unless_conditional(statement, it));
+                let job = self.job(class);
+                if let Some(queue) = listed.first() {
+                    job.queue_as.set(queue.clone(), timing);
+                    job.options.queue.set(queue.clone(), timing);
+                }
             }
-            "sidekiq_retries_exhausted" => self.job(class).handles_exhaustion = true,
+            "sidekiq_retries_exhausted" => self.job(class).handles_exhaustion |= timing == Timing::Certain,
             "include" | "prepend" => {
                 for module in listed.iter().map(constant) {
                     let library = module.as_deref().and_then(|it| it.strip_prefix("Sidekiq::"));
@@ -123,30 +216,81 @@ impl Application {
                     }
                 }
             }
-            "set" if named.get("queue").is_some() => {
-                let receiver =
-                    statement.receiver().rsplit('.').next().filter(|it| !matches!(*it, "" | "self"));
-                let name = receiver.or_else(|| class?.name.rsplit("::").next());
-                self.rerouted.extend(name.map(str::to_owned));
+            "set" if listed.len() <= 1 => {
+                statement.nodes().for_each(|it| self.add_override(statement, statement.receiver(), it));
+            }
+            "push" | "push_bulk" if statement.receiver().ends_with("Client") => {
+                let hash = listed.first().unwrap_or(named);
+                let class = hash.get("class").and_then(Node::name).unwrap_or("unknown");
+                self.add_override(statement, class, hash);
+            }
+            "merge!" | "update" => {
+                statement.nodes().for_each(|it| self.change(statement, owner, hash, it, timing))
+            }
+            "store" | "replace" | "delete" | "clear" | "reverse_merge!" | "deep_merge!" => {
+                let unknown = Node { value: Value::Unknown(hash.to_owned()), span: statement.span };
+                self.change(statement, owner, hash, &unknown, timing);
             }
             _ => {}
         }
     }
 
-    fn add_assignment(&mut self, statement: &Statement, node: &Node) {
+    /// Records a change of `owner.hash`, if that holds the default options or those of a class.
+    fn change(&mut self, statement: &Statement, owner: &str, hash: &str, entries: &Node, timing: Timing) {
+        if DEFAULTS.contains(&hash) {
+            // Sidekiq's own keys are strings, so a symbol may have no effect.
+            self.server
+                .defaults
+                .merge(entries, if timing == Timing::Certain { Timing::Conditional } else { timing });
+            self.server.span.get_or_insert(statement.span);
+        } else if matches!(hash, "sidekiq_options_hash" | "get_sidekiq_options") {
+            self.add_override(statement, owner, entries);
+        }
+    }
+
+    fn add_assignment(&mut self, statement: &Statement, node: &Node, timing: Timing) {
         let server = &mut self.server;
+        let is_own = statement.receiver() == "self";
         match statement.method() {
-            "default_job_options" | "default_worker_options" => {
-                server.defaults.push(node.clone());
+            name if DEFAULTS.contains(&name) => {
+                server.defaults.merge(node, timing);
                 server.span.get_or_insert(statement.span);
             }
-            "max_retries" if ["config", "Sidekiq"].iter().any(|it| statement.name.starts_with(it)) => {
-                server.max_retries = Some(node.clone());
+            "sidekiq_options_hash" => self.add_override(statement, statement.receiver(), node),
+            name @ ("retry" | "dead" | "queue") => {
+                let (owner, hash) =
+                    statement.receiver().rsplit_once('.').unwrap_or(("", statement.receiver()));
+                let entry = Member { name: name.to_owned(), at: statement.span.from, node: node.clone() };
+                self.change(
+                    statement,
+                    owner,
+                    hash,
+                    &Node { value: Value::Map(vec![entry]), span: node.span },
+                    timing,
+                );
             }
-            "queue_adapter" => server.is_active_job_adapter |= node.text() == Some("sidekiq"),
+            "max_retries" if ["config", "Sidekiq"].iter().any(|it| statement.name.starts_with(it)) => {
+                server.max_retries.set(node.clone(), timing);
+            }
+            "queue_adapter" if node.text() == Some("sidekiq") => server.is_active_job_adapter = true,
+            "queue_adapter" if is_own => self.job(statement.class()).has_adapter = true,
+            "queue_name" if is_own => self.job(statement.class()).queue_as.set(node.clone(), timing),
+            "default_queue_name" => server.active_job_queue.set(node.clone(), timing),
             "queue_name_prefix" => server.has_queue_prefix = true,
             _ => {}
         }
+    }
+
+    /// What other code may give a job in place of its own options.
+    pub(super) fn overrides<'a>(&'a self, lineage: &[&'a Job]) -> impl Iterator<Item = &'a Options> {
+        let names = lineage.iter().filter_map(|it| it.name.rsplit("::").next()).chain([""]);
+        names.filter_map(|it| self.overrides.get(it))
+    }
+
+    /// What an option of a job may be. `lineage` is its class followed by its superclasses.
+    pub(super) fn values<'a>(&'a self, lineage: &[&'a Job], get: fn(&Options) -> &Setting) -> Values<'a> {
+        let classes = lineage.iter().map(|it| &it.options);
+        Values::of(self.overrides(lineage).chain(classes).chain([&self.server.defaults]).map(get))
     }
 
     /// The job of a class, which Ruby may reopen in several places.
@@ -161,7 +305,7 @@ impl Application {
         let index = *self.by_path.entry(path.clone()).or_insert(self.jobs.len());
         if index == self.jobs.len() {
             let name = class.map_or_else(|| Job::unnamed().name, |it| it.name.clone());
-            self.jobs.push(Job { name, path, ..Job::default() });
+            self.jobs.push(Job { name, path, definition: class.map(|it| it.whole), ..Job::default() });
         }
         let job = &mut self.jobs[index];
         if let Some((base, _)) = class.and_then(|it| it.bases.first()) {
@@ -204,17 +348,4 @@ pub(super) fn appends_to_queues(module: &Module) -> bool {
 
 fn constant(node: &Node) -> Option<String> {
     node.name().map(|it| it.replace('.', "::"))
-}
-
-/// An argument, with unknown values if the call may not run.
-fn unless_conditional(statement: &Statement, node: &Node) -> Node {
-    let unknown = |name: &str, span| Node { value: Value::Unknown(name.to_owned()), span };
-    match &node.value {
-        Value::Map(members) if statement.is_conditional => {
-            let hide = |it: &Member| Member { node: unknown(&it.name, it.node.span), ..it.clone() };
-            Node { value: Value::Map(members.iter().map(hide).collect()), span: node.span }
-        }
-        Value::Text(_) if statement.is_conditional => unknown(statement.method(), node.span),
-        _ => node.clone(),
-    }
 }

@@ -3,7 +3,8 @@
 //! The precedence is that of `Sidekiq::CLI`: `-q` flags, then the environment's section, then the top level, then `default`.
 
 use super::sidekiq::{is_config, setting};
-use super::sidekiq_code::appends_to_queues;
+use super::sidekiq_code::{Schedule, appends_to_queues};
+use super::sidekiq_options::Timing;
 use crate::program::{self, Given, Language, Visit, walk};
 use crate::relevance::{FileType, base_name, is_launcher, is_test, mentions_sidekiq};
 use crate::source::{SourceFile, Sources};
@@ -189,10 +190,12 @@ impl Processes {
         }
         let program = program::read(file, Language::Ruby, sources);
         self.is_incomplete |= program.error.is_some() || appends_to_queues(&program.module);
+        let schedule = Schedule::new(file, &program.module);
         for statement in &program.statements {
+            let is_certain = schedule.timing(statement.span.from) == Timing::Certain;
             match (&statement.given, statement.method()) {
                 (Given::Value(list), "queues") if !statement.receiver().is_empty() => {
-                    self.add_list(list, true);
+                    self.add_list(list, is_certain);
                 }
                 (Given::Call(..), "push" | "concat" | "unshift" | "append" | "prepend" | "replace") => {
                     self.is_incomplete |= statement.receiver().ends_with(".queues");
@@ -201,7 +204,7 @@ impl Processes {
                     if let [key, list] = listed.as_slice()
                         && matches!(key.text(), Some("sidekiq_queue" | "sidekiq_queues"))
                     {
-                        self.add_list(list, true);
+                        self.add_list(list, is_certain);
                     }
                 }
                 _ => {}

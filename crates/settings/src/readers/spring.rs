@@ -1,21 +1,27 @@
 //! Spring for Apache Kafka: a module's properties, listeners and error handlers, read together.
 
 use super::detect::is_source_code;
+use super::flow::located;
 use super::spring_code::{Attempts, ErrorHandling, HANDLER_ATTEMPTS, RETRY_TOPIC_ATTEMPTS, Recovery};
 pub(super) use super::spring_config::is_properties;
-use super::spring_config::{agreed, at, config_span, has_section, in_milliseconds, own_pauses};
-use super::spring_consumer::OnMalformed;
+use super::spring_config::{
+    Config, agreed, at, config_span, configs, has_section, in_milliseconds, own_pauses,
+};
+use super::spring_consumer::{Choice, OnMalformed};
 use super::spring_source::Source;
 use super::{Context, Reader, Scope};
+use crate::caveat::{HANDLER_SCOPE, PLACEHOLDER_DEFAULT};
 use crate::edit::{Patch, Remedy};
 use crate::fact::{Answers, Fact};
 use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
 use crate::program::{self, Language};
+use crate::relevance::base_name;
 use crate::rules::{no_letters, one_try, poison_blocks, poison_loops};
-use crate::source::{SourceFile, Span};
+use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
 use crate::{Answer, AnswerKind, Assumption, Measure, SettingId, Severity, Text};
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 pub(super) static READER: Reader = Reader {
@@ -116,47 +122,61 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     let programs: Vec<_> = code.iter().map(|it| program::read(it, Language::Jvm, context.sources)).collect();
     let sources = code.iter().zip(&programs).map(|(file, it)| Source::new(file, it, context.sources));
     let source_set = files.first().map(|it| source_set(it)).unwrap_or_default();
-    let mut application = Application::new(&others, source_set, context);
+    let mut application = Application::new(&others, files.first().copied(), source_set, context);
     application.programs = sources.filter(Source::is_consumer).collect();
     application.has_unread_code = programs.iter().any(|it| it.error.is_some());
     application.models()
 }
 
+/// Where config files set a consumer property, in descending precedence, by its name in Kafka and in Spring Boot.
+fn consumer_paths(name: &str, boot_name: &str) -> [String; 5] {
+    [
+        format!("spring.kafka.consumer.properties.{name}"),
+        format!("spring.kafka.consumer.properties.[{name}]"),
+        format!("spring.kafka.consumer.properties[{name}]"),
+        format!("spring.kafka.consumer.{boot_name}"),
+        format!("spring.kafka.properties.{name}"),
+    ]
+}
+
+/// What a deserializer does with malformed input, if that is known, and where it is set.
+type Rated = (Option<OnMalformed>, Span);
+
 struct Application<'a> {
     /// One for each file or profile.
-    configs: Vec<Node>,
+    configs: Vec<Config>,
     programs: Vec<Source<'a>>,
     /// Whether a file that may define an error handler could not be parsed.
     has_unread_code: bool,
     answers: &'a Answers,
+    sources: &'a Sources,
+    /// The placeholders whose default was used since the last model.
+    defaulted: RefCell<Vec<String>>,
     /// `src/main/` or `src/test/` with its parents, or a plain directory.
     source_set: String,
 }
 
 impl<'a> Application<'a> {
     /// Reads the properties and YAML files.
-    fn new(files: &[&SourceFile], source_set: String, context: &Context<'a>) -> Self {
-        let mut configs = Vec::new();
-        for file in files {
-            let documents = context.sources.documents(file);
-            if documents.roots.iter().any(is_properties) {
-                configs.extend(documents.roots.iter().cloned());
-            } else {
-                configs.push(crate::properties::read(file));
-            }
-        }
+    fn new(
+        files: &[&SourceFile],
+        near: Option<&SourceFile>,
+        source_set: String,
+        context: &Context<'a>,
+    ) -> Self {
         // A file without consumer settings may still define the keys of placeholders.
-        for extension in ["properties", "yml", "yaml"] {
-            let path =
-                format!("{}resources/application.{extension}", source_set.get(1..).unwrap_or_default());
-            match context.sources.named(&path).filter(|file| files.iter().all(|it| it.id != file.id)) {
-                Some(file) if extension == "properties" => configs.push(crate::properties::read(file)),
-                Some(file) => configs.extend(context.sources.documents(file).roots.iter().cloned()),
-                None => {}
-            }
-        }
+        let resources =
+            near.into_iter().flat_map(|it| context.sources.modules(it, "resources")).filter(|file| {
+                base_name(&file.name).starts_with("application")
+                    && matches!(file.extension(), Some("properties" | "yml" | "yaml"))
+                    && self::source_set(file) == source_set
+                    && files.iter().all(|it| it.id != file.id)
+            });
+        let all = files.iter().copied().chain(resources);
         Application {
-            configs,
+            configs: all.flat_map(|it| configs(it, context.sources)).collect(),
+            sources: context.sources,
+            defaulted: RefCell::default(),
             programs: Vec::new(),
             has_unread_code: false,
             answers: context.answers,
@@ -169,21 +189,25 @@ impl<'a> Application<'a> {
             return self
                 .configs
                 .iter()
-                .filter(|it| self.has_consumer(it))
-                .map(|it| self.config_alone(it))
+                .filter(|it| self.has_consumer(&it.root))
+                .map(|it| self.config_alone(&it.root))
                 .collect();
         }
         let polling = self.polling();
         let mut models = Vec::new();
         let mut has_handler = false;
+        let is_overridden = self.programs.iter().any(Source::overrides_backoff);
         for program in &self.programs {
-            let handlers = program.handlers();
+            let handlers = program.handlers(is_overridden);
             has_handler |= !handlers.is_empty();
             for handling in handlers.into_iter().chain(program.retryable_topics()) {
                 models.push(self.model(handling, &polling));
             }
         }
         let listener = self.programs.iter().find_map(Source::plain_listener);
+        if let Some(model) = models.first_mut().filter(|_| has_handler && listener.is_some()) {
+            model.caveat(HANDLER_SCOPE);
+        }
         if !has_handler && !self.is_test() && (listener.is_some() || models.is_empty()) {
             // A listener alone does not show how its application is configured.
             let is_default = listener.is_some()
@@ -233,7 +257,9 @@ impl<'a> Application<'a> {
 
     fn config_alone(&self, config: &Node) -> QueueModel {
         let alone = Application {
-            configs: vec![config.clone()],
+            configs: vec![Config { root: config.clone(), is_conditional: false }],
+            sources: self.sources,
+            defaulted: RefCell::default(),
             programs: Vec::new(),
             has_unread_code: self.has_unread_code,
             answers: self.answers,
@@ -263,7 +289,8 @@ impl<'a> Application<'a> {
     fn implicit_handling(&self, span: Span, is_default: bool) -> ErrorHandling {
         const ENABLED: &str = "spring.kafka.retry.topic.enabled";
         let unknown = |name: &str| (Attempts::Unknown(name.to_owned()), Recovery::Unknown(name.to_owned()));
-        let (attempts, recovery) = match self.property(ENABLED).map(|it| self.resolve(it).truth()) {
+        let enabled = self.property(ENABLED).map(|it| self.resolve(it));
+        let (attempts, recovery) = match enabled.as_ref().map(Node::truth) {
             Some(Some(true)) => {
                 let attempts = self.property("spring.kafka.retry.topic.attempts");
                 (
@@ -275,11 +302,23 @@ impl<'a> Application<'a> {
             _ if is_default => (Attempts::Default(HANDLER_ATTEMPTS), Recovery::Discards),
             _ => unknown("DefaultErrorHandler"),
         };
-        ErrorHandling::new(span, attempts, recovery)
+        let doubt = enabled.filter(|it| it.truth().is_none()).map(|it| it.span);
+        ErrorHandling { doubt, ..ErrorHandling::new(span, attempts, recovery) }
     }
 
+    /// The values that the profiles give a property, and whether one of them certainly applies.
+    fn candidates(&self, path: &str) -> (Vec<Node>, bool) {
+        let found: Vec<_> = self.configs.iter().filter_map(|it| Some((at(&it.root, path)?, it))).collect();
+        let is_set = found.iter().any(|it| !it.1.is_conditional)
+            || (!found.is_empty() && found.len() == self.configs.len());
+        (found.into_iter().map(|it| it.0.clone()).collect(), is_set)
+    }
+
+    /// A property, which is unknown unless it is the same in every profile.
     fn property(&self, path: &str) -> Option<Node> {
-        agreed(path, self.configs.iter().filter_map(|it| at(it, path).cloned()))
+        let (values, is_set) = self.candidates(path);
+        let node = agreed(path, values.into_iter())?;
+        Some(if is_set { node } else { Node { value: Value::Unknown(path.to_owned()), ..node } })
     }
 
     /// Resolves `${key}` and `${key:default}`.
@@ -289,40 +328,101 @@ impl<'a> Application<'a> {
             let Some(inner) = node.text().and_then(|it| it.strip_prefix("${")?.strip_suffix('}')) else {
                 break;
             };
-            let (key, fallback) = match inner.split_once(':') {
-                Some((key, default)) => (key, Value::Text(default.to_owned())),
-                None => (inner, Value::Unknown(inner.to_owned())),
+            let (key, default) = inner.split_once(':').map_or((inner, None), |it| (it.0, Some(it.1)));
+            let found = match default {
+                Some(_) => self.property(key),
+                // The application does not start with a profile that lacks the key.
+                None => agreed(key, self.candidates(key).0.into_iter()),
             };
-            node = self.property(key).unwrap_or(Node { value: fallback, span: node.span });
+            node = found.unwrap_or_else(|| {
+                self.defaulted.borrow_mut().extend(default.map(|_| key.to_owned()));
+                let value = default.map_or(Value::Unknown(key.to_owned()), |it| Value::Text(it.to_owned()));
+                Node { value, span: node.span }
+            });
         }
         node
     }
 
-    /// A consumer property from the config files, by its name in Kafka and in Spring Boot.
-    fn consumer_property(&self, name: &str, boot_name: &str) -> Option<Node> {
-        self.property(&format!("spring.kafka.consumer.properties.{name}"))
-            .or_else(|| self.property(&format!("spring.kafka.consumer.properties.[{name}]")))
-            .or_else(|| self.property(&format!("spring.kafka.consumer.properties[{name}]")))
-            .or_else(|| self.property(&format!("spring.kafka.consumer.{boot_name}")))
-            .or_else(|| self.property(&format!("spring.kafka.properties.{name}")))
+    fn state_defaults(&self, model: &mut QueueModel) {
+        for key in self.defaulted.take() {
+            model.caveat(PLACEHOLDER_DEFAULT.about(key));
+        }
+    }
+
+    /// What a class does with malformed input, if it is known.
+    fn rate(&self, class: Node) -> Rated {
+        let span = class.span;
+        (self.resolve(class).text().map(OnMalformed::of), span)
+    }
+
+    /// For each consumer, what its `key` or `value` deserializer may do, and the code that leaves that open.
+    fn deserializers(&self, part: &str) -> Vec<(Vec<Rated>, Option<Span>)> {
+        let mut configured: Vec<Rated> = Vec::new();
+        for path in consumer_paths(&format!("{part}.deserializer"), &format!("{part}-deserializer")) {
+            let (classes, is_set) = self.candidates(&path);
+            configured.extend(classes.into_iter().map(|it| self.rate(it)));
+            if is_set {
+                break;
+            }
+        }
+        // One of each kind decides the result.
+        configured.sort_by_key(|it| it.0);
+        configured.dedup_by_key(|it| it.0);
+        let mut choices: Vec<_> = self.programs.iter().flat_map(|it| it.deserializers(part)).collect();
+        let has_own = choices.iter().any(|it| !it.classes.is_empty());
+        let is_replaced = choices.iter().any(|it| it.is_applied && !it.classes.is_empty());
+        if !has_own {
+            return if self.has_unread_code { Vec::new() } else { vec![(configured, None)] };
+        }
+        choices.retain(|it| !it.classes.is_empty() || (it.inherits && is_replaced));
+        let rate = |Choice { classes, may_be_unset, inherits, is_applied, doubt }| {
+            let mut rated: Vec<Rated> = classes.into_iter().map(|it| self.rate(it)).collect();
+            if may_be_unset || !(is_applied || is_replaced) {
+                rated.extend(&configured);
+            }
+            // Spring Boot's default is `StringDeserializer`.
+            if may_be_unset && inherits && configured.is_empty() {
+                rated.extend(doubt.map(|it| (Some(OnMalformed::Continues), it)));
+            }
+            (rated, doubt)
+        };
+        choices.into_iter().map(rate).collect()
     }
 
     /// A deserializer throws inside `poll()`, so the error handler gets no record to skip or to publish.
     fn check_deserializers(&self, model: &mut QueueModel) {
-        let classes = ["key", "value"].into_iter().flat_map(|part| {
-            let mut classes: Vec<_> = self.programs.iter().flat_map(|it| it.deserializers(part)).collect();
-            if classes.is_empty() && !self.has_unread_code {
-                classes.extend(
-                    self.consumer_property(&format!("{part}.deserializer"), &format!("{part}-deserializer")),
-                );
+        const QUESTION: &str = "deserializer_throws";
+        let mut worst: Option<(OnMalformed, Span)> = None;
+        let mut open = None;
+        for part in ["key", "value"] {
+            for (rated, doubt) in self.deserializers(part) {
+                let risky = || rated.iter().filter(|it| it.0 != Some(OnMalformed::Continues));
+                let Some(&(kind, span)) = risky().min_by_key(|it| it.0) else { continue };
+                match kind {
+                    Some(kind) if risky().count() == rated.len() => worst = worst.max(Some((kind, span))),
+                    _ => open = Some((part, doubt.unwrap_or(span))),
+                }
             }
-            classes
-        });
-        let rated = classes.filter_map(|it| Some((it.span, OnMalformed::of(self.resolve(it).text()?))));
-        let Some((span, worst)) = rated.filter(|it| it.1 != OnMalformed::Continues).max_by_key(|it| it.1)
-        else {
-            return;
-        };
+        }
+        self.state_defaults(model);
+        if let Some((part, span)) = open.filter(|_| worst.is_none_or(|it| it.0 != OnMalformed::Throws)) {
+            match self.answers.truth(QUESTION) {
+                Some(true) => worst = Some((OnMalformed::Throws, span)),
+                None if !self.is_test() => {
+                    let stops = Behavior { failure_stops: true, ..model.behavior };
+                    let ask = Ask::new(QUESTION, AnswerKind::Truth, vec![(Answer::Yes, stops, None)]);
+                    model.asks.push(ask.missing(&located(
+                        &format!("{part}.deserializer"),
+                        span,
+                        self.sources,
+                    )));
+                    // A finding of the same rule would hide the question.
+                    worst = None;
+                }
+                _ => {}
+            }
+        }
+        let Some((worst, span)) = worst else { return };
         model.behavior.failure_stops = true;
         model.point(&poison_blocks::RULE, span);
         if worst == OnMalformed::MayThrow || self.mentions(&["handleOtherException"]) {
@@ -338,7 +438,7 @@ impl<'a> Application<'a> {
         let get = |name: &str, boot_name: &str| {
             let in_code = self.programs.iter().flat_map(|it| it.consumer_property(name));
             agreed(name, in_code.map(|it| self.resolve(it)))
-                .or_else(|| self.consumer_property(name, boot_name))
+                .or_else(|| consumer_paths(name, boot_name).iter().find_map(|it| self.property(it)))
                 .map(|it| self.resolve(it))
         };
         let interval = get("max.poll.interval.ms", "max-poll-interval").map(in_milliseconds);
@@ -361,9 +461,11 @@ impl<'a> Application<'a> {
             },
             Attempts::Unlimited { .. } => Fact::Absent,
             Attempts::Timed => Fact::Unknown("maxElapsedTime".to_owned()),
-            Attempts::Unknown(name) => {
-                self.answers.value(name).map_or(Fact::Unknown(name.clone()), Fact::default)
-            }
+            Attempts::Unknown(name) => match self.answers.value(name) {
+                Some(..0) => Fact::Absent,
+                Some(answer) => Fact::default(answer),
+                None => Fact::Unknown(name.clone()),
+            },
         }
     }
 
@@ -385,20 +487,32 @@ impl<'a> Application<'a> {
             QueueModel::new(handling.topic.unwrap_or("spring.kafka".to_owned()), handling.span, behavior);
         self.check_polling(&mut model, polling);
         model.note(&one_try::RULE, Assumption::EXPLICIT_CHOICE);
-        match (&handling.recovery, &handling.attempts, &attempts) {
-            (Recovery::Disabled(span), ..) => {
+        self.state_defaults(&mut model);
+        let missing =
+            |name: &str| handling.doubt.map_or(name.to_owned(), |it| located(name, it, self.sources));
+        match &handling.recovery {
+            Recovery::Disabled(span) => {
                 model.point(&no_letters::RULE, *span);
                 model.rate(&no_letters::RULE, Severity::Warning);
             }
-            (Recovery::Unknown(name), ..) if answer.is_none() => {
+            Recovery::Unknown(name) if answer.is_none() => {
                 let without = Behavior { has_letters: false, ..model.behavior };
                 model.asks.push(
-                    Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing(name),
+                    Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)])
+                        .missing(&missing(name)),
                 );
             }
-            (Recovery::Unknown(_), ..) | (_, Attempts::Timed, _) => {}
-            (.., Fact::Unknown(name)) => model.asks.push(Ask::value(name)),
             _ => {}
+        }
+        // For a handler that was not found, the question about its recoverer is the only one.
+        let is_asked = match (&handling.recovery, &handling.attempts) {
+            (Recovery::Disabled(_), _) | (_, Attempts::Timed) => false,
+            (Recovery::Unknown(handler), Attempts::Unknown(name)) if handler == name => false,
+            (Recovery::Unknown(_), _) => handling.doubt.is_some(),
+            _ => true,
+        };
+        if let (Fact::Unknown(name), true) = (&attempts, is_asked) {
+            model.asks.push(Ask::value(name).missing(&missing(name)));
         }
         if matches!(handling.recovery, Recovery::Logs) {
             model.note(&no_letters::RULE, Assumption::EXPLICIT_CHOICE);

@@ -1,11 +1,11 @@
 //! Finds the error handling of Spring for Apache Kafka in Java and Kotlin source.
 
+use super::spring_objects::{Effect, Lookup, Property, Usage, Values};
 use super::spring_source::{Call, Source, receiver, simple_name};
 use crate::edit::Edit;
 use crate::program::{Visit, path_of, walk};
 use crate::source::Span;
 use crate::tree::Node;
-use std::collections::BTreeMap;
 use syntax::ast::{Expr, ExprKind, Stmt, StmtKind};
 
 /// The attempts of a `DefaultErrorHandler` without a backoff.
@@ -15,11 +15,21 @@ pub(super) const RETRY_TOPIC_ATTEMPTS: i64 = 3;
 const HANDLERS: &[&str] =
     &["DefaultErrorHandler", "SeekToCurrentErrorHandler", "DefaultAfterRollbackProcessor"];
 const BACKOFFS: &[&str] = &["FixedBackOff", "ExponentialBackOff", "ExponentialBackOffWithMaxRetries"];
+const BACKOFF_SETTERS: &[&str] = &[
+    "setInterval",
+    "setInitialInterval",
+    "setMaxInterval",
+    "setMultiplier",
+    "setJitter",
+    "setMaxAttempts",
+    "setMaxElapsedTime",
+];
 const LISTENERS: &[&str] = &["KafkaListener", "KafkaListeners"];
 const PUBLISHER: &str = "DeadLetterPublishingRecoverer";
 const PRODUCERS: &[&str] =
     &["template", "kafka", "producer", "publisher", "operations", "bridge", "dlq", "dlt", "dead"];
-const LOG_METHODS: &[&str] = &["error", "warn", "info", "debug", "println", "printf", "printStackTrace"];
+pub(super) const LOG_METHODS: &[&str] =
+    &["error", "warn", "info", "debug", "println", "printf", "printStackTrace"];
 const PURE_METHODS: &[&str] = &[
     "topic",
     "partition",
@@ -44,6 +54,8 @@ pub(super) struct ErrorHandling {
     pub(super) recovery: Recovery,
     /// Adds a dead-letter topic (DLT).
     pub(super) fix: Option<Edit>,
+    /// The code that makes the attempts or the recovery unknown.
+    pub(super) doubt: Option<Span>,
 }
 
 pub(super) enum Attempts {
@@ -72,33 +84,53 @@ pub(super) enum Recovery {
 
 impl ErrorHandling {
     pub(super) fn new(span: Span, attempts: Attempts, recovery: Recovery) -> Self {
-        ErrorHandling { span, topic: None, attempts, recovery, fix: None }
+        ErrorHandling { span, topic: None, attempts, recovery, fix: None, doubt: None }
     }
 }
 
-/// The values that are set on each backoff, by where its constructor call starts and by the property's name.
-type Limits<'a> = BTreeMap<(usize, &'static str), Vec<&'a Expr>>;
+/// A limit of a backoff.
+#[derive(Clone, Copy)]
+enum Limit {
+    Retries,
+    Time,
+}
 
-/// The receiver, the property and the value, if an expression sets a limit of a backoff.
-fn limit(expr: &Expr) -> Option<(Option<&Expr>, &'static str, &Expr)> {
-    let (target, value) = match &expr.kind {
-        ExprKind::Assign(_, target, value) => (&**target, &**value),
-        _ => Call::of(expr).and_then(|it| Some((it.callee, it.argument(0)?)))?,
-    };
-    match simple_name(target) {
-        "setMaxAttempts" | "maxAttempts" => Some((receiver(target), "maxAttempts", value)),
-        "setMaxElapsedTime" | "maxElapsedTime" => Some((receiver(target), "maxElapsedTime", value)),
-        _ => None,
+impl<'a> Property<'a> for Limit {
+    fn initial(&self, constructor: Call<'a>) -> Option<&'a Expr> {
+        match (self, constructor.name()) {
+            (Limit::Retries, "FixedBackOff") => constructor.argument(1),
+            (Limit::Retries, "ExponentialBackOffWithMaxRetries") => constructor.argument(0),
+            _ => None,
+        }
+    }
+
+    fn effect(&self, usage: Usage<'a>) -> Effect<'a> {
+        let (property, setter) = match self {
+            Limit::Retries => ("maxAttempts", "setMaxAttempts"),
+            Limit::Time => ("maxElapsedTime", "setMaxElapsedTime"),
+        };
+        match usage {
+            Usage::Property(name, value) if name == property => Effect::Sets(value),
+            Usage::Receiver(call) if call.is(&[setter]) => {
+                call.argument(0).map_or(Effect::Unknown, Effect::Sets)
+            }
+            Usage::Receiver(call) if call.is(BACKOFF_SETTERS) || call.name().starts_with("get") => {
+                Effect::None
+            }
+            Usage::Argument(call) if call.is(HANDLERS) => Effect::Applies,
+            Usage::Argument(call) if call.is(LOG_METHODS) => Effect::None,
+            Usage::Returned => Effect::Applies,
+            Usage::Property(..) => Effect::None,
+            Usage::Member(name) if name != setter => Effect::None,
+            _ => Effect::Unknown,
+        }
     }
 }
+
+type Limits<'s, 'a> = [Lookup<'s, 'a, Limit>; 2];
 
 fn expressions(body: &[Stmt]) -> impl Iterator<Item = &Expr> {
     walk(body).filter_map(|it| if let Visit::Expr(expr) = it { Some(expr) } else { None })
-}
-
-/// The call that a chained call is made on.
-fn previous(call: Call<'_>) -> Option<Call<'_>> {
-    Call::of(receiver(call.callee)?)
 }
 
 impl<'a> Source<'a> {
@@ -160,15 +192,16 @@ impl<'a> Source<'a> {
     }
 
     /// The error handlers and retry topic builders, which may serve any listener of the application.
-    pub(super) fn handlers(&self) -> Vec<ErrorHandling> {
+    /// `is_overridden`: another file may give them a backoff function.
+    pub(super) fn handlers(&self, is_overridden: bool) -> Vec<ErrorHandling> {
         let loggers = self
             .calls_of(&["CommonLoggingErrorHandler"])
             .map(|it| ErrorHandling::new(self.name_span(it), Attempts::Default(1), Recovery::Logs));
-        let limits = self.limits();
+        let mut limits = [Limit::Retries, Limit::Time].map(|it| Lookup::new(self, it));
         let (has_function, has_publisher) =
-            (self.mentions(&["setBackOffFunction"]), self.mentions(&[PUBLISHER]));
+            (is_overridden || self.mentions(&["setBackOffFunction"]), self.mentions(&[PUBLISHER]));
         let handlers = self.calls_of(HANDLERS).map(|it| {
-            let mut handling = self.handler(it, &limits, has_publisher);
+            let mut handling = self.handler(it, &mut limits, has_publisher);
             if has_function {
                 handling.attempts = Attempts::Unknown("setBackOffFunction".to_owned());
             }
@@ -177,35 +210,73 @@ impl<'a> Source<'a> {
         handlers.chain(loggers).chain(self.builders()).collect()
     }
 
-    fn builders(&self) -> Vec<ErrorHandling> {
-        let mut builders = BTreeMap::new();
-        for call in self.calls_of(&["newInstance"]) {
-            if receiver(call.callee).is_some_and(|it| simple_name(it) == "RetryTopicConfigurationBuilder") {
-                let handling =
-                    ErrorHandling::new(self.name_span(call), self.total(None), Recovery::Publishes);
-                builders.insert(call.whole.span.start, handling);
-            }
-        }
-        for call in self.calls_of(&["maxAttempts", "doNotConfigureDlt", "dltProcessingFailureStrategy"]) {
-            // All calls of a chain start at the same offset. The builder may be in a variable.
-            let first = std::iter::successors(Some(call), |it| previous(*it)).last().unwrap_or(call);
-            let held = receiver(first.callee).map_or(call.whole, |it| self.definition(it));
-            let Some(handling) = builders.get_mut(&held.span.start) else { continue };
-            if call.is(&["maxAttempts"]) {
-                handling.attempts = self.total(call.argument(0));
-            } else if call.argument(0).is_none_or(|it| simple_name(it) == "NO_DLT") {
-                handling.recovery = Recovery::Disabled(self.name_span(call));
-            }
-        }
-        builders.into_values().collect()
+    /// Whether the file changes the backoff of a handler that it does not create.
+    pub(super) fn overrides_backoff(&self) -> bool {
+        self.mentions(&["setBackOffFunction"]) && self.calls_of(HANDLERS).next().is_none()
     }
 
-    fn handler(&self, call: Call<'a>, limits: &Limits<'a>, has_publisher: bool) -> ErrorHandling {
+    fn builders(&self) -> impl Iterator<Item = ErrorHandling> {
+        let is_builder = |it: &Call| {
+            receiver(it.callee).is_some_and(|it| simple_name(it) == "RetryTopicConfigurationBuilder")
+        };
+        self.calls_of(&["newInstance"]).filter(is_builder).map(|it| self.builder(it))
+    }
+
+    fn builder(&self, first: Call<'a>) -> ErrorHandling {
+        // Each method but `create` returns the builder.
+        let (mut pending, mut usages) = (vec![first], Vec::new());
+        while let Some(call) = pending.pop() {
+            for (usage, whole) in self.usages(call) {
+                match usage {
+                    Usage::Receiver(next) if next.is(&["create"]) => continue,
+                    Usage::Receiver(next) if next.whole.span.end > call.whole.span.end => pending.push(next),
+                    _ => {}
+                }
+                usages.push((usage, whole));
+            }
+        }
+        usages.sort_by_key(|it| it.1.span.end);
+        let mut handling = ErrorHandling::new(self.name_span(first), self.total(None), Recovery::Publishes);
+        for (usage, whole) in usages {
+            let call = match usage {
+                Usage::Receiver(call) if !call.is(&["let", "run"]) => Some(call),
+                _ => None,
+            };
+            let may_call = |names: &[&str]| call.is_none_or(|it| it.is(names));
+            let certain = call.filter(|_| self.flow.follows(first.whole.span.start, whole.span.start));
+            let (sets_attempts, sets_dlt) = (
+                may_call(&["maxAttempts", "infiniteRetries"]),
+                may_call(&["doNotConfigureDlt", "dltProcessingFailureStrategy"]),
+            );
+            if sets_attempts {
+                handling.attempts = match certain.and_then(|it| it.argument(0)) {
+                    Some(attempts) => self.total(Some(attempts)),
+                    None => Attempts::Unknown("maxAttempts".to_owned()),
+                };
+            }
+            let strategy =
+                |it: Call<'a>| it.argument(0).map_or("NO_DLT", |it| simple_name(self.definition(it)));
+            if sets_dlt {
+                handling.recovery = match certain.map(|it| (it, strategy(it))) {
+                    Some((call, "NO_DLT")) => Recovery::Disabled(self.name_span(call)),
+                    Some((_, "FAIL_ON_ERROR" | "ALWAYS_RETRY_ON_ERROR")) => Recovery::Publishes,
+                    _ => Recovery::Unknown("dltStrategy".to_owned()),
+                };
+            }
+            if (sets_attempts || sets_dlt) && certain.is_none() {
+                handling.doubt = Some(self.span(whole));
+            }
+        }
+        handling
+    }
+
+    fn handler(&self, call: Call<'a>, limits: &mut Limits<'_, 'a>, has_publisher: bool) -> ErrorHandling {
         let (recoverer, backoff) = match (call.argument(0), call.argument(1)) {
             (Some(only), None) if self.is_backoff(only) => (None, Some(only)),
             both => both,
         };
-        let attempts = backoff.map_or(Attempts::Default(HANDLER_ATTEMPTS), |it| self.attempts(it, limits));
+        let (attempts, doubt) =
+            backoff.map_or((Attempts::Default(HANDLER_ATTEMPTS), None), |it| self.attempts(it, limits));
         let recovery = match recoverer {
             Some(recoverer) => self.recovery(recoverer, has_publisher),
             None if self.bases.contains(&call.whole.span.start) => Recovery::Unknown(self.label(call.callee)),
@@ -222,7 +293,11 @@ impl<'a> Source<'a> {
                 format!("{new}{package}{PUBLISHER}(kafkaTemplate){comma}"),
             )
         });
-        ErrorHandling { fix, ..ErrorHandling::new(span, attempts, recovery) }
+        ErrorHandling {
+            fix,
+            doubt: doubt.map(|it| self.span(it)),
+            ..ErrorHandling::new(span, attempts, recovery)
+        }
     }
 
     fn is_backoff(&self, expr: &'a Expr) -> bool {
@@ -232,55 +307,28 @@ impl<'a> Source<'a> {
         })
     }
 
-    fn limits(&self) -> Limits<'a> {
-        let mut limits = Limits::new();
-        let mut add = |object, name, value| {
-            limits.entry((self.definition(object).span.start, name)).or_default().push(value);
-        };
-        for (object, name, value) in self.calls.iter().filter_map(|it| limit(it.whole)) {
-            if let Some(object) = object {
-                add(object, name, value);
-            }
-        }
-        for (target, value) in &self.assignments {
-            let name = ["maxAttempts", "maxElapsedTime"].into_iter().find(|it| *it == simple_name(target));
-            if let Some((object, name)) = receiver(target).zip(name) {
-                add(object, name, value);
-            }
-        }
-        for call in self.calls_of(&["apply", "also"]) {
-            let Some(ExprKind::Function(block)) = call.argument(0).map(|it| &it.kind) else { continue };
-            for (_, name, value) in expressions(&block.body).filter_map(limit) {
-                add(call.whole, name, value);
-            }
-        }
-        limits
-    }
-
-    fn attempts(&self, expr: &'a Expr, limits: &Limits<'a>) -> Attempts {
+    /// The attempts that a backoff allows, and the code that makes them unknown.
+    fn attempts(&self, expr: &'a Expr, limits: &mut Limits<'_, 'a>) -> (Attempts, Option<&'a Expr>) {
         let unknown = || Attempts::Unknown(self.label(expr));
         let Some(backoff) = Call::of(self.definition(expr)).filter(|it| it.is(BACKOFFS)) else {
-            return unknown();
+            return (unknown(), None);
         };
-        let set = |name| limits.get(&(backoff.whole.span.start, name)).map_or(&[][..], Vec::as_slice);
-        let (retries, time) = (set("maxAttempts"), set("maxElapsedTime"));
-        if retries.len() > 1 {
-            return unknown();
-        }
-        let retries = retries.first().copied().or(match backoff.name() {
-            "FixedBackOff" => backoff.argument(1),
-            "ExponentialBackOffWithMaxRetries" => backoff.argument(0),
-            _ => None,
-        });
+        let [retries, time] = limits.each_mut().map(|it| it.get(expr));
         let is_unlimited =
-            |it| matches!(simple_name(self.definition(it)), "UNLIMITED_ATTEMPTS" | "MAX_VALUE");
-        match (retries, time.last().copied()) {
-            (Some(retries), _) if !is_unlimited(retries) => Attempts::Retries(self.value(retries)),
-            (_, Some(time)) if !is_unlimited(time) => Attempts::Timed,
-            (retries, time) => {
-                Attempts::Unlimited { span: self.name_span(backoff), is_explicit: retries.or(time).is_some() }
-            }
-        }
+            |it: &&'a Expr| matches!(simple_name(self.definition(it)), "UNLIMITED_ATTEMPTS" | "MAX_VALUE");
+        let is_limit = |it: &&'a Expr| !is_unlimited(it) && !self.varies(it);
+        let is_timed = time.is_set && !time.is_unknown && time.possible.iter().all(is_limit);
+        let never_limits = |it: &Values<'a>| !it.is_unknown && it.possible.iter().all(is_unlimited);
+        let attempts = match retries.possible[..] {
+            [only] if retries.doubt.is_none() && !is_unlimited(&only) => Attempts::Retries(self.value(only)),
+            _ if is_timed => Attempts::Timed,
+            _ if never_limits(&retries) && never_limits(&time) => Attempts::Unlimited {
+                span: self.name_span(backoff),
+                is_explicit: retries.is_set || time.is_set,
+            },
+            _ => return (unknown(), retries.doubt.or(time.doubt).or(time.possible.last().copied())),
+        };
+        (attempts, None)
     }
 
     fn recovery(&self, expr: &'a Expr, has_publisher: bool) -> Recovery {
@@ -294,8 +342,9 @@ impl<'a> Source<'a> {
             ExprKind::Function(lambda) => (&lambda.body[..], None, true),
             ExprKind::Class(class) => (&class.body[..], class.bases.first().and_then(Call::of), false),
             _ => {
-                let (method, call) = (self.method(definition), Call::of(definition));
-                (method.map_or(&[][..], |it| &it.body), call, method.is_some() && call.is_none())
+                let call = Call::of(definition);
+                let method = self.method(definition).filter(|_| call.is_none());
+                (method.map_or(&[][..], |it| &it.body), call, method.is_some())
             }
         };
         let calls: Vec<_> = expressions(body).filter_map(Call::of).collect();
@@ -304,16 +353,22 @@ impl<'a> Source<'a> {
             let name = receiver(call.callee).and_then(path_of).unwrap_or_default().to_ascii_lowercase();
             name.is_empty() || PRODUCERS.iter().any(|word| name.contains(word))
         };
-        let publishes = |call: &Call| match call.name() {
-            "send" => is_producer(call),
-            "accept" => has_publisher,
-            name => name == PUBLISHER,
+        // A class's recoverer is its `accept` method.
+        let accept = body.iter().find_map(|it| match &it.kind {
+            StmtKind::Function(method) if method.name == "accept" => Some(&method.body[..]),
+            _ => None,
+        });
+        let entry = accept.unwrap_or(body).first().and_then(|it| self.flow.function(it.span.start));
+        let publishes = |call: &Call| {
+            entry.is_some_and(|it| self.flow.follows(it.start, call.whole.span.start))
+                && (call.is(&["send"]) && is_producer(call) || call.is(&["accept"]) && has_publisher)
         };
         let is_harmless =
             |it: &Call| it.is(LOG_METHODS) || it.is(PURE_METHODS) || it.name().starts_with("get");
         let throws = walk(body).any(|it| matches!(it, Visit::Stmt(Stmt { kind: StmtKind::Throw(_), .. })));
         if [expr, definition].iter().any(|it| self.declared_type(it) == PUBLISHER)
-            || calls.iter().chain(&constructor).any(publishes)
+            || constructor.is_some_and(|it| it.is(&[PUBLISHER]))
+            || calls.iter().any(publishes)
         {
             Recovery::Publishes
         } else if is_function && !throws && calls.iter().all(is_harmless) {

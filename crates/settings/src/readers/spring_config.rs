@@ -1,11 +1,54 @@
 //! Looks up settings in Spring Boot's properties and YAML.
 
-use crate::source::Span;
+use crate::relevance::base_name;
+use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
 
 /// Words by which people call the time between two tries in settings of their own.
 const PAUSES: [&str; 8] =
     ["interval", "backoff", "back-off", "delay", "wait", "initial-interval", "backoff-ms", "interval-ms"];
+
+/// A properties file or a YAML document.
+#[derive(Clone)]
+pub(super) struct Config {
+    pub(super) root: Node,
+    /// Whether it applies only to a profile or a platform.
+    pub(super) is_conditional: bool,
+}
+
+/// The documents of a config file.
+pub(super) fn configs(file: &SourceFile, sources: &Sources) -> Vec<Config> {
+    let documents = sources.documents(file);
+    let is_yaml = match file.extension() {
+        Some("yml" | "yaml") => true,
+        Some("properties") => false,
+        _ => documents.roots.iter().any(is_properties),
+    };
+    let roots = if is_yaml { documents.roots.clone() } else { properties_documents(file) };
+    let is_profile = base_name(&file.name).starts_with("application-");
+    let config = |root: Node| Config {
+        is_conditional: is_profile
+            || has_section(&root, "spring.config.activate")
+            || at(&root, "spring.profiles").is_some_and(|it| !it.is_map()),
+        root,
+    };
+    roots.into_iter().map(config).collect()
+}
+
+/// Spring Boot divides a properties file at `#---`.
+fn properties_documents(file: &SourceFile) -> Vec<Node> {
+    let (root, mut end) = (crate::properties::read(file), 0);
+    let lines = file.text().split_inclusive('\n').filter_map(|line| {
+        end += line.len();
+        matches!(line.trim_end(), "#---" | "!---").then_some(end)
+    });
+    let starts: Vec<_> = lines.collect();
+    let document = |at| starts.partition_point(|it| *it <= at);
+    let parts = root.members().chunk_by(|a, b| document(a.at) == document(b.at));
+    parts
+        .map(|it| Node { value: Value::Map(it.to_vec()), span: Span { from: it[0].at, ..root.span } })
+        .collect()
+}
 
 /// A value at a path that may be written in levels or with dots, and in any of Spring's spellings.
 pub(super) fn at<'a>(node: &'a Node, path: &str) -> Option<&'a Node> {

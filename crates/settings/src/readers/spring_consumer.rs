@@ -1,7 +1,10 @@
 //! Finds the consumer properties and deserializers that Java or Kotlin code sets for Spring for Apache Kafka.
 
+use super::spring_code::LOG_METHODS;
+use super::spring_objects::{Effect, Lookup, Property, Usage, Values};
 use super::spring_source::{Call, Source, receiver, simple_name};
 use crate::program::{Visit, walk};
+use crate::source::Span;
 use crate::tree::{Node, Value};
 use syntax::ast::{Expr, ExprKind};
 
@@ -51,11 +54,141 @@ impl OnMalformed {
     }
 }
 
+const FACTORY: &[&str] = &["DefaultKafkaConsumerFactory"];
+const BOOT_PROPERTIES: &str = "buildConsumerProperties";
+const PUTS: &[&str] = &["put", "setProperty", "set"];
+const MAP_COPIES: &[&str] = &["HashMap", "LinkedHashMap", "ConcurrentHashMap", "copyOf", "unmodifiableMap"];
+const MAP_READS: &[&str] =
+    &["get", "getProperty", "getOrDefault", "containsKey", "size", "isEmpty", "toString"];
+const KOTLIN_COPIES: &[&str] = &["toMap", "toMutableMap"];
+
+/// The deserializers that one consumer may have.
+pub(super) struct Choice {
+    /// The class names. An unknown value stands for any class.
+    pub(super) classes: Vec<Node>,
+    /// Whether the code may set none.
+    pub(super) may_be_unset: bool,
+    /// Whether the consumer's properties start from those of Spring Boot.
+    pub(super) inherits: bool,
+    /// Whether a consumer factory is seen to get it.
+    pub(super) is_applied: bool,
+    /// The code that may or may not change it.
+    pub(super) doubt: Option<Span>,
+}
+
+/// An entry of a map of consumer properties.
+#[derive(Clone, Copy)]
+struct Key<'s, 'a> {
+    source: &'s Source<'a>,
+    name: &'s str,
+    constant: &'s str,
+}
+
+impl<'a> Key<'_, 'a> {
+    fn is(&self, key: &'a Expr) -> bool {
+        self.source.is_key(key, self.name, self.constant)
+    }
+
+    /// Whether a key is not a string or a constant.
+    fn may_be(&self, key: &'a Expr) -> bool {
+        let definition = self.source.definition(key);
+        match &definition.kind {
+            ExprKind::String(_) | ExprKind::Template(_) | ExprKind::Binary("+", ..) => false,
+            _ => !simple_name(definition).starts_with(char::is_uppercase),
+        }
+    }
+
+    fn write(&self, key: Option<&'a Expr>, value: Option<&'a Expr>) -> Effect<'a> {
+        match key {
+            Some(key) if self.is(key) => value.map_or(Effect::Unknown, Effect::Sets),
+            Some(key) if !self.may_be(key) => Effect::None,
+            _ => Effect::Unknown,
+        }
+    }
+}
+
+impl<'a> Property<'a> for Key<'_, 'a> {
+    const IS_COPIED: bool = true;
+
+    fn initial(&self, constructor: Call<'a>) -> Option<&'a Expr> {
+        let flat = constructor.arguments.chunks_exact(2).map(|it| (&it[0].value, &it[1].value));
+        let pairs = constructor.arguments.iter().filter_map(|it| match Call::of(&it.value)? {
+            pair if pair.is(&["to"]) => receiver(pair.callee).zip(pair.argument(0)),
+            pair => pair.argument(0).zip(pair.argument(1)),
+        });
+        flat.chain(pairs).rfind(|it| self.is(it.0)).map(|it| it.1)
+    }
+
+    fn effect(&self, usage: Usage<'a>) -> Effect<'a> {
+        match usage {
+            Usage::Entry(key, value) => self.write(Some(key), Some(value)),
+            Usage::Receiver(call) if call.is(PUTS) => self.write(call.argument(0), call.argument(1)),
+            Usage::Receiver(call) if call.is(&["putIfAbsent"]) => {
+                match self.write(call.argument(0), call.argument(1)) {
+                    Effect::Sets(value) => Effect::MaySet(value),
+                    effect => effect,
+                }
+            }
+            Usage::Receiver(call) if call.is(&["remove"]) => self.write(call.argument(0), None),
+            Usage::Receiver(call) if call.is(MAP_READS) => Effect::None,
+            Usage::Receiver(call) if call.is(KOTLIN_COPIES) => Effect::Applies,
+            Usage::Argument(call) if call.is(LOG_METHODS) => Effect::None,
+            Usage::Argument(call)
+                if call.is(FACTORY) || call.is(MAP_COPIES) || call.is(&["putAll", "updateConfigs"]) =>
+            {
+                Effect::Applies
+            }
+            Usage::Returned => Effect::Applies,
+            _ => Effect::Unknown,
+        }
+    }
+
+    fn original(&self, call: Call<'a>) -> Option<&'a Expr> {
+        if call.is(KOTLIN_COPIES) {
+            receiver(call.callee)
+        } else {
+            call.argument(0).filter(|_| call.is(MAP_COPIES))
+        }
+    }
+}
+
+/// The deserializer instance of a consumer factory.
+struct Instance {
+    /// The position among the constructor's arguments.
+    index: usize,
+    property: &'static str,
+    setters: &'static [&'static str],
+}
+
+impl<'a> Property<'a> for Instance {
+    fn initial(&self, constructor: Call<'a>) -> Option<&'a Expr> {
+        constructor.argument(self.index).filter(|it| constructor.is(FACTORY) && it.kind != ExprKind::Null)
+    }
+
+    // A factory is meant to be passed around, and the setters in every file of the module are read.
+    fn effect(&self, usage: Usage<'a>) -> Effect<'a> {
+        match usage {
+            Usage::Receiver(call) if call.is(self.setters) => {
+                call.argument(0).map_or(Effect::Unknown, Effect::Sets)
+            }
+            Usage::Property(name, value) if name == self.property => Effect::Sets(value),
+            Usage::Returned => Effect::Applies,
+            _ => Effect::None,
+        }
+    }
+}
+
 impl<'a> Source<'a> {
     /// The values that the code gives a consumer property, by its name or its constant in `ConsumerConfig`.
     pub(super) fn consumer_property(&self, name: &str) -> Vec<Node> {
         let constant = format!("{}_CONFIG", name.replace('.', "_").to_ascii_uppercase());
-        let mut values: Vec<_> = self.entries(name, &constant).map(|it| self.value(it)).collect();
+        let maps = Lookup::new(self, Key { source: self, name, constant: &constant });
+        let value = |it: Values<'a>| match it.doubt {
+            Some(doubt) => Some(Node { value: Value::Unknown(name.to_owned()), span: self.span(doubt) }),
+            None => it.possible.first().map(|it| self.value(it)),
+        };
+        let mut values: Vec<_> =
+            maps.others(self.entries(name, &constant)).into_iter().filter_map(value).collect();
         values.extend(self.listener_property(name));
         if values.is_empty() && self.mentions(&[&constant]) {
             values.push(Node { value: Value::Unknown(name.to_owned()), span: self.file.start() });
@@ -98,35 +231,69 @@ impl<'a> Source<'a> {
         values
     }
 
-    /// The class names of the deserializers that this file sets for `key` or `value`.
-    pub(super) fn deserializers(&self, part: &str) -> Vec<Node> {
+    /// The deserializers that this file sets for `key` or `value`.
+    pub(super) fn deserializers(&self, part: &str) -> Vec<Choice> {
         // Spring's error handling does not apply to a consumer that the application polls itself.
         if self.calls_of(&["KafkaConsumer"]).next().is_some() && !self.mentions(&["ConsumerFactory"]) {
             return Vec::new();
         }
-        let (index, setters): (_, &[_]) = if part == "key" {
-            (1, &["setKeyDeserializer", "setKeyDeserializerSupplier"])
+        let instance = if part == "key" {
+            Instance {
+                index: 1,
+                property: "keyDeserializer",
+                setters: &["setKeyDeserializer", "setKeyDeserializerSupplier"],
+            }
         } else {
-            (2, &["setValueDeserializer", "setValueDeserializerSupplier"])
+            Instance {
+                index: 2,
+                property: "valueDeserializer",
+                setters: &["setValueDeserializer", "setValueDeserializerSupplier"],
+            }
         };
-        let property = format!("{part}Deserializer");
-        let constructed = self.calls_of(&["DefaultKafkaConsumerFactory"]).filter_map(|it| it.argument(index));
-        let assigned = self.assignments.iter().filter(|it| simple_name(it.0) == property);
-        let mut found: Vec<_> = constructed
-            .chain(self.calls_of(setters).filter_map(|it| it.argument(0)))
-            .chain(
-                assigned
-                    .filter(|it| receiver(it.0).is_some_and(|it| simple_name(it) != "this"))
-                    .map(|it| it.1),
-            )
-            .filter(|it| it.kind != ExprKind::Null)
-            .collect();
-        let name = format!("{part}.deserializer");
-        // The factory ignores the property if it is given an instance.
-        if found.is_empty() {
-            found.extend(self.entries(&name, &format!("{}_DESERIALIZER_CLASS_CONFIG", part.to_uppercase())));
+        let (name, constant) =
+            (format!("{part}.deserializer"), format!("{}_DESERIALIZER_CLASS_CONFIG", part.to_uppercase()));
+        let mut maps = Lookup::new(self, Key { source: self, name: &name, constant: &constant });
+        let mut instances = Lookup::new(self, instance);
+        let inherits = self.mentions(&[BOOT_PROPERTIES]);
+        let choice = |values: Values<'a>, is_applied| {
+            let doubt = values.doubt.map(|it| self.span(it));
+            let any = doubt
+                .filter(|_| values.is_unknown)
+                .map(|span| Node { value: Value::Unknown(name.clone()), span });
+            let arms = values.possible.into_iter().flat_map(|it| match &self.definition(it).kind {
+                ExprKind::Conditional(_, then, otherwise) => vec![then.as_ref(), otherwise.as_ref()],
+                _ => vec![it],
+            });
+            let classes = arms.map(|it| self.class_name(it)).chain(any).collect();
+            Choice { classes, may_be_unset: !values.is_set, inherits, is_applied, doubt }
+        };
+        let (mut choices, mut has_instance) = (Vec::new(), false);
+        for factory in self.calls_of(FACTORY) {
+            let mut values = instances.get(factory.whole);
+            let property = factory.argument(0).map(|it| maps.get(it)).unwrap_or_default();
+            // The factory ignores the property if it is given an instance.
+            has_instance |= values.is_set;
+            if !values.is_set {
+                values.possible.extend(property.possible);
+                values.is_unknown |= property.is_unknown;
+                (values.is_set, values.doubt) = (property.is_set, values.doubt.or(property.doubt));
+            }
+            choices.push(choice(values, true));
         }
-        found.into_iter().map(|it| self.class_name(it)).chain(self.listener_property(&name)).collect()
+        let mut others = instances.others(std::iter::empty());
+        if !has_instance && others.is_empty() {
+            others = maps.others(self.entries(&name, &constant));
+        }
+        choices.extend(others.into_iter().map(|it| choice(it, false)));
+        let of_listener = |class| Choice {
+            classes: vec![class],
+            may_be_unset: false,
+            inherits,
+            is_applied: false,
+            doubt: None,
+        };
+        choices.extend(self.listener_property(&name).into_iter().map(of_listener));
+        choices
     }
 
     /// The class in `new A()`, `A.class`, `A::new`, `() -> new A()` or `"a.A"`.
@@ -146,6 +313,10 @@ impl<'a> Source<'a> {
                     value: Value::Text(name.trim_end_matches('2').to_owned()),
                     span: self.span(expr),
                 };
+            }
+            if let declared @ ("ErrorHandlingDeserializer" | "StringDeserializer") = self.declared_type(class)
+            {
+                return Node { value: Value::Text(declared.to_owned()), span: self.span(expr) };
             }
             // Past `.class`, `.getName()` and fluent setters.
             match receiver(Call::of(class).map_or(class, |it| it.callee)) {

@@ -1,5 +1,7 @@
 //! Indexes a Java or Kotlin file for the Spring reader: its calls, annotations and bean definitions.
 
+use super::flow::Flow;
+use super::spring_objects::Uses;
 use crate::program::{self, Language, Program, Visit, is_module, nearest, walk};
 use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
@@ -7,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use syntax::ast::{self, Declaration, Entry, Expr, ExprKind, Function, Stmt, StmtKind};
 
 /// The most variables and methods that are followed from a use to a constructor.
-const MAX_STEPS: usize = 8;
+pub(super) const MAX_STEPS: usize = 8;
 
 /// A call, a constructor call or an annotation.
 #[derive(Clone, Copy)]
@@ -27,7 +29,7 @@ pub(super) fn receiver(expr: &Expr) -> Option<&Expr> {
 }
 
 /// The name in `name` or `this.name`.
-fn own_name(expr: &Expr) -> Option<&str> {
+pub(super) fn own_name(expr: &Expr) -> Option<&str> {
     let is_own = receiver(expr).is_none_or(|it| simple_name(it) == "this");
     Some(simple_name(expr)).filter(|it| is_own && !it.is_empty())
 }
@@ -56,6 +58,12 @@ impl<'a> Call<'a> {
         self.arguments.get(index).map(|it| &it.value)
     }
 
+    /// The receiver and the block of Kotlin's `apply` or `also`, which run the block and return the receiver.
+    pub(super) fn scope_function(&self) -> Option<(&'a Expr, &'a Expr)> {
+        let block = self.argument(0).filter(|it| matches!(it.kind, ExprKind::Function(_)));
+        receiver(self.callee).zip(block).filter(|_| self.is(&["apply", "also"]))
+    }
+
     pub(super) fn attribute(&self, name: &str) -> Option<&'a Expr> {
         let is_named = |key: &Expr| matches!(&key.kind, ExprKind::String(key) if key == name);
         self.arguments.iter().find(|it| it.key.as_ref().is_some_and(is_named)).map(|it| &it.value)
@@ -65,7 +73,7 @@ impl<'a> Call<'a> {
 #[derive(Default)]
 struct Variable<'a> {
     declaration: Option<&'a Declaration>,
-    /// Every assigned value. `None` is a caller's argument or a compound assignment.
+    /// Every assigned value. `None` is an argument, an injected value, or an assignment that is compound or may not run.
     values: Vec<Option<&'a Expr>>,
 }
 
@@ -100,12 +108,25 @@ pub(super) struct Source<'a> {
     uses: BTreeMap<usize, usize>,
     /// The evaluated arguments and assigned values.
     values: BTreeMap<Span, &'a Node>,
+    pub(super) flow: Flow,
+    /// What the file does with each object.
+    pub(super) objects: Uses<'a>,
+    /// The call of `apply` or `also` that each block belongs to, by the block's offset.
+    blocks: BTreeMap<usize, Call<'a>>,
+    /// Where each constructor and `@PostConstruct` method starts.
+    constructors: BTreeSet<usize>,
 }
 
 impl<'a> Source<'a> {
     pub(super) fn new(file: &'a SourceFile, program: &'a Program, sources: &'a Sources) -> Self {
         let nodes = program.statements.iter().flat_map(program::Statement::nodes);
         let nodes = nodes.flat_map(|it| it.members().iter().map(|it| &it.node).chain([it]));
+        let runs_block = |expr: &Expr| {
+            let parts = Call::of(expr).and_then(|it| it.scope_function());
+            let between =
+                parts.and_then(|(object, block)| file.text().get(object.span.end..block.span.start));
+            between.is_some_and(|it| !it.contains("?."))
+        };
         let mut source = Source {
             file,
             sources,
@@ -120,6 +141,10 @@ impl<'a> Source<'a> {
             scopes: vec![Scope { end: usize::MAX, is_class: true, ..Scope::default() }],
             uses: BTreeMap::new(),
             values: nodes.map(|it| (it.span, it)).collect(),
+            flow: Flow::new(file.text(), &program.module, runs_block),
+            objects: Uses::default(),
+            blocks: BTreeMap::new(),
+            constructors: BTreeSet::new(),
         };
         let (mut scope, mut writes) = (0, Vec::new());
         for node in walk(&program.module.body) {
@@ -139,10 +164,20 @@ impl<'a> Source<'a> {
         for (target, value) in writes {
             let Some(name) = own_name(target) else { continue };
             let scope = source.scope_of(target).unwrap_or(0);
+            // The compiler ensures that a local variable is assigned before it is read.
+            let value = value.filter(|_| !source.scopes[scope].is_class || source.initializes(target));
             source.scopes[scope].variables.entry(name).or_default().values.push(value);
         }
         source.calls.sort_by_key(|it| it.callee.span.end);
+        source.objects = Uses::new(&source, &program.module.body);
         source
+    }
+
+    /// Whether this code runs whenever its class is instantiated.
+    fn initializes(&self, expr: &Expr) -> bool {
+        let at = expr.span.start;
+        let constructor = self.flow.function(at).filter(|it| self.constructors.contains(&it.start));
+        constructor.map_or(self.flow.always_runs(at), |it| self.flow.follows(it.start, at))
     }
 
     /// Indexes a node, and returns the scope of its children.
@@ -167,10 +202,25 @@ impl<'a> Source<'a> {
                 for parameter in &function.parameters {
                     self.declare(self.scopes.len() - 1, parameter).push(None);
                 }
+                if function.name == "constructor"
+                    || (function.returns.is_none() && function.name.starts_with(char::is_uppercase))
+                    || Call::annotation(&function.decorators, &["PostConstruct"]).is_some()
+                {
+                    self.constructors.insert(span.start);
+                }
+                if let Some(call) = self.blocks.get(&span.start) {
+                    let implicit = if call.is(&["apply"]) { "this" } else { "it" };
+                    let name = function.parameters.first().map_or(implicit, |it| simple_name(&it.target));
+                    let block = self.scopes.len() - 1;
+                    self.scopes[block].variables.entry(name).or_default().values =
+                        vec![receiver(call.callee)];
+                }
                 return self.scopes.len() - 1;
             }
             Visit::Stmt(Stmt { kind: StmtKind::Declare(it), .. }) => {
-                self.declare(scope, it).extend(it.value.as_ref().map(Some));
+                let is_injected =
+                    Call::annotation(&it.decorators, &["Autowired", "Inject", "Value"]).is_some();
+                self.declare(scope, it).extend(it.value.as_ref().map(|it| (!is_injected).then_some(it)));
             }
             Visit::Stmt(Stmt { kind: StmtKind::Import(it), .. }) => {
                 self.has_imports = true;
@@ -180,7 +230,11 @@ impl<'a> Source<'a> {
                 self.names.insert(name);
                 self.uses.insert(expr.span.start, scope);
             }
-            Visit::Expr(expr) => self.calls.extend(Call::of(expr)),
+            Visit::Expr(expr) => {
+                let Some(call) = Call::of(expr) else { return scope };
+                self.blocks.extend(call.scope_function().map(|(_, block)| (block.span.start, call)));
+                self.calls.push(call);
+            }
             Visit::Stmt(_) => {}
         }
         scope
@@ -205,6 +259,28 @@ impl<'a> Source<'a> {
         self.scopes[self.scope_of(expr)?].variables.get(own_name(expr)?)
     }
 
+    /// The name in the declaration of a variable.
+    pub(super) fn declaration(&self, expr: &Expr) -> Option<&'a Expr> {
+        Some(&self.variable(expr)?.declaration?.target)
+    }
+
+    /// The value of a variable that is assigned once.
+    pub(super) fn only_value(&self, expr: &Expr) -> Option<&'a Expr> {
+        if let [only] = self.variable(expr)?.values[..] { only } else { None }
+    }
+
+    /// The object that an unqualified name is a member of, inside Kotlin's `apply`.
+    pub(super) fn implicit_receiver(&self, name: &Expr) -> Option<&'a Expr> {
+        let first = self.uses.get(&name.span.start).copied();
+        let mut scopes = std::iter::successors(first, |it| self.scopes[*it].parent);
+        *scopes.find_map(|it| self.scopes[it].variables.get("this"))?.values.first()?
+    }
+
+    /// What a call of a method of this file returns, if that has one `return`.
+    pub(super) fn result(&self, call: Call) -> Option<&'a Expr> {
+        self.results.get(self.method(call.whole)?.name.as_str()).copied()
+    }
+
     /// The only method of this file that `name(…)` calls or `this::name` refers to.
     pub(super) fn method(&self, expr: &Expr) -> Option<&'a Function> {
         let name = match Call::of(expr) {
@@ -218,14 +294,20 @@ impl<'a> Source<'a> {
     /// and Kotlin's `apply` and `also`.
     pub(super) fn definition(&self, expr: &'a Expr) -> &'a Expr {
         let step = |expr: &&'a Expr| match Call::of(expr) {
-            Some(call) if call.is(&["apply", "also"]) => receiver(call.callee),
-            Some(_) => self.results.get(self.method(expr)?.name.as_str()).copied(),
-            None => match self.variable(expr)?.values[..] {
-                [only] => only,
-                _ => None,
-            },
+            Some(call) => call.scope_function().map(|it| it.0).or_else(|| self.result(call)),
+            None => self.only_value(expr),
         };
         std::iter::successors(Some(expr), step).take(MAX_STEPS).last().unwrap_or(expr)
+    }
+
+    /// Whether an expression chooses between values, or is a variable that is assigned several.
+    pub(super) fn varies(&self, expr: &'a Expr) -> bool {
+        let definition = self.definition(expr);
+        matches!(definition.kind, ExprKind::Conditional(..) | ExprKind::Other(_) | ExprKind::Binary("?:", ..))
+            || self
+                .variable(definition)
+                .is_some_and(|it| it.values.len() > 1 && it.values.iter().any(Option::is_some))
+            || (Call::of(definition).is_some() && self.method(definition).is_some())
     }
 
     /// A type without its package and its arguments.
@@ -302,7 +384,7 @@ impl<'a> Source<'a> {
 }
 
 /// The value of a method's only `return`, which must be its last statement.
-fn returned(body: &[Stmt]) -> Option<&Expr> {
+pub(super) fn returned(body: &[Stmt]) -> Option<&Expr> {
     let (Stmt { kind: StmtKind::Return(value), .. }, before) = body.split_last()? else { return None };
     let mut lambda_end = 0;
     let has_other = walk(before).any(|node| match node {

@@ -100,7 +100,7 @@ fn a_job_is_reported_only_if_its_queue_is_known() {
         ("queue_as :high", WARNING),
         ("NAME = :high\nsidekiq_options queue: NAME", WARNING),
         ("sidekiq_options queue: name\ndef perform; end", None),
-        ("sidekiq_options queue: :high if urgent?", None),
+        ("sidekiq_options queue: :high if urgent?", WARNING),
         ("sidekiq_options queue: :high\ndef self.later = set(queue: :low).perform_async", NOTE),
     ] {
         let job = format!("class A\ninclude Sidekiq::Job\n{body}\nend");
@@ -204,5 +204,97 @@ fn comments_literals_unrelated_code_and_formatting_change_nothing() {
         }
         text.push_str(pick(&["", "__END__\nclass Late\nsidekiq_options retry: false\n'"]));
         assert_eq!(summary(&text), expected, "{text}");
+    }
+}
+
+/// The findings above note level, and the missing values.
+fn verdict(analysis: &Analysis) -> String {
+    let findings = analysis.diagnostics().filter(|it| it.1.severity > Severity::Note).map(|it| it.1.rule.id);
+    let missing = analysis.queues.iter().flat_map(|it| &it.questions).filter_map(|it| it.missing.as_deref());
+    let all: std::collections::BTreeSet<_> = findings.chain(missing).collect();
+    Vec::from_iter(all).join(", ")
+}
+
+fn job(body: &str) -> String {
+    format!("class A\ninclude Sidekiq::Job\n{body}\ndef perform; end\nend")
+}
+
+#[test]
+fn an_option_is_known_only_if_it_is_certainly_set_and_not_changed() {
+    let rows = [
+        ("sidekiq_options retry: false; sidekiq_options retry: 5", ""),
+        ("sidekiq_options retry: false if a; sidekiq_options retry: 5", ""),
+        ("def a; return 1 if b; end; sidekiq_options retry: false", "no_letters"),
+        ("sidekiq_options retry: false; sidekiq_options retry: false if a", "no_letters"),
+        ("sidekiq_options retry: nil", "no_letters"),
+        ("sidekiq_options retry: false; sidekiq_options retry: 5 unless a", "retry (a.rb:3)"),
+        ("sidekiq_options retry: false; a && sidekiq_options(retry: 5)", "retry (a.rb:3)"),
+        ("sidekiq_options retry: false; all.each { sidekiq_options retry: 5 }", "retry (a.rb:3)"),
+        ("sidekiq_options retry: false; case a when 1 then sidekiq_options retry: 5 end", "retry (a.rb:3)"),
+        ("sidekiq_options retry: false\ndef self.a; sidekiq_options retry: 5; end", "retry (a.rb:4)"),
+        ("def self.a; sidekiq_options retry: false; end\nsidekiq_options retry: 5", "retry (a.rb:3)"),
+        ("sidekiq_options retry: 5\ndef self.a = set(retry: false).perform_async", "retry (a.rb:4)"),
+        ("sidekiq_options retry: 5\ndef self.a = set(wait: 5).perform_async", ""),
+        ("sidekiq_options dead: false if a", "dead (a.rb:3)"),
+        ("sidekiq_options queue: :other if a", "queue (a.rb:3)"),
+        ("sidekiq_options queue: :other; sidekiq_options queue: :third if a", "unserved_queue"),
+    ];
+    let found = rows.map(|it| (it.0, verdict(&check(&[DEFAULT_ONLY, ("app/a.rb", &job(it.0))]))));
+    assert_eq!(found, rows.map(|it| (it.0, it.1.to_owned())));
+}
+
+#[test]
+fn other_files_may_change_a_job() {
+    let rows = [
+        ("DEFAULTS = { retry: 5 }", ""),
+        ("Sidekiq.configure_server { |c| DEFAULTS = { retry: false } }", "no_letters"),
+        ("if a\nDEFAULTS = { retry: false }\nelse\nDEFAULTS = { retry: 5 }\nend", "retry (b.rb:2)"),
+        ("DEFAULTS = { retry: false }\nreturn if a\nDEFAULTS = { retry: 5 }", "retry (b.rb:3)"),
+        ("DEFAULTS = { retry: 5 }\nDEFAULTS['retry'] = false", "retry (b.rb:2)"),
+        ("DEFAULTS.merge!('retry' => false)", "retry (b.rb:1)"),
+        ("A.set(retry: false).perform_async", "retry (b.rb:1)"),
+        ("B.set(retry: false).perform_async", ""),
+        ("Sidekiq::Client.push('class' => A, 'retry' => false)", "retry (b.rb:1)"),
+        ("Sidekiq.configure_server { |config| config.super_fetch! if a }", "super_fetch! (b.rb:1)"),
+    ];
+    let found = rows.map(|(code, _)| {
+        let other = code.replace("DEFAULTS", "Sidekiq.default_job_options");
+        (code, verdict(&check(&[DEFAULT_ONLY, ("app/a.rb", &job("")), ("config/b.rb", &other)])))
+    });
+    assert_eq!(found, rows.map(|it| (it.0, it.1.to_owned())));
+}
+
+#[test]
+fn an_answer_selects_one_of_the_possible_values() {
+    let code = job("sidekiq_options retry: false if a");
+    for (answer, expected) in [(0, "no_letters"), (5, "")] {
+        let mut options = Options::default();
+        options.answers.insert("value:retry".to_owned(), answer);
+        assert_eq!(verdict(&analyze(&[Input::new("a.rb", code.as_bytes())], &options).unwrap()), expected);
+    }
+}
+
+#[test]
+fn an_active_job_without_a_queue_uses_the_default() {
+    let adapter = "config.active_job.queue_adapter = :sidekiq\n";
+    let renamed = format!("{adapter}config.active_job.default_queue_name = :low");
+    for (application, base, expected) in
+        [(adapter, "", WARNING), (adapter, "queue_as :low", None), (&renamed, "", None), ("", "", None)]
+    {
+        let files = [
+            (CONFIG, ":concurrency: 5\n:queues: [low]"),
+            ("config/application.rb", application),
+            ("app/application_job.rb", &format!("class ApplicationJob < ActiveJob::Base\n{base}\nend")),
+            ("app/a.rb", "class A < ApplicationJob\ndef perform; end\nend"),
+        ];
+        assert_eq!(unserved(&files), expected, "{application} {base}");
+    }
+}
+
+#[test]
+fn an_inherited_setting_is_not_a_convention() {
+    let defaults = ("config/initializers/sidekiq.rb", "Sidekiq.default_job_options = { retry: false }");
+    for body in ["sidekiq_options retry_for: 60", "sidekiq_options retry: true, retry_for: 60"] {
+        assert_eq!(verdict(&check(&[DEFAULT_ONLY, defaults, ("app/a.rb", &job(body))])), "no_letters");
     }
 }

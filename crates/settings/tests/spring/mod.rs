@@ -1,5 +1,7 @@
 //! Spring's deserializers, and results that must not depend on how the source is written.
 
+mod certainty;
+
 use super::{project, summary};
 use settings::Analysis;
 
