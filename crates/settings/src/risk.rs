@@ -1,7 +1,7 @@
 //! Why a fix is unsafe. A safe fix corrects a value that the provider rejects, or raises a default.
 
 use crate::aws::RETENTION;
-use crate::caveat::{ENV_FALLBACK, SPRING_PROFILE};
+use crate::caveat::{ENV_FALLBACK, PLACEHOLDER_DEFAULT};
 use crate::edit::{Edit, Patch, Remedy};
 use crate::fact::Fact;
 use crate::model::QueueModel;
@@ -56,7 +56,7 @@ pub(crate) fn of_reach(patch: &Patch, model: &QueueModel, system: &str, sources:
         // The longest retention period suits any consumer.
         model.aws.queue_varies || (model.aws.consumer_varies && patch.remedy != Remedy::ExtendDlqRetention)
     } else {
-        model.caveats.iter().any(|it| [ENV_FALLBACK.id, SPRING_PROFILE.id].contains(&it.id))
+        model.caveats.iter().any(|it| [ENV_FALLBACK.id, PLACEHOLDER_DEFAULT.id].contains(&it.id))
     };
     varies.then_some(ONE_STAGE)
 }

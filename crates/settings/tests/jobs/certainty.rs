@@ -34,7 +34,9 @@ fn a_timeout_that_may_not_apply_is_undecidable_at_its_line_until_it_is_answered(
         assert!(matches!(queue.status, QueueStatus::Undecidable { .. }), "{files:?}");
         let question = queue.questions.iter().find(|it| it.missing.is_some()).unwrap();
         assert_eq!(question.location.as_ref().unwrap().line, line, "{files:?}");
-        for (seconds, status, is_too_short) in [(10_800, QueueStatus::Clean, false), (3600, QueueStatus::Findings, true)] {
+        for (seconds, status, is_too_short) in
+            [(10_800, QueueStatus::Clean, false), (3600, QueueStatus::Findings, true)]
+        {
             let mut options = Options::default();
             options.answers.insert(question.id.clone(), seconds);
             let inputs: Vec<_> = files.iter().map(|(name, text)| Input::new(name, text.as_bytes())).collect();
