@@ -37,8 +37,9 @@ impl Schedule {
 
         let mut calls: BTreeMap<usize, Vec<&Statement>> = BTreeMap::new();
         for call in program.statements.iter().filter(|it| it.function().is_none() && !it.is_conditional) {
-            let callee = call.target.definition.filter(|it| it.file == call.span.file);
-            callee.into_iter().for_each(|it| calls.entry(it.from).or_default().push(call));
+            if let Some(callee) = call.target.definition.filter(|it| it.file == call.span.file) {
+                calls.entry(callee.from).or_default().push(call);
+            }
         }
         let mut mentions: BTreeMap<&str, usize> = BTreeMap::new();
         for node in walk(&program.module.body) {

@@ -20,7 +20,7 @@ pub(super) fn possible<'a>(found: &'a [Found], key: &str) -> Vec<Option<&'a Foun
         let own = rest.drain(..rest.iter().take_while(|it| it.deferred == Some(function)).count());
         let own = survivors(own.map(|it| (&it.guard, it)));
         is_set |= own.iter().all(Option::is_some);
-        possible.extend(own.into_iter().filter(Option::is_some));
+        possible.extend(own.into_iter().flatten().map(Some));
     }
     possible.extend(survivors(rest.into_iter().map(|it| (&it.guard, it))));
     possible.retain(|it| it.is_some() || !is_set);

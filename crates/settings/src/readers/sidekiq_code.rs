@@ -27,6 +27,7 @@ const DEFAULTS: [&str; 2] = ["default_job_options", "default_worker_options"];
 
 /// The settings that apply to all jobs of an application.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
 pub(super) struct Server {
     pub(super) span: Option<Span>,
     pub(super) defaults: Options,
@@ -49,6 +50,7 @@ pub(super) struct Server {
 
 /// A class or module.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
 pub(super) struct Job {
     /// As its definition writes it.
     pub(super) name: String,
@@ -225,7 +227,7 @@ impl Application {
                 self.add_override(statement, class, hash);
             }
             "merge!" | "update" => {
-                statement.nodes().for_each(|it| self.change(statement, owner, hash, it, timing))
+                statement.nodes().for_each(|it| self.change(statement, owner, hash, it, timing));
             }
             "store" | "replace" | "delete" | "clear" | "reverse_merge!" | "deep_merge!" => {
                 let unknown = Node { value: Value::Unknown(hash.to_owned()), span: statement.span };

@@ -300,7 +300,7 @@ impl<'s, 'a, P: Property<'a>> Lookup<'s, 'a, P> {
                     continue;
                 }
                 Effect::Sets(value) | Effect::MaySet(value) if values.possible.len() < MAX_VALUES => {
-                    values.possible.push(value)
+                    values.possible.push(value);
                 }
                 _ => values.is_unknown = true,
             }
