@@ -52,8 +52,10 @@ impl Heap<'_> {
     pub(super) fn merge(&mut self, first: &Changes, second: &Changes, must_be_bound: bool) {
         let mut changes: Vec<_> =
             second.iter().chain(first.iter().filter(|it| !second.contains_key(it.0))).collect();
-        // An unresolved spread in either branch may override the other entries.
-        changes.sort_by_key(|(_, entry)| (&*entry.key == SPREAD, entry.at));
+        // Joining two maps reads their entries, so those come first. An unresolved spread may override any entry.
+        let is_map = |entry: &Entry| self.as_map(&entry.item.value).is_some();
+        changes.sort_by_key(|(_, entry)| (is_map(entry), &*entry.key == SPREAD, entry.at));
+        changes.extend(changes.clone().into_iter().filter(|it| &*it.1.key == SPREAD));
         for (place @ (id, key), entry) in changes {
             let object = &self.objects[*id];
             let other = first.get(place).filter(|_| second.contains_key(place)).map(|it| &it.item);

@@ -56,13 +56,14 @@ impl Call {
         let is_class = |it: &&str| method.ends_with(it) && method.starts_with(char::is_uppercase);
         origin.is_some_and(|it| is_framework(&it.module))
             || FRAMEWORK_METHODS.contains(&method)
+            // A set's `add` has one argument.
+            || (method == "add" && self.arguments.listed.len() > 1)
             || ["Queue", "Worker", "Celery"].iter().any(is_class)
     }
 }
 
 /// The framework's methods that take options, for a receiver that cannot be traced to its import.
-const FRAMEWORK_METHODS: [&str; 12] = [
-    "add",
+const FRAMEWORK_METHODS: [&str; 11] = [
     "addBulk",
     "upsertJobScheduler",
     "super",
@@ -184,6 +185,7 @@ impl<'a> Evaluator<'a> {
         if known.is_some() && may_change {
             self.invalidate_arguments(call);
         }
+        self.handovers += usize::from(call.callee.as_unknown().is_some() && call.keeps_options());
         self.expose_to_callback(call);
         if let Some(value) = known.or_else(|| self.method(call)).or_else(|| self.builtin(call)) {
             return value;
@@ -207,6 +209,14 @@ impl<'a> Evaluator<'a> {
 
     fn apply_function(&mut self, call: &Call) -> Val {
         let definition = self.reference(&call.callee).definition;
+        // An object's own method may change it through `this`.
+        if let Some(receiver) = call.receiver.as_ref().filter(|it| self.heap.as_map(it).is_some())
+            && let Some(&Kind::Function { file, .. }) = self.heap.kind(&call.callee)
+            && let Some(source) = definition.and_then(|it| self.units[file].file.text().get(it.from..it.to))
+            && (!self.heap.spend(source.len()) || source.contains("this."))
+        {
+            self.heap.expose(receiver, &unknown(&call.name).at(call.span));
+        }
         if self.frame.guard.is_certain() && self.active.is_empty() {
             let definitions = self.frame.definition.iter().flat_map(|it| it.ancestors());
             let caller = { definitions }.find(|it| it.kind != DefinitionKind::Class).map(|it| it.whole);

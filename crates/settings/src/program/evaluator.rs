@@ -79,6 +79,8 @@ pub(super) struct Evaluator<'a> {
     pub(super) inner_calls: BTreeMap<Span, Call>,
     /// The statements of the current region that received an object.
     pub(super) shared: Vec<Shared>,
+    /// How many times the framework was given something that it may keep.
+    pub(super) handovers: usize,
     /// The values of the parts of the innermost expression that is not evaluated as a whole.
     pub(super) mentioned: Option<Vec<Val>>,
     /// The nesting of the syntax that is being evaluated.
@@ -119,6 +121,7 @@ impl<'a> Evaluator<'a> {
             active: Vec::new(),
             inner_calls: BTreeMap::new(),
             shared: Vec::new(),
+            handovers: 0,
             mentioned: None,
             depth: 0,
             classes: BTreeMap::new(),

@@ -275,7 +275,7 @@ impl<'a> Evaluator<'a> {
                 if sign == "<<" {
                     self.heap.invalidate(a, unknown(sign).at(span));
                 }
-                operators::binary(sign, a, b, self.language)
+                operators::binary(sign, a, b, self.language).inside(self.heap.gather(&[a, b]))
             }
         }
     }

@@ -245,7 +245,7 @@ impl<'a> Evaluator<'a> {
         {
             return None;
         }
-        let objects = self.heap.objects.len();
+        let (objects, handovers) = (self.heap.objects.len(), self.handovers);
         self.active.push(whole);
         self.depth += 4;
         let (frame, returned) = (
@@ -259,6 +259,9 @@ impl<'a> Evaluator<'a> {
         (self.frame, self.heap.region.returned) = (frame, returned);
         self.depth -= 4;
         self.active.pop();
+        for object in self.heap.objects[objects..].iter_mut().filter(|_| self.handovers > handovers) {
+            object.is_handed_over |= matches!(object.kind, Kind::Map);
+        }
         self.heap.fuel = self.heap.fuel.saturating_sub(OBJECT_COST * (self.heap.objects.len() - objects));
         Some(result)
     }

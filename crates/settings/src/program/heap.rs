@@ -52,6 +52,8 @@ pub(super) struct Object<'a> {
     pub(super) site: Span,
     pub(super) created: Tick,
     pub(super) modified: Tick,
+    /// Whether a finished call may have given it to the framework. That call's statements do not see later changes.
+    pub(super) is_handed_over: bool,
     /// If this map stands for one of several: their container.
     pub(super) originals: Option<ObjectId>,
     pub(super) cells: BTreeMap<Rc<str>, Cell>,
@@ -134,7 +136,16 @@ impl<'a> Heap<'a> {
     pub(super) fn create(&mut self, kind: Kind<'a>, parent: Option<ObjectId>, site: Span) -> ObjectId {
         let created = self.tick();
         let cells = BTreeMap::new();
-        self.objects.push(Object { kind, parent, site, created, modified: 0, originals: None, cells });
+        self.objects.push(Object {
+            kind,
+            parent,
+            site,
+            created,
+            modified: 0,
+            is_handed_over: false,
+            originals: None,
+            cells,
+        });
         self.objects.len() - 1
     }
 
@@ -268,7 +279,10 @@ impl<'a> Heap<'a> {
         };
         let mut loops = region.loops.iter().filter(|it| **it > object.created);
         let is_repeated = loops.next().is_some_and(|start| !is_scope || read > *start);
-        if is_repeated || (is_outer && !(is_initial && is_class && region.is_constructor)) {
+        if is_repeated
+            || object.is_handed_over
+            || (is_outer && !(is_initial && is_class && region.is_constructor))
+        {
             self.found.entry(object.site).or_default().insert(Rc::clone(&key));
         }
         if !is_scope && object.created < region.returned {

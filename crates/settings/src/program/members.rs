@@ -125,6 +125,7 @@ impl Evaluator<'_> {
     pub(super) fn set_member(&mut self, object: &Val, key: Option<&str>, item: Item, target: &Expr) {
         let at = target.span.start;
         if let Val::Unknown(it) = object {
+            self.handovers += usize::from(self.heap.as_map(&item.value).is_some());
             self.heap.expose_elements(it.container, &unknown(&it.name).at(self.span(target.span)));
         }
         let place = match (object, key) {

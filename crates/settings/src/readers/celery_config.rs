@@ -81,6 +81,8 @@ pub(super) struct Found {
     pub(super) deferred: Option<Span>,
     /// Whether a fix can add a setting next to it.
     pub(super) is_anchor: bool,
+    /// Whether its file adds transport options one by one.
+    pub(super) is_amended: bool,
     /// The scheme for a setting that is added next to it.
     pub(super) naming: Naming,
     pub(super) site: Site,
@@ -109,6 +111,7 @@ impl Found {
             is_global: false,
             deferred: None,
             is_anchor: true,
+            is_amended: false,
             naming: Naming::Current,
             site,
             target: None,

@@ -1,8 +1,8 @@
 //! Writes Celery fixes as valid Python, with the names that Celery honors at the place of the edit.
 
-use super::celery_config::{Found, Site, TRANSPORT_OPTIONS, intended};
+use super::celery_config::{Found, Site, TRANSPORT_OPTIONS};
 use crate::edit::{Edit, Patch, Remedy, indent, line_end};
-use crate::program::{self, Language, SPREAD, option};
+use crate::program::{SPREAD, option};
 use crate::source::Sources;
 use crate::tree::{Member, Node, Value};
 
@@ -80,12 +80,8 @@ impl Editor<'_> {
         let dictionary = format!("{{\"visibility_timeout\": {seconds}}}");
         let Some(Found { node, .. }) = self.get(TRANSPORT_OPTIONS) else {
             // An assignment would drop the options that the file adds one by one.
-            return self.set(TRANSPORT_OPTIONS, &dictionary).filter(|edit| {
-                self.sources.get(edit.at.file).is_some_and(|file| {
-                    let program = program::read(file, Language::Python, self.sources);
-                    program.statements.iter().all(|it| intended(it.receiver()) != Some(TRANSPORT_OPTIONS))
-                })
-            });
+            let is_amended = |file| self.found.iter().any(|it| it.is_amended && it.node.span.file == file);
+            return self.set(TRANSPORT_OPTIONS, &dictionary).filter(|edit| !is_amended(edit.at.file));
         };
         if let Some(existing) = option(node, "visibility_timeout") {
             return existing.thousandths().map(|_| Edit { at: existing.span, text: seconds.to_owned() });

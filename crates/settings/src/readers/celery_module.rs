@@ -92,6 +92,9 @@ impl<'a> Module<'a> {
                 }
             }
         }
+        if program.statements.iter().any(is_on_transport_options) {
+            module.settings.iter_mut().for_each(|it| it.is_amended = true);
+        }
         // Baselines depend on this order, because a finding's fingerprint includes the first task names.
         module.tasks.sort_by_key(|it| (it.is_bare, it.span.from));
         // `config_from_envvar` names a variable, which the file may give a fallback.

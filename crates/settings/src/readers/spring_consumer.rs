@@ -57,7 +57,6 @@ impl OnMalformed {
 const FACTORY: &[&str] = &["DefaultKafkaConsumerFactory"];
 const BOOT_PROPERTIES: &str = "buildConsumerProperties";
 const PUTS: &[&str] = &["put", "setProperty", "set"];
-const MAP_COPIES: &[&str] = &["HashMap", "LinkedHashMap", "ConcurrentHashMap", "copyOf", "unmodifiableMap"];
 const MAP_READS: &[&str] =
     &["get", "getProperty", "getOrDefault", "containsKey", "size", "isEmpty", "toString"];
 const KOTLIN_COPIES: &[&str] = &["toMap", "toMutableMap"];
@@ -134,7 +133,7 @@ impl<'a> Property<'a> for Key<'_, 'a> {
             Usage::Receiver(call) if call.is(KOTLIN_COPIES) => Effect::Applies,
             Usage::Argument(call) if call.is(LOG_METHODS) => Effect::None,
             Usage::Argument(call)
-                if call.is(FACTORY) || call.is(MAP_COPIES) || call.is(&["putAll", "updateConfigs"]) =>
+                if call.is(FACTORY) || copies_map(call) || call.is(&["putAll", "updateConfigs"]) =>
             {
                 Effect::Applies
             }
@@ -147,7 +146,7 @@ impl<'a> Property<'a> for Key<'_, 'a> {
         if call.is(KOTLIN_COPIES) {
             receiver(call.callee)
         } else {
-            call.argument(0).filter(|_| call.is(MAP_COPIES))
+            call.argument(0).filter(|_| copies_map(call))
         }
     }
 }
@@ -325,4 +324,10 @@ impl<'a> Source<'a> {
             }
         }
     }
+}
+
+/// Whether a call is the constructor of a map, or a function that copies one.
+fn copies_map(call: Call) -> bool {
+    let name = call.name();
+    call.is(&["copyOf", "unmodifiableMap"]) || (name.starts_with(char::is_uppercase) && name.ends_with("Map"))
 }

@@ -65,6 +65,7 @@ for program in json.load(sys.stdin):
         "if ?:\n @\nelse:\n @",
         "for _ in [1] if ? else []:\n @",
         "try:\n @\n if ?: raise ValueError\n @\nexcept ValueError:\n @",
+        "import contextlib\nwith contextlib.suppress(ValueError):\n if ?: raise ValueError\n @",
         "def f#():\n @",
         "def f#():\n @\nf#()",
         "def f#():\n if ?: return\n @\nf#()",
@@ -131,6 +132,9 @@ for (const program of JSON.parse(require('node:fs').readFileSync(0, 'utf8'))) {
         "[o].forEach((it) => { it.removeOnFail = $; });",
         "Object.values({ o }).forEach((it) => { it.removeOnFail = $; });",
         "new (class { constructor(it) { it.removeOnFail = $; } })(o);",
+        "const p# = ? && o;\nif (p#) p#.removeOnFail = $;",
+        "const p# = new Set();\np#.add(o);\nfor (const it of p#) it.removeOnFail = $;",
+        "o.tune = function () { this.removeOnFail = $; };\no.tune();",
         "library.tune(o);",
     ],
 };
