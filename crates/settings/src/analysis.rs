@@ -281,6 +281,8 @@ pub struct OpenQuestion {
     /// The name of the missing config value; `None` for a question about run-time behavior.
     pub missing: Option<String>,
     /// The source code that makes the value unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
     pub location: Option<Location>,
     /// The answers that would add findings.
     pub consequences: Vec<Consequence>,

@@ -413,7 +413,7 @@ export type OpenQuestion = {
   /** The name of the missing config value; `None` for a question about run-time behavior. */
   missing: string | null;
   /** The source code that makes the value unknown. */
-  location: Location | null;
+  location?: Location;
   /** The answers that would add findings. */
   consequences: Array<Consequence>;
 };
