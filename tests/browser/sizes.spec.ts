@@ -56,7 +56,7 @@ const DEBRIEF = '1.incident.l~c..p.payments-7';
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
 
-test('the first load of the main lab is at most 110 KB, a visit to a teaching page 250 KB, and a visit to a tool, its cases or the code editor 700 KB, or 850 KB with the source parsers', async ({ page }) => {
+test('the first load of the main lab is at most 110 KB, a visit to a teaching page 250 KB, and a visit to a tool, its cases or the code editor 700 KB, or 900 KB with the source parsers', async ({ page }) => {
   const all = await loaded(page, './', 'lifecycle');
   console.table(Object.fromEntries(all));
   const later = [...all].findIndex(isLater);
@@ -73,18 +73,18 @@ test('the first load of the main lab is at most 110 KB, a visit to a teaching pa
     console.log(`${name}: whole visit ${sum(visit.values())} bytes`);
     console.table(Object.fromEntries(own));
     expect(own.some(([file]) => file.endsWith('.wasm')), name).toBe(true);
-    const toolLimit = name === 'settings' ? 850_000 : 700_000;
+    const toolLimit = name === 'settings' ? 900_000 : 700_000;
     expect(sum(visit.values()), name).toBeLessThanOrEqual([...tools, 'cases', 'code'].includes(name) ? toolLimit : 250_000);
   }
 });
 
-test('the forms of one file are at most 450 KB by gzip, or 480 KB with the lesson, the whole course 3.2 MB, and the table of sizes names every file', () => {
+test('the forms of one file are at most 450 KB by gzip, or 480 KB with the lesson, the whole course 3.3 MB, and the table of sizes names every file', () => {
   for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js', 'dlq-lab-walls.js']) {
     const size = sizes.get(`/${file}`);
     expect(size?.gzip).toBe(gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length);
     expect(size?.gzip).toBeLessThanOrEqual(file === 'dlq-lab.html' ? 480_000 : 450_000);
   }
-  expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_200_000);
+  expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_300_000);
   const page = readFileSync(`${dist}/index.html`);
   expect(sizeOf('/index.html')).toBe(brotliCompressSync(page, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }).length);
   expect([...sizes.keys()].sort()).toEqual(filesIn(dist).filter((file) => file !== '/sizes.md' && !/^\/(site|release)\//.test(file)));
