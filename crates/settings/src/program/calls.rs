@@ -189,6 +189,13 @@ impl<'a> Evaluator<'a> {
             container = call.arguments.listed.first().and_then(|it| self.heap.container(&it.value));
         } else if may_change {
             self.invalidate_arguments(call);
+            // An unknown method may change its object through `this`.
+            if let Some(receiver) = call.receiver.as_ref().filter(|it| self.heap.as_map(it).is_some())
+                && self.language == Language::JavaScript
+                && callee.is_some()
+            {
+                self.heap.expose(receiver, &unknown(&call.name).at(call.span));
+            }
         }
         let reference = Reference {
             origin: origin.and_then(|it| it.extended("()")),

@@ -24,7 +24,7 @@ impl<'a> Evaluator<'a> {
             ExprKind::String(text) => Val::Text(text.as_str().into()),
             ExprKind::Template(parts) => self.template(parts),
             ExprKind::Name(_) | ExprKind::Member(..) => self.path(expression),
-            ExprKind::Index(object, index) => self.subscript(object, index),
+            ExprKind::Index(object, index) => self.subscript(object, index).1,
             ExprKind::Call { .. } => self.call(expression, Role::Plain),
             ExprKind::List(items) => self.list(items, expression.span),
             ExprKind::Map(entries) => self.map(entries, expression.span),
@@ -124,6 +124,10 @@ impl<'a> Evaluator<'a> {
                 }
                 (Some(object), value)
             }
+            ExprKind::Index(inner, index) if self.language == Language::JavaScript => {
+                let (object, value) = self.subscript(inner, index);
+                (Some(object), value)
+            }
             _ => (None, self.evaluate(expression)),
         }
     }
@@ -133,17 +137,19 @@ impl<'a> Evaluator<'a> {
         if self.language == Language::Ruby { self.ruby_call(expression, object, value) } else { value }
     }
 
-    fn subscript(&mut self, object: &'a Expr, index: &'a Expr) -> Val {
+    /// The object, and its element.
+    fn subscript(&mut self, object: &'a Expr, index: &'a Expr) -> (Val, Val) {
         let (value, key) = (self.evaluate(object), self.evaluate(index));
         let written = path_of(object).unwrap_or_else(|| self.excerpt(object.span));
         let Some(text) = key.key() else {
-            return derived(&[&value], &written, false).inside(self.heap.container(&value));
+            let element = derived(&[&value], &written, false).inside(self.heap.container(&value));
+            return (value, element);
         };
         let result = self.index(&value, &text, &written);
         if matches!(key, Val::Text(_)) && value.as_unknown().is_some() {
-            result.renamed(&text)
+            (value, result.renamed(&text))
         } else {
-            result
+            (value, result)
         }
     }
 

@@ -98,7 +98,7 @@ for (const program of JSON.parse(require('node:fs').readFileSync(0, 'utf8'))) {
     constructor(name, options) { this.jobsOpts = options.defaultJobOptions; }
     add(name, data, options) { isSafe &&= !{ ...this.jobsOpts, ...options }.removeOnFail; }
   }
-  const modules = { bullmq: { Queue }, library: { tune(it) { it.removeOnFail = true; } } };
+  const modules = { bullmq: { Queue }, library: { tune(it = this) { it.removeOnFail = true; } } };
   for (const A of ['', '1']) for (const B of ['', '1']) new Function('require', 'process', program)((it) => modules[it], { env: { A, B } });
   console.log(isSafe ? 'True' : 'False');
 }",
@@ -135,6 +135,9 @@ for (const program of JSON.parse(require('node:fs').readFileSync(0, 'utf8'))) {
         "const p# = ? && o;\nif (p#) p#.removeOnFail = $;",
         "const p# = new Set();\np#.add(o);\nfor (const it of p#) it.removeOnFail = $;",
         "o.tune = function () { this.removeOnFail = $; };\no.tune();",
+        "o.tune = function () { this.removeOnFail = $; };\no['tune']();",
+        "o.tune = function () { this.removeOnFail = $; };\no[Object.keys({ tune: 1 })[0]]();",
+        "o.tune = library.tune;\no.tune();",
         "library.tune(o);",
     ],
 };
