@@ -47,8 +47,18 @@ pub(super) fn extract(
         hand_in::assemble(found.iter().filter_map(|(line, it)| Some((*line, it.hand_in()?))).collect())
     {
         let rows: BTreeSet<usize> = hand_in.lines.iter().filter_map(|line| rows.get(line).copied()).collect();
-        let (submission, missing_lines) =
-            submission(&hand_in, rows.iter().filter_map(|it| submissions[*it].identity.as_ref()));
+        let identities = rows.iter().filter_map(|it| submissions[*it].identity.as_ref());
+        let own_row = agreeing(hand_in.first().1, identities).cloned();
+        let (submission, missing_lines) = submission(&hand_in, own_row.clone().unwrap_or_default());
+        // A row with only a name and a room would otherwise be another student.
+        for row in &rows {
+            let identity = &mut submissions[*row].identity;
+            if let Some(row) = identity.as_mut().filter(|it| Some(&**it) == own_row.as_ref())
+                && let Some(own) = submission.identity.as_ref().filter(|_| !row.place.is_empty())
+            {
+                row.place.clone_from(&own.place);
+            }
+        }
         if missing_lines > 0 {
             broken.push(BrokenHandIn {
                 line: submission.line,
@@ -78,23 +88,32 @@ fn damaged(found: &[(u32, Found)]) -> Vec<BrokenHandIn> {
     of_kind(Kind::DamagedHandIn).filter(|(_, it)| !is_preview(payload(it))).map(describe).collect()
 }
 
-/// A hand-in belongs to the student whom it names. If that agrees with exactly one student's row, the row adds what it knows.
-fn submission<'a>(hand_in: &HandIn, rows: impl Iterator<Item = &'a Identity>) -> (Submission, usize) {
-    let (line, Part { batch, name, id, .. }) = hand_in.first();
-    let agrees = |row: &&Identity| {
+/// The student of the rows that agree with a hand-in, if that is exactly one.
+fn agreeing<'a>(
+    Part { name, id, .. }: &Part,
+    rows: impl Iterator<Item = &'a Identity>,
+) -> Option<&'a Identity> {
+    let mut agreeing = rows.filter(|row| {
         if id.is_empty() || row.student_id().is_empty() {
             row.name.is_empty() || key(&row.name) == key(name)
         } else {
             key(&row.id) == key(id)
         }
-    };
-    let mut agreeing = rows.filter(agrees);
-    let row = agreeing.next().filter(|first| agreeing.all(|other| other == *first));
-    let mut identity = row.cloned().unwrap_or_default();
-    for (field, value) in [(&mut identity.id, id), (&mut identity.name, name), (&mut identity.place, batch)] {
+    });
+    agreeing.next().filter(|first| agreeing.all(|other| other == *first))
+}
+
+/// A hand-in belongs to the student whom it names. `identity` is what that student's row adds.
+fn submission(hand_in: &HandIn, mut identity: Identity) -> (Submission, usize) {
+    let (line, Part { batch, name, id, .. }) = hand_in.first();
+    for (field, value) in [(&mut identity.id, id), (&mut identity.name, name)] {
         if field.is_empty() {
             field.clone_from(value);
         }
+    }
+    // A room alone does not tell apart two students with one name.
+    if identity.id.is_empty() {
+        identity.place = format!("{} {batch}", identity.place);
     }
     let (codes, missing_lines) = hand_in.contents();
     let submission = Submission {

@@ -168,6 +168,8 @@ fn rows_that_may_be_one_student_stay_apart_until_the_teacher_merges_them() {
         ),
         (format!("ID,Name,Code\n02,Anan,{ploy}"), "02|Anan=0, Ploy=1", &[OtherRow], "02|Anan=1"),
         (format!("Name,Code\nPloy,{ploy}\nPloy,{again}"), "Ploy=1, Ploy=1", &[SameName], "Ploy=2"),
+        (format!("Name,Room,Code\nPloy,A,{ploy}\nPloy,A,{again}"), "Ploy=1, Ploy=1", &[SameName], "Ploy=2"),
+        (format!("Name,Room,Code\nPloy,A,{ploy}\nPloy,A,{ploy}"), "Ploy=1", &[], "Ploy=1"),
         (format!("{ploy}\n{ploy}\n{}", lines("Ploy", "", FIRST, 4)), "Ploy=1, Ploy=1", &[SameName], "Ploy=1"),
         (
             format!("{malee}\n{}", lines("Anan", "01", SECOND, 5)),
