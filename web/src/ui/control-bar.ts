@@ -1,4 +1,4 @@
-// A lab's control bar: its own actions, then Play, Step, Undo, Reset and Share, with the same label and position in every lab.
+// A lab's control bar: the forward button, its own actions, then Play, Step, Undo, Reset and Share, in the same positions in every lab.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { icon } from './icon.ts';
@@ -29,6 +29,10 @@ export const controlBarStyles = css`
     background: var(--strong);
     border-color: var(--strong);
   }
+  .control-bar [data-forward] {
+    min-width: min(13rem, 40%);
+    line-height: 1.3;
+  }
   .control-bar [aria-disabled='true'] {
     font-weight: 400;
     border: 1.5px solid var(--line);
@@ -46,6 +50,20 @@ export const controlBarStyles = css`
     }
   }
   @container (width < 560px) {
+    .control-bar:has([data-forward]) {
+      flex-wrap: wrap;
+    }
+    .control-bar [data-forward] {
+      flex: 1 1 0;
+      padding: 0 0.5rem;
+    }
+    .control-bar [data-forward] + .own {
+      flex-basis: 100%;
+      order: -1;
+    }
+    .control-bar [data-forward] + .own:not(:has([aria-disabled='false'])) {
+      display: none;
+    }
     .control-bar .own button {
       flex: 1 1 auto;
       padding-inline: 0.5rem;
@@ -74,6 +92,8 @@ export interface LabAction extends Control {
 
 /** A lab leaves out what it does not have. */
 export interface Controls {
+  /** Does the next useful thing. It is disabled only while an answer is due, and its label then asks for that. */
+  forward?: LabAction | undefined;
   actions?: LabAction[];
   play?: (Control & { isPlaying: boolean }) | undefined;
   step?: Control | undefined;
@@ -91,16 +111,21 @@ export const icons = {
   share: 'M12 15V4M8 8l4-4 4 4M5 13v7h14v-7',
 };
 
-const button = ({ name, label, run, isEnabled = true, isPrimary, key }: LabAction, sign: unknown = nothing): TemplateResult =>
+const button = (
+  { name, label, run, isEnabled = true, isPrimary, key }: LabAction,
+  sign: unknown = nothing,
+  isForward = false,
+): TemplateResult =>
   html`<button
     data-action=${name}
-    class=${isPrimary && isEnabled ? 'primary' : ''}
+    ?data-forward=${isForward}
+    class=${(isForward || isPrimary) && isEnabled ? 'primary' : ''}
     aria-disabled=${!isEnabled}
     aria-keyshortcuts=${key ?? nothing}
     @click=${() => isEnabled && run()}
   >${sign}${label}</button>`;
 
-export function controlBar({ actions = [], play, step, undo, reset, share }: Controls, text: Text): TemplateResult {
+export function controlBar({ forward, actions = [], play, step, undo, reset, share }: Controls, text: Text): TemplateResult {
   const standard = (name: keyof typeof icons, control: Control | undefined) =>
     control ? button({ ...control, name, label: text.actions[name] }, icon(icons[name])) : nothing;
   const own = repeat(
@@ -109,6 +134,7 @@ export function controlBar({ actions = [], play, step, undo, reset, share }: Con
     (action) => button(action),
   );
   return html`<div class="control-bar" role="group" aria-label=${text.actions.title}>
+    ${forward ? button(forward, nothing, true) : nothing}
     <div class="own">${own}${standard(play?.isPlaying ? 'pause' : 'play', play)}${standard('step', step)}</div>
     <div class="standard">${standard('undo', undo)}${standard('reset', reset)}${standard('share', share)}</div>
   </div>`;

@@ -38,8 +38,16 @@ export const dockStyles = css`
   .dock:not(:has(.control-bar)) {
     position: static;
   }
+  /* The site pins it to the window, so that the forward button has one place on every page. */
+  .dock:has([data-forward]) {
+    position: var(--dock-position, sticky);
+    inset-inline: var(--dock-inset, auto);
+    bottom: var(--dock-bottom, 0px);
+    z-index: 3;
+  }
   @media (height < 520px), print {
-    .dock {
+    .dock,
+    .dock:has([data-forward]) {
       position: static;
     }
   }

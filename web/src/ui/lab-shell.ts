@@ -1,10 +1,12 @@
-// The base class of a lab: loading, errors, the link to the current state, and the Share dialog.
+// The base class of a lab: loading, errors, the picker, the link to the current state, and the Share dialog.
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
 import { fieldOf } from '../core/links.ts';
 import type { LabId, Manifest } from '../core/manifest.ts';
 import type { Refused } from '../core/refused.ts';
-import { tell } from './lab.ts';
+import type { LabAction } from './control-bar.ts';
+import { type NextPage, tell } from './lab.ts';
+import { type Menu, picker } from './picker.ts';
 import type { Text } from './text/en.ts';
 import type { Language } from './text/language.ts';
 
@@ -28,6 +30,10 @@ export abstract class LabShell extends LitElement {
   @property({ attribute: false }) compact = false;
   /** Returns the address of another lab; undefined where there are no other pages. */
   @property({ attribute: false }) way: ((lab: LabId) => string) | undefined;
+  @property({ attribute: false }) nextPage: NextPage | undefined;
+
+  /** The menu's current entry, as last rendered. A change emits `dlq-lab-entry`, which does not leave the element. */
+  entry: string | undefined;
 
   @state() private phase: 'loading' | 'shown' | 'ready' | 'failed' = 'loading';
   @state() private linkError: Refused | undefined;
@@ -51,6 +57,26 @@ export abstract class LabShell extends LitElement {
 
   /** The lab, once `boot` has finished; undefined keeps the loading message. */
   protected abstract content(): unknown;
+
+  /** The lab's cases, scenarios, topics or exercises. It is read on every update once `boot` has finished. */
+  protected menu(): Menu | undefined {
+    return undefined;
+  }
+
+  protected picker(): TemplateResult | typeof nothing {
+    const menu = this.menu();
+    return menu && menu.entries.length > 1 ? picker(menu, this.text) : nothing;
+  }
+
+  /** The forward button once the current entry is finished. A compact lab stays at the entry that its author chose. */
+  protected onward(restart: () => void): LabAction {
+    const { nextPage, text } = this;
+    const menu = this.compact || nextPage?.isOnPath ? undefined : this.menu();
+    const next = menu?.entries[menu.entries.findIndex(({ id }) => id === menu.current) + 1];
+    if (next) return { name: 'next-entry', label: text.actions.next(next.title), run: () => menu.open(next.id) };
+    if (nextPage) return { name: 'next-page', label: nextPage.label, run: () => location.assign(nextPage.href) };
+    return { name: 'again', label: text.actions.again, run: restart };
+  }
 
   /** No input has reached the lab since it loaded or the host changed it. A nested lab asks the one around it, which sets its `start`. */
   get isUntouched(): boolean {
@@ -171,6 +197,10 @@ export abstract class LabShell extends LitElement {
     super.update(changed);
     if (focused && (!focused.isConnected || (focused.ariaDisabled === 'true' && !focused.checkVisibility())))
       this.focus({ preventScroll: true });
+    const entry = this.phase === 'shown' || this.phase === 'ready' ? this.menu()?.current : undefined;
+    if (entry === this.entry) return;
+    this.entry = entry;
+    this.dispatchEvent(new Event('dlq-lab-entry'));
   }
 
   protected override render(): TemplateResult | typeof nothing {

@@ -32,12 +32,16 @@ export interface LabElement extends LitElement {
   /** Opens the tour, where there is one. */
   openTour?: (() => void) | undefined;
   nextPage?: NextPage | undefined;
+  /** The ID of the case, scenario, topic or exercise on screen. */
+  readonly entry?: string | undefined;
 }
 
 /** The course's next page, which a lab offers once it is finished. Only the site's pages have one. */
 export interface NextPage {
   label: string;
   href: string;
+  /** Whether the lab's current entry is a stop of the course. If not, the lab's own next entry comes first. */
+  isOnPath: boolean;
 }
 
 /** What is told of a step: its answer, the link to the moment after it, and what was predicted. */

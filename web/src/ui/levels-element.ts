@@ -3,7 +3,7 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
 import type { Named } from '../core/level-files.ts';
 import type { Grade, GradeView, Row } from '../core/types/levels.ts';
-import { type Fault, type NextPage, tell } from './lab.ts';
+import { type Fault, tell } from './lab.ts';
 import { LabShell } from './lab-shell.ts';
 import type { Language } from './text/language.ts';
 import { type LevelsText, levelsTexts, type Story } from './text/levels.ts';
@@ -75,7 +75,6 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   /** The learner's ID under a course platform. Learners may share a browser, so its stored progress is then not used. */
   @property({ attribute: false }) learner: string | undefined;
   @property({ attribute: false }) predicting = false;
-  @property({ attribute: false }) nextPage: NextPage | undefined;
 
   /** Counts the labs that were begun: each level, and each new try, has its own. */
   @state() protected machine = 0;

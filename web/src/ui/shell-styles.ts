@@ -6,6 +6,16 @@ import { controlBarStyles } from './control-bar.ts';
 import { controlStyles } from './controls.ts';
 import { dockStyles } from './dock.ts';
 import { headingStyles } from './heading.ts';
+import { pickerStyles } from './picker.ts';
 import { takeawayStyles } from './takeaway.ts';
 
-export const shellStyles: CSSResult[] = [base, controlStyles, answerStyles, headingStyles, controlBarStyles, dockStyles, takeawayStyles];
+export const shellStyles: CSSResult[] = [
+  base,
+  controlStyles,
+  answerStyles,
+  headingStyles,
+  pickerStyles,
+  controlBarStyles,
+  dockStyles,
+  takeawayStyles,
+];

@@ -103,6 +103,9 @@ export class DlqLab extends LitElement {
   /** Loads what the page shows around the lab. It runs after the first screen, and the ready event waits for it. */
   beforeReady: (() => Promise<void>) | undefined;
 
+  /** Called when `entry` changes, so that the site can find its stop of the course. */
+  onEntry: (() => void) | undefined;
+
   @state() private isComplete = false;
 
   #isTouring = false;
@@ -126,6 +129,11 @@ export class DlqLab extends LitElement {
 
   get language(): Language {
     return languageFor([this.lang, languageAround(this), ...navigator.languages]);
+  }
+
+  /** The lab's current case, scenario, topic or exercise. */
+  get entry(): string | undefined {
+    return this.within?.entry;
   }
 
   /** Whether the tour is shown in place of the main lab. */
@@ -221,6 +229,7 @@ export class DlqLab extends LitElement {
     lab.addEventListener('dlq-lab-step', () => {
       this.trouble = undefined;
     });
+    lab.addEventListener('dlq-lab-entry', () => this.onEntry?.());
     let isStanding = false;
     lab.addEventListener('dlq-lab-ready', (event) => {
       if (isStanding) return;

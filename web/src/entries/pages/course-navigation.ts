@@ -79,6 +79,7 @@ export class CourseNavigation {
     if (this.#page === 'incident' && current !== (this.#shown ?? current)) scrollTo(0, 0);
     this.#shown = current;
     const next = links?.primary;
-    if (this.#lab && next?.page) this.#lab.nextPage = { label: `${next.caption}: ${next.page.name}`, href: next.page.href };
+    if (this.#lab && next?.page)
+      this.#lab.nextPage = { label: `${next.caption}: ${next.page.name}`, href: next.page.href, isOnPath: false };
   }
 }

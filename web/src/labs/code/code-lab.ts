@@ -4,7 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { CodeReport } from '../../core/types/code.ts';
 import { labHeading } from '../../ui/heading.ts';
-import { type NextPage, tell } from '../../ui/lab.ts';
+import { tell } from '../../ui/lab.ts';
 import { brokenLink } from '../../ui/lab-shell.ts';
 import { segments } from '../../ui/segments.ts';
 import { ToolShell } from '../../ui/tool-shell.ts';
@@ -56,7 +56,6 @@ export class CodeLabElement extends ToolShell {
   @property({ attribute: false }) learner: string | undefined;
   /** The pass tokens that the course platform has stored, one per line. */
   @property({ attribute: false }) solved = '';
-  @property({ attribute: false }) nextPage: NextPage | undefined;
   /** The folder of a copy of the Python runtime, for a lab outside the site. */
   @property({ attribute: false }) python: string | undefined;
 

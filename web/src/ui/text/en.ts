@@ -79,7 +79,11 @@ export const en = {
     reset: 'Reset',
     share: 'Share',
     close: 'Close',
+    check: 'Check',
+    next: (title: string) => `Next: ${title}`,
+    again: 'Run it again',
   },
+  picker: { kinds: { case: 'Case', scenario: 'Scenario', topic: 'Topic', exercise: 'Exercise' }, custom: 'Your own run' },
   takeaway: { title: 'Takeaway', systems: 'In real systems' },
   answer: {
     title: 'Result',

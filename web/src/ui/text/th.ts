@@ -61,7 +61,11 @@ export const th: Text = {
     reset: 'เริ่มใหม่',
     share: 'แชร์',
     close: 'ปิด',
+    check: 'ตรวจ',
+    next: (title) => `ถัดไป: ${title}`,
+    again: 'ลองอีกรอบ',
   },
+  picker: { kinds: { case: 'กรณี', scenario: 'สถานการณ์', topic: 'หัวข้อ', exercise: 'แบบฝึกหัด' }, custom: 'การทดลองของคุณ' },
   takeaway: { title: 'สรุป', systems: 'ในระบบจริง' },
   answer: {
     title: 'ผลลัพธ์',

@@ -3,7 +3,6 @@ import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { LifecycleEngine } from '../lifecycle-client.ts';
 import type { LabScreen, Transition } from '../../../core/view.ts';
-import type { NextPage } from '../../../ui/lab.ts';
 import { diagram } from '../../../ui/diagram/diagram.ts';
 import { narrow, wide } from '../../../ui/diagram/geometry.ts';
 import { animateMessage } from '../../../ui/diagram/motion.ts';
@@ -35,7 +34,6 @@ interface Frame {
 export class StoryElement extends LabShell {
   static override styles = styles;
 
-  @property({ attribute: false }) nextPage: NextPage | undefined;
 
   @state() private index = 0;
   /** The steps taken in this case; empty in the recap. */
