@@ -84,6 +84,7 @@ export const en = {
     again: 'Run it again',
   },
   picker: { kinds: { case: 'Case', scenario: 'Scenario', topic: 'Topic', exercise: 'Exercise' }, custom: 'Your own run' },
+  direction: (from: string, to: string) => `${from} to ${to}`,
   takeaway: { title: 'Takeaway', systems: 'In real systems' },
   answer: {
     title: 'Result',

@@ -66,6 +66,7 @@ export const th: Text = {
     again: 'ลองอีกรอบ',
   },
   picker: { kinds: { case: 'กรณี', scenario: 'สถานการณ์', topic: 'หัวข้อ', exercise: 'แบบฝึกหัด' }, custom: 'การทดลองของคุณ' },
+  direction: (from, to) => `จาก ${from} ถึง ${to}`,
   takeaway: { title: 'สรุป', systems: 'ในระบบจริง' },
   answer: {
     title: 'ผลลัพธ์',

@@ -1,0 +1,201 @@
+// The styles of a sequence diagram. A row's --left and --right are its lifelines, as percentages of the width.
+import { type CSSResult, css } from 'lit';
+
+export const sequenceStyles: CSSResult = css`
+  .sequence {
+    display: grid;
+    grid-template: auto 1fr auto / minmax(0, 1fr);
+    font-size: clamp(0.8rem, 2cqi, 0.9rem);
+    line-height: 1.35;
+  }
+  .sequence:lang(th) {
+    line-height: 1.6;
+  }
+  .sequence :is(li, .seq-outcome) {
+    --fill: var(--page);
+    color: var(--ink);
+  }
+  .sequence :is(li, div)[data-tone='bad'] {
+    --fill: var(--held-soft);
+    color: var(--held-ink);
+  }
+  .sequence :is(li, div)[data-tone='good'] {
+    --fill: var(--pass-soft);
+    color: var(--pass);
+  }
+  .seq-actors,
+  .seq-lifelines {
+    display: flex;
+    justify-content: space-between;
+  }
+  .seq-actors b {
+    box-sizing: border-box;
+    align-content: center;
+    width: calc(2 * var(--margin) - 2px);
+    margin-inline: 1px;
+    padding-block: 0.15rem;
+    font-size: clamp(0.62rem, 3cqi, 0.85rem);
+    text-align: center;
+    overflow-wrap: anywhere;
+    background: var(--page);
+    border: 1px solid var(--line-strong);
+    border-radius: 8px;
+  }
+  .seq-lifelines {
+    grid-area: 2 / 1;
+    padding-inline: calc(var(--margin) - 1px);
+  }
+  .seq-lifelines span {
+    border-left: 2px solid var(--idle);
+  }
+  .sequence ol[role] {
+    display: grid;
+    grid-area: 2 / 1;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--sequence-gap, 0.5rem);
+    align-content: start;
+    margin: 0;
+    padding: var(--sequence-gap, 0.5rem) 0 0.6rem;
+    list-style: none;
+  }
+  .sequence li {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .sequence [data-pending] {
+    visibility: hidden;
+    opacity: 0;
+  }
+  /* Both spacers shrink by the same length, which centers the text on its arrow until it meets an edge. */
+  .seq-label,
+  .seq-detail {
+    --middle: calc((var(--left) + var(--right)) / 2);
+    display: flex;
+    align-items: end;
+  }
+  :is(.seq-label, .seq-detail)::before {
+    content: '';
+    flex: 0 calc(100 - var(--middle)) calc(var(--middle) * 1%);
+  }
+  :is(.seq-label, .seq-detail)::after {
+    content: '';
+    flex: 0 var(--middle) calc(100% - var(--middle) * 1%);
+  }
+  :is(.seq-label, .seq-detail) > div {
+    flex: none;
+    box-sizing: border-box;
+    max-width: 100%;
+    padding-inline: 0.2rem;
+    text-align: center;
+    overflow-wrap: anywhere;
+    background: var(--card);
+  }
+  .seq-label,
+  .seq-stored {
+    grid-area: 1 / 1;
+  }
+  [data-tone] > .seq-label,
+  .seq-stored {
+    font-weight: 700;
+  }
+  .seq-detail {
+    margin-top: 0.3rem;
+  }
+  .seq-note > .seq-label > div,
+  .seq-stored {
+    padding-inline: 0.4rem;
+    background: var(--fill);
+    border: 1px solid;
+    border-radius: 8px;
+  }
+  .seq-stored {
+    place-self: end start;
+    margin: 0 0 -4px calc(var(--right) * 1% + 0.7rem);
+  }
+  .seq-line {
+    position: relative;
+    margin-inline: calc(var(--left) * 1%) calc(100% - var(--right) * 1%);
+    border-bottom: 2px solid;
+  }
+  .seq-line[data-leftward] {
+    scale: -1 1;
+  }
+  .seq-line[data-line] {
+    border-bottom-style: dashed;
+  }
+  .seq-line::after {
+    content: '';
+    position: absolute;
+    inset: -4px -1px auto auto;
+    width: 10px;
+    height: 10px;
+    background: currentColor;
+    clip-path: polygon(0 0, 100% 50%, 0 100%);
+    forced-color-adjust: none;
+  }
+  .seq-line[data-line='lost'] {
+    clip-path: inset(-1rem 12px -1rem 0);
+  }
+  .seq-line[data-line='lost']::after {
+    inset: -6px 12px auto auto;
+    width: 14px;
+    height: 14px;
+    clip-path: polygon(15% 0, 50% 35%, 85% 0, 100% 15%, 65% 50%, 100% 85%, 85% 100%, 50% 65%, 15% 100%, 0 85%, 35% 50%, 0 15%);
+  }
+  .seq-transaction::before {
+    content: '';
+    position: absolute;
+    inset: 0 calc(100% - var(--right) * 1% - 0.5rem) 0.6em calc(var(--left) * 1% - 0.5rem);
+    border: 1.5px dashed;
+    border-radius: 8px;
+  }
+  .sequence .seq-transaction ol {
+    grid-area: auto;
+    padding-block: 3px;
+  }
+  .seq-transaction > small {
+    position: relative;
+    justify-self: start;
+    margin-left: calc(var(--left) * 1% + 0.2rem);
+    padding-inline: 0.2rem;
+    font-size: 0.9em;
+    background: var(--card);
+  }
+  .seq-outcome {
+    display: flex;
+    gap: 0.3rem;
+    align-items: center;
+    min-height: 2.5rem;
+    padding-inline: 0.6rem;
+    font-size: 1.1em;
+    font-weight: 700;
+    background: var(--fill);
+    border: 1px solid var(--line-strong);
+    border-radius: 10px;
+  }
+  .runs {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 21rem), 1fr));
+    gap: 0.5rem 1rem;
+  }
+  .runs .card.run {
+    display: grid;
+    grid-template: auto 1fr / minmax(0, 1fr);
+    gap: 0.25rem;
+    padding: 0.4rem clamp(0.4rem, 1.5cqi, 1rem) 0.5rem;
+  }
+  .run.current {
+    border-color: var(--line-strong);
+  }
+  @container (width < 43rem) {
+    .run.current {
+      order: -1;
+    }
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    .sequence li {
+      transition: opacity 300ms;
+    }
+  }
+`;

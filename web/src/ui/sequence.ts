@@ -1,0 +1,75 @@
+// A sequence diagram. It is an ordered list of HTML text, so that Thai wraps and a screen reader hears what the arrows show.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Text } from './text/en.ts';
+
+export type SequenceTone = 'good' | 'bad' | undefined;
+
+/** An arrow; without `to`, a note on the lifeline of `from`, such as a crash. */
+export interface SequenceStep<Actor extends string = string> {
+  from: Actor;
+  to?: Actor | undefined;
+  label: unknown;
+  /** A reply is dashed. A lost message ends in a cross before it arrives; its label must say so too. */
+  line?: 'reply' | 'lost' | undefined;
+  tone?: SequenceTone;
+  /** What the receiver stores afterwards. It is drawn to the right of the arrow, which must not touch the last actor. */
+  stored?: unknown;
+  /** Shown below the step. */
+  detail?: unknown;
+  /** Has not happened yet: it is hidden, but keeps its space. */
+  isPending?: boolean | undefined;
+}
+
+/** Steps inside a labelled boundary. */
+export interface SequenceTransaction<Actor extends string = string> {
+  label: string;
+  /** The first and the last actor that it covers. An arrow to any other one crosses the boundary. */
+  covers: [Actor, Actor];
+  tone?: SequenceTone;
+  steps: SequenceStep<Actor>[];
+}
+
+export type SequenceRow<Actor extends string = string> = SequenceStep<Actor> | SequenceTransaction<Actor>;
+
+export interface Sequence<Actor extends string = string> {
+  /** The accessible name. */
+  title: string;
+  /** Two to five, from left to right. */
+  actors: readonly { id: Actor; name: string }[];
+  rows: readonly SequenceRow<Actor>[];
+  outcome?: { label: unknown; tone?: SequenceTone } | undefined;
+}
+
+/** The most space outside the first and the last lifeline, as a percentage of the width. */
+const MAX_MARGIN = 14;
+
+export function sequenceDiagram<Actor extends string>({ title, actors, rows, outcome }: Sequence<Actor>, text: Text): TemplateResult {
+  const margin = Math.min(MAX_MARGIN, 50 / actors.length);
+  const indexOf = (actor: Actor) => actors.findIndex(({ id }) => id === actor);
+  const nameOf = (actor: Actor) => actors[indexOf(actor)]?.name ?? '';
+  const position = (actor: Actor) => margin + (indexOf(actor) * (100 - 2 * margin)) / Math.max(1, actors.length - 1);
+  const span = (...ends: Actor[]) => `--left: ${Math.min(...ends.map(position))}; --right: ${Math.max(...ends.map(position))}`;
+  const step = ({ from, to, label, line, tone, stored, detail, isPending }: SequenceStep<Actor>) =>
+    html`<li class=${to ? 'seq-arrow' : 'seq-note'} data-tone=${tone ?? nothing} ?data-pending=${isPending} .style=${span(from, to ?? from)}>
+      <span class="unseen">${to ? text.direction(nameOf(from), nameOf(to)) : nameOf(from)}:</span>
+      <div class="seq-label"><div>${label}</div></div>
+      ${to ? html`<div class="seq-line" data-line=${line ?? nothing} ?data-leftward=${indexOf(to) < indexOf(from)}></div>` : nothing}
+      ${stored ? html`<div class="seq-stored">${stored}</div>` : nothing}
+      ${detail ? html`<div class="seq-detail"><div>${detail}</div></div>` : nothing}
+    </li>`;
+  const transaction = ({ label, covers, tone, steps }: SequenceTransaction<Actor>) =>
+    html`<li class="seq-transaction" data-tone=${tone ?? nothing} .style=${span(...covers)}>
+      <ol role="list">${steps.map(step)}</ol>
+      <small>${label}</small>
+    </li>`;
+  return html`<div class="sequence" .style=${`--margin: ${margin}%`}>
+    <div class="seq-actors" aria-hidden="true">${actors.map(({ name }) => html`<b>${name}</b>`)}</div>
+    <div class="seq-lifelines">${actors.map(() => html`<span></span>`)}</div>
+    <ol role="list" aria-label=${title}>${rows.map((row) => ('steps' in row ? transaction(row) : step(row)))}</ol>
+    ${outcome ? html`<div class="seq-outcome" data-tone=${outcome.tone ?? nothing}>${outcome.label}</div>` : nothing}
+  </div>`;
+}
+
+/** One of the runs that a `.runs` element compares. */
+export const sequenceCard = <Actor extends string>(sequence: Sequence<Actor>, isCurrent: boolean, text: Text): TemplateResult =>
+  html`<section class="card run ${isCurrent ? 'current' : ''}"><h3>${sequence.title}</h3>${sequenceDiagram(sequence, text)}</section>`;
