@@ -47,8 +47,8 @@ export interface Takeaway {
 export interface Source {
   /** The vendor's own page. */
   url: string;
-  /** The release, or the API version, that the statement holds for. */
-  version: string;
+  /** The release that the statement holds for. An AWS service has none. */
+  version?: string;
 }
 
 /** By the system's name, as in {@link Takeaway.systems}. */

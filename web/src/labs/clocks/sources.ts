@@ -4,7 +4,6 @@ export const sources = {
   Kafka: { url: 'https://kafka.apache.org/42/configuration/topic-configs/#topicconfigs_message.timestamp.type', version: '4.2' },
   DynamoDB: {
     url: 'https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/BestPractices_OptimisticLocking.html',
-    version: 'API 2012-08-10',
   },
   Cassandra: { url: 'https://cassandra.apache.org/doc/stable/cassandra/architecture/dynamo.html#data-versioning', version: '5.0' },
 };

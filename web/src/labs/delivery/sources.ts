@@ -4,7 +4,7 @@ import type { Sources } from '../../ui/takeaway.ts';
 const SQS_GUIDE = 'https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide';
 
 export const consumerSources: Sources = {
-  SQS: { url: `${SQS_GUIDE}/sqs-visibility-timeout.html`, version: 'API 2012-11-05' },
+  SQS: { url: `${SQS_GUIDE}/sqs-visibility-timeout.html` },
   Kafka: { url: 'https://kafka.apache.org/42/design/design/#message-delivery-semantics', version: '4.2' },
   RabbitMQ: { url: 'https://www.rabbitmq.com/docs/confirms#acknowledgement-modes', version: '4.2' },
   PostgreSQL: { url: 'https://www.postgresql.org/docs/15/sql-insert.html#SQL-ON-CONFLICT', version: '15' },
@@ -12,6 +12,6 @@ export const consumerSources: Sources = {
 
 export const agentSources: Sources = {
   Stripe: { url: 'https://docs.stripe.com/api/idempotent_requests', version: 'API v1' },
-  SQS: { url: `${SQS_GUIDE}/using-messagededuplicationid-property.html`, version: 'API 2012-11-05' },
+  SQS: { url: `${SQS_GUIDE}/using-messagededuplicationid-property.html` },
   PostgreSQL: { url: 'https://www.postgresql.org/docs/15/ddl-constraints.html#DDL-CONSTRAINTS-UNIQUE-CONSTRAINTS', version: '15' },
 };

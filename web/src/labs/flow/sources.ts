@@ -2,7 +2,7 @@
 import type { Scene } from '../../core/types/flow.ts';
 import type { Sources } from '../../ui/takeaway.ts';
 
-const aws = (path: string) => ({ url: `https://docs.aws.amazon.com/AWSSimpleQueueService/latest/${path}`, version: 'API 2012-11-05' });
+const aws = (path: string) => ({ url: `https://docs.aws.amazon.com/AWSSimpleQueueService/latest/${path}` });
 const sqs = (page: string) => aws(`SQSDeveloperGuide/${page}`);
 const kafka = (path: string) => ({ url: `https://kafka.apache.org/42/${path}`, version: '4.2' });
 const rabbit = (path: string) => ({ url: `https://www.rabbitmq.com/docs/4.2/${path}`, version: '4.2' });

@@ -2,7 +2,6 @@
 export const sources = {
   SQS: {
     url: 'https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html',
-    version: 'API 2012-11-05',
   },
   RabbitMQ: { url: 'https://www.rabbitmq.com/docs/quorum-queues#poison-message-handling', version: '4.3' },
   Kafka: { url: 'https://kafka.apache.org/44/kafka-connect/user-guide/#error-reporting-in-connect', version: '4.4' },

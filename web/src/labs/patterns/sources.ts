@@ -6,7 +6,6 @@ const kafka = (path: string): Source => ({ url: `https://kafka.apache.org/42/${p
 
 const SQS: Source = {
   url: 'https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/FIFO-key-terms.html',
-  version: 'API 2012-11-05',
 };
 
 const Stripe: Source = { url: 'https://docs.stripe.com/api/idempotent_requests', version: 'API v1' };
