@@ -18,7 +18,7 @@ export function still(value: unknown): string {
     const [binding, kind, name] = /\s([.@?]?)([\w-]+)=$/.exec(html) ?? [];
     if (binding === undefined) return html + still(filled) + next;
     const before = html.slice(0, -binding.length);
-    if (kind === '') return `${before} ${name}="${still(filled)}"${next}`;
+    if (kind === '' && filled !== nothing) return `${before} ${name}="${still(filled)}"${next}`;
     return `${before}${kind === '?' && filled ? ` ${name}` : ''}${next}`;
   }, strings[0] ?? '');
   // Markdown takes an empty line for the end of the HTML.

@@ -1,15 +1,15 @@
 // The lifecycle diagram: six states, labelled arrows, the path taken, the next outcome and the message.
 import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import type { LabScreen, StateName, Transition, Verdict } from '../../core/view.ts';
-import { gateNumber } from '../gate-number.ts';
+import type { Gate, LabScreen, StateName, Transition, Verdict } from '../../core/view.ts';
+import { gateIcon, redriveGateOf } from '../gate-signs.ts';
 import { type Box, type EdgeName, type Geometry, narrow, type Point, restOf, routeOf, wide } from './geometry.ts';
 
-type Labels = Record<EdgeName | 'main' | 'dlq' | 'receive', string>;
+type Labels = Partial<Record<EdgeName | 'main' | 'dlq' | 'receive' | 'skipped', string>>;
 
 /** The narrow diagram shortens some labels. */
 export interface DiagramWords {
-  diagram: { wide: Labels; narrow: Partial<Labels> };
+  diagram: { wide: Labels; narrow: Labels };
 }
 
 export const diagramStyles = css`
@@ -93,34 +93,51 @@ export const diagramStyles = css`
     --tone: var(--pass);
     --tint: var(--pass-soft);
   }
-  .checkpoint text {
-    font-weight: 700;
-    fill: var(--on-strong);
+  .checkpoint path {
+    fill: none;
+    stroke: var(--ink-soft);
+    stroke-width: 2;
+    stroke-linecap: round;
+    stroke-linejoin: round;
   }
-  .checkpoint .not_reached {
+  .checkpoint circle {
     fill: var(--page);
-  }
-  .checkpoint .not_reached + text {
-    fill: var(--ink-soft);
   }
   .checkpoint .passed {
     fill: var(--pass);
   }
+  /* Larger too, so that colour is not the only sign. */
   .checkpoint .stopped {
     fill: var(--held);
+    stroke: var(--held);
+    stroke-width: 8;
+  }
+  .checkpoint :is(.passed, .stopped) + path {
+    stroke: var(--on-strong);
   }
   .checkpoint .off {
-    fill: none;
+    fill: var(--card);
     stroke: var(--held);
-    stroke-dasharray: 3 2;
+    stroke-width: 1.5;
+    stroke-dasharray: 4 3;
   }
-  .checkpoint .off + text {
+  .checkpoint .highlighted circle {
+    stroke: var(--focus);
+    stroke-width: 5;
+  }
+  .skipped .checkpoint rect {
+    stroke-dasharray: 4 3;
+  }
+  .diagram .unchecked {
+    color: var(--held);
+  }
+  .diagram text.unchecked {
+    font-weight: 700;
     fill: var(--held-ink);
-    text-decoration: line-through;
   }
   /* What the first run has not reached is an outline. Its text is hidden or keeps its contrast. */
-  .until-dlq :is(text.after-dlq, .checkpoint text),
-  .until-redrive :is(text.after-redrive, .consume text) {
+  .until-dlq :is(text.after-dlq, .checkpoint path),
+  .until-redrive :is(text.after-redrive, .consume path) {
     visibility: hidden;
   }
   .until-dlq :is(.edge.after-dlq, .checkpoint circle),
@@ -159,6 +176,13 @@ export interface DiagramInput {
   /** The state that an exercise asks for. */
   goal: StateName | undefined;
   horizon?: Horizon | undefined;
+  /** The message was redriven without its gates. */
+  skipped?: boolean | undefined;
+  highlighted?: Gate | undefined;
+  /** Reports the gate that is pointed at or focused, and undefined when it is left. */
+  onGate?: ((gate: Gate | undefined) => void) | undefined;
+  /** Labels the icons, which `onGate` makes focusable. */
+  gateNames?: Record<Gate, string>;
 }
 
 /** The arrows that matter only after a horizon. */
@@ -173,23 +197,27 @@ const LATER_EDGES: Partial<Record<EdgeName, string>> = {
 /** The final gates come after both horizons. */
 const HORIZON_CLASSES: Record<Horizon, string> = { dlq: 'until-dlq until-redrive', redrive: 'until-redrive' };
 
-const TONES = ['idle', 'taken', 'ahead', 'refusal'] as const;
+const TONES = ['idle', 'taken', 'ahead', 'refusal', 'unchecked'] as const;
 
 const box = ([x, y, width, height]: Box, radius: number, kind = ''): SVGTemplateResult =>
   svg`<rect class=${kind} x=${x} y=${y} width=${width} height=${height} rx=${radius} />`;
 
-const label = ([x, y]: Point, words: string | number, kind = ''): SVGTemplateResult =>
+const label = ([x, y]: Point, words: string | undefined, kind = ''): SVGTemplateResult =>
   svg`<text class=${kind} x=${x} y=${y}>${words}</text>`;
 
 export const arrow = (path: string, tone: (typeof TONES)[number], kind = ''): SVGTemplateResult =>
   svg`<path class="edge ${tone} ${kind}" d=${path} marker-end="url(#head-${tone})" />`;
 
 /** What does not depend on the run. */
-export function background({ name, queues, edges, gates }: Geometry, { diagram }: DiagramWords): SVGTemplateResult {
+export function background({ name, queues, edges, gates }: Geometry, { diagram }: DiagramWords, skipped = false): SVGTemplateResult {
   const labels = { ...diagram.wide, ...diagram[name] };
   const head = (tone: string) =>
     svg`<marker id="head-${tone}" class=${tone} viewBox="0 0 10 10" refX="8" refY="5" markerUnits="userSpaceOnUse" markerWidth="10" markerHeight="10" orient="auto"><path d="M0 0 10 5 0 10z" fill="currentColor" /></marker>`;
-  const edge = (key: EdgeName) => [arrow(edges[key][0], 'idle', LATER_EDGES[key]), label(edges[key][1], labels[key], LATER_EDGES[key])];
+  const edge = (key: EdgeName) => {
+    const [path, at] = edges[key];
+    const [words, kind] = skipped && key === 'redrive' ? [labels.skipped, 'unchecked'] : [labels[key], LATER_EDGES[key]];
+    return [arrow(path, 'idle', LATER_EDGES[key]), at ? label(at, words, kind) : nothing];
+  };
   return svg`${TONES.map(head)}
     ${(['main', 'dlq'] as const).map((queue) => [box(queues[queue][0], 12, queue), label(queues[queue][1], labels[queue])])}
     ${label(gates.receive, labels.receive, 'after-dlq')}
@@ -199,10 +227,11 @@ export function background({ name, queues, edges, gates }: Geometry, { diagram }
 const rowsOf = (at: 'redrive' | 'consume', { view }: LabScreen) => (at === 'redrive' ? view.redrive_gates : view.final_gates);
 
 /** The verdicts that the next move would get at a checkpoint, or else those of the last move there. */
-function verdictsAt(at: 'redrive' | 'consume', { screen, next }: DiagramInput): Verdict[] {
+function verdictsAt(at: 'redrive' | 'consume', { screen, next, skipped }: DiagramInput): Verdict[] {
   const rows = rowsOf(at, screen);
   const stop = rows.findIndex(({ gate }) => gate === next?.refused_by);
   return rows.map(({ verdict }, index) => {
+    if (skipped) return 'off';
     if (next?.at !== at || verdict === 'off') return verdict;
     if (index === stop) return 'stopped';
     return stop < 0 || index < stop ? 'passed' : 'not_reached';
@@ -210,16 +239,40 @@ function verdictsAt(at: 'redrive' | 'consume', { screen, next }: DiagramInput): 
 }
 
 function checkpoint(at: 'redrive' | 'consume', input: DiagramInput): unknown {
-  const { geometry } = input;
-  const [x, y] = geometry.gates[at];
-  const { pitch } = geometry.gates;
-  const radius = (pitch * 2) / 3;
+  const { geometry, highlighted, onGate, gateNames } = input;
+  const { pitch, redriveRows } = geometry.gates;
   const verdicts = verdictsAt(at, input);
-  const numbers = rowsOf(at, input.screen).map((row) => gateNumber[row.gate]);
-  const gate = (verdict: Verdict, index: number) =>
-    svg`<circle class=${verdict} cx=${x + index * pitch} cy=${y} r=${pitch * 0.45} />${label([x + index * pitch, y + 4.5], verdict === 'stopped' ? '×' : (numbers[index] ?? ''))}`;
-  const outline: Box = [x - radius, y - radius, (verdicts.length - 1) * pitch + 2 * radius, 2 * radius];
-  return guard([geometry, ...verdicts], () => svg`<g class="checkpoint ${at}">${box(outline, radius)}${verdicts.map(gate)}</g>`);
+  const rows = at === 'redrive' ? redriveRows : 1;
+  const columns = verdicts.length / rows;
+  const [width, height, radius] = [(columns - 1) * pitch, (rows - 1) * pitch, (pitch * 2) / 3];
+  const [x, y] = [geometry.gates[at][0] - width / 2, geometry.gates[at][1] - height / 2];
+  const icon = ({ gate }: { gate: Gate }, index: number) => {
+    const name = onGate && gateNames?.[gate];
+    const tabIndex = at === 'redrive' && index === 0 ? 0 : -1;
+    return svg`<g
+      data-icon=${redriveGateOf(gate)}
+      class=${highlighted && redriveGateOf(highlighted) === redriveGateOf(gate) ? 'highlighted' : ''}
+      transform="translate(${x + (index % columns) * pitch} ${y + Math.floor(index / columns) * pitch}) scale(${pitch / 36}) translate(-12 -12)"
+      role=${name ? 'img' : nothing}
+      aria-label=${name ?? nothing}
+      tabindex=${name ? tabIndex : nothing}
+    ><circle class=${verdicts[index]} cx="12" cy="12" r="16" /><path d=${gateIcon(gate)} /></g>`;
+  };
+  const outline: Box = [x - radius, y - radius, width + 2 * radius, height + 2 * radius];
+  return guard(
+    [geometry, highlighted, onGate && gateNames, ...verdicts],
+    () => svg`<g class="checkpoint ${at}">${box(outline, radius)}${rowsOf(at, input.screen).map(icon)}</g>`,
+  );
+}
+
+/** The icons are one tab stop, and the arrow keys move between them. */
+function moveFocus(event: KeyboardEvent): void {
+  const offset = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+  if (!offset || event.altKey || event.metaKey) return;
+  event.preventDefault();
+  event.stopPropagation();
+  const icons = [...(event.currentTarget as Element).querySelectorAll<SVGElement>('[data-icon]')];
+  icons[icons.indexOf(event.target as SVGElement) + offset]?.focus();
 }
 
 export function stateBoxes(geometry: Geometry, current: StateName | undefined, goal: StateName | undefined): SVGTemplateResult[] {
@@ -234,11 +287,21 @@ export const envelope = (current: StateName, geometry: Geometry): SVGTemplateRes
   svg`<g class="message" transform="translate(${restOf(current, geometry).join(' ')})"><path d="M-17-12h34v23h-34zM-17-12h34L0 2z" /></g>`;
 
 export function diagram(input: DiagramInput, description: string, words: DiagramWords): TemplateResult {
-  const { screen, geometry, next, goal, horizon } = input;
+  const { screen, geometry, next, goal, horizon, skipped, onGate } = input;
   const current = screen.view.record.state;
-  return html`<div class="figure ${geometry.name}"><svg class="diagram ${geometry.name} ${horizon ? HORIZON_CLASSES[horizon] : ''}" viewBox="0 0 ${geometry.size.join(' ')}" role="img" aria-label=${description}>
-    ${guard([geometry, words], () => background(geometry, words))}
-    ${screen.path.map((transition) => arrow(routeOf(transition, geometry), 'taken'))}
+  const enter = ({ target }: Event) =>
+    onGate?.(((target as Element).closest('[data-icon]')?.getAttribute('data-icon') as Gate | null) ?? undefined);
+  const leave = () => onGate?.(undefined);
+  const taken = (transition: Transition) =>
+    arrow(routeOf(transition, geometry), skipped && transition.at !== 'receive' ? 'unchecked' : 'taken');
+  return html`<div class="figure ${geometry.name}" @mouseover=${enter} @focusin=${enter} @mouseleave=${leave} @focusout=${leave} @keydown=${moveFocus}><svg
+    class="diagram ${geometry.name} ${skipped ? 'skipped' : ''} ${horizon ? HORIZON_CLASSES[horizon] : ''}"
+    viewBox="0 0 ${geometry.size.join(' ')}"
+    role=${onGate ? 'group' : 'img'}
+    aria-label=${description}
+  >
+    ${guard([geometry, words, skipped], () => background(geometry, words, skipped))}
+    ${screen.path.map(taken)}
     ${screen.is_holding ? arrow(geometry.edges.hold[0], 'taken') : nothing}
     ${next ? arrow(routeOf(next, geometry), next.refused_by ? 'refusal' : 'ahead') : nothing}
     ${checkpoint('redrive', input)}${checkpoint('consume', input)}

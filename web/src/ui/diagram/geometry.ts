@@ -13,9 +13,9 @@ export interface Geometry {
   size: Point;
   states: Record<StateName, Box>;
   queues: Record<'main' | 'dlq', [area: Box, label: Point]>;
-  edges: Record<EdgeName, [path: string, label: Point]>;
-  /** The centre of the first gate of each checkpoint, and the distance to the next. Those of a receive are only a label. */
-  gates: Record<'receive' | 'redrive' | 'consume', Point> & { pitch: number };
+  edges: Record<EdgeName, [path: string, label?: Point]>;
+  /** The centre of each checkpoint, and the distance between its gates. Those of a receive are only a label. */
+  gates: Record<'receive' | 'redrive' | 'consume', Point> & { pitch: number; redriveRows: number };
   /** Arrows that appear only when taken: a redrive from another state leads into the gates, and a receive can be refused. */
   intoGates: Record<StateName, string>;
   intoHeld: Partial<Record<StateName, string>>;
@@ -24,94 +24,94 @@ export interface Geometry {
 
 export const wide: Geometry = {
   name: 'wide',
-  size: [706, 296],
+  size: [730, 280],
   states: {
-    READY: [18, 58, 92, 42],
-    RETRY: [218, 58, 96, 42],
-    SUCCEEDED: [578, 58, 122, 42],
-    QUARANTINED: [18, 172, 146, 42],
-    REDRIVEN: [442, 172, 110, 42],
-    HELD: [442, 250, 110, 42],
+    READY: [18, 54, 92, 38],
+    RETRY: [228, 54, 96, 38],
+    SUCCEEDED: [593, 54, 122, 38],
+    QUARANTINED: [18, 146, 140, 38],
+    REDRIVEN: [446, 146, 106, 38],
+    HELD: [18, 220, 140, 36],
   },
   queues: {
     main: [
-      [2, 22, 376, 104],
-      [58, 119],
+      [2, 18, 418, 97],
+      [58, 109],
     ],
     dlq: [
-      [2, 148, 178, 128],
-      [91, 267],
+      [2, 127, 168, 152],
+      [88, 273],
     ],
   },
   edges: {
-    fails: ['M110 79H216', [162, 71]],
-    retries: ['M258 58C252 22 300 22 294 56', [332, 44]],
-    exhausted: ['M266 100V137H120V170', [346, 143]],
-    succeeds: ['M84 58V10H660V56', [476, 27]],
-    recovers: ['M314 79H576', [476, 71]],
-    hold: ['M34 214C28 250 76 250 70 216', [122, 237]],
-    redrive: ['M164 193H440', [304, 170]],
-    refused: ['M304 209V271H440', [360, 289]],
-    consume: ['M552 193H639V102', [556, 146]],
-    refusedLate: ['M639 209V271H554', [630, 289]],
+    fails: ['M110 73H226', [166, 65]],
+    retries: ['M268 54C262 18 310 18 304 52', [346, 40]],
+    exhausted: ['M276 92V121H120V144', [348, 109]],
+    succeeds: ['M84 54V8H654V52', [540, 25]],
+    recovers: ['M324 73H591', [504, 65]],
+    hold: ['M66 184C60 218 106 218 100 186', [128, 207]],
+    redrive: ['M158 165H444', [310, 139]],
+    refused: ['M304 165V238H160', [480, 230]],
+    consume: ['M552 165H654V94', [572, 139]],
+    refusedLate: ['M654 165V238H160'],
   },
-  gates: { receive: [168, 44], redrive: [220, 193], consume: [591, 193], pitch: 24 },
+  gates: { receive: [160, 38], redrive: [304, 165], consume: [654, 165], pitch: 28, redriveRows: 1 },
   intoGates: {
-    READY: 'M110 92H192V193H304',
-    RETRY: 'M218 92H192V193H304',
-    QUARANTINED: 'M164 193H304',
-    REDRIVEN: 'M497 172V153H192V193H304',
-    SUCCEEDED: 'M578 92H430V153H192V193H304',
-    HELD: 'M442 271H304',
+    READY: 'M110 86H178V165H304',
+    RETRY: 'M228 86H178V165H304',
+    QUARANTINED: 'M158 165H304',
+    REDRIVEN: 'M499 184V198H178V165H304',
+    SUCCEEDED: 'M593 86H440V124H178V165H304',
+    HELD: 'M158 227H178V165H304',
   },
-  intoHeld: { READY: 'M110 92H186V259H440', RETRY: 'M218 92H186V259H440' },
-  backToDlq: 'M497 214V226H190V206H166',
+  intoHeld: { READY: 'M110 86H178V227H160', RETRY: 'M228 86H178V227H160' },
+  backToDlq: 'M499 184V198H178V177H160',
 };
 
 export const narrow: Geometry = {
   name: 'narrow',
-  size: [344, 246],
+  size: [344, 232],
   states: {
-    READY: [6, 40, 64, 32],
-    RETRY: [118, 40, 64, 32],
-    SUCCEEDED: [246, 40, 96, 32],
-    QUARANTINED: [6, 116, 116, 32],
-    REDRIVEN: [190, 162, 86, 32],
-    HELD: [190, 212, 86, 32],
+    READY: [6, 40, 64, 30],
+    RETRY: [118, 40, 64, 30],
+    SUCCEEDED: [246, 40, 96, 30],
+    QUARANTINED: [6, 143, 112, 30],
+    REDRIVEN: [250, 143, 82, 30],
+    HELD: [6, 198, 112, 28],
   },
   queues: {
     main: [
-      [0, 16, 190, 76],
-      [42, 87],
+      [0, 16, 186, 74],
+      [42, 85],
     ],
     dlq: [
-      [0, 101, 224, 54],
-      [60, 112],
+      [0, 115, 124, 117],
+      [58, 132],
     ],
   },
   edges: {
-    fails: ['M70 56H116', [93, 49]],
+    fails: ['M70 55H116', [93, 49]],
     retries: ['M152 40C148 16 178 16 174 38', [196, 30]],
-    exhausted: ['M150 72V97H90V114', [216, 95]],
+    exhausted: ['M150 70V96H90V141', [152, 110]],
     succeeds: ['M54 40V6H322V38', [280, 20]],
-    recovers: ['M182 56H244', [215, 72]],
-    hold: ['M122 123C148 117 148 147 124 141', [184, 136]],
-    redrive: ['M10 148V178H188', [44, 204]],
-    refused: ['M94 190V228H188', [126, 243]],
-    consume: ['M233 162V132H294V74', [264, 157]],
-    refusedLate: ['M294 144V228H278', [312, 243]],
+    recovers: ['M182 55H244', [215, 71]],
+    hold: ['M46 173C42 199 76 199 72 175', [96, 190]],
+    redrive: ['M118 158H248', [184, 126]],
+    refused: ['M184 158V212H120', [240, 227]],
+    consume: ['M278 143V100V72', [309, 134]],
+    refusedLate: ['M278 100H342V212H120'],
   },
-  gates: { receive: [102, 30], redrive: [31, 178], consume: [258, 132], pitch: 18 },
+  gates: { receive: [102, 30], redrive: [184, 158], consume: [276, 100], pitch: 23, redriveRows: 2 },
   intoGates: {
-    READY: 'M6 56H2V178H94',
-    RETRY: 'M166 72V160H10V178H94',
-    QUARANTINED: 'M10 148V178H94',
-    REDRIVEN: 'M210 162V158H10V178H94',
-    SUCCEEDED: 'M260 72V84H166V160H10V178H94',
-    HELD: 'M190 228H94',
+    READY: 'M70 64H84V93H129V158H184',
+    RETRY: 'M129 70V158H184',
+    QUARANTINED: 'M118 158H184',
+    REDRIVEN: 'M278 173V194H129V158H184',
+    SUCCEEDED: 'M256 70V79H129V158H184',
+    HELD: 'M118 203H129V158H184',
   },
-  intoHeld: { READY: 'M6 56H2V218H188', RETRY: 'M174 72V218H188' },
-  backToDlq: 'M200 162V144H124',
+  intoHeld: { READY: 'M70 64H84V93H131V203H120', RETRY: 'M131 70V203H120' },
+  backToDlq: 'M278 173V194H131V168H120',
 };
 
 const regular: Partial<Record<`${StateName} ${StateName} ${Transition['at']}`, EdgeName>> = {
