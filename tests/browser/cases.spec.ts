@@ -6,6 +6,7 @@ import type { Gate } from '../../web/src/core/view.ts';
 import type { CaseName, CaseStory } from '../../web/src/labs/triage-cases/texts.ts';
 import { words } from '../../web/src/labs/triage-cases/words.en.ts';
 import { type Language, texts } from '../../web/src/ui/text/language.ts';
+import { codeField, forward, openHandIn, pick } from './exercise.ts';
 import { expect, speak, testOf } from './lab.ts';
 
 const test = testOf('cases');
@@ -56,6 +57,7 @@ test('always holding for one gate earns three codes, each case fails at most one
   await opened();
   const why = reasons('en');
   for (const [name, hold] of Object.entries(expected)) {
+    await expect(forward(page)).toBeDisabled();
     await action(page, 'hold').press('Enter');
     await page.locator('[data-answer=known_effect]').press('Enter');
     await expect(page.locator('.lesson p')).toHaveText(stories('en')[name as CaseName].takeaway);
@@ -64,16 +66,18 @@ test('always holding for one gate earns three codes, each case fails at most one
       .evaluateAll((rows) => rows.map((row) => [row.getAttribute('data-gate'), row.querySelector('small')?.textContent]));
     expect.soft(failing, name).toEqual(hold ? [[hold[0], why[hold[1]]]] : []);
     if (name === 'arrived-today') await expect(page.locator('.banner')).toContainText(words.coreFinished);
-    await action(page, 'next').press('Enter');
+    if (name !== 'tool-call-id') await forward(page).press('Enter');
   }
   await expect(page.locator('.banner')).toContainText(words.finished(3, 22));
   await action(page, 'reset').press('Enter');
   await expect(page.getByRole('heading', { name: stories('en')['charge-timeout'].title })).toBeFocused();
   await expect(page.locator('.banner')).toHaveText(`${words.prompt} ${words.stakes.solved}`);
-  await page.getByRole('combobox', { name: words.case }).selectOption('consumer-upgrade');
+  await pick(page, 'consumer-upgrade');
   await expect(page.locator('.banner')).toContainText(words.stakes.missed);
   await action(page, 'redrive').click();
   await expect(page.locator('.banner')).toHaveText(`${words.correct} ${words.redrive} ${words.notEarned}`);
+  await expect(page.locator('.picker :checked')).toContainText(words.reviewed);
+  await expect(codeField(page)).toHaveCount(0);
   await expect(page.getByText('3 of 22 solved')).toBeVisible();
 });
 
@@ -93,8 +97,11 @@ test('a case opens from Practice, hides its verdict until the choice, and report
   await expect(page.locator('.banner')).toContainText(words.stakes.open);
   await action(page, 'redrive').click();
   await expect(page.locator('.banner')).toHaveText(`${words.correct} ${words.redrive} ${words.earned}`);
+  await expect(codeField(page)).toBeHidden();
+  await openHandIn(page);
+  await expect(codeField(page)).toBeVisible();
 
-  await page.getByRole('combobox', { name: words.case }).selectOption('arrived-today');
+  await pick(page, 'arrived-today');
   await action(page, 'redrive').click();
   await expect(page.locator('.banner')).toContainText(words.incorrect);
   await expect(page).toHaveURL(/#arrived-today$/);

@@ -35,9 +35,11 @@ export async function checkInPage(source: string): Promise<CheckResult> {
   editor.dispatchEvent(new KeyboardEvent('keydown', { key: 'a', [modifier]: true }));
   editor.dispatchEvent(Object.assign(new Event('paste'), { clipboardData: { getData: () => source } }));
   await tick();
-  const button = await find('[data-action=check]:not([aria-disabled=true])');
+  const button = await find('[data-forward]');
   const start = performance.now();
-  button.click();
+  // Code that has just passed has no Check button, only the shortcut.
+  if (button.dataset['action'] === 'check') button.click();
+  else editor.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', [modifier]: true }));
   await tick();
   const result = await find('[data-verdict=passed], [data-verdict=failed], [data-verdict=could_not_check]');
   return { verdict: result.dataset['verdict'] ?? '', text: result.textContent, milliseconds: performance.now() - start };

@@ -6,6 +6,7 @@ import { words } from '../../web/src/labs/code/words.en.ts';
 import { words as thai } from '../../web/src/labs/code/words.th.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
 import { solutionOf } from './code-driver.ts';
+import { forward, pick } from './exercise.ts';
 import { expect, speak, testOf, turnTo } from './lab.ts';
 
 const test = testOf('code', (page) => expect(editor(page)).toBeVisible());
@@ -78,7 +79,7 @@ test('the state machine: a broken invariant, then a difference, then a pass', as
 test('from the chapter, each handler fails as its task says and passes with the solution on the page', async ({ page }) => {
   test.slow();
   await page.goto('./learn.html?lang=en#idempotency');
-  await page.getByRole('link', { name: 'Handler exercises' }).click();
+  await page.locator('a[href*="code.html"][href$="#idempotency-key"]').first().click();
   const violations = [
     ['ack-order', 'lost'],
     ['idempotency-key', 'duplicated'],
@@ -87,8 +88,8 @@ test('from the chapter, each handler fails as its task says and passes with the 
     ['lock-order', 'deadlock'],
     ['no-keys', 'duplicated'],
   ] as const;
-  for (const [index, [task, violation]] of violations.entries()) {
-    if (index > 0) await action(page, 'next').press('Enter');
+  for (const [task, violation] of violations) {
+    await pick(page, task);
     await check(page, 'failed');
     await expect(verdict(page)).toContainText(words.handler.violations[violation].meaning);
     await expect(page.locator('.sequence')).toContainText('Broker to Worker 1: Deliver');
@@ -101,7 +102,8 @@ test('from the chapter, each handler fails as its task says and passes with the 
     await page.getByText(words.solution).press('Enter');
     await write(page, await page.locator('.panel pre').innerText());
     await check(page, 'passed');
-    await expect(page.locator('.panel')).toContainText(words.tasks[task].takeaway);
+    await expect(verdict(page)).toContainText(words.tasks[task].takeaway);
+    await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
     await expect(page.locator('.bounds + p')).toHaveText(words.handler.teachingTool);
   }
   await speak(page, 'th');
@@ -223,7 +225,7 @@ test('with blocked storage, the page warns and keeps drafts while it is open', a
   await opened('inbox');
   await write(page, '// mine');
   await expect(page.getByRole('alert')).toHaveText(words.unsaved);
-  await page.getByRole('combobox', { name: words.task }).selectOption({ index: 0 });
+  await pick(page, 'state-machine');
   await expect(editor(page)).toContainText('receiveCycle');
   await turnTo(page, 'inbox');
   await expect(editor(page)).toHaveText('// mine');

@@ -7,6 +7,7 @@ import type { CrashStory } from '../../web/src/exercises/crash/texts.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { en } from '../../web/src/ui/text/en.ts';
 import { th } from '../../web/src/ui/text/th.ts';
+import { codeField, feedback, forward, openHandIn } from './exercise.ts';
 import { expect, firsts, testOf, turnTo } from './lab.ts';
 import { deliveryTexts, levelsTexts, storiesOf } from './words.ts';
 
@@ -94,11 +95,11 @@ test.describe('by keyboard in Thai', () => {
     for (const { name, level } of chosen) {
       await turnTo(page, name);
       await expect(page.getByRole('heading', { level: 2, name: stories.th[name]?.title ?? '' }).first()).toBeVisible();
-      const code = page.getByRole('textbox', { name: levelsTexts.th.code });
-      await expect(code).toBeHidden();
+      const code = codeField(page);
+      await expect(code).toHaveCount(0);
       await (level.kind === 'run' ? run(page, 'th', level) : mend(page, 'th', level));
       await expect(page.getByRole('status', { name: levelsTexts.th.state }), name).toContainText(stories.th[name]?.done ?? '');
-      for (const part of ['.bar', '.stage', '.dock']) await expect(page.locator(part), name).toBeInViewport({ ratio: 0.99 });
+      for (const part of ['.frame > .dock', '.stage', '.played .dock']) await expect(page.locator(part), name).toBeInViewport({ ratio: 0.99 });
       await expect(code).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
     }
   });
@@ -140,4 +141,24 @@ test('a wrong way is told why and played, going back leads out of it, and a solv
   await opened('second-time');
   await expect(state).toContainText(stories.en['second-time']?.done ?? '');
   await expect(page.getByText(levelsTexts.en.solvedOf(1, 12))).toBeVisible();
+});
+
+test('on a phone, Skip moves on, the lab’s controls stay above the dock, and solving does not scroll', async ({ page, opened }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await opened('second-time');
+  await expect(forward(page)).toBeDisabled();
+  await page.locator('[data-action=skip]').click();
+  await expect(page.locator('.picker')).toHaveValue('poison-gone');
+  await turnTo(page, 'second-time');
+  const scrolled = await page.evaluate(() => scrollY);
+  await run(page, 'en', levels[0]?.level as CrashLevel);
+  await expect(feedback(page)).toContainText(levelsTexts.en.passed);
+  expect(await page.evaluate(() => scrollY)).toBe(scrolled);
+  const edge = (selector: string, side: 'top' | 'bottom') => page.locator(selector).evaluate((it, side) => it.getBoundingClientRect()[side], side);
+  await expect.poll(() => edge('.played .dock', 'bottom')).toBeLessThanOrEqual(await edge('.frame > .dock', 'top'));
+  await expect(codeField(page)).toBeHidden();
+  await openHandIn(page);
+  await expect(codeField(page)).toBeVisible();
+  await forward(page).click();
+  await expect(page.locator('.picker')).toHaveValue('poison-gone');
 });

@@ -11,7 +11,7 @@ import { words as authoringTh } from '../../web/src/teach/authoring/words.th.ts'
 import { words as gradebook } from '../../web/src/teach/gradebook/words.en.ts';
 import { faults } from './axe.ts';
 import { built, type Elsewhere, expect, type Place, test, page as written } from './elsewhere.ts';
-import { completionCodes, expectSolved } from './exercise.ts';
+import { codeField, completionCodes, expectSolved, feedback, handIn, openHandIn } from './exercise.ts';
 import { speak } from './lab.ts';
 import { labWords, levelsTexts } from './words.ts';
 
@@ -45,8 +45,6 @@ async function open(page: Page, elsewhere: Elsewhere, label: string): Promise<vo
 }
 
 const press = (place: Place, action: string) => place.locator(`[data-action=${action}]`).press('Enter');
-const feedback = (place: Place) => place.locator('.feedback [role=status]');
-const codeField = (place: Place) => place.getByRole('textbox', { name: levelsTexts.en.code });
 const set = (lab: Locator, properties: object) =>
   lab.evaluate((element, properties) => void Object.assign(element, properties), properties);
 
@@ -79,6 +77,8 @@ test('the documented exercise runs in an element, keeps its own progress, and ca
   expect(await faults(page)).toEqual([]);
 
   await page.reload();
+  await openHandIn(lab);
+  await expect(codeField(lab)).toBeVisible();
   await expect(codeField(lab)).toHaveValue(code);
   expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels'))).toBeNull();
 
@@ -88,7 +88,7 @@ test('the documented exercise runs in an element, keeps its own progress, and ca
   await set(lab, { exercise: other, solved: [code, ...completionCodes].join('\n') });
   await expect(title).toHaveText(markup);
   await expect(title).toHaveAttribute('lang', 'th');
-  await expectSolved(lab, 0);
+  await expect(handIn(lab)).toContainText(levelsTexts.en.solvedOf(0, 1));
 
   // An equal object, as a framework passes on each render, keeps the attempt.
   await press(lab, 'redrive');

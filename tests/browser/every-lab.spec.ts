@@ -182,11 +182,10 @@ async function expectShell(page: Page, name: LabName, language: Language): Promi
   for (const control of standardControls) expect(labels.filter((label) => label.trim() === actions[control]).length, `${control} buttons`).toBeLessThanOrEqual(1);
 }
 
-/** An exercise's goals and feedback are between its brief and its lab, and in view without scrolling. */
+/** An exercise's goals, between its brief and its lab, and its dock are in view without scrolling. */
 async function expectGoalsInView(page: Page): Promise<void> {
   await page.evaluate(() => scrollTo(0, 0));
-  const bar = page.locator('.frame > .brief + .bar:has(+ .played)');
-  for (const part of ['.goals', '.feedback']) await expect(bar.locator(part)).toBeInViewport({ ratio: 0.99 });
+  for (const part of ['.brief + .goals:has(+ .played)', '.frame > .dock']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
 }
 
 /**

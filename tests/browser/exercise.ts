@@ -1,4 +1,4 @@
-// What a learner does in the lifecycle exercises, for tests of where progress and drafts are stored.
+// Drives the exercise frame, and solves the lifecycle exercises that tests of stored progress need.
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import { expect, type Place } from './elsewhere.ts';
@@ -11,16 +11,29 @@ const released = readFileSync(new URL('../released/level-codes.json', import.met
 /** A valid completion code for each released lifecycle exercise. */
 export const completionCodes = (JSON.parse(released) as { levels: string[] }).levels;
 
-export const exerciseList = (place: Place): Locator => place.locator('summary').filter({ hasText: words.list });
+export const forward = (place: Place): Locator => place.locator('[data-forward]');
+
+export const check = (place: Place): Promise<void> => place.locator('[data-action=check]').press('Enter');
+
+export const feedback = (place: Place): Locator => place.locator('.frame > .dock .feedback');
+
+export const pick = (place: Place, id: string): Promise<string[]> => place.locator('select.picker').selectOption(id);
+
+export const handIn = (place: Place): Locator => place.locator('.hand-in summary');
+
+export const openHandIn = (place: Place): Promise<void> => handIn(place).press('Enter');
+
+/** It exists once there is a code, and is hidden until Hand in is opened. */
+export const codeField = (place: Place): Locator => place.locator('.hand-in input');
 
 export async function expectSolved(place: Place, count: number): Promise<void> {
-  await expect(exerciseList(place)).toBeVisible();
-  await expect(place.locator('.levels .mark')).toHaveCount(count);
+  await expect(handIn(place)).toBeVisible();
+  await expect(place.locator('.picker option', { hasText: '✓' })).toHaveCount(count);
 }
 
 export async function solveFirstContact(place: Place): Promise<void> {
   await place.locator('[data-action=receive_cycle]').press('Enter');
-  await expect(place.getByRole('textbox', { name: words.code })).toHaveValue(/^dlq1\.first-contact\./);
+  await expect(codeField(place)).toHaveValue(/^dlq1\.first-contact\./);
 }
 
 export async function solvePassingFault(place: Place): Promise<void> {
@@ -29,7 +42,7 @@ export async function solvePassingFault(place: Place): Promise<void> {
   await receive.press('Enter');
   await place.getByRole('checkbox', { name: 'v2', exact: true }).press(' ');
   await receive.press('Enter');
-  await expect(place.getByRole('textbox', { name: words.code })).toHaveValue(/^dlq1\.passing-fault\./);
+  await expect(codeField(place)).toHaveValue(/^dlq1\.passing-fault\./);
 }
 
 export const openNote = (place: Place): Promise<void> => place.getByRole('button', { name: words.writeNote, exact: true }).press('Enter');

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { IncidentDebriefElement } from '../../web/src/labs/incident/debrief/debrief.ts';
 import { words } from '../../web/src/labs/incident/debrief/words.en.ts';
 import { faults } from './axe.ts';
+import { forward, openHandIn } from './exercise.ts';
 import { expect, testOf, turnTo } from './lab.ts';
 
 const test = testOf('incident');
@@ -39,6 +40,9 @@ test('the debrief explains a harm, and only a first attempt earns a code', async
   const stored = new URLSearchParams({ 'first.first-incident-1': `ended:${graded}` }).toString();
   await page.evaluate((value) => localStorage.setItem('dlq-lab-incident-v1', value), stored);
   await opened(graded);
+  await expect(page.locator('.picker')).toHaveValue('first-incident');
+  await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
+  await openHandIn(page);
   await expect(debrief.getByRole('textbox')).toHaveValue(/^dlq1\.first-incident\./);
 
   await debrief.getByRole('button', { name: words.newVariant }).click();

@@ -24,6 +24,14 @@ for (const geometry of [wide, narrow]) {
     }
   });
 
+  test(`the ${geometry.name} diagram has only QUARANTINED and HELD inside the DLQ`, () => {
+    const inside = STATES.filter((state) => {
+      const [x, y, width, height] = geometry.boxes[state];
+      return geometry.dlq.some(([left, top, across, down]) => x > left && y > top && x + width < left + across && y + height < top + down);
+    });
+    expect(inside).toEqual(['quarantined', 'held']);
+  });
+
   test(`a message on the ${geometry.name} diagram follows the arrows and arrives within a second`, () => {
     const arrow = (from: Place, to: Place) => geometry.edges.find((edge) => edge.from === from && edge.to === to)?.points ?? [];
     expect(route('ready', 'succeeded', geometry.edges)).toEqual([...arrow('ready', 'retry'), ...arrow('retry', 'succeeded')]);

@@ -10,6 +10,7 @@ import { words as transfer } from '../../web/src/site/transfer/words.en.ts';
 import { words as gradebook } from '../../web/src/teach/gradebook/words.en.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
 import { expect, test } from './elsewhere.ts';
+import { codeField } from './exercise.ts';
 import { Lab, whole } from './lab.ts';
 import { recordIn, serveCourse, versions } from './lms.ts';
 import { classTexts, levelsTexts } from './words.ts';
@@ -103,7 +104,7 @@ test('the browser storage of 171afe9c is restored', async ({ page }) => {
     (exercise) => document.body.replaceChildren(Object.assign(document.createElement('dlq-lab'), { exercise })),
     fixture('exercise.json'),
   );
-  await expect(page.getByRole('textbox', { name: levelsTexts.en.code })).toHaveValue(entries.find((it) => it.includes('custom-')) ?? '');
+  await expect(codeField(page)).toHaveValue(entries.find((it) => it.includes('custom-')) ?? '');
 });
 
 test('the SCORM data of 171afe9c gives the same scores, and a learner keeps their own storage', async ({ page, elsewhere }) => {

@@ -5,7 +5,7 @@ import type { LabName } from '../../web/src/site/registry.ts';
 import { pageFile } from '../../web/src/core/manifest.ts';
 import { gates } from '../../web/src/ui/gates.ts';
 import { en } from '../../web/src/ui/text/en.ts';
-import { expectSolved, noteField, openNote } from './exercise.ts';
+import { codeField, expectSolved, noteField, openNote } from './exercise.ts';
 import { expect, test, testOf, turnTo, whole } from './lab.ts';
 import { classTexts, levelsTexts, periodicTexts } from './words.ts';
 
@@ -22,9 +22,9 @@ test('levels that were solved in an earlier release are solved still', async ({ 
     // The address of a level is its name.
     const [, level] = solved[0]?.split('.') ?? [];
     await page.goto(`./${pageFile(name)}?lang=en#${level}`);
-    await expect(page.getByRole('textbox', { name: words.code }), place).toHaveValue(solved[0] ?? '');
+    await expect(codeField(page), place).toHaveValue(solved[0] ?? '');
     await whole(page);
-    const all = await page.locator('.levels li').count();
+    const all = await page.locator('.picker option').count();
     await expect(page.getByText(words.solvedOf(solved.length, all)), place).toBeVisible();
   }
 });

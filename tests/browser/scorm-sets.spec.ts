@@ -98,7 +98,7 @@ test('the coding package checks Python, and scores only passes without the solut
     ['ack-order', 'own'],
   ] as const) {
     await sco.locator('dlq-lab').evaluate((lab, task) => lab.setAttribute('start', task), task);
-    await expect(sco.getByRole('combobox', { name: codeWords.task }).locator(':checked')).toContainText(codeWords.tasks[task].title);
+    await expect(sco.locator('.picker :checked')).toContainText(codeWords.tasks[task].title);
     expect(await page.frames()[1]?.evaluate(checkInPage, solutionOf(task, 'python'))).toMatchObject({ verdict: 'passed' });
     await expect(sco.getByText(editing.onPlatform.recorded[kind])).toBeVisible();
   }

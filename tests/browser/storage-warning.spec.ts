@@ -1,6 +1,6 @@
 // An exercise warns when it cannot write to browser storage.
 import type { Page } from '@playwright/test';
-import { expectSolved, noteField, openNote, solveFirstContact, solvePassingFault } from './exercise.ts';
+import { expectSolved, forward, noteField, openNote, solveFirstContact, solvePassingFault } from './exercise.ts';
 import { expect, test, whole } from './lab.ts';
 import { levelsTexts } from './words.ts';
 
@@ -28,7 +28,7 @@ test('progress that does not fit is reported, and saved with the next write', as
   await expect(page.getByRole('alert')).toHaveText(words.notKept);
   await expect(page.getByText(words.kept)).toHaveCount(0);
   await page.evaluate(() => localStorage.clear());
-  await page.getByRole('button', { name: words.next, exact: true }).click();
+  await forward(page).click();
   await solvePassingFault(page);
   await expect(page.getByRole('alert')).toHaveCount(0);
   await page.reload();

@@ -1,6 +1,6 @@
 // Two tabs share one browser storage: neither may overwrite what the other has saved.
 import type { BrowserContext, Page } from '@playwright/test';
-import { exerciseList, expectSolved, noteField, openNote, solveFirstContact, solvePassingFault } from './exercise.ts';
+import { expectSolved, noteField, openHandIn, openNote, solveFirstContact, solvePassingFault } from './exercise.ts';
 import { expect, test, whole } from './lab.ts';
 import { levelsTexts } from './words.ts';
 
@@ -33,7 +33,7 @@ test('progress that one tab resets is not restored by the other', async ({ conte
   await solveFirstContact(first);
   const second = await openTab(context, './levels.html#passing-fault');
   await expectSolved(second, 1);
-  await exerciseList(first).click();
+  await openHandIn(first);
   await first.getByRole('button', { name: levelsTexts.en.forget }).click();
   await replicated(first, second);
   await solvePassingFault(second);

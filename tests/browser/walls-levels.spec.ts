@@ -1,8 +1,9 @@
 // The levels of the three walls: each is solved as a learner would, and a wrong way is explained.
 import type { Page } from '@playwright/test';
 import { en } from '../../web/src/ui/text/en.ts';
+import { check, codeField, forward } from './exercise.ts';
 import { expect, testOf, turnTo } from './lab.ts';
-import { levelsTexts, storiesOf, wallsLevelsTexts, wallsTexts } from './words.ts';
+import { storiesOf, wallsLevelsTexts, wallsTexts } from './words.ts';
 
 const test = testOf('walls-levels');
 
@@ -13,7 +14,7 @@ const press = (page: Page, name: string) => page.getByRole('button', { name, exa
 
 const expectPassed = async (page: Page, level: string) => {
   await expect(page.getByText(stories[level]?.done ?? '')).toBeVisible();
-  await expect(page.getByRole('textbox', { name: levelsTexts.en.code })).toHaveValue(new RegExp(`^dlq1\\.${level}\\.`));
+  await expect(codeField(page)).toHaveValue(new RegExp(`^dlq1\\.${level}\\.`));
 };
 
 test('one wall says yes and the next one no; from then on a learner is led from level to level', async ({ page, opened }) => {
@@ -34,13 +35,13 @@ test('one wall says yes and the next one no; from then on a learner is led from 
     await turnTo(page, 'one-gate-out');
     const gate = page.getByRole('switch').last();
     await gate.click();
-    await press(page, wallsLevelsTexts.en.check.switch);
+    await check(page);
     await expect(page.getByText(stories['one-gate-out']?.wrong['caught'] ?? '')).toBeVisible();
     await gate.click();
     await press(page, walls.wall(3, walls.walls.consume));
     await gate.click();
     await expect(gate).not.toBeChecked();
-    await press(page, wallsLevelsTexts.en.check.switch);
+    await check(page);
     await expectPassed(page, 'one-gate-out');
   });
   await test.step('the places that are left are marked row by row', async () => {
@@ -49,17 +50,17 @@ test('one wall says yes and the next one no; from then on a learner is led from 
       await page.setViewportSize(viewport);
       await page.evaluate(() => scrollTo(0, 0));
       await expect(page.getByRole('grid')).toBeInViewport({ ratio: 0.99 });
-      const [grid, dock] = [await page.getByRole('grid').boundingBox(), await page.locator('.dock').boundingBox()];
+      const [grid, dock] = [await page.getByRole('grid').boundingBox(), await page.locator('.dock').first().boundingBox()];
       expect((grid?.y ?? Infinity) + (grid?.height ?? 0)).toBeLessThanOrEqual(dock?.y ?? 0);
     }
-    await press(page, wallsLevelsTexts.en.check.paint);
-    await expect(page.getByText(wallsLevelsTexts.en.nothingChosen.paint)).toBeVisible();
+    await expect(forward(page)).toBeDisabled();
+    await expect(forward(page)).toHaveText(wallsLevelsTexts.en.due.paint);
     const row = (age: string) => press(page, walls.mark(`${walls.age} ${age}`));
     for (const age of ['4–7', '8–11', '12+']) await row(age);
-    await press(page, wallsLevelsTexts.en.check.paint);
+    await check(page);
     await expect(page.getByText(stories['where-to']?.wrong['younger'] ?? '')).toBeVisible();
     await row('4–7');
-    await press(page, wallsLevelsTexts.en.check.paint);
+    await check(page);
     await expectPassed(page, 'where-to');
   });
 });

@@ -1,16 +1,18 @@
 // The frame of every exercise set: the current exercise, its goals and feedback, hints, progress and completion codes.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
+import { ref } from 'lit/directives/ref.js';
 import type { Named } from '../core/level-files.ts';
 import type { Grade, GradeView, Row } from '../core/types/levels.ts';
+import { controlBar, type LabAction } from './control-bar.ts';
+import { HandIn } from './hand-in.ts';
 import { type Fault, tell } from './lab.ts';
 import { LabShell } from './lab-shell.ts';
+import { brief, type Feedback, feedbackLine, goalList, storageNote, storageWarning } from './level.ts';
+import type { Menu } from './picker.ts';
+import { SetProgress } from './set-progress.ts';
 import type { Language } from './text/language.ts';
 import { type LevelsText, levelsTexts, type Story } from './text/levels.ts';
-import { allCodesLink } from './all-codes-link.ts';
-import { type Copied, copy } from './clipboard.ts';
-import { bar, brief, codePanel, type Feedback, type Listed, listPanel, type Rest, storageWarning } from './level.ts';
-import { SetProgress } from './set-progress.ts';
 
 /** The levels of a lab. */
 export interface Levels<Level> {
@@ -33,8 +35,12 @@ export interface Standing {
   grade: AnyGrade | undefined;
   /** Each goal as a sentence. */
   goals: string[];
-  /** What the goals do not say: a part of the task that is done elsewhere. */
-  rest?: Rest | undefined;
+  /** Grades the learner's answer. Undefined while there is none, and where every step is graded. */
+  check?: (() => void) | undefined;
+  /** The label of the forward button while an answer is due. */
+  due?: string | undefined;
+  /** Buttons beside the forward button. */
+  actions?: LabAction[] | undefined;
   /** Why what was done counts for nothing. */
   refusal: string;
   /** Whether nothing was done yet, so that no way is wrong. */
@@ -55,16 +61,16 @@ const stop = (event: Event): void => event.stopPropagation();
 /** Starts the key of feedback on a state that a correct solution can pass through. */
 const GUIDANCE = 'next:';
 
-function feedback({ grade, refusal, judging, rest, isUntried }: Standing, story: Story, words: LevelsText): Feedback {
-  if (judging || !grade) return { kind: '', said: judging ?? words.notTried };
-  if (grade.passed) return { kind: 'passed', said: story.done, lang: story.lang };
-  if (grade.outside) return { kind: 'wrong', said: refusal };
+function feedback({ grade, refusal, judging, check, isUntried }: Standing, story: Story, words: LevelsText): Feedback {
+  if (judging) return { tone: '', text: judging };
+  if (!grade) return { tone: 'quiet', text: words.notTried };
+  if (grade.passed) return { tone: 'good', text: story.done, lang: story.lang };
+  if (grade.outside) return { tone: 'held', text: refusal };
   if (grade.distractor && !isUntried) {
-    const said = story.wrong[grade.distractor.replace(GUIDANCE, '')] ?? '';
-    return { kind: grade.distractor.startsWith(GUIDANCE) ? '' : 'wrong', said, lang: story.lang };
+    const text = story.wrong[grade.distractor.replace(GUIDANCE, '')] ?? '';
+    return { tone: grade.distractor.startsWith(GUIDANCE) ? '' : 'held', text, lang: story.lang };
   }
-  const goals = words.goalsMet(grade.goals.filter((met) => met).length, grade.goals.length);
-  return { kind: '', said: rest ? `${goals} · ${rest.said}` : goals };
+  return { tone: check ? '' : 'quiet', text: words.goalsMet(grade.goals.filter((met) => met).length, grade.goals.length) };
 }
 
 export abstract class LevelsElement<Level extends { par: number }> extends LabShell {
@@ -75,15 +81,22 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   /** The learner's ID under a course platform. Learners may share a browser, so its stored progress is then not used. */
   @property({ attribute: false }) learner: string | undefined;
   @property({ attribute: false }) predicting = false;
+  /** One exercise in a page that has its own forward button. */
+  @property({ attribute: false }) isNested = false;
 
   /** Counts the labs that were begun: each level, and each new try, has its own. */
   @state() protected machine = 0;
   @state() private present: Named<Level> | undefined;
   @state() private hints = 0;
-  @state() private copied: Copied;
 
   #levels: Levels<Level> | undefined;
   readonly #set = new SetProgress(this);
+  readonly #handIn = new HandIn(this);
+  /** The lab's own dock sticks above the frame's, whose height depends on the feedback. */
+  readonly #dockObserver = new ResizeObserver(([entry]) =>
+    this.style.setProperty('--frame-dock-height', `${entry?.borderBoxSize[0]?.blockSize ?? 0}px`),
+  );
+  readonly #observeDock = (dock: Element | undefined): void => (dock ? this.#dockObserver.observe(dock) : this.#dockObserver.disconnect());
   // These events do not bubble: they are heard on their way to the lab within.
   readonly #failed = { capture: true, handleEvent: ({ detail }: CustomEvent<Fault>) => tell.failed(this, detail.error) };
   readonly #crashed = { capture: true, handleEvent: ({ detail }: CustomEvent<Fault>) => this.startOver(detail) };
@@ -99,8 +112,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   /** What is done in the level. */
   protected abstract within(chosen: Named<Level>): TemplateResult;
 
-  override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('.brief h2')?.focus();
+  override focus(options?: FocusOptions): void {
+    this.renderRoot.querySelector<HTMLElement>('.brief h2')?.focus(options);
   }
 
   protected async boot(): Promise<void> {
@@ -135,7 +148,6 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   /** Begins a level anew. */
   protected again(chosen: Named<Level>): void {
     this.machine += 1;
-    this.copied = undefined;
     this.present = chosen;
     this.begin(chosen);
     this.requestUpdate();
@@ -152,59 +164,88 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     this.#set.pass(level, code);
   }
 
-  #go(name: string): void {
-    this.#choose(name);
-    void this.updateComplete.then(() => this.focus());
+  #isSolved(name: string): boolean {
+    return this.#set.progress?.solved.has(name) ?? false;
   }
 
-  #copy(field: HTMLInputElement): void {
-    field.select();
-    void copy(field.value).then((copied) => {
-      this.copied = copied;
-    });
+  protected override menu(): Menu | undefined {
+    const levels = this.#levels;
+    if (!levels || levels.isCustom || this.isNested) return undefined;
+    const entries = levels.all.map(({ name }, index) => ({
+      id: name,
+      title: levelsTexts[this.language].level(index + 1, levels.stories[this.language][name]?.title ?? name),
+      status: this.#isSolved(name) ? '✓' : undefined,
+    }));
+    return { kind: 'exercise', entries, current: this.present?.name, open: (name) => this.#choose(name) };
+  }
+
+  /** Without a next page, the last exercise leads back to a skipped one. A compact set continues too, since it has no picker. */
+  #onward(present: Named<Level>): LabAction {
+    const entries = this.menu()?.entries ?? [];
+    const index = entries.findIndex(({ id }) => id === present.name);
+    const next = entries[index + 1] ?? entries.slice(0, index).find(({ id }) => !this.#isSolved(id));
+    const action =
+      next && !this.nextPage
+        ? { name: 'next-entry', label: this.text.actions.next(next.title), run: () => this.#choose(next.id) }
+        : this.onward(() => this.again(present));
+    const run = () => {
+      action.run();
+      void this.updateComplete.then(() => this.focus());
+    };
+    return { ...action, run };
+  }
+
+  #dock(present: Named<Level>, standing: Standing, result: Feedback): TemplateResult {
+    const { text, isNested } = this;
+    const words = levelsTexts[this.language];
+    const { grade, actions = [], due = words.due } = standing;
+    const isPassed = grade?.passed && !standing.judging;
+    const check = standing.check && !isPassed ? { name: 'check', label: text.actions.check, run: standing.check } : undefined;
+    const answer = { name: 'answer', label: due, isEnabled: false, run: () => {} };
+    const controls = {
+      forward: isNested ? undefined : (check ?? (isPassed ? this.#onward(present) : answer)),
+      actions: isNested && check ? [check, ...actions] : actions,
+      reset: standing.hasOwnReset ? undefined : { run: () => this.again(present) },
+      // A course platform's package has no page that a link could open.
+      share: this.learner === undefined && this.menu() ? { run: this.share } : undefined,
+    };
+    return html`<div class="dock" ${ref(isNested ? undefined : this.#observeDock)}>${feedbackLine(result, words)}${controlBar(controls, text)}</div>`;
+  }
+
+  #codes({ name, level }: Named<Level>, { grade, score }: Standing, total: number): unknown {
+    const words = levelsTexts[this.language];
+    const { progress } = this.#set;
+    const steps = grade?.passed ? (score ?? words.used(grade.used, Math.min(grade.used, level.par))) : '';
+    const view = { code: grade?.code ?? progress?.solved.get(name), note: `${steps} ${words.codeLead}`, way: this.way };
+    if (this.compact) return this.#handIn.render(view, words);
+    const footer = storageNote(progress, () => this.#set.forget(), words);
+    return this.#handIn.render({ ...view, count: words.solvedOf(progress?.solved.size ?? 0, total), footer }, words);
   }
 
   protected content(): TemplateResult | undefined {
-    const { present, language } = this;
+    const { present, language, compact } = this;
     const levels = this.#levels;
     const story = levels?.stories[language][present?.name ?? ''];
     if (!levels || !present || !story) return undefined;
     const words = levelsTexts[language];
-    const names = levels.all.map(({ name }) => name);
-    const titled = (name: string) => {
-      const named = levels.stories[language][name];
-      if (levels.isCustom) return story.title;
-      return named ? words.level(names.indexOf(name) + 1, named.title) : name;
-    };
+    const entries = this.menu()?.entries;
+    const title = entries?.find(({ id }) => id === present.name)?.title ?? story.title;
     const standing = this.standing(present);
-    const { grade } = standing;
-    const goals = standing.goals.map((words, at) => ({ words, met: grade?.goals[at] ?? false, lang: story.lang }));
-    // A course platform's package has no page that a link could open.
-    const share = this.learner === undefined && !levels.isCustom ? { label: this.text.actions.share, run: this.share } : undefined;
-    const actions = { share, hint: () => (this.hints += 1), reset: standing.hasOwnReset ? undefined : () => this.again(present) };
-    const solved = this.#set.progress?.solved;
-    const unsolved = names.find((name) => !solved?.has(name));
-    const nextPage = unsolved ? undefined : this.nextPage;
-    // After the last exercise, Next returns to one that was skipped.
-    const next = nextPage ? undefined : (names[names.indexOf(present.name) + 1] ?? unsolved);
     const result = feedback(standing, story, words);
-    if (result.kind === 'passed' && !next && !levels.isCustom) result.said += ` ${words.allSolved}`;
-    const score = grade?.passed ? (standing.score ?? words.used(grade.used, Math.min(grade.used, present.level.par))) : '';
-    const code = grade?.code ?? solved?.get(present.name);
-    const handIn = allCodesLink(this.way, words);
-    return html`<div class="frame ${this.compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
-        ${brief(titled(present.name), story, this.hints, actions, words)}
+    if (result.tone === 'good' && entries?.every(({ id }) => this.#isSolved(id))) result.text += ` ${words.allSolved}`;
+    const onward = this.#onward(present);
+    const actions = {
+      picker: compact ? nothing : this.picker(),
+      hint: () => (this.hints += 1),
+      skip: compact || onward.name === 'again' ? undefined : onward.run,
+    };
+    return html`<div class="frame ${compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
+        ${brief(title, story, this.hints, actions, words)}
         ${storageWarning(this.#set.progress, standing.isDraftUnsaved ?? false, words)}
-        ${bar({ ...result, goals, next: next ? () => this.#go(next) : undefined, nextPage, rest: standing.rest }, words)}
+        ${goalList(standing.goals, standing.grade?.goals ?? [], story, words)}
         <div class="played">${this.within(present)}</div>
+        ${this.#dock(present, standing, result)}
       </div>
-      ${codePanel(code, this.compact ? score : `${score} ${words.codeLead}`, this.copied, (field) => this.#copy(field), handIn, words)}
-      ${this.compact ? nothing : this.#listed({ names, present: present.name, titled, lang: story.lang }, words)}
-      ${code || this.compact || levels.isCustom ? nothing : handIn}`;
-  }
-
-  #listed(listed: Listed, words: LevelsText): TemplateResult {
-    const doing = { go: (name: string) => this.#go(name), forget: () => this.#set.forget() };
-    return listPanel(listed, this.#set.progress, doing, words);
+      ${this.#codes(present, standing, levels.all.length)}`;
   }
 }

@@ -46,9 +46,12 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
 
   protected standing({ level }: Named<CrashLevel>): Standing {
     const { language } = this;
-    const { grade } = this.attempt;
+    const { grade, reason } = this.attempt;
     const refusal = crashLevelsTexts[language][grade?.outside === 'not_replayed' ? 'notReplayed' : 'notAllowed'];
-    return { grade, goals: level.goal.map((goal) => goalWords(goal, this.text, language)), refusal, hasOwnReset: true };
+    const goals = level.goal.map((goal) => goalWords(goal, this.text, language));
+    const due = level.reasons && !reason ? crashLevelsTexts[language].noReason : undefined;
+    const check = level.kind === 'mend' && !due ? () => this.#try((attempt) => attempt.tryAll()) : undefined;
+    return { grade, goals, refusal, check, due, hasOwnReset: true };
   }
 
   /** Does something in the present attempt, and shows what came of it. */
@@ -69,7 +72,6 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
     const mending = {
       choose: (strategy: string) => this.#try((attempt) => attempt.choose(strategy)),
       give: (reason: string) => this.#try((attempt) => attempt.give(reason)),
-      tryAll: () => this.#try((attempt) => attempt.tryAll()),
       reset: () => this.#try((attempt) => attempt.reset()),
       play: (link: string) => this.#play(link),
     };

@@ -5,14 +5,12 @@ import type { CrashLevel } from './crash-levels-view.ts';
 import { crashLevelsTexts } from './words.en.ts';
 import { type DeliveryText, deliveryTexts } from '../../labs/delivery/words.en.ts';
 import type { Language } from '../../ui/text/language.ts';
-import { levelsTexts } from '../../ui/text/levels.ts';
 import type { Docked } from '../../labs/delivery/delivery-lab.ts';
 import type { Attempt } from './attempt.ts';
 
 interface DesignActions {
   choose(strategy: string): void;
   give(reason: string): void;
-  tryAll(): void;
   play(link: string): void;
   reset(): void;
 }
@@ -34,10 +32,9 @@ export function checkerDock({ level, grade }: Attempt, doing: DesignActions, lan
   const words = crashLevelsTexts[language];
   const { short } = deliveryTexts[language];
   const found = grade?.broken ?? [];
-  const check = { name: 'check', label: levelsTexts[language].tryAll, isPrimary: !grade?.passed, run: doing.tryAll };
   const replays = found.map(({ verdict, link }) => ({ name: `show-${verdict}`, label: words.play(short[verdict]), run: () => doing.play(link) }));
   // The checker itself shows the first one.
-  const controls = { actions: [check, ...replays.slice(1)], reset: { run: doing.reset } };
+  const controls = { actions: replays.slice(1), reset: { run: doing.reset } };
   const docked = (says: string, tone: Docked['result']['tone']): Docked => ({ result: { code: '', words: says, tone }, controls });
   if (!grade) return docked(words.world(worldWords(level, language).join(', ')), '');
   if (found.length > 0) return docked(words.found(found.map(({ verdict, length }) => words.run(short[verdict], length)).join(', ')), 'held');

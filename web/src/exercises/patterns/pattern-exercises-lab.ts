@@ -8,7 +8,7 @@ import type { Goal, Grade, PatternExercise } from '../../core/types/pattern-exer
 import { startOf } from '../../labs/patterns/links.ts';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
-import { levelStyles } from '../../ui/level.ts';
+import { levelStyles } from '../../ui/level-styles.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
 import { saveAttempt, savedAttempt } from '../../ui/saved-attempt.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
@@ -93,8 +93,8 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
       goals: level.goal.map((goal) => this.#describe(goal)),
       hasOwnReset: true,
       judging: { reproduce: words.reproduceFirst, fix: words.nowFix, checked: undefined }[progress],
-      rest:
-        progress === 'reproduce' ? undefined : { said: words.nowFix, label: words.check, isNext: !isChecked, go: () => this.#check(name) },
+      check: progress === 'reproduce' ? undefined : () => this.#check(name),
+      due: words.reproduces,
       refusal: levelsTexts[this.language].notAllowed,
     };
   }

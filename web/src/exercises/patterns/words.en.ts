@@ -9,7 +9,6 @@ export const words = {
   maxStoredIds: (limit: string) => `At most ${limit} stored IDs after a year`,
   reproduceFirst: 'First reproduce the failure with Step and a fault. The design unlocks afterwards.',
   nowFix: 'Reproduced. Now change the design, then check it against every run.',
-  check: 'Check design',
 };
 
 export type PatternExercisesText = Shape<typeof words>;

@@ -9,7 +9,7 @@ import type { WallsGoal, WallsGrade, WallsLevel } from './walls-levels-view.ts';
 import type { Step } from '../../ui/lab.ts';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
-import { levelStyles } from '../../ui/level.ts';
+import { levelStyles } from '../../ui/level-styles.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
 import '../../labs/view-3d/walls-lab.ts';
 import { type WallsLevelsText, wallsLevelsTexts } from './words.en.ts';
@@ -71,31 +71,29 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
     this.#said = said;
   }
 
-  protected standing({ level }: Named<WallsLevel>): Standing {
+  protected standing({ name, level }: Named<WallsLevel>): Standing {
     const { grade, language } = this;
     const words = wallsLevelsTexts[language];
     return {
       grade,
       hasOwnReset: level.kind === 'lead',
       goals: level.goal.map((goal) => goalWords(goal, level, words)),
-      refusal: level.kind !== 'lead' && !this.#said ? words.nothingChosen[level.kind] : grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
+      check: this.#said ? () => this.#judge(name, { steps: '', said: this.#said }) : undefined,
+      due: level.kind === 'lead' ? undefined : words.due[level.kind],
+      refusal: grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
       isUntried: grade?.used === 0,
     };
   }
 
   protected within(chosen: Named<WallsLevel>): TemplateResult {
-    const { name, level } = chosen;
-    const words = wallsLevelsTexts[this.language];
     const load = () => Promise.resolve(newLab());
-    const check = { name: 'check', label: words.check[level.kind], isPrimary: true, run: () => this.#judge(name, { steps: '', said: this.#said }) };
     return html`${keyed(
       this.machine,
       html`<dlq-lab-walls
         .text=${this.text}
         .language=${this.language}
         .load=${load}
-        .task=${level.kind}
-        .check=${check}
+        .task=${chosen.level.kind}
         .start=${this.begins}
         .compact=${true}
         ?dense=${this.compact}

@@ -1,7 +1,6 @@
 // The words of the levels of the three walls in English.
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
-import type { WallsKind } from './walls-levels-view.ts';
 
 export const words = {
   gates: { receive: 'receive gates', redrive: 'redrive gates', consume: 'final gates' },
@@ -11,8 +10,7 @@ export const words = {
   off: (most: number) => (most === 1 ? 'Only one gate is off.' : `At most ${most} gates are off.`),
   exact: 'Exactly the reachable cells are selected.',
   cause: 'The rollback is the cause.',
-  check: { lead: '', switch: 'Run the model checker', paint: 'Check my selection' } satisfies Record<WallsKind, string>,
-  nothingChosen: { switch: 'Turn off a gate in the table first.', paint: 'Select cells in the table first.' },
+  due: { switch: 'Turn off a gate', paint: 'Select cells in the table' },
   notReplayed: 'These steps cannot be replayed. Reset the exercise.',
   notAllowed: 'This exercise does not allow that action. Reset the exercise.',
 };

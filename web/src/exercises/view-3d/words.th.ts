@@ -9,8 +9,7 @@ export const words: WallsLevelsText = {
   off: (most: number) => (most === 1 ? 'ข้าม gate เพียงตัวเดียว' : `ข้าม gate ไม่เกิน ${most} ตัว`),
   exact: 'เลือกครบทุกช่องที่เป็นไปได้ และไม่มีช่องเกิน',
   cause: 'สาเหตุคือ rollback',
-  check: { lead: '', switch: 'รัน model checker', paint: 'ตรวจช่องที่เลือก' },
-  nothingChosen: { switch: 'เลือก gate ที่จะข้ามในตารางก่อน', paint: 'เลือกช่องในตารางก่อน' },
+  due: { switch: 'เลือกปิด gate ก่อน', paint: 'เลือกช่องในตารางก่อน' },
   notReplayed: 'เล่นซ้ำขั้นตอนเหล่านี้ไม่ได้ โปรดกดเริ่มใหม่',
   notAllowed: 'แบบฝึกหัดนี้ไม่ให้ใช้คำสั่งนั้น โปรดกดเริ่มใหม่',
 };

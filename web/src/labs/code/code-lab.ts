@@ -6,13 +6,14 @@ import type { CodeReport } from '../../core/types/code.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink } from '../../ui/lab-shell.ts';
+import type { Menu } from '../../ui/picker.ts';
 import { segments } from '../../ui/segments.ts';
 import { ToolShell } from '../../ui/tool-shell.ts';
 import { type Changes, changesBetween } from './changes.ts';
 import { CodeClient } from './code-client.ts';
 import { type CodeLanguage, codeLanguages } from './code-language.ts';
 import { dock } from './dock.ts';
-import { choices, notices } from './editing/controls.ts';
+import { choices, notices, taskMenu, type View } from './editing/controls.ts';
 import { passNote } from './editing/pass-note.ts';
 import { type EditingWords, editingWords } from './editing/words.en.ts';
 import { gateSummary } from './gate-progress.ts';
@@ -25,7 +26,7 @@ import { PlatformPasses } from './platform-passes.ts';
 import { PythonLoader } from './python/loader.ts';
 import { styles } from './styles.ts';
 import type { Submission } from './submission.ts';
-import { solutionOf, type TaskName, taskNames } from './tasks.ts';
+import { solutionOf, type TaskName } from './tasks.ts';
 import { withCode } from './texts.ts';
 import { type CheckOutcome, isLifecycleReport, type Verdict, verdictOf } from './verdict.ts';
 import { type CodeWords, codeWords } from './words.en.ts';
@@ -107,7 +108,7 @@ export class CodeLabElement extends ToolShell {
   }
 
   override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('[data-action=check]')?.focus({ preventScroll: true });
+    this.renderRoot.querySelector<HTMLElement>('[data-forward]')?.focus({ preventScroll: true });
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -203,7 +204,7 @@ export class CodeLabElement extends ToolShell {
     }
     this.requestUpdate();
     await this.updateComplete;
-    if (kind === 'passed' || kind === 'failed') this.#revealResult();
+    if (kind === 'failed') this.#revealResult();
   }
 
   #compareWithLastFailure(outcome: CheckOutcome): Changes | undefined {
@@ -215,12 +216,12 @@ export class CodeLabElement extends ToolShell {
     return earlier && changesBetween(earlier, report);
   }
 
-  /** In one column the result starts below the screen. A learner who is typing stays in the editor. */
+  /** In one column the failing run starts below the screen. A learner who is typing stays in the editor. */
   #revealResult(): void {
     const top = this.renderRoot.querySelector('.panel')?.getBoundingClientRect().top ?? 0;
-    if (this.compact || top < innerHeight * 0.75 || this.#workspace.editor.element.matches(':focus-within')) return;
+    if (this.compact || top < innerHeight / 2 || this.#workspace.editor.element.matches(':focus-within')) return;
     const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'auto' : 'smooth';
-    this.renderRoot.querySelector('.dock')?.scrollIntoView({ behavior });
+    this.renderRoot.querySelector('.side')?.scrollIntoView({ behavior });
   }
 
   async #focusOn(selector: string): Promise<void> {
@@ -242,13 +243,20 @@ export class CodeLabElement extends ToolShell {
 
   #dock(verdict: Verdict): TemplateResult {
     const workspace = this.#workspace;
-    const { editor, starter, shared } = workspace;
+    const { task, editor, starter, shared } = workspace;
+    const onward = this.onward(() => void this.#runCheck());
+    const goOn = () => {
+      onward.run();
+      void this.#focusOn('.task');
+    };
     return dock({
       language: this.language,
       verdict,
       isStale: verdict.title !== undefined && this.check?.source !== editor.source,
       progress: this.check?.progress ?? 0,
       python: workspace.language === 'python' ? this.#loader : undefined,
+      takeaway: codeWords[this.language].tasks[task].takeaway,
+      onward: { ...onward, run: goOn },
       check: () => void this.#runCheck(),
       stop: this.#stop,
       controls: {
@@ -265,22 +273,12 @@ export class CodeLabElement extends ToolShell {
     return this.#platformPasses ? { ...words, ...words.onPlatform } : words;
   }
 
-  #takeaway(words: CodeWords): TemplateResult {
-    const current = this.#workspace.task;
-    const next = taskNames[taskNames.indexOf(current) + 1];
-    const open = (task: TaskName) => {
-      this.#workspace.open({ task });
-      void this.#focusOn('.task');
-    };
-    // The assignment ends chapter 1, and the last handler chapter 2.
-    const page = current === 'state-machine' || !next ? this.nextPage : undefined;
-    const button = next
-      ? html`<button data-action="next" @click=${() => open(next)}>${words.next(words.tasks[next].title)}</button>`
-      : nothing;
-    return html`${passNote(this.check?.submission, this.#passWords)}
-      <h3>${this.text.takeaway.title}</h3>
-      <p>${withCode(words.tasks[current].takeaway)}</p>
-      ${page ? html`<p><a href=${page.href}>${page.label}</a></p>` : button}`;
+  get #view(): View {
+    return { workspace: this.#workspace, passes: this.#passes, words: codeWords[this.language], editing: editingWords[this.language] };
+  }
+
+  protected override menu(): Menu {
+    return taskMenu(this.#view);
   }
 
   #result({ kind }: Verdict, words: CodeWords): unknown {
@@ -294,7 +292,7 @@ export class CodeLabElement extends ToolShell {
     const labAddress = this.compact ? undefined : this.way?.('lifecycle');
     const codeLanguage = this.#workspace.language;
     const context = { language: this.language, codeLanguage, words, selected: this.selectedRun, select, labAddress };
-    return html`${kind === 'passed' ? this.#takeaway(words) : nothing}
+    return html`${kind === 'passed' ? passNote(this.check?.submission, this.#passWords) : nothing}
       ${isLifecycleReport(report) ? lifecycleResult(report, context, this.check?.changes) : handlerResult(report, context)}`;
   }
 
@@ -333,12 +331,12 @@ export class CodeLabElement extends ToolShell {
     const words = codeWords[this.language];
     const editing = editingWords[this.language];
     const verdict = this.#verdict(words);
-    const view = { workspace, passes: this.#passes, words, editing };
-    return html`${compact ? html`<h2 class="unseen">${words.title}</h2>${choices(view)}` : labHeading(words.title, editing.setup, choices(view))}
+    const controls = choices(this.picker(), this.#view);
+    return html`${compact ? html`<h2 class="unseen">${words.title}</h2>${controls}` : labHeading(words.title, editing.setup, controls)}
       <div class="workspace ${compact ? 'compact' : ''}">
         <div class="work">
           <p class="task" tabindex="-1">${withCode(words.tasks[task].task)}</p>
-          ${notices(view)}
+          ${notices(this.#view)}
           <span id="editor-label" hidden>${editing.editor(codeLanguages[language].name)}</span>
           <div class="editor">${editor.element}</div>
           <p id="editor-help" class="note">${editing.keys[language]}</p>

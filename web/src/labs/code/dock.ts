@@ -1,6 +1,6 @@
-// Below the editor: the verdict or Python's loading state, the progress bar and the controls.
+// The dock: the verdict or Python's loading state, the progress bar and the controls.
 import { html, nothing, type TemplateResult } from 'lit';
-import { type Controls, controlBar } from '../../ui/control-bar.ts';
+import { type Controls, controlBar, type LabAction } from '../../ui/control-bar.ts';
 import { type Language, texts } from '../../ui/text/language.ts';
 import { editingWords } from './editing/words.en.ts';
 import type { PythonLoader } from './python/loader.ts';
@@ -18,6 +18,9 @@ interface DockView {
   progress: number;
   /** Set while the editor's language is Python. */
   python: PythonLoader | undefined;
+  /** Shown after a pass, until the code changes. */
+  takeaway: string;
+  onward: LabAction;
   check(): void;
   stop(): void;
   controls: Controls;
@@ -25,7 +28,7 @@ interface DockView {
 
 const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
 
-export function dock({ language, verdict, isStale, progress, python, check, stop, controls }: DockView): TemplateResult {
+export function dock({ language, verdict, isStale, progress, python, takeaway, onward, check, stop, controls }: DockView): TemplateResult {
   const words = codeWords[language];
   const loader = loaderWords[language];
   const isRunning = verdict.kind === 'running';
@@ -41,18 +44,19 @@ export function dock({ language, verdict, isStale, progress, python, check, stop
     aria-label=${state ? loader.states[state] : words.verdict.running}
     value=${(download ? download.loaded / download.total : progress) || nothing}
   ></progress>`;
-  const actions = [
-    { name: 'check', label: state === 'failed' ? loader.retry : words.check, isPrimary: true, run: check },
-    ...(isRunning ? [{ name: 'cancel', label: editingWords[language].stop, run: stop }] : []),
-  ];
+  const isPassed = verdict.kind === 'passed' && !isStale;
+  const forward = isPassed
+    ? onward
+    : { name: 'check', label: state === 'failed' ? loader.retry : texts[language].actions.check, run: check };
+  const actions = isRunning ? [{ name: 'cancel', label: editingWords[language].stop, run: stop }] : [];
   return html`<div class="dock">
     <p
       class="verdict ${isStale ? 'stale' : ''}"
       role="status"
       data-verdict=${isMissing ? 'could_not_check' : verdict.kind}
       data-python=${python?.state ?? nothing}
-    >${status}</p>
+    >${status} ${isPassed ? html`<b>${texts[language].takeaway.title}:</b> ${withCode(takeaway)}` : nothing}</p>
     ${!isMissing && (isRunning || state) ? bar : nothing}
-    ${controlBar({ ...controls, actions }, texts[language])}
+    ${controlBar({ ...controls, forward, actions }, texts[language])}
   </div>`;
 }

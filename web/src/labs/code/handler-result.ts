@@ -2,8 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { HandlerBounds, HandlerCounterexample, HandlerFault, HandlerReport, HandlerStep } from '../../core/types/code-handler.ts';
 import { fold } from '../../ui/fold.ts';
+import { handlerSequence } from './handler-sequence.ts';
 import { dropdown, type ResultContext } from './result-context.ts';
-import { sequenceDiagram } from './sequence-diagram.ts';
 import { withCode } from './texts.ts';
 import type { CodeWords } from './words.en.ts';
 
@@ -14,7 +14,8 @@ const isTimedOutAck = ({ event, fault }: HandlerStep): boolean =>
 const faultName = (fault: HandlerFault, steps: HandlerStep[], { handler }: CodeWords): string =>
   fault === 'timeout_done' && steps.some(isTimedOutAck) ? handler.ackTimedOut : handler.faults[fault];
 
-function failingRuns(runs: HandlerCounterexample[], { words, selected, select }: ResultContext): unknown {
+function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unknown {
+  const { words, selected, select } = context;
   const { handler } = words;
   const run = runs[selected];
   if (!run) return nothing;
@@ -26,7 +27,7 @@ function failingRuns(runs: HandlerCounterexample[], { words, selected, select }:
     <p class="changed">${handler.violations[violation].meaning} ${money ? handler.money(money.subject, money.expected, money.actual) : nothing}</p>
     ${variant ? html`<p class="note">${handler.variants[variant]}</p>` : nothing}
     ${missedDuplicate ? html`<p class="note">${withCode(handler.brokerId)}</p>` : nothing}
-    ${sequenceDiagram(steps, words)}`;
+    ${handlerSequence(steps, context)}`;
 }
 
 const boundsOfPass = (bounds: HandlerBounds, { handler, boundsTitle }: CodeWords): TemplateResult =>
@@ -51,10 +52,10 @@ export function handlerResult(report: HandlerReport, context: ResultContext): un
       return failingRuns(report.counterexamples, context);
     case 'passed':
       return html`${boundsOfPass(report.bounds, words)}
-        ${report.held ? html`<p>${words.handler.held}</p>${fold(words.handler.showHeld, sequenceDiagram(report.held, words))}` : nothing}`;
+        ${report.held ? html`<p>${words.handler.held}</p>${fold(words.handler.showHeld, handlerSequence(report.held, context))}` : nothing}`;
     case 'could_not_check':
       return report.steps.length > 0
-        ? html`<h3>${words.runToError}</h3>${sequenceDiagram(report.steps, words)}`
+        ? html`<h3>${words.runToError}</h3>${handlerSequence(report.steps, context)}`
         : html`<p class="note">${words.noRun}</p>`;
   }
 }

@@ -49,10 +49,6 @@ function routes({ action }: CodeStep, from: StateName | undefined, to: StateName
   }
 }
 
-/** Joins a refusal's arrow to the path above it. The main lab draws its gates in that gap. */
-const junction = ({ edges, gates }: Geometry, edge: 'refused' | 'refusedLate', at: 'redrive' | 'consume') =>
-  svg`<path class="edge idle" d=${edges[edge][0].replace(/V.*/, `V${gates[at][1]}`)} />`;
-
 export interface RunView {
   run: CodeCounterexample;
   /** How many steps are shown. */
@@ -70,7 +66,6 @@ export function runDiagram({ run, position, geometry }: RunView, description: st
   const missed = known(wrong?.expected.record.state);
   const taken = shown.flatMap((step, index) => routes(step, at(index), at(index + 1), geometry));
   const content = svg`${background(geometry, words)}
-    ${junction(geometry, 'refused', 'redrive')}${junction(geometry, 'refusedLate', 'consume')}
     ${wrong ? routes(wrong, at(wrongIndex), missed, geometry).map((route) => arrow(route, 'ahead')) : nothing}
     ${taken.map((route) => arrow(route, 'taken'))}
     ${stateBoxes(geometry, current, missed)}

@@ -2,8 +2,8 @@
 import { type CSSResult, css } from 'lit';
 import { foldStyles } from '../../ui/fold.ts';
 import { segmentStyles } from '../../ui/segments.ts';
+import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
-import { sequenceStyles } from './sequence-diagram.ts';
 
 const layout = css`
   .lab,
@@ -29,6 +29,9 @@ const layout = css`
     gap: 0.4rem;
     align-items: center;
     min-width: 0;
+  }
+  .code-choices .picker {
+    flex: 1 1 16rem;
   }
   .code-choices .segments {
     flex-wrap: nowrap;
@@ -72,19 +75,6 @@ const layout = css`
   [data-gate='works'] > b {
     color: var(--pass);
   }
-  .picker {
-    display: flex;
-    flex: 1 1 18rem;
-    gap: 0.5rem;
-    align-items: center;
-    min-width: 0;
-    white-space: nowrap;
-  }
-  .picker select {
-    flex: 1;
-    width: 0;
-    min-width: 0;
-  }
   a {
     color: var(--focus);
   }
@@ -119,6 +109,7 @@ const layout = css`
   }
   .verdict {
     min-height: 3.2em;
+    font-size: clamp(0.85rem, 2.2cqi, 0.92rem);
     align-content: center;
   }
   .verdict > b {
@@ -138,11 +129,27 @@ const layout = css`
   .verdict.stale {
     background: var(--page);
   }
-  .dock {
-    position: relative;
-    bottom: 0;
-    scroll-margin-top: 0.5rem;
-    box-shadow: none;
+  .seq-actors {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+  }
+  .sequence small {
+    color: var(--ink-soft);
+    white-space: nowrap;
+  }
+  .money {
+    font-weight: 700;
+  }
+  .money::before {
+    content: '';
+    display: inline-block;
+    width: 0.7em;
+    height: 0.7em;
+    margin-inline-end: 0.3rem;
+    background: var(--coin);
+    border: 1px solid var(--coin-edge);
+    border-radius: 50%;
   }
   .dock progress {
     position: absolute;
@@ -239,7 +246,7 @@ const layout = css`
   }
   @container (width >= 960px) {
     .workspace {
-      grid-template: clamp(32rem, 100vh - 10rem, 60rem) / repeat(2, minmax(0, 1fr));
+      grid-template: clamp(24rem, 100vh - 18.5rem, 60rem) / repeat(2, minmax(0, 1fr));
     }
     .workspace.compact {
       grid-template-rows: 40rem;

@@ -2,19 +2,22 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Progress } from '../../core/types/incident.ts';
 import { type Announcement, answerLine } from '../../ui/answer.ts';
+import { controlBar, type LabAction } from '../../ui/control-bar.ts';
 import { describeProgress } from './announcement.ts';
 import type { Autoplay } from './autoplay.ts';
 import type { DialogName, DrillContext, Pane } from './context.ts';
 import { gateName } from './gates.ts';
 
 export const actionDockStyles = css`
-  .lab .dock.drill-dock {
-    position: sticky;
-    grid-template-columns: minmax(0, 1fr) auto;
-    gap: 0.3rem 0.75rem;
-    align-items: center;
-    padding: 0.35rem 0.5rem;
+  .drill-dock {
+    grid-template-columns: min(13rem, 36%) minmax(0, 1fr) auto;
+    gap: 0.3rem 0.5rem;
+    align-items: end;
     container-type: normal;
+  }
+  .drill-dock .control-bar {
+    display: grid;
+    gap: 0;
   }
   .drill-dock .banner {
     min-height: 44px;
@@ -53,12 +56,22 @@ export const actionDockStyles = css`
     }
     .drill-dock .panes {
       display: flex;
-      grid-column: 1 / -1;
+      grid-column: 2 / -1;
       gap: 0.25rem;
+    }
+    .drill-dock .banner {
+      grid-column: 1 / 3;
+    }
+    .drill-dock .control-bar {
+      grid-column: 1;
+    }
+    .drill-dock :is(.control-bar, .panes) {
+      order: 1;
     }
     .drill-dock .panes button {
       flex: 1 1 0;
       padding-inline: 0.25rem;
+      font-size: clamp(0.7rem, 3.6cqi, 0.95rem);
       white-space: nowrap;
       background: var(--page);
       border-color: transparent;
@@ -73,8 +86,8 @@ export const actionDockStyles = css`
     }
   }
   @container (width < 560px) {
-    .lab .dock.drill-dock {
-      grid-template-columns: minmax(0, 1fr);
+    .drill-dock :is(.deadline, .banner, .buttons) {
+      grid-column: 1 / -1;
     }
     .drill-dock .buttons button {
       flex: 1 1 auto;
@@ -89,11 +102,6 @@ export const actionDockStyles = css`
       font-size: 0.8rem;
       font-weight: 600;
       color: var(--held-ink);
-    }
-  }
-  @media (height < 520px), print {
-    .lab .dock.drill-dock {
-      position: static;
     }
   }
 `;
@@ -114,7 +122,6 @@ function decisions(context: DrillContext): TemplateResult {
   const decision = (name: DialogName, label: string, obstacle: string | undefined) =>
     html`<button
       data-action=${name}
-      class=${name === 'redrive' && !obstacle ? 'primary' : ''}
       aria-haspopup="dialog"
       aria-disabled=${Boolean(obstacle)}
       title=${obstacle ?? nothing}
@@ -126,18 +133,27 @@ function decisions(context: DrillContext): TemplateResult {
   </div>`;
 }
 
-function playback(progress: Progress, autoplay: Autoplay, context: DrillContext): TemplateResult {
-  const { text, words, act } = context;
-  const nextMinute = () => {
+/** What the learner can do during a redrive, the forward button first. */
+function playback({ failed }: Progress, autoplay: Autoplay, { text, words, act }: DrillContext): LabAction[] {
+  const tick = () => {
     autoplay.pause();
     act({ type: 'tick' });
   };
-  return html`<div class="buttons playback" role="group" aria-label=${words.progress.title}>
-    <button data-action="play" @click=${autoplay.isPlaying ? autoplay.pause : autoplay.play}>${autoplay.isPlaying ? text.actions.pause : words.progress.resume}</button>
-    <button data-action="next-minute" @click=${nextMinute}>${words.progress.nextMinute}</button>
-    <button data-action="stop" class=${progress.failed ? 'primary' : ''} @click=${() => act({ type: 'stop' })}>${words.progress.stop}</button>
-  </div>`;
+  const nextMinute = { name: 'next-minute', label: words.progress.nextMinute, run: tick };
+  const stop = { name: 'stop', label: words.progress.stop, run: () => act({ type: 'stop' }) };
+  const { isPlaying } = autoplay;
+  const play = {
+    name: 'play',
+    label: isPlaying ? text.actions.pause : words.progress.resume,
+    run: isPlaying ? autoplay.pause : autoplay.play,
+  };
+  return failed ? [stop, play] : [nextMinute, play, stop];
 }
+
+const playbackButtons = (actions: LabAction[], { words }: DrillContext): TemplateResult =>
+  html`<div class="buttons playback" role="group" aria-label=${words.progress.title}>
+    ${actions.map(({ name, label, run }) => html`<button data-action=${name} @click=${run}>${label}</button>`)}
+  </div>`;
 
 /** It is announced only while paused, because a minute is shorter than its sentence. */
 const progressLine = (progress: Progress, autoplay: Autoplay, context: DrillContext): TemplateResult =>
@@ -150,17 +166,21 @@ export interface Dock {
   /** A new count announces the result again. */
   count: number;
   autoplay: Autoplay;
+  /** The forward button while no redrive is running. */
+  task: LabAction;
 }
 
-export function actionDock({ result, count, autoplay }: Dock, context: DrillContext): TemplateResult {
+export function actionDock({ result, count, autoplay, task }: Dock, context: DrillContext): TemplateResult {
   const { screen, pane, text, words, goTo } = context;
   const { deadline } = screen;
   const running = screen.progress?.is_running ? screen.progress : undefined;
+  const [forward, ...others] = running ? playback(running, autoplay, context) : [task];
   return html`<div class="dock drill-dock" data-pane=${pane}>
     ${deadline ? html`<span class="deadline">${words.deadline(deadline.messages, deadline.minutes)}</span>` : nothing}
     ${running ? progressLine(running, autoplay, context) : nothing}
+    ${controlBar({ forward }, text)}
     ${answerLine(result, count, text.answer.title)}
-    ${running ? playback(running, autoplay, context) : decisions(context)}
+    ${running ? playbackButtons(others, context) : decisions(context)}
     <div class="panes" role="group" aria-label=${words.panes.title}>
       ${PANES.map((name) => html`<button data-pane=${name} aria-pressed=${name === pane} @click=${() => goTo(name)}>${words.panes[name]}</button>`)}
     </div>

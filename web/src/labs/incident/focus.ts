@@ -40,7 +40,7 @@ export class DrillFocus implements ReactiveController {
       if (isNarrow && !this.#find('.compact')) this.#find('.task')?.scrollIntoView({ block: 'start' });
       if (!isNarrow || pane === 'groups') element?.scrollIntoView({ block: 'nearest' });
       if (!isNarrow) element?.animate(HIGHLIGHT, HIGHLIGHT_MS);
-      if (pane === 'gates') this.#find('.decisions .primary')?.animate(HIGHLIGHT, HIGHLIGHT_MS);
+      if (pane === 'gates') this.#find('.decisions [data-action=redrive][aria-disabled=false]')?.animate(HIGHLIGHT, HIGHLIGHT_MS);
     });
   }
 

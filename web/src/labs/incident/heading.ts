@@ -1,7 +1,6 @@
 // The drill's heading: the alert, the clock and its controls, and the choice of drill and variant.
 import { css, html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { drills } from '../../core/types/incident.ts';
 import { controlBar } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
 import type { DrillContext } from './context.ts';
@@ -35,8 +34,7 @@ export const drillHeadingStyles = css`
     align-items: center;
     font-size: 0.9rem;
   }
-  .drill-choice,
-  .drill-choice select {
+  .drill-choice {
     min-width: 0;
   }
   .drill-choice label {
@@ -61,7 +59,7 @@ export const drillHeadingStyles = css`
       flex: 1 1 3rem;
       text-align: start;
     }
-    .drill-choice select {
+    .drill-choice .picker {
       flex: 1;
       width: 0;
     }
@@ -96,16 +94,14 @@ export function drillHeading(context: DrillContext, share: (() => void) | undefi
   return labHeading(title, screen.debrief ? words.closedSetup : words.setup[screen.drill], [clock(context), controls]);
 }
 
-export function drillChoice({ screen, words, open, explain }: DrillContext): TemplateResult {
+export function drillChoice(picker: unknown, { screen, words, open, explain }: DrillContext): TemplateResult {
   const openVariant = ({ target }: Event) => {
     const number = (target as HTMLInputElement).value.trim();
     if (/^\d{1,9}$/.test(number)) open(`${screen.drill}-${Number(number)}`);
     else explain(words.badVariant);
   };
   return html`<div class="drill-choice">
-    <select aria-label=${words.drill} @change=${({ target }: Event) => open((target as HTMLSelectElement).value)}>
-      ${drills.map((drill) => html`<option value=${drill} .selected=${live(drill === screen.drill)}>${words.drills[drill]}</option>`)}
-    </select>
+    ${picker}
     <label>${words.variant}<input inputmode="numeric" autocomplete="off" .value=${live(String(screen.variant))} @change=${openVariant} /></label>
   </div>`;
 }

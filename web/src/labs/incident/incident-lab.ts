@@ -2,8 +2,10 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { type Action, drills, type Entry, type Screen } from '../../core/types/incident.ts';
+import { controlBar } from '../../ui/control-bar.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
+import type { Menu } from '../../ui/picker.ts';
 import { SetProgress } from '../../ui/set-progress.ts';
 import { actionDock } from './action-dock.ts';
 import { variantName } from './address.ts';
@@ -19,7 +21,7 @@ import { drillChoice, drillHeading } from './heading.ts';
 import { storageKey } from './manifest.json';
 import { Session } from './session.ts';
 import { incidentStyles } from './styles.ts';
-import { taskLine } from './task-line.ts';
+import { taskForward, taskLine } from './task-line.ts';
 import { incidentWords } from './words.en.ts';
 import { workspace } from './workspace.ts';
 
@@ -77,6 +79,12 @@ export class IncidentLabElement extends LabShell {
   protected override linkToShare(): string | null {
     const screen = this.#session.view?.screen;
     return screen ? variantName(screen) : '';
+  }
+
+  protected override menu(): Menu {
+    const titles = incidentWords[this.language].drills;
+    const entries = drills.map((id) => ({ id, title: titles[id], status: this.#completion.progress?.solved.has(id) ? '✓' : undefined }));
+    return { kind: 'scenario', entries, current: this.#session.view?.screen.drill, open: (drill) => this.#open(drill) };
   }
 
   #open(address: string): void {
@@ -173,9 +181,9 @@ export class IncidentLabElement extends LabShell {
       this.isMultiple = isMultiple;
       if (!isMultiple) context.look({ groups: context.query.groups.slice(0, 1) });
     };
-    return html`<div class="briefing">${drillChoice(context)}${taskLine(context, hint)}</div>
+    return html`<div class="briefing">${drillChoice(this.picker(), context)}${taskLine(context, hint)}</div>
       ${workspace(context, { isMultiple: this.isMultiple, setMultiple, setTab: (tab) => (this.tab = tab), isCompact: this.compact })}
-      ${actionDock({ result, count: this.#announcements, autoplay }, context)}
+      ${actionDock({ result, count: this.#announcements, autoplay, task: taskForward(context, hint) }, context)}
       ${name ? decisionDialog({ name, choices, choose, onClose }, context) : nothing}`;
   }
 
@@ -186,10 +194,15 @@ export class IncidentLabElement extends LabShell {
       this.#open(address);
       this.#focus.showStart();
     };
+    const onward = this.onward(() => this.#open(this.#session.newVariant()));
+    const goOn = () => {
+      onward.run();
+      this.#focus.showStart();
+    };
     return html`<div class="ending scrolls">
         <div class="column final">
           <div class="card"><dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram></div>
-          ${drillChoice(context)}
+          ${drillChoice(this.picker(), context)}
         </div>
         <dlq-incident-debrief
           .view=${view}
@@ -199,7 +212,8 @@ export class IncidentLabElement extends LabShell {
           @incident-open=${({ detail }: CustomEvent<{ link: string }>) => open(detail.link)}
           @incident-new-variant=${() => open(this.#session.newVariant())}
         ></dlq-incident-debrief>
-      </div>`;
+      </div>
+      <div class="dock">${controlBar({ forward: { ...onward, run: goOn } }, this.text)}</div>`;
   }
 
   protected content(): TemplateResult | undefined {

@@ -68,7 +68,7 @@ const layout = css`
     overflow-y: auto;
   }
   .compact.closed .scrolls {
-    max-height: 36rem;
+    max-height: 32rem;
   }
   @container (width >= 860px) {
     /* The evidence and the gates stay beside a long table. */

@@ -1,5 +1,6 @@
 // The task line: the next step of the method, and a way to its control. It follows from the screen, so it gives no answer away.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import type { LabAction } from '../../ui/control-bar.ts';
 import type { DrillContext, Pane, Tab } from './context.ts';
 import type { IncidentWords } from './words.en.ts';
 
@@ -36,20 +37,9 @@ export const taskStyles = css`
     flex-basis: auto;
     color: var(--ink-soft);
   }
-  .task-buttons {
-    display: flex;
-    gap: 0.25rem;
-  }
   @container (width < 860px) {
     .task {
       font-size: 0.85rem;
-    }
-  }
-  @container (width < 560px) {
-    .task-buttons {
-      flex-direction: column;
-      max-width: 5.5rem;
-      align-items: stretch;
     }
   }
 `;
@@ -93,19 +83,25 @@ export interface Hint {
 
 /** The first drill always shows its task; the others show it as a hint on request. */
 export function taskLine(context: DrillContext, hint: Hint): TemplateResult {
-  const { screen, pane, tab, words, goTo } = context;
+  const { screen, words } = context;
   const isGuided = screen.drill === 'first-incident';
   const isShown = isGuided || hint.isShown;
-  const step = currentStep(context);
-  const [title, instruction] = words.tasks[step];
-  // Deciding has two places: the log, then the gates.
-  const isAtLog = step.startsWith('decide') && pane === 'evidence' && tab === 'logs';
-  const target = isShown ? TARGETS[isAtLog ? 'pass_gates' : step] : undefined;
+  const [title, instruction] = words.tasks[currentStep(context)];
   return html`<div class="task ${isShown ? 'shown' : ''}" role="group" aria-label=${words.task}>
     <p aria-live="polite">${isShown ? html`<b>${title}</b> ${instruction}` : words.goal}</p>
-    <span class="task-buttons">
-      ${target ? html`<button data-action="show-task" @click=${() => goTo(...target)}>${words.showMe}</button>` : nothing}
-      ${isGuided ? nothing : html`<button data-action="hint" aria-expanded=${isShown} @click=${hint.toggle}>${isShown ? words.hideHint : words.hint}</button>`}
-    </span>
+    ${isGuided ? nothing : html`<button data-action="hint" aria-expanded=${isShown} @click=${hint.toggle}>${isShown ? words.hideHint : words.hint}</button>`}
   </div>`;
+}
+
+/** Leads to the task's control. The learner's answer is due there, and also while the task is not shown. */
+export function taskForward(context: DrillContext, hint: Hint): LabAction {
+  const { screen, pane, tab, words, goTo } = context;
+  const isShown = screen.drill === 'first-incident' || hint.isShown;
+  const step = currentStep(context);
+  // Deciding has two places: the log, then the gates.
+  const hasReachedLog = step.startsWith('decide') && pane !== 'groups' && tab === 'logs';
+  const target = isShown ? TARGETS[hasReachedLog ? 'pass_gates' : step] : undefined;
+  if (target && (target[0] !== pane || (target[1] ?? tab) !== tab))
+    return { name: 'show-task', label: words.showMe, run: () => goTo(...target) };
+  return { name: 'answer', label: words.due[isShown ? 'task' : 'goal'], isEnabled: false, run: () => {} };
 }

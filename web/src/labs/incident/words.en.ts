@@ -15,7 +15,6 @@ export const words = {
     payments: 'Recover what you safely can, and charge nobody twice. Time moves only when you act.',
     agent: 'Recover an AI agent’s failed runs, and repeat no tool call. Time moves only when you act.',
   },
-  drill: 'Drill',
   drills: { 'first-incident': 'First incident (guided)', payments: 'Payments', agent: 'AI agent' },
   variant: 'Variant',
   badVariant: 'A variant is a whole number, such as 7.',
@@ -31,6 +30,7 @@ export const words = {
   goal: 'Gather evidence, fix the cause, then redrive, hold or archive every group.',
   hint: 'Hint',
   hideHint: 'Hide hint',
+  due: { task: 'Do the task', goal: 'Decide each group' },
   showMe: 'Show me',
   tasks: {
     read_logs: [

@@ -10,7 +10,6 @@ export const words: IncidentWords = {
     payments: 'กู้งานเท่าที่ปลอดภัย และอย่าตัดเงินใครซ้ำ เวลาจะเดินเมื่อคุณลงมือเท่านั้น',
     agent: 'กู้ run ที่ล้มเหลวของ AI agent โดยไม่เรียก tool ซ้ำ เวลาจะเดินเมื่อคุณลงมือเท่านั้น',
   },
-  drill: 'แบบฝึกซ้อม',
   drills: { 'first-incident': 'Incident แรก (มีคำแนะนำ)', payments: 'ระบบชำระเงิน', agent: 'AI agent' },
   variant: 'Variant',
   badVariant: 'หมายเลข variant ต้องเป็นจำนวนเต็ม เช่น 7',
@@ -25,6 +24,7 @@ export const words: IncidentWords = {
   goal: 'หาหลักฐาน แก้ต้นเหตุ แล้วเลือก redrive, hold หรือ archive ให้ครบทุกกลุ่ม',
   hint: 'คำใบ้',
   hideHint: 'ซ่อนคำใบ้',
+  due: { task: 'ทำตามภารกิจ', goal: 'ตัดสินใจทุกกลุ่ม' },
   showMe: 'พาไปดู',
   tasks: {
     read_logs: ['หาว่าล้มเหลวตรงไหน', 'error อย่างเดียวไม่บอกว่าเรียกผู้ให้บริการ (API ภายนอก) ไปแล้วหรือยัง ให้อ่าน log ในแท็บ Log'],

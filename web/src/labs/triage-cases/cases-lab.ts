@@ -4,17 +4,16 @@ import workerUrl from 'core:labs/triage-cases/cases-worker';
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import { live } from 'lit/directives/live.js';
 import { NotLoaded, Remote } from '../../core/remote.ts';
-import { allCodesLink } from '../../ui/all-codes-link.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import { type Copied, copy } from '../../ui/clipboard.ts';
-import type { Controls } from '../../ui/control-bar.ts';
+import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
+import { HandIn } from '../../ui/hand-in.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink } from '../../ui/lab-shell.ts';
-import { codePanel, storageWarning } from '../../ui/level.ts';
+import { storageWarning } from '../../ui/level.ts';
+import type { Menu } from '../../ui/picker.ts';
 import { SetProgress } from '../../ui/set-progress.ts';
 import { languages } from '../../ui/text/language.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
@@ -32,8 +31,6 @@ import { stories } from './texts.ts';
 import { type CasesText, casesTexts } from './words.en.ts';
 
 const caseNamed = (name: string): TriageCase | undefined => cases.find((it) => it.name === name);
-
-const MARKS: Record<CaseStatus, string> = { open: '', solved: '✓', missed: '✗' };
 
 /** The second click of a double click can land on an answer that has just appeared, and would use up the learner's attempt. */
 function ignoreSecondClick(event: MouseEvent): void {
@@ -55,11 +52,11 @@ export class CasesLabElement extends ToolShell {
   /** The answers since the page was opened or reset. */
   @state() private answers: ReadonlyMap<TriageCase, GradedAnswer> = new Map();
   @state() private isAskingGate = false;
-  @state() private copied: Copied;
 
   #client: Remote<CasesWorker> | undefined;
   #grader: CaseGrader | undefined;
   readonly #completion = new SetProgress(this);
+  readonly #handIn = new HandIn(this);
 
   constructor() {
     super();
@@ -126,12 +123,10 @@ export class CasesLabElement extends ToolShell {
   #open(triageCase: TriageCase): void {
     this.current = triageCase;
     this.isAskingGate = false;
-    this.copied = undefined;
     this.setLink(triageCase.name);
   }
 
-  async #continueWith(triageCase: TriageCase): Promise<void> {
-    this.#open(triageCase);
+  async #showCase(): Promise<void> {
     await this.updateComplete;
     this.focus({ preventScroll: true });
     this.#find('.case h3')?.scrollIntoView({ block: 'nearest' });
@@ -165,19 +160,14 @@ export class CasesLabElement extends ToolShell {
     if (code) this.#completion.pass(current.name, code);
     await this.updateComplete;
     if (wasInQuestion) this.focus({ preventScroll: true });
-    this.#find('.lesson')?.scrollIntoView({ block: 'nearest' });
   }
 
   /** The stored first answers and codes remain. */
   #reset(): void {
     this.answers = new Map();
-    void this.#continueWith(caseNamed(this.start.link || this.level) ?? cases[0]);
+    this.#open(caseNamed(this.start.link || this.level) ?? cases[0]);
+    void this.#showCase();
   }
-
-  readonly #copy = async (field: HTMLInputElement): Promise<void> => {
-    field.select();
-    this.copied = await copy(field.value);
-  };
 
   #ending(): string {
     const { answers } = this;
@@ -190,56 +180,64 @@ export class CasesLabElement extends ToolShell {
     return answer ? result(answer, status, this.#ending(), this.text, this.language) : prompt(status, this.language);
   }
 
+  /** Without a next page, it leads to each unanswered case in turn. */
+  #onward(): LabAction {
+    const next = [...cases.slice(cases.indexOf(this.current)), ...cases].find((it) => !this.answers.has(it));
+    const action =
+      next && !this.nextPage
+        ? { name: 'next-entry', label: this.text.actions.next(this.#titleOf(next)), run: () => this.#open(next) }
+        : this.onward(() => this.#reset());
+    const run = () => {
+      action.run();
+      void this.#showCase();
+    };
+    return { ...action, run };
+  }
+
   #controls(): Controls {
     const { text, answers, current } = this;
     const isAnswered = answers.has(current);
-    const next = [...cases.slice(cases.indexOf(current)), ...cases].find((it) => !answers.has(it));
+    const due = this.#words.due[this.isAskingGate ? 'gate' : 'decision'];
+    const decisions = [
+      { name: 'hold', label: text.actions.hold, run: () => void this.#askGate() },
+      { name: 'redrive', label: text.moves.redrive, run: () => void this.#answer('redrive') },
+    ];
     return {
-      actions: [
-        { name: 'hold', label: text.actions.hold, isEnabled: !isAnswered, run: () => void this.#askGate() },
-        { name: 'redrive', label: text.moves.redrive, isEnabled: !isAnswered, run: () => void this.#answer('redrive') },
-        {
-          name: 'next',
-          label: this.#words.next,
-          isPrimary: true,
-          isEnabled: isAnswered && next !== undefined,
-          run: () => next && void this.#continueWith(next),
-        },
-      ],
+      forward: isAnswered ? this.#onward() : { name: 'answer', label: due, isEnabled: false, run: () => {} },
+      actions: isAnswered ? [] : decisions,
       reset: { isEnabled: answers.size > 0, run: () => this.#reset() },
       // A course platform's package has no page that a link could open.
       share: this.learner === undefined ? { run: this.share } : undefined,
     };
   }
 
-  #picker(): TemplateResult {
-    const { answers, current } = this;
-    const option = (it: TriageCase, index: number) => {
-      const mark = MARKS[this.#statusOf(it)];
-      return html`<option value=${it.name} .selected=${live(it === current)}>${index + 1}. ${stories[this.language][it.name].title} ${mark}</option>`;
-    };
-    const options = cases.map(option);
-    const select = (event: Event) => this.openLink((event.target as HTMLSelectElement).value);
-    return html`<div class="picker">
-      <select aria-label=${this.#words.case} @change=${select}>
-        <optgroup label=${this.#words.groups.core}>${options.slice(0, CORE_CASES)}</optgroup>
-        <optgroup label=${this.#words.groups.more}>${options.slice(CORE_CASES)}</optgroup>
-      </select>
-      ${answers.size > 0 ? html`<span class="note">${this.#words.score(this.#correctCount, answers.size)}</span>` : nothing}
-    </div>`;
+  #titleOf(triageCase: TriageCase): string {
+    return `${cases.indexOf(triageCase) + 1}. ${stories[this.language][triageCase.name].title}`;
+  }
+
+  protected override menu(): Menu {
+    const { groups, reviewed } = this.#words;
+    const entries = cases.map((it, index) => ({
+      id: it.name,
+      title: this.#titleOf(it),
+      group: index < CORE_CASES ? groups.core : groups.more,
+      status: { open: undefined, solved: '✓', missed: `(${reviewed})` }[this.#statusOf(it)],
+    }));
+    return { kind: 'case', entries, current: this.current.name, open: (name) => this.openLink(name) };
   }
 
   protected content(): TemplateResult {
-    const { current, text, language, compact } = this;
+    const { current, text, language, compact, way } = this;
     const words = this.#words;
     const story = stories[language][current.name];
     const answer = this.answers.get(current);
     const { progress } = this.#completion;
     const setWords = levelsTexts[language];
+    const count = compact ? undefined : setWords.solvedOf(progress?.solved.size ?? 0, cases.length);
     const ending = answer
       ? html`<div class="lesson"><h4>${text.takeaway.title}</h4><p>${story.takeaway}</p></div>`
       : html`<p class="note">${words.assumptions}</p>`;
-    return html`${compact ? this.#picker() : labHeading(words.heading, words.setup(CORE_CASES), this.#picker())}
+    return html`${compact ? this.picker() : labHeading(words.heading, words.setup(CORE_CASES), this.picker())}
       ${storageWarning(progress, false, setWords)}
       <div class=${compact ? 'compact' : 'panels'}>
         <section class="card case">
@@ -252,17 +250,7 @@ export class CasesLabElement extends ToolShell {
         ${this.collapsible(text.gates.title, gatesPanel(answer?.gates[language], text, words))}
       </div>
       ${dock(this.#result(answer), this.answers.size, this.#controls(), text)}
-      ${codePanel(progress?.solved.get(current.name), compact ? '' : words.codeNote, this.copied, this.#copy, nothing, setWords)}
-      ${compact ? nothing : this.#links(progress?.solved.size ?? 0)}`;
-  }
-
-  #links(solved: number): TemplateResult {
-    const { way } = this;
-    const setWords = levelsTexts[this.language];
-    return html`<div class="links">
-      <span class="note">${setWords.solvedOf(solved, cases.length)}</span>
-      ${allCodesLink(way, setWords)}
-      ${way ? html`<a class="triage" href=${way('bench')}>${this.#words.triage}</a>` : nothing}
-    </div>`;
+      ${this.#handIn.render({ code: progress?.solved.get(current.name), note: words.codeNote, count, way }, setWords)}
+      ${way && !compact ? html`<a class="triage" href=${way('bench')}>${words.triage}</a>` : nothing}`;
   }
 }

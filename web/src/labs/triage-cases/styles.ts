@@ -1,22 +1,10 @@
 // The layout of the triage cases.
 import { css } from 'lit';
-import { allCodesLinkStyles } from '../../ui/all-codes-link.ts';
+import { handInStyles } from '../../ui/hand-in.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { compactToolStyles } from '../../ui/tool-styles.ts';
 
 const caseStyles = css`
-  .picker {
-    display: flex;
-    gap: 0.75rem;
-    align-items: center;
-    min-width: 0;
-  }
-  .picker select {
-    min-width: 0;
-  }
-  .picker .note {
-    flex: none;
-  }
   .panels {
     display: flex;
     flex-wrap: wrap;
@@ -45,7 +33,6 @@ const caseStyles = css`
     padding-inline-start: 1.2rem;
   }
   .case h3,
-  .lesson,
   .which-gate,
   pre {
     scroll-margin-block: 5rem calc(11rem + var(--bar, 0px));
@@ -78,12 +65,6 @@ const caseStyles = css`
   }
   .which-gate svg {
     flex: none;
-  }
-  .solved .buttons {
-    align-items: end;
-  }
-  .solved .code {
-    flex: 0 1 34rem;
   }
   pre {
     padding: 0.5rem;
@@ -134,18 +115,13 @@ const caseStyles = css`
     color: var(--held-ink);
     background: var(--held-soft);
   }
-  .links {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 1.5rem;
-    align-items: center;
-  }
   .triage {
     display: flex;
     align-items: center;
+    width: fit-content;
     min-height: 44px;
     color: var(--focus);
   }
 `;
 
-export const styles = [...shellStyles, compactToolStyles, allCodesLinkStyles, caseStyles];
+export const styles = [...shellStyles, compactToolStyles, handInStyles, caseStyles];

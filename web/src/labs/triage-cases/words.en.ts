@@ -5,7 +5,7 @@ import { translated } from '../../ui/text/language.ts';
 export const words = {
   heading: 'Triage cases: hold or redrive?',
   setup: (core: number) => `You are on call: read the evidence, then decide. Do the first ${core} cases; the rest are extra practice.`,
-  case: 'Case',
+  reviewed: 'reviewed',
   groups: { core: 'Core cases', more: 'Extra practice' },
   coreFinished: 'That completes the core cases; the rest are optional.',
   evidence: 'Evidence',
@@ -35,9 +35,8 @@ export const words = {
   incorrect: 'Incorrect.',
   hold: (gate: string, explanation: string) => `The ${gate} gate holds this message. ${explanation}`,
   redrive: 'All eight gates pass, so this message can be redriven.',
-  score: (correct: number, answered: number) => `${correct} of ${answered} correct`,
   finished: (correct: number, total: number) => `You have finished, with ${correct} of ${total} correct.`,
-  next: 'Next case',
+  due: { decision: 'Decide to continue', gate: 'Select the gate' },
   triage: 'Triage your own dead letters',
 };
 

@@ -4,7 +4,7 @@ import type { CasesText } from './words.en.ts';
 export const words: CasesText = {
   heading: 'ฝึกคัดแยก: hold หรือ redrive',
   setup: (core) => `คุณเป็น on-call อ่านหลักฐานแล้วตัดสินใจ ทำ ${core} กรณีแรกก่อน ที่เหลือไว้ฝึกเพิ่ม`,
-  case: 'กรณี',
+  reviewed: 'ทบทวนแล้ว',
   groups: { core: 'กรณีหลัก', more: 'ฝึกเพิ่มเติม' },
   coreFinished: 'ทำกรณีหลักครบแล้ว ที่เหลือเลือกทำได้',
   evidence: 'หลักฐาน',
@@ -34,8 +34,7 @@ export const words: CasesText = {
   incorrect: 'ยังไม่ถูก:',
   hold: (gate, explanation) => `ต้อง hold เพราะไม่ผ่าน gate “${gate}” ${explanation}`,
   redrive: 'ข้อความนี้ผ่านครบ 8 gate จึง redrive ได้',
-  score: (correct, answered) => `ถูก ${correct} จาก ${answered} ข้อ`,
   finished: (correct, total) => `ทำครบแล้ว ตอบถูก ${correct} จาก ${total} ข้อ`,
-  next: 'กรณีถัดไป',
+  due: { decision: 'ตัดสินใจเพื่อไปต่อ', gate: 'เลือก gate ก่อน' },
   triage: 'คัดแยก dead letter ของคุณเอง',
 };

@@ -4,7 +4,6 @@ import { counted } from './counted.ts';
 
 export const words = {
   title: 'Exercises',
-  list: 'Exercises in this set',
   level: (number: number, title: string) => `${number}. ${title}`,
   solved: 'solved',
   solvedOf: (solved: number, all: number) => `${solved} of ${all} solved`,
@@ -19,8 +18,8 @@ export const words = {
   open: 'not yet',
   used: (used: number, par: number) => `You took ${counted(used, 'step')}; the shortest solution takes ${par}.`,
   hint: (number: number, all: number) => `Hint ${number}/${all}`,
-  again: 'Reset',
-  next: 'Next',
+  skip: 'Skip',
+  due: 'Solve it to continue',
   state: 'Exercise feedback',
   goalsMet: (met: number, all: number) => `${met} of ${counted(all, 'goal')} met`,
   noteMet: (met: number, all: number) => (all > 1 ? `Note: ${met} of ${all} fields correct` : 'The note is checked after you press Hold in DLQ'),
@@ -32,6 +31,8 @@ export const words = {
   notReplayed: 'You went back past the start of this exercise. Press Reset to return to it.',
   notAllowed: 'This exercise does not allow that change. Press Undo or Reset.',
   code: 'Completion code',
+  handIn: 'Hand in',
+  noCode: 'You have no completion code for this one.',
   codeLead: 'A teacher can verify this code on the Teach page. It records your steps, not who you are.',
   allCodes: 'Hand in with your name',
   copy: 'Copy code',

@@ -3,7 +3,6 @@ import type { LevelsText } from './levels.ts';
 
 export const words: LevelsText = {
   title: 'แบบฝึกหัด',
-  list: 'แบบฝึกหัดในชุดนี้',
   level: (number: number, title: string) => `${number}. ${title}`,
   solved: 'ผ่านแล้ว',
   solvedOf: (solved: number, all: number) => `ผ่านแล้ว ${solved} จาก ${all} ข้อ`,
@@ -18,8 +17,8 @@ export const words: LevelsText = {
   open: 'ยังไม่ผ่าน',
   used: (used: number, par: number) => `คุณใช้ ${used} ขั้น วิธีที่สั้นที่สุดใช้ ${par} ขั้น`,
   hint: (number: number, all: number) => `คำใบ้ ${number}/${all}`,
-  again: 'เริ่มใหม่',
-  next: 'ถัดไป',
+  skip: 'ข้าม',
+  due: 'ทำโจทย์ให้ผ่านเพื่อไปต่อ',
   state: 'ผลของข้อนี้',
   goalsMet: (met: number, all: number) => `ทำได้ ${met} จาก ${all} เป้าหมาย`,
   noteMet: (met: number, all: number) => (all > 1 ? `บันทึกถูกแล้ว ${met} จาก ${all} ช่อง` : 'จะตรวจบันทึกหลังกด Hold ใน DLQ'),
@@ -31,6 +30,8 @@ export const words: LevelsText = {
   notReplayed: 'คุณย้อนไปก่อนจุดเริ่มของข้อนี้ กด "เริ่มใหม่" เพื่อกลับมา',
   notAllowed: 'ข้อนี้ไม่ให้เปลี่ยนค่านั้น กด "ย้อนกลับ" หรือ "เริ่มใหม่"',
   code: 'รหัสยืนยันการผ่าน (completion code)',
+  handIn: 'ส่งงาน',
+  noCode: 'ข้อนี้ยังไม่มีรหัสยืนยัน',
   codeLead: 'ผู้สอนตรวจรหัสนี้ได้ที่หน้าสำหรับผู้สอน รหัสเก็บเฉพาะขั้นตอนที่ทำ ไม่ได้ระบุตัวคุณ',
   allCodes: 'ส่งงานพร้อมชื่อของคุณ',
   copy: 'คัดลอกรหัส',

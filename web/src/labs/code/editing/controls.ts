@@ -1,29 +1,31 @@
 // The controls and notices above the editor: task, language, Open file, and where the code came from.
 import { html, nothing, type TemplateResult } from 'lit';
+import type { Menu } from '../../../ui/picker.ts';
 import { segments } from '../../../ui/segments.ts';
 import { type CodeLanguage, codeLanguageIds, codeLanguages } from '../code-language.ts';
 import type { Passes } from '../passes.ts';
-import { dropdown } from '../result-context.ts';
 import { type TaskName, taskNames } from '../tasks.ts';
 import type { CodeWords } from '../words.en.ts';
 import type { Workspace } from '../workspace.ts';
 import type { EditingWords } from './words.en.ts';
 
-interface View {
+export interface View {
   workspace: Workspace;
   passes: Passes;
   words: CodeWords;
   editing: EditingWords;
 }
 
-function taskPicker({ workspace, passes, words, editing }: View): TemplateResult {
-  const title = (task: TaskName, index: number) => {
-    const pass = passes.best(task);
-    const name = `${index + 1}. ${words.tasks[task].title}`;
-    return pass ? `${pass === 'own' ? '✓ ' : ''}${name} (${editing.passes[pass]})` : name;
-  };
-  const open = (index: number) => workspace.open({ task: taskNames[index] ?? workspace.task });
-  return html`<label class="picker">${words.task}${dropdown(words.task, taskNames.map(title), taskNames.indexOf(workspace.task), open)}</label>`;
+export function taskMenu({ workspace, passes, words, editing }: View): Menu {
+  const entries = taskNames.map((id, index) => {
+    const pass = passes.best(id);
+    return {
+      id,
+      title: `${index + 1}. ${words.tasks[id].title}`,
+      status: pass && `${pass === 'own' ? '✓ ' : ''}(${editing.passes[pass]})`,
+    };
+  });
+  return { kind: 'exercise', entries, current: workspace.task, open: (task) => workspace.open({ task: task as TaskName }) };
 }
 
 function fileButton({ workspace, editing }: View): TemplateResult {
@@ -38,14 +40,14 @@ function fileButton({ workspace, editing }: View): TemplateResult {
   return html`<button data-action="open" @click=${show}>${editing.openFile}</button><input type="file" hidden @change=${open} />`;
 }
 
-export function choices(view: View): TemplateResult {
+export function choices(picker: unknown, view: View): TemplateResult {
   const { workspace, editing } = view;
   const segment = (language: CodeLanguage) => ({
     label: codeLanguages[language].name,
     isOn: language === workspace.language,
     select: () => workspace.chooseLanguage(language),
   });
-  return html`<div class="code-choices">${taskPicker(view)}${segments('radio', editing.language, codeLanguageIds.map(segment))}${fileButton(view)}</div>`;
+  return html`<div class="code-choices">${picker}${segments('radio', editing.language, codeLanguageIds.map(segment))}${fileButton(view)}</div>`;
 }
 
 function sharedNotice(source: string, { workspace, words }: View): TemplateResult {

@@ -3,14 +3,13 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { Debrief, DrillView } from '../../../core/types/incident.ts';
-import { allCodesLink, allCodesLinkStyles } from '../../../ui/all-codes-link.ts';
 import { base } from '../../../ui/base.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
 import { controlStyles } from '../../../ui/controls.ts';
 import { download } from '../../../ui/download.ts';
 import { foldStyles } from '../../../ui/fold.ts';
+import { HandIn, handInStyles } from '../../../ui/hand-in.ts';
 import { icon } from '../../../ui/icon.ts';
-import { codePanel } from '../../../ui/level.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { levelsTexts } from '../../../ui/text/levels.ts';
 import { variantName } from '../address.ts';
@@ -25,8 +24,6 @@ import { runbookPanel, truthPanel } from './truth.ts';
 import { type Criterion, criteriaOf, headline, isLuckyGuess } from './verdict.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
 
-const nextDrills = { 'first-incident': 'payments', payments: 'agent', agent: undefined } as const;
-
 const criterionIcons = { met: 'M4 12.5l5 5L20 7', notMet: 'M6 6l12 12M18 6L6 18' };
 
 function criterion({ isMet, name, counts }: Criterion, words: DebriefText): TemplateResult {
@@ -39,15 +36,16 @@ function criterion({ isMet, name, counts }: Criterion, words: DebriefText): Temp
 
 @customElement('dlq-incident-debrief')
 export class IncidentDebriefElement extends LitElement {
-  static override styles = [base, controlStyles, foldStyles, allCodesLinkStyles, debriefStyles];
+  static override styles = [base, controlStyles, foldStyles, handInStyles, debriefStyles];
 
   @property({ attribute: false }) view!: DrillView;
   @property({ attribute: false }) language!: Language;
   @property({ attribute: false }) run!: IncidentRun;
   @property({ attribute: false }) way: Way;
 
-  @state() private codeCopied: Copied;
   @state() private noteCopied: Copied;
+
+  readonly #handIn = new HandIn(this);
 
   get #words(): DebriefText {
     return debriefTexts[this.language];
@@ -59,9 +57,7 @@ export class IncidentDebriefElement extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (!changed.has('run')) return;
-    this.codeCopied = undefined;
-    this.noteCopied = undefined;
+    if (changed.has('run')) this.noteCopied = undefined;
   }
 
   readonly #open = (link: string): void => {
@@ -74,19 +70,11 @@ export class IncidentDebriefElement extends LitElement {
     heading?.focus({ preventScroll: true });
   };
 
-  readonly #copyCode = async (field: HTMLInputElement): Promise<void> => {
-    this.codeCopied = await copy(field.value);
-    if (this.codeCopied === 'notCopied') field.select();
-  };
-
   #verdict(debrief: Debrief): TemplateResult {
     const words = this.#words;
     const { screen, code } = this.view;
     const { is_passed } = debrief;
-    const next = is_passed ? nextDrills[screen.drill] : undefined;
     const remaining = is_passed && followUps(screen, debrief, words).join(' ');
-    // Only a pass that counts leads on to the next drill.
-    const isNextPrimary = Boolean(next && code);
     return html`<section class="card verdict ${is_passed ? 'passed' : ''}">
       <h2 tabindex="-1">${words.title(headline(debrief, words))}</h2>
       <p><b class="badge">${is_passed ? words.passed : words.notPassed}</b> ${words.summary(variantName(screen), screen.elapsed)}</p>
@@ -95,10 +83,10 @@ export class IncidentDebriefElement extends LitElement {
       ${remaining ? html`<p><b>${words.note.followUp}:</b> ${remaining}</p>` : nothing}
       ${is_passed && !code ? html`<p class="no-code">${words.noCode[screen.is_practice ? 'practice' : 'tooLong']}</p>` : nothing}
       <div class="buttons">
-        <button class=${isNextPrimary ? '' : 'primary'} @click=${() => this.dispatchEvent(new CustomEvent('incident-new-variant'))}>${words.newVariant}</button>
-        ${next ? html`<button class=${isNextPrimary ? 'primary' : ''} @click=${() => this.#open(next)}>${words.nextDrill[next]}</button>` : nothing}
+        <button @click=${() => this.dispatchEvent(new CustomEvent('incident-new-variant'))}>${words.newVariant}</button>
         ${is_passed ? nothing : html`<button @click=${this.#showRunbook}>${words.routine.show}</button>`}
       </div>
+      ${this.#handIn.render({ code: code ?? undefined, note: words.codeNote(variantName(screen)), way: this.way }, levelsTexts[this.language])}
     </section>`;
   }
 
@@ -123,7 +111,7 @@ export class IncidentDebriefElement extends LitElement {
 
   protected override render(): unknown {
     const { view, language, way, run } = this;
-    const { screen, code } = view;
+    const { screen } = view;
     const { debrief } = screen;
     if (!debrief) return nothing;
     const words = this.#words;
@@ -131,7 +119,6 @@ export class IncidentDebriefElement extends LitElement {
       ${this.#verdict(debrief)}
       ${findingsPanel(debrief, { language, way, open: this.#open })}${truthPanel(screen, debrief, words)}
       ${runbookPanel(screen, debrief, words)}
-      ${codePanel(code ?? undefined, words.codeNote(variantName(screen)), this.codeCopied, this.#copyCode, allCodesLink(way, levelsTexts[language]), levelsTexts[language])}
       ${comparisonPanel(debrief, language)}
       ${this.#note(debrief)}
       <section class="card">${triageHandoff(run, language)}</section>

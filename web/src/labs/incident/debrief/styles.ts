@@ -77,12 +77,6 @@ export const debriefStyles = css`
   .criteria .met svg {
     color: var(--pass);
   }
-  button.primary {
-    font-weight: 600;
-    color: var(--on-strong);
-    background: var(--strong);
-    border-color: var(--strong);
-  }
   .finding {
     border-block-start: 1px solid var(--line);
   }
@@ -171,12 +165,6 @@ export const debriefStyles = css`
     font: 0.8rem / 1.6 var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
-  }
-  .solved .buttons {
-    align-items: end;
-  }
-  .solved .code {
-    flex: 1 1 14rem;
   }
   /* Seven columns do not fit a phone: each strategy's name gets a line of its own, above its labelled counts. */
   @container (width < 560px) {

@@ -324,7 +324,6 @@ export const words = {
     ],
   },
   newVariant: 'Try a new variant',
-  nextDrill: { payments: 'Next drill: the full payments incident', agent: 'Next drill: an AI agent’s tool calls' },
   codeNote: (variant: string) =>
     `A teacher can verify this code on the Teach page. It shows that these steps solve ${variant}; it cannot prove who played, or how often.`,
   noCode: {

@@ -19,6 +19,8 @@ export interface Geometry {
   boxes: Record<keyof Counts, Box>;
   gates: Record<'redrive' | 'final', Box>;
   edges: Edge[];
+  /** The DLQ is an L of two boxes: one around QUARANTINED, and one that reaches around HELD. */
+  dlq: [Box, Box];
   /** Where the label for new failures starts. */
   newFailures: Point;
   /** A box's inner margin, the height of its title, and the largest distance between two messages. */
@@ -38,23 +40,27 @@ export const wide: Geometry = {
   boxes: {
     ready: [1, 1, 104, 46],
     retry: [150, 1, 104, 46],
-    quarantined: [1, 76, 274, 179],
-    redriven: [394, 114, 128, 92],
+    quarantined: [6, 92, 269, 158],
+    redriven: [394, 110, 128, 70],
     succeeded: [440, 1, 249, 102],
-    held: [540, 191, 149, 64],
-    archived: [304, 225, 130, 28],
+    held: [283, 192, 149, 58],
+    archived: [304, 81, 120, 26],
   },
   gates: { redrive: [294, 134, 76, 26], final: [556, 134, 116, 26] },
   edges: [
     edge('ready', 'retry', [105, 24], [148, 24]),
-    edge('retry', 'quarantined', [202, 47], [202, 74]),
+    edge('retry', 'quarantined', [202, 47], [202, 90]),
     edge('retry', 'succeeded', [254, 24], [438, 24]),
     edge('quarantined', 'redriven', [275, 147], [392, 147]),
-    edge('quarantined', 'archived', [275, 239], [302, 239]),
+    edge('quarantined', 'archived', [275, 100], [302, 100]),
     edge('redriven', 'succeeded', [522, 147], [614, 147], [614, 105]),
-    edge('redriven', 'held', [522, 147], [614, 147], [614, 189]),
+    edge('redriven', 'held', [522, 147], [614, 147], [614, 228], [434, 228]),
   ],
-  newFailures: [214, 66],
+  dlq: [
+    [0, 72, 281, 184],
+    [0, 186, 438, 70],
+  ],
+  newFailures: [214, 64],
   padding: 9,
   titleHeight: 25,
   maxPitch: 22,
@@ -62,25 +68,29 @@ export const wide: Geometry = {
 
 export const narrow: Geometry = {
   name: 'narrow',
-  size: [340, 188],
+  size: [340, 208],
   boxes: {
     ready: [1, 1, 70, 31],
     retry: [88, 1, 70, 31],
-    quarantined: [1, 53, 157, 134],
-    redriven: [166, 112, 100, 50],
+    quarantined: [4, 67, 152, 137],
+    redriven: [166, 119, 124, 38],
     succeeded: [182, 1, 157, 62],
-    held: [272, 112, 67, 75],
-    archived: [174, 167, 92, 20],
+    held: [162, 165, 120, 39],
+    archived: [174, 67, 92, 18],
   },
-  gates: { redrive: [170, 78, 56, 20], final: [254, 78, 85, 20] },
+  gates: { redrive: [170, 89, 56, 20], final: [254, 89, 85, 20] },
   edges: [
     edge('ready', 'retry', [71, 16], [87, 16]),
-    edge('retry', 'quarantined', [148, 32], [148, 52]),
+    edge('retry', 'quarantined', [148, 32], [148, 66]),
     edge('retry', 'succeeded', [158, 16], [181, 16]),
-    edge('quarantined', 'redriven', [158, 88], [198, 88], [198, 111]),
-    edge('quarantined', 'archived', [158, 177], [173, 177]),
-    edge('redriven', 'succeeded', [242, 112], [242, 88], [305, 88], [305, 64]),
-    edge('redriven', 'held', [242, 112], [242, 88], [305, 88], [305, 111]),
+    edge('quarantined', 'redriven', [156, 99], [198, 99], [198, 118]),
+    edge('quarantined', 'archived', [156, 76], [173, 76]),
+    edge('redriven', 'succeeded', [242, 119], [242, 99], [305, 99], [305, 64]),
+    edge('redriven', 'held', [242, 119], [242, 99], [305, 99], [305, 185], [283, 185]),
+  ],
+  dlq: [
+    [0, 52, 160, 156],
+    [0, 161, 286, 47],
   ],
   newFailures: [2, 46],
   padding: 5,

@@ -40,8 +40,14 @@ export const styles = css`
   .end {
     text-anchor: end;
   }
-  [data-state='QUARANTINED'] {
-    --tint: var(--aside-soft);
+  .queue rect {
+    fill: var(--aside-soft);
+  }
+  .queue text {
+    font-weight: 700;
+  }
+  .diagram [data-state='QUARANTINED'] {
+    --tint: var(--card);
   }
   .diagram .state.occupied rect {
     fill: var(--tint, var(--card));
