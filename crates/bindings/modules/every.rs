@@ -42,8 +42,6 @@ pub mod flow;
 pub mod flow_levels;
 #[path = "../classes/flow_track.rs"]
 pub mod flow_track;
-#[path = "../classes/frames.rs"]
-pub mod frames;
 #[path = "../classes/gradebook.rs"]
 pub mod gradebook;
 #[path = "../classes/incident.rs"]

@@ -28,6 +28,7 @@
 //! - **Nothing is drawn unless somebody asks.** The page asks when something has changed.
 
 #![forbid(unsafe_code)]
+#![cfg_attr(not(feature = "canvas"), expect(dead_code, reason = "only the canvas draws the pieces"))]
 
 mod space;
 mod camera;
@@ -36,7 +37,6 @@ mod picture;
 mod pieces;
 #[cfg(feature = "canvas")]
 mod light;
-mod svg;
 #[cfg(feature = "canvas")]
 mod canvas;
 

@@ -1,4 +1,11 @@
-// What the lesson's text does: its links play their moment in a figure beside them, and its brief can be copied.
+// Starts the lesson, if the page has it: its labs, its forward button and its copyable brief.
 import '../../site/lesson/whole-lab.ts';
 import './brief.ts';
-import '../../site/lesson/play.ts';
+import { startSteps } from '../../site/lesson/steps.ts';
+
+const article = document.querySelector<HTMLElement>('article.lesson');
+
+if (article) {
+  for (const lab of article.querySelectorAll('dlq-lab')) lab.isNested = true;
+  startSteps(article);
+}

@@ -1,16 +1,17 @@
-// A moment that no sentence is about is opened in the whole lab, at the top of the lesson: people kept and sent such addresses.
-//
-// It stands there before any element of the page starts.
-const article = document.querySelector('article');
+// Opens a lesson address that names a state of the main lab: adds that lab above the text, before any element starts.
+const article = document.querySelector('article.lesson');
 
-/** Whether the address names such a moment, and the lab is not there yet. */
-export function needsWholeLab(): boolean {
-  const isTold = [...(article?.querySelectorAll('a') ?? [])].some(({ hash }) => hash === location.hash);
-  return location.hash.includes('.lifecycle.') && !isTold && !document.querySelector('dlq-lab[addressed]');
-}
+const needsLab = (): boolean => location.hash.includes('.lifecycle.') && !document.querySelector('dlq-lab[addressed]');
 
-if (article && needsWholeLab()) {
+if (article && needsLab()) {
   const lab = document.createElement('dlq-lab');
   for (const [name, value] of Object.entries({ lab: 'lifecycle', addressed: '', bare: '', compact: '' })) lab.setAttribute(name, value);
   article.prepend(lab);
 }
+
+// A page makes no request once it is ready, so the lab needs a new page load.
+addEventListener('hashchange', () => {
+  if (!article || !needsLab()) return;
+  scrollTo(0, 0);
+  location.reload();
+});
