@@ -226,7 +226,7 @@ impl FlowLab {
         let gauge =
             compared.iter().find(|(place, _)| *place == world).map_or(Gauge::Waiting, |(_, gauge)| *gauge);
         let worlds = self.session.worlds();
-        FlowTrack::of(worlds.get(world as usize).ok_or_else(no_world)?, gauge, [from, until])
+        FlowTrack::of(worlds.get(world as usize).ok_or_else(no_world)?, &worlds[0], gauge, [from, until])
     }
 
     /// Where everything was in a world at a time, in milliseconds of its time.

@@ -154,6 +154,7 @@ fn flow(to: &mut Declarations) {
     to.add::<flow::FiguresView>();
     to.add::<flow::PictureView>();
     to.add::<flow::TrackView>();
+    to.add::<flow::MechanismView>();
     to.add::<flow::SettingFaultView>();
     to.add::<flow::Refusal>();
     to.add::<flow::Alarms>();

@@ -40,7 +40,7 @@ pub(crate) struct DeadLetters {
     letters: VecDeque<Letter>,
     /// When those died that nobody has looked at.
     unseen: VecDeque<u64>,
-    is_look_planned: bool,
+    pub(crate) is_look_planned: bool,
     pub(crate) is_money_approved: bool,
     redrive: Option<Redrive>,
     began: Option<u64>,
@@ -60,6 +60,11 @@ impl DeadLetters {
 
     pub(crate) fn unseen(&self) -> u64 {
         self.unseen.len() as u64
+    }
+
+    /// When the oldest unreviewed message reached the DLQ.
+    pub(crate) fn oldest_unseen(&self) -> Option<u64> {
+        self.unseen.front().copied()
     }
 
     /// The gates that held letters, each with how many.
@@ -108,6 +113,11 @@ impl DeadLetters {
 }
 
 impl Simulation {
+    /// How many messages in the DLQ are not poison, so that another attempt could have succeeded.
+    pub fn healthy_dead_letters(&self) -> usize {
+        self.dead.newest().filter(|it| !self.messages[it.slot].is_poison).count()
+    }
+
     /// The letters that are there at the start.
     pub(crate) fn fill_dead_letters(&mut self) {
         for _ in 0..self.world.letters {

@@ -56,9 +56,7 @@ impl Simulation {
     /// The group reads again what came since a time.
     fn replay(&mut self, since: u64) {
         for partition in &mut self.log.partitions {
-            let messages = &self.messages;
-            let older = partition.entries.partition_point(|slot| messages[*slot].entered < since) as u64;
-            partition.position = partition.position.min(partition.base + older);
+            partition.position = partition.position.min(partition.offset_at(since, &self.messages));
             partition.committed = partition.position;
         }
         self.call_all();

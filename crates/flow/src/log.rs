@@ -1,6 +1,6 @@
 //! A log: partitions that keep handled messages, the offsets of their readers, and who reads which partition.
 
-use crate::message::Slot;
+use crate::message::{Messages, Slot};
 use std::collections::VecDeque;
 
 /// A partition.
@@ -38,6 +38,11 @@ impl Partition {
     pub(crate) fn at(&self, offset: u64) -> Option<Slot> {
         let place = usize::try_from(offset.checked_sub(self.base)?).ok()?;
         self.entries.get(place).copied()
+    }
+
+    /// The offset of the first message that was appended at or after a time.
+    pub(crate) fn offset_at(&self, time: u64, messages: &Messages) -> u64 {
+        self.base + self.entries.partition_point(|slot| messages[*slot].entered < time) as u64
     }
 
     /// Messages that the group has not read.

@@ -2,8 +2,10 @@
 
 use crate::comparison::Gauge;
 use crate::figures::bounded;
+use crate::mechanism::{MechanismView, Recorder};
 use crate::message::Slot;
 use crate::retry::Place;
+use crate::scenario::World;
 use crate::simulation::Simulation;
 use crate::workers::{Activity, Worker};
 use crate::world::{Broker, SECOND};
@@ -113,6 +115,7 @@ pub struct Track {
     tries: Vec<u64>,
     /// Up to where each lane was searched for messages that always fail.
     searched: Vec<u64>,
+    recorder: Option<Recorder>,
 }
 
 struct Lane {
@@ -142,7 +145,18 @@ impl Track {
             broken: Changes(Vec::new()),
         };
         let columns = vec![Vec::new(); OF_WORLD];
-        Track { run, last: frames, view, columns, tries: Vec::new(), searched: Vec::new() }
+        Track { run, last: frames, view, columns, tries: Vec::new(), searched: Vec::new(), recorder: None }
+    }
+
+    /// Also records the mechanism of the scenario whose first world is `baseline`. Call it before [`Track::go_on`].
+    #[must_use]
+    pub fn with_mechanism(self, baseline: &World) -> Self {
+        Track { recorder: Recorder::new(baseline), ..self }
+    }
+
+    /// The recorded mechanism. None if the scenario has none, or its settings or actions were changed.
+    pub fn mechanism(&self) -> Option<&MechanismView> {
+        self.recorder.as_ref().map(|recorder| &recorder.view)
     }
 
     /// Lets up to so many events happen; whether the last frame is kept.
@@ -151,7 +165,11 @@ impl Track {
         while self.view.frames <= self.last {
             let time = self.view.from + u64::from(self.view.frames) * self.view.step;
             let left = until.saturating_sub(self.run.events());
-            if !self.run.go_towards(time, left) {
+            let has_arrived = match &mut self.recorder {
+                Some(recorder) => recorder.advance(&mut self.run, time, left),
+                None => self.run.go_towards(time, left),
+            };
+            if !has_arrived {
                 return false;
             }
             self.keep();

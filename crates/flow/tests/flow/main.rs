@@ -5,3 +5,4 @@ mod flow;
 mod flow_claims;
 mod flow_theory;
 mod flow_tracks;
+mod mechanisms;

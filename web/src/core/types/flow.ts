@@ -15,6 +15,16 @@ export type Alarms = {
   missed: number;
 };
 
+/** The DLQ's alert and its owner's response. */
+export type AlertFrame = {
+  /** How long the oldest unreviewed dead letter has been in the DLQ, in milliseconds. */
+  oldest: number;
+  /** The alert has fired, and the owner has not responded yet. */
+  is_firing: boolean;
+  /** Dead letters reviewed so far. */
+  reviewed: number;
+};
+
 /** What there is: the names of all scenes, all settings, and all series in their order. */
 export type Catalogue = [Array<Scene>, Array<ParameterView>, Array<Series>];
 
@@ -166,6 +176,28 @@ export type InterventionView = {
   numbers: Array<number>;
 };
 
+/** The followed key at one time. Its messages are numbered from 1, in the order in which they were produced. */
+export type KeyFrame = {
+  /** The original partitions, and the added one that the key maps to. */
+  partitions: Array<KeyPartition>;
+  /** The latest processed messages, in processing order, and whether each overtook an earlier one. */
+  processed: Array<[number, boolean]>;
+  /** The latest message that overtook, and the oldest one that it passed. */
+  overtaking: [number, number] | null;
+};
+
+/** One partition, with the followed key's messages in it. */
+export type KeyPartition = {
+  /** The partition's number. */
+  number: number;
+  /** It was added during the run. */
+  is_new: boolean;
+  /** Its consumer has nothing to process. */
+  is_idle: boolean;
+  /** The key's oldest unprocessed messages: the sequence number, and how many messages of any key are ahead. */
+  pending: Array<[number, number]>;
+};
+
 /** A dead letter with what was written down about it. */
 export type LetterView = {
   /** The message's number; of one that was dead at the start, its number among those. */
@@ -178,6 +210,34 @@ export type LetterView = {
   place: [number, number] | null;
   /** When it died, in microseconds from the start. */
   died: number;
+};
+
+/** A scenario's mechanism. One of the lists has an entry for each frame of the track; the others are empty. */
+export type MechanismView = {
+  /** For queue vs. log, and replay. */
+  offsets: Array<OffsetFrame>;
+  /** For the hot key, and repartitioning. */
+  keys: Array<KeyFrame>;
+  /** For DLQ monitoring. */
+  alerts: Array<AlertFrame>;
+  /** When the failure is best seen, in milliseconds, if that is before its count peaks. */
+  failure_at: number | null;
+};
+
+/** What the broker retains and where its consumers are. A log's offsets are summed over its partitions. */
+export type OffsetFrame = {
+  /** Messages that the broker has deleted. */
+  deleted: number;
+  /** Messages produced so far. */
+  end: number;
+  /** The first consumer group's position. */
+  offset: number;
+  /** Once a second service has joined: how many messages preceded it, and its position. */
+  joined: [number, number] | null;
+  /** The offset that a replay went back to. */
+  rewound: number | null;
+  /** Redeliveries that an idempotent consumer skipped. */
+  skipped: number;
 };
 
 export type Parameter =

@@ -1,0 +1,126 @@
+//! Follows one partition key's messages through a log: where each waits, and the order in which they are processed.
+
+use crate::keys::partition;
+use crate::message::{Message, Slot, State};
+use crate::simulation::Simulation;
+use serde::Serialize;
+
+/// Messages that a frame lists per partition, and as processed.
+const MAX_LISTED: usize = 6;
+
+/// Messages of a moved key that are followed on each side of the move.
+const AROUND_MOVE: u32 = 3;
+
+/// One partition, with the followed key's messages in it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct KeyPartition {
+    /// The partition's number.
+    pub number: u32,
+    /// It was added during the run.
+    pub is_new: bool,
+    /// Its consumer has nothing to process.
+    pub is_idle: bool,
+    /// The key's oldest unprocessed messages: the sequence number, and how many messages of any key are ahead.
+    pub pending: Vec<(u32, u32)>,
+}
+
+/// The followed key at one time. Its messages are numbered from 1, in the order in which they were produced.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct KeyFrame {
+    /// The original partitions, and the added one that the key maps to.
+    pub partitions: Vec<KeyPartition>,
+    /// The latest processed messages, in processing order, and whether each overtook an earlier one.
+    pub processed: Vec<(u32, bool)>,
+    /// The latest message that overtook, and the oldest one that it passed.
+    pub overtaking: Option<(u32, u32)>,
+}
+
+/// Assumes a run without failures, in which each partition is processed in offset order.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KeyTrace {
+    key: u32,
+    /// By message number, which all variants of a scenario share: the sequence number of a followed message.
+    sequence: Vec<Option<u32>>,
+    /// Unprocessed sequence numbers, descending.
+    remaining: Vec<u32>,
+    /// By partition, the offset up to which processing has been recorded.
+    recorded: Vec<u64>,
+    processed: Vec<(u32, bool)>,
+    overtaking: Option<(u32, u32)>,
+}
+
+fn retained(run: &Simulation) -> impl Iterator<Item = &Message> {
+    run.log.partitions.iter().flat_map(|it| &it.entries).map(|slot| &run.messages[*slot])
+}
+
+impl KeyTrace {
+    /// Follows the messages that `key` has in `run` so far, except its first `skipped`, up to `limit` of them.
+    pub(crate) fn new(run: &Simulation, key: u32, skipped: u32, limit: u32) -> Self {
+        let mut sequence = vec![None; run.arrived as usize];
+        for message in retained(run).filter(|it| it.key == key) {
+            let index = message.place_in_key.checked_sub(skipped).filter(|index| *index < limit);
+            sequence[message.number as usize] = index.map(|index| index + 1);
+        }
+        let remaining = sequence.iter().rev().flatten().copied().collect();
+        KeyTrace { key, sequence, remaining, ..KeyTrace::default() }
+    }
+
+    /// Follows the key that best shows the move at `moved_at`: older messages still wait while newer ones are done.
+    pub(crate) fn of_moved_key(run: &Simulation, moved_at: u64) -> Option<Self> {
+        let mut counts = vec![(0_u32, 0_u32, 0_u32); run.world.keys as usize];
+        for message in retained(run) {
+            let (older, waiting, overtaking) = &mut counts[message.key as usize];
+            let (is_older, is_done) = (message.born < moved_at, message.state == State::Done);
+            *older += u32::from(is_older);
+            *waiting += u32::from(is_older && !is_done);
+            *overtaking += u32::from(!is_older && is_done);
+        }
+        let (key, (older, ..)) = (0..)
+            .zip(counts)
+            .max_by_key(|&(_, (_, waiting, overtaking))| waiting.min(AROUND_MOVE) * overtaking.min(2))?;
+        Some(KeyTrace::new(run, key, older.saturating_sub(AROUND_MOVE), 2 * AROUND_MOVE))
+    }
+
+    fn sequence_of(&self, run: &Simulation, slot: Option<Slot>) -> Option<u32> {
+        *self.sequence.get(run.messages[slot?].number as usize)?
+    }
+
+    /// Records what the last event finished.
+    pub(crate) fn observe(&mut self, run: &Simulation) {
+        self.recorded.resize(run.log.partitions.len(), 0);
+        for (index, partition) in run.log.partitions.iter().enumerate() {
+            for offset in std::mem::replace(&mut self.recorded[index], partition.done)..partition.done {
+                let Some(number) = self.sequence_of(run, partition.at(offset)) else { continue };
+                if let Some(position) = self.remaining.iter().rposition(|it| *it == number) {
+                    self.remaining.remove(position);
+                }
+                let passed = self.remaining.last().filter(|oldest| **oldest < number);
+                self.overtaking = passed.map(|oldest| (number, *oldest)).or(self.overtaking);
+                self.processed.push((number, passed.is_some()));
+            }
+        }
+    }
+
+    pub(crate) fn frame(&self, run: &Simulation) -> KeyFrame {
+        let current = partition(self.key, crate::figures::bounded(run.log.partitions.len() as u64));
+        let partitions = (0..).zip(&run.log.partitions).map(|(number, partition)| KeyPartition {
+            number,
+            is_new: number >= run.world.partitions,
+            is_idle: partition.done == partition.end(),
+            pending: (partition.done..partition.end())
+                .zip(0..)
+                .filter_map(|(offset, ahead)| Some((self.sequence_of(run, partition.at(offset))?, ahead)))
+                .take(MAX_LISTED)
+                .collect(),
+        });
+        KeyFrame {
+            partitions: partitions.filter(|it| !it.is_new || it.number == current).collect(),
+            processed: self.processed[self.processed.len().saturating_sub(MAX_LISTED)..].to_vec(),
+            overtaking: self.overtaking,
+        }
+    }
+}
