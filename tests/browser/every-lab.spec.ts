@@ -83,7 +83,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
     {
       reach: async (page) => {
         await page.getByText(flowTexts.en.more, { exact: true }).click();
-        await choose(page, flowTexts.en.scene, 'redrive');
+        await choose(page, texts.en.picker.kinds.scenario, 'redrive');
         await whole(page);
         const { settings, asTable, scenario } = flowTexts.en;
         for (const folded of [settings, asTable, scenario]) await page.locator('summary').filter({ hasText: folded }).click();
@@ -93,6 +93,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
         await expect(page.getByRole('alert')).toBeVisible();
       },
     },
+    { at: '1.flow....hot-key/v1~rerun' },
   ],
   'flow-levels': ['two-questions', 'drain-in-an-hour'].map((at) => ({ at })),
   crontab: [
