@@ -1,4 +1,4 @@
-// The clocks: a hand is turned until the newer write is lost, the same writes under other policies, and the matrix plays what it says.
+// The clocks: a clock is skewed until the newer write is lost, the same writes under other policies, and the matrix plays what it says.
 import type { Page } from '@playwright/test';
 import { en } from '../../web/src/ui/text/en.ts';
 import { expect, moving, testOf, turnTo } from './lab.ts';
@@ -26,48 +26,53 @@ const beside = (page: Page, policy: keyof typeof words.policy) => page.getByRole
 const under = (page: Page, policy: keyof typeof words.policy, { policies, policy: names } = words) =>
   page.getByRole('region', { name: policies }).getByRole('listitem').filter({ has: page.getByRole('button', { name: names[policy], exact: true }) });
 
-test('a hand is turned until the newer write is lost: question, clocks, answer and policies in one view', async ({ page, opened }) => {
-  await opened();
-  const hand = page.getByRole('slider', { name: words.dial('B') });
+const forward = (page: Page) => page.locator('[data-forward]');
+
+test('the rulers show the skew, and the lost update stays beside its fix, all in one view', async ({ page, opened }) => {
+  await opened('skew');
+  const slider = page.getByRole('slider', { name: words.slider });
   const scene = page.getByRole('region', { name: words.scene });
+  const rows = scene.locator('.stored');
   for (const [width, height] of [[1280, 800], [390, 844]] as const) {
     await page.setViewportSize({ width, height });
-    for (const part of [page.getByRole('heading', { name: words.title }), scene, told(page), beside(page, 'vector-clock'), page.getByRole('button', { name: words.skew('B', '1 s behind') })]) {
+    for (const part of [page.getByRole('heading', { name: words.title }), scene, told(page), beside(page, 'vector-clock'), forward(page)]) {
       await expect(part).toBeInViewport({ ratio: 1 });
     }
   }
-  const arrow = (says: string) => scene.getByRole('img', { name: says });
-  await expect(arrow(words.would.stay('฿20'))).toBeVisible();
-  await hand.press('ArrowLeft');
+  await slider.press('ArrowRight');
   // An equal timestamp still wins.
-  await expect(arrow(words.would.stay('฿20'))).toBeVisible();
-  await hand.press('ArrowLeft');
-  await expect(arrow(words.would.go('฿20'))).toBeVisible();
+  await expect(told(page)).toHaveText(words.would.stay('฿20'));
+  await slider.press('ArrowRight');
+  await expect(told(page)).toHaveText(words.would.go('฿20'));
   await expect(beside(page, 'newest-timestamp-wins')).not.toContainText(words.fates.newest_lost);
   await expect(beside(page, 'version-compare-and-set')).not.toContainText(words.fates.current);
-  // Dragged around the face to 4 o'clock it is ahead, and the write stays.
-  const { x, y, width: size } = (await hand.boundingBox()) as { x: number; y: number; width: number };
-  const at = (hour: number) => [x + size / 2 + Math.sin((hour * Math.PI) / 6) * size * 0.3, y + size / 2 - Math.cos((hour * Math.PI) / 6) * size * 0.3] as const;
-  await page.mouse.move(...at(1));
-  await page.mouse.down();
-  for (const hour of [2, 3, 4]) await page.mouse.move(...at(hour));
-  await expect(hand).toHaveAttribute('aria-valuenow', '1');
-  await expect(arrow(words.would.stay('฿20'))).toBeVisible();
-  for (const hour of [3, 2, 1, 0]) await page.mouse.move(...at(hour));
-  await expect(arrow(words.would.go('฿20'))).toBeVisible();
-  await page.mouse.up();
-  await expect(hand).toHaveAttribute('aria-valuenow', '-3');
   await press(page, words.send('B', '฿20'));
   await expect(told(page)).toContainText(words.lost('฿20', false));
-  await expect(page).toHaveURL(/#2\.clocks\..*o1-3~w1~a1$/);
+  await expect(page).toHaveURL(/#2\.clocks\..*o1-2~w1~a1$/);
+  await expect(scene).toContainText('B’s clock is 1 s behind');
+  await expect(scene.getByRole('img')).toHaveAccessibleName(/^First, A writes ฿10.*11\.0, Then B writes ฿20.*10\.5$/);
+  await test.step('each write is at the same place on both rulers, where they read differently', async () => {
+    const marks = scene.locator('.stamp, .crossed');
+    await expect(marks).toHaveText(['11.0', '11.5', '10.0', '10.5']);
+    const centers = await marks.evaluateAll((all) => all.map((mark) => mark.getBoundingClientRect()).map(({ x, width }) => x + width / 2));
+    expect(centers.slice(2)).toEqual(centers.slice(0, 2).map((center) => expect.closeTo(center, 0)));
+  });
   await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
   await expect(beside(page, 'version-compare-and-set')).toContainText(words.fates.current);
   await press(page, words.fix);
   await expect(page.getByText(words.tradeOff['version-compare-and-set'], { exact: true })).toBeVisible();
-  await expect(arrow(words.fates.current)).toHaveAccessibleName(/^฿20.*12:00:11\.5/);
+  await expect(rows).toHaveText([/฿10 timestamp 12:00:11\.0/, /฿20 version 2/]);
   await expect(told(page)).toContainText(words.fixed('฿20'));
-  await press(page, words.race);
+  await slider.press('Home');
+  await expect(rows).toHaveText([/฿20 timestamp 12:00:13\.5/, /฿20 version 2/]);
+  await forward(page).click();
+  await press(page, words.deliver('฿20'));
+  await press(page, words.fix);
+  await page.reload();
+  await expect(page.locator('select.picker')).toHaveValue('concurrent');
   await expect(told(page)).toContainText(words.told.stale('Server B', '฿20'));
+  await expect(scene).toContainText(words.row.versions('B', 0, 1));
+  await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
   await beside(page, 'database-sequence').click();
   await expect(told(page)).toContainText(words.lost('฿10', false));
   await expect(beside(page, 'database-sequence')).toContainText(words.fates.concurrent_lost);
@@ -84,7 +89,7 @@ test.describe('with motion', () => {
     await expect(told(page)).toContainText(words.why.newest_lost);
     await expect(told(page)).toContainText(words.lost('฿20', false));
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.getByRole('radio', { name: words.lead }).check();
+    await turnTo(page, '2.clocks.t2~w0~a0~r1~t~o1-2~w1~a1/v1~steps');
     await unfold(page, words.toClock);
     await expect(page.getByRole('region', { name: words.picture })).toContainText(words.gone);
     await unfold(page, words.whatItRuns);

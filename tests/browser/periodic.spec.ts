@@ -23,7 +23,7 @@ const unfoldDay = (page: Page) => page.getByText(words.rest, { exact: true }).cl
 /** The pictures of the whole day's worlds. */
 const pictures = (page: Page) => page.getByRole('region', { name: words.day, exact: true }).getByRole('img');
 
-const choose = (page: Page, scene: Scene) => page.getByRole('combobox', { name: words.scene, exact: true }).selectOption(scene);
+const choose = (page: Page, scene: Scene) => page.getByRole('combobox', { name: en.picker.kinds.scenario, exact: true }).selectOption(scene);
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
@@ -41,13 +41,13 @@ async function enter(field: Locator, value: string): Promise<void> {
 
 const screens = { phone: { width: 390, height: 844 }, desk: { width: 1280, height: 800 } };
 
-test('the primary action shows six failures and their fixes, with the picture and the result in view', async ({ page, opened }) => {
+test('the forward button shows six failures and their fixes, with the picture and the result in view', async ({ page, opened }) => {
   const picture = page.getByRole('region', { name: words.stage, exact: true });
   const rows = picture.getByRole('img');
-  const next = page.locator('[data-action=next]');
+  const next = page.locator('[data-forward]');
   const said = (text: string) => expect(came(page)).toContainText(text);
-  const inView = async () => {
-    for (const part of [page.getByRole('heading', { name: words.title }), rows, came(page), page.getByRole('group', { name: en.actions.title })]) await expect(part).toBeInViewport({ ratio: 1 });
+  const inView = async (shown = rows) => {
+    for (const part of [page.locator('.lab-heading h2'), shown, came(page), page.getByRole('group', { name: en.actions.title })]) await expect(part).toBeInViewport({ ratio: 1 });
   };
   await page.setViewportSize(screens.desk);
   await opened();
@@ -77,15 +77,36 @@ test('the primary action shows six failures and their fixes, with the picture an
     await said('576');
   });
   await page.setViewportSize(screens.phone);
-  for (const result of ['leader election', 'lease expired', 'honors the key', 'Split brain', 'are rejected', 'steps down', 'never recorded', 'skips the retry', '144', 'Queue', 'Overlap', 'all 10 jobs', '6 concurrent']) {
-    await next.click();
-    await said(result);
-    if (result === 'are rejected') await expect(picture.locator('.totals b').first()).toHaveText('0');
-    await inView();
+  const load = page.getByRole('region', { name: words.load.title });
+  const results: Record<Scene, string[]> = {
+    'every-replica': ['576', 'leader election'],
+    'lead-lost': ['lease expired', 'honors the key'],
+    'cut-off': ['Split brain', 'are rejected', 'steps down'],
+    retried: ['never recorded', 'skips the retry'],
+    overrun: ['144', 'Queue', 'Overlap'],
+    'on-the-hour': ['all 10 jobs', '6 concurrent'],
+  };
+  for (const scene of scenes) {
+    await turnTo(page, scene);
+    for (const [step, result] of results[scene].entries()) {
+      if (step > 0) await next.click();
+      await said(result);
+      if (result === 'are rejected') await expect(picture.locator('.totals b').first()).toHaveText('0');
+      await inView(scene === 'on-the-hour' ? load : rows);
+    }
+    await expect(next).toHaveAttribute('data-action', /^next-/);
   }
+  await test.step('the load before and after jitter is drawn on one scale', async () => {
+    const [before = 0, after = 0] = await load
+      .locator('.concurrency')
+      .evaluateAll((charts) => charts.map((chart) => Math.max(...[...chart.querySelectorAll('rect')].map((column) => column.getBBox().height))));
+    expect(after / before).toBeCloseTo(6 / 10);
+  });
   // The paused-leader scenario without its pause has no duplicate to explain.
   await turnTo(page, '1.periodic....lead-lost~1~d60');
   await said(words.quiet);
+  await next.click();
+  await said('lease expired');
 });
 
 test('every scene has its days, each with its picture; by keyboard alone one comes to two leaders, and gives the job idempotence', async ({ page, opened }) => {
@@ -115,7 +136,7 @@ test('every scene has its days, each with its picture; by keyboard alone one com
     }
   });
   await test.step('two leaders are told moment by moment, and a link leads back to each', async () => {
-    await page.getByRole('combobox', { name: words.scene, exact: true }).press('ArrowDown');
+    await page.getByRole('combobox', { name: en.picker.kinds.scenario, exact: true }).press('ArrowDown');
     await expect(happened(page)).toContainText(words.turn.pause(1, '2 min'));
     const later = page.getByRole('button', { name: words.later, exact: true });
     await later.press('Enter');

@@ -21,7 +21,7 @@ const choose = (page: Page, variant: VariantName) => page.getByRole('combobox', 
 const unfold = (page: Page, region: string) => page.getByRole('region', { name: region }).locator('summary').first().click();
 
 /** Opens the moves of both workers. */
-const lead = (page: Page) => press(page, words.manual);
+const lead = (page: Page) => page.locator('select.picker').selectOption('manual');
 
 /** The figure of the dashboard. */
 const figure = (page: Page) => page.locator('.figure strong');
@@ -29,7 +29,7 @@ const figure = (page: Page) => page.locator('.figure strong');
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('the primary button shows each failure and its fix in one view', async ({ page, opened }) => {
+  test('the forward button shows each failure and its fix in one view', async ({ page, opened }) => {
     const picture = page.getByRole('region', { name: words.picture, exact: true });
     const shows = async (stage: keyof typeof words.stages, verdict: keyof typeof words.short, event: string) => {
       await expect(told(page)).toHaveText(words.stages[stage].result);
@@ -49,7 +49,7 @@ test.describe('with motion', () => {
       await turnTo(page, '1.timers.t~p0~s0~s0~s0...lease');
       await press(page, actions.play);
       await expect(told(page)).toContainText(words.verdict.once);
-      await press(page, words.walkthrough);
+      await turnTo(page, 'lease');
     });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await press(page, actions.crash);
@@ -60,6 +60,7 @@ test.describe('with motion', () => {
     await shows('duplicated', 'doubled', `12:06 ${words.legend.again}`);
     await press(page, words.advance.idempotent);
     await shows('idempotent', 'absorbed', `12:06 ${words.legend.absorbed}`);
+    await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', /^next-/);
     await test.step('Undo goes back one stage, and each stage has the link that reopens it', async () => {
       for (const { name, link } of [...stages].reverse()) {
         await expect(told(page)).toHaveText(words.stages[name].result);
@@ -115,9 +116,9 @@ test('by keyboard: the chapter’s query leaves a timer silent when its worker d
   await expect(figure(page)).toHaveText('1');
   await enter(words.by(words.worker(2), words.move.poll()));
   await expect(told(page)).toContainText(words.refused.nothing_due);
-  await enter(words.applyFix);
+  await enter(words.tryFix);
   await claimAndDie();
-  await enter(actions.play);
+  await enter(words.skip);
   await expect(told(page)).toContainText(words.verdict.once);
   await expect(figure(page)).toHaveText('0');
   await test.step('a cell of the matrix plays the shortest run to what it says', async () => {

@@ -22,6 +22,8 @@ const choose = (page: Page, variant: VariantName) => page.getByRole('combobox', 
 /** Opens what lies behind a sentence. */
 const unfold = (page: Page, sentence: string) => page.locator('summary').filter({ hasText: sentence }).click();
 
+const forward = (page: Page) => page.locator('[data-forward]');
+
 const coins = (page: Page) => page.getByRole('table').locator('.coin');
 
 test('one press pays twice, and what helps is the next press, all of it in one view; by keyboard alone one comes there too', async ({ page, opened }) => {
@@ -54,26 +56,30 @@ test('one press pays twice, and what helps is the next press, all of it in one v
     const picture = page.getByRole('region', { name: timeout.picture });
     const expectResult = async (result: keyof typeof timeout.results, recorded: keyof typeof timeout.recorded, payouts: number) => {
       await expect(verdict).toHaveText(timeout.results[result]);
-      await expect(picture.locator('.records p')).toHaveText([timeout.recorded[recorded], timeout.payouts[payouts] ?? '']);
+      await expect(picture.locator('.records span')).toHaveText([timeout.recorded[recorded], timeout.payouts[payouts] ?? '']);
       for (const part of [page.getByRole('heading', { name: timeout.title }), picture, verdict]) await expect(part).toBeInViewport({ ratio: 1 });
     };
-    await press(page, timeout.next);
+    await forward(page).click();
     await expectResult('unknown', 'unknown', 1);
-    await press(page, timeout.recoveries.compensate);
+    await press(page, timeout.forward.compensate);
     await expectResult('wronglyCanceled', 'undone', 1);
     await expect(page).toHaveURL(/#2\.workflow\.o~c\.\.\.durable-workflow-without-keys$/);
-    await press(page, timeout.recoveries.retry);
+    await expect(page.locator('.dock')).not.toContainText(/retry/i);
+    await press(page, timeout.forward.reconcile);
+    await expectResult('foundPaid', 'done', 1);
+    await page.getByRole('radio', { name: timeout.unsafeRetry }).check();
     await expectResult('paidTwice', 'done', 2);
-    await press(page, timeout.addKey);
+    await press(page, timeout.forward.retry);
     await expectResult('deduplicated', 'done', 1);
-    await press(page, timeout.recoveries.reconcile);
+    await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
+    await page.getByRole('radio', { name: timeout.recoveries.reconcile }).check();
     await expectResult('foundPaid', 'done', 1);
     await page.getByRole('radio', { name: timeout.faults.request_lost }).check();
     await expectResult('foundUnpaid', 'undone', 0);
     await turnTo(page, '2.workflow.f');
     await expectResult('rejected', 'undone', 0);
     await page.setViewportSize({ width: 1280, height: 800 });
-    await page.getByRole('radio', { name: words.scenarios.crash }).check();
+    await page.locator('select.picker').selectOption('crash');
   });
   await test.step('by keyboard from the start to a loan that is paid twice', async () => {
     await unfold(page, words.whereElse);

@@ -87,6 +87,8 @@ export abstract class SteppedElement<Engine extends SteppedEngine<Screen>, Scree
   #openStart(): void {
     const { screen, start } = this;
     if (!screen || !start.link) return;
+    const menu = this.menu();
+    if (menu?.entries.some(({ id }) => id === start.link)) return menu.open(start.link);
     const read = readView(start.link, this.viewFields);
     if (isRefused(read)) return this.rejectLink(start.link, read);
     this.open(read.link);

@@ -1,15 +1,21 @@
 // The page's client of the clocks lab: a session and the matrix.
 import source from 'core:clocks';
 import initClocks, { ClocksLab } from 'bindings/clocks.js';
-import type { Duration, Row, ScreenView } from '../../core/types/clocks.ts';
+import type { Duration, Policy, Row, ScreenView } from '../../core/types/clocks.ts';
 import { compile } from '../../core/core.ts';
 import { SteppedEngine } from '../../core/stepped.ts';
+
+export const LAST_WRITE_WINS: Policy = 'newest-timestamp-wins';
 
 /** Writer B has read what A wrote, and is about to write. */
 export const beforeAccident = '2.clocks.t2~w0~a0~r1~t';
 
-/** Both servers write before either has read the other's price. */
-export const concurrentWrites = (rules: string): string => `2.clocks.w0~w1~a0~a1...${rules}`;
+/** That run with B's clock off by `offset` ticks, before or after B's write. */
+export const skewed = (offset: number, hasWritten: boolean, policy: Policy): string =>
+  `${beforeAccident}${offset === 0 ? '' : `~o1${offset}`}${hasWritten ? '~w1~a1' : ''}...${policy}`;
+
+/** Both servers have written before either has read the other's price. B's write is still in flight. */
+export const concurrentWrites = '2.clocks.w0~w1~a0';
 
 /** A link to rules, as a link writes them, before anything was done. */
 export const fresh = (rules: string): string => `2.clocks....${rules}`;

@@ -1,36 +1,35 @@
-// The lab of clocks: two writers share one record, a clock's hand is turned, and the newest timestamp loses what is newer.
+// The clocks lab: two servers write one row, and last write wins loses an update to clock skew or to a concurrent write.
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { Playback } from '../../ui/playback.ts';
-import { beforeAccident, ClocksEngine, concurrentWrites, fresh } from './clocks-client.ts';
-import type { Refused } from '../../core/refused.ts';
-import type { Answer, ClocksView, Duration, Fate, PathStepView, Policy, Row, ScreenView } from '../../core/types/clocks.ts';
+import { live } from 'lit/directives/live.js';
+import { beforeAccident, ClocksEngine, concurrentWrites, fresh, LAST_WRITE_WINS, skewed } from './clocks-client.ts';
+import type { Answer, ClocksView, Duration, Fate, Policy, Row, ScreenView, TrialView } from '../../core/types/clocks.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { checkbox } from '../../ui/controls.ts';
 import { fold } from '../../ui/fold.ts';
-import { segments } from '../../ui/segments.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
 import type { View } from '../../ui/link-view.ts';
+import type { Menu } from '../../ui/picker.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
 import { type ClocksText, clocksTexts } from './words.en.ts';
 import { besidePanel } from './beside-panel.ts';
-import type { Turning } from './dial.ts';
 import { durationsPanel } from './durations-panel.ts';
 import { matrixPanel } from './matrix-panel.ts';
 import { movesPanel } from './moves-panel.ts';
 import { picturePanel } from './picture-panel.ts';
 import { policiesPanel } from './policies-panel.ts';
 import { queuesPanel } from './queues-panel.ts';
-import { scenePanel, trialOf } from './scene-panel.ts';
+import { rulers } from './rulers.ts';
+import { storedRows } from './stored-rows.ts';
 import { sources } from './sources.ts';
 import { styles } from './styles.ts';
-import { actionWords, isLost, letterOf, lostWords, priceOf, pricesOf, skewWords, stepWords, toldOf, wouldWords } from './wording.ts';
+import { actionWords, isLost, letterOf, lostWords, priceOf, pricesOf, skewWords, toldOf, wouldWords } from './wording.ts';
 
-/** How long a moment stands while writes are played, in milliseconds, by its action's letter. */
-const pauses: Record<string, number> = { o: 900, w: 900, a: 900, r: 500 };
-const STEP = 450;
+const scenarios = { skew: beforeAccident, concurrent: concurrentWrites, manual: fresh(LAST_WRITE_WINS) };
+
+type Scenario = keyof typeof scenarios;
 
 const FIX: Policy = 'version-compare-and-set';
 
@@ -45,12 +44,8 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   @state() private durations: Duration[] = [];
   /** The writer whose clock was turned last: its next write is shown before it is made. */
   @state() private turned = 1;
-  /** What a finger on that clock shows. */
-  @state() private held: number | undefined;
   /** Led step by step, as a link shows it. */
   @state() private isLed = false;
-
-  readonly #film = new Playback<{ at: number; pause: number }>(this);
 
   get #words(): ClocksText {
     return clocksTexts[this.language];
@@ -68,12 +63,6 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
       this.rows = engine.matrix();
       this.durations = engine.durations();
     });
-  }
-
-  protected override show(by: (engine: ClocksEngine) => ScreenView | null): Refused | undefined {
-    this.#film.skip();
-    this.held = undefined;
-    return super.show(by);
   }
 
   protected override open(link: string): void {
@@ -95,52 +84,26 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     this.turned = typeof server === 'number' && this.screen?.view.writers[server] ? server : 1;
   }
 
-  /** Plays the steps from one on, up to the present moment. */
-  #play(from: number): void {
-    if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;
-    const path = this.screen?.path ?? [];
-    const film = path.slice(from, -1).map(({ action }, after) => ({ at: from + after, pause: pauses[action.charAt(0)] ?? STEP }));
-    this.#film.play(film);
+  get #scenario(): Scenario {
+    if (this.#isStepwise) return 'manual';
+    return this.screen?.link?.startsWith(concurrentWrites) ? 'concurrent' : 'skew';
   }
 
-  /** Lets a writer write with its clock set so; the write arrives at once. */
-  #send(offset: number): void {
-    const from = this.screen?.path.length ?? 0;
-    this.show((engine) => engine.send(`o${this.turned}${offset}`));
-    this.#play(from);
+  #openScenario(scenario: Scenario): void {
+    this.turned = 1;
+    this.isLed = scenario === 'manual';
+    super.open(scenarios[scenario]);
   }
 
-  /** The step that is shown. */
-  get #shown(): PathStepView | undefined {
-    const { path = [] } = this.screen ?? {};
-    return path[this.#film.scene?.at ?? path.length - 1];
+  protected override menu(): Menu {
+    const entries = Object.entries(this.#words.scenarios).map(([id, title]) => ({ id, title }));
+    return { kind: 'scenario', entries, current: this.#scenario, open: (id) => this.#openScenario(id as Scenario) };
   }
 
-  /** The writer whose next write is shown; none while its last one has just arrived, or is on its way. */
-  get #coming(): number | undefined {
-    if (this.#film.isPlaying) return undefined;
-    const hasArrived = this.#shown?.action === `a${this.turned}` && this.held === undefined;
-    return hasArrived || !this.screen?.trials[this.turned]?.length ? undefined : this.turned;
-  }
-
-  #turnings({ writers }: ClocksView): Turning[] {
-    return writers.map(({ offset }, writer) => {
-      const isHeld = this.held !== undefined && writer === this.turned;
-      return {
-        trials: this.#film.isPlaying ? [] : (this.screen?.trials[writer] ?? []),
-        offset: isHeld ? (this.held as number) : offset,
-        isHeld,
-        hold: (to) => {
-          this.turned = writer;
-          this.held = to;
-        },
-        set: (to) => {
-          this.turned = writer;
-          this.held = undefined;
-          if (to !== offset) this.act(`o${writer}${to}`);
-        },
-      };
-    });
+  /** The write that the skew scenario shows before it is made; none while one is in flight or has just arrived. */
+  #pending({ view, path, trials }: ScreenView): TrialView | undefined {
+    if (this.#scenario !== 'skew' || path.at(-1)?.action === `a${this.turned}`) return undefined;
+    return trials[this.turned]?.find(({ offset }) => offset === view.writers[this.turned]?.offset);
   }
 
   get #isStepwise(): boolean {
@@ -151,15 +114,15 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     const { view, beside } = screen;
     const { allowed } = this;
     const words = this.#words;
-    const actions = this.#isStepwise ? this.#serverActions(view) : [{ name: 'next', isPrimary: true, ...this.#next(view) }];
+    const actions = this.#isStepwise ? this.#serverActions(view) : [];
+    const forward = allowed ? undefined : this.#forward(screen);
     const third = allowed ? nothing : checkbox(words.third, view.writers.length > 2, (on) => this.#begin(on ? 3 : 2));
     const stage = html`<div class="stage ${allowed ? 'exercise' : ''}">
-      ${this.#figure(screen)} ${this.dock(screen, { actions, reset: { run: () => this.#reset(view) } })}
+      ${this.#figure(screen)} ${this.dock(screen, { forward, actions, reset: { run: () => this.#reset(view) } })}
       ${this.#isStepwise ? folded(words.toClock, [movesPanel(view, (action) => this.act(action), words), third, this.history(screen)]) : nothing}
     </div>`;
     if (allowed || this.compact) return stage;
-    const views = [false, true].map((isLed) => ({ label: isLed ? words.lead : words.overview, isOn: isLed === this.isLed, select: () => (this.isLed = isLed) }));
-    return html`${labHeading(words.title, words.setup, segments('radio', words.view, views))} ${stage}
+    return html`${labHeading(words.title, words.setup, this.picker())} ${stage}
       <div>${words.logicalClocks.map((sentence) => html`<p class="note">${sentence}</p>`)}</div>
       ${queuesPanel(words.queues)}
       ${takeaway(words.takeaway, this.text, sources)}
@@ -169,40 +132,60 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
       </div>`;
   }
 
-  #figure({ view, path, beside, link }: ScreenView): TemplateResult {
+  #figure(screen: ScreenView): TemplateResult {
+    const { view, path, beside, link } = screen;
     const words = this.#words;
-    const shown = this.#shown?.view ?? view;
-    const turnings = this.#turnings(shown);
-    const subject = this.#isStepwise ? undefined : this.#coming;
     const outcomes = beside.map(({ fates }): Fate | undefined => fates.findLast(isLost) ?? fates.at(-1));
     // Results appear only after the write, so that the learner can predict them.
-    const fates = this.#film.isPlaying || subject !== undefined || link === beforeAccident ? [] : outcomes;
+    const fates = this.#pending(screen) || link === beforeAccident ? [] : outcomes;
     return html`<div class="figure">
-      ${this.#isStepwise ? picturePanel(path, view, words) : scenePanel({ view: shown, subject, turnings }, words)}
+      ${this.#isStepwise ? picturePanel(path, view, words) : this.#overview(screen)}
       ${this.allowed?.length === 1 ? nothing : besidePanel(beside, fates, view.policy, !this.allowed, (policy) => this.#under(policy), words)}
     </div>`;
   }
 
-  /** The overview's main button: skew a clock, write, apply the fix, then test it with concurrent writes. */
-  #next(view: ClocksView): Omit<LabAction, 'name'> {
+  #overview(screen: ScreenView): TemplateResult {
     const words = this.#words;
-    const server = letterOf(this.turned);
-    if (this.#film.isPlaying) return { label: words.send(server, priceOf(view.writes.length - 1, words)), run: () => this.#film.skip() };
-    const turning = this.#coming === undefined ? undefined : this.#turnings(view)[this.turned];
-    if (turning) {
-      const { trials, offset, set } = turning;
-      const isUntouched = offset === 0 && !isLost(trialOf(turning)?.fate);
-      const losing = isUntouched && trials.findLast((trial) => trial.offset < offset && isLost(trial.fate));
-      if (losing) return { label: words.skew(server, skewWords(losing.offset, words)), run: () => set(losing.offset) };
-      return { label: words.send(server, priceOf(view.writes.length, words)), run: () => this.#send(offset) };
-    }
-    if (isLost(view.worst ?? undefined)) return { label: words.fix, run: () => this.#under(FIX) };
-    const race = concurrentWrites(view.policy);
-    const run = () => {
+    return html`<section class="card scene" aria-label=${words.scene}>
+      ${rulers(screen, this.#pending(screen) && this.turned, words)}
+      ${this.#scenario === 'skew' ? this.#skewSlider(screen.view) : nothing} ${storedRows(screen, words)}
+    </section>`;
+  }
+
+  /** Replays the scenario with another skew. Its value is how far B is behind, so that it moves with B's ruler. */
+  #skewSlider({ writers, writes, policy }: ClocksView): TemplateResult {
+    const offset = writers[1]?.offset ?? 0;
+    const replay = ({ target }: Event) => {
       this.turned = 1;
-      this.show((engine) => engine.open(race));
+      this.open(skewed(-(target as HTMLInputElement).valueAsNumber, writes.length > 1, policy));
     };
-    return { label: words.race, isEnabled: this.screen?.link !== race, run };
+    return html`<label>
+      ${this.#words.slider}
+      <input type="range" min="-4" max="4" .value=${live(String(-offset))} aria-valuetext=${skewWords(offset, this.#words)} @input=${replay} />
+    </label>`;
+  }
+
+  /** Skews a clock, writes, delivers the write, and applies the fix if an update was lost. */
+  #forward(screen: ScreenView): LabAction {
+    const { writes, worst, actions, policy } = screen.view;
+    const { turned } = this;
+    const words = this.#words;
+    const next = (label: string, run: () => void): LabAction => ({ name: 'next', label, run });
+    const write = (server: number) => words.send(letterOf(server), priceOf(writes.length, words));
+    const restart = () => this.#openScenario(this.#scenario);
+    const inFlight = writes.findIndex(({ fate }) => fate === 'sent');
+    if (inFlight >= 0) return next(words.deliver(priceOf(inFlight, words)), () => this.act(`a${writes[inFlight]?.writer}`));
+    const pending = this.#pending(screen);
+    if (pending) {
+      const losing = pending.offset === 0 && screen.trials[turned]?.findLast(({ offset, fate }) => offset < 0 && isLost(fate));
+      if (losing) return next(words.skew(letterOf(turned), skewWords(losing.offset, words)), () => this.act(`o${turned}${losing.offset}`));
+      return next(write(turned), () => this.show((engine) => engine.send(`o${turned}${pending.offset}`)));
+    }
+    if (isLost(worst ?? undefined)) return next(words.fix, () => this.#under(FIX));
+    if (!this.isLed && policy === LAST_WRITE_WINS) return next(this.text.actions.again, restart);
+    // In manual mode, each server writes once.
+    if (actions.includes(`w${writes.length}`)) return next(write(writes.length), () => this.act(`w${writes.length}`));
+    return this.onward(restart);
   }
 
   /** A server's Write button becomes Deliver while its write is in flight. */
@@ -213,7 +196,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
       const action = `${waits_for === null ? 'w' : 'a'}${writer}`;
       const read = `r${writer}`;
       return [
-        { ...button(`write-${writer}`, action, actionWords(action, words)), isPrimary: waits_for !== null },
+        button(`write-${writer}`, action, actionWords(action, words)),
         { ...button(`read-${writer}`, read, actionWords(read, words)), isEnabled: actions.includes(read) },
       ];
     });
@@ -225,19 +208,18 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     if (this.allowed) this.open(this.start.link);
     else if (this.reopenStart()) return;
     else if (this.isLed) this.#begin(writers.length);
-    else this.open(beforeAccident);
+    else this.#openScenario(this.#scenario);
   }
 
-  protected override told(last: Answer | 'start' | 'arrived', { path, view }: ScreenView): Announcement {
+  protected override told(last: Answer | 'start' | 'arrived', screen: ScreenView): Announcement {
+    const { path, view, link } = screen;
     const words = this.#words;
-    if (this.#film.isPlaying && this.#shown) return { code: '', words: stepWords(this.#shown, words), tone: '' };
     if (typeof last === 'object') return { code: '', words: words.refused[last.refused], tone: '' };
     const step = path.at(-1);
     if (this.#isStepwise) return step?.action ? toldOf(step, words) : { code: '', words: words.start, tone: '' };
-    const isTurned = this.held !== undefined || step?.action.startsWith('o');
-    if (this.screen?.link === beforeAccident && !isTurned) return { code: '', words: words.turn(priceOf(0, words), priceOf(1, words)), tone: '' };
-    const turning = isTurned && this.#coming !== undefined ? this.#turnings(view)[this.#coming] : undefined;
-    const trial = turning && trialOf(turning);
+    const opening = link === beforeAccident ? words.turn : link === concurrentWrites ? words.race : undefined;
+    if (opening) return { code: '', words: opening(priceOf(0, words), priceOf(1, words)), tone: '' };
+    const trial = step?.action.startsWith('o') && this.#pending(screen);
     if (trial) return { code: '', words: wouldWords(view.writes.length, trial.fate, words), tone: '' };
     // The picture shows who wrote; what is said is what nobody heard.
     const lost = lostWords(step?.changes ?? [], words);
@@ -252,7 +234,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
 
   /** Before anything was done, under the same policy. */
   #begin(writers: number): void {
-    this.open(fresh(rules(this.screen?.view.policy ?? 'newest-timestamp-wins', writers)));
+    this.open(fresh(rules(this.screen?.view.policy ?? LAST_WRITE_WINS, writers)));
   }
 
   /** The same steps under another policy. */

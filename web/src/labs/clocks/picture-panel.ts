@@ -2,7 +2,6 @@
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import type { ClocksView, Fate, PathStepView, WriterView } from '../../core/types/clocks.ts';
 import type { ClocksText } from './words.en.ts';
-import { clockFace } from './clock-face.ts';
 import { linesOf, ROWS, rowsOf, STORE } from './lanes.ts';
 import { eventWords, isLost, letterOf, measuredWords, priceOf, shortTime, signs, skewWords, stampWords, stepWords, writeOf, writerOf } from './wording.ts';
 
@@ -233,7 +232,7 @@ export function picturePanel(path: PathStepView[], view: ClocksView, words: Cloc
       </div>
       <div class="across now">
         <div><span class="unseen">${words.trueTime}</span> <strong>${shortTime(view.now)}</strong></div>
-        ${writers.map((writer, number) => html`<div>${clockFace(writer.wall, writer.offset)} ${clockWords(writer, letterOf(number), words)}</div>`)}
+        ${writers.map((writer, number) => html`<div>${clockWords(writer, letterOf(number), words)}</div>`)}
         <div>
           <span>${words.holds}</span>
           <span class="record">${record.length === 0 ? words.empty : record.map((write) => mark(write, writes[write]?.fate ?? 'current', words))}</span>

@@ -2,19 +2,17 @@
 import { css } from 'lit';
 import { foldStyles } from '../../ui/fold.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
-import { segmentStyles } from '../../ui/segments.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { besideStyles } from './beside-panel.ts';
-import { faceStyles } from './clock-face.ts';
-import { dialStyles } from './dial.ts';
 import { durationStyles } from './durations-panel.ts';
 import { ownMatrixStyles } from './matrix-panel.ts';
 import { moveStyles } from './moves-panel.ts';
 import { pictureStyles } from './picture-panel.ts';
 import { policyStyles } from './policies-panel.ts';
 import { queuesStyles } from './queues-panel.ts';
-import { sceneStyles } from './scene-panel.ts';
+import { rulerStyles } from './rulers.ts';
+import { storedRowStyles } from './stored-rows.ts';
 
 const own = css`
   .stage,
@@ -34,13 +32,28 @@ const own = css`
     gap: 0.2rem;
     padding-block: 0.5rem;
   }
-  .exercise :is(.face, .beside span small) {
-    display: none;
+  .card.scene {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.25em;
+    align-content: start;
+    padding: 0.5em 0.7em;
+    font-size: clamp(0.8rem, 2cqi, 1rem);
+  }
+  .scene label {
+    display: flex;
+    gap: 0.75em;
+    align-items: center;
+    justify-content: center;
+  }
+  .scene input {
+    flex: 0 1 14em;
+    min-width: 0;
+    height: 44px;
+    margin: 0;
+    accent-color: var(--hand);
   }
   @container (width < 620px) {
-    .face {
-      display: none;
-    }
     .lanes {
       --row: 1.5rem;
     }
@@ -60,4 +73,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, foldStyles, segmentStyles, timelineStyles, dialStyles, sceneStyles, besideStyles, pictureStyles, faceStyles, moveStyles, policyStyles, matrixStyles, ownMatrixStyles, durationStyles, queuesStyles, own];
+export const styles = [shellStyles, foldStyles, timelineStyles, rulerStyles, storedRowStyles, besideStyles, pictureStyles, moveStyles, policyStyles, matrixStyles, ownMatrixStyles, durationStyles, queuesStyles, own];

@@ -66,6 +66,12 @@ export const measuredWords = ({ stopwatch: { wall, monotonic, boottime } }: Writ
 /** The write that a step sends or that arrives by it: while one is on its way, its writer makes no other. */
 export const writeOf = ({ action, view }: PathStepView): number => view.writes.findLastIndex(({ writer }) => writer === writerOf(action));
 
+/** What its server's clock showed when a write was made, under any policy. */
+export function timestampOf(write: number, path: PathStepView[]): number {
+  const step = path.find(({ view }) => view.writes.length > write);
+  return step?.view.writers[writerOf(step.action)]?.wall ?? 0;
+}
+
 /** What would become of a writer's next write. */
 export function wouldWords(write: number, fate: Fate, words: ClocksText): string {
   const { would, fates } = words;

@@ -1,5 +1,5 @@
 // The guided scenarios: the changes of settings that lead from each failure to its fix.
-import { type Parameter, type PeriodicView, type Scene, scenes } from '../../core/types/periodic.ts';
+import type { Parameter, PeriodicView, Scene } from '../../core/types/periodic.ts';
 
 /** Each change is applied on top of the ones before it. */
 export const lessons: Record<Scene, [Parameter, number][]> = {
@@ -16,8 +16,6 @@ export const lessons: Record<Scene, [Parameter, number][]> = {
   ],
   'on-the-hour': [['jitter', 300]],
 };
-
-export const nextScene = (scene: Scene): Scene | undefined => scenes[scenes.indexOf(scene) + 1];
 
 export const valueOf = ({ settings }: PeriodicView, code: Parameter): number => settings.find((setting) => setting.code === code)?.value ?? 0;
 

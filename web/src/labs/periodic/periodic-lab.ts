@@ -1,7 +1,6 @@
 // The lab of periodic jobs: six failures, each with its fix; below, the whole day beside those in which one thing is otherwise.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { live } from 'lit/directives/live.js';
 import { CoreClient } from '../../ui/core-client.ts';
 import { PeriodicEngine } from './periodic-client.ts';
 import { type Parameter, type ParameterView, type PeriodicView, type Scene, scenes } from '../../core/types/periodic.ts';
@@ -13,12 +12,14 @@ import { dock } from '../../ui/dock.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
+import type { Menu } from '../../ui/picker.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { type PeriodicText, periodicTexts } from './words.en.ts';
 import { type FaultRefusal, faultsPanel, faultText, firstFault, type NextFault } from './faults-panel.ts';
 import { figuresPanel, figuresWords } from './figures.ts';
 import { type DayEvent, eventsOf, isOneJob, sentence, troubles } from './day-events.ts';
-import { lessonStep, lessons, nextScene, valueOf } from './lessons.ts';
+import { lessonStep, lessons, valueOf } from './lessons.ts';
+import { loadCharts } from './load-chart.ts';
 import { type Looking, picturePanel } from './picture-panel.ts';
 import { type Draft, needsPanel, settingsPanel } from './settings-panel.ts';
 import { isWithin, lettersOf, type Sight, sightAt, sightFrom, sightOf } from './sight.ts';
@@ -138,6 +139,7 @@ export class PeriodicLabElement extends LabShell {
 
   /** Opens a link; one that says nothing is told, and the day stays as it is. */
   #open(link: string): void {
+    if (scenes.some((scene) => scene === link)) return this.#begin(link);
     const opened = this.#core.ask((engine) => engine.open(link));
     if (isRefused(opened)) this.rejectLink(link, opened);
     else if (opened !== undefined) {
@@ -161,7 +163,7 @@ export class PeriodicLabElement extends LabShell {
 
   #begin(scene: string): void {
     if (this.#core.ask((engine) => engine.begin(scene)) !== true) return;
-    this.#remember();
+    this.#history = this.isUntouched ? [] : [...this.#history, this.#link];
     this.#showPreset();
   }
 
@@ -263,17 +265,18 @@ export class PeriodicLabElement extends LabShell {
     const [own] = view.worlds;
     const says = own ? words.picture(words.here, words.stretch(clock(sight.from), clock(sight.from + sight.span)), figuresWords(own, words, units)) : words.stage;
     const controls = {
-      actions: [this.#nextAction(view, words)],
+      forward: this.#forward(view, words),
       undo: { run: this.#undo, isEnabled: this.#history.length > 0 },
       reset: { run: () => this.reopenStart(view.scene) || this.#begin(view.scene) },
       share: { run: this.share },
     };
     const main = html`<div class="lab">
-      ${stage({ view, replicas, sight, marked: this.#marked, says }, handling, words, units)}
+      ${this.#load(view, words) ?? stage({ view, replicas, sight, marked: this.#marked, says }, handling, words, units)}
       ${dock(this.#came(view, words, units), this.said, controls, text)}
     </div>`;
     if (this.compact) return main;
-    return html`${labHeading(words.title, words.scenes[view.scene].setup, this.#scene(view, words))} ${main} ${takeaway(words.takeaway, text, sources)}
+    const title = view.scene === 'on-the-hour' ? words.load.heading : words.title;
+    return html`${labHeading(title, words.scenes[view.scene].setup, this.picker())} ${main} ${takeaway(words.takeaway, text, sources)}
       <details class="more rest" ?open=${this.isWhole} @toggle=${(event: Event) => (this.isWhole = (event.target as HTMLDetailsElement).open)}>
         <summary>${words.rest}</summary>
         ${this.isWhole ? this.#rest(view, replicas, sight, words, units) : nothing}
@@ -307,16 +310,22 @@ export class PeriodicLabElement extends LabShell {
     return { code: '', words: words.lessons[scene].seen[at]?.(figures) ?? '', tone: at === 0 ? 'held' : scene === 'overrun' ? '' : 'good' };
   }
 
-  /** The scenario's fix, then the next scenario. */
-  #nextAction({ scene }: PeriodicView, words: PeriodicText): LabAction {
+  /** Applies the scenario's next fix. After other changes, it returns to the scenario's failure. */
+  #forward({ scene }: PeriodicView, words: PeriodicText): LabAction {
     const at = this.#lessonStep;
-    const action = { name: 'next', isPrimary: true };
-    const change = at === undefined ? undefined : lessons[scene][at];
-    if (at !== undefined && change) {
-      return { ...action, label: words.lessons[scene].presses[at] ?? '', run: () => this.#set(change[0], String(change[1])) };
-    }
-    const following = nextScene(scene);
-    return { ...action, label: words.nextScene, isEnabled: following !== undefined, run: () => following && this.#begin(following) };
+    const restart = () => this.#begin(scene);
+    if (at === undefined) return { name: 'next', label: words.backToScene, run: restart };
+    const change = lessons[scene][at];
+    if (!change) return this.onward(restart);
+    return { name: 'next', label: words.lessons[scene].presses[at] ?? '', run: () => this.#set(change[0], String(change[1])) };
+  }
+
+  /** The picture of the thundering herd; undefined in other scenarios, and after the learner's own changes. */
+  #load(view: PeriodicView, words: PeriodicText): TemplateResult | undefined {
+    const at = this.#lessonStep;
+    if (view.scene !== 'on-the-hour' || at === undefined) return undefined;
+    const views = at === 0 ? [view] : [this.#presets.get(view.scene), view];
+    return loadCharts(views.flatMap((shown) => shown?.worlds[0]?.day ?? []), words.load);
   }
 
   /** The whole day beside its twins, all that can go wrong, and every setting. */
@@ -348,10 +357,9 @@ export class PeriodicLabElement extends LabShell {
     </div>`;
   }
 
-  #scene(view: PeriodicView, words: PeriodicText): TemplateResult {
-    return html`<select aria-label=${words.scene} @change=${(event: Event) => this.#begin((event.target as HTMLSelectElement).value)}>
-      ${scenes.map((scene) => html`<option value=${scene} .selected=${live(scene === view.scene)}>${words.scenes[scene].name}</option>`)}
-    </select>`;
+  protected override menu(): Menu {
+    const entries = scenes.map((id) => ({ id, title: this.#words.scenes[id].name }));
+    return { kind: 'scenario', entries, current: this.view?.scene, open: (id) => this.#begin(id) };
   }
 
   /** What happens at the moment that is marked; else what the day came to. */

@@ -3,6 +3,7 @@ import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
 import { foldStyles } from '../../ui/fold.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
+import { loadStyles } from './load-chart.ts';
 import { stageStyles } from './stage.ts';
 import { wholeDayStyles } from './whole-day.ts';
 
@@ -208,4 +209,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, cardStyles, foldStyles, wholeDayStyles, lanes, own, stageStyles];
+export const styles = [shellStyles, cardStyles, foldStyles, wholeDayStyles, lanes, own, stageStyles, loadStyles];

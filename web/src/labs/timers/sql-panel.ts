@@ -101,8 +101,6 @@ export const sqlStyles = css`
 /** What the steps are shown with. */
 export interface SqlOptions {
   workers: number[];
-  /** Shows the SQL of every step, to compare strategies. Otherwise only the steps that run next have theirs. */
-  showsAll: boolean;
   /** Absent in an exercise. `fixed` is absent if the strategy needs no fix. */
   advice: { fixed: StrategySql | undefined; apply(strategy: string): void } | undefined;
 }
@@ -134,7 +132,7 @@ function interruptedStep(scenes: Scene[], worker: number): Next | undefined {
   return step === 'wait' ? 'poll' : step;
 }
 
-export function sqlPanel(view: TimersView, scenes: Scene[], { workers, showsAll, advice }: SqlOptions, words: TimersText): TemplateResult {
+export function sqlPanel(view: TimersView, scenes: Scene[], { workers, advice }: SqlOptions, words: TimersText): TemplateResult {
   const { name, lines, mended_by: fix } = view;
   const names = (matches: (worker: number) => boolean | undefined) =>
     workers.flatMap((worker) => (matches(worker) ? [words.worker(worker + 1)] : [])).join(', ');
@@ -146,13 +144,13 @@ export function sqlPanel(view: TimersView, scenes: Scene[], { workers, showsAll,
     const purpose = step === 'poll' && code.includes('SKIP LOCKED') ? words.pollSkipsLocked : words.purpose[step];
     return html`<li class=${crashed ? 'here crashed' : next ? 'here' : ''} aria-current=${next ? 'step' : nothing}>
       <span class="step"><span class="who">${label.filter(Boolean).join(' · ')}:</span> <span class="purpose">${purpose}</span></span>
-      ${showsAll || next || crashed ? sqlText(plain(code)) : nothing}
+      ${next || crashed ? sqlText(plain(code)) : nothing}
     </li>`;
   };
   const table = html`<div class="effects"><span class="who">${words.effectsTable}</span>${effectsTable(view).map(plain).map(sqlText)}</div>`;
   return html`<section class="sql" aria-label=${words.sql}>
     <ol class="queries">${[...new Set(lines.map(({ of }) => of))].map(item)}</ol>
-    ${showsAll || advice ? table : nothing}
+    ${advice ? table : nothing}
     ${advice ? html`<p>${words.variants[name][1]}</p>` : nothing} ${advice?.fixed ? suggestedFix(view, advice.fixed, words) : nothing}
     ${advice && fix ? html`<button @click=${() => advice.apply(fix)}>${words.applyFix}</button>` : nothing}
   </section>`;

@@ -127,7 +127,7 @@ const places = css`
   .top select {
     min-width: 0;
   }
-  .top :is(button, span) {
+  .top span {
     flex: none;
   }
   @container (min-width: 560px) {
@@ -140,12 +140,6 @@ const places = css`
       position: absolute;
       clip-path: inset(50%);
     }
-    .top button {
-      padding-inline: 0.5rem;
-    }
-    .guided + .dock .banner {
-      min-height: calc(4lh + 0.6rem);
-    }
   }
   @container (width < 900px) {
     .state {
@@ -154,8 +148,6 @@ const places = css`
     .manual .sql {
       min-height: 5.2rem;
     }
-    /* An exercise that compares strategies shows their SQL first. */
-    .top:not(:has(button)) ~ .state > *,
     .manual .rows {
       order: 1;
     }

@@ -12,6 +12,7 @@ import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
 import type { View } from '../../ui/link-view.ts';
 import type { Omissions } from '../../ui/omitted/omitted.ts';
+import type { Menu } from '../../ui/picker.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { lanesPicture } from './lanes.ts';
@@ -93,6 +94,19 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     if (manual) this.stage = undefined;
   }
 
+  protected override menu(): Menu {
+    const { walkthrough, manual } = this.#words;
+    return {
+      kind: 'scenario',
+      entries: [
+        { id: 'lease', title: walkthrough },
+        { id: 'manual', title: manual },
+      ],
+      current: this.stage ? 'lease' : 'manual',
+      open: (id) => this.open(id === 'manual' ? startOf('claimed-without-lease') : stages[0].link),
+    };
+  }
+
   protected override omissions(): Omissions {
     return { ...super.omissions(), benchmarks: !this.compact };
   }
@@ -151,7 +165,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const panels = () => html`${matrixPanel(rows, view.name, this.play, words)}
       <dlq-lab-timers-cost .language=${language} .visits=${this.#visits}></dlq-lab-timers-cost>
       <dlq-lab-timers-bulk .language=${language} .bytesFor=${this.#bytesFor}></dlq-lab-timers-bulk>`;
-    return html`${labHeading(words.title, words.setup)} ${main} ${stage ? nothing : this.history(screen)}
+    return html`${labHeading(words.title, words.setup, this.picker())} ${main} ${stage ? nothing : this.history(screen)}
       ${takeaway(words.takeaway, this.text, sources)} ${schemaPanel(view, words)} ${rows.length > 0 ? panels() : nothing}`;
   }
 
@@ -161,7 +175,6 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const pictured = { scenes, at, due: view.rows.map((row) => row.due_at), timers: [0], workers: stage.workers };
     return html`<div class="top">
         <h3>${words.stages[stage.name].title} <span class="note">${stages.indexOf(stage) + 1}/${stages.length}</span></h3>
-        <button @click=${() => this.#switchTo(startOf(view.name))}>${words.manual}</button>
       </div>
       ${lanesPicture(pictured, words)} ${rowsTable(view, pictured, false, words)}
       ${stageQuery(stage.query, view, this.#sql(stage.fixes), words)}`;
@@ -171,14 +184,14 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const words = this.#words;
     const index = stages.indexOf(stage);
     const [previous, next] = [stages[index - 1], stages[index + 1]];
-    const advance = () => {
-      if (this.#playback.isPlaying) return { label: words.skip, run: () => this.#playback.skip() };
-      if (!next) return { label: words.replay, isPrimary: false, run: () => this.#animate(stage) };
+    const advance = (): LabAction => {
+      if (this.#playback.isPlaying) return { name: 'skip', label: words.skip, run: () => this.#playback.skip() };
+      if (!next) return this.onward(() => this.open(stages[0].link));
       const labels: Partial<Record<Stage['name'], string>> = words.advance;
-      return { label: labels[next.name] ?? this.text.actions.crash, run: () => this.#animate(next) };
+      return { name: 'next', label: labels[next.name] ?? this.text.actions.crash, run: () => this.#animate(next) };
     };
     return {
-      actions: [{ name: 'advance', isPrimary: true, ...advance() }],
+      forward: advance(),
       undo: { isEnabled: previous !== undefined, run: () => previous && this.open(previous.link) },
       reset: { run: () => this.reopenStart() || this.open(stages[0].link) },
     };
@@ -195,13 +208,13 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const minutes = singleWorker ? 3 : undefined;
     const pictured = { scenes, minutes, at: scenes.length - 1, due: view.rows.map((row) => row.due_at), timers: [0, 1], workers };
     const advice = allowed ? undefined : { fixed: this.#sql(view.mended_by), apply: (name: string) => this.#switchTo(startOf(name)) };
-    return html`${allowed?.length === 1 ? nothing : this.#choice(view)}
+    return html`${allowed ? nothing : this.#choice(view)}
       <div class="state">
         ${lanesPicture(pictured, words)}
         ${singleWorker ? nothing : workerList(view, (worker) => this.#workerActions(view, worker), words)}
         ${rowsTable(view, pictured, true, words)}
       </div>
-      ${sqlPanel(view, scenes, { workers, showsAll: (allowed?.length ?? 0) > 1, advice }, words)}`;
+      ${sqlPanel(view, scenes, { workers, advice }, words)}`;
   }
 
   #manualControls(view: TimersView): Controls {
@@ -215,30 +228,36 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
       return { actions: [{ ...next, name: move.name, isPrimary: view.verdict === 'open' }, crash], reset };
     }
     // Finding the order of the steps is the exercise.
-    if (allowed?.length === 1) return { actions: [wait], reset };
+    if (allowed) return { actions: [wait], reset };
     const isEnabled = view.fair !== null;
     const isPlaying = this.playTimer !== undefined;
     return {
+      forward: this.#manualForward(view),
       actions: [wait],
       play: { isEnabled, isPlaying, run: isPlaying ? this.#pause : this.#run },
-      step: { isEnabled, isPrimary: !allowed, run: this.#step },
+      step: { isEnabled, run: this.#step },
       reset,
     };
   }
 
+  /** Finishes the learner's run, and offers the strategy that fixes a failure. */
+  #manualForward({ name, verdict, fair, actions, mended_by }: TimersView): LabAction {
+    const words = this.#words;
+    if (mended_by && tones[verdict] === 'held') return { name: 'next', label: words.tryFix, run: () => this.open(startOf(mended_by)) };
+    if (fair && actions.includes(fair)) return { name: 'next', label: words.skip, run: () => this.show((engine) => engine.finish()) };
+    return this.onward(() => this.open(startOf(name)));
+  }
+
   #choice({ name }: TimersView): TemplateResult {
     const words = this.#words;
-    // Where an exercise asks for the safe strategy, a title would give the answer away.
-    const label = (one: string, index: number) => ((this.allowed?.length ?? 0) > 1 ? `${words.variant} ${index + 1}` : titleOf(one, words));
-    const option = (one: string, index: number) => html`<option value=${one} .selected=${live(one === name)}>${label(one, index)}</option>`;
+    const option = (one: string) => html`<option value=${one} .selected=${live(one === name)}>${titleOf(one, words)}</option>`;
     return html`<div class="top">
       <label>
         <span>${words.variant}</span>
         <select @change=${(event: Event) => this.open(startOf((event.target as HTMLSelectElement).value))}>
-          ${(this.allowed ?? Object.keys(words.variants)).map(option)}
+          ${Object.keys(words.variants).map(option)}
         </select>
       </label>
-      ${this.allowed ? nothing : html`<button @click=${() => this.#switchTo(stages[0].link)}>${words.walkthrough}</button>`}
     </div>`;
   }
 

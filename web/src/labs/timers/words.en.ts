@@ -10,9 +10,9 @@ export const words = {
   setup: 'Each timer is a scheduled job in a database table. Workers poll the table, claim a row that is due, fire the timer and mark it DONE.',
   picture: 'Timers and workers',
   manual: 'Manual mode',
-  walkthrough: 'Walkthrough',
+  walkthrough: 'A crash and a slow job',
   skip: 'Skip to the result',
-  replay: 'Replay',
+  tryFix: 'Try the fixed strategy',
   advance: { reclaimed: 'Add a lease', duplicated: 'Try a slow job', idempotent: 'Make it idempotent' },
   stages: {
     claimed: {

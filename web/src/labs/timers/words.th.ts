@@ -6,9 +6,9 @@ export const words: TimersText = {
   setup: 'timer คืองานตั้งเวลาที่เก็บในตารางฐานข้อมูล worker จะ poll ตารางเพื่อ claim แถวที่ถึงกำหนด รันงาน แล้วบันทึกเป็น DONE',
   picture: 'Timer และ worker',
   manual: 'ควบคุมเอง',
-  walkthrough: 'ดูตัวอย่าง',
+  walkthrough: 'Crash และงานที่รันนาน',
   skip: 'ข้ามไปดูผล',
-  replay: 'ดูอีกครั้ง',
+  tryFix: 'ลองวิธีที่แก้แล้ว',
   advance: { reclaimed: 'เพิ่ม lease', duplicated: 'ลองงานที่รันนาน', idempotent: 'ทำให้ idempotent' },
   stages: {
     claimed: {

@@ -3,6 +3,7 @@ import { css } from 'lit';
 import { foldStyles } from '../../ui/fold.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
 import { segmentStyles } from '../../ui/segments.ts';
+import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { signStyles } from '../../ui/signs.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
@@ -28,8 +29,9 @@ const own = css`
     gap: 0.5rem 1rem;
     min-width: 0;
   }
-  .options .segments {
+  .options select.picker {
     flex: none;
+    width: auto;
   }
   .design {
     display: flex;
@@ -46,7 +48,7 @@ const own = css`
   .more > :not(summary) {
     margin-block-start: 0.5rem;
   }
-  /* The main button's label changes, so it gets a row of its own. Disabled buttons stay, so that Step does not move. */
+  /* In an exercise, disabled buttons stay, so that Step does not move. */
   @container (width < 560px) {
     .options {
       gap: 0.4rem;
@@ -59,31 +61,20 @@ const own = css`
       position: absolute;
       clip-path: inset(50%);
     }
-    .stage .control-bar {
+    .exercise .control-bar {
       flex-wrap: wrap;
     }
-    .stage .control-bar .own {
+    .exercise .control-bar .own {
       display: contents;
     }
-    .stage .control-bar .own button {
+    .exercise .control-bar .own button {
       display: inline-flex;
-    }
-    .timeout + .dock .control-bar .own {
-      display: flex;
-      flex-basis: 100%;
     }
     .exercise .own button {
       font-size: 0.85rem;
     }
-    .stage:not(.exercise) .own [data-action='next'] {
-      flex-basis: 100%;
-    }
   }
   @container (width < 340px) {
-    .timeout + .dock .control-bar .own button {
-      padding-inline: 0.25rem;
-      font-size: 0.8rem;
-    }
     .picture :is(th, td) {
       font-size: 0.75rem;
     }
@@ -106,4 +97,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, foldStyles, segmentStyles, signStyles, timelineStyles, matrixStyles, pictureStyles, codeStyles, playheadStyles, moveStyles, compareStyles, timeoutStyles, own];
+export const styles = [shellStyles, foldStyles, segmentStyles, sequenceStyles, signStyles, timelineStyles, matrixStyles, pictureStyles, codeStyles, playheadStyles, moveStyles, compareStyles, timeoutStyles, own];

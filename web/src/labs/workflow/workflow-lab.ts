@@ -7,10 +7,10 @@ import { beforeAccident, type Compared, fresh, type WorkflowEngine } from './wor
 import type { Answer, SceneView, ScreenView, TimeoutRow, TimeoutScreen, VariantName, Verdict } from '../../core/types/workflow.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { fold } from '../../ui/fold.ts';
-import { segments } from '../../ui/segments.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
 import type { View } from '../../ui/link-view.ts';
+import type { Menu } from '../../ui/picker.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
 import { type WorkflowText, workflowTexts } from './words.en.ts';
@@ -23,7 +23,7 @@ import { place } from './playhead.ts';
 import { isCrashScreen, WorkflowScenarios, type WorkflowScreen } from './scenarios.ts';
 import { sources } from './sources.ts';
 import { styles } from './styles.ts';
-import { recoveryActions, timeoutResult } from './timeout/controls.ts';
+import { nextRecovery, timeoutChoices, timeoutResult } from './timeout/controls.ts';
 import { atTimeout, isTimeoutLink, timeoutLink, type TimeoutRun } from './timeout/links.ts';
 import { timeoutPicture } from './timeout/picture.ts';
 import { answerWords, momentWords, seenWords, tones } from './wording.ts';
@@ -121,6 +121,11 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     this.isLed = false;
   }
 
+  protected override menu(): Menu {
+    const entries = Object.entries(this.#words.scenarios).map(([id, title]) => ({ id, title }));
+    return { kind: 'scenario', entries, current: this.#crash ? 'crash' : 'timeout', open: (id) => this.open(id === 'crash' ? beforeAccident : atTimeout) };
+  }
+
   /** The moment at which the session stands. */
   get #here(): number {
     const { moments = [], scenes = [] } = this.#crash ?? {};
@@ -203,11 +208,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const design = isCrash ? screen.view.name : screen.view.design;
     const choose = (name: VariantName) =>
       isCrash ? this.show((engine) => engine.open(fresh(name))) : this.open(timeoutLink({ ...screen.view, design: name }));
-    const scenarios = [
-      { label: words.scenarios.crash, isOn: isCrash, select: () => this.open(beforeAccident) },
-      { label: words.scenarios.timeout, isOn: !isCrash, select: () => this.open(atTimeout) },
-    ];
-    const choices = html`<div class="options">${segments('radio', words.scenario, scenarios)} ${designSelect(design, choose, words)}</div>`;
+    const choices = html`<div class="options">${this.picker()} ${designSelect(design, choose, words)}</div>`;
     const { title, setup } = isCrash ? words : words.timeout;
     const comparison = () => comparePanel(this.rows, this.timeoutRows, design, { run: this.play, death: this.#playDeath }, words);
     return html`${labHeading(title, setup, choices)} ${stage} ${takeaway(words.takeaway, this.text, sources)}
@@ -218,10 +219,11 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const { allowed } = this;
     const words = this.#words;
     const change = (run: Partial<TimeoutRun>) => this.open(timeoutLink({ ...screen.view, ...run }));
-    const actions = allowed ? [] : recoveryActions(screen.view, change, words);
+    const forward = allowed ? undefined : (nextRecovery(screen.view, change, words) ?? this.onward(() => this.open(atTimeout)));
     const reset = { run: () => this.reopenStart() || this.open(allowed ? this.start.link : atTimeout) };
     return html`<div class="stage">
-      ${timeoutPicture(screen.view, allowed ? undefined : (fault) => change({ fault }), words)} ${this.dock(screen, { actions, reset })}
+      ${timeoutPicture(screen.view, allowed ? undefined : timeoutChoices(screen.view, change, words), words.timeout, this.text)}
+      ${this.dock(screen, { forward, reset })}
     </div>`;
   }
 
@@ -259,7 +261,12 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const { allowed } = this;
     const { fair, actions } = screen.view;
     const { isPlaying } = this.#film;
-    const next = { name: 'next', isEnabled: true, isPrimary: !allowed, ...this.#next(screen) };
+    const forward = allowed ? undefined : this.#forward(screen);
+    const reset = { run: () => this.reopenStart() || this.open(allowed ? this.start.link : beforeAccident) };
+    const isGuided = !this.isLed && (screen.link === beforeAccident || (this.isSeen && this.#hasCrashed));
+    if (forward && isGuided) return { forward, reset };
+    const intervention = this.#intervention(screen);
+    const isOffered = !forward || (intervention.isEnabled && intervention.label !== forward.label);
     const workers = (allowed ? EXERCISE_ACTIONS : []).map((name) => ({
       name,
       label: this.#words.action[name] ?? '',
@@ -267,36 +274,42 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
       run: () => this.act(name),
     }));
     return {
-      actions: [...workers, next],
+      forward,
+      actions: isOffered ? [...workers, intervention] : [],
       play: {
         isPlaying,
         isEnabled: !allowed || fair !== null,
-        isPrimary: !allowed && !next.isEnabled && fair !== null,
         run: () => (isPlaying ? this.#go(this.#at) : this.#run(fair ? this.#at : 0)),
       },
-      step: { isEnabled: isPlaying || fair !== null, isPrimary: allowed !== undefined, run: () => (isPlaying ? this.#go(this.#at + 1) : this.act(fair ?? 'p')) },
-      reset: { run: () => this.reopenStart() || this.open(allowed ? this.start.link : beforeAccident) },
+      step: { isEnabled: isPlaying || fair !== null, run: () => (isPlaying ? this.#go(this.#at + 1) : this.act(fair ?? 'p')) },
+      reset,
     };
   }
 
-  /** The main button: crash, try a workflow engine, add idempotency keys, then go on to the timeout. */
-  #next({ view: { name, verdict, stored }, scenes }: ScreenView): Omit<LabAction, 'name'> {
-    const words = this.#words;
-    const crash = { label: this.text.actions.crash, run: this.#pull };
-    const hasCrashed = scenes.slice(0, this.#here + 1).some(({ answer }) => answer === 'crashed');
-    if (this.#film.isPlaying) return hasCrashed ? { label: words.skip, run: () => this.#film.skip() } : crash;
-    if (verdict === 'stuck') return { label: 'row' in stored ? words.mend.row : words.mend.code, run: () => this.act('m') };
-    if (verdict === 'done_once' && hasCrashed && !this.compact) return { label: words.timeout.next, run: this.#toTimeout };
-    if (verdict !== 'doubled' || this.allowed) return { ...crash, isEnabled: this.#canPull };
-    const remedy = name === 'durable-workflow-without-keys' ? 'durable-workflow' : 'durable-workflow-without-keys';
-    return { label: words.remedy[remedy], run: () => this.#dieUnder(remedy) };
+  get #hasCrashed(): boolean {
+    return (this.#crash?.scenes ?? []).slice(0, this.#here + 1).some(({ answer }) => answer === 'crashed');
   }
 
-  /** The button that calls this disappears, so the lab takes the focus. */
-  readonly #toTimeout = (): void => {
-    this.open(atTimeout);
-    void this.updateComplete.then(() => this.focus());
-  };
+  /** Crashes the worker, or fixes a stuck loan by hand. */
+  #intervention({ view: { verdict, stored } }: ScreenView): LabAction {
+    if (verdict === 'stuck') return { name: 'next', label: this.#words.mend['row' in stored ? 'row' : 'code'], run: () => this.act('m') };
+    return { name: 'crash', label: this.text.actions.crash, isEnabled: this.#canPull, run: this.#pull };
+  }
+
+  /** Crashes the worker, tries a workflow engine, then adds idempotency keys. */
+  #forward(screen: ScreenView): LabAction {
+    const { name, verdict } = screen.view;
+    const words = this.#words;
+    const next = (label: string, run: () => void): LabAction => ({ name: 'next', label, run });
+    if (this.#film.isPlaying)
+      return this.#hasCrashed ? { name: 'skip', label: words.skip, run: () => this.#film.skip() } : next(this.text.actions.crash, this.#pull);
+    if (verdict === 'stuck' || (this.#canPull && !this.#hasCrashed)) return this.#intervention(screen);
+    const remedy = name === 'durable-workflow-without-keys' ? 'durable-workflow' : 'durable-workflow-without-keys';
+    if (tones[verdict] === 'held') return next(words.remedy[remedy], () => this.#dieUnder(remedy));
+    if (!this.#hasCrashed) return next(words.crashAtPayout, () => this.#dieUnder(name));
+    if (verdict === 'running') return next(words.resume, () => this.#run(this.#at));
+    return this.onward(() => this.open(beforeAccident));
+  }
 
   /** To the death in a run. */
   readonly #playDeath = (link: string): void => {

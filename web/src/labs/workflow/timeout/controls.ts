@@ -1,10 +1,12 @@
-// The result sentence and the control bar of the payout timeout scenario.
-import type { TimeoutView } from '../../../core/types/workflow.ts';
+// The result sentence, the forward button and the choices of the payout timeout scenario.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Recovery, TimeoutView } from '../../../core/types/workflow.ts';
 import type { Announcement } from '../../../ui/answer.ts';
 import type { LabAction } from '../../../ui/control-bar.ts';
+import { type Segment, segments } from '../../../ui/segments.ts';
 import { tones } from '../wording.ts';
 import type { WorkflowText } from '../words.en.ts';
-import { recoveries, type TimeoutRun } from './links.ts';
+import { faults, recoveries, type TimeoutRun } from './links.ts';
 
 function outcome({ fault, recovery, is_keyed, verdict }: TimeoutView): keyof WorkflowText['timeout']['results'] {
   if (fault === null) return 'start';
@@ -23,13 +25,30 @@ export function timeoutResult(view: TimeoutView, words: WorkflowText): Announcem
   return { code: '', words: words.timeout.results[name], tone: name === 'lucky' ? '' : tones[view.verdict] };
 }
 
-/** A button for each recovery. Selecting another one replays the same timeout. */
-export function recoveryActions(view: TimeoutView, change: (run: Partial<TimeoutRun>) => void, words: WorkflowText): LabAction[] {
-  const isEnabled = view.is_unknown || view.recovery !== null;
-  const keyedDesign = view.design.includes('workflow') ? 'durable-workflow' : 'status-and-key';
-  return recoveries.map((recovery) =>
-    view.verdict === 'doubled' && recovery === 'retry'
-      ? { name: recovery, label: words.timeout.addKey, isPrimary: true, run: () => change({ design: keyedDesign }) }
-      : { name: recovery, label: words.timeout.recoveries[recovery], isEnabled, run: () => change({ recovery }) },
-  );
+/** The failure, then both fixes; undefined after them. It retries only a call that had an idempotency key from the start. */
+export function nextRecovery(view: TimeoutView, change: (run: Partial<TimeoutRun>) => void, text: WorkflowText): LabAction | undefined {
+  const { fault, recovery, is_keyed, design } = view;
+  const replay = (next: Recovery, run: Partial<TimeoutRun> = {}): LabAction => ({
+    name: 'next',
+    label: text.timeout.forward[next],
+    run: () => change({ recovery: next, ...run }),
+  });
+  if (fault === 'rejected') return undefined;
+  if (recovery === null) return replay('compensate', { fault: fault ?? 'response_lost' });
+  if (recovery === 'compensate') return replay('reconcile');
+  return is_keyed ? undefined : replay('retry', { design: design.includes('workflow') ? 'durable-workflow' : 'status-and-key' });
+}
+
+/** Each choice replays the payout call. */
+export function timeoutChoices(view: TimeoutView, change: (run: Partial<TimeoutRun>) => void, { timeout }: WorkflowText): TemplateResult {
+  const group = (name: string, options: Segment[]) => html`<span aria-hidden="true">${name}</span>${segments('radio', name, options)}`;
+  const calls = faults.map((fault) => ({ label: timeout.faults[fault], isOn: fault === view.fault, select: () => change({ fault }) }));
+  const responses = recoveries.map((recovery) => ({
+    label: recovery === 'retry' && !view.is_keyed ? timeout.unsafeRetry : timeout.recoveries[recovery],
+    isOn: recovery === view.recovery,
+    select: () => change({ recovery }),
+  }));
+  return html`<div class="timeout-choices">
+    ${group(timeout.fault, calls)} ${view.is_unknown || view.recovery ? group(timeout.recovery, responses) : nothing}
+  </div>`;
 }
