@@ -7,6 +7,7 @@ import { FRAME_SCRIPT_HASH } from '../src/labs/code/sandbox/policy.ts';
 import { type Addresses, type LabName, lessonPage, names } from '../src/site/registry.ts';
 import { onSite } from '../src/entries/pages/addresses.ts';
 import type { SiteContext } from '../src/site/context.ts';
+import { stopAt } from '../src/site/course.ts';
 import { footer } from '../src/site/footer.ts';
 import { header } from '../src/site/header.ts';
 import { type Overview, overviews, type PageName } from '../src/site/structure.ts';
@@ -150,7 +151,7 @@ export function lessonMain(web: string, language: Language, addresses: Addresses
   const main = read(web, 'course.html')
     .replace('{{lang}}', language)
     .replace('{{header}}', () => written(header(site, html`<div class="choices">${twins}</div>`)))
-    .replace('{{footer}}', () => written(footer(site)))
+    .replace('{{footer}}', () => written(footer(site, stopAt(site))))
     .replace('{{article}}', () => readLesson(web, language, addresses));
   return withWords(main, () => ({}));
 }

@@ -4,6 +4,7 @@ import { live } from 'lit/directives/live.js';
 import { storageKeys } from '../core/storage.ts';
 import type { Scene } from '../core/types/flow.ts';
 import { type Copied, copy } from '../ui/clipboard.ts';
+import type { LabAction } from '../ui/control-bar.ts';
 import { download } from '../ui/download.ts';
 import { hasFailedWrite, keepTexts, keptTexts } from '../ui/kept-texts.ts';
 import type { SiteContext } from './context.ts';
@@ -76,10 +77,21 @@ function markdown(site: SiteContext): string {
     `  - ${words.answer}: ${plain(answer)}`,
     ...(href ? [`  - [${words.review}: ${topic}](${new URL(href, location.href)})`] : []),
   ]);
-  return [`# ${navigationTexts[site.language].end}`, '', ...lines, ''].join('\n');
+  return [`# ${navigationTexts[site.language].stops.end}`, '', ...lines, ''].join('\n');
 }
 
 let copied: Copied;
+let downloaded = '';
+
+/** Offered until the learner has a file with the current answers. */
+export function downloadAction(site: SiteContext, redraw: () => void): LabAction | undefined {
+  const run = () => {
+    downloaded = markdown(site);
+    download('production-checklist.md', 'text/markdown', downloaded);
+    redraw();
+  };
+  return downloaded === markdown(site) ? undefined : { name: 'download', label: courseTexts[site.language].checklist.download, run };
+}
 
 export function checklist(site: SiteContext, redraw: () => void): TemplateResult {
   const words = courseTexts[site.language].checklist;
@@ -108,7 +120,6 @@ export function checklist(site: SiteContext, redraw: () => void): TemplateResult
   return html`${groupStarts.map(group)}
     ${hasFailedWrite(STORAGE_KEY) ? html`<p class="storage-warning" role="alert">${words.notSaved}</p>` : nothing}
     <div class="summary">
-      <button class="primary" @click=${() => download('production-checklist.md', 'text/markdown', markdown(site))}>${words.download}</button>
       <button @click=${copyAll}>${words.copy}</button>
       <span role="status">${copied ? words[copied] : words.answered(items.filter(({ answer }) => answer.trim()).length, items.length)}</span>
     </div>`;

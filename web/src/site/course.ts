@@ -1,92 +1,69 @@
-// The course as one build offers it: its chapters, and each page's name and address.
-
+// The course as one build offers it: its parts, and each stop's name and address.
+import type { NextPage } from '../ui/lab.ts';
 import type { SiteContext } from './context.ts';
-import { namesIn } from './lab-names.ts';
+import { type PartId, type Place, path, type Stop } from './path.ts';
 import { isExerciseSet } from './registry.ts';
-import { type ChapterId, type CourseStep, chapters, finalProject, isProjectStep, type LabName, type ProjectStep } from './structure.ts';
+import type { LabName } from './structure.ts';
 import { navigationTexts } from './text/navigation.ts';
+import { lastPosition } from './visits.ts';
 
-export type PageId = CourseStep | ProjectStep | `${ChapterId}-recap` | 'end';
-
-/** The `id` of a recap or the checklist is its fragment in Learn. */
-export interface CoursePage {
-  id: PageId;
+export interface Link {
   name: string;
   href: string;
 }
 
-export interface Chapter {
-  id: ChapterId;
-  number: number;
+export type CourseStop = Stop & Link;
+
+/** A chapter, or the final project. */
+export interface Part {
+  id: PartId;
+  /** Such as "Chapter 2". */
+  label: string;
   title: string;
   summary: string;
-  intro: string;
-  /** The pages that Next leads through; the last is the recap. */
-  pages: CoursePage[];
-  /** Optional pages, off the path. */
-  deeper: CoursePage[];
+  stops: CourseStop[];
 }
 
 export const exerciseSetsOf = ({ labs }: SiteContext): LabName[] => labs.filter(isExerciseSet);
 
-/** Whether a page's tasks have completion codes. */
-export const isGraded = (id: PageId): boolean => isExerciseSet(id) || isProjectStep(id);
+/** Leaves out the places that this build does not have. */
+export const linked = <Item extends Place>({ labs, language, href }: SiteContext, places: Item[]): (Item & Link)[] =>
+  places
+    .filter(({ page, needs = page }) => [...labs, 'lesson', 'learn'].includes(needs))
+    .map((it) => ({ ...it, name: navigationTexts[language].stops[it.id], href: href(it.page) + (it.entries ? `#${it.entries[0]}` : '') }));
 
-export const stepName = ({ language }: SiteContext, step: CourseStep): string =>
-  ({ ...namesIn(language), ...navigationTexts[language].steps })[step];
-
-/** Undefined if this build does not have the step's lab. */
-function stepHref({ href, labs }: SiteContext, step: CourseStep): string | undefined {
-  if (step === 'lesson') return href(step);
-  if (step === 'tour') return `${href('lifecycle')}#story`;
-  if (!labs.includes(step === 'handlers' ? 'code' : step)) return undefined;
-  if (step === 'handlers') return `${href('code')}#ack-order`;
-  if (step === 'incident') return `${href(step)}#first-incident`;
-  return step === 'code' ? `${href(step)}#state-machine` : href(step);
-}
-
-const inLearn = ({ href }: SiteContext, id: PageId, name: string): CoursePage => ({ id, name, href: `${href('learn')}#${id}` });
-
-export function chaptersOf(site: SiteContext): Chapter[] {
+export function partsOf(site: SiteContext): Part[] {
   const words = navigationTexts[site.language];
-  const pagesOf = (steps: readonly CourseStep[]) =>
-    steps.flatMap((id) => {
-      const href = stepHref(site, id);
-      return href ? [{ id, name: stepName(site, id), href }] : [];
-    });
-  return chapters.flatMap(({ id, steps, deeper }, index) => {
-    const pages = pagesOf(steps);
-    const recap = inLearn(site, `${id}-recap`, words.recap(index + 1));
-    return pages.length > 0 ? [{ id, number: index + 1, ...words.chapters[id], pages: [...pages, recap], deeper: pagesOf(deeper) }] : [];
-  });
+  return (Object.keys(path) as PartId[])
+    .map((id) => ({ id, ...words.parts[id], stops: linked(site, path[id]) }))
+    .filter(({ id, stops }) => id === 'project' || stops.some(({ page }) => page !== 'learn'));
 }
 
-export const checklistPage = (site: SiteContext): CoursePage => inLearn(site, 'end', navigationTexts[site.language].end);
+export const coursePath = (site: SiteContext): CourseStop[] => partsOf(site).flatMap(({ stops }) => stops);
 
-/** Empty if this build does not have the drill. */
-export const projectPages = ({ labs, language, href }: SiteContext): CoursePage[] =>
-  labs.includes('incident')
-    ? finalProject.map((id) => ({ id, name: navigationTexts[language].drills[id], href: `${href('incident')}#${id}` }))
-    : [];
+/** The stop that an entry of the current page belongs to. */
+export const stopAt = (site: SiteContext, entry = ''): CourseStop | undefined =>
+  coursePath(site).find(({ page, entries }) => page === site.current && (entries?.includes(entry) ?? true));
 
-/** Every chapter's pages, the final project, then the production checklist. */
-export const coursePath = (site: SiteContext): CoursePage[] => [
-  ...chaptersOf(site).flatMap(({ pages }) => pages),
-  ...projectPages(site),
-  checklistPage(site),
-];
+export const partOf = (site: SiteContext, stop: Stop): Part | undefined =>
+  partsOf(site).find(({ stops }) => stops.some(({ id }) => id === stop.id));
 
-/** Such as "Final project, drill 1 of 2". */
-export const projectPosition = ({ language }: SiteContext, step: ProjectStep): string =>
-  navigationTexts[language].project.position(finalProject.indexOf(step) + 1, finalProject.length);
+/** Such as "Chapter 2, step 1 of 6". */
+export const positionIn = ({ language }: SiteContext, { label, stops }: Part, stop: Stop): string =>
+  navigationTexts[language].position(label, stops.findIndex(({ id }) => id === stop.id) + 1, stops.length);
 
-/** The chapter that has a page, on the path or off it. */
-export const chapterOf = (site: SiteContext, id: string): Chapter | undefined =>
-  chaptersOf(site).find(({ pages, deeper }) => [...pages, ...deeper].some((page) => page.id === id));
+/** Off the path, the next stop is the learner's position. */
+export function neighborsOf(site: SiteContext, stop: Stop | undefined): Record<'previous' | 'next', CourseStop | undefined> {
+  const stops = coursePath(site);
+  if (!stop) return { previous: undefined, next: stops.find(({ id }) => id === lastPosition()) ?? stops[0] };
+  const index = stops.findIndex(({ id }) => id === stop.id);
+  return { previous: stops[index - 1], next: stops[index + 1] };
+}
 
-/** Such as "Chapter 2, page 1 of 6". */
-export function positionIn({ language }: SiteContext, { number, pages }: Chapter, id: string): string {
-  const words = navigationTexts[language];
-  const index = pages.findIndex((page) => page.id === id);
-  return index < 0 ? words.optional(number) : words.position(number, index + 1, pages.length);
+/** Where the forward button finally leads. Within a stop, the lab itself leads from entry to entry. */
+export function nextPageOf(site: SiteContext, stop: Stop | undefined, entry?: string): NextPage {
+  const words = navigationTexts[site.language];
+  const { name, href } = neighborsOf(site, stop).next ?? { name: words.morePractice, href: site.href('practice') };
+  const isOnPath = entry !== undefined && entry === stop?.entries?.at(-1);
+  return { label: `${stop ? words.next : words.backToCourse}: ${name}`, href, isOnPath };
 }

@@ -1,13 +1,11 @@
 // The line icons of Learn and Practice, each a path in a square of 24 units.
 export const icons = {
   lab: 'M9 3h6M10 3v6l-5 10a1.5 1.5 0 0 0 1.5 2h11a1.5 1.5 0 0 0 1.5-2L14 9V3M7.5 15h9',
-  tour: 'M12 3v18M12 5h6l2 2-2 2h-6M12 12H6l-2 2 2 2h6',
   lesson: 'M12 6C10 4 6 4 3 5v14c3-1 7-1 9 1 2-2 6-2 9-1V5c-3-1-7-1-9 1v14',
   exercises: 'M4 20l1-5L16 4l4 4L9 19zM14 6l4 4',
   cases: 'M10 4a6 6 0 1 0 .01 0zM15 15l5 5',
   code: 'M8 7l-5 5 5 5M16 7l5 5-5 5M13 5l-2 14',
   recap: 'M5 21V4h13l-3 4 3 4H5',
-  tool: 'M4 7h16M4 17h16M9 4v6M15 14v6',
   check: 'M5 12.5l5 5L19 7',
   clock: 'M12 3a9 9 0 1 0 .01 0zM12 7v5l3 2',
   dlq: 'M12 3v8m-3-3 3 3 3-3M4 13v6h16v-6h-5l-1 2h-4l-1-2z',

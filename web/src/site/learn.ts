@@ -1,93 +1,64 @@
-// The Learn page: the contents or, by its fragment, a chapter's recap, the checklist or the glossary.
+// The Learn page: the path or, by its fragment, a chapter's recap, the checklist or the glossary.
 import { html, nothing, type TemplateResult } from 'lit';
-import { checklist } from './checklist.ts';
+import type { LabAction } from '../ui/control-bar.ts';
+import { checklist, downloadAction } from './checklist.ts';
 import type { Completion } from './completion.ts';
 import type { SiteContext } from './context.ts';
-import { type Chapter, chapterOf, chaptersOf, checklistPage, coursePath, type PageId, positionIn, projectPages } from './course.ts';
-import { introduction, pager, pagerLinks } from './footer.ts';
+import { coursePath, type Part, partOf, partsOf, stopAt } from './course.ts';
+import { footer } from './footer.ts';
 import { termList } from './glossary.ts';
-import { pageTiles, toolTile } from './page-list.ts';
-import { progressMeter } from './practice.ts';
-import { resumePage } from './progress.ts';
-import { recap } from './recap.ts';
+import { optionalLists, stopList } from './page-list.ts';
+import type { Stop } from './path.ts';
+import { isStopDone, resumeStop } from './progress.ts';
+import { recap, revealAction } from './recap.ts';
 import { storyboard } from './storyboard.ts';
 import { tools } from './structure.ts';
 import { courseTexts } from './text/course.ts';
-import { navigationTexts } from './text/navigation.ts';
 import { overviewTexts } from './text/overview.ts';
 
 interface LearnView {
   title: string;
   lead: string;
   content: TemplateResult;
+  /** What the forward button does before it leads on. It is read once the content is rendered. */
+  action?(site: SiteContext, redraw: () => void): LabAction | undefined;
 }
 
-function chapterCard(site: SiteContext, chapter: Chapter, completion: Completion | undefined, current: PageId | undefined): TemplateResult {
-  const { id, number, title, intro, pages, deeper } = chapter;
-  const words = navigationTexts[site.language];
-  const tool = toolTile(site, id);
-  return html`<section class="site-card chapter" id=${id}>
-    <div class="opening">
-      <div>
-        <hgroup><p>${words.chapter(number)} · ${words.pages(pages.length)}</p><h2 tabindex="-1">${title}</h2><p class="intro">${intro}</p></hgroup>
-        ${number > 1 ? html`<a class="button" href=${pages[0]?.href ?? nothing}>${courseTexts[site.language].start(number)}</a>` : nothing}
-      </div>
-      ${storyboard(site, id, 'failure')}
-    </div>
-    <ol class="tiles path">${pageTiles(site, pages, completion, current)}</ol>
-    ${tool ? html`<h3>${words.apply}</h3><ul class="tiles beside">${tool}</ul>` : nothing}
-    ${deeper.length > 0 ? html`<h3>${words.deeperOptional}</h3><ul class="tiles beside optional">${pageTiles(site, deeper, completion)}</ul>` : nothing}
-  </section>`;
-}
+const minutesOf = (stops: Stop[]): number => stops.reduce((sum, { minutes }) => sum + minutes, 0);
 
-function projectCard(site: SiteContext, completion: Completion | undefined, current: PageId | undefined): TemplateResult | typeof nothing {
-  const pages = projectPages(site);
-  if (pages.length === 0) return nothing;
-  const { title, intro } = navigationTexts[site.language].project;
-  return html`<section class="site-card chapter" id="project">
-    <hgroup><h2 tabindex="-1">${title}</h2><p class="intro">${intro}</p></hgroup>
-    <ol class="tiles path">${pageTiles(site, pages, completion, current)}</ol>
-  </section>`;
+function pathMeter(site: SiteContext, completion: Completion | undefined): TemplateResult | typeof nothing {
+  if (!completion) return nothing;
+  const stops = coursePath(site);
+  const open = stops.filter((stop) => !isStopDone(site, stop, completion));
+  const done = stops.length - open.length;
+  return html`<label>${courseTexts[site.language].progress(done, stops.length, minutesOf(open))}<progress max=${stops.length} value=${done}></progress></label>`;
 }
 
 export function learnPage(site: SiteContext, completion: Completion | undefined): TemplateResult {
   const words = courseTexts[site.language];
-  const resume = resumePage(site, completion);
+  const resume = resumeStop(site, completion);
   const target = resume ?? coursePath(site)[0];
-  const chapter = resume && chapterOf(site, resume.id);
-  return html`<div class="summary">
-      <a class="button primary" href=${target?.href ?? nothing}>${resume ? `${words.continue}: ${resume.name}` : words.start(1)}</a>
-      ${chapter ? html`<span>${positionIn(site, chapter, resume.id)}</span>` : nothing}
-      ${resume ? progressMeter(site, completion) : nothing}
-      <a class="button" href="${site.href('learn')}#glossary">${words.glossary.title}</a>
+  const card = ({ id, label, title, summary, stops }: Part) => html`<section class="site-card chapter" id=${id}>
+    <div class="opening">
+      <hgroup><p>${label} · ${overviewTexts[site.language].minutes(minutesOf(stops))}</p><h2 tabindex="-1">${title}</h2><p>${summary}</p></hgroup>
+      ${id === 'project' ? nothing : storyboard(site, id, 'failure')}
     </div>
-    ${chaptersOf(site).map((it) => chapterCard(site, it, completion, target?.id))}
-    ${projectCard(site, completion, target?.id)}
-    <section class="site-card"><ul>${pageTiles(site, [checklistPage(site)], completion, target?.id)}</ul></section>`;
-}
-
-function ending(site: SiteContext, completion: Completion | undefined, redraw: () => void): LearnView {
-  const { language, labs, href } = site;
-  const words = overviewTexts[language];
-  return {
-    title: navigationTexts[language].end,
-    lead: courseTexts[language].checklist.lead,
-    content: html`${checklist(site, redraw)}
-      <div class="summary">
-        ${tools.some((tool) => labs.includes(tool)) ? html`<a class="button" href=${href('tools')}>${words.apply}</a>` : nothing}
-        <a class="button" href=${href('practice')}>${words.allExercises}</a>${progressMeter(site, completion)}
-      </div>
-      ${pager(site, 'end')}`,
-  };
+    ${stopList(site, stops, completion, target)}
+    ${id === 'project' ? nothing : optionalLists(site, id, completion)}
+  </section>`;
+  return html`<div class="summary">
+      <a class="button primary" href=${target?.href ?? nothing}>${resume ? `${words.continue}: ${resume.name}` : words.start}</a>
+      <a class="button" href="${site.href('learn')}#glossary">${words.glossary.title}</a>
+      ${pathMeter(site, completion)}
+    </div>
+    ${partsOf(site).map(card)}`;
 }
 
 function glossary(site: SiteContext): LearnView {
   const words = courseTexts[site.language];
-  return {
-    ...words.glossary,
-    content: html`${chaptersOf(site).map(({ id, title }) => html`<section class="site-card"><h2>${title}</h2>${termList(site, id)}</section>`)}
-      <a class="button" href=${site.href('learn')}>${words.contents}</a>`,
-  };
+  const card = ({ id, title }: Part) =>
+    id === 'project' ? nothing : html`<section class="site-card"><h2>${title}</h2>${termList(site, id)}</section>`;
+  return { ...words.glossary, content: html`${partsOf(site).map(card)}<a class="button" href=${site.href('learn')}>${words.contents}</a>` };
 }
 
 /** The view that a fragment names. A chapter's own fragment names its card in the contents, and has none. */
@@ -97,14 +68,20 @@ export function learnView(
   completion: Completion | undefined,
   redraw: () => void,
 ): LearnView | undefined {
-  if (fragment === 'end') return ending(site, completion, redraw);
   if (fragment === 'glossary') return glossary(site);
-  const chapter = chaptersOf(site).find(({ id }) => fragment === `${id}-recap`);
-  if (!chapter) return undefined;
-  const next = pagerLinks(site, fragment)?.primary.page;
-  return {
-    title: navigationTexts[site.language].recap(chapter.number),
-    lead: chapter.title,
-    content: html`${recap(site, chapter, completion)}${next ? introduction(site, next.id) : nothing}${pager(site, fragment)}`,
-  };
+  const { language, labs, href } = site;
+  const stop = stopAt(site, fragment);
+  const part = stop && partOf(site, stop);
+  if (!part) return undefined;
+  if (part.id !== 'project') {
+    const content = html`${recap(site, part.id, completion, redraw)}${footer(site, stop)}`;
+    return { title: stop.name, lead: part.title, content, action: revealAction };
+  }
+  const content = html`${checklist(site, redraw)}
+    <div class="summary">
+      ${tools.some((tool) => labs.includes(tool)) ? html`<a class="button" href=${href('tools')}>${overviewTexts[language].apply}</a>` : nothing}
+      ${pathMeter(site, completion)}
+    </div>
+    ${footer(site, stop)}`;
+  return { title: stop.name, lead: courseTexts[language].checklist.lead, content, action: downloadAction };
 }

@@ -3,8 +3,10 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import { track } from '../core/pending-work.ts';
 import { type Completion, readCompletion, verifyCodes } from './completion.ts';
 import type { SiteContext } from './context.ts';
-import { coursePath, exerciseSetsOf } from './course.ts';
+import { exerciseSetsOf, nextPageOf, stopAt } from './course.ts';
+import { onForward, setForward, setNextPage } from './forward-bar.ts';
 import { learnPage, learnView } from './learn.ts';
+import type { Stop } from './path.ts';
 import { practicePage } from './practice.ts';
 import { isOverview, type Overview, order } from './structure.ts';
 import { loadGradebook, type TeachActions, type TeachState, teachPage } from './teach.ts';
@@ -12,7 +14,7 @@ import { headerTexts } from './text/header.ts';
 import { overviewTexts } from './text/overview.ts';
 import { toolsPage } from './toolbox.ts';
 import { TransferPanel } from './transfer/panel.ts';
-import { recordVisit } from './visits.ts';
+import { recordPosition, recordVisit } from './visits.ts';
 
 class OverviewPage implements TeachActions {
   readonly #main: HTMLElement;
@@ -34,8 +36,9 @@ class OverviewPage implements TeachActions {
     this.show(site);
     document.getElementById(location.hash.slice(1))?.scrollIntoView();
     if (page === 'learn') {
-      this.#recordVisit();
+      this.#recordPosition();
       addEventListener('hashchange', this.#navigate);
+      onForward('next-page', () => this.#stop && recordVisit(this.#stop.id));
     }
     if (page === 'teach') void this.#run(() => loadGradebook(site));
     if (page === 'practice') this.#transfer.watchAddress();
@@ -61,7 +64,7 @@ class OverviewPage implements TeachActions {
   };
 
   readonly #navigate = (): void => {
-    this.#recordVisit();
+    this.#recordPosition();
     this.show();
     const chapter = document.getElementById(location.hash.slice(1));
     (chapter ?? this.#main).querySelector<HTMLElement>('h1, h2')?.focus({ preventScroll: true });
@@ -69,10 +72,15 @@ class OverviewPage implements TeachActions {
     else scrollTo(0, 0);
   };
 
-  /** The recaps and the checklist are pages of the course. */
-  #recordVisit(): void {
-    const page = coursePath(this.#site).find(({ href }) => href === `${this.#site.href('learn')}${location.hash}`);
-    if (page) recordVisit(page.id, true);
+  /** The recaps and the checklist are stops of the course. */
+  get #stop(): Stop | undefined {
+    return stopAt(this.#site, location.hash.slice(1));
+  }
+
+  #recordPosition(): void {
+    const stop = this.#stop;
+    if (stop) recordPosition(stop.id);
+    if (stop?.id === 'end') recordVisit(stop.id);
   }
 
   readonly #refresh = (): void => {
@@ -108,9 +116,13 @@ class OverviewPage implements TeachActions {
       html`<h1 tabindex="-1">${view?.title ?? headerTexts[site.language].sections[this.#page]}</h1>
         <p class="lead">${view?.lead ?? (site.labs.length < order.length ? words.singleFile : words.leads[this.#page])}</p>
         ${this.#error ? html`<p class="site-card" role="alert">${words.verifierFailed} <code>${this.#error}</code> ${retry}</p>` : nothing}
-        ${view?.content ?? content[this.#page]()}`,
+        ${view?.content ?? content[this.#page]()}
+        <div class="forward-slot"></div>`,
       this.#main,
     );
+    if (this.#page !== 'learn') return;
+    setNextPage(this.#stop && nextPageOf(site, this.#stop));
+    setForward(view?.action?.(site, () => this.show()));
   }
 }
 

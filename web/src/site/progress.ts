@@ -1,18 +1,28 @@
-// How far the learner is on each page of the course, and where to continue.
+// How far the learner is on the path and in each practice set, and where to continue.
 import { html, nothing, type TemplateResult } from 'lit';
 import { outline } from '../../build/outline.ts';
 import { Passes, type PassKind } from '../labs/code/passes.ts';
-import { isComplete, RESUME, savedAnswers } from '../labs/lifecycle/tour/progress.ts';
+import { isComplete, RESUME, savedAnswers } from '../labs/lifecycle/cases/progress.ts';
 import { CORE_CASES } from '../labs/triage-cases/core-cases.ts';
 import { FirstAnswers } from '../labs/triage-cases/first-answers.ts';
 import { type Completion, exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
-import { type CoursePage, coursePath, isGraded, type PageId } from './course.ts';
-import { isProjectStep } from './structure.ts';
+import { type CourseStop, coursePath, type Link } from './course.ts';
+import { namesIn } from './lab-names.ts';
+import { lessonExercises, type Stop } from './path.ts';
+import { isPractice } from './registry.ts';
+import { type ChapterId, chapters, type LabName } from './structure.ts';
 import { overviewTexts } from './text/overview.ts';
 import { isCaseAnswered, lastPosition, wasVisited } from './visits.ts';
 
+/** The code lab has two sets: `code` is chapter 1's assignment, and `handlers` chapter 2's exercises. */
+export interface PracticeSet extends Link {
+  id: LabName | 'handlers';
+  description: string;
+}
+
 export interface Task {
+  name: string;
   title: string;
   href: string;
   /** Whether Continue passes it by. A case is done once it is answered, rightly or not. */
@@ -23,66 +33,77 @@ export interface Task {
   pass?: PassKind | undefined;
 }
 
-export const isCoding = (id: PageId): boolean => id === 'code' || id === 'handlers';
+const isCoding = (set: string): set is 'code' | 'handlers' => set === 'code' || set === 'handlers';
 
-/** The exercises or cases of a page; none for a lab or a text. */
-export function allTasksOf(site: SiteContext, id: PageId, completion: Completion | undefined): Task[] {
-  if (isGraded(id)) {
+/** The drills span the course, so they are in no chapter's list. */
+export function practiceSetsOf({ labs, language, href }: SiteContext, chapter: ChapterId): PracticeSet[] {
+  const ids: PracticeSet['id'][] = chapters[chapter].filter((lab) => labs.includes(lab) && isPractice(lab) && lab !== 'incident');
+  if (chapter === 'idempotency' && labs.includes('code')) ids.push('handlers');
+  return ids.map((id) =>
+    isCoding(id)
+      ? { id, ...overviewTexts[language].coding[id], href: `${href('code')}#${id === 'code' ? 'state-machine' : 'ack-order'}` }
+      : { id, name: namesIn(language)[id], description: outline[language][id]?.description ?? '', href: href(id) },
+  );
+}
+
+/** The exercises or cases of a set; none for a lab or a text. */
+export function allTasksOf(site: SiteContext, id: string, completion: Completion | undefined): Task[] {
+  if (!isCoding(id)) {
     const isAnswered = (name: string) => id === 'cases' && (isCaseAnswered(name) || new FirstAnswers().get(name) !== undefined);
     return exercisesOf(site, completion)
-      .filter(({ set, name }) => id === (set === 'incident' && isProjectStep(name) ? name : set))
-      .map(({ name, title, href, isSolved }) => ({ title, href, isSolved, isDone: isSolved || isAnswered(name) }));
+      .filter(({ set }) => set === id)
+      .map((exercise) => ({ ...exercise, isDone: exercise.isSolved || isAnswered(exercise.name) }));
   }
-  if (!isCoding(id)) return [];
   return (outline[site.language].code?.exercises ?? [])
     .filter(({ name }) => (name === 'state-machine') === (id === 'code'))
     .map(({ name, title }) => {
       const pass = new Passes().best(name);
-      return { title, href: `${site.href('code')}#${name}`, isSolved: false, isDone: pass !== undefined, pass };
+      return { name, title, href: `${site.href('code')}#${name}`, isSolved: false, isDone: pass !== undefined, pass };
     });
 }
 
-/** The tasks that finish a page. */
-export const tasksOf = (site: SiteContext, id: PageId, completion: Completion | undefined): Task[] =>
+/** The tasks that finish a set. */
+export const tasksOf = (site: SiteContext, id: string, completion: Completion | undefined): Task[] =>
   allTasksOf(site, id, completion).slice(0, id === 'cases' ? CORE_CASES : undefined);
 
-export const countDone = (tasks: Task[]): number => tasks.filter(({ isDone }) => isDone).length;
+const countDone = (tasks: Task[]): number => tasks.filter(({ isDone }) => isDone).length;
 
-export function isFinished(site: SiteContext, id: PageId, completion: Completion | undefined): boolean {
-  const tasks = tasksOf(site, id, completion);
-  return id === 'tour' ? isComplete() : tasks.length > 0 && countDone(tasks) === tasks.length;
-}
-
-/** Finished, and known to be right: a triage case counts as answered even if the answer was wrong, and a solution can be copied. */
-export const isPassed = (site: SiteContext, id: PageId, completion: Completion | undefined): boolean =>
-  isFinished(site, id, completion) && tasksOf(site, id, completion).every(({ isSolved, pass }) => isSolved || pass === 'own');
-
-export function statusBadge(site: SiteContext, id: PageId, completion: Completion | undefined): TemplateResult | typeof nothing {
+export function statusBadge(site: SiteContext, id: PracticeSet['id'], completion: Completion | undefined): TemplateResult | typeof nothing {
   const words = overviewTexts[site.language];
   const tasks = tasksOf(site, id, completion);
-  const isDone = isPassed(site, id, completion);
-  const badge = (label: string) => html`<span class="badge ${isDone ? 'solved' : ''}">${label}</span>`;
-  if (isGraded(id) && tasks.length > 1) {
-    if (!completion) return nothing;
-    const solved = tasks.filter(({ isSolved }) => isSolved).length;
-    const answered = countDone(tasks) > solved ? badge(words.answeredOf(countDone(tasks), tasks.length)) : nothing;
-    return html`${badge(words.solvedOf(solved, tasks.length))} ${answered}`;
-  }
-  if (isCoding(id) && countDone(tasks) > 0) return badge(words.selfReportedOf(countDone(tasks), tasks.length));
-  if (isDone) return badge(isGraded(id) ? words.solved : words.completed);
-  return wasVisited(id) ? badge(words.visited) : nothing;
+  const done = countDone(tasks);
+  if (done === 0 || !completion) return nothing;
+  // A reviewed case was answered wrongly, and a solution can be copied.
+  const solved = tasks.filter(({ isSolved, pass }) => isSolved || pass === 'own').length;
+  const badge = (label: string) => html`<span class="badge ${solved === tasks.length ? 'solved' : ''}">${label}</span>`;
+  if (isCoding(id)) return badge(words.selfReportedOf(done, tasks.length));
+  return html`${badge(words.solvedOf(solved, tasks.length))} ${done > solved ? badge(words.reviewedCount(done - solved)) : nothing}`;
 }
 
+function tasksAt(site: SiteContext, { page, entries }: Stop, completion: Completion | undefined): Task[] {
+  const [set, names] = page === 'lesson' ? ['levels', lessonExercises] : [page === 'code' ? 'handlers' : page, entries];
+  return allTasksOf(site, set, completion).filter(({ name }) => names?.includes(name));
+}
+
+/** Undefined for a stop that asks for no answer. */
+function isAnswered(site: SiteContext, stop: Stop, completion: Completion | undefined): boolean | undefined {
+  if (stop.id === 'lifecycle') return isComplete();
+  const tasks = tasksAt(site, stop, completion);
+  return tasks.length > 0 ? countDone(tasks) === tasks.length : undefined;
+}
+
+export const isStopDone = (site: SiteContext, stop: Stop, completion: Completion | undefined): boolean =>
+  isAnswered(site, stop, completion) ?? wasVisited(stop.id);
+
 /**
- * The first unfinished page from the learner's last position, opened at its first open task. Progress from a release that stored no
- * position counts from the last page with an answer. Undefined before the learner has started.
+ * The learner's last position or, if that is answered, the next open stop. Progress without a position, as after an import, counts
+ * from the last stop with an answer. Undefined before the learner has started.
  */
-export function resumePage(site: SiteContext, completion: Completion | undefined): CoursePage | undefined {
-  const path = coursePath(site);
-  const hasAnswers = ({ id }: CoursePage) => (id === 'tour' ? savedAnswers().size : countDone(tasksOf(site, id, completion))) > 0;
-  const last = path.find(({ id }) => id === lastPosition()) ?? path.findLast(hasAnswers);
-  const page = last && path.slice(path.indexOf(last)).find(({ id }) => !isFinished(site, id, completion));
-  if (!page) return undefined;
-  if (page.id === 'tour') return { ...page, href: `${site.href('lifecycle')}#${RESUME}` };
-  return { ...page, href: tasksOf(site, page.id, completion).find(({ isDone }) => !isDone)?.href ?? page.href };
+export function resumeStop(site: SiteContext, completion: Completion | undefined): CourseStop | undefined {
+  const stops = coursePath(site);
+  const hasAnswers = (stop: Stop) => (stop.id === 'lifecycle' ? savedAnswers().size : countDone(tasksAt(site, stop, completion))) > 0;
+  const last = stops.find(({ id }) => id === lastPosition()) ?? stops.findLast(hasAnswers);
+  if (last && isAnswered(site, last, completion))
+    return stops.slice(stops.indexOf(last)).find((stop) => !isStopDone(site, stop, completion)) ?? stops.at(-1);
+  return last?.id === 'lifecycle' ? { ...last, href: `${last.href}#${RESUME}` } : last;
 }

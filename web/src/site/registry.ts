@@ -1,7 +1,7 @@
 // The labs, tools and exercise sets of this build, from their manifests and the course's order.
 import { manifests } from '../../build/manifests.ts';
 import { form } from '../core/form.ts';
-import { type Destination, isOverview, isProjectStep, type LabName, order, type PageName, type Section, ungraded } from './structure.ts';
+import { isOverview, type LabName, order, type PageName, type Section, ungraded } from './structure.ts';
 import type { Language } from '../ui/text/language.ts';
 
 export { type LabName, manifests };
@@ -14,12 +14,14 @@ export const exerciseSets = order.filter((id) => manifests[id].kind === 'exercis
 
 export const isExerciseSet = (name: string): boolean => exerciseSets.some((it) => it === name);
 
+export const isPractice = (name: string): boolean => isExerciseSet(name) || ungraded.some((it) => it === name);
+
 export const storageKeyOf = (set: LabName): string => manifests[set].storageKey ?? '';
 
 /** The section that the header marks as current. */
-export function sectionOf(page: Destination): Section {
+export function sectionOf(page: PageName): Section {
   if (isOverview(page)) return page;
-  if (isExerciseSet(page) || isProjectStep(page) || page === 'handlers' || ungraded.some((lab) => lab === page)) return 'practice';
+  if (isPractice(page)) return 'practice';
   if (order.some((id) => id === page && manifests[id].kind === 'tool')) return 'tools';
   if (page === 'class') return 'teach';
   return ['lifecycle', 'check', 'walls'].includes(page) ? 'lifecycle' : 'learn';

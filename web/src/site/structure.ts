@@ -1,17 +1,11 @@
-// The structure of the site as data: its sections, the chapters of the course in reading order, and the tools.
+// The structure of the site as data: its sections, each chapter's labs, and the tools. The path through them is in path.ts.
 
-/**
- * A step is a lab's ID, the lesson, the tour, or `handlers`: the `code` lab's handler exercises. Learn, Practice and Previous/Next
- * follow this order. The labs in `deeper` are optional, and Next passes them by.
- */
-export const chapters = [
-  { id: 'dlq', steps: ['lifecycle', 'tour', 'lesson', 'levels', 'cases', 'code', 'incident'], deeper: ['check', 'walls', 'walls-levels'] },
-  { id: 'idempotency', steps: ['refund', 'delivery', 'crash-levels', 'pattern-exercises', 'handlers'], deeper: [] },
-  { id: 'streams', steps: ['flow', 'flow-levels', 'periodic', 'timers', 'clocks', 'workflow', 'schedule-levels'], deeper: [] },
-] as const;
-
-/** The full drills, which follow the last chapter. They are in the `incident` lab, whose own step is the short drill. */
-export const finalProject = ['payments', 'agent'] as const;
+/** Practice, the gradebook and the SCORM packages list the exercise sets in this order. */
+export const chapters = {
+  dlq: ['lifecycle', 'levels', 'cases', 'code', 'incident', 'check', 'walls', 'walls-levels'],
+  idempotency: ['refund', 'delivery', 'crash-levels', 'pattern-exercises'],
+  streams: ['flow', 'flow-levels', 'periodic', 'timers', 'clocks', 'workflow', 'schedule-levels'],
+} as const;
 
 /** Practice without completion codes, which is not in the total of solved exercises. */
 export const ungraded = ['code'] as const;
@@ -21,27 +15,18 @@ export const tools = ['bench', 'settings', 'crontab'] as const;
 /** The sections that have an overview page. The Lab section is the main lab itself. */
 export const overviews = ['learn', 'practice', 'tools', 'teach'] as const;
 
-export type ChapterId = (typeof chapters)[number]['id'];
-export type CourseStep = (typeof chapters)[number]['steps' | 'deeper'][number];
-export type ProjectStep = (typeof finalProject)[number];
+export type ChapterId = keyof typeof chapters;
 export type Tool = (typeof tools)[number];
 export type Overview = (typeof overviews)[number];
 export type Section = 'lifecycle' | Overview;
-export type LabName = Exclude<CourseStep, 'tour' | 'lesson' | 'handlers'> | Tool | 'class';
+export type LabName = (typeof chapters)[ChapterId][number] | Tool | 'class';
 
 /** Everything that has a page of its own. */
 export type PageName = LabName | Overview | 'lesson';
 
-/** Everything that navigation can link to. */
-export type Destination = PageName | ProjectStep | 'tour' | 'handlers';
+export const courseLabs: LabName[] = Object.values(chapters).flat();
 
 /** All labs; the main lab is first. */
-export const order: LabName[] = [
-  ...chapters.flatMap(({ steps, deeper }) => [...steps, ...deeper].filter((it) => it !== 'tour' && it !== 'lesson' && it !== 'handlers')),
-  ...tools,
-  'class',
-];
-
-export const isProjectStep = (name: string): name is ProjectStep => finalProject.some((it) => it === name);
+export const order: LabName[] = [...courseLabs, ...tools, 'class'];
 
 export const isOverview = (name: string): name is Overview => overviews.some((it) => it === name);

@@ -1,17 +1,22 @@
-// Where the learner has been in the course. Format version 1 is a query string: `last=PAGE&page.PAGE=1&case.NAME=1`.
+// Where the learner has been in the course. Format version 1 is a query string: `last=STOP&page.STOP=1&case.NAME=1`.
 import { storageKeys } from '../core/storage.ts';
 import { keepTexts, keptTexts } from '../ui/kept-texts.ts';
+import { formerStops, type StopId } from './path.ts';
 
 const STORAGE_KEY = storageKeys.course;
 
-/** `isPosition` makes the page the one that Continue returns to. */
-export const recordVisit = (page: string, isPosition: boolean): void =>
-  keepTexts(STORAGE_KEY, { [`page.${page}`]: ['1'], ...(isPosition && { last: [page] }) });
+/** Makes the stop the one that Continue returns to. */
+export const recordPosition = (stop: StopId): void => keepTexts(STORAGE_KEY, { last: [stop] });
 
-export const recordAnsweredCase = (name: string): void => keepTexts(STORAGE_KEY, { [`case.${name}`]: ['1'] });
+/** A visit counts once the learner has reached the stop's end. */
+export const recordVisit = (stop: StopId): void => keepTexts(STORAGE_KEY, { [`page.${stop}`]: ['1'] });
 
-export const lastPosition = (): string | null => keptTexts(STORAGE_KEY).get('last');
+export function lastPosition(): string {
+  const stored = keptTexts(STORAGE_KEY).get('last') ?? '';
+  return formerStops.get(stored) ?? stored;
+}
 
-export const wasVisited = (page: string): boolean => keptTexts(STORAGE_KEY).has(`page.${page}`);
+export const wasVisited = (stop: StopId): boolean => keptTexts(STORAGE_KEY).has(`page.${stop}`);
 
+/** Only earlier releases wrote this. The triage cases store their own first answers. */
 export const isCaseAnswered = (name: string): boolean => keptTexts(STORAGE_KEY).has(`case.${name}`);

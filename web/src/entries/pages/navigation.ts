@@ -5,12 +5,13 @@ import type { SiteContext } from '../../site/context.ts';
 import { header } from '../../site/header.ts';
 import { preferred, storePreference } from '../../site/preferences.ts';
 import { type Addresses, names } from '../../site/registry.ts';
-import type { PageName } from '../../site/structure.ts';
+import { courseLabs, type PageName } from '../../site/structure.ts';
 import { choices, themes } from '../../ui/choices.ts';
 import { type Language, languageFor, languages } from '../../ui/text/language.ts';
 import type { DlqLab, Theme } from '../element/dlq-lab.ts';
 import type { CourseNavigation } from './course-navigation.ts';
 import { speak } from './language.ts';
+import { pinDock } from './pin-dock.ts';
 
 export function startNavigation(addresses: Addresses, renderContent?: (site: SiteContext) => void): void {
   const top = document.querySelector<HTMLElement>('.site-header');
@@ -27,7 +28,7 @@ export function startNavigation(addresses: Addresses, renderContent?: (site: Sit
   const context = (language: Language | undefined): SiteContext => {
     const query = new URLSearchParams({ ...(language && { lang: language }), ...(theme !== 'auto' && { theme }) });
     const shown = language ?? languageFor(navigator.languages);
-    return { current: course?.current ?? page, language: shown, labs: names, href: (to) => addresses(to, shown, query) };
+    return { current: page, language: shown, labs: names, href: (to) => addresses(to, shown, query) };
   };
   const setLanguage = (language: Language): void => {
     storePreference('lang', language);
@@ -50,18 +51,20 @@ export function startNavigation(addresses: Addresses, renderContent?: (site: Sit
     speak(site.language);
     document.documentElement.style.colorScheme = theme === 'auto' ? '' : theme;
     for (const lab of document.querySelectorAll('dlq-lab')) Object.assign(lab, { addresses, theme, lang: chosenLanguage ?? '' });
-    render(header(site, choices(site.language, theme, setLanguage, setTheme), course?.caption(site)), top);
-    course?.show(site);
+    render(header(site, choices(site.language, theme, setLanguage, setTheme), course?.show(site)), top);
     renderContent?.(site);
   };
   const showFooter = async (): Promise<void> => {
     const loaded = await import('./course-navigation.ts');
-    if (bottom) course ??= new loaded.CourseNavigation(bottom, page, mainLab, openingLink, update);
+    if (bottom) course ??= new loaded.CourseNavigation(bottom, mainLab, openingLink, update);
     update();
   };
 
   top.replaceChildren();
+  if (mainLab && courseLabs.some((lab) => lab === page)) {
+    pinDock();
+    mainLab.beforeReady = showFooter;
+  }
   update();
-  if (mainLab) mainLab.beforeReady = showFooter;
-  else if (bottom) void track(showFooter());
+  if (page === 'lesson') void track(showFooter());
 }

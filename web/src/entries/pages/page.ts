@@ -1,5 +1,4 @@
 // What every page of the site does: starts its navigation, opens the link in the address, and writes the present link into it.
-import { isTourLink } from '../../core/links.ts';
 import '../element/dlq-lab.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 import type { Addresses } from '../../site/registry.ts';
@@ -19,8 +18,6 @@ export function begin(addresses: Addresses, renderContent?: (site: SiteContext) 
   window.addEventListener('hashchange', ({ newURL }) => open(new URL(newURL)));
   addressed()?.addEventListener('dlq-lab-link', (event) => {
     const { link } = (event as CustomEvent<{ link: string }>).detail;
-    // The tour gets its own history entry, so that the browser's Back button returns to the lab.
-    if (isTourLink(link) && !isTourLink(location.hash.slice(1))) history.pushState(null, '', `#${link}`);
     writeFragment(link);
   });
 }

@@ -1,45 +1,17 @@
 // The chapter recaps, the production checklist and the glossary, in English.
 export const words = {
   contents: 'All chapters',
-  start: (chapter: number) => `Start chapter ${chapter}`,
+  start: 'Start chapter 1',
   continue: 'Continue',
   outcomes: { failure: 'The failure', fix: 'The fix' },
-  keyPoints: 'Key points',
-  keyPointsLead: 'Select a point to see it in a lab.',
-  selfCheck: 'Check yourself',
-  selfCheckLead: 'Answer from memory, then open the question to compare.',
-  practice: 'Practice, then apply it',
-  keyTerms: 'Key terms',
+  progress: (done: number, total: number, minutes: number) => `${done} of ${total} steps done, ${minutes} min left`,
+  selfCheck: 'Answer from memory',
+  reveal: (question: number) => `Show answer ${question}`,
+  optional: 'Optional',
   chapters: {
     dlq: {
       failure: ['The last attempt times out', 'It moves to the DLQ', 'Redriven without a check', 'Charged twice'],
       fix: ['The last attempt times out', 'Hold it in the DLQ', 'Ask the provider: already paid', 'Charged once'],
-      points: {
-        dlq: {
-          title: 'Limit retries',
-          text: 'Retries fix only transient failures. Move a message that keeps failing to a DLQ, and give the DLQ an owner.',
-        },
-        redrive: {
-          title: 'Fix, approve, then redrive',
-          text: 'The fix and the approval are work that you can do. Age, identity, body and the redrive budget are facts: if one fails its gate, holding is correct.',
-        },
-        effect: {
-          title: 'A timeout means unknown',
-          text: 'The call may have succeeded. Hold the message and reconcile with the downstream system. If the side effect happened, do not redrive.',
-        },
-        reconciliation: {
-          title: 'Close every hold',
-          text: 'A hold is temporary. Reconcile, record the result, then archive or delete the message. If the work is still needed and the message cannot be redriven, issue a new operation.',
-        },
-        ttl: {
-          title: 'Requests expire; ledger events do not',
-          text: 'A request asks for something that the customer may no longer want, so it can expire. A ledger event records something that already happened, so it must be processed, however late.',
-        },
-        toctou: {
-          title: 'Check again at consume',
-          text: 'Conditions change while a redriven message waits. A second check narrows that gap but cannot close it, so the consumer must also be idempotent.',
-        },
-      },
       questions: [
         {
           question: 'The consumer is fixed and the redrive is approved. The last payment call timed out. Do you redrive?',
@@ -54,41 +26,16 @@ export const words = {
           answer:
             'The request can: the customer may no longer want it. The ledger event records something that already happened, so it must be processed.',
         },
+        {
+          question: 'You held a message. How does the hold end?',
+          answer:
+            'Reconcile and record the result. Redrive if every gate now passes. Otherwise archive the message, and issue a new operation if the work is still needed.',
+        },
       ],
     },
     idempotency: {
       failure: ['Charge 100 baht', 'Crash before the ack', 'The broker redelivers', 'Charged 200 baht'],
       fix: ['Charge with an idempotency key', 'Crash before the ack', 'Retry with the same key', 'Charged 100 baht'],
-      points: {
-        atLeastOnce: {
-          title: 'Ack after the work',
-          text: 'Ack first, and a crash loses the message. Ack last, and a crash repeats the work. Before you ack a message that you republished, wait for the publisher confirm.',
-        },
-        idempotent: {
-          title: 'Deduplicate in one transaction',
-          text: 'Insert the event ID (set by the producer, not the broker’s message ID) under a unique constraint in the same transaction as the work, and roll back on a duplicate. Checking first and writing later fails when two workers overlap.',
-        },
-        idempotencyKey: {
-          title: 'Send the key to external APIs',
-          text: 'Your transaction does not cover a bank or a mail provider. Send the same idempotency key and the same arguments on every attempt, to a provider that honors the key.',
-        },
-        outbox: {
-          title: 'Publish through an outbox',
-          text: 'Commit the event in the same transaction as the data. The relay can publish it twice after a crash, but always with the same ID.',
-        },
-        versionGuard: {
-          title: 'Guard an upsert with a version',
-          text: 'An upsert needs no deduplication table, but a late duplicate restores an old value. Write only if the message’s version is newer.',
-        },
-        exactlyOnce: {
-          title: 'Know what exactly-once covers',
-          text: 'A Kafka transaction covers offsets and output topics. A bank call inside it can still repeat. At-least-once delivery plus idempotency is effectively-once.',
-        },
-        rebalance: {
-          title: 'Expect a batch to repeat',
-          text: 'After a rebalance, the partition’s new consumer starts at the last committed offset, and processes everything since then again.',
-        },
-      },
       questions: [
         {
           question: 'Your consumer looks up the event ID, pays, then saves the ID. Can it pay twice?',
@@ -107,32 +54,6 @@ export const words = {
     streams: {
       failure: ['A poison message arrives', 'It is retried without limit', 'The partition is blocked', 'Consumer lag grows'],
       fix: ['A poison message arrives', 'A few retries, with backoff', 'It moves to the DLQ', 'The partition keeps moving'],
-      points: {
-        poison: {
-          title: 'Keep the partition moving',
-          text: 'A poison message blocks everything behind it. Limit retries, use backoff with jitter, and rate-limit a bulk redrive.',
-        },
-        lag: {
-          title: 'Measure lag in time',
-          text: 'Alert on how long messages wait, not just on how many there are. More consumers do not fix a hot partition.',
-        },
-        leader: {
-          title: 'A leader can still duplicate',
-          text: 'After a takeover, a job can run twice. A unique constraint protects your database; an email or a payment needs a key that the provider honors.',
-        },
-        lease: {
-          title: 'Claim work with a lease',
-          text: 'A claim that never expires is stuck after a crash. A lease lets another worker take over, so the job must be idempotent. A fencing token, a number that grows with each claim, lets storage reject the old worker’s late writes.',
-        },
-        lww: {
-          title: 'Do not order writes by the clock',
-          text: 'With clock skew, last write wins can discard the newer write. Use a version check. A database sequence orders writes, but still loses one of two concurrent updates.',
-        },
-        durable: {
-          title: 'Workflows still need keys',
-          text: 'Durable execution resumes after a crash, but a step can repeat. After a timeout, retry with the same key or reconcile before you compensate.',
-        },
-      },
       questions: [
         {
           question: 'One partition is far behind and the others are idle. Do you add consumers?',
@@ -145,7 +66,7 @@ export const words = {
         {
           question: 'A worker pauses, its lease expires, and another worker takes over. What stops the first from writing when it resumes?',
           answer:
-            'The lease alone does not. Send a fencing token with every write, and have storage reject any token older than the latest claim’s. An external call still needs an idempotency key.',
+            'The lease alone does not. Send a fencing token, a number that grows with each claim, with every write, and have storage reject any token older than the latest claim’s. An external call still needs an idempotency key.',
         },
         {
           question: 'A workflow’s payout step times out. Do you release the reserved funds?',

@@ -3,42 +3,17 @@ import type { words as en } from './course.en.ts';
 
 export const words: typeof en = {
   contents: 'สารบัญ',
-  start: (chapter) => `เริ่มบทที่ ${chapter}`,
+  start: 'เริ่มบทที่ 1',
   continue: 'เรียนต่อ',
   outcomes: { failure: 'ปัญหา', fix: 'วิธีแก้' },
-  keyPoints: 'ประเด็นสำคัญ',
-  keyPointsLead: 'กดแต่ละประเด็นเพื่อดูตัวอย่างในแล็บ',
-  selfCheck: 'ทบทวนความเข้าใจ',
-  selfCheckLead: 'ลองตอบเองก่อน แล้วกดที่คำถามเพื่อดูเฉลย',
-  practice: 'ฝึกทำและนำไปใช้',
-  keyTerms: 'คำศัพท์ในบทนี้',
+  progress: (done, total, minutes) => `เรียนแล้ว ${done} จาก ${total} ตอน เหลือ ${minutes} นาที`,
+  selfCheck: 'ลองตอบเองก่อนดูเฉลย',
+  reveal: (question) => `ดูเฉลยข้อ ${question}`,
+  optional: 'เนื้อหาเสริม',
   chapters: {
     dlq: {
       failure: ['ครั้งสุดท้าย timeout', 'ข้อความย้ายเข้า DLQ', 'redrive โดยไม่ตรวจ', 'ตัดเงินสองครั้ง'],
       fix: ['ครั้งสุดท้าย timeout', 'Hold ไว้ใน DLQ', 'ถามปลายทาง พบว่าจ่ายแล้ว', 'ตัดเงินครั้งเดียว'],
-      points: {
-        dlq: { title: 'จำกัดจำนวน retry', text: 'retry แก้ได้เฉพาะปัญหาชั่วคราว ข้อความที่ยังล้มเหลวให้ย้ายเข้า DLQ และต้องมีผู้รับผิดชอบ DLQ นั้น' },
-        redrive: {
-          title: 'แก้ อนุมัติ แล้วจึง redrive',
-          text: 'การแก้ต้นเหตุและการอนุมัติเป็นงานที่เราทำได้ ส่วนอายุ, operation ID, body และโควตา redrive เป็นข้อเท็จจริง ถ้าข้อใดไม่ผ่าน การ Hold คือคำตอบที่ถูก',
-        },
-        effect: {
-          title: 'timeout แปลว่ายังไม่รู้ผล',
-          text: 'คำขอนั้นอาจสำเร็จไปแล้ว ให้ Hold แล้วกระทบยอดกับระบบปลายทาง ถ้าเกิด side effect แล้ว ห้าม redrive',
-        },
-        reconciliation: {
-          title: 'Hold แล้วต้องปิดเรื่อง',
-          text: 'การ Hold เป็นเพียงการพักชั่วคราว ให้กระทบยอด บันทึกผล แล้ว archive หรือลบข้อความ ถ้ายังต้องทำงานนั้นแต่ redrive ข้อความเดิมไม่ได้ ให้สร้าง operation ใหม่',
-        },
-        ttl: {
-          title: 'คำขอหมดอายุได้ แต่ ledger event ไม่หมดอายุ',
-          text: 'คำขอหมดอายุได้ เพราะลูกค้าอาจไม่ต้องการแล้ว ส่วน ledger event บันทึกสิ่งที่เกิดขึ้นไปแล้ว จึงต้องประมวลผลเสมอไม่ว่าจะช้าแค่ไหน',
-        },
-        toctou: {
-          title: 'ตรวจซ้ำตอน consume',
-          text: 'เงื่อนไขเปลี่ยนได้ระหว่างที่ข้อความรอในคิว การตรวจซ้ำช่วยลดช่องว่างนี้แต่ปิดได้ไม่สนิท consumer จึงต้องเป็น idempotent ด้วย',
-        },
-      },
       questions: [
         {
           question: 'แก้ consumer และอนุมัติแล้ว แต่การเรียกตัดเงินครั้งสุดท้าย timeout ควร redrive ไหม',
@@ -52,41 +27,15 @@ export const words: typeof en = {
           question: 'คำขอชำระเงินกับ ledger event ค้างใน DLQ มาหนึ่งสัปดาห์ อย่างไหนหมดอายุได้',
           answer: 'คำขอชำระเงินหมดอายุได้ เพราะลูกค้าอาจไม่ต้องการแล้ว ส่วน ledger event บันทึกสิ่งที่เกิดขึ้นไปแล้ว จึงต้องประมวลผลเสมอ',
         },
+        {
+          question: 'Hold ข้อความไว้แล้ว จะปิดเรื่องอย่างไร',
+          answer: 'กระทบยอดและบันทึกผล ถ้าผ่านทุก gate แล้วให้ redrive ถ้าไม่ผ่านให้ archive ข้อความ และสร้าง operation ใหม่หากยังต้องทำงานนั้น',
+        },
       ],
     },
     idempotency: {
       failure: ['ตัดเงิน 100 บาท', 'crash ก่อน ack', 'broker ส่งซ้ำ', 'ตัดเงินรวม 200 บาท'],
       fix: ['ตัดเงินพร้อม idempotency key', 'crash ก่อน ack', 'retry ด้วย key เดิม', 'ตัดเงินรวม 100 บาท'],
-      points: {
-        atLeastOnce: {
-          title: 'ack หลังทำงานเสร็จ',
-          text: 'ถ้า ack ก่อนทำงานแล้วเกิด crash ข้อความจะหาย ถ้าทำงานแล้วเกิด crash ก่อน ack งานจะถูกทำซ้ำ และเมื่อส่งข้อความต่อไปคิวอื่น ต้องรอ publisher confirm ก่อน ack',
-        },
-        idempotent: {
-          title: 'กันซ้ำใน transaction เดียว',
-          text: 'บันทึก event ID (ที่ producer กำหนด ไม่ใช่ message ID ของ broker) โดยมี unique constraint ใน transaction เดียวกับงาน และ rollback เมื่อพบว่าซ้ำ วิธีตรวจก่อนแล้วค่อยเขียนจะพลาดเมื่อ worker สองตัวทำงานซ้อนกัน',
-        },
-        idempotencyKey: {
-          title: 'ส่ง key ให้ API ภายนอก',
-          text: 'transaction ของเราไม่ครอบคลุมธนาคารหรือบริการอีเมล ต้องส่ง idempotency key และ argument เดิมทุกครั้ง และปลายทางต้องรองรับ key นั้น',
-        },
-        outbox: {
-          title: 'publish ผ่าน outbox',
-          text: 'commit event ใน transaction เดียวกับข้อมูล หลัง crash ตัว relay อาจ publish ซ้ำ แต่จะใช้ ID เดิมเสมอ',
-        },
-        versionGuard: {
-          title: 'ใช้ upsert คู่กับ version guard',
-          text: 'upsert ไม่ต้องมีตารางกันซ้ำ แต่ข้อความซ้ำที่มาช้าจะทำให้ค่าเก่ากลับมา จึงควรเขียนเฉพาะเมื่อ version ของข้อความใหม่กว่า',
-        },
-        exactlyOnce: {
-          title: 'รู้ขอบเขตของ exactly-once',
-          text: 'Kafka transaction ครอบคลุม offset และ output topic แต่การเรียกธนาคารยังซ้ำได้ เมื่อใช้ at-least-once ร่วมกับ idempotency จะได้ผลแบบ effectively-once',
-        },
-        rebalance: {
-          title: 'เผื่อว่าทั้ง batch จะซ้ำ',
-          text: 'หลัง rebalance consumer ตัวใหม่จะเริ่มจาก offset ที่ commit ไว้ล่าสุด และประมวลผลทุกข้อความหลังจุดนั้นอีกครั้ง',
-        },
-      },
       questions: [
         {
           question: 'consumer ตรวจ event ID แล้วจ่ายเงิน จากนั้นจึงบันทึก ID แบบนี้จ่ายซ้ำได้ไหม',
@@ -105,29 +54,6 @@ export const words: typeof en = {
     streams: {
       failure: ['มี poison message เข้ามา', 'retry ไม่จำกัด', 'ทั้ง partition ต้องรอ', 'consumer lag พุ่งขึ้น'],
       fix: ['มี poison message เข้ามา', 'retry ไม่กี่ครั้ง มี backoff', 'ย้ายเข้า DLQ', 'partition ไปต่อได้'],
-      points: {
-        poison: {
-          title: 'อย่าให้ partition ค้าง',
-          text: 'poison message ขวางทุกข้อความที่ตามมา จึงควรจำกัด retry ใช้ backoff กับ jitter และตั้ง rate limit เมื่อ redrive จำนวนมาก',
-        },
-        lag: { title: 'วัด lag เป็นเวลา', text: 'ตั้ง alert จากเวลาที่ข้อความรอ ไม่ใช่แค่จำนวนข้อความ และการเพิ่ม consumer แก้ hot partition ไม่ได้' },
-        leader: {
-          title: 'มี leader แล้วก็ยังซ้ำได้',
-          text: 'งานอาจรันซ้ำเมื่อเปลี่ยน leader โดย unique constraint กันได้เฉพาะในฐานข้อมูลของเรา ส่วนอีเมลหรือการจ่ายเงินต้องใช้ key ที่ปลายทางรองรับ',
-        },
-        lease: {
-          title: 'claim งานด้วย lease',
-          text: 'claim ที่ไม่มีวันหมดอายุจะค้างหลัง crash ส่วน lease เปิดให้ worker อื่นรับงานต่อได้ งานจึงต้องเป็น idempotent และควรใช้ fencing token ซึ่งเป็นเลขที่เพิ่มขึ้นทุกครั้งที่ claim เพื่อให้ storage ปฏิเสธการเขียนที่มาช้าจาก worker ตัวเก่า',
-        },
-        lww: {
-          title: 'อย่าเรียงลำดับการเขียนด้วยนาฬิกา',
-          text: 'เมื่อมี clock skew วิธี last write wins อาจทิ้งค่าที่ใหม่กว่า ให้ตรวจ version แทน ส่วน sequence ของฐานข้อมูลเรียงลำดับได้ แต่ถ้าเขียนพร้อมกัน ค่าหนึ่งก็ยังหาย',
-        },
-        durable: {
-          title: 'workflow ยังต้องมี key',
-          text: 'durable execution ทำต่อได้หลัง crash แต่บางขั้นอาจรันซ้ำ ถ้า timeout ให้ retry ด้วย key เดิมหรือกระทบยอดก่อนทำ compensation',
-        },
-      },
       questions: [
         {
           question: 'partition หนึ่งมีงานค้างมาก แต่ partition อื่นว่าง ควรเพิ่ม consumer ไหม',
@@ -140,7 +66,7 @@ export const words: typeof en = {
         {
           question: 'worker ค้างจน lease หมดอายุ และมีตัวอื่นรับงานต่อแล้ว อะไรกันไม่ให้ตัวแรกเขียนข้อมูลเมื่อกลับมาทำงาน',
           answer:
-            'lease อย่างเดียวกันไม่ได้ ต้องส่ง fencing token ไปกับทุกการเขียน และให้ storage ปฏิเสธ token ที่เก่ากว่าของการ claim ครั้งล่าสุด ส่วนการเรียกระบบภายนอกยังต้องใช้ idempotency key',
+            'lease อย่างเดียวกันไม่ได้ ต้องส่ง fencing token ซึ่งเป็นเลขที่เพิ่มขึ้นทุกครั้งที่ claim ไปกับทุกการเขียน และให้ storage ปฏิเสธ token ที่เก่ากว่าของการ claim ครั้งล่าสุด ส่วนการเรียกระบบภายนอกยังต้องใช้ idempotency key',
         },
         {
           question: 'ขั้นโอนเงินของ workflow เกิด timeout ควรคืนวงเงินที่กันไว้เลยไหม',

@@ -2,43 +2,39 @@
 export const words = {
   leads: {
     learn:
-      'Three chapters on what goes wrong in queues and schedulers, and how to fix it. Follow Next at the end of each page, or start anywhere.',
+      'Three chapters on what goes wrong in queues and schedulers, and how to fix it. The numbered steps take about three hours; the rest is optional.',
     practice: 'Every exercise in the course, graded as you work. Your progress is stored in this browser.',
     tools: 'Check your own dead letters, queue configuration and crontab. Nothing you paste leaves your browser.',
     teach: 'Poll a class, assign a drill, verify completed exercises, or add the labs to your own course. Students need no account.',
   },
   singleFile:
     'This single-file edition has part of the course. The full site adds more labs and exercises, the tools, the class poll and SCORM packages.',
-  steps: {
-    lifecycle: 'Move a failing message to the DLQ, fix the cause, then decide whether to hold or redrive it.',
-    tour: 'A guided tour of short incidents. Read the evidence, then decide whether to hold or redrive.',
-    lesson: 'The reasoning behind quarantine and each gate, with interactive figures.',
-    code: 'Write the redrive state machine in Python or JavaScript. A model checker finds the shortest run that breaks it.',
-    handlers: 'Fix six message handlers that lose work, duplicate it or deadlock, in Python or JavaScript.',
-    incident: 'You are on call for 40 dead letters. Find out what happened, then redrive, hold or archive them. About five minutes.',
-    payments: 'An order system’s DLQ is filling, and some of the failed calls went through. About fifteen minutes.',
-    agent: 'An AI agent’s runs failed midway through refunds, emails and tickets. The evidence is in the transcripts.',
-    recap: 'The key points, questions to check yourself, and your results.',
-    end: 'What to confirm in your own system before you ship. Take it to your design review.',
+  coding: {
+    code: {
+      name: 'Coding assignment',
+      description: 'Write the redrive state machine in Python or JavaScript. A model checker finds the shortest run that breaks it.',
+    },
+    handlers: {
+      name: 'Handler exercises',
+      description: 'Fix six message handlers that lose work, duplicate it or deadlock, in Python or JavaScript.',
+    },
   },
+  minutes: (minutes: number) => `${minutes} min`,
   apply: 'Check your own system with the tools',
   start: 'Start practicing',
   continue: 'Continue',
   completed: 'Completed',
   solved: 'Solved',
   solvedOf: (solved: number, total: number) => `${solved} of ${total} solved`,
-  answered: 'Answered',
-  answeredOf: (answered: number, total: number) => `${answered} of ${total} answered`,
+  reviewed: 'Reviewed',
+  reviewedCount: (count: number) => `${count} reviewed`,
   selfReportedOf: (passed: number, total: number) => `${passed} of ${total} passed (self-reported)`,
   codePasses: { own: 'Self-reported', 'after-solution': 'Passed after viewing the solution' },
   moreCases: (count: number) => `${count} more cases (optional)`,
-  visited: 'Visited',
-  tool: 'Tool',
   ungraded:
     'The coding assignment and the handler exercises do not count toward the solved total. A coding pass is self-reported; your downloaded file is the proof.',
-  allExercises: 'All exercises',
   allSolved: 'You have solved every exercise.',
-  allAnswered: 'You have finished every exercise. Some triage cases are answered, but have no completion code.',
+  allAnswered: 'You have finished every exercise. Some triage cases are reviewed, but have no completion code.',
   verifierFailed:
     'Completion codes could not be verified. Check your connection and that WebAssembly is allowed, then try again or reload. Stored progress is unchanged.',
   retry: 'Try again',
@@ -49,7 +45,7 @@ export const words = {
   },
   drills: {
     title: 'Incident drills',
-    lead: 'You are on call, and the side effects are hidden until the debrief. The first drill ends chapter 1; the other two are the final project.',
+    lead: 'You are on call, and the side effects are hidden until the debrief.',
     assign: 'Assign an incident drill',
     assignLead:
       'A variant is one generated incident. Enter any number to give the whole class the same one and discuss it afterwards. Leave it empty to give each student a random one, so that one student’s decisions do not fit another’s incident.',

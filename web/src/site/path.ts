@@ -1,0 +1,92 @@
+// The course's short path as data: its stops in order, and the topics that are one link away from it.
+import type { ChapterId, LabName, PageName } from './structure.ts';
+import type { words } from './text/navigation.en.ts';
+
+export type PartId = ChapterId | 'project';
+
+/** Stored as the learner's position, so an ID never changes. */
+export type StopId = keyof typeof words.stops;
+
+export interface Place {
+  id: StopId;
+  page: PageName;
+  /** Adjacent entries of the page's menu, or a view of Learn. Without any, it is the whole page. */
+  entries?: string[];
+  /** The lab that the entries ship with, if that is not their page. */
+  needs?: LabName;
+}
+
+export interface Stop extends Place {
+  /** `course.spec.ts` compares it with the stop's words, clicks and answers. */
+  minutes: number;
+}
+
+export const path: Record<PartId, Stop[]> = {
+  dlq: [
+    { id: 'lifecycle', page: 'lifecycle', minutes: 14 },
+    { id: 'lesson', page: 'lesson', minutes: 18 },
+    { id: 'incident', page: 'incident', entries: ['first-incident'], minutes: 8 },
+    { id: 'dlq-recap', page: 'learn', entries: ['dlq-recap'], minutes: 3 },
+  ],
+  idempotency: [
+    { id: 'refund', page: 'refund', minutes: 3 },
+    { id: 'delivery', page: 'delivery', entries: ['crash'], minutes: 4 },
+    { id: 'handlers', page: 'code', entries: ['idempotency-key'], minutes: 7 },
+    { id: 'two-workers', page: 'delivery', entries: ['two-workers'], minutes: 3 },
+    { id: 'inbox', page: 'code', entries: ['inbox'], minutes: 7 },
+    { id: 'outbox', page: 'delivery', entries: ['outbox'], needs: 'pattern-exercises', minutes: 3 },
+    { id: 'pattern-exercises', page: 'pattern-exercises', entries: ['outbox-relay'], minutes: 5 },
+    { id: 'upsert', page: 'delivery', entries: ['upsert'], needs: 'pattern-exercises', minutes: 3 },
+    { id: 'exactly-once', page: 'delivery', entries: ['exactly-once'], needs: 'pattern-exercises', minutes: 3 },
+    { id: 'agent', page: 'incident', entries: ['agent'], minutes: 18 },
+    { id: 'idempotency-recap', page: 'learn', entries: ['idempotency-recap'], minutes: 3 },
+  ],
+  streams: [
+    { id: 'flow', page: 'flow', entries: ['poison'], minutes: 3 },
+    { id: 'retry-storm', page: 'flow', entries: ['retry-storm'], minutes: 3 },
+    { id: 'run-book', page: 'flow', entries: ['run-book'], minutes: 3 },
+    { id: 'flow-levels', page: 'flow-levels', entries: ['ten-thousand-letters'], minutes: 4 },
+    { id: 'second-reader', page: 'flow', entries: ['second-reader'], minutes: 3 },
+    { id: 'hot-key', page: 'flow', entries: ['hot-key'], minutes: 3 },
+    { id: 'lag-in-time', page: 'flow', entries: ['lag-in-time'], minutes: 3 },
+    { id: 'useful-age', page: 'flow', entries: ['useful-age'], minutes: 3 },
+    { id: 'drain-in-an-hour', page: 'flow-levels', entries: ['drain-in-an-hour'], minutes: 4 },
+    { id: 'periodic', page: 'periodic', minutes: 7 },
+    { id: 'timers', page: 'timers', entries: ['lease'], minutes: 4 },
+    { id: 'clocks', page: 'clocks', entries: ['skew', 'concurrent'], minutes: 4 },
+    { id: 'workflow', page: 'workflow', entries: ['crash', 'timeout'], minutes: 5 },
+    { id: 'schedule-levels', page: 'schedule-levels', entries: ['what-must-be-written'], minutes: 5 },
+    { id: 'streams-recap', page: 'learn', entries: ['streams-recap'], minutes: 3 },
+  ],
+  project: [
+    { id: 'payments', page: 'incident', entries: ['payments'], minutes: 18 },
+    { id: 'end', page: 'learn', entries: ['end'], minutes: 3 },
+  ],
+};
+
+/** The DLQ exercises that are part of the lesson. */
+export const lessonExercises = ['schema-three', 'last-tick', 'changed-later', 'hold-note'];
+
+/** Listed under Go deeper, with the chapter's labs that have no stop. */
+export const furtherTopics: Record<ChapterId, Place[]> = {
+  dlq: [],
+  idempotency: [
+    { id: 'rebalance', page: 'delivery', entries: ['rebalance'], needs: 'pattern-exercises' },
+    { id: 'dlq-ack', page: 'crash-levels', entries: ['poison-gone'] },
+  ],
+  streams: [
+    { id: 'replay', page: 'flow', entries: ['replay'] },
+    { id: 'retention', page: 'flow', entries: ['retention'] },
+    { id: 'idle-consumers', page: 'flow', entries: ['idle-consumers'] },
+    { id: 'more-partitions', page: 'flow', entries: ['more-partitions'] },
+  ],
+};
+
+/** Where a stored position resumes if its page has left the path. */
+export const formerStops = new Map<string, StopId>([
+  ['tour', 'lifecycle'],
+  ['levels', 'lesson'],
+  ['cases', 'incident'],
+  ['code', 'incident'],
+  ['crash-levels', 'handlers'],
+]);
