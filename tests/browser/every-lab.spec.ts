@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { type LabName, names } from '../../web/src/site/registry.ts';
 import { pageFile } from '../../web/src/core/manifest.ts';
-import { chapters } from '../../web/src/site/structure.ts';
+import { courseLabs } from '../../web/src/site/structure.ts';
 import { isExerciseSet } from '../../web/src/site/registry.ts';
 import { headerTexts } from '../../web/src/site/text/header.ts';
 import { type Language, texts } from '../../web/src/ui/text/language.ts';
@@ -155,9 +155,7 @@ async function expectPlaced(page: Page, name: LabName, language: Language): Prom
   expect((await page.locator('.site-header').boundingBox())?.height).toBeLessThanOrEqual(name === 'lifecycle' ? 66 : 56);
 }
 
-const teachingPages: string[] = chapters
-  .flatMap(({ steps, deeper }) => [...steps, ...deeper])
-  .filter((step) => !isExerciseSet(step) && step !== 'code');
+const teachingPages: string[] = courseLabs.filter((step) => !isExerciseSet(step) && step !== 'code');
 
 /** The drills and cases have completion codes too, but the layout of a lab. */
 const hasExerciseFrame = (name: LabName): boolean => isExerciseSet(name) && name !== 'incident' && name !== 'cases';
