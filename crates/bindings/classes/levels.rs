@@ -3,7 +3,7 @@
 use bindings::{NamedLevels, error, from_js};
 use js_sys::{Array, Error, JSON};
 use levels::custom::{CustomExercise, ExerciseError};
-use levels::{Graded, Level, NoteForm, Submission};
+use levels::{Graded, Level, Submission};
 use wasm_bindgen::prelude::*;
 
 /// One type for both, so that the module has one copy of the code that verifies a list.
@@ -88,16 +88,16 @@ impl LevelsLab {
 
     /// How a submission stands to a level; null when there is no level of this name.
     ///
-    /// `note` is what was written into the decision note, or null.
+    /// `reason` is the hold reason of a decision note.
     ///
     /// # Errors
     /// Throws when an argument is of another shape.
-    pub fn grade(&self, name: &str, submission: JsValue, note: JsValue) -> Result<JsValue, Error> {
-        let note = if note.is_null() { None } else { Some(from_js::<NoteForm>(note)?) };
+    pub fn grade(&self, name: &str, submission: JsValue, reason: Option<String>) -> Result<JsValue, Error> {
+        let reason = reason.unwrap_or_default();
         self.0.grade(name, submission, |exercise, submission| {
             let grade = match exercise {
-                Exercise::BuiltIn(level) => level.grade(submission, note.as_ref()),
-                Exercise::Custom(exercise) => exercise.grade(submission, note.as_ref()),
+                Exercise::BuiltIn(level) => level.grade_with_reason(submission, &reason),
+                Exercise::Custom(exercise) => exercise.grade_with_reason(submission, &reason),
             };
             (grade.passed, grade)
         })

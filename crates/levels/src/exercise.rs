@@ -129,6 +129,7 @@ impl<E: Exercise> Graded for E {
     }
 
     fn accepted_version(&self, version: u32) -> Option<Box<dyn Graded>> {
-        self.previous_version().filter(|previous| previous.version() == version)
+        let previous = self.previous_version()?;
+        if previous.version() == version { Some(previous) } else { previous.accepted_version(version) }
     }
 }

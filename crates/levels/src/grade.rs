@@ -6,7 +6,7 @@ use crate::exercise::{Assessment, Criteria, Exercise, assess};
 use crate::goal::{Goal, Taken, answer_code, final_answer};
 use crate::hold::{HoldDecision, HoldStep};
 use crate::level::{Kind, Level, Submission};
-use crate::rubric::{NoteForm, RubricPoint, judge};
+use crate::rubric::{NoteForm, RubricName, RubricPoint, is_reason, judge};
 use crate::steps;
 use lifecycle::{
     Adversary, EndedView, FINAL_GATES, Invariant, Lifecycle, NoteView, REDRIVE_GATES, ReportView, Rules,
@@ -83,6 +83,15 @@ impl Replay {
         decision(self.hold.as_ref(), &self.end)
     }
 
+    /// Adds the hold reason that the learner chose to the checklist of a note. Other kinds have no checklist.
+    pub(crate) fn with_reason(mut self, reason: &str) -> Self {
+        if !self.rubric.is_empty() {
+            let met = self.decision().is_some_and(|note| is_reason(&note, reason));
+            self.rubric.insert(0, RubricPoint { name: RubricName::Reason, met });
+        }
+        self
+    }
+
     /// The end of the run, as an `ends` goal names it.
     pub(crate) fn outcome(&self) -> String {
         let state = || answer_code(final_answer(self.end.state())).unwrap_or_default();
@@ -146,6 +155,11 @@ impl Level {
     /// only made when it was right, its evidence alone is judged.
     pub fn grade(&self, submission: &Submission, note: Option<&NoteForm>) -> Grade {
         self.grade_replay(self.replay_with(submission, note))
+    }
+
+    /// As [`Level::grade`], for a note whose facts are prefilled: only its hold reason and its evidence are checked.
+    pub fn grade_with_reason(&self, submission: &Submission, reason: &str) -> Grade {
+        self.grade_replay(self.replay(submission).map(|replay| replay.with_reason(reason)))
     }
 
     pub(crate) fn grade_replay(&self, replay: Result<Replay, Outside>) -> Grade {

@@ -1,4 +1,4 @@
-//! Version 1 of the exercises whose goals were tightened. Its completion codes still count, by the goals of that version.
+//! Earlier versions of the exercises whose goals changed. Their completion codes still count, by the goals of that version.
 //!
 //! An exercise does not know its own name, so each is recognized by its version and its solution.
 
@@ -20,6 +20,17 @@ pub(crate) fn lifecycle(current: &Level) -> Option<Level> {
                 start: Start { steps: "c~s1-2".into(), ..current.start.clone() },
                 allowed: vec![Control::Approval, Control::Remediation, Control::Redrive],
                 goal: vec![Goal::Some(fixed), Goal::Ends("HELD:unfixed".into())],
+                ..first_goal
+            })
+        }
+        // In `hold-note`, the message had not expired, and the learner recorded the fix and the approval.
+        (3, "hold", "unknown_effect~expired") => {
+            let effect = Pattern { control: Some(Control::Effect), ..Pattern::default() };
+            Some(Level {
+                version: 2,
+                start: Start { steps: "c~s1-2~u".into(), ..Start::default() },
+                allowed: vec![Control::Effect, Control::Approval, Control::Remediation, Control::Redrive],
+                goal: vec![Goal::Ends("HOLD:unknown_effect".into()), Goal::Never(effect)],
                 ..first_goal
             })
         }

@@ -137,11 +137,6 @@ fn fields(note: &NoteView, form: &NoteForm, body: &str) -> Vec<RubricPoint> {
     let hash = note.original_body_hash.to_string();
     let typed_hash = form.body_hash.trim().to_ascii_lowercase();
     let failed = note.receives.first().map(|receive| receive.supported.versions().collect::<Vec<_>>());
-    let reason = note
-        .evidence_needed
-        .first()
-        .filter(|_| note.decision != StateName::Redriven)
-        .map(|reason| reason.code());
     let typed = [
         &form.operation_id,
         &form.body_hash,
@@ -158,7 +153,7 @@ fn fields(note: &NoteView, form: &NoteForm, body: &str) -> Vec<RubricPoint> {
     let points = [
         (RubricName::OperationId, form.operation_id.trim() == note.original_operation_id),
         (RubricName::BodyHash, typed_hash.len() >= HASH_DIGITS && hash.starts_with(&typed_hash)),
-        (RubricName::Reason, Some(form.reason.trim()) == reason),
+        (RubricName::Reason, is_reason(note, form.reason.trim())),
         (RubricName::Receives, number(&form.receives) == u32::try_from(note.receives.len()).ok()),
         (RubricName::Consumer, failed.is_some() && numbers(&form.consumer) == failed),
         (RubricName::Remediation, !form.remediation.trim().is_empty()),
@@ -167,6 +162,12 @@ fn fields(note: &NoteView, form: &NoteForm, body: &str) -> Vec<RubricPoint> {
         (RubricName::NoBodyValue, !leaks),
     ];
     points.into_iter().map(|(name, met)| RubricPoint { name, met }).collect()
+}
+
+/// Whether this is the code of the first failing gate.
+pub(crate) fn is_reason(note: &NoteView, code: &str) -> bool {
+    note.decision != StateName::Redriven
+        && note.evidence_needed.first().is_some_and(|reason| reason.code() == code)
 }
 
 fn number(text: &str) -> Option<u32> {

@@ -129,6 +129,12 @@ impl CustomExercise {
     pub fn grade(&self, submission: &Submission, note: Option<&NoteForm>) -> Grade {
         self.level.grade_replay(self.level.replay_in(self.lab.clone(), submission, note))
     }
+
+    /// As [`Level::grade_with_reason`], with the author's message and rules.
+    pub fn grade_with_reason(&self, submission: &Submission, reason: &str) -> Grade {
+        let replay = self.level.replay_in(self.lab.clone(), submission, None);
+        self.level.grade_replay(replay.map(|replay| replay.with_reason(reason)))
+    }
 }
 
 /// Accepts no earlier version: the rules in `previous.rs` are those of the course's own exercises.

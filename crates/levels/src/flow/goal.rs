@@ -78,6 +78,7 @@ impl Figure {
             Figure::Overtaken => totals.overtaken,
             Figure::IdleWorkers => totals.idle_workers,
             Figure::Unseen => totals.unseen,
+            Figure::UnseenMax if totals.unseen > 0 && figures.unseen.longest() == 0 => return None,
             Figure::UnseenMax => figures.unseen.longest() / 1_000,
         })
     }

@@ -10,6 +10,9 @@ use crate::steps;
 use flow::{Figures, Flow, Parameter, Setting, Settings};
 use serde::Serialize;
 
+/// The fastest that a person responds to an alert, in milliseconds.
+const MIN_RESPONSE: u32 = 5 * 60_000;
+
 /// How a submission stands to a level.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -32,6 +35,8 @@ pub struct Grade {
 #[derive(Default)]
 pub struct Replay {
     runs: Vec<Figures>,
+    /// Messages that ended in the DLQ although they are not poison, in all runs together.
+    healthy_dead_letters: usize,
     settings: Settings,
     /// Of each job what was said.
     said: Vec<char>,
@@ -99,12 +104,16 @@ impl Level {
 
     /// Whether a condition of [`Goal::Says`] holds; `None` for an unknown condition.
     fn holds(&self, replay: &Replay, condition: &str) -> Option<bool> {
-        if condition == "auto-paused" {
-            return Some(replay.runs.iter().all(|run| run.totals.redrive_paused.is_some()));
-        }
-        let parameter = Parameter::from_code(condition)?;
-        let solution = self.begin()?.settings.with_letters(&self.solution.said)?;
-        Some(replay.settings.get(parameter) == solution.get(parameter))
+        Some(match condition {
+            "auto-paused" => replay.runs.iter().all(|run| run.totals.redrive_paused.is_some()),
+            "only-poison" => replay.healthy_dead_letters == 0,
+            "human-response" => replay.settings.get(Parameter::Response) >= MIN_RESPONSE,
+            code => {
+                let parameter = Parameter::from_code(code)?;
+                let solution = self.begin()?.settings.with_letters(&self.solution.said)?;
+                replay.settings.get(parameter) == solution.get(parameter)
+            }
+        })
     }
 
     fn answers(&self, submission: &Submission) -> Option<Replay> {
@@ -129,15 +138,17 @@ impl Level {
         if !is_allowed {
             return Err(Outside::NotAllowed);
         }
+        let mut healthy_dead_letters = 0;
         let run = |seed: &u32| {
             let lab = Flow { setting: Setting { seed: *seed, ..lab.setting.clone() } };
             let mut run = lab.run(&interventions).ok()?;
             while !run.go_on(u64::from(u32::MAX)) {}
+            healthy_dead_letters += run.healthy_dead_letters();
             Some(run.figures())
         };
         let runs: Option<Vec<Figures>> = self.seeds.iter().map(run).collect();
         let used = changed.len() + interventions.len();
         let runs = runs.ok_or(Outside::NotReplayed)?;
-        Ok(Replay { runs, settings: lab.setting.settings, used, ..Replay::default() })
+        Ok(Replay { runs, healthy_dead_letters, settings: lab.setting.settings, used, ..Replay::default() })
     }
 }

@@ -1,5 +1,6 @@
 //! Grading: a run is replayed; of a chosen variant every run of the lab's matrix is tried.
 
+use super::claim::{ClaimDesign, READY_MADE};
 use super::design::Design;
 use super::level::{Goal, Kind, Lab, Level};
 use super::played::{Played, workflow_ends};
@@ -64,9 +65,13 @@ impl Replay {
         })
     }
 
-    fn of_design(submission: &Submission) -> Option<Self> {
-        let design = Design::read(&submission.said).filter(|_| submission.steps.is_empty())?;
-        let ends = workflow_ends(design.runs());
+    fn of_design(lab: Lab, submission: &Submission) -> Option<Self> {
+        let design = submission.steps.is_empty().then_some(&submission.said)?;
+        let ends = match lab {
+            Lab::Timers => vec![ClaimDesign::read(design)?.worst_end()?],
+            Lab::Workflow => workflow_ends(Design::read(design)?.runs()),
+            Lab::Clocks => return None,
+        };
         Some(Replay { variant: submission.said.clone(), letters: Vec::new(), standing: "open", ends })
     }
 }
@@ -83,7 +88,7 @@ impl Exercise for Level {
 
     fn replay(&self, submission: &Submission) -> Result<Replay, Outside> {
         if self.is_assembled() {
-            return Replay::of_design(submission).ok_or(Outside::NotAllowed);
+            return Replay::of_design(self.lab, submission).ok_or(Outside::NotAllowed);
         }
         if !self.variants.contains(&submission.said) {
             return Err(Outside::NotAllowed);
@@ -122,7 +127,9 @@ impl Exercise for Level {
         }
         let mut level = Level { version: 1, ..self.clone() };
         level.goal.retain(|goal| !matches!(goal, Goal::Never(_)));
-        if self.is_assembled() {
+        if self.is_assembled() && self.lab == Lab::Timers {
+            level.variants = READY_MADE.map(str::to_owned).into();
+        } else if self.is_assembled() {
             level.variants = workflow::variants().iter().map(|variant| variant.name.to_owned()).collect();
         }
         Some(Box::new(level))

@@ -84,7 +84,7 @@ fn done<M: Linked>(link: &str, name: impl Fn(&M::Rules) -> &'static str) -> Opti
 impl Level {
     /// Whether the learner assembles a design from parts.
     pub(super) fn is_assembled(&self) -> bool {
-        self.lab == Lab::Workflow && self.variants.first().is_some_and(|first| Design::read(first).is_some())
+        self.variants.first().is_some_and(|first| first.contains('~'))
     }
 
     /// What was done at the moment that a link names, and in which variant; none when the link says nothing. A link without a

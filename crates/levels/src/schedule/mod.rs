@@ -10,10 +10,12 @@
 //! ```
 
 mod played;
+mod claim;
 mod design;
 mod level;
 mod grade;
 
 pub use crate::outside::Outside;
+pub use claim::ClaimDesign;
 pub use grade::{End, Grade};
 pub use level::{Goal, Kind, Lab, Level};

@@ -59,7 +59,7 @@ impl Played for clocks::Clocks {
     }
 }
 
-fn ringing(verdict: timers::Verdict) -> &'static str {
+pub(super) fn ringing(verdict: timers::Verdict) -> &'static str {
     match verdict {
         timers::Verdict::Once => "once",
         timers::Verdict::Absorbed => "absorbed",

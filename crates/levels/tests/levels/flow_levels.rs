@@ -140,6 +140,9 @@ fn an_answer_calculated_from_the_story_passes() {
 #[test]
 fn a_shortcut_that_version_1_accepted_counts_only_in_a_code_of_version_1() {
     for (name, steps, said) in [
+        ("poison-in-the-way", "", "n1"),
+        ("poison-in-the-way", "", "id1~n6~p1"),
+        ("somebody-looks", "", "x10~xr4"),
         ("the-storm", "", "w0"),
         ("drain-in-an-hour", "w7200000-4", "ac1~an1"),
         ("read-it-again", "y55000-55000", "id1"),
@@ -162,4 +165,33 @@ fn a_hot_partition_is_fixed_by_six_consumers_or_more_and_never_by_five() {
     };
     assert_eq!((6..=16).filter(|count| !passes(*count, *count)).collect::<Vec<_>>(), [0; 0]);
     assert_eq!((5..=16).filter(|count| passes(5, *count)).collect::<Vec<_>>(), [0; 0]);
+}
+
+/// Whether these settings pass. Any that fail must get an explanation.
+fn passes(level: &Level, settings: &str) -> bool {
+    let grade = level.grade(&submission("", settings));
+    assert_eq!(grade.distractor.is_none(), grade.passed, "{settings}: {grade:?}");
+    grade.passed
+}
+
+#[test]
+fn poison_needs_a_retry_queue_and_enough_attempts_for_transient_failures() {
+    let level = named("poison-in-the-way");
+    let attempts =
+        |place| (0..=20).filter(|count| passes(&level, &format!("n{count}~p{place}"))).collect::<Vec<_>>();
+    assert_eq!([0, 1].map(attempts), [vec![], (3..=15).collect()]);
+}
+
+#[test]
+fn a_lone_dead_letter_needs_a_threshold_of_zero_and_a_response_that_a_person_can_give() {
+    const MINUTE: u32 = 60_000;
+    const HOUR: u32 = 60 * MINUTE;
+    let level = named("somebody-looks");
+    for threshold in [0, 1, 10, 1_000] {
+        for response in [0, 4, 4_000, 5 * MINUTE - 1, 5 * MINUTE, 4 * HOUR, 9 * HOUR, 10 * HOUR, 24 * HOUR] {
+            let settings = format!("x{threshold}~xr{response}");
+            let is_sensible = threshold == 0 && (5 * MINUTE..=9 * HOUR).contains(&response);
+            assert_eq!(passes(&level, &settings), is_sensible, "{settings}");
+        }
+    }
 }

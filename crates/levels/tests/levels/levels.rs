@@ -191,6 +191,9 @@ fn par_is_the_fewest_actions_that_any_way_needs() {
                 *outcome = outcome.replace("HOLD", "HELD");
             }
         }
+        if level.allowed.is_empty() {
+            searched.allowed.push(Control::Redrive);
+        }
         let mut check = Check::new(Play::new(&searched), Bounds { depth: level.par, ..Bounds::default() });
         let ended = check.run(u64::MAX);
         assert!(matches!(ended, Ended::Done | Ended::Deep), "{name}");
@@ -201,7 +204,7 @@ fn par_is_the_fewest_actions_that_any_way_needs() {
         let actions: Vec<_> =
             path.iter().map(|action| check.model().actions[usize::from(*action)].clone()).collect();
         let link = Link::to(actions).write().unwrap();
-        let link = if searched == *level { link } else { link.replace("~d", "~hold") };
+        let link = if searched == *level { link } else { [link.trim_end_matches('d'), "hold"].concat() };
         let found = Submission {
             steps: link.trim_start_matches("1.lifecycle.").to_owned(),
             said: level.solution.said.clone(),
@@ -294,7 +297,10 @@ fn a_hold_is_read_from_the_link_and_needs_a_message_in_the_dlq() {
 
 #[test]
 fn a_code_of_a_hold_exercise_is_graded_by_the_rules_of_its_version() {
-    for (name, inputs, said) in [("hold-is-right", "u", ""), ("hold-note", "f~a", "unknown_effect")] {
+    for (name, inputs, said, third) in [
+        ("hold-is-right", "u", "", Verdict::OtherVersion),
+        ("hold-note", "f~a", "unknown_effect", Verdict::Wrong),
+    ] {
         let exercise = level(name);
         let verdicts = |last: &str| {
             [1, 2, 3].map(|version| {
@@ -302,9 +308,25 @@ fn a_code_of_a_hold_exercise_is_graded_by_the_rules_of_its_version() {
                 Code { level: name.into(), version, submission }.verdict(Some(&exercise))
             })
         };
-        assert_eq!(verdicts("d"), [Verdict::Right, Verdict::Wrong, Verdict::OtherVersion], "{name}");
-        assert_eq!(verdicts("hold"), [Verdict::Wrong, Verdict::Right, Verdict::OtherVersion], "{name}");
+        assert_eq!(verdicts("d"), [Verdict::Right, Verdict::Wrong, third], "{name}");
+        assert_eq!(verdicts("hold"), [Verdict::Wrong, Verdict::Right, third], "{name}");
     }
+}
+
+#[test]
+fn a_prefilled_note_passes_with_one_reason_and_one_set_of_evidence() {
+    let level = level("hold-note");
+    let codes = ["approval_required", "unfixed", "unknown_effect", "expired", "x"];
+    let mut passed = Vec::new();
+    for reason in codes.into_iter().chain([""]) {
+        for bits in 0..1 << codes.len() {
+            let ticked: Vec<_> =
+                (0..codes.len()).filter(|at| bits >> at & 1 == 1).map(|at| codes[at]).collect();
+            let grade = level.grade_with_reason(&submission("hold", &ticked.join("~")), reason);
+            passed.extend(grade.passed.then_some((reason, ticked)));
+        }
+    }
+    assert_eq!(passed, [("unknown_effect", vec!["unknown_effect", "expired"])]);
 }
 
 fn right_note() -> NoteForm {
@@ -342,7 +364,7 @@ fn a_note_has_each_field_tied_to_the_record_and_no_value_of_the_body() {
     assert_eq!(missed(|note| note.decided_by = String::new()), [RubricName::DecidedBy]);
     assert_eq!(missed(|note| note.redrives_left = "0".into()), [RubricName::RedrivesLeft]);
     assert_eq!(missed(|note| note.remarks = "the video V-17 is late".into()), [RubricName::NoBodyValue]);
-    let other = Submission { said: "unknown_effect~expired".into(), ..level.solution.clone() };
+    let other = Submission { said: "unknown_effect".into(), ..level.solution.clone() };
     assert!(!level.grade(&other, Some(&right_note())).passed);
 }
 

@@ -3,9 +3,10 @@
 use crate::level_files::{
     self, Worded, solutions_solve_at_par, submission, words_are_whole, wrong_ways_are_explained,
 };
-use levels::schedule::{Goal, Kind, Level, Outside};
+use levels::schedule::{ClaimDesign, Goal, Kind, Level, Outside};
 use levels::{Code, Verdict};
 
+const CLAIM: &str = "a-claim-that-holds";
 const FINALE: &str = "what-must-be-written";
 
 fn all() -> Vec<(String, Level)> {
@@ -90,11 +91,36 @@ fn the_finale_needs_every_safeguard_and_explains_each_other_design() {
 }
 
 #[test]
+fn one_claim_of_24_is_safe_and_each_other_shows_the_failure_that_it_is_told() {
+    use schedule::timers::Verdict::{Doubled, Silent};
+    let level = named(CLAIM);
+    let mut safe = Vec::new();
+    for poll in ["status", "pending", "expired"] {
+        for order in ["work-first", "done-first"] {
+            for guards in ["plain~unlimited", "plain~capped", "unique~unlimited", "unique~capped"] {
+                let design = format!("{poll}~{order}~{guards}");
+                let grade = level.grade(&submission("", &design));
+                let told = grade.distractor.map(|key| if key == "too-short" { Doubled } else { Silent });
+                let shown = ClaimDesign::read(&design).unwrap().counterexample();
+                assert_eq!(shown.map(|screen| screen.view.verdict), told, "{design}");
+                safe.extend(grade.passed.then_some(design));
+            }
+        }
+    }
+    assert_eq!(safe, ["expired~work-first~unique~capped"]);
+    for said in ["lease", "expired~work-first~unique", "expired~work-first~unique~capped~capped"] {
+        assert_eq!(level.grade(&submission("", said)).outside, Some(Outside::NotAllowed), "{said}");
+    }
+}
+
+#[test]
 fn codes_of_version_1_are_graded_by_its_rules() {
     for (name, steps, said, verdict) in [
         ("rings-twice", "p0~s0~t3~s0~x0~r0~p0~s0~t3~s0", "lease-shorter-than-work", Verdict::Right),
         ("paid-by-two", "p~s2~p~s2~p~s~x~p~s", "status-after", Verdict::Right),
         ("paid-by-two", "p~s2", "status-after", Verdict::Wrong),
+        (CLAIM, "", "lease", Verdict::Right),
+        (CLAIM, "", "attempts-without-cap", Verdict::Wrong),
         (FINALE, "", "durable-workflow", Verdict::Right),
         (FINALE, "", "status-and-key", Verdict::Right),
         (FINALE, "", "status-after", Verdict::Wrong),
@@ -155,7 +181,7 @@ fn only_what_can_be_done_in_the_levels_own_lab_counts() {
 #[test]
 fn what_was_done_is_read_from_the_moment_that_a_link_names() {
     // The parts of an assembled design are chosen outside the lab, so its link does not hold them.
-    for (name, level) in all().into_iter().filter(|(name, _)| name != FINALE) {
+    for (name, level) in all().into_iter().filter(|(name, _)| name != FINALE && name != CLAIM) {
         let start = level.start(&level.variants[0]);
         assert_eq!(level.done(&start), Some(submission("", &level.variants[0])), "{name}: {start}");
         assert_eq!(level.done("1.lifecycle.c"), None);

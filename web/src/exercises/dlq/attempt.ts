@@ -1,12 +1,13 @@
 // One try of a level: what was done, predicted, written and switched in it, and the core's judgement of that.
-import { type Level, type LevelsEngine, type NamedLevel, type NoteForm } from './levels-client.ts';
+import { type Level, type LevelsEngine, type NamedLevel } from './levels-client.ts';
 import type { Grade, GradeView } from '../../core/types/levels.ts';
-import type { ProspectView } from '../../core/view.ts';
+import type { NoteView, ProspectView } from '../../core/view.ts';
 import type { Step } from '../../ui/lab.ts';
 import { course, type RuleChoice, written } from '../../labs/model-checker/rules.ts';
 import { answerCode } from '../../labs/lifecycle/code.ts';
 import { optionsIn, withOptions } from '../../labs/lifecycle/link-options.ts';
-import { draftOf, keepDraft } from './draft.ts';
+import { NoteDraft } from './draft.ts';
+import { isNoteOnly } from './lab-setup.ts';
 import { offIn } from './rules-task.ts';
 import { Trace } from './trace.ts';
 
@@ -19,19 +20,19 @@ export class Attempt {
   readonly level: Level;
   /** Undefined before anything was judged. */
   grade: GradeView<Grade> | undefined;
-  note: NoteForm;
-  evidence: string[];
+  readonly draft: NoteDraft;
+  /** The facts of the note, once the run has reached a decision to write about. */
+  note: NoteView | null = null;
+  /** Whether Check was pressed since the last change. */
+  isChecked = false;
   rules: RuleChoice;
   readonly trace: Trace | undefined;
   /** The link to the start of the exercise. */
   readonly home: string;
-  /** The link to the step that was graded last. */
-  link = '';
   /** Where the lab within begins; a new object is opened again. */
   begin = { link: '' };
 
   readonly #engine: LevelsEngine;
-  readonly #learner: string | undefined;
   readonly #passed: (name: string, code: string) => void;
   /** What was done since the level's start; undefined when the way leads past it. */
   #steps: string | undefined = '';
@@ -42,29 +43,36 @@ export class Attempt {
     this.name = name;
     this.level = level;
     this.#engine = engine;
-    this.#learner = learner;
     this.#passed = passed;
-    ({ note: this.note, evidence: this.evidence } = draftOf(name, learner));
+    this.draft = new NoteDraft(name, level, learner);
     this.rules = { ...course, ...offIn(level.start?.rules ?? '') };
     this.trace = level.kind === 'trace' ? new Trace(level, engine.home(level), () => engine.lab(level)) : undefined;
     const first = this.trace?.link ?? engine.home(level);
     this.home = level.predict || this.trace ? foretelling(first) : first;
     this.#showStart();
-    if (level.kind !== 'rules') this.#judge();
+    if (isNoteOnly(level)) {
+      this.#steps = 'hold';
+      this.note = engine.note(level, this.home);
+    } else if (level.kind !== 'rules') this.#judge();
   }
 
   /** A step of the lab: what was done since the start is judged anew. */
   hear({ link, predicted }: Step): void {
     if (this.level.kind !== 'play' && this.level.kind !== 'note') return;
-    this.link = link;
+    this.isChecked = false;
     this.#steps = this.#engine.steps(this.name, link);
     if (this.#steps !== undefined && predicted) this.#foretold.set(this.#steps, answerCode((predicted as ProspectView).answer));
     this.#judge();
+    // A goal may be about the note's own answers.
+    const isDecided = this.level.goal.every((goal, at) => this.grade?.goals[at] || (typeof goal === 'object' && 'said' in goal));
+    this.note = this.level.kind === 'note' && isDecided ? this.#engine.note(this.level, link) : null;
   }
 
-  write(note: NoteForm, evidence: string[]): void {
-    ({ note: this.note, evidence: this.evidence } = keepDraft(this.name, this.#learner, this, { note, evidence }));
-    this.#judge();
+  /** A changed note is not graded until it is checked again. */
+  editNote(): void {
+    this.isChecked = false;
+    if (isNoteOnly(this.level)) this.grade = undefined;
+    else this.#judge();
   }
 
   /** What the learner says of the next move of a trace. */
@@ -77,7 +85,7 @@ export class Attempt {
       this.#judge();
     } else {
       // The wrong answer is judged as it stands, for the explanation that it deserves, and then taken back.
-      this.grade = this.#engine.grade(this.name, { steps: '', said: said.join('~') }, null);
+      this.grade = this.#engine.grade(this.name, { steps: '', said: said.join('~') });
     }
   }
 
@@ -87,10 +95,11 @@ export class Attempt {
     this.#showStart();
   }
 
-  /** Tries every run under these rules. */
-  tryAll(rules: string): void {
-    this.#showStart();
-    this.#judge(rules);
+  /** Grades the note, or runs the model checker on the gates. */
+  check(): void {
+    this.isChecked = true;
+    if (this.level.kind === 'rules') this.#showStart();
+    this.#judge();
   }
 
   /** Opens the start in the lab; in an exercise on rules, with the gates as they are switched now. */
@@ -98,16 +107,16 @@ export class Attempt {
     this.begin = { link: this.level.kind === 'rules' ? `${this.home}...${written(this.rules)}` : this.home };
   }
 
-  #judge(rules?: string): void {
-    const note = this.level.kind === 'note' ? this.note : null;
+  #judge(): void {
     // A way past the level's start is no way of the level; the core says so of steps that cannot be replayed.
-    this.grade = this.#engine.grade(this.name, { steps: this.#steps ?? '~', said: rules ?? this.#said() }, note);
+    this.grade = this.#engine.grade(this.name, { steps: this.#steps ?? '~', said: this.#said() }, this.draft.reason);
     if (this.grade.code) this.#passed(this.name, this.grade.code);
   }
 
   #said(): string {
     const { kind, predict } = this.level;
-    if (kind === 'note') return this.evidence.join('~');
+    if (kind === 'rules') return written(this.rules);
+    if (kind === 'note') return this.isChecked ? this.draft.evidence.join('~') : '';
     const { trace } = this;
     if (trace) return (trace.question ? trace.said : trace.firstAnswers).join('~');
     if (!predict) return '';

@@ -1,33 +1,54 @@
-// The HOLD note that a learner has begun in a level, kept field by field with the evidence that was ticked.
+// The stored draft of a hold note: its reason and its missing evidence.
 import { storageKeys } from '../../core/storage.ts';
-import type { NoteForm } from './levels-client.ts';
-import { type Changes, hasFailedWrite, keepInMemory, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
-import { emptyNote } from './note-form.ts';
+import { hasFailedWrite, keepInMemory, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
+import type { Level } from './levels-client.ts';
 
-interface Draft {
-  note: NoteForm;
-  evidence: string[];
-}
+const COMMON = ['approval_required', 'unfixed', 'unknown_effect', 'expired'] as const;
+const ALL = ['not_quarantined', ...COMMON, 'operation_id_changed', 'body_changed', 'replay_limit'] as const;
 
-export const isDraftUnsaved = (level: string, learner: string | undefined): boolean => hasFailedWrite(storageKeys.note(level, learner));
+type Reason = (typeof ALL)[number];
 
-export function draftOf(level: string, learner: string | undefined): Draft {
-  const kept = keptTexts(storageKeys.note(level, learner));
-  const fields = Object.keys(emptyNote).map((name) => [name, kept.get(name) ?? '']);
-  return { note: Object.fromEntries(fields) as NoteForm, evidence: kept.getAll('evidence') };
-}
+export class NoteDraft {
+  /** The reasons to choose from: the common ones, unless the solution needs another. */
+  readonly options: readonly Reason[];
+  reason = '';
+  evidence: string[] = [];
+  /** What the learner typed into an earlier version of the form. It is shown, and not graded. */
+  typed: string[] = [];
 
-/** Saves the edit from `before` to `after`, and returns the draft merged with the edits of other tabs. */
-export function keepDraft(level: string, learner: string | undefined, before: Draft, after: Draft): Draft {
-  const removed = before.evidence.filter((code) => !after.evidence.includes(code));
-  const added = after.evidence.filter((code) => !before.evidence.includes(code));
-  const evidence = new Set([...draftOf(level, learner).evidence, ...added]);
-  const changes: Changes = { evidence: [...evidence].filter((code) => !removed.includes(code)) };
-  for (const name of Object.keys(emptyNote) as (keyof NoteForm)[]) {
-    if (after.note[name] !== before.note[name]) changes[name] = [after.note[name]];
+  readonly #key: string;
+  readonly #save: typeof keepTexts;
+
+  constructor(name: string, { solution }: Level, learner: string | undefined) {
+    this.options = solution.said?.split('~').every((code) => COMMON.some((common) => common === code)) ? COMMON : ALL;
+    this.#key = storageKeys.note(name, learner);
+    // Learners without an ID would share one key.
+    this.#save = learner === '' ? keepInMemory : keepTexts;
+    this.#load();
   }
-  // Learners without an ID would share one key.
-  const save = learner === '' ? keepInMemory : keepTexts;
-  save(storageKeys.note(level, learner), changes);
-  return draftOf(level, learner);
+
+  get isUnsaved(): boolean {
+    return hasFailedWrite(this.#key);
+  }
+
+  setReason(reason: string): void {
+    this.#save(this.#key, { reason: [reason] });
+    this.#load();
+  }
+
+  /** Keeps the evidence that another tab has selected meanwhile. */
+  setEvidence(code: string, isMissing: boolean): void {
+    this.#load();
+    const others = this.evidence.filter((other) => other !== code);
+    this.#save(this.#key, { evidence: isMissing ? [...others, code] : others });
+    this.#load();
+  }
+
+  #load(): void {
+    const stored = keptTexts(this.#key);
+    const isOption = (text: string): boolean => this.options.some((option) => option === text);
+    this.reason = stored.getAll('reason').find(isOption) ?? '';
+    this.evidence = stored.getAll('evidence').filter(isOption);
+    this.typed = [...stored.values()].filter((text) => text && !isOption(text));
+  }
 }

@@ -12,6 +12,9 @@ const asksForHold = ({ goal }: Level): boolean =>
 
 export const controlsOf = (level: Level): LabControl[] => [...(level.allowed ?? []), ...(asksForHold(level) ? (['hold'] as const) : [])];
 
+/** A note on a hold, with nothing to do in the lab first. */
+export const isNoteOnly = (level: Level): boolean => level.kind === 'note' && asksForHold(level) && !level.allowed?.length;
+
 /** The state to mark on the diagram, unless that would give the answer away. */
 export const goalState = (level: Level): StateName | undefined =>
   level.untold || asksForHold(level) ? undefined : (outcome(level) as StateName | undefined);

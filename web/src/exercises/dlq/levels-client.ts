@@ -5,11 +5,12 @@ import type { Verifier } from '../../core/verifier.ts';
 import { compile } from '../../core/core.ts';
 import { LifecycleEngine } from '../../labs/lifecycle/lifecycle-client.ts';
 import { type Named, sorted, type Submission } from '../../core/level-files.ts';
-import type { Grade, GradeView, Level, NoteForm, Row } from '../../core/types/levels.ts';
+import type { Grade, GradeView, Level, Row } from '../../core/types/levels.ts';
+import type { NoteView } from '../../core/view.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { LifecycleStory } from './stories.ts';
 
-export type { Level, NoteForm };
+export type { Level };
 
 export type NamedLevel = Named<Level>;
 
@@ -58,8 +59,16 @@ export class LevelsEngine {
     return this.#core.steps(name, link) ?? undefined;
   }
 
-  grade(name: string, submission: Required<Submission>, note: NoteForm | null): GradeView<Grade> {
-    return this.#core.grade(name, submission, note) as GradeView<Grade>;
+  /** The facts for a note on the run at `link`. A message that is still in the DLQ is held. */
+  note(level: Level, link: string): NoteView | null {
+    const lab = this.lab(level);
+    lab.run({ open: link });
+    return lab.run('hold').note;
+  }
+
+  /** `reason` is the hold reason of a note. */
+  grade(name: string, submission: Required<Submission>, reason?: string): GradeView<Grade> {
+    return this.#core.grade(name, submission, reason) as GradeView<Grade>;
   }
 
   /** A teacher's list, a row for each line. */

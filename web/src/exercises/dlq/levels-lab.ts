@@ -4,13 +4,11 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { isExerciseLink } from '../../core/links.ts';
 import { storageKeys } from '../../core/storage.ts';
-import { type Level, LevelsEngine, levels, type NamedLevel, type NoteForm } from './levels-client.ts';
-import type { Grade } from '../../core/types/levels.ts';
+import { type Level, LevelsEngine, levels, type NamedLevel } from './levels-client.ts';
 import type { Fault, Step } from '../../ui/lab.ts';
-import type { Rest } from '../../ui/level.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
 import { checkTexts } from '../../labs/model-checker/words.en.ts';
-import { type LevelsText, levelsTexts } from '../../ui/text/levels.ts';
+import { levelsTexts } from '../../ui/text/levels.ts';
 import { type CustomExercise, type ExerciseError, inEachLanguage, loadCustomExercise, loadLinkedExercise } from './custom/load.ts';
 import { customWords } from './custom/words.en.ts';
 import { type LifecycleStory, stories } from './stories.ts';
@@ -18,10 +16,9 @@ import type { RuleChoice } from '../../labs/model-checker/rules.ts';
 import '../../labs/lifecycle/lifecycle-lab.ts';
 import type { LifecycleLabElement } from '../../labs/lifecycle/lifecycle-lab.ts';
 import { Attempt } from './attempt.ts';
-import { controlsOf, goalState } from './lab-setup.ts';
-import { noteForm, openPart, type Part } from './note-form.ts';
+import { controlsOf, goalState, isNoteOnly } from './lab-setup.ts';
+import { noteForm } from './note-form.ts';
 import { counterexamples, ruleSwitches } from './rules-task.ts';
-import { isDraftUnsaved } from './draft.ts';
 import { styles } from './styles.ts';
 import { tracePanel } from './trace.ts';
 import { storageKey } from './manifest.json';
@@ -34,8 +31,6 @@ export class LevelsLabElement extends LevelsElement<Level> {
   @property({ attribute: false }) exercise: string | object | undefined;
 
   @state() private attempt!: Attempt;
-  /** The part of the note that is written now; none while the message is led. */
-  @state() private field: Part | undefined;
 
   #engine!: LevelsEngine;
   #custom: CustomExercise | undefined;
@@ -99,47 +94,27 @@ export class LevelsLabElement extends LevelsElement<Level> {
 
   protected begin(chosen: NamedLevel): void {
     this.#kept = undefined;
-    this.field = undefined;
     this.attempt = new Attempt(chosen, this.#engine, this.learner, (name, code) => this.pass(name, code));
   }
 
   protected standing({ name, level }: NamedLevel): Standing {
-    const { grade } = this.attempt;
+    const { grade, note, draft, isChecked } = this.attempt;
     const words = levelsTexts[this.language];
     const outside = grade?.outside ?? 'not_replayed';
+    const canCheck = level.kind === 'rules' || (note && draft.reason && draft.evidence.length > 0);
+    const missed = isChecked && !grade?.distractor ? grade?.rubric.find(({ met }) => !met)?.name : undefined;
     return {
-      grade,
+      // Without a lab, the note is the whole task.
+      grade: grade && isNoteOnly(level) ? { ...grade, goals: grade.goals.map(() => grade.passed) } : grade,
       goals: this.#story(name)?.goals ?? [],
+      check: canCheck ? () => this.#try((attempt) => attempt.check()) : undefined,
+      due: note ? words.completeNote : undefined,
+      judging: missed && `${words.wrongWay} ${missed === 'reason' ? words.wrongReason : words.wrongEvidence}`,
       score: this.#custom && grade && customWords[this.language].used(grade.used, level.par),
-      isDraftUnsaved: isDraftUnsaved(name, this.learner),
+      isDraftUnsaved: draft.isUnsaved,
       hasOwnReset: level.kind !== 'trace',
-      rest: level.kind === 'note' ? this.#rest(grade, words) : undefined,
       refusal: outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
     };
-  }
-
-  /** The part of the task that is written, once the message was led. */
-  #rest(grade: Grade | undefined, words: LevelsText): Rest {
-    const rubric = grade?.rubric ?? [];
-    return {
-      said: words.noteMet(rubric.filter(({ met }) => met).length, rubric.length),
-      label: words.writeNote,
-      isNext: grade?.goals.every((met) => met) ?? false,
-      go: this.field ? undefined : () => this.#write(openPart(rubric)),
-    };
-  }
-
-  /** Goes to a part of the note. */
-  #write(part: Part): void {
-    this.field = part;
-    void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.note-form input')?.focus());
-  }
-
-  /** Goes back to the message; what was written stays. */
-  #lead(): void {
-    this.attempt.begin = { link: this.attempt.link };
-    this.field = undefined;
-    void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('dlq-lab-lifecycle')?.focus());
   }
 
   /** Does something in the present attempt, and shows what came of it. */
@@ -167,44 +142,30 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const lab = this.renderRoot.querySelector<LifecycleLabElement>('dlq-lab-lifecycle');
     await lab?.updateComplete;
     lab?.play();
-    this.renderRoot.querySelector('.switches .on')?.scrollIntoView({ block: 'nearest' });
+    this.renderRoot.querySelector('.switches')?.scrollIntoView({ block: 'nearest' });
   }
 
   #onStep(step: Step): void {
-    // While the note is written, the history is a reference: browsing it does not take the hold back.
-    if (this.field) return;
     this.#try((attempt) => attempt.hear(step));
     if (step.answer === 'restarted' && this.attempt.level.kind === 'rules') this.begin(this.attempt);
   }
 
   protected within({ name, level }: NamedLevel): TemplateResult {
     const { attempt, text, language } = this;
-    const { grade, trace } = attempt;
+    const { grade, trace, note, draft } = attempt;
     const words = levelsTexts[language];
-    const ruling = {
-      switch: (rules: RuleChoice) => this.#try((attempt) => attempt.switch(rules)),
-      tryAll: (rules: string) => this.#try((attempt) => attempt.tryAll(rules)),
-    };
-    const { note, evidence } = attempt;
-    const { field } = this;
-    const writing = {
-      change: (note: NoteForm, evidence: string[]) => this.#try((attempt) => attempt.write(note, evidence)),
-      go: (part: Part) => this.#write(part),
-      leave: () => this.#lead(),
-    };
+    const form = note ? noteForm(note, draft, () => this.#try((attempt) => attempt.editNote()), text, words) : nothing;
+    if (isNoteOnly(level)) return html`${form}`;
+    const setRules = (rules: RuleChoice) => this.#try((attempt) => attempt.switch(rules));
     const story = this.#story(name);
     const retry = grade?.passed ? nothing : html`<b lang=${story?.lang ?? nothing}>${story?.retry}</b>`;
     const prompts = [
       trace ? tracePanel(trace, level, retry, (code) => this.#say(code), text, words) : nothing,
-      level.kind === 'rules' ? ruleSwitches(level.start?.rules ?? '', attempt.rules, ruling, text, words) : nothing,
+      level.kind === 'rules' ? ruleSwitches(level.start?.rules ?? '', attempt.rules, setRules, text, words) : nothing,
     ];
     const side = level.kind === 'rules' ? counterexamples(grade, (link) => void this.#play(link), words, checkTexts[language]) : nothing;
     // The compact diagram is too narrow for a prompt, which goes above it.
-    return html`<div class=${field ? 'beside' : ''}>
-      ${this.compact ? prompts : nothing}
-      ${this.#lab(attempt, [this.compact ? nothing : prompts, side])}
-      ${field ? noteForm({ note, evidence, rubric: grade?.rubric ?? [], part: field }, writing, text, words) : nothing}
-    </div>`;
+    return html`${form} ${this.compact ? prompts : nothing} ${this.#lab(attempt, [this.compact ? nothing : prompts, side])}`;
   }
 
   #lab({ level, begin, home }: Attempt, slotted: unknown): TemplateResult {
@@ -213,7 +174,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
     return html`${keyed(
       this.machine,
       html`<dlq-lab-lifecycle
-        .mode=${this.field ? 'record' : mode}
+        .mode=${mode}
         .home=${home}
         .text=${this.text}
         .language=${this.language}

@@ -5,7 +5,7 @@ import { checkbox } from '../../ui/controls.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';
 import { FINAL, REDRIVE } from '../../labs/model-checker/gates.ts';
-import { type RuleChoice, written } from '../../labs/model-checker/rules.ts';
+import type { RuleChoice } from '../../labs/model-checker/rules.ts';
 import type { CheckText } from '../../labs/model-checker/words.en.ts';
 import { gateNumber } from '../../ui/gate-number.ts';
 
@@ -17,26 +17,20 @@ export function offIn(rules: string): GatesOff {
   return { redriveOff: marks('r'), consumeOff: marks('f') };
 }
 
-interface RuleActions {
-  switch(choice: RuleChoice): void;
-  tryAll(rules: string): void;
-}
-
 /** Only the gates that are off in the rules `start` have a switch. */
-export function ruleSwitches(start: string, choice: RuleChoice, on: RuleActions, text: Text, words: LevelsText): TemplateResult {
+export function ruleSwitches(start: string, choice: RuleChoice, change: (choice: RuleChoice) => void, text: Text, words: LevelsText): TemplateResult {
   const group = (legend: string, gates: typeof REDRIVE | typeof FINAL, key: keyof GatesOff) => {
     const switches = gates.map((gate, index) => {
       const number = index + 1;
       if (!offIn(start)[key].includes(number)) return nothing;
       const others = choice[key].filter((other) => other !== number);
-      const set = (isOn: boolean) => on.switch({ ...choice, [key]: isOn ? others : [...others, number] });
+      const set = (isOn: boolean) => change({ ...choice, [key]: isOn ? others : [...others, number] });
       return checkbox(`${gateNumber[gate]}. ${text.gates.names[gate]}`, !choice[key].includes(number), set);
     });
     return html`<fieldset><legend>${legend}</legend>${switches}</fieldset>`;
   };
   return html`<section slot="task" class="prompt switches" aria-label=${words.rules}>
     ${group(text.gates.title, REDRIVE, 'redriveOff')} ${group(text.gates.finalTitle, FINAL, 'consumeOff')}
-    <button class="on" @click=${() => on.tryAll(written(choice))}>${words.tryAll}</button>
   </section>`;
 }
 

@@ -2,7 +2,7 @@
 import { css } from 'lit';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
-import { levelStyles } from '../../ui/level.ts';
+import { levelStyles } from '../../ui/level-styles.ts';
 import { noteFormStyles } from './note-form.ts';
 
 const own = css`
@@ -18,6 +18,7 @@ const own = css`
   }
   .ask {
     flex-basis: 100%;
+    outline: none;
     margin: 0;
   }
   .say {
@@ -46,53 +47,21 @@ const own = css`
   .counterexamples p {
     margin-block: 0.25rem;
   }
-  .beside {
+  .broken {
     display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.75rem;
-    align-items: start;
-  }
-  @container (min-width: 700px) {
-    .beside {
-      grid-template-columns: minmax(0, 1.2fr) minmax(0, 1fr);
-    }
-    .note-form {
-      position: sticky;
-      top: 6rem;
-    }
-    .switches fieldset {
-      flex-basis: auto;
-    }
-  }
-  @container (max-width: 699px) {
-    .note-form {
-      order: -1;
-    }
+    gap: 0.5rem;
+    padding-inline-start: 1.25rem;
   }
   .compact .prompt {
-    margin-block-end: 0.3rem;
     padding-block: 0.25rem;
     font-size: 0.8rem;
   }
   .compact .counterexamples {
     font-size: 0.85rem;
   }
-  @container (590px <= width < 700px) {
-    .compact .switches fieldset {
+  @container (width >= 590px) {
+    .switches fieldset {
       flex-basis: auto;
-    }
-    .compact .beside {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-      gap: 0.4rem;
-      font-size: 0.85rem;
-    }
-    .compact .note-form .check {
-      margin-block: 0.25rem;
-    }
-    .compact .beside > * {
-      box-sizing: border-box;
-      max-height: 32rem;
-      overflow: auto;
     }
   }
 `;

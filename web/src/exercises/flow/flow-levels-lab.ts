@@ -86,6 +86,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
       grade,
       goals: level.goal.map((goal, at) => goalWords(goal, grade?.measured[at] ?? [], jobs, words, flowTexts[language], units)),
       refusal: grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
+      check: level.jobs && (() => void this.#judge(name, this.#worker.call.answers(name, this.said.map(letterOf).join('')))),
       hasOwnReset: !level.jobs,
       isUntried: grade?.used === 0,
       judging: this.isJudging ? words.judging : undefined,
@@ -96,11 +97,11 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     const { language, begins } = this;
     const words = flowLevelsTexts[language];
     if (level.jobs) {
-      const doing = {
-        say: (at: number, said: Said) => (this.said = this.said.map((it, place) => (place === at ? said : it))),
-        judge: () => void this.#judge(name, this.#worker.call.answers(name, this.said.map(letterOf).join(''))),
+      const say = (at: number, said: Said) => {
+        this.said = this.said.with(at, said);
+        this.grade = undefined;
       };
-      return jobsTask(level.jobs, flowStories[language][name]?.jobs ?? {}, this.said, doing, words);
+      return jobsTask(level.jobs, flowStories[language][name]?.jobs ?? {}, this.said, say, words);
     }
     return html`${begins ? this.#lab(name, begins) : html`<p class="card" role="status" aria-busy="true">${this.text.chrome.loading}</p>`} ${this.#judged(level)}`;
   }

@@ -16,13 +16,13 @@ export function jobsTask(
   jobs: string[],
   titles: Record<string, string>,
   said: Said[],
-  doing: { say(at: number, said: Said): void; judge(): void },
+  say: (at: number, said: Said) => void,
   words: FlowLevelsText,
 ): TemplateResult {
   const box = (label: string, at: number, question: keyof Said) => {
     const all = said[at] ?? { others: false, past: false };
     return html`<label class="check">
-      <input type="checkbox" .checked=${live(all[question])} @change=${(event: Event) => doing.say(at, { ...all, [question]: (event.target as HTMLInputElement).checked })} />
+      <input type="checkbox" .checked=${live(all[question])} @change=${(event: Event) => say(at, { ...all, [question]: (event.target as HTMLInputElement).checked })} />
       <span>${label}</span>
     </label>`;
   };
@@ -35,6 +35,5 @@ export function jobsTask(
         </fieldset>`,
       )}
     </div>
-    <div class="buttons"><button class="move on" @click=${doing.judge}>${words.judge}</button></div>
   </section>`;
 }

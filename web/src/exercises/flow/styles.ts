@@ -2,19 +2,9 @@
 import { css } from 'lit';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
-import { levelStyles } from '../../ui/level.ts';
+import { levelStyles } from '../../ui/level-styles.ts';
 
 const own = css`
-  .jobs {
-    display: grid;
-    gap: 0.5rem;
-  }
-  .jobs .buttons {
-    position: sticky;
-    bottom: 0;
-    padding-block: 0.4rem;
-    background: var(--card);
-  }
   .grid {
     display: grid;
     gap: 0.6rem 1rem;

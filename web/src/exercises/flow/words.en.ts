@@ -13,7 +13,6 @@ export const words = {
   jobs: 'Workloads',
   others: 'Other subscribers',
   past: 'Replay',
-  judge: 'Check answers',
   notReplayed: 'These changes cannot be simulated. Press Reset.',
   notAllowed: 'A value or action is outside the limits of this exercise.',
 };

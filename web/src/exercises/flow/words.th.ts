@@ -12,7 +12,6 @@ export const words: FlowLevelsText = {
   jobs: 'ประเภทงาน',
   others: 'มี service อื่นอ่าน',
   past: 'ต้อง replay',
-  judge: 'ตรวจคำตอบ',
   notReplayed: 'จำลองค่าชุดนี้ไม่ได้ ให้กด “เริ่มใหม่”',
   notAllowed: 'มีค่าหรือคำสั่งที่เกินขอบเขตของข้อนี้',
 };

@@ -1,7 +1,7 @@
-// The controls with which a learner assembles a workflow design, written `CLAIM~UPDATE~KEYS~RECOVERY`.
+// The controls with which a learner assembles a design: one option for each part, joined by `~`.
 import { css, html, type TemplateResult } from 'lit';
 import { segments } from '../../ui/segments.ts';
-import type { ScheduleLevel } from './schedule-levels-view.ts';
+import type { LevelLab, ScheduleLevel } from './schedule-levels-view.ts';
 import type { ScheduleLevelsText } from './words.en.ts';
 
 export const builderStyles = css`
@@ -34,22 +34,32 @@ export const builderStyles = css`
       font-size: 0.75rem;
     }
     .builder .segments {
+      flex-wrap: nowrap;
       font-size: 0.78rem;
     }
     .builder .segments label {
       padding-inline: 0.25rem;
+      text-align: center;
+      white-space: normal;
     }
   }
 `;
 
 const SEPARATOR = '~';
-const PARTS = ['claim', 'update', 'keys', 'recovery'] as const;
+
+type Part = keyof ScheduleLevelsText['parts'];
+
+const PARTS: Record<LevelLab, Part[]> = {
+  timers: ['poll', 'order', 'effect', 'attempts'],
+  workflow: ['claim', 'update', 'keys', 'recovery'],
+  clocks: [],
+};
 
 export const isAssembled = ({ variants }: ScheduleLevel): boolean => variants[0]?.includes(SEPARATOR) ?? false;
 
-export function designBuilder(design: string, change: (design: string) => void, words: ScheduleLevelsText): TemplateResult {
+export function designBuilder(lab: LevelLab, design: string, change: (design: string) => void, words: ScheduleLevelsText): TemplateResult {
   const chosen = design.split(SEPARATOR);
-  const control = (part: (typeof PARTS)[number], at: number) => {
+  const control = (part: Part, at: number) => {
     const { name, options } = words.parts[part];
     const all = Object.entries(options).map(([option, label]) => ({
       label,
@@ -58,5 +68,5 @@ export function designBuilder(design: string, change: (design: string) => void, 
     }));
     return html`<div class="part"><span aria-hidden="true">${name}</span>${segments('radio', name, all)}</div>`;
   };
-  return html`<section class="card builder" aria-label=${words.design}>${PARTS.map(control)}</section>`;
+  return html`<section class="card builder" aria-label=${words.design}>${PARTS[lab].map(control)}</section>`;
 }

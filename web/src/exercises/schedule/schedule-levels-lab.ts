@@ -1,6 +1,7 @@
 // The levels of timers, clocks and workflows as a lab: a run to lead, or a choice for which every run is tried, and codes.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
+import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { html as staticHtml, unsafeStatic } from 'lit/static-html.js';
 import type { Named } from '../../core/level-files.ts';
@@ -8,10 +9,12 @@ import { loadEngine, type ScheduleLevelsEngine, scheduleLevels } from './schedul
 import type { LevelLab, ScheduleGoal, ScheduleGrade, ScheduleLevel } from './schedule-levels-view.ts';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
-import { levelStyles } from '../../ui/level.ts';
+import { levelStyles } from '../../ui/level-styles.ts';
 import { saveAttempt, savedAttempt } from '../../ui/saved-attempt.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
 import { segmentStyles } from '../../ui/segments.ts';
+import { timersTexts } from '../../labs/timers/words.en.ts';
+import { claimFailure, claimSql, claimStyles } from './claim-task.ts';
 import { builderStyles, designBuilder, isAssembled } from './design-builder.ts';
 import { type ScheduleLevelsText, scheduleLevelsTexts } from './words.en.ts';
 import { scheduleStories } from './texts.ts';
@@ -28,9 +31,6 @@ const tags: Record<LevelLab, ReturnType<typeof unsafeStatic>> = {
 };
 
 const layout = css`
-  .played > * {
-    scroll-margin-block-start: var(--sticky-top);
-  }
   .counterexamples {
     font-size: 0.85rem;
   }
@@ -52,9 +52,12 @@ const layout = css`
 /** The first exercise needs only one worker. */
 const SINGLE_WORKER = 'never-rings';
 
+/** A claim is shown as its SQL, without a lab. */
+const isClaim = (level: ScheduleLevel): boolean => level.lab === 'timers' && isAssembled(level);
+
 @customElement('dlq-lab-schedule-levels')
 export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
-  static override styles = [base, controlStyles, levelStyles, segmentStyles, builderStyles, layout];
+  static override styles = [base, controlStyles, levelStyles, segmentStyles, builderStyles, claimStyles, layout];
 
   @state() private grade: ScheduleGrade | undefined;
   @state() private variant = '';
@@ -112,14 +115,10 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
   protected standing({ name, level }: Named<ScheduleLevel>): Standing {
     const { grade } = this;
     const words = scheduleLevelsTexts[this.language];
-    const isChoice = level.kind === 'choose';
-    const prompt = isAssembled(level) ? words.assemble : words.choose;
-    const check = () => this.#judge(name, { steps: '', said: this.variant });
     return {
       grade,
-      hasOwnReset: true,
-      judging: isChoice && !grade ? prompt : undefined,
-      rest: isChoice ? { said: prompt, label: words.check, isNext: true, go: check } : undefined,
+      hasOwnReset: !isClaim(level),
+      check: level.kind === 'choose' ? () => this.#judge(name, { steps: '', said: this.variant }) : undefined,
       goals: level.goal.map((goal) => goalWords(goal, words)),
       refusal: grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
       isUntried: grade?.used === 0 && level.kind === 'run',
@@ -129,8 +128,16 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
   protected within(chosen: Named<ScheduleLevel>): TemplateResult {
     const { name, level } = chosen;
     const change = (design: string) => this.#select(name, design);
-    const builder = isAssembled(level) ? designBuilder(this.variant, change, scheduleLevelsTexts[this.language]) : nothing;
+    const builder = isAssembled(level) ? designBuilder(level.lab, this.variant, change, scheduleLevelsTexts[this.language]) : nothing;
+    if (isClaim(level)) return html`<div class="claim">${builder}${this.#claim(level)}</div>`;
     return html`${builder} ${level.kind === 'choose' ? this.#counterexamples(level.lab) : nothing} ${this.#lab(chosen)}`;
+  }
+
+  #claim({ variants: [original = ''] }: ScheduleLevel): TemplateResult {
+    const { grade, variant, language } = this;
+    const [engine, words, timers] = [this.#engine, scheduleLevelsTexts[language], timersTexts[language]];
+    const failure = () => claimFailure(grade?.passed === false ? engine.claimFailure(variant) : null, words.failure, timers);
+    return html`${guard([grade, language], failure)}${claimSql(engine.claim(variant), engine.claim(original), words.table, timers)}`;
   }
 
   /** The failing runs that the model checker found. Showing one leaves the lab's start, and so its Reset, unchanged. */

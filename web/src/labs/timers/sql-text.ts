@@ -35,10 +35,18 @@ export function changedStatements(current: string[], fixed: string[]): Statement
     });
 }
 
-const clauses = (code: string): string => code.replace(/ (?=WHERE|ORDER BY|ON CONFLICT)/g, '\n');
+const CLAUSE = / (?=WHERE|ORDER BY|ON CONFLICT)/g;
+
+/** The spaces before a long clause's next condition or assignment. */
+const CONTINUATION = / (?=OR status|AND \(|lease_expires_at = |attempts = )/g;
+
+/** Replaces spaces one for one, so that the highlight keeps its position. A tab stands for an indented line. */
+const markBreaks = (code: string): string => code.replace(CLAUSE, '\n').replace(CONTINUATION, '\t');
 
 export function sqlText({ before, changed, after }: Statement): TemplateResult {
-  const marked = clauses(changed);
-  const space = marked.slice(0, marked.length - marked.trimStart().length);
-  return html`<pre>${clauses(before)}${space}${marked && html`<mark>${marked.trimStart()}</mark>`}${clauses(after)}</pre>`;
+  const code = markBreaks(before + changed + after);
+  const end = before.length + changed.length;
+  const start = end - changed.trimStart().length;
+  const part = (from: number, to?: number): string => code.slice(from, to).replaceAll('\t', '\n  ');
+  return html`<pre>${part(0, start)}${changed && html`<mark>${part(start, end)}</mark>`}${part(end)}</pre>`;
 }
