@@ -54,6 +54,7 @@ const controls: Partial<Record<LabName, string>> = {
   check: 'input[type=checkbox]:checked',
   // Its link restores the crash, and a second crash shows the same.
   delivery: '.control-bar .primary',
+  flow: '[data-forward]',
   bench: '[data-action=sample]',
   // The shared link has the fix applied, so only its questions are left.
   settings: '[data-action=apply], .results:not(:has(.findings)) summary',
