@@ -121,6 +121,7 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
     await lab('flow').shows('poison message');
     await lab('flow-levels').set('place', { selectedIndex: 1 });
     await lab('flow-levels').set('budget', { value: '6' });
+    await lab('flow-levels').click('[data-action=check]');
     await lab('flow-levels').shows(storiesOf('flow-levels').en['poison-in-the-way']?.done as string);
   });
 

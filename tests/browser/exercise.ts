@@ -2,9 +2,6 @@
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import { expect, type Place } from './elsewhere.ts';
-import { levelsTexts } from './words.ts';
-
-const words = levelsTexts.en;
 
 const released = readFileSync(new URL('../released/level-codes.json', import.meta.url), 'utf8');
 
@@ -45,11 +42,6 @@ export async function solvePassingFault(place: Place): Promise<void> {
   await expect(codeField(place)).toHaveValue(/^dlq1\.passing-fault\./);
 }
 
-export const openNote = (place: Place): Promise<void> => place.getByRole('button', { name: words.writeNote, exact: true }).press('Enter');
+export const noteReason = (place: Place): Locator => place.locator('.note-form select');
 
-/** Selects a field of the open HOLD note, and returns its inputs. */
-export async function noteField(place: Place, field: keyof typeof words.rubric): Promise<Locator> {
-  const form = place.locator('.note-form');
-  await form.getByRole('button', { name: words.rubric[field] }).press('Enter');
-  return form.locator('input');
-}
+export const noteEvidence = (place: Place): Locator => place.locator('.note-form input');

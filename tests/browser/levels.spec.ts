@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Locator } from '@playwright/test';
 import type { Level } from '../../web/src/exercises/dlq/levels-client.ts';
 import type { Story } from '../../web/src/ui/text/levels.ts';
-import { completionCodes, expectSolved } from './exercise.ts';
+import { check, codeField, completionCodes, expectSolved, feedback, forward, noteEvidence, noteReason, openHandIn } from './exercise.ts';
 import { expect, firsts, Lab, test as base, whole } from './lab.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
 import { levelsTexts, storiesOf } from './words.ts';
@@ -69,23 +69,16 @@ async function step(lab: Lab, step: string, foretold?: string): Promise<void> {
   if (foretold) await use(page.getByRole('button', { name: foretold }).first());
 }
 
-/** One field after the other: the Enter key goes on to the next that is not right yet. */
-async function writeNote(lab: Lab, evidence: string): Promise<void> {
-  const { page, language } = lab;
-  await use(lab.button(levelsTexts[language].writeNote));
-  const note = page.locator('.note-form');
-  const field = note.getByRole('textbox');
-  for (const value of ['video-review-17', '29ccf525a210c989', 'unknown_effect', '3', '1', 'consumer 2.4', 'on call', '1']) {
-    await expect(field).toBeFocused();
-    await expect(field).toHaveValue('');
-    await field.pressSequentially(value);
-    await field.press('Enter');
-  }
-  for (const code of evidence.split('~')) await use(note.getByRole('checkbox', { name: code }), 'Space');
+/** Chooses the third reason, `unknown_effect`, and the evidence for it and for `expired`. */
+async function writeNote({ page }: Lab): Promise<void> {
+  for (let option = 0; option < 3; option++) await use(noteReason(page), 'ArrowDown');
+  for (const place of [2, 3]) await use(noteEvidence(page).nth(place), 'Space');
+  await expect(codeField(page)).toHaveCount(0);
+  await check(page);
 }
 
 async function solve(lab: Lab, { kind, predict, start, solution }: Level): Promise<void> {
-  const { page, language } = lab;
+  const { page } = lab;
   const { steps = '', said: answers = '' } = solution;
   if (kind === 'trace') {
     for (const code of answers.split('~')) await use(page.locator('.say', { hasText: new RegExp(`^${code}$`) }));
@@ -97,11 +90,12 @@ async function solve(lab: Lab, { kind, predict, start, solution }: Level): Promi
         if (!marks(answers, letter).includes(number)) await use(groups.nth(group).getByRole('checkbox').nth(place), 'Space');
       }
     }
-    await use(lab.button(levelsTexts[language].tryAll));
+    await check(page);
+  } else if (kind === 'note') {
+    await writeNote(lab);
   } else {
     const foretold = predict ? answers.split('~') : [];
     for (const one of steps.split('~')) await step(lab, one, /^[ocdk]/.test(one) ? foretold.shift() : undefined);
-    if (kind === 'note') await writeNote(lab, answers);
   }
 }
 
@@ -115,8 +109,8 @@ test.describe('in Thai', () => {
   test('each kind of level is solved by keyboard', async ({ page, level: open }) => {
     for (const { name, level } of chosen) {
       const lab = await open(name);
-      const code = page.getByRole('textbox', { name: levelsTexts.th.code });
-      await expect(code).toBeHidden();
+      const code = codeField(page);
+      await expect(code).toHaveCount(0);
       await solve(lab, level);
       const story = stories.th[name] as Story;
       await expect(page.getByRole('status', { name: levelsTexts.th.state }), name).toContainText(story.done);
@@ -145,7 +139,7 @@ test('a wrong way is told why, hints help, and a level can be begun again', asyn
     await expect(page.getByText(story.hints[0] ?? '')).toBeVisible();
     await expect(page.getByText(story.hints[1] ?? '')).toBeHidden();
     await step(lab, 'o');
-    await lab.button(levelsTexts.en.again).click();
+    await lab.move('reset').click();
     await expect(lab.answer).toContainText('READY');
     // Only what the level allows is there.
     await expect(lab.move('redrive')).toBeHidden();
@@ -171,31 +165,24 @@ test('a wrong way is told why, hints help, and a level can be begun again', asyn
     const answers = ['RETRY', 'RETRY', 'RETRY', 'QUARANTINED', 'REDRIVEN', 'HELD:not_quarantined'];
     for (const code of answers) await use(page.locator('.say', { hasText: new RegExp(`^${code}$`) }));
     await expect(page.locator('.ask')).toContainText(stories.en['foretell']?.retry ?? 'missing');
-    await expect(page.getByRole('textbox', { name: levelsTexts.en.code })).toBeHidden();
+    await expect(codeField(page)).toHaveCount(0);
   });
 });
 
 test('what was done outlives a reload', async ({ page, level }) => {
-  await test.step('a level whose note is missing says so, and a note that was begun is kept', async () => {
-    const lab = await level('hold-note');
-    const state = page.getByRole('status', { name: levelsTexts.en.state });
-    await expect(state).toContainText(levelsTexts.en.noteMet(0, 1));
-    for (const one of ['a', 'f', 'hold']) await step(lab, one);
-    await expect(state).toContainText(levelsTexts.en.goalsMet(2, 2));
-    await expect(state).toContainText(levelsTexts.en.noteMet(1, 10));
-    await lab.button(levelsTexts.en.writeNote).click();
-    const field = page.locator('.note-form').getByRole('textbox');
-    await expect(field).toBeFocused();
-    await field.fill('video-review-17');
-    // Browsing the history for facts does not take the hold back.
-    await page.locator('.moment button').first().click();
-    await expect(state).toContainText(levelsTexts.en.noteMet(2, 10));
-    await lab.button(levelsTexts.en.toMessage).click();
-    await expect(lab.answer).toContainText(lab.words.holding);
-    await expect(state).toContainText(levelsTexts.en.noteMet(2, 10));
+  await test.step('a note has its facts filled in, is graded only by Check, and keeps its draft', async () => {
+    await level('hold-note');
+    await expect(page.locator('.note-form dl')).toContainText(/video-review-17.*29ccf525a210.*14 ticks \(TTL 12\)/);
+    await expect(forward(page)).toBeDisabled();
+    await noteReason(page).selectOption('expired');
+    await noteEvidence(page).nth(2).check();
+    await check(page);
+    await expect(feedback(page)).toContainText(levelsTexts.en.wrongReason);
+    await noteReason(page).selectOption('unknown_effect');
+    await expect(feedback(page)).toHaveText(levelsTexts.en.notTried);
     await page.reload();
-    await lab.button(levelsTexts.en.writeNote).click();
-    await expect(field).toHaveValue('video-review-17');
+    await check(page);
+    await expect(feedback(page)).toContainText(levelsTexts.en.wrongEvidence);
   });
   await test.step('a solved level is known, and can be forgotten', async () => {
     const lab = await level('first-contact');
@@ -206,9 +193,8 @@ test('what was done outlives a reload', async ({ page, level }) => {
     expect((await heard).level).toBe('first-contact');
     expect((await heard).code).toMatch(/^dlq1\.first-contact\.1\.c\.\.[\w-]{7}$/);
     await page.reload();
-    const list = page.getByText(levelsTexts.en.solvedOf(1, levels.length));
-    await list.click();
-    await expect(page.getByRole('button', { name: '1. Warm-up: a poison message ✓ solved' })).toBeVisible();
+    await expect(page.locator('.picker option').first()).toHaveText('1. Warm-up: a poison message ✓');
+    await openHandIn(page);
     await page.getByRole('button', { name: levelsTexts.en.forget }).click();
     await expect(page.getByText(levelsTexts.en.solvedOf(0, levels.length))).toBeVisible();
   });
@@ -226,17 +212,34 @@ test('goals, feedback and Next stay in view with the actions, and the hold exerc
   await lab.press('hold');
   await lab.expectState('QUARANTINED');
   await expect(state).toContainText(words.passed);
-  await expect(page.getByRole('textbox', { name: words.code })).toHaveValue(/^dlq1\.hold-is-right\.2\.u~hold\./);
-  const parts = [page.getByRole('list', { name: words.goals }), state, lab.button(words.next), lab.move('hold')];
+  await expect(codeField(page)).toHaveValue(/^dlq1\.hold-is-right\.2\.u~hold\./);
+  const parts = [state, forward(page), lab.move('hold')];
   for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
     await page.setViewportSize(viewport);
+    await page.evaluate(() => scrollTo(0, 0));
+    await expect(page.getByRole('list', { name: words.goals })).toBeInViewport({ ratio: 0.99 });
     for (const scroll of [() => page.evaluate(() => scrollTo(0, 0)), () => lab.gate('known_effect').scrollIntoViewIfNeeded()]) {
       await scroll();
       for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
     }
   }
-  await lab.button(words.next).click();
+  await forward(page).click();
   await expect(page.getByRole('heading', { name: stories.en['hold-note']?.title ?? '' })).toBeFocused();
+});
+
+test('an author’s note exercise asks for the note once its message is held', async ({ page, level }) => {
+  const lab = await level('first-contact');
+  const start = { steps: 'c~s1-2~u~f~n14' };
+  const solution = { steps: 'a~hold', said: 'unknown_effect~expired' };
+  const course = levels.find(({ name }) => name === 'hold-note')?.level;
+  const text = { en: stories.en['hold-note'] };
+  const exercise = JSON.stringify({ ...course, format: 1, name: 'note', allowed: ['approval'], start, solution, text });
+  await page.evaluate((exercise) => document.body.replaceChildren(Object.assign(document.createElement('dlq-lab'), { lab: 'levels', exercise })), exercise);
+  await step(lab, 'a');
+  await expect(noteReason(page)).toHaveCount(0);
+  await step(lab, 'hold');
+  await writeNote(lab);
+  await expect(codeField(page)).toHaveValue(/^dlq1\.custom-note-/);
 });
 
 test('version 1 codes of the hold exercises count as progress', async ({ page, level }) => {

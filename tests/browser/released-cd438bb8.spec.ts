@@ -1,7 +1,6 @@
 // The Share links and browser storage of release cd438bb8 open with the same facts.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { noteField, openNote } from './exercise.ts';
 import { expect, test } from './lab.ts';
 
 const fixture = (name: string): string => readFileSync(new URL(`../released/cd438bb8/${name}`, import.meta.url), 'utf8');
@@ -40,8 +39,7 @@ test('the preferences, progress, drafts and tour answers of cd438bb8 are restore
   await page.goto('./code.html?lang=en#ack-order');
   await expect(page.getByText('// draft ทดสอบ & 1')).toBeVisible();
   await page.goto('./levels.html?lang=en#hold-note');
-  await openNote(page);
-  await expect(await noteField(page, 'operation_id')).toHaveValue('video-review-17 ร่าง & 2');
+  await expect(page.locator('.note-form bdi')).toHaveText('video-review-17 ร่าง & 2');
   await page.goto('./learn.html?lang=en#end');
   await expect(page.locator('.checklist input').first()).toHaveValue('14 วัน; daily');
   await page.goto('./index.html?lang=en#story-recap');

@@ -5,7 +5,7 @@ import type { LabName } from '../../web/src/site/registry.ts';
 import { pageFile } from '../../web/src/core/manifest.ts';
 import { gates } from '../../web/src/ui/gates.ts';
 import { en } from '../../web/src/ui/text/en.ts';
-import { codeField, expectSolved, noteField, openNote } from './exercise.ts';
+import { codeField, expectSolved } from './exercise.ts';
 import { expect, test, testOf, turnTo, whole } from './lab.ts';
 import { classTexts, levelsTexts, periodicTexts } from './words.ts';
 
@@ -59,8 +59,7 @@ function pageLinks(file: string): [address: string, facts: string][] {
 test('a stored note, checklist and 3D exercise are restored', async ({ page }) => {
   await page.addInitScript((entries) => void Object.assign(localStorage, entries), storage.localStorage);
   await page.goto('./levels.html#hold-note');
-  await openNote(page);
-  await expect(await noteField(page, 'operation_id')).toHaveValue('video-review-17 ทดสอบ & more');
+  await expect(page.locator('.note-form bdi')).toHaveText('video-review-17 ทดสอบ & more');
   await page.goto('./learn.html#end');
   await expect(page.locator('.checklist input').first()).toHaveValue('Kept for 14 days; ดูทุกเช้า');
   await page.goto('./walls-levels.html');

@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 import type { ScheduleLevel } from '../../web/src/exercises/schedule/schedule-levels-view.ts';
 import { words } from '../../web/src/exercises/schedule/words.en.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
+import { check, codeField } from './exercise.ts';
 import { expect, firsts, test, turnTo } from './lab.ts';
 import { clocksTexts, levelsTexts, storiesOf, timersTexts, workflowTexts } from './words.ts';
 
@@ -26,16 +27,17 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 const { actions } = texts.en;
 const [clocks, timers] = [clocksTexts.en, timersTexts.en];
 
+const CLAIM = 'a-claim-that-holds';
 const FINALE = 'what-must-be-written';
 
 /** Builds a design that survives every crash, sees it fail on a timeout, and fixes that too. */
 async function assemble(page: Page): Promise<void> {
   const { claim, update, keys, recovery } = words.parts;
   for (const name of [claim.options.lease, update.options.conditional, keys.options.keys]) await page.getByRole('radio', { name }).check();
-  await page.getByRole('button', { name: words.check, exact: true }).click();
+  await check(page);
   await expect(state(page)).toContainText(stories[FINALE]?.wrong['timeout'] ?? FINALE);
   await page.locator('.counterexamples button').click();
-  await expect(page.locator('.dock .banner')).toHaveText(workflowTexts.en.timeout.results.wronglyCanceled);
+  await expect(page.locator('.played .dock .banner')).toHaveText(workflowTexts.en.timeout.results.wronglyCanceled);
   await page.getByRole('radio', { name: recovery.options.reconcile }).check();
 }
 
@@ -44,7 +46,7 @@ const keptBack: Record<string, (page: Page) => Promise<void>> = {
   'never-rings': async (page) => {
     await expect(page.getByText(timers.worker(2))).toHaveCount(0);
     for (const name of [timers.move.poll(), actions.crash]) await page.locator('.dock').getByRole('button', { name }).click();
-    await expect(page.locator('.dock')).toContainText(timers.afterCrash.PENDING(1));
+    await expect(page.locator('.played .dock')).toContainText(timers.afterCrash.PENDING(1));
     await expect(page.getByText(timers.crashedBefore(timers.worker(1)))).toContainText('Claim');
     await button(page, actions.reset).click();
     for (const name of [timers.move.poll(), timers.move.claim(), actions.crash]) {
@@ -64,39 +66,55 @@ const keptBack: Record<string, (page: Page) => Promise<void>> = {
     await expect(button(page, clocks.policy['vector-clock'])).toBeVisible();
     await expect(page.getByText(clocks.honest)).toHaveCount(0);
   },
-  'a-claim-that-holds': async (page) => {
-    const offered = levels.find(({ name }) => name === 'a-claim-that-holds')?.level.variants ?? [];
-    await expect(page.getByRole('combobox', { name: timers.variant }).locator('option')).toHaveCount(offered.length);
-    await expect(button(page, timers.applyFix)).toHaveCount(0);
-  },
 };
 
 test('each kind of level is solved, a wrong choice is shown a run that speaks against it, and no lab answers for its level', async ({ page }) => {
   await page.goto('./schedule-levels.html?lang=en');
   // Each kind in each lab: natively every solution of every level is graded.
-  const chosen = firsts(levels, ({ level: { kind, lab } }) => [`${kind} ${lab}`]);
+  const chosen = firsts(levels.filter(({ name }) => name !== CLAIM), ({ level: { kind, lab } }) => [`${kind} ${lab}`]);
   expect(chosen.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(keptBack)));
   for (const { name, level } of chosen) {
     await turnTo(page, name);
     await expect(page.getByRole('heading', { level: 2, name: stories[name]?.title ?? '' }).first()).toBeVisible();
     await keptBack[name]?.(page);
-    const tryAll = page.getByRole('button', { name: words.check, exact: true });
     if (level.kind === 'choose') {
-      await tryAll.click();
+      await check(page);
       await expect(state(page)).toContainText(levelsTexts.en.wrongWay);
       await page.locator('.counterexamples button').first().click();
-      await expect(page.locator('.dock .banner')).toHaveClass(/held/);
+      await expect(page.locator('.played .dock .banner')).toHaveClass(/held/);
       await button(page, actions.reset).click();
       await expect(button(page, actions.undo)).toBeDisabled();
     }
     await (name === FINALE ? assemble(page) : lead(page, level));
     if (level.kind === 'choose') {
-      await expect(state(page)).toHaveText(name === FINALE ? words.assemble : words.choose);
-      await tryAll.click();
+      await expect(state(page)).toHaveText(levelsTexts.en.notTried);
+      await check(page);
     }
     await expect(state(page), name).toContainText(stories[name]?.done ?? '');
     await expect(page.locator('.feedback')).toBeInViewport({ ratio: 0.99 });
     await expect(button(page, actions.reset)).toHaveCount(1);
-    await expect(page.getByRole('textbox', { name: levelsTexts.en.code })).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
+    await expect(codeField(page)).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
   }
+});
+
+test('a claim is built from its choices: the SQL follows at once, and the outcome only after Check', async ({ page }) => {
+  await page.goto(`./schedule-levels.html?lang=en#${CLAIM}`);
+  const { poll, effect, attempts } = words.parts;
+  const failure = page.getByRole('region', { name: words.failure });
+  for (const [mistake, event, fix, sql] of [
+    ['no-lease', timers.legend.died, poll.options.expired, "\n  OR status = 'CLAIMED' AND lease_expires_at < now())\nORDER BY"],
+    ['too-short', timers.legend.again, effect.options.unique, '\nON CONFLICT DO NOTHING'],
+    ['no-cap', timers.legend.failed, attempts.options.capped, 'attempts >= 3'],
+  ] as const) {
+    await check(page);
+    await expect(state(page)).toContainText(stories[CLAIM]?.wrong[mistake] ?? CLAIM);
+    await expect(failure).toContainText(event);
+    await page.getByRole('radio', { name: fix }).press('Space');
+    await expect(failure).toHaveCount(0);
+    await expect(state(page)).toHaveText(levelsTexts.en.notTried);
+    expect(await page.getByRole('region', { name: timers.sql }).textContent()).toContain(sql);
+  }
+  await page.reload();
+  await check(page);
+  await expect(codeField(page)).toHaveValue(/^dlq1\.a-claim-that-holds\.2\./);
 });

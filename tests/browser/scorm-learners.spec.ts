@@ -3,7 +3,7 @@ import { folders } from '../../web/build/labs.ts';
 import { scormSets } from '../../web/src/site/scorm/sets.ts';
 import released from '../released/level-codes.json' with { type: 'json' };
 import { expect, test } from './elsewhere.ts';
-import { completionCodes, expectSolved, noteField, openNote, solveFirstContact } from './exercise.ts';
+import { completionCodes, expectSolved, noteReason, solveFirstContact } from './exercise.ts';
 import { recordIn, serveCourse, versions } from './lms.ts';
 
 const score = (solved: number): number => Math.round((100 * solved) / (folders.levels.levels ?? 0));
@@ -60,15 +60,14 @@ for (const scorm of versions) {
     const draft = async (id: string) => {
       const sco = await launch(id);
       await sco.locator('dlq-lab').evaluate((lab) => lab.setAttribute('level', 'hold-note'));
-      await openNote(sco);
-      return noteField(sco, 'operation_id');
+      return noteReason(sco);
     };
     // An empty ID is an LMS that does not identify its learners.
     for (const id of ['learner-a', 'learner-b', '', '']) {
       const field = await draft(id);
       await expect(field).toHaveValue('');
-      await field.fill(`draft of ${id}`);
+      await field.selectOption(id === 'learner-a' ? 'expired' : 'unfixed');
     }
-    await expect(await draft('learner-a')).toHaveValue('draft of learner-a');
+    await expect(await draft('learner-a')).toHaveValue('expired');
   });
 }

@@ -1,6 +1,6 @@
 // An exercise warns when it cannot write to browser storage.
 import type { Page } from '@playwright/test';
-import { expectSolved, forward, noteField, openNote, solveFirstContact, solvePassingFault } from './exercise.ts';
+import { expectSolved, forward, noteReason, solveFirstContact, solvePassingFault } from './exercise.ts';
 import { expect, test, whole } from './lab.ts';
 import { levelsTexts } from './words.ts';
 
@@ -37,8 +37,7 @@ test('progress that does not fit is reported, and saved with the next write', as
 
 test('a note that does not fit is reported', async ({ page }) => {
   await openAndFillStorage(page, 'hold-note');
-  await openNote(page);
-  await (await noteField(page, 'decided_by')).fill('on-call engineer');
+  await noteReason(page).selectOption('expired');
   await expect(page.getByRole('alert')).toHaveText(words.draftNotKept);
 });
 

@@ -1,6 +1,6 @@
 // Two tabs share one browser storage: neither may overwrite what the other has saved.
 import type { BrowserContext, Page } from '@playwright/test';
-import { expectSolved, noteField, openHandIn, openNote, solveFirstContact, solvePassingFault } from './exercise.ts';
+import { expectSolved, noteEvidence, noteReason, openHandIn, solveFirstContact, solvePassingFault } from './exercise.ts';
 import { expect, test, whole } from './lab.ts';
 import { levelsTexts } from './words.ts';
 
@@ -42,25 +42,20 @@ test('progress that one tab resets is not restored by the other', async ({ conte
   await expectSolved(second, 1);
 });
 
-test('a note keeps the fields and evidence entered in either tab', async ({ context }) => {
+test('a note keeps the reason and evidence entered in either tab', async ({ context }) => {
   const first = await openTab(context, './levels.html#hold-note');
   const second = await openTab(context, './levels.html#hold-note');
-  await openNote(first);
-  await openNote(second);
-  await (await noteField(first, 'operation_id')).fill('order-41');
-  await (await noteField(first, 'evidence')).nth(0).check();
+  await noteEvidence(first).nth(0).check();
   await replicated(first, second);
-  await (await noteField(second, 'evidence')).nth(1).check();
-  await (await noteField(second, 'reason')).fill('expired');
+  await noteEvidence(second).nth(1).check();
+  await noteReason(second).selectOption('expired');
   await second.reload();
-  await openNote(second);
-  await expect(await noteField(second, 'operation_id')).toHaveValue('order-41');
+  await expect(noteEvidence(second).nth(0)).toBeChecked();
   await replicated(second, first);
-  await (await noteField(first, 'evidence')).nth(0).uncheck();
+  await noteEvidence(first).nth(0).uncheck();
   await first.reload();
-  await openNote(first);
-  await expect(await noteField(first, 'reason')).toHaveValue('expired');
-  const evidence = await noteField(first, 'evidence');
+  await expect(noteReason(first)).toHaveValue('expired');
+  const evidence = noteEvidence(first);
   await expect(evidence.nth(0)).not.toBeChecked();
   await expect(evidence.nth(1)).toBeChecked();
 });

@@ -41,6 +41,11 @@ export const claimStyles = css`
   .compact .failure + .sql {
     display: none;
   }
+  @container (width < 560px) {
+    .claim .sql {
+      display: block;
+    }
+  }
   @container (width >= 900px) {
     .claim {
       grid-template: auto 1fr / repeat(2, minmax(0, 1fr));

@@ -42,6 +42,9 @@ export const builderStyles = css`
       text-align: center;
       white-space: normal;
     }
+    .builder label:first-of-type {
+      flex-shrink: 0;
+    }
   }
 `;
 
