@@ -68,7 +68,10 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   await forward(page).click();
   await press(page, words.deliver('฿20'));
   await press(page, words.fix);
-  await page.reload();
+  await expect(page).toHaveURL(/version-compare-and-set\/v1~overview$/);
+  const link = new URL(page.url()).hash.slice(1);
+  await turnTo(page, 'manual');
+  await turnTo(page, link);
   await expect(page.locator('select.picker')).toHaveValue('concurrent');
   await expect(told(page)).toContainText(words.told.stale('Server B', '฿20'));
   await expect(scene).toContainText(words.row.versions('B', 0, 1));

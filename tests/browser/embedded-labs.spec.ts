@@ -78,7 +78,7 @@ const stepsOnFirstPress: LabName[] = [
 async function operate(lab: Locator, name: LabName): Promise<void> {
   const before = await lab.ariaSnapshot();
   await lab
-    .locator(controls[name] ?? '.control-bar .own [aria-disabled=false]')
+    .locator(controls[name] ?? '.control-bar :is([data-forward], .own *)[aria-disabled=false]')
     .filter({ visible: true })
     .first()
     .press(' ');

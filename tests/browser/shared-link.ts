@@ -12,7 +12,7 @@ function recordSteps(): void {
 }
 
 /** The result sentence and the lab's own buttons. */
-const outcome = (page: Page) => page.locator('.dock .banner, .dock .own button');
+const outcome = (page: Page) => page.locator('.dock .banner, .dock .own button, [data-forward]:not([data-action^=next-])');
 
 /** The recipient gets the sender's result and buttons, and causes no step. Returns the dialog's text and the initial steps. */
 export async function expectShared(page: Page, language: Language = 'en'): Promise<{ dialog: string; steps: Step[] }> {

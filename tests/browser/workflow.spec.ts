@@ -59,6 +59,11 @@ test('one press pays twice, and what helps is the next press, all of it in one v
       await expect(picture.locator('.records span')).toHaveText([timeout.recorded[recorded], timeout.payouts[payouts] ?? '']);
       for (const part of [page.getByRole('heading', { name: timeout.title }), picture, verdict]) await expect(part).toBeInViewport({ ratio: 1 });
     };
+    // `check()` would first scroll by the control's scroll margin, which a pointer does not.
+    const select = async (name: string) => {
+      const { x = 0, y = 0, width = 0, height = 0 } = (await page.getByRole('radio', { name }).boundingBox()) ?? {};
+      await page.mouse.click(x + width / 2, y + height / 2);
+    };
     await forward(page).click();
     await expectResult('unknown', 'unknown', 1);
     await press(page, timeout.forward.compensate);
@@ -67,14 +72,14 @@ test('one press pays twice, and what helps is the next press, all of it in one v
     await expect(page.locator('.dock')).not.toContainText(/retry/i);
     await press(page, timeout.forward.reconcile);
     await expectResult('foundPaid', 'done', 1);
-    await page.getByRole('radio', { name: timeout.unsafeRetry }).check();
+    await select(timeout.unsafeRetry);
     await expectResult('paidTwice', 'done', 2);
     await press(page, timeout.forward.retry);
     await expectResult('deduplicated', 'done', 1);
     await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
-    await page.getByRole('radio', { name: timeout.recoveries.reconcile }).check();
+    await select(timeout.recoveries.reconcile);
     await expectResult('foundPaid', 'done', 1);
-    await page.getByRole('radio', { name: timeout.faults.request_lost }).check();
+    await select(timeout.faults.request_lost);
     await expectResult('foundUnpaid', 'undone', 0);
     await turnTo(page, '2.workflow.f');
     await expectResult('rejected', 'undone', 0);

@@ -45,6 +45,7 @@ const own = css`
     gap: 0.75em;
     align-items: center;
     justify-content: center;
+    white-space: nowrap;
   }
   .scene input {
     flex: 0 1 14em;

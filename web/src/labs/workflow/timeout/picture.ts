@@ -16,7 +16,7 @@ export const timeoutStyles = css`
   }
   .timeout .sequence {
     flex: 1 1 22rem;
-    min-height: clamp(19rem, 34cqi, 25rem);
+    min-height: clamp(17rem, 34cqi, 25rem);
   }
   .timeout .coin {
     display: inline-block;
@@ -43,6 +43,11 @@ export const timeoutStyles = css`
     place-content: start;
     justify-items: start;
     font-size: 0.9rem;
+  }
+  @container (width < 560px) {
+    .timeout-choices > [aria-hidden] {
+      display: none;
+    }
   }
 `;
 
