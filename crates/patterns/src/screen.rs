@@ -133,10 +133,14 @@ fn stage_run(design: &Design, stage: &Stage) -> Option<(Design, String)> {
     Some((design, link))
 }
 
+/// The stage that ends at `link`, or else the design's first stage.
 fn guide(design: &Design, link: &str) -> Option<Guide> {
-    let mut stages = design.pattern().stages.iter().filter_map(|stage| stage_run(design, stage)).enumerate();
-    let (stage, (_, run)) = stages.find(|(_, (staged, _))| staged == design)?;
-    Some(Guide { stage, is_shown: run == link, run, next: stages.next().map(|(_, (_, next))| next) })
+    let stages: Vec<_> =
+        design.pattern().stages.iter().filter_map(|stage| stage_run(design, stage)).collect();
+    let shown = stages.iter().position(|(_, run)| run == link);
+    let stage = shown.or_else(|| stages.iter().position(|(staged, _)| staged == design))?;
+    let mut runs = stages.into_iter().skip(stage).map(|(_, run)| run);
+    Some(Guide { stage, is_shown: shown.is_some(), run: runs.next()?, next: runs.next() })
 }
 
 fn settings(design: &Design) -> Vec<SettingView> {

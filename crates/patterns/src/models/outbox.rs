@@ -29,6 +29,7 @@ pub(super) const PATTERN: Pattern = Pattern {
     faults: &[Fault::Crash],
     stages: &[
         Stage { choices: &[COMMIT_FIRST, NEW_ID, NO_DEDUP], steps: "s~x" },
+        Stage { choices: &[OUTBOX, NEW_ID, NO_DEDUP], steps: "s~x" },
         Stage { choices: &[OUTBOX, NEW_ID, NO_DEDUP], steps: "s3~x" },
         Stage { choices: &[OUTBOX, NEW_ID, DEDUP], steps: "s3~x" },
         Stage { choices: &[OUTBOX, STABLE_ID, DEDUP], steps: "s3~x" },

@@ -28,9 +28,10 @@ pub(super) const PATTERN: Pattern = Pattern {
     faults: &[Fault::Crash, Fault::LateDuplicate],
     stages: &[
         Stage { choices: &[PLAIN, NO_TABLE, NO_KEY], steps: "s10~d" },
-        Stage { choices: &[GUARDED, NO_TABLE, NO_KEY], steps: "s8~x~s5~d" },
-        Stage { choices: &[PLAIN, KEPT, NO_KEY], steps: "s10~x~s6~d" },
-        Stage { choices: &[GUARDED, NO_TABLE, STABLE_KEY], steps: "s8~x~s5~d" },
+        Stage { choices: &[PLAIN, KEPT, NO_KEY], steps: "s12~d" },
+        Stage { choices: &[GUARDED, NO_TABLE, NO_KEY], steps: "s10~d" },
+        Stage { choices: &[GUARDED, NO_TABLE, NO_KEY], steps: "s8~x" },
+        Stage { choices: &[GUARDED, NO_TABLE, STABLE_KEY], steps: "s8~x" },
     ],
     start: |design| Box::new(Consumer::new(design)),
 };

@@ -88,18 +88,23 @@ fn stages(pattern: &str) -> Vec<Screen> {
 fn each_guided_stage_shows_its_failure_and_the_last_is_safe() {
     use Guarantee::*;
     let expected: [(&str, &[&[Guarantee]]); 4] = [
-        ("outbox", &[&[EveryOrderShips], &[ShippedOnce], &[ShippedOnce], &[]]),
-        ("upsert", &[&[NewestAddress, NotifiedOnce], &[NotifiedOnce], &[NotifiedOnce], &[]]),
+        ("outbox", &[&[EveryOrderShips], &[], &[ShippedOnce], &[ShippedOnce], &[]]),
+        ("upsert", &[&[NewestAddress, NotifiedOnce], &[], &[], &[NotifiedOnce], &[]]),
         ("exactly-once", &[&[OneReceipt, PaidOnce], &[PaidOnce], &[]]),
         ("rebalance", &[&[AppliedOnce], &[AppliedOnce], &[]]),
     ];
     for (pattern, failures) in expected {
         let stages = stages(pattern);
         assert_eq!(stages.iter().map(broken).collect::<Vec<_>>(), failures, "{pattern}");
-        assert!(stages.iter().all(|stage| stage.guide.as_ref().unwrap().is_shown && stage.faults_left < 2));
+        assert!(stages.iter().all(|stage| stage.guide.as_ref().unwrap().is_shown && stage.faults_left == 1));
         assert!(stages.last().unwrap().guarantees.iter().all(|it| it.counterexample.is_none()), "{pattern}");
     }
-    assert!(stages("upsert")[1..].iter().all(|stage| stage.faults_left == 0));
+}
+
+#[test]
+fn the_last_upsert_design_survives_both_faults_in_one_run() {
+    let shown = screen("1.patterns.s8~x~s5~d~s3...upsert_version-guard_no-table_stable-key");
+    assert_eq!((shown.is_finished, shown.faults_left, broken(&shown)), (true, 0, vec![]));
 }
 
 #[test]
