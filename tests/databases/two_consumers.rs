@@ -192,7 +192,7 @@ impl Trial<'_> {
 
     /// Runs a step that is not SQL.
     fn call(&mut self, code: &str, message: usize, amount: u32) {
-        if code.starts_with("broker.commit_offset") {
+        if code.starts_with("broker.ack") {
             self.offset = self.offset.max(message + 1);
         } else if code.starts_with("dead_letters.publish") {
             self.published = if code.contains("deduplicates") { 1 } else { self.published + 1 };
@@ -240,8 +240,7 @@ impl Trial<'_> {
     /// Whether the worker's next step cannot affect the other, so that one order of the two stands for both.
     fn is_independent(&self, worker: usize) -> bool {
         let next = self.consumers[worker].todo.last();
-        self.can_step(worker)
-            && next.is_some_and(|code| code == "BEGIN;" || code.starts_with("broker.commit_offset"))
+        self.can_step(worker) && next.is_some_and(|code| code == "BEGIN;" || code.starts_with("broker.ack"))
     }
 
     /// The verdict and the balance, from what the database and the provider hold.

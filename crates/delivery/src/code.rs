@@ -110,7 +110,7 @@ impl Strategy {
             Step::Acknowledge if is_kafka && is_open => {
                 "producer.send_offsets_to_transaction(offsets, consumer.group_metadata())"
             }
-            Step::Acknowledge => "broker.commit_offset(message)",
+            Step::Acknowledge => "broker.ack(message)",
             Step::DeadLetter if is_kafka && is_open => {
                 "producer.send(dlq_topic, message)  // DLQ consumers use read_committed"
             }
