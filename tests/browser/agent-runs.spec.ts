@@ -56,7 +56,7 @@ test('the crash points lead to a run and back, and its questions are taken along
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await opened();
   const [agent, words] = [agentTexts.en, deliveryTexts.en];
-  await page.getByRole('radio', { name: words.modes.agent }).click();
+  await page.locator('.picker').selectOption('agent');
   await expect(page.getByRole('heading', { name: agent.said.title })).toBeVisible();
   await expect(page).toHaveURL(/#1\.delivery\.s2\.\.\.run-again$/);
   await test.step('it has its own matrix, and an order of it the steps of a run', async () => {
@@ -69,13 +69,13 @@ test('the crash points lead to a run and back, and its questions are taken along
     // This one goes wrong although nothing dies.
     await page.locator('.matrix .row').filter({ hasText: words.strategies['node-from-first-line'] }).getByRole('button', { name: words.turn.none }).click();
     await expect(page.getByRole('region', { name: words.strategies['node-from-first-line'], exact: true })).toContainText('200.00');
-    await page.getByRole('radio', { name: words.modes.editor }).click();
+    await press(page, words.edit);
     const own = page.getByRole('region', { name: words.ownSteps });
     await expect(own.getByRole('button', { name: `+ ${words.column.save}`, exact: true })).toBeVisible();
     await expect(own.getByRole('button', { name: `+ ${words.column.look_up}`, exact: true })).toBeHidden();
     await press(page, `+ ${words.column.ask_person}`);
     await expect(own.getByRole('alert')).toHaveText(agent.said.ownRefused);
-    await page.getByRole('radio', { name: words.modes.consumer }).click();
+    await page.locator('.picker').selectOption('crash');
     await expect(page.getByRole('heading', { name: words.title })).toBeVisible();
     await expect(page.locator('.matrix .row')).toHaveCount(23);
   });

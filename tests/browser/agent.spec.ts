@@ -8,8 +8,9 @@ import { words as refundTh } from '../../web/src/labs/refund/words.th.ts';
 import { words as callEn } from '../../web/src/labs/lifecycle/agent/words.en.ts';
 import { words as callTh } from '../../web/src/labs/lifecycle/agent/words.th.ts';
 import { answerCode } from '../../web/src/labs/lifecycle/code.ts';
+import { codeField } from './exercise.ts';
 import { expect, Lab, replace, speak, test, testOf, turnTo } from './lab.ts';
-import { benchTexts, levelsTexts } from './words.ts';
+import { benchTexts } from './words.ts';
 
 const refund = { en: refundEn, th: refundTh };
 const call = { en: callEn, th: callTh };
@@ -21,12 +22,12 @@ testOf('refund')('a retry refunds twice, also with a random key, and once with a
   await opened();
   const run = (variant: keyof typeof words.variants) => page.getByRole('region', { name: words.variants[variant] });
   await expect(run('plain')).toContainText(words.ledger(0, 100));
-  const attempts = [words.call, 'Crash', words.retry];
-  for (const label of [...attempts, words.choices.random, ...attempts]) await press(page, label);
+  for (const label of [words.call, 'Crash', words.retry, words.choices.random, words.retry]) await press(page, label);
   await expect(run('random')).toContainText(words.ledger(200, 100));
   for (const label of [words.choices.keyed, 'Undo', words.choices.keyed]) await press(page, label);
-  await expect(page.getByRole('button', { name: words.call })).toBeFocused();
-  for (const label of attempts) await press(page, label);
+  await expect(page.getByRole('button', { name: words.retry, exact: true })).toBeFocused();
+  await press(page, words.retry);
+  await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'next-page');
   await expect(page.locator('.control-bar [aria-disabled=true]')).toHaveCount(0);
   await expect(run('plain')).toContainText(words.ledger(200, 100));
   await expect(run('keyed')).toContainText(words.ledger(100, 100));
@@ -85,7 +86,7 @@ test.describe('in Thai', () => {
     await lab.approve();
     await lab.fix();
     for (const move of ['redrive', 'consume'] as const) await lab.move(move).press('Enter');
-    await expect(page.getByRole('textbox', { name: levelsTexts.th.code })).toHaveValue(/^dlq1\.no-answer\./);
+    await expect(codeField(page)).toHaveValue(/^dlq1\.no-answer\./);
   });
 });
 

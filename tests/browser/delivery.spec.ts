@@ -19,7 +19,7 @@ const lane = (page: Page, way: keyof typeof words.strategies) => page.getByRole(
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).and(page.locator(':not(.timeline *)'));
 
-const mode = (page: Page, name: string) => page.getByRole('radio', { name, exact: true });
+const pick = (page: Page, topic: string) => page.locator('.picker').selectOption(topic);
 
 const press = (page: Page, name: string) => button(page, name).click();
 
@@ -99,15 +99,16 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
     await turnTo(page, '1.delivery.s10~x~s6...offset-then-dlq');
     await expect(lane(page, 'offset-then-dlq')).toBeVisible();
     await expectWhole();
-    await mode(page, words.modes.workers).click();
+    await pick(page, 'two-workers');
     for (const part of [page.locator('.workers'), result(page), button(page, workers.step('B'))]) await expect(part).toBeInViewport({ ratio: 1 });
-    await mode(page, words.modes.consumer).click();
+    await pick(page, 'crash');
   }
   await press(page, text.actions.crash);
   await press(page, words.mend);
   await page.getByText(words.otherWays(23)).click();
-  for (const moment of [words.mend, words.modes.editor, words.modes.workers]) {
-    if (moment !== words.mend) await mode(page, moment).click();
+  for (const moment of [words.mend, words.edit, 'two-workers']) {
+    if (moment === words.edit) await press(page, moment);
+    if (moment === 'two-workers') await pick(page, moment);
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });
       expect(await faults(page), `${moment} ${colorScheme}`).toEqual([]);
@@ -159,11 +160,11 @@ test('the bolt is dragged, called or moved by keys, and the matrix and an order 
   await test.step('a late duplicate restores the old balance in a built-in row', async () => {
     await way('set-two_fak_').getByRole('button', { name: `${words.turn.repeat}:` }).click();
     await expect(lane(page, 'set-two_fak_')).toContainText(words.ending.old_value);
-    await expect(mode(page, words.modes.editor)).not.toBeChecked();
+    await expect(page.getByRole('region', { name: words.ownSteps })).toBeHidden();
   });
   await way('apply-then-record').getByRole('button', { name: words.overlap }).click();
   await test.step('two workers are interleaved by hand from the counterexample', () => interleavesWorkers(page));
-  await mode(page, words.modes.editor).click();
+  await press(page, words.edit);
   await test.step('every crash of an order of one’s own is tried at once', () => arrangesSteps(page));
 });
 
@@ -193,7 +194,7 @@ async function interleavesWorkers(page: Page): Promise<void> {
   await step('AAB');
   await expect(result(page)).toContainText(workers.result.rolled_back);
   await step('AB');
-  await expect(result(page)).toContainText(workers.safe);
+  await expect(result(page)).toContainText(workers.uniqueKey);
   await expect(page.locator('.workers .sum')).toHaveText('1.00');
 }
 
@@ -249,12 +250,12 @@ test('a link opens its moment, and from there a run is led step by step, by the 
     await strategy.selectOption('at-least-once');
     await button(page, words.crashBefore(words.step.acknowledge)).press('Enter');
     await expect(result(page)).toContainText(words.answer.crashed);
-    await button(page, text.actions.play).press('Enter');
+    await button(page, words.finish).press('Enter');
     await expect(verdict(page)).toContainText(words.verdict.doubled);
     await expect(page.getByText(words.balance('2.00', '1.00'))).toBeVisible();
     await press(page, text.actions.reset);
     await press(page, words.crashBefore(words.step.apply));
-    await press(page, text.actions.play);
+    await press(page, words.finish);
     await expect(verdict(page)).toContainText(words.verdict.exact);
   });
   await test.step('a crash wipes what is in memory and keeps what is durable', async () => {
@@ -264,9 +265,9 @@ test('a link opens its moment, and from there a run is led step by step, by the 
     await press(page, text.actions.crash);
     await expect(memory).toContainText(words.hand(0));
     await expect(memory).toContainText(words.closed);
-    await press(page, text.actions.play);
+    await press(page, words.finish);
     await press(page, words.repeat(1));
-    await press(page, text.actions.play);
+    await press(page, words.finish);
     await expect(verdict(page)).toContainText(words.verdict.exact);
     await expect(page.getByRole('row').filter({ hasText: words.columns.swallowed }).getByRole('cell')).toHaveText(['1']);
   });
@@ -275,17 +276,17 @@ test('a link opens its moment, and from there a run is led step by step, by the 
 test('the end of a run is asked for before it is run, and each bad end is played from the matrix by its shortest run', async ({ page, opened }) => {
   await opened('1.delivery.s2~x...at-least-once');
   await page.getByRole('checkbox', { name: text.predict.show }).check();
-  await press(page, text.actions.play);
+  await press(page, words.finish);
   const question = page.getByRole('region', { name: words.askEnd });
   await question.getByRole('button', { name: words.verdict.exact }).click();
   await expect(result(page)).toContainText(text.predict.wrong(words.short.exact));
   await expect(result(page)).toContainText(words.verdict.doubled);
   await expect(page.getByText(text.predict.tally(0, 1))).toBeVisible();
   await press(page, text.actions.reset);
-  await press(page, text.actions.play);
+  await press(page, words.finish);
   await page.keyboard.press('Escape');
   await expect(question).toBeHidden();
-  await press(page, text.actions.play);
+  await press(page, words.finish);
   await question.getByRole('button', { name: words.verdict.exact }).click();
   await expect(result(page)).toContainText(text.predict.right);
   await expect(page.getByText(text.predict.tally(1, 1))).toBeVisible();

@@ -63,6 +63,9 @@ export const sequenceStyles: CSSResult = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
   }
+  .sequence [data-beside] {
+    margin-top: -1lh;
+  }
   .sequence [data-pending] {
     visibility: hidden;
     opacity: 0;
@@ -111,7 +114,8 @@ export const sequenceStyles: CSSResult = css`
   }
   .seq-stored {
     place-self: end start;
-    margin: 0 0 -4px calc(var(--right) * 1% + 0.7rem);
+    z-index: 1;
+    margin: 0 0 -4px calc(var(--right) * 1% + 0.2rem);
   }
   .seq-line {
     position: relative;
@@ -144,23 +148,21 @@ export const sequenceStyles: CSSResult = css`
     clip-path: polygon(15% 0, 50% 35%, 85% 0, 100% 15%, 65% 50%, 100% 85%, 85% 100%, 50% 65%, 15% 100%, 0 85%, 35% 50%, 0 15%);
   }
   .seq-transaction::before {
+    --outset: min(2rem, 9%);
     content: '';
     position: absolute;
-    inset: 0 calc(100% - var(--right) * 1% - 0.5rem) 0.6em calc(var(--left) * 1% - 0.5rem);
+    inset: 0.45lh calc(100% - var(--right) * 1% - var(--outset)) 0 calc(var(--left) * 1% - var(--outset));
     border: 1.5px dashed;
     border-radius: 8px;
   }
   .sequence .seq-transaction ol {
     grid-area: auto;
-    padding-block: 3px;
+    padding-block: 0 7px;
   }
-  .seq-transaction > small {
+  .seq-transaction > .seq-label {
     position: relative;
-    justify-self: start;
-    margin-left: calc(var(--left) * 1% + 0.2rem);
-    padding-inline: 0.2rem;
-    font-size: 0.9em;
-    background: var(--card);
+    font-size: 0.85em;
+    font-weight: 400;
   }
   .seq-outcome {
     display: flex;
@@ -176,7 +178,7 @@ export const sequenceStyles: CSSResult = css`
   }
   .runs {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 21rem), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18.5rem), 1fr));
     gap: 0.5rem 1rem;
   }
   .runs .card.run {
@@ -188,7 +190,11 @@ export const sequenceStyles: CSSResult = css`
   .run.current {
     border-color: var(--line-strong);
   }
-  @container (width < 43rem) {
+  @container (width < 38rem) {
+    /* The current run comes first, and one that has not started is left out. */
+    .runs .current + .card.run {
+      display: none;
+    }
     .run.current {
       order: -1;
     }

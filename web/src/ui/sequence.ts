@@ -16,6 +16,8 @@ export interface SequenceStep<Actor extends string = string> {
   stored?: unknown;
   /** Shown below the step. */
   detail?: unknown;
+  /** Saves a line by starting beside the previous arrow, which it must not overlap. */
+  isBeside?: boolean | undefined;
   /** Has not happened yet: it is hidden, but keeps its space. */
   isPending?: boolean | undefined;
 }
@@ -49,8 +51,8 @@ export function sequenceDiagram<Actor extends string>({ title, actors, rows, out
   const nameOf = (actor: Actor) => actors[indexOf(actor)]?.name ?? '';
   const position = (actor: Actor) => margin + (indexOf(actor) * (100 - 2 * margin)) / Math.max(1, actors.length - 1);
   const span = (...ends: Actor[]) => `--left: ${Math.min(...ends.map(position))}; --right: ${Math.max(...ends.map(position))}`;
-  const step = ({ from, to, label, line, tone, stored, detail, isPending }: SequenceStep<Actor>) =>
-    html`<li class=${to ? 'seq-arrow' : 'seq-note'} data-tone=${tone ?? nothing} ?data-pending=${isPending} .style=${span(from, to ?? from)}>
+  const step = ({ from, to, label, line, tone, stored, detail, isBeside, isPending }: SequenceStep<Actor>) =>
+    html`<li class=${to ? 'seq-arrow' : 'seq-note'} data-tone=${tone ?? nothing} ?data-beside=${isBeside} ?data-pending=${isPending} .style=${span(from, to ?? from)}>
       <span class="unseen">${to ? text.direction(nameOf(from), nameOf(to)) : nameOf(from)}:</span>
       <div class="seq-label"><div>${label}</div></div>
       ${to ? html`<div class="seq-line" data-line=${line ?? nothing} ?data-leftward=${indexOf(to) < indexOf(from)}></div>` : nothing}
@@ -59,8 +61,8 @@ export function sequenceDiagram<Actor extends string>({ title, actors, rows, out
     </li>`;
   const transaction = ({ label, covers, tone, steps }: SequenceTransaction<Actor>) =>
     html`<li class="seq-transaction" data-tone=${tone ?? nothing} .style=${span(...covers)}>
+      <div class="seq-label"><div>${label}</div></div>
       <ol role="list">${steps.map(step)}</ol>
-      <small>${label}</small>
     </li>`;
   return html`<div class="sequence" .style=${`--margin: ${margin}%`}>
     <div class="seq-actors" aria-hidden="true">${actors.map(({ name }) => html`<b>${name}</b>`)}</div>
@@ -72,4 +74,4 @@ export function sequenceDiagram<Actor extends string>({ title, actors, rows, out
 
 /** One of the runs that a `.runs` element compares. */
 export const sequenceCard = <Actor extends string>(sequence: Sequence<Actor>, isCurrent: boolean, text: Text): TemplateResult =>
-  html`<section class="card run ${isCurrent ? 'current' : ''}"><h3>${sequence.title}</h3>${sequenceDiagram(sequence, text)}</section>`;
+  html`<section class="card run ${isCurrent ? 'current' : ''}" aria-label=${sequence.title}><h3>${sequence.title}</h3>${sequenceDiagram(sequence, text)}</section>`;

@@ -16,7 +16,7 @@ import { wordsOfRun } from './texts.ts';
 import { address } from '../../ui/address.ts';
 import { type Copied, copy, toldCopied } from '../../ui/clipboard.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import { segments } from '../../ui/segments.ts';
+import type { Menu } from '../../ui/picker.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
 import { labHeading } from '../../ui/heading.ts';
@@ -38,7 +38,7 @@ import { endings, stage } from './stage.ts';
 import { stepsPanel } from './steps-panel.ts';
 import { styles } from './styles.ts';
 import { type Last, momentsTold, told } from './told.ts';
-import { Topics, topicStyles } from './topics/topics.ts';
+import { type Topic, Topics } from './topics/topics.ts';
 import { bothReceived, isTwoWorkersLink, TwoWorkers } from './two-workers/two-workers.ts';
 import { allSteps, faultTold, isRun, rowNames, tones } from './wording.ts';
 
@@ -55,16 +55,19 @@ export interface Limits {
 /** The result and the controls of the dock. */
 export interface Docked {
   result: Announcement;
-  controls: Controls;
+  controls?: Controls;
 }
 
 /** What a guided run showed, and the fix to try next. */
 interface Guidance {
   says: string;
-  fix?: Omit<LabAction, 'name'>;
+  fix?: LabAction | undefined;
 }
 
 const FIRST_STRATEGY: StrategyName = 'at-least-once';
+
+/** Two workers can both pass its check. */
+const RACY_STRATEGY: StrategyName = 'apply-then-record';
 
 /** The place between the second step and the third: one order has paid there, the other has not. */
 const SECOND_BEFORE = 2;
@@ -77,7 +80,7 @@ const boltOf = ({ scenes, columns }: RunView): number => scenes.at(-1)?.died_bef
 
 @customElement('dlq-lab-delivery')
 export class DeliveryLabElement extends LabShell {
-  static override styles = [styles, topicStyles];
+  static override styles = styles;
 
   @property({ attribute: false }) predicting = false;
   /** Where the core comes from, when a page around the lab has its own. */
@@ -255,6 +258,9 @@ export class DeliveryLabElement extends LabShell {
 
   #open(link: string): void {
     if ((!this.limits && this.#topics.open(link)) || !this.view) return;
+    if (link === 'crash') return this.#begin();
+    if (link === 'two-workers') return this.#open(bothReceived(RACY_STRATEGY));
+    if (link === 'agent') return this.#enter();
     const read = readView(link, viewFields);
     const refused = isRefused(read) ? read : read.view.compare ? this.#openComparison(read.link, read.view) : this.#openRun(read.link, read.view);
     if (!refused) return;
@@ -289,7 +295,7 @@ export class DeliveryLabElement extends LabShell {
   /** How the page differs from what the core's link alone would open. The patterns and the two workers report their own links. */
   get #linkView(): DeliveryLinkView | undefined {
     const { pair, bolt, isStepping, last } = this;
-    if (this.limits || this.#workers.view || this.#topics.isPatternShown) return undefined;
+    if (this.limits || this.#workers.view || this.#topics.pattern) return undefined;
     if (pair) return { compare: true, bolt: bolt === SECOND_BEFORE ? undefined : bolt, fixed: pair.isMended, crashed: pair.isStruck };
     const opensGuided = this.#link === beforeAccident;
     const editor = this.picked !== undefined && (!isStepping || (this.view?.strategy ?? '') in this.#words.strategies);
@@ -410,32 +416,50 @@ export class DeliveryLabElement extends LabShell {
   readonly #build = (): void => {
     this.#open(fresh(this.#strategy ?? FIRST_STRATEGY));
     this.picked = 1;
+    this.#look();
   };
 
   readonly #stepThrough = (): void => {
     if (this.pair || this.#workers.view) this.#open(fresh(this.#strategy ?? FIRST_STRATEGY));
     this.isStepping = true;
     this.picked = undefined;
+    this.#look();
   };
 
-  /** Opens two workers on the strategy that the learner chose, or else on one that only concurrency breaks. */
-  readonly #overlap = (): void => {
-    const chosen = this.isStepping ? this.#strategy : undefined;
-    this.#open(bothReceived(chosen ?? (this.#isAgent ? 'ask-first' : 'apply-then-record')));
-  };
+  /** Undefined for a run that the learner steps through, or chose in the consumers' matrix. */
+  get #topic(): Topic | undefined {
+    if (this.#topics.pattern) return this.#topics.pattern;
+    if (this.#workers.view) return 'two-workers';
+    if (this.pair) return 'crash';
+    return this.#isAgent && !this.isStepping ? 'agent' : undefined;
+  }
+
+  protected override menu(): Menu | undefined {
+    return this.limits ? undefined : { kind: 'topic', entries: this.#topics.entries, current: this.#topic, open: (id) => this.#open(id) };
+  }
+
+  get #onward(): LabAction {
+    const topic = this.#topic;
+    return this.onward(topic ? () => this.#open(topic) : this.#restart);
+  }
+
+  override focus(options?: FocusOptions): void {
+    if (this.#topics.pattern) this.#topics.focus();
+    else super.focus(options);
+  }
 
   protected content(): TemplateResult | undefined {
     const { view } = this;
     if (!view) return undefined;
     const topics = this.#topics;
-    return html`${this.#isWhole ? topics.tabs() : nothing} ${topics.isPatternShown ? topics.pattern() : this.#delivery(view)}`;
+    const { title, setup } = topics.heading ?? this.#workers.heading ?? this.#words;
+    return html`${this.#isWhole ? labHeading(title, setup, this.picker()) : nothing} ${topics.pattern ? topics.render(this.#onward) : this.#delivery(view)}`;
   }
 
   #delivery(view: DeliveryView): TemplateResult {
     const words = this.#words;
     const workers = this.#workers;
-    return html`${this.#isWhole ? this.#heading(workers.view ? workers.words : words) : nothing}
-      ${workers.view ? workers.render(workers.view, words, { run: this.share }) : this.#simulation(view)}
+    return html`${workers.view ? workers.render(workers.view, words, { run: this.share }, this.#onward) : this.#simulation(view)}
       ${this.#isWhole ? this.#reference() : nothing}
       ${this.isStepping && !this.compact && !workers.view
         ? html`<details class="more" ?open=${this.isMoreOpen} @toggle=${(event: Event) => (this.isMoreOpen = (event.target as HTMLDetailsElement).open)}>
@@ -451,34 +475,20 @@ export class DeliveryLabElement extends LabShell {
     const share = this.limits ? undefined : { run: this.share };
     return html`<div class="simulation">
       ${this.#stage()} ${this.#own(view)} <slot></slot> ${isStepping ? [this.#moves(view), this.#question()] : nothing}
-      ${dock(result, this.said, { ...controls, share }, this.text)}
+      ${dock(result, this.said, controls && { ...controls, share }, this.text)}
     </div>`;
-  }
-
-  get #mode(): keyof DeliveryText['modes'] {
-    if (this.#workers.view) return 'workers';
-    if (this.picked !== undefined) return 'editor';
-    if (this.isStepping) return 'steps';
-    return this.#isAgent ? 'agent' : 'consumer';
-  }
-
-  #heading({ title, setup }: { title: string; setup: string }): TemplateResult {
-    const { modes } = this.#words;
-    const selects = { consumer: this.#begin, workers: this.#overlap, agent: this.#enter, steps: this.#stepThrough, editor: this.#build };
-    const all = (Object.keys(selects) as (keyof typeof selects)[]).map((mode) => ({ label: modes[mode], isOn: mode === this.#mode, select: selects[mode] }));
-    return labHeading(title, setup, segments('radio', modes.title, all));
   }
 
   /** The takeaway and the other strategies. */
   #reference(): TemplateResult {
     const words = this.#words;
     return html`${takeaway(words.takeaway, this.text, this.#isAgent ? agentSources : consumerSources)}
-      ${this.#workers.view
-        ? nothing
-        : html`<div class="buttons">
-            <button @click=${this.#takeAway}>${words.take}</button>
-            <span role="status">${toldCopied(this.copied, words.copied, words.notCopied)}</span>
-          </div>`}
+      <div class="buttons">
+        <button @click=${this.#stepThrough}>${words.stepThrough}</button>
+        <button @click=${this.#build}>${words.edit}</button>
+        ${this.#workers.view ? nothing : html`<button @click=${this.#takeAway}>${words.take}</button>`}
+        <span role="status">${toldCopied(this.copied, words.copied, words.notCopied)}</span>
+      </div>
       ${this.#rows.length > 0 ? [matrixPanel(this.#rows, (row, at) => this.#choose(row, at), this.#play, words), this.#isAgent ? this.#checks() : nothing] : nothing}`;
   }
 
@@ -540,41 +550,53 @@ export class DeliveryLabElement extends LabShell {
     return {
       result: this.#film.isPlaying ? { code: '', words: words.playing, tone: '' } : result,
       controls: {
+        forward: this.limits ? undefined : this.#stepForward(view),
         actions: this.limits?.moves.includes('x') === false ? [] : [crash],
-        play: { run: () => this.#runOn(), isPlaying: false },
-        step: { run: () => this.#act('s'), isPrimary: view.next !== null },
+        play: this.limits && { run: () => this.#runOn(), isPlaying: false },
+        step: { run: () => this.#act('s'), isPrimary: this.limits !== undefined && view.next !== null },
         undo: { run: this.#travel.back, isEnabled: this.moments.some(({ place }) => place === 'behind') },
         reset: { run: this.#restart },
       },
     };
   }
 
-  /** Crash plays a whole run with a crash at the bolt; the button beside it tries the next fix. */
+  #stepForward({ next, ledger }: DeliveryView): LabAction {
+    const words = this.#words;
+    const run = () => this.#runOn();
+    if (this.#predicting.question) return { name: 'answer', label: words.askEnd, isEnabled: false, run };
+    return next !== null && ledger.verdict === 'running' ? { name: 'finish', label: words.finish, run } : this.#onward;
+  }
+
+  /** The forward button plays a whole run with a crash at the bolt, and then each fix. */
   #guidedDock(): Docked {
     const words = this.#words;
     const { scenes, isPlaying } = this.#film;
     const hasCrashed = this.pair?.isStruck ?? this.played !== undefined;
     const { says, fix } = this.pair ? this.#comparison(this.pair) : this.#remedy();
     const isRunning = hasCrashed && isPlaying;
-    const next = isRunning ? { label: words.skip, run: () => this.#film.finish() } : fix;
-    const crash = { name: 'crash', label: this.text.actions.crash, isPrimary: !hasCrashed, run: () => this.#strike() };
+    const skip = { name: 'skip', label: words.skip, run: () => this.#film.finish() };
+    const crash = { name: 'crash', label: this.text.actions.crash, run: () => this.#strike() };
     const tone = hasCrashed && !isPlaying ? tones[scenes.at(-1)?.verdict ?? 'running'] : '';
-    const actions: LabAction[] = next ? [crash, { name: 'fix', ...next }] : [crash];
-    const topic = this.pair?.isMended && hasCrashed && !isPlaying ? this.#topics.next : undefined;
-    if (topic) actions.push({ name: 'topic', isPrimary: true, ...topic });
     return {
       result: { code: '', words: isRunning ? words.replaying : says, tone },
-      controls: { actions, reset: { run: this.#isAgent ? this.#enter : this.#begin } },
+      controls: { forward: isRunning ? skip : this.#isCrashDue ? crash : (fix ?? this.#onward), reset: { run: this.#isAgent ? this.#enter : this.#begin } },
     };
+  }
+
+  /** A crash at the bolt is possible, and has not been played. */
+  get #isCrashDue(): boolean {
+    if (this.pair) return !this.pair.isStruck;
+    if (this.played && this.#run && this.bolt === boltOf(this.#run)) return false;
+    const cells = this.#cells(this.view?.strategy ?? '');
+    return Boolean(cells?.[this.#crashAt(cells)]?.runs.length);
   }
 
   #comparison({ isMended, isStruck }: { isMended: boolean; isStruck: boolean }): Guidance {
     const words = this.#words;
     if (!isStruck) return { says: words.drag };
-    return {
-      says: words.beside[this.#film.scenes.map(({ ending }) => ending).join(' ')] ?? '',
-      fix: { label: isMended ? words.replayFix : words.mend, isPrimary: !isMended, run: () => this.#strikePair(true) },
-    };
+    const says = words.beside[this.#film.scenes.map(({ ending }) => ending).join(' ')] ?? '';
+    if (this.bolt !== SECOND_BEFORE) return { says, fix: { name: 'move', label: words.moveBolt, run: () => this.#moveBolt(SECOND_BEFORE) } };
+    return { says, fix: isMended ? undefined : { name: 'fix', label: words.mend, run: () => this.#strikePair(true) } };
   }
 
   /** What an agent's run has shown; the next press tries what may stop it. */
@@ -584,9 +606,10 @@ export class DeliveryLabElement extends LabShell {
     const names = Object.keys(remedies) as Remedy[];
     const at = names.findIndex((name) => remedies[name].strategy === played?.strategy && this.#cellOf(remedies[name]) === played.at);
     const shown = names[at];
-    if (!shown) return { says: this.#single(this.#endings) };
-    const following = (names[at + 1] ?? shown) as keyof typeof next;
-    return { says: seen[shown], fix: { label: following === shown ? this.#words.replayFix : next[following], isPrimary: following !== shown, run: () => this.#tryOut(remedies[following]) } };
+    const fix = (name: keyof typeof next): LabAction => ({ name: 'fix', label: next[name], run: () => this.#tryOut(remedies[name]) });
+    if (!shown) return { says: this.#single(this.#endings), fix: this.#isAgent ? fix('named') : undefined };
+    const following = names[at + 1] as keyof typeof next | undefined;
+    return { says: seen[shown], fix: following && fix(following) };
   }
 
   get #endings(): string[] {
@@ -682,7 +705,7 @@ export class DeliveryLabElement extends LabShell {
       meaning: words.verdict[prospect.verdict],
       choose: () => {
         this.#predicting.choose(prospect, () => this.#runToEnd());
-        this.renderRoot.querySelector<HTMLElement>('[data-action=play]')?.focus();
+        this.renderRoot.querySelector<HTMLElement>('[data-forward], [data-action=play]')?.focus();
       },
     }));
     return questionPanel(words.askEnd, words.askEndLead, options, () => this.#predicting.cancel(), this.text);

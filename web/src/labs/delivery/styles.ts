@@ -1,6 +1,5 @@
 // How the crash points look: the styles of their parts, and what is their own.
 import { css } from 'lit';
-import { segmentStyles } from '../../ui/segments.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { foldStyles } from '../../ui/fold.ts';
 import { questionStyles } from '../../ui/question.ts';
@@ -53,4 +52,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, segmentStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, stageStyles, workerStyles];
+export const styles = [shellStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, stageStyles, workerStyles];

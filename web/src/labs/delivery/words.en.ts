@@ -7,14 +7,8 @@ import type { Group } from './groups.ts';
 export const words = {
   title: 'Delivery guarantees and idempotency',
   setup: 'A consumer pays 1.00 baht and acknowledges (acks) the message. What if it crashes in between?',
-  modes: {
-    title: 'View',
-    consumer: 'Crash',
-    workers: '2 workers',
-    agent: 'AI agent',
-    steps: 'Step by step',
-    editor: 'Editor',
-  },
+  stepThrough: 'Run step by step',
+  edit: 'Edit the steps',
   takeaway: {
     summary: 'Ack first (at-most-once) and a crash can lose the message. Ack last (at-least-once) and it can be processed twice. Use at-least-once delivery with an idempotent consumer: save the event ID in the same transaction as the change, under a unique key, and roll back if it is already there. Checking first is not enough, because two workers can both pass the check. A call to an external API needs its own idempotency key.',
     systems: {
@@ -141,7 +135,8 @@ export const words = {
   playing: 'Running the remaining steps…',
   skip: 'Skip to result',
   mend: 'Make it idempotent',
-  replayFix: 'Replay the fix',
+  moveBolt: 'Move the crash point',
+  finish: 'Run to the end',
   take: 'Copy results with links',
   copied: 'Copied.',
   notCopied: 'The browser blocked copying. Use Share to get a link.',
@@ -230,7 +225,7 @@ export const words = {
     held: 'The run is held for human review.',
     unapproved: 'Unapproved: the refund used arguments that nobody reviewed.',
   } satisfies Record<Verdict, string>,
-  start: 'Step runs the next step in the diagram. Play runs all the remaining steps.',
+  start: 'Step runs the next step in the diagram. You can inject a fault between two steps.',
   answer: {
     did: (step: string) => `Completed “${step}”.`,
     swallowed: 'This ID is already saved, so the consumer rolls back any open transaction and skips to the ack.',

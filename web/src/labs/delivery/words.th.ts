@@ -4,14 +4,8 @@ import type { DeliveryText } from './words.en.ts';
 export const words: DeliveryText = {
   title: 'Delivery guarantee และ idempotency',
   setup: 'consumer ต้องจ่าย 1.00 บาทเข้าบัญชีและตอบรับ (ack) ข้อความ แต่อาจ crash ระหว่างสองขั้นตอนนี้',
-  modes: {
-    title: 'มุมมอง',
-    consumer: 'Crash',
-    workers: '2 worker',
-    agent: 'AI agent',
-    steps: 'ทีละขั้นตอน',
-    editor: 'ออกแบบ',
-  },
+  stepThrough: 'รันทีละขั้น',
+  edit: 'แก้ลำดับขั้นตอน',
   takeaway: {
     summary: 'ถ้า ack ก่อนทำงาน (at-most-once) ข้อความอาจหายเมื่อ crash ถ้า ack ทีหลัง (at-least-once) ข้อความอาจถูกประมวลผลซ้ำ จึงควรใช้ at-least-once คู่กับ idempotent consumer คือบันทึก event ID ใน transaction เดียวกับการแก้ข้อมูล โดยมี unique key และ rollback เมื่อมี ID นั้นอยู่แล้ว การตรวจก่อนอย่างเดียวไม่พอ เพราะสอง worker อาจตรวจผ่านพร้อมกัน ส่วนการเรียก API ภายนอกต้องส่ง idempotency key ไปด้วย',
     systems: {
@@ -136,7 +130,8 @@ export const words: DeliveryText = {
   playing: 'กำลังทำขั้นตอนที่เหลือ…',
   skip: 'ข้ามไปดูผล',
   mend: 'เพิ่มการกันซ้ำ',
-  replayFix: 'ดูวิธีแก้อีกครั้ง',
+  moveBolt: 'เลื่อนจุดที่ crash',
+  finish: 'รันจนจบ',
   take: 'คัดลอกผลพร้อมลิงก์',
   copied: 'คัดลอกแล้ว',
   notCopied: 'เบราว์เซอร์ไม่อนุญาตให้คัดลอก ใช้ปุ่มแชร์เพื่อดูลิงก์แทน',
@@ -224,7 +219,7 @@ export const words: DeliveryText = {
     held: 'งานถูก Hold ไว้รอคนตรวจสอบ',
     unapproved: 'ไม่ผ่านการอนุมัติ: คืนเงินด้วย argument ที่ยังไม่มีใครตรวจ',
   },
-  start: 'กด “ทีละขั้น” เพื่อทำขั้นตอนถัดไป หรือกด “เล่น” เพื่อทำขั้นตอนที่เหลือจนจบ',
+  start: 'เดินทีละขั้นตามแผนภาพ และทำให้ระบบล้มระหว่างสองขั้นได้',
   answer: {
     did: (step) => `ขั้นตอน “${step}” เสร็จแล้ว`,
     swallowed: 'ID นี้บันทึกไว้แล้ว consumer จึง rollback transaction ที่เปิดอยู่ (ถ้ามี) แล้วข้ามไปที่ขั้น ack',

@@ -2,30 +2,65 @@
 import source from 'core:patterns';
 import init, { PatternsLab } from 'bindings/patterns.js';
 import { compile } from '../../core/core.ts';
-import type { Screen } from '../../core/types/patterns.ts';
+import type { PatternName, Screen } from '../../core/types/patterns.ts';
 import { startOf } from './links.ts';
+import { endOf, type Run } from './run.ts';
 
 export const loadCore = (): Promise<unknown> => compile(init, source);
 
-/** Each method returns the screens that the command passes through; the last is the result. */
+export interface GuidedRuns {
+  /** The default design without a fault. */
+  normal: Run;
+  stages: Run[];
+}
+
+function guidedRuns(pattern: PatternName): GuidedRuns {
+  const lab = new PatternsLab(startOf(pattern));
+  const normal: Run = [...(lab.open(startOf(pattern), true) as Run), ...(lab.finish() as Screen[])];
+  const stages: Run[] = [];
+  let link = normal[0].guide?.run;
+  while (link) {
+    const run = lab.open(link, true) as Run;
+    stages.push(run);
+    link = endOf(run).guide?.next ?? undefined;
+  }
+  lab.free();
+  return { normal, stages };
+}
+
+/** Each command returns the whole run so far. */
 export class PatternsEngine {
   readonly #lab = new PatternsLab(startOf('outbox'));
+  readonly #guided: Partial<Record<PatternName, GuidedRuns>> = {};
+  #screens: Screen[] = [];
 
-  /** With `replays`, the screens start at the link's first step. Throws `Refused` for an invalid link. */
-  open(link: string, replays: boolean): Screen[] {
-    return this.#lab.open(link, replays) as Screen[];
+  /** Throws `Refused` for an invalid link. */
+  open(link: string): Run {
+    return this.#record(this.#lab.open(link, true) as Screen[]);
   }
 
   /** Does one action, as a link writes it. */
-  act(action: string): Screen[] {
-    return [this.#lab.act(action) as Screen];
+  act(action: string): Run {
+    return this.#record([this.#lab.act(action) as Screen]);
   }
 
-  finish(): Screen[] {
-    return this.#lab.finish() as Screen[];
+  finish(): Run {
+    return this.#record(this.#lab.finish() as Screen[]);
   }
 
-  undo(): Screen[] {
-    return [this.#lab.undo() as Screen];
+  undo(): Run {
+    return this.#record([this.#lab.undo() as Screen]);
+  }
+
+  /** Computed once for each pattern. */
+  guided(pattern: PatternName): GuidedRuns {
+    this.#guided[pattern] ??= guidedRuns(pattern);
+    return this.#guided[pattern];
+  }
+
+  /** A screen's index in its run is the length of its log. */
+  #record(screens: Screen[]): Run {
+    this.#screens = [...this.#screens.slice(0, screens[0]?.log.length), ...screens];
+    return this.#screens as Run;
   }
 }

@@ -1,6 +1,13 @@
 // What other labs may use of the messaging patterns.
-export { isPatternLink, startOf } from './links.ts';
-export type { PatternsElement } from './patterns-element.ts';
+import type { patternsTexts } from './words.en.ts';
 
-/** Defines `<dlq-lab-patterns>` and loads its core. */
-export const loadPatternsElement = async (): Promise<unknown> => (await import('./patterns-element.ts')).loadCore();
+export { patternOf, startOf } from './links.ts';
+
+export type PatternsTexts = typeof patternsTexts;
+
+/** Defines `<dlq-lab-patterns>`, loads its core, and returns its text. */
+export async function loadPatternsElement(): Promise<PatternsTexts> {
+  const element = await import('./patterns-element.ts');
+  await element.loadCore();
+  return element.patternsTexts;
+}

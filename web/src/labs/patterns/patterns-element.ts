@@ -1,58 +1,55 @@
-// One messaging pattern, step by step: its picture, its design, and a guided path from the failure to the fix.
+// One messaging pattern: its sequence diagrams, its design, and a guided path from the failure to the fix.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { keyed } from 'lit/directives/keyed.js';
 import { isRefused } from '../../core/refused.ts';
-import type { PatternName, Screen } from '../../core/types/patterns.ts';
+import type { Screen } from '../../core/types/patterns.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { dock } from '../../ui/dock.ts';
-import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
-import { Playback } from '../../ui/playback.ts';
+import { sequenceCard } from '../../ui/sequence.ts';
 import { takeaway } from '../../ui/takeaway.ts';
-import { loadCore, PatternsEngine } from './client.ts';
+import { type GuidedRuns, loadCore, PatternsEngine } from './client.ts';
+import { comparison } from './diagram/comparison.ts';
+import { sequence } from './diagram/sequence.ts';
 import './handler-listing/handler-listing.ts';
 import { startOf } from './links.ts';
 import { commitCost, design, guarantees, program, storageCost } from './panels.ts';
-import { describe, result } from './result.ts';
+import { result } from './result.ts';
+import { counterexampleOf, endOf, isBroken, type Run } from './run.ts';
 import { sources } from './sources.ts';
-import { stores } from './stores.ts';
 import { styles } from './styles.ts';
 import { type PatternsText, patternsTexts } from './words.en.ts';
 
-export { loadCore };
+export { loadCore, patternsTexts };
 
 /** How far an exercise is: the design is locked until the failure is reproduced, and its checks are hidden until they are asked for. */
 export type ExercisePhase = 'reproduce' | 'fix' | 'checked';
-
-/** The pause after each step of an animated run, and the longest that a whole run takes, in milliseconds. */
-const STEP_PAUSE = 900;
-const RUN_DURATION = 9000;
 
 @customElement('dlq-lab-patterns')
 export class PatternsElement extends LabShell {
   static override styles = styles;
 
-  /** What follows the last guided stage. */
-  @property({ attribute: false }) nextTopic: Pick<LabAction, 'label' | 'run'> | undefined;
+  /** The forward button after the last guided stage. */
+  @property({ attribute: false }) nextTopic: LabAction | undefined;
   /** Undefined outside an exercise. */
   @property({ attribute: false }) exercise: ExercisePhase | undefined;
 
-  @state() private screen: Screen | undefined;
+  @state() private run: Run | undefined;
+  /** The learner runs the steps and injects the faults. */
+  @state() private isStepping = false;
   /** Counts the results, so that a screen reader announces one again in the same words. */
   @state() private resultCount = 0;
 
-  readonly #playback = new Playback<{ screen: Screen; pause: number }>(this);
+  /** Undefined in an exercise, whose answer they would give away. */
+  #guided: GuidedRuns | undefined;
   readonly #core = new CoreClient<PatternsEngine>((error) => {
-    const link = this.screen?.link ?? '';
-    this.screen = undefined;
+    const link = this.run ? endOf(this.run).link : '';
+    this.run = undefined;
     tell.crashed(this, { error, link, kept: undefined });
   });
-
-  get pattern(): PatternName | undefined {
-    return this.screen?.pattern;
-  }
 
   protected async boot(): Promise<void> {
     await loadCore();
@@ -63,113 +60,140 @@ export class PatternsElement extends LabShell {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('start')) this.#open(this.start.link);
     if (!changed.has('exercise') || this.exercise !== 'checked') return;
-    const counterexample = this.screen?.guarantees.find((it) => it.counterexample)?.counterexample;
-    if (counterexample) this.#open(counterexample, true);
+    const counterexample = this.run && counterexampleOf(this.run[0]);
+    if (counterexample) this.#open(counterexample);
   }
 
-  #open(link: string, replays = false): void {
-    const answer = this.#core.ask((engine) => engine.open(link, replays));
-    if (!isRefused(answer)) {
-      this.#show(answer ?? []);
-      return;
+  #open(link: string, isStepping = false): void {
+    const answer = this.#core.ask((engine) => {
+      const run = engine.open(link);
+      this.#guided = this.exercise ? undefined : engine.guided(run[0].pattern);
+      return run;
+    });
+    if (isRefused(answer)) {
+      if (!this.run) this.#open(startOf('outbox'));
+      this.rejectLink(link, answer);
+    } else if (answer) {
+      const { guide, log } = endOf(answer);
+      const isGuided = guide?.is_shown || (guide?.stage === 0 && log.length === 0);
+      this.isStepping = isStepping || !this.#guided || !isGuided;
+      this.#show(answer);
     }
-    if (!this.screen) this.#open(startOf('outbox'));
-    this.rejectLink(link, answer);
   }
 
-  #do(command: (engine: PatternsEngine) => Screen[]): void {
+  #do(command: (engine: PatternsEngine) => Run): void {
     const answer = this.#core.ask(command);
-    if (!isRefused(answer)) this.#show(answer ?? []);
+    if (answer && !isRefused(answer)) this.#show(answer);
   }
 
-  #show(screens: Screen[]): void {
-    const last = screens.at(-1);
-    if (!last) return;
-    const pause = Math.min(STEP_PAUSE, RUN_DURATION / screens.length);
-    const frames = matchMedia('(prefers-reduced-motion: reduce)').matches ? [] : screens.slice(0, -1);
-    this.#playback.play(frames.map((screen) => ({ screen, pause })));
-    const isFirst = !this.screen;
-    this.screen = last;
+  #show(run: Run): void {
+    const { link, log } = endOf(run);
+    const isFirst = !this.run;
+    this.run = run;
     this.resultCount += 1;
-    this.setLink(last.link);
-    if (!isFirst) tell.step(this, { answer: last.log.at(-1)?.kind ?? 'start', link: last.link });
+    this.setLink(link);
+    if (!isFirst) tell.step(this, { answer: log.at(-1)?.kind ?? 'start', link });
   }
 
-  /** Animates a run from its start. */
-  readonly #replay = (link: string): void => {
-    this.#open(link, true);
-    this.renderRoot.querySelector('.stores')?.scrollIntoView({ block: 'nearest' });
-    void this.updateComplete.then(() => this.focus({ preventScroll: true }));
+  /** Opens a run, and brings its diagram into view. */
+  readonly #reveal = (link: string, isStepping = false): void => {
+    this.#open(link, isStepping);
+    void this.updateComplete.then(() => {
+      this.renderRoot.querySelector('.run.current h3')?.scrollIntoView({ block: 'nearest' });
+      this.focus({ preventScroll: true });
+    });
   };
 
-  /** The next step of the guided path: show this design's failure, or apply the next fix. */
-  #guidedAction({ guide, pattern, log }: Screen, words: PatternsText): LabAction | undefined {
-    if (!guide || this.exercise) return undefined;
-    const { run, next, stage } = guide;
-    const action = (label: string, link: string, isPrimary: boolean) => ({
-      name: 'guide',
-      label,
-      isPrimary,
-      run: () => this.#replay(link),
-    });
-    if (!guide.is_shown) return log.length === 0 ? action(next ? words.showFailure : words.showFix, run, true) : undefined;
-    if (next) return action(words.patterns[pattern].stages[stage]?.next ?? '', next, true);
-    return this.nextTopic ? { name: 'guide', isPrimary: true, ...this.nextTopic } : action(words.replay, run, false);
+  /** The next guided stage. For the learner's own run: its end, its design's failure, then the fix. */
+  #forward(screen: Screen, stages: Screen[], words: PatternsText): LabAction | undefined {
+    const { guide, pattern, log } = screen;
+    const show = (label: string, link: string): LabAction => ({ name: 'guide', label, run: () => this.#reveal(link) });
+    if (guide?.is_shown) return guide.next ? show(words.patterns[pattern].stages[guide.stage]?.next ?? '', guide.next) : this.nextTopic;
+    const failure = stages.find((stage) => stage.start === screen.start && isBroken(stage))?.link ?? counterexampleOf(screen);
+    if (!screen.is_finished && (log.length > 0 || !failure))
+      return { name: 'finish', label: words.finish, run: () => this.#do((engine) => engine.finish()) };
+    if (isBroken(screen)) return show(words.showFix, stages.at(-1)?.link ?? '');
+    return failure ? show(words.showFailure, failure) : this.nextTopic;
   }
 
   #controls(screen: Screen, words: PatternsText): Controls {
+    const stages = this.#guided?.stages.map(endOf);
+    const hasStarted = screen.log.length > 0;
+    const outer = stages && { forward: this.#forward(screen, stages, words), share: { run: this.share } };
+    const first = startOf(screen.pattern);
+    if (!this.isStepping) {
+      const previous = stages?.find(({ guide }) => guide?.next === screen.link)?.link ?? first;
+      // In a host page, Reset keeps the design that its author chose.
+      return {
+        ...outer,
+        undo: { run: () => this.#open(previous), isEnabled: hasStarted },
+        reset: { run: () => this.#open(this.way ? first : screen.start) },
+      };
+    }
     const isRunning = !screen.is_finished;
-    const guided = this.#guidedAction(screen, words);
-    const faults = screen.faults.map(({ fault, action, is_enabled }) => ({
-      name: fault,
-      label: words.faults[fault],
-      isEnabled: is_enabled,
-      run: () => this.#do((engine) => engine.act(action)),
-    }));
-    const standard = {
-      undo: { run: () => this.#do((engine) => engine.undo()), isEnabled: screen.log.length > 0 },
-      reset: { run: () => this.#open(screen.start) },
-      share: this.exercise ? undefined : { run: this.share },
-    };
-    if (this.#playback.isPlaying)
-      return { ...standard, actions: [{ name: 'guide', label: words.skip, isPrimary: true, run: () => this.#playback.skip() }] };
     return {
-      ...standard,
-      actions: guided ? [guided, ...faults] : faults,
-      play: { run: () => this.#do((engine) => engine.finish()), isPlaying: false, isEnabled: isRunning && screen.log.length > 0 },
-      step: { run: () => this.#do((engine) => engine.act('s')), isEnabled: isRunning, isPrimary: !guided },
+      ...outer,
+      actions: screen.faults.map(({ fault, action, is_enabled }) => ({
+        name: fault,
+        label: words.faults[fault],
+        isEnabled: is_enabled,
+        run: () => this.#do((engine) => engine.act(action)),
+      })),
+      play: outer ? undefined : { run: () => this.#do((engine) => engine.finish()), isPlaying: false, isEnabled: isRunning && hasStarted },
+      step: { run: () => this.#do((engine) => engine.act('s')), isEnabled: isRunning, isPrimary: this.exercise === 'reproduce' },
+      undo: { run: () => this.#do((engine) => engine.undo()), isEnabled: hasStarted },
+      reset: { run: () => this.#open(screen.start, true) },
     };
   }
 
   protected content(): TemplateResult | undefined {
-    const { screen, exercise, language } = this;
-    if (!screen) return undefined;
+    const { run, exercise, isStepping, language } = this;
+    if (!run) return undefined;
     const words = patternsTexts[language];
-    const { title, setup } = words.patterns[screen.pattern];
-    const shown = this.#playback.scene?.screen ?? screen;
+    const screen = endOf(run);
     const isWhole = !exercise && !this.compact;
-    const choose = exercise === 'reproduce' ? undefined : (link: string) => this.#open(link);
-    return html`${isWhole ? labHeading(title, setup) : nothing}
-      <div class="simulation">
-        <div class="card scene">
-          ${stores(shown, words)} ${program(shown, words)}
-          <div class="side">
-            ${design(shown, choose, words)} ${commitCost(shown.cost, words)}
-            ${!exercise || exercise === 'checked' ? guarantees(shown, this.#replay, words) : nothing}
-          </div>
-        </div>
-        ${dock(result(shown, exercise, words), this.resultCount, this.#controls(screen, words), this.text)}
+    return html`<div class="simulation">
+        ${this.#guided ? this.#lesson(run, this.#guided, words) : this.#exercise(run, words)}
+        ${dock(result(screen, exercise, isStepping, words), this.resultCount, this.#controls(screen, words), this.text)}
       </div>
-      ${isWhole || exercise ? storageCost(shown.cost, language, words) : nothing} ${isWhole ? this.#reference(shown, words) : nothing}`;
+      ${isWhole || exercise ? storageCost(screen.cost, language, words) : nothing} ${isWhole ? this.#reference(screen, words) : nothing}`;
   }
 
-  #reference({ pattern, log }: Screen, words: PatternsText): TemplateResult {
+  #lesson(run: Run, guided: GuidedRuns, words: PatternsText): TemplateResult {
+    const screen = endOf(run);
+    const stage = this.isStepping ? undefined : screen.guide?.stage;
+    const isAnimated = !this.isStepping && run.length > 1;
+    return html`<div class="runs ${isAnimated ? 'animated' : ''}">${keyed(screen.link, comparison(run, stage, guided, words, this.text))}</div>
+      <details class="card" ?open=${!this.compact}>
+        <summary>${words.changeDesign}</summary>
+        <div class="editor">
+          ${this.#design(screen, words)}
+          <div class="side">${program(screen, words)} <button @click=${() => this.#reveal(screen.start, true)}>${words.stepThrough}</button></div>
+        </div>
+      </details>`;
+  }
+
+  #exercise(run: Run, words: PatternsText): TemplateResult {
+    const screen = endOf(run);
+    const panels = [this.#design(screen, words), program(screen, words)];
+    return html`<div class="runs ${this.exercise}">
+      ${sequenceCard(sequence(run, words.ownRun, words), true, this.text)}
+      <div class="card side">${this.exercise === 'reproduce' ? panels.reverse() : panels}</div>
+    </div>`;
+  }
+
+  #design(screen: Screen, words: PatternsText): TemplateResult {
+    const { exercise } = this;
+    const choose = exercise === 'reproduce' ? undefined : (link: string) => this.#open(link, true);
+    return html`<div class="side">
+      ${design(screen, choose, words)}
+      ${!exercise || exercise === 'checked' ? [commitCost(screen.cost, words), guarantees(screen, this.#reveal, words)] : nothing}
+    </div>`;
+  }
+
+  #reference({ pattern }: Screen, words: PatternsText): TemplateResult {
     return html`${takeaway(words.patterns[pattern].takeaway, this.text, sources[pattern])}
-      <section class="card log">
-        <h3>${words.log}</h3>
-        ${log.length > 0 ? html`<ol>${log.map((event) => html`<li>${describe(event, words)}</li>`)}</ol>` : nothing}
-        <p class="note">${words.limits} ${words.patterns[pattern].limits}</p>
-      </section>
+      <p class="note">${words.limits} ${words.patterns[pattern].limits}</p>
       ${pattern === 'upsert' ? html`<dlq-handler-listing .language=${this.language}></dlq-handler-listing>` : nothing}`;
   }
 }

@@ -1,13 +1,11 @@
 // What the result area says about a pattern's run.
-import type { Event, Screen } from '../../core/types/patterns.ts';
+import type { Screen } from '../../core/types/patterns.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { ExercisePhase } from './patterns-element.ts';
 import type { PatternsText } from './words.en.ts';
 
-export const describe = ({ kind, number }: Event, words: PatternsText): string => words.events[kind](number);
-
 /** An exercise is not guided: the stages would give its answer away. */
-export function result(screen: Screen, exercise: ExercisePhase | undefined, words: PatternsText): Announcement {
+export function result(screen: Screen, exercise: ExercisePhase | undefined, isStepping: boolean, words: PatternsText): Announcement {
   const isGuided = !exercise;
   const { pattern, guide, log } = screen;
   const failures = screen.guarantees.filter((it) => it.is_broken).map((it) => words.guarantees[it.guarantee].failure);
@@ -17,7 +15,16 @@ export function result(screen: Screen, exercise: ExercisePhase | undefined, word
   if (stage && guide?.is_shown) return { code: '', words: stage.result, tone };
   const last = log.at(-1);
   if (!last)
-    return { code: '', words: stage ? words.startGuided : isGuided || exercise === 'reproduce' ? words.start : words.startFix, tone: '' };
+    return {
+      code: '',
+      words:
+        guide?.stage === 0 && !isStepping
+          ? words.patterns[pattern].question
+          : isGuided || exercise === 'reproduce'
+            ? words.start
+            : words.startFix,
+      tone: '',
+    };
   const outcome = failures.length === 0 && screen.is_finished ? [words.finished] : failures;
-  return { code: '', words: [describe(last, words), ...outcome].join(' '), tone };
+  return { code: '', words: [words.events[last.kind](last.number), ...outcome].join(' '), tone };
 }

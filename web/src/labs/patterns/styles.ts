@@ -1,5 +1,6 @@
 // The styles of the messaging patterns.
 import { css } from 'lit';
+import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { signStyles } from '../../ui/signs.ts';
 
@@ -18,72 +19,33 @@ const own = css`
     display: grid;
     gap: 0.6rem;
   }
-  .card.scene {
-    display: grid;
-    grid-template-columns: minmax(0, 1.25fr) minmax(0, 1fr);
-    gap: 0.7rem 1.5rem;
-    align-items: start;
-    padding-block: 0.75rem;
+  .runs {
+    --sequence-gap: clamp(0.45rem, 1cqi, 0.65rem);
   }
-  .stores {
-    display: grid;
-    grid-column: 1 / -1;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
-    gap: 0.5rem;
-    scroll-margin-block-start: var(--sticky-top, 0);
+  .run:has([data-beside]) {
+    --sequence-gap: 0.3rem;
   }
-  .store {
-    min-height: 5.6rem;
-    padding: 0.35rem 0.55rem;
-    background: var(--page);
-    border: 1px solid var(--line);
-    border-radius: 10px;
+  .runs:has(.run + .run) .sequence {
+    min-height: clamp(20rem, 36cqi, 27rem);
   }
-  .store p {
-    margin: 0 0 0.25rem;
-    font-size: 0.85rem;
+  .run h3 {
+    scroll-margin-block-start: 15rem;
   }
-  .store ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.25rem;
+  details.card,
+  .card.side {
+    padding-block: 0.3rem;
   }
-  .store li {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 0.3rem;
-    align-items: center;
-    padding: 0.1rem 0.4rem;
-    font-size: 0.85rem;
-    background: var(--card);
-    border: 1.5px solid var(--line-strong);
-    border-radius: 7px;
-  }
-  .store .uncommitted {
-    border-style: dashed;
-  }
-  .store :is(.done, .skipped) {
-    background: var(--pass-soft);
-    border-color: var(--pass);
-  }
-  .store :is(.aborted, .skipped) > span {
-    text-decoration: line-through;
-  }
-  .store :is(.duplicate, .lost, .stale, .orphan) {
-    background: var(--held-soft);
-    border-color: var(--held);
-  }
-  .store :is(.duplicate, .lost, .stale, .orphan) small {
+  summary {
+    align-content: center;
+    min-height: 44px;
     font-weight: 700;
-    color: var(--held-ink);
+    cursor: pointer;
   }
-  .coin {
-    width: 12px;
-    height: 12px;
-    background: var(--coin);
-    border: 2px solid var(--coin-edge);
-    border-radius: 50%;
+  .editor {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
+    gap: 0.7rem 2rem;
+    padding-bottom: 0.5rem;
   }
   .program li {
     display: grid;
@@ -126,6 +88,7 @@ const own = css`
   .side {
     display: grid;
     gap: 0.3rem;
+    align-content: start;
     font-size: 0.88rem;
   }
   .design {
@@ -165,36 +128,33 @@ const own = css`
   .growth [aria-current='true'] {
     background: color-mix(in srgb, var(--hand) 10%, var(--card));
   }
-  .log ol {
-    columns: 26rem;
-    column-gap: 3rem;
-    margin-block: 0.4rem;
-    font-size: 0.9rem;
-  }
   @container (width < 700px) {
-    .card.scene {
-      grid-template-columns: minmax(0, 1fr);
-    }
     .design {
       grid-template-columns: minmax(0, 1fr) minmax(0, 2fr);
     }
-    .stores {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-      grid-auto-flow: row;
-      gap: 0.3rem;
-    }
-    .store {
-      min-height: 3.4rem;
-    }
-    .store.partition,
-    .stores:not(.rebalance) .store:last-child:nth-child(odd) {
-      grid-column: 1 / -1;
-    }
-    .program li:not([aria-current='step']) code,
-    .store p small {
+    .runs .program li:not([aria-current='step']) code {
       display: none;
+    }
+  }
+  @container (width < 38rem) {
+    .runs:is(.fix, .checked) > .side {
+      order: -2;
+    }
+    .runs:is(.fix, .checked) .program {
+      display: none;
+    }
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    .animated .current .sequence > ol > li {
+      animation: seq-appear 300ms backwards;
+      animation-delay: calc(sibling-index() * 120ms);
+    }
+  }
+  @keyframes seq-appear {
+    from {
+      opacity: 0;
     }
   }
 `;
 
-export const styles = [shellStyles, signStyles, own];
+export const styles = [shellStyles, sequenceStyles, signStyles, own];

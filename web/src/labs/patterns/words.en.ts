@@ -1,22 +1,24 @@
 // The text of the messaging patterns in English.
-import type { Choice, EventKind, Fault, Guarantee, Operation, Setting, StoreKind } from '../../core/types/patterns.ts';
+import type { Choice, EventKind, Fault, Guarantee, Operation, Setting } from '../../core/types/patterns.ts';
 import { counted } from '../../ui/text/counted.ts';
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
+import { city, diagram } from './diagram/words.en.ts';
 import { lessons } from './lessons/words.en.ts';
 
-const city = (version: number): string => (version === 1 ? 'Chiang Mai' : 'Phuket');
 const messageId = (id: number): string => `m${id}`;
-const store = (name: string, place: string, item: (number: number) => string, done = '') => ({ name, place, item, done });
 
 export const words = {
   patterns: lessons,
-  system: 'The system',
+  diagram,
+  normalRun: 'Without a fault',
+  ownRun: 'Your run',
+  changeDesign: 'Change the design',
+  stepThrough: 'Step through it and inject faults',
+  finish: 'Run to the end',
   program: 'Steps',
   design: 'Design',
   checks: 'Guarantees',
-  log: 'This run',
-  empty: 'Empty',
   next: 'next',
   ran: (times: number) => (times === 1 ? 'ran once' : `ran ${times} times`),
   holds: 'Holds in every run',
@@ -24,9 +26,6 @@ export const words = {
   canFail: 'Can fail: show how',
   showFailure: 'Show the failure',
   showFix: 'Show the fix',
-  replay: 'Replay',
-  skip: 'Skip to the result',
-  startGuided: 'Watch the guided run, or press Step and inject a fault yourself.',
   start: 'Press Step to run the next line, and inject a fault between two lines.',
   startFix: 'Change the design above, then check it. You can also step through it.',
   finished: 'This run ended correctly.',
@@ -111,32 +110,6 @@ export const words = {
     read_receipts: 'Downstream: read the output topic',
     process: 'Process the next record of the batch',
   } satisfies Record<Operation, string>,
-  stores: {
-    orders: store('Orders', 'database', () => 'Order 42'),
-    outbox: store('Outbox', 'same database', () => 'OrderPlaced', 'sent'),
-    broker: store('Messages', 'broker', (id) => `ID ${messageId(id)}`, 'handled'),
-    shipments: store('Shipments', 'side effect', () => 'Parcel'),
-    queue: store('Updates', 'queue', (version) => `v${version} ${city(version)}`),
-    processed_ids: store('Processed IDs', 'database', messageId),
-    customers: store('Customer’s address', 'database', (version) => `v${version} ${city(version)}`),
-    sms: store('SMS', 'external provider', city),
-    input_topic: store('Input topic', 'Kafka', () => 'Pay ฿500', 'offset committed'),
-    output_topic: store('Output topic', 'Kafka', () => 'Receipt'),
-    downstream: store('Read downstream', 'Kafka consumer', () => 'Receipt'),
-    bank: store('Bank', 'outside Kafka', () => '฿500'),
-    partition: store('Partition', 'by offset', String, '✓'),
-    consumer_a: store('Consumer A', 'credits applied', String),
-    consumer_b: store('Consumer B', 'credits applied', String),
-  } satisfies Record<StoreKind, object>,
-  marks: {
-    uncommitted: 'uncommitted',
-    aborted: 'aborted',
-    skipped: 'skipped',
-    duplicate: 'duplicate',
-    lost: 'lost',
-    stale: 'stale',
-    orphan: 'no order',
-  },
   events: {
     order_committed: () => 'The order is committed.',
     order_and_event_committed: () => 'The order and its outbox row are committed in one transaction.',
@@ -146,7 +119,7 @@ export const words = {
     shipped: (id: number) => `The consumer shipped a parcel for message ${messageId(id)}.`,
     duplicate_skipped: (id: number) => `ID ${messageId(id)} was already processed, so the message is skipped.`,
     service_crashed: () => 'The service crashed. Nothing remembers the step that it had left.',
-    relay_crashed: () => 'The relay crashed. It restarts and looks for unsent rows.',
+    relay_crashed: () => 'The outbox table survives the crash, and the relay looks for unsent rows.',
     received: (version: number) => `Received version ${version}: ${city(version)}.`,
     id_saved: (id: number) => `ID ${messageId(id)} is inserted, but not yet committed.`,
     address_written: (version: number) => `${city(version)} is written, but not yet committed.`,

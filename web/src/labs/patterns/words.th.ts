@@ -1,19 +1,21 @@
 // The text of the messaging patterns in Thai.
+import { city, diagram } from './diagram/words.th.ts';
 import { lessons } from './lessons/words.th.ts';
 import type { PatternsText } from './words.en.ts';
 
-const city = (version: number): string => (version === 1 ? 'เชียงใหม่' : 'ภูเก็ต');
 const messageId = (id: number): string => `m${id}`;
-const store = (name: string, place: string, item: (number: number) => string, done = '') => ({ name, place, item, done });
 
 export const words: PatternsText = {
   patterns: lessons,
-  system: 'ระบบ',
+  diagram,
+  normalRun: 'เมื่อไม่มีอะไรผิดพลาด',
+  ownRun: 'การรันของคุณ',
+  changeDesign: 'ลองเปลี่ยนการออกแบบ',
+  stepThrough: 'เดินทีละขั้นและทำให้ระบบล้มเอง',
+  finish: 'รันจนจบ',
   program: 'ขั้นตอน',
   design: 'การออกแบบ',
   checks: 'การรับประกัน',
-  log: 'การรันครั้งนี้',
-  empty: 'ว่าง',
   next: 'ถัดไป',
   ran: (times) => `ทำแล้ว ${times} ครั้ง`,
   holds: 'เป็นจริงทุกการรัน',
@@ -21,9 +23,6 @@ export const words: PatternsText = {
   canFail: 'ผิดได้: ดูตัวอย่าง',
   showFailure: 'ดูปัญหา',
   showFix: 'ดูวิธีแก้',
-  replay: 'เล่นซ้ำ',
-  skip: 'ข้ามไปดูผล',
-  startGuided: 'ดูตัวอย่างที่เตรียมไว้ หรือเดินทีละขั้นแล้วทำให้ระบบล้มเอง',
   start: 'เดินทีละขั้น แล้วทำให้ระบบล้มระหว่างสองขั้น',
   startFix: 'เปลี่ยนการออกแบบด้านบนแล้วกดตรวจ หรือจะลองเดินทีละขั้นก่อนก็ได้',
   finished: 'การรันนี้จบอย่างถูกต้อง',
@@ -108,32 +107,6 @@ export const words: PatternsText = {
     read_receipts: 'ปลายทาง: อ่าน output topic',
     process: 'ประมวลผล record ถัดไปใน batch',
   },
-  stores: {
-    orders: store('ตาราง order', 'ฐานข้อมูล', () => 'Order 42'),
-    outbox: store('Outbox', 'ฐานข้อมูลเดียวกัน', () => 'OrderPlaced', 'ส่งแล้ว'),
-    broker: store('ข้อความ', 'broker', (id) => `ID ${messageId(id)}`, 'ทำแล้ว'),
-    shipments: store('การส่งของ', 'side effect', () => 'พัสดุ'),
-    queue: store('ข้อความเปลี่ยนที่อยู่', 'queue', (version) => `v${version} ${city(version)}`),
-    processed_ids: store('ID ที่ประมวลผลแล้ว', 'ฐานข้อมูล', messageId),
-    customers: store('ที่อยู่ของลูกค้า', 'ฐานข้อมูล', (version) => `v${version} ${city(version)}`),
-    sms: store('SMS', 'ผู้ให้บริการภายนอก', city),
-    input_topic: store('Input topic', 'Kafka', () => 'จ่าย ฿500', 'commit offset แล้ว'),
-    output_topic: store('Output topic', 'Kafka', () => 'ใบเสร็จ'),
-    downstream: store('ที่ปลายทางอ่านได้', 'Kafka consumer', () => 'ใบเสร็จ'),
-    bank: store('ธนาคาร', 'อยู่นอก Kafka', () => '฿500'),
-    partition: store('Partition', 'เรียงตาม offset', String, '✓'),
-    consumer_a: store('Consumer A', 'รายการที่เติมเงินแล้ว', String),
-    consumer_b: store('Consumer B', 'รายการที่เติมเงินแล้ว', String),
-  },
-  marks: {
-    uncommitted: 'ยังไม่ commit',
-    aborted: 'ถูก abort',
-    skipped: 'ข้าม',
-    duplicate: 'ซ้ำ',
-    lost: 'หาย',
-    stale: 'ค่าเก่า',
-    orphan: 'ไม่มี order',
-  },
   events: {
     order_committed: () => 'commit order แล้ว',
     order_and_event_committed: () => 'commit order และแถว outbox ใน transaction เดียวกันแล้ว',
@@ -143,7 +116,7 @@ export const words: PatternsText = {
     shipped: (id) => `consumer ส่งพัสดุตามข้อความ ${messageId(id)}`,
     duplicate_skipped: (id) => `ID ${messageId(id)} ประมวลผลไปแล้ว จึงข้ามข้อความนี้`,
     service_crashed: () => 'service crash และไม่มีที่ใดบันทึกไว้ว่ายังเหลืออีกหนึ่งขั้น',
-    relay_crashed: () => 'relay crash แล้วเริ่มใหม่ และหาแถวที่ยังไม่ได้ส่ง',
+    relay_crashed: () => 'ตาราง outbox ยังอยู่หลัง crash และ relay จะหาแถวที่ยังไม่ได้ส่ง',
     received: (version) => `ได้รับ version ${version}: ${city(version)}`,
     id_saved: (id) => `insert ID ${messageId(id)} แล้ว แต่ยังไม่ commit`,
     address_written: (version) => `เขียน${city(version)}แล้ว แต่ยังไม่ commit`,

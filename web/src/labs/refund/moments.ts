@@ -28,17 +28,19 @@ export const inBaht = (amount: number, variant: Variant): number => amount / cal
 
 export const START: Step = { variant: 'plain', moment: 'asked' };
 
-/** The duplicate payment, after which the learner chooses a key. */
+/** The duplicate payment, which stays on screen beside each fix. */
 export const FAILURE: Step = { variant: 'plain', moment: 'retried' };
 
 export const steps: Step[] = (Object.keys(callers) as Variant[]).flatMap((variant) => moments.map((moment) => ({ variant, moment })));
 
-/** The step before this one; a run with a key starts after the failure. */
-export function previous({ variant, moment }: Step): Step | undefined {
-  const earlier = moments[moments.indexOf(moment) - 1];
-  if (earlier) return { variant, moment: earlier };
-  return variant === 'plain' ? undefined : FAILURE;
-}
+/** What the forward button leads through: the failure, a wrong fix, the right fix. A fix starts at the same crash. */
+const guided: Step[] = steps.filter(({ variant, moment }) => variant === 'plain' || moment === 'crashed' || moment === 'retried');
+
+const indexOf = (step: Step): number => steps.map(runTo).indexOf(runTo(step));
+
+export const previous = (step: Step): Step | undefined => guided.filter((other) => indexOf(other) < indexOf(step)).at(-1);
+
+export const next = (step: Step): Step | undefined => guided.find((other) => indexOf(other) > indexOf(step));
 
 /** Where to hold a call that has no idempotency key: it is about to be retried, and its side effect is unknown. */
 export const DECISION: Moment = 'crashed';

@@ -1,4 +1,4 @@
-// Idempotency keys: an agent retries a refund and pays twice, and the learner chooses a key that makes it pay once.
+// Idempotency keys: an agent retries a refund and pays twice, also with a random key, and once with a stable one.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import type { Ledger } from '../../core/types/delivery.ts';
@@ -8,9 +8,10 @@ import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink, LabShell } from '../../ui/lab-shell.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
+import { sequenceCard } from '../../ui/sequence.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { DeliveryEngine } from '../delivery/index.ts';
-import { DECISION, FAILURE, HOLD, inBaht, type Moment, moments, previous, runTo, START, type Step, steps } from './moments.ts';
+import { DECISION, FAILURE, HOLD, inBaht, type Moment, moments, next, previous, runTo, START, type Step, steps } from './moments.ts';
 import { sequence } from './sequence.ts';
 import { sources } from './sources.ts';
 import { styles } from './styles.ts';
@@ -59,7 +60,7 @@ export class RefundLabElement extends LabShell {
     const words = refundTexts[this.language];
     // The first run stays at its end while the second one plays.
     const runs: Step[] = step.variant === 'plain' ? [step, { variant: 'keyed', moment: 'asked' }] : [FAILURE, step];
-    const diagram = (run: Step) => sequence(run, this.#ledgers.get(runTo(run)) ?? ledger, run === step, words);
+    const diagram = (run: Step) => sequenceCard(sequence(run, this.#ledgers.get(runTo(run)) ?? ledger, words), run === step, this.text);
     return html`${compact ? nothing : labHeading(words.title, words.setup)}
       <div class="lab">
         <div class="runs">${runs.map(diagram)}</div>
@@ -68,27 +69,13 @@ export class RefundLabElement extends LabShell {
       ${compact ? nothing : html`${takeaway(words.takeaway, this.text, sources)} ${this.#question(words)}`}`;
   }
 
-  #actions(words: RefundText): LabAction[] {
-    const { variant, moment } = this.step;
-    const action = (name: string, label: string, step: Step, isPrimary: boolean): LabAction => ({
-      name,
-      label,
-      isPrimary,
-      run: () => {
-        this.#go(step);
-        // The second choice disappears when it is selected.
-        if (name !== 'next') void this.updateComplete.then(() => this.focus({ preventScroll: true }));
-      },
-    });
-    const later = moments[moments.indexOf(moment) + 1];
-    if (later) {
-      const label = moment === 'asked' ? words.call : moment === 'called' ? this.text.actions.crash : words.retry;
-      return [action('next', label, { variant, moment: later }, true)];
-    }
-    const choices = (['random', 'keyed'] as const).filter((choice) => choice !== variant);
-    return choices.map((choice, index) =>
-      action(index === 0 ? 'next' : choice, words.choices[choice], { variant: choice, moment: 'asked' }, variant === 'random'),
-    );
+  #forward(words: RefundText): LabAction {
+    const step = next(this.step);
+    if (!step) return this.onward(() => this.#go(START));
+    const { variant, moment } = step;
+    const action = moment === 'called' ? words.call : moment === 'crashed' ? this.text.actions.crash : words.retry;
+    const label = variant === 'plain' || variant === this.step.variant ? action : words.choices[variant];
+    return { name: 'next', label, run: () => this.#go(step) };
   }
 
   #dock({ balance, expected_balance: owed }: Ledger, words: RefundText): TemplateResult {
@@ -96,7 +83,7 @@ export class RefundLabElement extends LabShell {
     const earlier = previous(this.step);
     const tone = balance > owed ? 'held' : moment === 'retried' ? 'good' : '';
     const controls = {
-      actions: this.#actions(words),
+      forward: this.#forward(words),
       undo: { isEnabled: earlier !== undefined, run: () => this.#go(earlier ?? START) },
       reset: { isEnabled: earlier !== undefined, run: () => this.#go(START) },
       share: { run: this.share },

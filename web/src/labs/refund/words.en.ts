@@ -9,12 +9,13 @@ const results: Record<Variant, Record<Moment, (paid: number, owed: number) => st
     called: (paid) => `The bank paid ${paid} baht: a side effect. The agent has not saved that result yet. Crash it now.`,
     crashed: () => 'The agent restarts with no record of the payment. The task looks unfinished, so it will be retried.',
     retried: (paid, owed) =>
-      `Duplicate side effect: the bank paid ${paid} baht instead of ${owed}. An idempotency key lets the bank recognize a retry. Which key would you send?`,
+      `Duplicate side effect: the bank paid ${paid} baht instead of ${owed}. An idempotency key lets the bank recognize a retry. Would a random UUID do?`,
   },
   random: {
     asked: () => 'Run it again. This time the agent generates a random UUID just before each call, and sends it as the idempotency key.',
     called: (paid) => `The bank paid ${paid} baht and stored the key with the result. The agent has the key only in memory. Crash it now.`,
-    crashed: () => 'The key was lost with the result, so the retry will generate another one.',
+    crashed: () =>
+      'The agent sent a random UUID as the key, and crashed at the same point. The key was only in memory, so the retry will generate another one.',
     retried: (paid, owed) =>
       `Still duplicated: ${paid} baht instead of ${owed}. A new key means a new refund. A UUID works only if it is saved before the first call.`,
   },
@@ -22,7 +23,7 @@ const results: Record<Variant, Record<Moment, (paid: number, owed: number) => st
     asked: () => 'Run it again with the refund’s ID as the idempotency key. It stays the same on every attempt.',
     called: (paid) => `The bank paid ${paid} baht and stored the idempotency key with the result. Crash the agent at the same point.`,
     crashed: () =>
-      'The result is lost again. The idempotency key survives: it is stored with the refund request, so the retry sends the same key and the same arguments.',
+      'Same crash, but now the idempotency key is the refund’s ID. It survives: it is stored with the refund request, so the retry sends the same key and the same arguments.',
     retried: (paid) =>
       `Fixed: two calls, one payment of ${paid} baht. The bank recognized the idempotency key and returned the stored result.`,
   },
@@ -34,12 +35,11 @@ export const words = {
   results,
   call: 'Call the bank',
   retry: 'Retry',
-  choices: { random: 'New UUID per call', keyed: 'Use the refund’s ID' },
+  choices: { random: 'Try a new UUID per call', keyed: 'Use the refund’s ID' },
   variants: { plain: '1. Without an idempotency key', random: '2. With a new key for each call', keyed: '2. With an idempotency key' },
   customer: 'Customer',
   agent: 'AI agent',
   bank: 'Bank',
-  direction: (from: string, to: string) => `${from} to ${to}:`,
   request: (amount: number) => `“Refund ${amount} baht”`,
   paid: (amount: number) => `Paid ${amount} baht`,
   crashed: 'Crash: result not saved',

@@ -3,9 +3,15 @@ import type { Shape } from '../../../ui/text/en.ts';
 import { translated } from '../../../ui/text/language.ts';
 
 export const words = {
-  title: 'Topic',
-  names: { delivery: 'Delivery', outbox: 'Outbox', upsert: 'Upsert', 'exactly-once': 'Exactly-once', rebalance: 'Rebalance' },
-  next: (topic: string) => `Next topic: ${topic}`,
+  names: {
+    crash: 'Crash and redelivery',
+    'two-workers': 'Two workers',
+    outbox: 'Outbox',
+    upsert: 'Upsert',
+    'exactly-once': 'Exactly-once',
+    rebalance: 'Rebalance',
+    agent: 'AI agent retries',
+  },
 };
 
 export type TopicsText = Shape<typeof words>;

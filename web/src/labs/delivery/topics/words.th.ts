@@ -2,7 +2,13 @@
 import type { TopicsText } from './words.en.ts';
 
 export const words: TopicsText = {
-  title: 'หัวข้อ',
-  names: { delivery: 'การส่งซ้ำ', outbox: 'Outbox', upsert: 'Upsert', 'exactly-once': 'Exactly-once', rebalance: 'Rebalance' },
-  next: (topic) => `หัวข้อถัดไป: ${topic}`,
+  names: {
+    crash: 'Crash และการส่งซ้ำ',
+    'two-workers': 'สอง worker',
+    outbox: 'Outbox',
+    upsert: 'Upsert',
+    'exactly-once': 'Exactly-once',
+    rebalance: 'Rebalance',
+    agent: 'การ retry ของ AI agent',
+  },
 };

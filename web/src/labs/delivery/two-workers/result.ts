@@ -18,7 +18,8 @@ function explanation(view: OverlapView, own: WorkersText, words: DeliveryText): 
   const { verdict, ending } = view.shared;
   if (verdict === 'exact') {
     if (!view.has_overlapped) return own.alone;
-    return view.worst?.verdict === 'exact' ? own.safe : own.lucky;
+    if (view.worst?.verdict !== 'exact') return own.lucky;
+    return view.trace.some(({ result }) => result === 'rolled_back') ? own.uniqueKey : own.safe;
   }
   if (!view.has_overlapped) return words.verdict[verdict];
   const passed = new Set(view.trace.filter(({ result }) => result === 'not_found').map(({ worker }) => worker));
@@ -33,10 +34,9 @@ export function resultOf(view: OverlapView, own: WorkersText, words: DeliveryTex
   return { code: '', words: own.outcome(words.ending[ending], explanation(view, own, words)), tone: isLucky ? '' : tones[verdict] };
 }
 
-export function fixOf({ name, steps, shared: { ending } }: OverlapView): StrategyName | undefined {
+export function fixOf({ name, steps, shared: { ending } }: OverlapView): StrategyName {
   if (ending === 'old_value') return 'guarded-set-two';
-  if (ending === 'dead_letter_twice') return 'dlq-dedupes';
-  if (ending !== 'paid_twice') return undefined;
+  if (ending === 'dead_letter_twice' || ending === 'stuck') return 'dlq-dedupes';
   if (isRun(name)) return 'key-operation-id';
   return steps.some(({ step }) => step === 'call') ? 'keyed-call-then-commit' : 'one-transaction';
 }

@@ -99,9 +99,6 @@ export const workerStyles = css`
     background: var(--held-soft);
     border-color: var(--held);
   }
-  .top.choice label {
-    flex-basis: 10rem;
-  }
   .assumes code {
     overflow-wrap: anywhere;
   }
@@ -113,16 +110,6 @@ export const workerStyles = css`
       padding: 0.1rem 0.4rem;
       margin-block-end: 0.2rem;
       border-inline-start: 3px solid var(--hand);
-    }
-    .workers + .dock .control-bar .own button {
-      padding-inline: 0.25rem;
-    }
-    .top.choice label span {
-      position: absolute;
-      width: 1px;
-      height: 1px;
-      overflow: hidden;
-      clip-path: inset(50%);
     }
     .workers dd > :is(.items, .post) {
       zoom: 0.65;

@@ -40,6 +40,13 @@ export class TwoWorkers {
     return workersTexts[this.#host.language];
   }
 
+  /** A strategy that stores offsets reads a log, which has no visibility timeout. */
+  get heading(): { title: string; setup: string } | undefined {
+    const { view, words } = this;
+    const isKafka = view?.name === 'broker-transaction' || view?.steps.some(({ step }) => step === 'store_offset');
+    return view && { title: words.title, setup: isKafka ? words.kafkaSetup : words.setup };
+  }
+
   /** A refused link changes nothing. */
   open(link: string): Refused | undefined {
     const view = this.#replay(link);
@@ -70,34 +77,41 @@ export class TwoWorkers {
     return { code: '', words: this.words.cannot[status](workerName(worker), workerName(1 - worker)), tone: '' };
   }
 
-  #controls(view: OverlapView): Controls {
-    const { previous, strategy, workers } = view;
+  /** The worst interleaving, then its fix; undefined once nothing is left to fix. */
+  #forward(view: OverlapView): LabAction | undefined {
+    const { worst, shared } = view;
+    if (worst && (shared.verdict !== worst.verdict || !view.has_overlapped))
+      return { name: 'worst', label: this.words.showWorst, run: () => this.open(worst.link) };
     const fix = fixOf(view);
-    const actions: LabAction[] = workers.map(({ next }, worker) => ({
-      name: `step-${worker}`,
-      label: this.words.step(workerName(worker)),
-      isPrimary: !fix && next !== null,
-      run: () => this.#step(worker),
-    }));
-    if (fix) actions.push({ name: 'fix', label: this.words.fix, isPrimary: true, run: () => this.open(bothReceived(fix)) });
+    if (shared.verdict === 'exact' || fix === view.strategy) return undefined;
+    return { name: 'fix', label: this.words.fix, run: () => this.open(bothReceived(fix)) };
+  }
+
+  #controls(view: OverlapView, onward: LabAction): Controls {
+    const { previous, strategy, workers } = view;
     return {
-      actions,
+      forward: this.#forward(view) ?? onward,
+      actions: workers.map((_, worker) => ({
+        name: `step-${worker}`,
+        label: this.words.step(workerName(worker)),
+        isEnabled: view.shared.verdict === 'running' || workers.some(({ next }) => next),
+        run: () => this.#step(worker),
+      })),
       undo: { isEnabled: previous !== null, run: () => previous && this.open(previous) },
       reset: { run: () => this.open(bothReceived(strategy)) },
     };
   }
 
-  render(view: OverlapView, words: DeliveryText, share: Control): TemplateResult {
-    const { worst, schema } = view;
+  render(view: OverlapView, words: DeliveryText, share: Control, onward: LabAction): TemplateResult {
+    const { schema } = view;
     const named = rowNames(words).filter((name) => isRun(name) === isRun(view.name));
     const offered = [...new Set([...named, view.strategy])];
     return html`<div class="simulation">
-        <div class="buttons top choice">
-          ${strategyChoice(view.strategy, offered, (strategy) => this.open(bothReceived(strategy)), words)}
-          ${worst ? html`<button @click=${() => this.open(worst.link)}>${this.words.showWorst}</button>` : nothing}
-        </div>
         ${picture(view, this.#step, this.words, words)}
-        ${dock(this.#result(view, words), this.#announcements, { ...this.#controls(view), share }, this.#host.text)}
+        <div class="buttons top">
+          ${strategyChoice(view.strategy, offered, (strategy) => this.open(bothReceived(strategy)), words)}
+        </div>
+        ${dock(this.#result(view, words), this.#announcements, { ...this.#controls(view, onward), share }, this.#host.text)}
       </div>
       <p class="note assumes">${this.words.assumes} ${schema ? html`<code>${schema}</code>` : nothing}</p>`;
   }

@@ -6,13 +6,14 @@ import { translated } from '../../../ui/text/language.ts';
 export const words = {
   title: 'Concurrent redelivery: two workers',
   setup: 'Worker A is slow, so its visibility timeout expires and worker B receives the same message. Nothing crashes.',
+  kafkaSetup: 'Worker A is slow, so a rebalance gives its partition to worker B, which reads the same record. Nothing crashes.',
   table: 'Interleaving',
   code: 'Both workers run',
   worker: (name: string) => `Worker ${name}`,
   step: (name: string) => `Step ${name}`,
   message: (number: number) => `message ${number}`,
   showWorst: 'Show the worst case',
-  fix: 'Fix',
+  fix: 'Apply the fix',
   /** Beside a worker's next step. */
   status: {
     ready: 'next',
@@ -69,6 +70,7 @@ export const words = {
     old_value: 'The slow worker wrote its old balance over the newer one.',
     dead_letter_twice: 'Both workers dead-lettered the message, and nothing deduplicates the DLQ.',
   } as Partial<Record<Ending, string>>,
+  uniqueKey: 'The ID’s unique key lets only one transaction commit; the other rolls back. This idempotent consumer is safe in every order.',
   safe: 'Every other interleaving is safe too.',
   lucky: 'This order was safe, but another is not. Undo and try again, or show the worst case.',
   alone: 'Worker A finished before any redelivery. Undo, and step B while A still has the message.',

@@ -4,13 +4,14 @@ import type { WorkersText } from './words.en.ts';
 export const words: WorkersText = {
   title: 'สอง worker ได้ข้อความเดียวกัน',
   setup: 'worker A ทำงานช้าจนหมด visibility timeout ข้อความเดียวกันจึงถูกส่งให้ worker B โดยไม่มีใคร crash',
+  kafkaSetup: 'worker A ทำงานช้าจนเกิด rebalance และ worker B ได้ partition ไปอ่าน record เดียวกัน โดยไม่มีใคร crash',
   table: 'ลำดับการสลับกันทำงาน (interleaving)',
   code: 'ขั้นตอน',
   worker: (name) => `Worker ${name}`,
   step: (name) => `รัน ${name}`,
   message: (number) => `ข้อความ ${number}`,
   showWorst: 'ดูกรณีแย่ที่สุด',
-  fix: 'วิธีแก้',
+  fix: 'ใช้วิธีแก้',
   status: {
     ready: 'ถัดไป',
     waits_for_id: 'รอ lock',
@@ -63,6 +64,7 @@ export const words: WorkersText = {
     old_value: 'worker ที่ช้าเขียนยอดเก่าทับยอดที่ใหม่กว่า',
     dead_letter_twice: 'ทั้งสอง worker ย้ายข้อความเข้า DLQ และ DLQ ไม่มีการกันซ้ำ',
   },
+  uniqueKey: 'unique key บน ID ยอมให้ commit ได้ transaction เดียว อีกตัวต้อง rollback นี่คือ idempotent consumer ที่ปลอดภัยทุกลำดับ',
   safe: 'ลำดับอื่นทุกลำดับก็ปลอดภัยเช่นกัน',
   lucky: 'ลำดับนี้ปลอดภัย แต่ยังมีลำดับอื่นที่พลาด ย้อนกลับแล้วลองใหม่ หรือดูกรณีแย่ที่สุด',
   alone: 'worker A ทำเสร็จก่อนมีการส่งซ้ำ ย้อนกลับแล้วรัน B ตอนที่ A ยังถือข้อความอยู่',

@@ -5,8 +5,10 @@ import type { Takeaway } from '../../../ui/takeaway.ts';
 export interface Lesson {
   title: string;
   setup: string;
-  /** What each stage's run showed, and the label of the button that leads to the next. */
-  stages: { result: string; next?: string }[];
+  /** Asked beside the run without a fault. */
+  question: string;
+  /** Each stage's name, what its run showed, and the label of the button that leads to the next. */
+  stages: { title: string; result: string; next?: string }[];
   takeaway: Takeaway;
   limits: string;
 }
@@ -15,20 +17,34 @@ export const lessons: Record<PatternName, Lesson> = {
   outbox: {
     title: 'Transactional outbox',
     setup: 'A service must save an order and publish an event, but no transaction covers both the database and the broker.',
+    question: 'Normally both writes succeed, and the order ships. What if the service crashes between them?',
     stages: [
       {
-        result: 'The service crashed between its two writes. The order is saved, but no event exists, so it never ships.',
+        title: 'Save, then publish',
+        result: 'The service crashed between its two writes (a dual write). The order is saved, but no event exists, so it never ships.',
         next: 'Add an outbox',
       },
       {
-        result: 'The event is no longer lost. But the relay crashed after publishing and before marking the row, so it published again.',
+        title: 'With an outbox',
+        result:
+          'Same crash, but the event was saved in an outbox table, in the order’s transaction. A relay reads it there and publishes it.',
+        next: 'Crash the relay',
+      },
+      {
+        title: 'The relay crashes',
+        result: 'The relay crashed after publishing and before marking the row, so it published again. The order ships twice.',
         next: 'Skip known IDs',
       },
       {
-        result: 'Still two parcels: each publish made a new ID, so the consumer could not recognize the duplicate.',
+        title: 'Skip known IDs',
+        result: 'Still two parcels: each publish made a new ID (m1, m2), so the consumer could not recognize the duplicate.',
         next: 'Use the stored ID',
       },
-      { result: 'Both copies carry the ID from the outbox row, so the consumer skips the second. One order, one parcel.' },
+      {
+        title: 'Publish with the stored ID',
+        result:
+          'Both copies carry the outbox row’s ID, so the second is skipped. A transactional outbox loses no event, but needs an idempotent consumer.',
+      },
     ],
     takeaway: {
       summary:
@@ -43,20 +59,34 @@ export const lessons: Record<PatternName, Lesson> = {
   upsert: {
     title: 'Upsert or deduplication table',
     setup: 'A customer moves to Chiang Mai (v1), then to Phuket (v2). The consumer saves each address and confirms it by SMS.',
+    question:
+      'An upsert inserts the customer’s row or overwrites it, so repeating it looks harmless. What if the older message arrives again?',
     stages: [
       {
-        result: 'Repeating the latest upsert is harmless. But v1 arrived again after v2, and restored the old address.',
-        next: 'Add a version guard',
+        title: 'Plain upsert',
+        result: 'v1 arrived again after v2 and overwrote it. The customer lives in Phuket, but the row says Chiang Mai.',
+        next: 'Add a deduplication table',
       },
       {
-        result: 'The guard rejected the late v1. But a crash before the commit sent the Phuket SMS twice.',
-        next: 'Try a deduplication table',
+        title: 'With a deduplication table',
+        result: 'The table already has ID m1, so the row stays Phuket. But it must keep every ID, so it grows with each message.',
+        next: 'Use a version guard instead',
       },
       {
-        result: 'The table also skips the late v1, as long as it keeps every ID. The SMS is still sent twice: no rollback reaches it.',
+        title: 'With a version guard',
+        result: 'The guard writes only a version newer than the row’s, so it rejects the late v1 without a table. Is the SMS safe too?',
+        next: 'Crash before the commit',
+      },
+      {
+        title: 'Version guard, and a crash',
+        result: 'The crash rolled the row back to v1, but the SMS is outside the transaction. The retry sent it again.',
         next: 'Add an idempotency key',
       },
-      { result: 'Back with the guard, the row is safe without a growing table. The provider’s idempotency key protects the SMS.' },
+      {
+        title: 'Version guard + idempotency key',
+        result:
+          'A version guard or a deduplication table protects the row. An external call, such as the SMS, needs its own idempotency key.',
+      },
     ],
     takeaway: {
       summary:
@@ -72,16 +102,23 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'What exactly-once covers',
     setup:
       'A worker reads a payment from Kafka, calls the bank, writes a receipt to another topic, and commits its offset (its position in the input).',
+    question: 'One request gives one payment and one receipt. What if the worker crashes before it commits the offset?',
     stages: [
       {
+        title: 'No transaction',
         result: 'The worker crashed before committing its offset, so everything ran again: two receipts and two payments.',
         next: 'Use a Kafka transaction',
       },
       {
+        title: 'With a Kafka transaction',
         result: 'The first receipt was aborted, so downstream reads exactly one. The bank is outside the transaction, and paid twice.',
         next: 'Send an idempotency key',
       },
-      { result: 'The bank was called twice and paid once. At-least-once delivery plus idempotent processing is effectively-once.' },
+      {
+        title: 'Transaction + idempotency key',
+        result:
+          'Two calls, one payment. Exactly-once ends at Kafka; beyond it, at-least-once delivery plus idempotent processing is effectively-once.',
+      },
     ],
     takeaway: {
       summary:
@@ -98,16 +135,23 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'Rebalances and offset commits',
     setup:
       'Consumer A reads six top-ups from a partition (an ordered log) and commits its offset (its position). In a rebalance, B takes over from there.',
+    question: 'A credits three records, then commits the offset of the next one. What if it loses the partition before that commit?',
     stages: [
       {
+        title: 'Commit after each batch',
         result: 'A applied records 0 to 2, but lost the partition before committing. B started at offset 0 and applied the batch again.',
         next: 'Commit after each record',
       },
       {
+        title: 'Commit after each record',
         result: 'Three times as many commits, and record 2 is still applied twice. The gap is smaller, but it is not closed.',
         next: 'Make the handler idempotent',
       },
-      { result: 'B receives the batch again and skips it. With an idempotent handler, batched commits are safe.' },
+      {
+        title: 'With an idempotent handler',
+        result:
+          'A rebalance redelivers everything after the committed offset. An idempotent handler skips it, so batched commits are safe.',
+      },
     ],
     takeaway: {
       summary:

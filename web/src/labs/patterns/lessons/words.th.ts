@@ -6,11 +6,28 @@ export const lessons: Record<PatternName, Lesson> = {
   outbox: {
     title: 'Transactional outbox',
     setup: 'service ต้องบันทึก order และ publish event แต่ไม่มี transaction ที่ครอบทั้งฐานข้อมูลและ broker',
+    question: 'ปกติการเขียนทั้งสองที่สำเร็จ และลูกค้าได้ของ ถ้า service crash ระหว่างการเขียนสองครั้งนี้จะเกิดอะไรขึ้น',
     stages: [
-      { result: 'service crash ระหว่างการเขียนสองที่ order ถูกบันทึกแล้วแต่ไม่มี event จึงไม่มีการส่งของ', next: 'เพิ่ม outbox' },
-      { result: 'event ไม่หายแล้ว แต่ relay crash หลัง publish และก่อน mark แถว จึง publish ซ้ำ', next: 'ข้าม ID ที่เคยเห็น' },
-      { result: 'ยังได้พัสดุสองชิ้น เพราะ publish แต่ละครั้งสร้าง ID ใหม่ consumer จึงไม่รู้ว่าซ้ำ', next: 'ใช้ ID ที่เก็บไว้' },
-      { result: 'ทั้งสองข้อความใช้ ID จากแถว outbox เดียวกัน consumer จึงข้ามข้อความที่สอง ได้พัสดุชิ้นเดียว' },
+      {
+        title: 'บันทึก แล้วจึง publish',
+        result: 'service crash ระหว่างการเขียนสองที่ (dual write) order ถูกบันทึกแล้วแต่ไม่มี event จึงไม่มีการส่งของ',
+        next: 'เพิ่ม outbox',
+      },
+      {
+        title: 'มี outbox',
+        result: 'crash ที่จุดเดิม แต่ event ถูกบันทึกลงตาราง outbox ใน transaction เดียวกับ order แล้ว relay จึงอ่านไป publish ได้',
+        next: 'ลองให้ relay crash',
+      },
+      { title: 'เมื่อ relay crash', result: 'relay crash หลัง publish และก่อน mark แถว จึง publish ซ้ำ ลูกค้าได้พัสดุสองชิ้น', next: 'ข้าม ID ที่เคยเห็น' },
+      {
+        title: 'ข้าม ID ที่เคยเห็น',
+        result: 'ยังได้พัสดุสองชิ้น เพราะ publish แต่ละครั้งสร้าง ID ใหม่ (m1, m2) consumer จึงไม่รู้ว่าซ้ำ',
+        next: 'ใช้ ID ที่เก็บไว้',
+      },
+      {
+        title: 'Publish ด้วย ID ที่เก็บไว้',
+        result: 'ทั้งสองข้อความใช้ ID ของแถว outbox ตัวที่สองจึงถูกข้าม transactional outbox ทำให้ event ไม่หาย แต่ต้องใช้คู่กับ idempotent consumer',
+      },
     ],
     takeaway: {
       summary:
@@ -25,14 +42,32 @@ export const lessons: Record<PatternName, Lesson> = {
   upsert: {
     title: 'Upsert หรือตาราง deduplication',
     setup: 'ลูกค้าย้ายไปเชียงใหม่ (v1) แล้วย้ายไปภูเก็ต (v2) consumer บันทึกที่อยู่และส่ง SMS ยืนยันทุกครั้ง',
+    question: 'upsert คือเพิ่มแถวใหม่หรือเขียนทับแถวเดิม จึงดูเหมือนทำซ้ำได้ ถ้าข้อความเก่ามาถึงอีกครั้งจะเกิดอะไรขึ้น',
     stages: [
-      { result: 'upsert ค่าล่าสุดซ้ำไม่เสียหาย แต่ v1 มาถึงอีกครั้งหลัง v2 ที่อยู่จึงกลับเป็นค่าเก่า', next: 'เพิ่ม version guard' },
-      { result: 'guard ปฏิเสธ v1 ที่มาช้า แต่การ crash ก่อน commit ทำให้ SMS เรื่องภูเก็ตถูกส่งสองครั้ง', next: 'ลองตาราง deduplication' },
       {
-        result: 'ตารางก็ข้าม v1 ที่มาช้าได้ ตราบที่ยังเก็บทุก ID ไว้ แต่ SMS ยังถูกส่งสองครั้ง เพราะ rollback เรียกคืนไม่ได้',
+        title: 'Upsert อย่างเดียว',
+        result: 'v1 มาถึงอีกครั้งหลัง v2 และเขียนทับ ลูกค้าอยู่ภูเก็ตแล้ว แต่ฐานข้อมูลกลับเป็นเชียงใหม่',
+        next: 'เพิ่มตาราง deduplication',
+      },
+      {
+        title: 'มีตาราง deduplication',
+        result: 'ตารางมี ID m1 อยู่แล้ว ที่อยู่จึงยังเป็นภูเก็ต แต่ต้องเก็บทุก ID ไว้ ตารางจึงโตขึ้นเรื่อย ๆ',
+        next: 'ใช้ version guard แทน',
+      },
+      {
+        title: 'มี version guard',
+        result: 'guard เขียนเฉพาะ version ที่ใหม่กว่าในแถว จึงปฏิเสธ v1 ที่มาช้าได้โดยไม่ต้องมีตาราง แล้ว SMS ปลอดภัยด้วยไหม',
+        next: 'ลอง crash ก่อน commit',
+      },
+      {
+        title: 'มี version guard แต่เกิด crash',
+        result: 'crash ทำให้แถว rollback กลับเป็น v1 แต่ SMS อยู่นอก transaction จึงเรียกคืนไม่ได้ และถูกส่งซ้ำตอน retry',
         next: 'เพิ่ม idempotency key',
       },
-      { result: 'กลับมาใช้ guard ซึ่งปกป้องข้อมูลโดยไม่ต้องมีตารางที่โตไม่หยุด และ idempotency key ของผู้ให้บริการป้องกัน SMS ซ้ำ' },
+      {
+        title: 'Version guard + idempotency key',
+        result: 'version guard หรือตาราง deduplication ปกป้องข้อมูลในแถว ส่วนการเรียกระบบภายนอกอย่าง SMS ต้องมี idempotency key',
+      },
     ],
     takeaway: {
       summary:
@@ -47,13 +82,23 @@ export const lessons: Record<PatternName, Lesson> = {
   'exactly-once': {
     title: 'Exactly-once ครอบคลุมแค่ไหน',
     setup: 'worker อ่านคำสั่งจ่ายเงินจาก Kafka เรียกธนาคาร แล้วเขียนใบเสร็จลงอีก topic หนึ่ง',
+    question: 'หนึ่งคำสั่งควรจ่ายครั้งเดียวและได้ใบเสร็จใบเดียว ถ้า worker crash ก่อน commit offset (ตำแหน่งที่อ่านถึง) จะเกิดอะไรขึ้น',
     stages: [
-      { result: 'worker crash ก่อน commit offset ทุกขั้นจึงถูกทำใหม่ ได้ใบเสร็จสองใบและจ่ายสองครั้ง', next: 'ใช้ Kafka transaction' },
       {
+        title: 'ไม่มี transaction',
+        result: 'worker crash ก่อน commit offset ทุกขั้นจึงถูกทำใหม่ ได้ใบเสร็จสองใบและจ่ายสองครั้ง',
+        next: 'ใช้ Kafka transaction',
+      },
+      {
+        title: 'มี Kafka transaction',
         result: 'ใบเสร็จใบแรกถูก abort ปลายทางจึงอ่านได้ใบเดียว แต่ธนาคารอยู่นอก transaction และจ่ายไปสองครั้ง',
         next: 'ส่ง idempotency key',
       },
-      { result: 'เรียกธนาคารสองครั้งแต่จ่ายครั้งเดียว การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent คือ effectively-once' },
+      {
+        title: 'Transaction + idempotency key',
+        result:
+          'เรียกสองครั้ง จ่ายครั้งเดียว exactly-once มีผลแค่ใน Kafka นอกนั้นต้องใช้ at-least-once คู่กับการประมวลผลแบบ idempotent เรียกว่า effectively-once',
+      },
     ],
     takeaway: {
       summary:
@@ -69,13 +114,22 @@ export const lessons: Record<PatternName, Lesson> = {
   rebalance: {
     title: 'Rebalance และการ commit offset',
     setup: 'consumer A อ่านรายการเติมเงินจาก partition (log ที่เรียงลำดับ) และ commit offset (ตำแหน่งที่อ่านถึง) เมื่อเกิด rebalance B จะรับช่วงต่อจากตรงนั้น',
+    question: 'A เติมเงินทีละสาม record แล้ว commit offset ของ record ถัดไป ถ้าเสีย partition ไปก่อน commit จะเกิดอะไรขึ้น',
     stages: [
       {
+        title: 'Commit หลังจบแต่ละ batch',
         result: 'A ทำ record 0 ถึง 2 แล้ว แต่เสีย partition ไปก่อน commit B จึงเริ่มที่ offset 0 และทำทั้ง batch ซ้ำ',
         next: 'Commit หลังทุก record',
       },
-      { result: 'commit มากขึ้นสามเท่า แต่ record 2 ยังถูกทำสองครั้ง ช่องว่างแคบลงแต่ไม่หายไป', next: 'ทำ handler ให้ idempotent' },
-      { result: 'B ได้รับ batch เดิมอีกครั้งและข้ามไป เมื่อ handler เป็น idempotent การ commit เป็น batch ก็ปลอดภัย' },
+      {
+        title: 'Commit หลังทุก record',
+        result: 'commit มากขึ้นสามเท่า แต่ record 2 ยังถูกทำสองครั้ง ช่องว่างแคบลงแต่ไม่หายไป',
+        next: 'ทำ handler ให้ idempotent',
+      },
+      {
+        title: 'Handler เป็น idempotent',
+        result: 'rebalance ส่งทุก record ที่ยังไม่ commit มาอีกครั้ง handler ที่ idempotent จะข้ามตัวซ้ำ จึง commit เป็น batch ได้อย่างปลอดภัย',
+      },
     ],
     takeaway: {
       summary:

@@ -1,0 +1,156 @@
+// Turns the events of each pattern's run into the rows of a sequence diagram.
+import type { Event, EventKind, PatternName, Screen, StoreKind } from '../../../core/types/patterns.ts';
+import type { SequenceRow, SequenceStep, SequenceTone, SequenceTransaction } from '../../../ui/sequence.ts';
+import { itemsOf, type Run, uses } from '../run.ts';
+import type { PatternsText } from '../words.en.ts';
+
+type Words = PatternsText['diagram'];
+export type Actor = keyof Words['actors'];
+type Step = SequenceStep<Actor>;
+type Row = SequenceRow<Actor>;
+
+/** Each event with the screen after it. */
+const eventsOf = (run: Run): (Event & { screen: Screen })[] =>
+  run.flatMap((screen) => screen.log.slice(-1).map((event) => ({ ...event, screen })));
+
+const arrow = (from: Actor, to: Actor, label: string, tone?: SequenceTone): Step => ({ from, to, label, tone });
+
+const fault = (from: Actor, label: string): Step => ({ from, label, tone: 'bad' });
+
+/** The label and tone of the latest side effect in a store. */
+function effect(screen: Screen, store: StoreKind, label: string, words: Words): [string, SequenceTone] {
+  const mark = itemsOf(screen, store).at(-1)?.mark;
+  const call = uses(screen, 'stable-key') ? words.keyed(label) : label;
+  return mark === 'duplicate' ? [words.again(call), 'bad'] : [call, mark === 'orphan' ? 'bad' : undefined];
+}
+
+/** Collects rows, inside the open transaction if there is one. */
+class RowBuilder {
+  readonly rows: Row[] = [];
+  #open: SequenceTransaction<Actor> | undefined;
+
+  add(step: Step | undefined): void {
+    if (step) (this.#open?.steps ?? this.rows).push(step);
+  }
+
+  begin(label: string, covers: [Actor, Actor]): void {
+    this.#open = { label, covers, steps: [] };
+    this.rows.push(this.#open);
+  }
+
+  end(label: string): void {
+    if (this.#open) this.#open.label = label;
+    this.#open = undefined;
+  }
+}
+
+function outbox(run: Run, words: Words): Row[] {
+  const insertOrder = arrow('service', 'database', words.insertOrder);
+  const lost = (from: Actor, to: Actor, label: string): Step => ({ ...arrow(from, to, words.never(label), 'bad'), line: 'lost' });
+  return eventsOf(run).flatMap(({ kind, number, screen }) => {
+    const sender = screen.log.some((event) => event.kind === 'outbox_read') ? 'relay' : 'service';
+    const [order] = itemsOf(screen, 'orders');
+    const crash = [fault(sender, words.crash)];
+    if (!order) crash.push(lost(sender, 'database', words.insertOrder));
+    if (order?.mark === 'lost') crash.push(lost(sender, 'broker', words.event));
+    const inserts = [insertOrder, arrow('service', 'database', words.insertEvent)];
+    const rows: Partial<Record<EventKind, Row | Row[]>> = {
+      order_committed: insertOrder,
+      order_and_event_committed: { label: words.oneTransaction, covers: ['service', 'database'], tone: 'good', steps: inserts },
+      outbox_read: arrow('database', 'relay', words.unsentRow),
+      published: arrow(sender, 'broker', words.publish(number)),
+      marked_sent: arrow('relay', 'database', words.markSent),
+      shipped: arrow('broker', 'consumer', ...effect(screen, 'shipments', words.ship(number), words)),
+      duplicate_skipped: arrow('broker', 'consumer', words.knownId(number), 'good'),
+      service_crashed: crash,
+      relay_crashed: crash,
+    };
+    return rows[kind] ?? [];
+  });
+}
+
+function upsert(run: Run, words: Words): Row[] {
+  const builder = new RowBuilder();
+  for (const { kind, number, screen } of eventsOf(run)) {
+    const label = (state: keyof Words['transaction']) => words.message(itemsOf(screen, 'queue')[0]?.number ?? 0, words.transaction[state]);
+    const [row] = itemsOf(screen, 'customers');
+    const write = (text: string, tone?: SequenceTone): Step => ({
+      ...arrow('consumer', 'database', text, tone),
+      stored: row && words.row(row.number),
+    });
+    // The core marks a row as stale only once the write is committed.
+    const settled = run
+      .slice(screen.log.length)
+      .flatMap((later) => itemsOf(later, 'customers'))
+      .find(({ mark }) => mark !== 'uncommitted');
+    const steps: Partial<Record<EventKind, Step>> = {
+      id_saved: arrow('consumer', 'database', words.saveId(number)),
+      address_written: write(words.upsert(number), settled?.mark === 'stale' ? 'bad' : undefined),
+      duplicate_skipped: write(words.knownId(number), 'good'),
+      write_rejected: write(words.notNewer(number), 'good'),
+      sms_sent: arrow('consumer', 'sms', ...effect(screen, 'sms', words.sms(number), words)),
+      key_recognized: arrow('consumer', 'sms', words.keyRecognized, 'good'),
+      consumer_crashed: fault('consumer', words.crash),
+      transaction_aborted: fault('consumer', words.crash),
+      redriven: fault('consumer', words.redriven),
+    };
+    builder.add(steps[kind]);
+    if (kind === 'transaction_aborted') builder.add(write(words.rollback));
+    if (kind === 'received') builder.begin(label('open'), ['consumer', 'database']);
+    if (kind === 'committed') builder.end(label('committed'));
+    if (kind === 'transaction_aborted' || kind === 'duplicate_skipped' || kind === 'write_rejected') builder.end(label('aborted'));
+  }
+  return builder.rows;
+}
+
+function exactlyOnce(run: Run, words: Words): Row[] {
+  const builder = new RowBuilder();
+  for (const { kind, number, screen } of eventsOf(run)) {
+    const isReadAgain = itemsOf(screen, 'downstream').some(({ mark }) => mark === 'duplicate');
+    const steps: Partial<Record<EventKind, Step>> = {
+      polled: arrow('kafka', 'worker', words.request),
+      bank_paid: arrow('worker', 'bank', ...effect(screen, 'bank', words.pay, words)),
+      key_recognized: arrow('worker', 'bank', words.keyRecognized, 'good'),
+      receipt_produced: arrow('worker', 'kafka', words.receipt),
+      offset_added: arrow('worker', 'kafka', words.commitOffset),
+      offset_committed: arrow('worker', 'kafka', words.commitOffset),
+      receipts_read: arrow('kafka', 'downstream', words.receipts(number), isReadAgain ? 'bad' : 'good'),
+      consumer_crashed: fault('worker', words.crash),
+      transaction_aborted: fault('worker', words.crash),
+    };
+    builder.add(steps[kind]);
+    if (kind === 'polled' && uses(screen, 'transaction')) builder.begin(words.transaction.open, ['kafka', 'worker']);
+    if (kind === 'committed') builder.end(words.transaction.committed);
+    if (kind === 'transaction_aborted') builder.end(words.transaction.aborted);
+  }
+  return builder.rows;
+}
+
+/** Consecutive records with the same result share one arrow. */
+function rebalance(run: Run, words: Words): Row[] {
+  let owner: 'consumer_a' | 'consumer_b' = 'consumer_a';
+  let records: string[] = [];
+  const events = eventsOf(run);
+  const markAt = (screen: Screen) => itemsOf(screen, owner).at(-1)?.mark;
+  return events.flatMap(({ kind, number, screen }, index): Row | Row[] => {
+    const from = owner;
+    const isIdempotent = uses(screen, 'idempotent-handler');
+    if (kind === 'polled') return arrow('kafka', from, words.poll(number));
+    if (kind === 'offset_committed')
+      return { ...arrow(from, 'kafka', words.commit(number)), isBeside: !isIdempotent && events[index - 1]?.kind === 'applied' };
+    if (kind === 'rebalanced') {
+      owner = from === 'consumer_a' ? 'consumer_b' : 'consumer_a';
+      return fault(from, words.rebalanced);
+    }
+    records.push(`#${number}`);
+    const next = events[index + 1];
+    if (next?.kind === kind && markAt(next.screen) === markAt(screen)) return [];
+    const list = records.join(' ');
+    records = [];
+    if (kind === 'record_skipped') return arrow(from, 'database', words.skip(list), 'good');
+    const credit = arrow(from, 'database', ...effect(screen, from, words.credit(list), words));
+    return isIdempotent ? { label: words.withId, covers: [from, 'database'], tone: 'good', steps: [credit] } : credit;
+  });
+}
+
+export const rowsOf: Record<PatternName, (run: Run, words: Words) => Row[]> = { outbox, upsert, 'exactly-once': exactlyOnce, rebalance };

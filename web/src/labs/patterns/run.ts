@@ -1,0 +1,18 @@
+// A pattern's run as the core reported it, and ways to read its screens.
+import type { Choice, Item, Screen, StoreKind } from '../../core/types/patterns.ts';
+
+/** The screen at the start, and after each action. */
+export type Run = [start: Screen, ...steps: Screen[]];
+
+export const endOf = (run: Run): Screen => run.at(-1) ?? run[0];
+
+export const isBroken = ({ guarantees }: Screen): boolean => guarantees.some((it) => it.is_broken);
+
+/** The link to a failing run of the same design. */
+export const counterexampleOf = ({ guarantees }: Screen): string | undefined =>
+  guarantees.find((it) => it.counterexample)?.counterexample ?? undefined;
+
+export const itemsOf = ({ stores }: Screen, kind: StoreKind): Item[] => stores.find((store) => store.kind === kind)?.items ?? [];
+
+export const uses = ({ settings }: Screen, choice: Choice): boolean =>
+  settings.some(({ choices }) => choices.some(({ name, is_selected }) => is_selected && name === choice));
