@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { texts } from '../../web/src/ui/text/language.ts';
 import { expect, test, whole } from './lab.ts';
-import { clocksTexts, timersTexts } from './words.ts';
+import { clocksTexts, deliveryTexts, timersTexts } from './words.ts';
 
 /** Counts the calls of the classes that the core has for labs. */
 const count = () => {
@@ -37,7 +37,7 @@ const { step, play } = texts.en.actions;
 
 /** The first view of each leads no run; a link does. */
 const labs: [lab: string, presses: string[], link?: string][] = [
-  ['delivery', [step, play], '1.delivery....at-least-once'],
+  ['delivery', [step, deliveryTexts.en.finish], '1.delivery....at-least-once'],
   ['timers', [timersTexts.en.pass, step, play], '1.timers....lease'],
   ['clocks', [`A: ${clocksTexts.en.write}`], '1.clocks.t'],
   ['workflow', [step, play], '1.workflow.p'],
