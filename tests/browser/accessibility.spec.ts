@@ -83,11 +83,13 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
   for (const name of [inputs.approved, 'v2', inputs.fixed]) await key(lab.checkbox(name), 'Space');
   await key(lab.move('redrive'), 'Enter', 'Shift+Tab');
   await lab.expectState('REDRIVEN');
-  await key(lab.move('consume'), 'Space');
+  await expect(lab.move('consume')).toBeFocused();
+  await page.keyboard.press('Space');
   await lab.expectState('SUCCEEDED');
   await expect(lab.move('next')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(lab.move('hold')).toBeFocused();
+  await key(lab.move('unchecked'), 'Enter');
+  await expect(lab.forward).toBeFocused();
 });
 
 /** What a screen reader is given of the stage and the note, at the moment an engineer needs them. */
@@ -109,8 +111,6 @@ test('a hold reads as a whole, in each language', async ({ lab }) => {
 
 test('each action is announced once', async ({ lab }) => {
   const { page, text } = lab;
-  // The task line announces each new task by itself.
-  await lab.button(lab.words.guide.dismiss).click();
   // Everything that a screen reader would say by itself: each change of a live region that leaves words in it.
   await page.evaluate(() => {
     const inner = document.querySelector('dlq-lab')?.shadowRoot?.querySelector('dlq-lab-lifecycle')?.shadowRoot;
@@ -121,7 +121,8 @@ test('each action is announced once', async ({ lab }) => {
       const regions = new Set<Element>();
       for (const { target } of records) {
         const region = (target instanceof Element ? target : target.parentElement)?.closest('[role=status], [role=alert], [aria-live]');
-        if (region) regions.add(region);
+        // The task line announces each new task by itself.
+        if (region && !region.closest('.task')) regions.add(region);
       }
       for (const region of regions) {
         const words = region.textContent?.trim().replace(/\s+/g, ' ');

@@ -50,13 +50,12 @@ testOf('refund')('a retry refunds twice, also with a random key, and once with a
   await expect(page.getByText(refund.th.feedback[DECISION])).toBeVisible();
 });
 
-test('a tool call has its own words, the steps of the message are done to it, and a link with its letter opens it', async ({ lab }) => {
+test('a tool call has its own words, its own timeout case, and a link with its letter opens it', async ({ lab }) => {
   const { page } = lab;
   const { answer, lab: called, moves } = call.en.text;
-  const subject = (name: 'message' | 'agent') => page.getByRole('radio', { name: lab.words.scenario[name] });
   const operation = lab.counter('operation');
+  await lab.picker.selectOption({ label: lab.words.menu.agent });
   await lab.press('receive_cycle');
-  await subject('agent').check();
   await expect(operation).toContainText('refund-1042-1');
   await expect(page).toHaveURL(/#1\.lifecycle\.c\.\.a$/);
   await expect(lab.task).toContainText(call.en.guide.steps?.deploy?.join(' ') ?? '?');
@@ -67,7 +66,11 @@ test('a tool call has its own words, the steps of the message are done to it, an
   await lab.restart();
   await expect(lab.move('receive_once')).toHaveText(moves?.receive_once ?? '?');
   await expect(operation).toContainText('refund-1042-1');
-  await subject('message').check();
+  for (let click = 0; click < 9; click++) await lab.forward.click();
+  await lab.move('unchecked').click();
+  await expect(lab.provider).toContainText('Refunded 200 baht');
+  await expect(operation).toContainText('refund-1042-1');
+  await lab.picker.selectOption('story');
   await expect(operation).toContainText('video-review-17');
   await turnTo(page, '1.lifecycle.c~s1-2~a~f~u..a');
   await expect(operation).toContainText('refund-1042-1');

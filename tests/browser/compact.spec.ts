@@ -7,9 +7,10 @@ const COLUMN_WIDTH = 624;
 const MAX_HEIGHT = 800;
 const FIRST_ACTIONS = 3;
 
-/** The tour, and exercises with a layout that the first of their set does not have. */
+/** The main lab's cases, and exercises with a layout that the first of their set does not have. */
 const otherLayouts = [
   'lifecycle#story',
+  'lifecycle#story4',
   'incident#payments-7',
   'levels#two-gates',
   'flow-levels#two-questions',

@@ -6,12 +6,13 @@ test.use({ viewport: { width: 1280, height: 800 } });
 
 const STATES = ['READY', 'RETRY', 'SUCCEEDED', 'QUARANTINED', 'REDRIVEN', 'HELD'];
 
-/** The elements that are not entirely in the viewport. */
+/** The elements that are not entirely in the viewport, above the dock. */
 const outOfView = (elements: Locator) =>
   elements.evaluateAll((all) =>
     all.flatMap((element) => {
       const { top, bottom, left, right, height } = element.getBoundingClientRect();
-      return height > 0 && top >= 0 && left >= 0 && bottom <= innerHeight && right <= innerWidth
+      const dock = (element.getRootNode() as ParentNode).querySelector('.dock')?.getBoundingClientRect().top ?? innerHeight;
+      return height > 0 && top >= 0 && left >= 0 && bottom <= dock && right <= innerWidth
         ? []
         : [`${element.textContent?.trim()} ends at ${bottom}`];
     }),
@@ -78,21 +79,29 @@ test.describe('on a first visit', () => {
       // Gates 1 and 8 depend on the run alone.
       await expect(gates.filter({ has: page.locator('input') })).toHaveCount(6);
       await expect(gates.getByRole('img')).toHaveCount(8);
-      const { work, finding, fact } = lab.words.kinds;
-      await expect(gates.locator('.kind')).toHaveText([work, finding, fact].map((kind) => kind.join(' ')));
-      for (const action of ['receive_once', 'hold', 'redrive', 'consume'] as const)
-        await expect(lab.move(action)).toBeInViewport({ ratio: 1 });
-      expect(await outOfView(states.or(gates).or(navigation).or(lab.task).or(lab.answer)), language).toEqual([]);
+      for (const part of [lab.move('receive_once'), lab.answer]) await expect(part).toBeInViewport({ ratio: 1 });
+      expect(await outOfView(states.or(gates).or(navigation).or(lab.task).or(lab.provider).or(lab.picker)), language).toEqual([]);
       await expect(navigation).toHaveCount(5);
     }
     const lab = new Lab(page, 'th');
-    const numbers = lab.picture.locator('.checkpoint text:visible');
-    await expect(numbers, 'no gate is numbered before the DLQ').toHaveCount(0);
+    const icons = lab.picture.locator('.checkpoint [data-icon]');
+    await expect(icons).toHaveCount(13);
     await expect(page.locator('.gates .note')).toHaveText([lab.words.gatesLater, lab.words.gatesAtReceive]);
-    await lab.press('receive_cycle');
-    await expect(numbers, 'the final gates wait for a redrive').toHaveCount(8);
-    await lab.task.getByRole('button', { name: lab.words.guide.dismiss }).click();
-    await expect(numbers).toHaveCount(13);
+    await test.step('pointing at an icon or focusing it highlights its row', async () => {
+      const pointed = page.locator('.gate.pointed');
+      await icons.last().hover();
+      await expect(pointed).toHaveAttribute('data-gate', 'remediation');
+      await lab.task.hover();
+      await expect(pointed).toHaveCount(0);
+      await icons.first().press('ArrowRight');
+      await expect(pointed).toHaveAttribute('data-gate', 'approval');
+    });
+    await test.step('on a phone, the diagram stays in view with the control of a gate', async () => {
+      await page.setViewportSize({ width: 390, height: 844 });
+      await expect(lab.picture).toContainClass('narrow');
+      await lab.change('body');
+      expect(await outOfView(lab.picture.or(lab.gate('body')))).toEqual([]);
+    });
   });
 });
 
@@ -100,10 +109,8 @@ test('states and gates keep their names at 390 and 624 px, and no diagram labels
   for (const language of ['en', 'th'] as const) {
     await speak(page, language);
     const lab = new Lab(page, language);
-    // The guide's first run hides the labels that it has not reached. It stays dismissed in the second language.
-    if (language === 'en') await lab.task.getByRole('button', { name: lab.words.guide.dismiss }).click();
-    for (const scenario of ['message', 'agent'] as const) {
-      await page.getByRole('radio', { name: lab.words.scenario[scenario] }).check();
+    for (const scenario of ['story', '1.lifecycle...a']) {
+      await lab.picker.selectOption(scenario);
       for (const width of [390, 624, 1280]) {
         const where = `${language}, ${scenario}, ${width} px`;
         await page.setViewportSize({ width, height: 844 });
@@ -113,7 +120,7 @@ test('states and gates keep their names at 390 and 624 px, and no diagram labels
         });
         await expect(lab.picture.locator('.state text:visible')).toHaveText(STATES);
         await expect(page.locator('li[data-gate] b:visible')).toContainText(redriveGates.map((gate) => lab.text.gates.names[gate]));
-        await expect(lab.picture.locator(':scope > text:visible'), 'ten arrows, two queues and the gates of a receive').toHaveCount(13);
+        await expect(lab.picture.locator(':scope > text:visible'), 'nine arrows, two queues and the gates of a receive').toHaveCount(12);
         expect.soft(await illegibleLabels(lab), where).toEqual([]);
         expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), where).toBeLessThanOrEqual(width);
       }
@@ -139,7 +146,8 @@ test('the path taken and the next outcome are highlighted, and the final gates f
     const gates = lab.page.getByRole('region', { name: lab.text.gates.finalTitle }).getByRole('listitem');
     await expect(gates).toHaveCount(5);
     await expect(gates).toContainText(finalGates.map((gate, index) => `${'45673'[index]}. ${lab.text.gates.names[gate]}`));
-    await expect(lab.picture.locator('.checkpoint.consume text')).toHaveText([...'45673']);
+    const icons = lab.picture.locator('.checkpoint.consume [data-icon]');
+    expect(await icons.evaluateAll((all) => all.map((icon) => icon.getAttribute('data-icon')))).toEqual(finalGates.with(4, 'remediation'));
     await expectArrows('ahead', ['REDRIVEN > SUCCEEDED']);
     await lab.clock(12);
     await lab.press('consume');

@@ -258,10 +258,10 @@ test('an embedded poll gives students a link to its question, and a frame follow
   await expect(page.locator('.sharing input')).toHaveValue(url);
 });
 
-test('the tour shares its current case', async ({ page, elsewhere }) => {
+test('the main lab shares its current case', async ({ page, elsewhere }) => {
   await page.goto(await elsewhere.serve({ ...withoutCors('embed.html'), '/': written(frame('embed.html#story4')) }));
   await expectReady(page);
-  const title = await framed(page).locator('.brief h3').innerText();
+  const task = await framed(page).locator('.task').innerText();
   await page.goto((await share(framed(page), 'en')).url);
-  await expect(page.locator('.brief h3')).toHaveText(title);
+  await expect(page.locator('[data-case=known_effect] .task')).toHaveText(task);
 });

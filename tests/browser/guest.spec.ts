@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { pathToFileURL } from 'node:url';
+import { words as labWords } from '../../web/src/labs/lifecycle/words.en.ts';
 import { faults } from './axe.ts';
 import { built, dist, expect, page as written, test } from './elsewhere.ts';
 import { folders } from '../../web/build/labs.ts';
@@ -113,11 +114,11 @@ test('in a high frame a sheet opens where the reader is', async ({ page, elsewhe
   const lab = await elsewhere.serve({ '/embed.html': built('embed.html') });
   const course = await elsewhere.serve({ '/': written(`<div style="height: 300px"></div><iframe src="${lab}/embed.html?lang=en" style="width: 100%; height: 4000px"></iframe>`) });
   const frame = page.frameLocator('iframe');
-  const sheet = frame.getByRole('dialog', { name: texts.en.lab.situations });
+  const sheet = frame.getByRole('dialog', { name: labWords.inputs.edit });
   await page.goto(`${course}/`);
   for (const [width, height] of [[1280, 720], [375, 667]] as const) {
     await page.setViewportSize({ width, height });
-    await frame.getByRole('button', { name: texts.en.lab.situations, exact: true }).click();
+    await frame.getByRole('button', { name: labWords.inputs.edit, exact: true }).click();
     await expect(sheet).toBeVisible();
     await expect.poll(async () => {
       const box = await sheet.boundingBox();

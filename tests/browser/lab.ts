@@ -119,9 +119,16 @@ export class Lab {
     return guideWords[this.language];
   }
 
-  /** The highlighted button of the control bar. */
-  get primary(): Locator {
-    return this.page.locator('.control-bar .primary');
+  get forward(): Locator {
+    return this.page.locator('[data-forward]');
+  }
+
+  get picker(): Locator {
+    return this.page.getByRole('combobox', { name: this.text.picker.kinds.case, exact: true });
+  }
+
+  get provider(): Locator {
+    return this.page.locator('.provider');
   }
 
   get answer(): Locator {
@@ -145,7 +152,7 @@ export class Lab {
   }
 
   /** A button of the control bar, in any scenario. */
-  move(name: Move | 'hold' | 'work' | 'note' | 'next' | 'rewind' | 'undo' | 'reset' | 'share' | 'play' | 'pause' | 'step'): Locator {
+  move(name: Move | 'hold' | 'unchecked' | 'work' | 'note' | 'next' | 'rewind' | 'undo' | 'reset' | 'share' | 'play' | 'pause' | 'step'): Locator {
     return this.page.getByRole('group', { name: this.text.actions.title }).locator(`[data-action=${name}]`);
   }
 
@@ -160,9 +167,8 @@ export class Lab {
     return this.page.getByRole('checkbox', { name, exact: true });
   }
 
-  counter(name: 'operation' | 'cycle' | 'total' | 'redrives' | 'charged'): Locator {
-    const label = name === 'charged' ? this.words.charged : this.text.counters[name];
-    return this.page.locator('dl.counters > div').filter({ hasText: label }).getByRole('definition');
+  counter(name: 'operation' | 'cycle' | 'total' | 'redrives'): Locator {
+    return this.page.locator('dl.counters > div').filter({ hasText: this.text.counters[name] }).getByRole('definition');
   }
 
   /** Opens a panel unless it is open. Share is a modal dialog, which {@link close} closes. */
@@ -186,9 +192,7 @@ export class Lab {
 
   /** Opens a prepared situation. */
   async situation(name: keyof Lab['text']['situations']['names']): Promise<void> {
-    const { lab, situations } = this.text;
-    await this.button(lab.situations).click();
-    await this.page.getByRole('dialog', { name: lab.situations }).getByRole('button', { name: situations.names[name] }).click();
+    await this.picker.selectOption({ label: this.text.situations.names[name] });
   }
 
   /** Opens the modal editor of body, candidate, operation ID and clock. */

@@ -113,7 +113,7 @@ test('a redrive is HELD by each gate that does not pass, with its reason', async
 });
 
 test('outside the DLQ the Redrive shortcut warns first, and then gate 1 refuses', async ({ lab }) => {
-  await expect(lab.move('redrive')).toBeDisabled();
+  await expect(lab.move('redrive')).toHaveCount(0);
   await lab.key('d');
   await expect(lab.answer).toContainText(lab.words.notInDlq);
   await lab.expectState('READY');

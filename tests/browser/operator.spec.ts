@@ -1,59 +1,32 @@
-// Operating the main lab: the task line, Hold, going back after a refusal, gate 4, and one core call per action.
+// Operating the main lab: the challenges, Hold, going back after a refusal, gate 4, and one core call per action.
+import { words as cases } from '../../web/src/labs/lifecycle/cases/words.en.ts';
 import { expect, Lab, readyLink, test, turnTo } from './lab.ts';
 
-test('the primary action leads through a redrive and a hold to three challenges, and the task line can be dismissed', async ({ lab }) => {
-  const { steps, timeout, actions } = lab.guide;
-  const { guide } = lab.words;
-  const { moves } = lab.text;
-  const lesson = [
-    ...[1, 2, 3].map(() => [guide.start, moves.receive_once, 0] as const),
-    [steps.deploy, actions.deploy('2'), 0],
-    [steps.confirm_fix, actions.confirmFix, 0],
-    [steps.approve, actions.approve, 0],
-    [steps.redrive, moves.redrive, 0],
-    [steps.consume, moves.consume, 0],
-    [steps.done, actions.nextCase, 1],
-    [timeout.start, lab.text.actions.hold, null],
-    [timeout.held, actions.ask, null],
-    [timeout.answered, actions.firstChallenge, 1],
-  ] as const;
-  for (const [task, label, charged] of lesson) {
-    await expect(lab.task).toContainText(task.join(' '));
-    await expect(lab.counter('charged')).toHaveText(lab.words.times(charged));
-    if (task === timeout.answered) await expect(lab.answer).toContainText(lab.words.effectAdvice.happened);
-    await expect(lab.task.locator('a[href$="#first-incident"]')).toHaveText(task === timeout.answered ? [actions.drill] : []);
-    if (task === timeout.start) {
-      await lab.effect('none');
-      await expect(lab.task).toContainText(timeout.guessed.join(' '));
-      await expect(lab.primary).toHaveText(lab.text.actions.reset);
-      await lab.primary.click();
-    }
-    await expect(lab.primary).toHaveText(label);
-    await lab.primary.click();
-  }
+test('each challenge waits for its solution, and Reset returns to its start', async ({ lab }) => {
+  await lab.picker.selectOption('story-refused');
   const challenges = [
-    ['refused', () => lab.change('identity'), 'redrive', actions.nextChallenge],
-    ['expires_in_flight', () => lab.press('redrive').then(() => lab.clock(12)), 'consume', actions.nextChallenge],
-    ['transient', () => lab.press('receive_once').then(() => lab.supports(2)), 'receive_once', actions.tour],
+    ['refused', () => lab.change('identity'), 'redrive'],
+    ['expires_in_flight', () => lab.press('redrive').then(() => lab.clock(12)), 'consume'],
+    ['transient', () => lab.press('receive_once').then(() => lab.supports(2)), 'receive_once'],
   ] as const;
-  for (const [index, [challenge, prepare, move, onward]] of challenges.entries()) {
-    const [goal, learned] = lab.guide.challenges[challenge];
-    // Reset returns to the start of the challenge.
+  await test.step('a run that misses the goal is not solved', async () => {
+    await lab.press('redrive');
+    await lab.press('consume');
+    await expect(lab.forward).toHaveText(lab.text.actions.again);
+  });
+  for (const [challenge, prepare, move] of challenges) {
+    const { goal, lesson } = cases.challenges[challenge];
     await lab.clock(12);
     await lab.press('receive_cycle');
     await lab.move('reset').click();
     await prepare();
-    await expect(lab.task).toContainText(`${lab.guide.challenge(index + 1, challenges.length)} ${goal}`);
+    await expect(lab.task).toContainText(goal);
+    await expect(lab.forward).toBeDisabled();
     await lab.press(move);
-    await expect(lab.task).toContainText(`${lab.guide.solved} ${learned}`);
-    await expect(lab.primary).toHaveText(onward);
-    if (onward !== actions.tour) await lab.primary.click();
+    await expect(lab.task).toContainText(`${cases.solved} ${lesson}`);
+    if (challenge !== 'transient') await lab.forward.click();
   }
-  await lab.button(guide.dismiss).click();
-  await lab.restart();
-  await expect(lab.task).toHaveCount(0);
-  await lab.option(guide.show, true);
-  await expect(lab.task).toBeVisible();
+  await expect(lab.forward).toHaveAttribute('data-action', 'next-page');
 });
 
 test('on a phone, three taps on the same spot of Receive lead to the DLQ', async ({ page }) => {
@@ -69,7 +42,7 @@ test('on a phone, three taps on the same spot of Receive lead to the DLQ', async
 
 test('Hold leaves the message in the DLQ, moves no counter and opens the note with the missing evidence', async ({ lab }) => {
   const { page, text } = lab;
-  await expect(lab.move('hold')).toBeDisabled();
+  await expect(lab.move('hold')).toHaveCount(0);
   await lab.press('receive_cycle');
   const counters = page.locator('.counters dd');
   const before = await counters.allTextContents();
@@ -124,13 +97,13 @@ test('a refusal for missing work offers another attempt, and one for a fact offe
     await expect(lab.answer).toContainText('final gate 7 (Body)');
     await expect(lab.task).toContainText(`${blocked.write_note[0]} ${reasons.gates.body}`);
     await expect(lab.move('rewind')).toHaveCount(0);
-    await lab.primary.click();
+    await lab.forward.click();
     await expect(lab.note).toContainText(lab.text.answer.next.body_changed);
     await lab.button(lab.text.note.back).click();
     await lab.change('body', false);
     await expect(lab.task).toContainText(steps.different_case.join(' '));
     await expect(lab.answer).toContainText(lab.words.differentCase);
-    await expect(lab.primary).toHaveText(lab.words.writeNote);
+    await expect(lab.forward).toHaveText(lab.words.writeNote);
     await lab.button(lab.words.exploreCase).click();
     await lab.press('consume');
     await lab.expectState('SUCCEEDED');
@@ -149,7 +122,7 @@ test('gate 4 explains its three outcomes, and passes only without a side effect'
     await lab.effect(effect);
     await expect(lab.answer).toContainText(words.effectAdvice[effect]);
     await expect(lab.gate('known_effect')).toContainText(words.effects[effect]);
-    await expect(lab.counter('charged')).toHaveText(words.times(charged));
+    await expect(lab.provider).toContainText(words.provider.total(charged));
     if (effect === 'happened') await expect(lab.page.locator('[aria-current=step]')).toHaveText(words.effects.happened);
     await lab.press('hold');
     await expect(lab.note).toContainText(evidence);
@@ -208,7 +181,8 @@ test('each action is one call of the core', async ({ page }) => {
     clock: () => lab.clock(5),
     undo: () => lab.move('undo').click(),
     redo: () => lab.key('f'),
-    scenario: () => page.getByRole('radio', { name: lab.words.scenario.agent }).check(),
+    scenario: () => lab.picker.selectOption({ label: lab.words.menu.agent }),
+    case: () => lab.picker.selectOption('story4'),
   };
   await takeCalls();
   for (const [name, perform] of Object.entries(actions)) {

@@ -74,12 +74,13 @@ test.describe('the story', () => {
       await page.goto('./');
       await whole(page);
       const embedWithStory = () => page.evaluate(() => document.body.replaceChildren(Object.assign(document.createElement('dlq-lab'), { story: true })));
+      await page.evaluate(() => localStorage.setItem('dlq-lab-tour', 'version=1&dead_letter=redrive'));
       await embedWithStory();
-      await expect(page.locator('[data-case]')).toBeVisible();
+      await expect(page.locator('[data-case=known_effect]')).toBeVisible();
       await page.evaluate(() => sessionStorage.clear());
       await page.evaluate(([area, entries]) => void Object.assign(window[area], entries), [area, storage[area]] as const);
       await embedWithStory();
-      await expect(page.locator('dlq-lab-lifecycle')).toBeVisible();
+      await expect(page.locator('[data-case=dead_letter]')).toBeVisible();
     });
   }
 

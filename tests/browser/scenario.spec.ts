@@ -1,6 +1,6 @@
 // An author's own scenario: the form, the name of its side effect, and Reset in every lab that takes settings.
 import type { Page } from '@playwright/test';
-import { words as custom, form } from '../../web/src/labs/lifecycle/scenario/words.en.ts';
+import { form } from '../../web/src/labs/lifecycle/scenario/words.en.ts';
 import { faults } from './axe.ts';
 import { expect, Lab, replace, test, testOf, turnTo, whole } from './lab.ts';
 
@@ -31,7 +31,8 @@ test('an author starts their own scenario, and Reset returns to it', async ({ pa
   const outlook = dialog.getByRole('status');
   const expectBeginning = async () => {
     await lab.expectState('READY');
-    await expect(page.locator('dl.counters')).toContainText(new RegExp(`email-41.*0 of 5.*0 of 2.*${NAME}`, 's'));
+    await expect(page.locator('dl.counters')).toContainText(/email-41.*0 of 5.*0 of 2/s);
+    await expect(page.locator('.stage')).toContainText(NAME);
     await expect(lab.gate('age').getByRole('slider')).toHaveAttribute('max', '32');
   };
 
@@ -66,26 +67,22 @@ test('an author starts their own scenario, and Reset returns to it', async ({ pa
   await expect(lab.move('share')).toBeFocused();
   await expectBeginning();
 
-  await test.step('the guide stays in the scenario, and never mentions a payment', async () => {
+  await test.step('both cases stay in the scenario, and never mention a payment', async () => {
     await lab.press('receive_cycle');
-    const { actions, timeout } = { ...lab.guide, timeout: custom.named(NAME).guide?.timeout };
-    const { redrive, consume } = lab.text.moves;
-    const labels = [actions.deploy('1'), actions.confirmFix, actions.approve, redrive, consume, actions.nextCase, lab.text.actions.hold];
-    for (const label of [...labels, custom.named(NAME).guide?.actions?.ask ?? '']) {
-      await expect(lab.primary).toHaveText(label);
-      await lab.primary.click();
-      await expect(page.locator('.run')).not.toContainText(/charge|payment|provider|video|customer/i, { useInnerText: true });
+    for (const action of ['work', 'work', 'work', 'redrive', 'consume', 'next', 'unchecked', 'show-gated', 'reset', 'hold']) {
+      await page.locator(`[data-action=${action}]`).click();
+      await expect(page.locator('.board')).not.toContainText(/charge|payment|provider|video|customer|baht|100/i, { useInnerText: true });
+      if (action === 'unchecked') await expect(lab.provider).toContainText(`${NAME}: twice`);
     }
-    await expect(lab.task).toContainText(timeout?.answered?.[0] ?? '?');
-    await expect(lab.note).toContainText(`“${NAME}”: ALREADY HAPPENED`);
+    await expect(await lab.panel('note')).toContainText(`“${NAME}”: ALREADY HAPPENED`);
     await expect(page).toHaveURL(/#4\.lifecycle\.c~s1-2~f~a~u\.\.oe\.p5-2-30\./);
   });
 
   const link = new URL(page.url()).hash.slice(1);
   await test.step('the site has a way back, and a link brings the scenario again', async () => {
-    await lab.button(form.toCourse).click();
+    await lab.picker.selectOption('story');
     await expect(lab.counter('operation')).toHaveText('video-review-17');
-    await expect(lab.counter('charged')).toBeVisible();
+    await expect(lab.provider).toContainText('baht');
     await turnTo(page, link);
     await lab.restart();
     await expectBeginning();

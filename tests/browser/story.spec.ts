@@ -1,101 +1,128 @@
-// The tour "Why each gate exists": its choices, anchors and stored progress. Every case's outcomes are tested natively.
+// The main lab's cases: their choices, anchors and stored progress. Every case's outcomes are tested natively.
 import type { Page } from '@playwright/test';
-import { cases } from '../../web/src/labs/lifecycle/tour/cases.ts';
+import { cases, mainCases } from '../../web/src/labs/lifecycle/cases/cases.ts';
+import { words as en } from '../../web/src/labs/lifecycle/cases/words.en.ts';
+import { words as th } from '../../web/src/labs/lifecycle/cases/words.th.ts';
 import { gates } from '../../web/src/ui/gates.ts';
-import { words as en } from '../../web/src/labs/lifecycle/tour/words.en.ts';
-import { words as th } from '../../web/src/labs/lifecycle/tour/words.th.ts';
 import { faults } from './axe.ts';
-import { expect, listen, test, whole } from './lab.ts';
+import { expect, Lab, test, turnTo } from './lab.ts';
 
 test.use({ isNew: true });
 
-const result = (page: Page) => page.locator('.dock').getByRole('status');
-
-const expectCase = (page: Page, name: string) => expect(page.locator('[data-case]')).toHaveAttribute('data-case', name);
+const expectCase = (page: Page, name: string): Promise<void> => expect(page.locator('[data-case]')).toHaveAttribute('data-case', name);
 
 async function press(page: Page, ...actions: string[]): Promise<void> {
   for (const action of actions) await page.locator(`[data-action=${action}]`).press('Enter');
 }
 
-test('the tour starts with dead-lettering, the cost of a needless hold, and the double charge', async ({ page }) => {
-  await page.goto('./?lang=en#story');
-  await press(page, 'receive');
-  await expect(page.locator('.state.current')).toHaveText('QUARANTINED');
-  await expect(page.locator('.checkpoint .off')).toHaveCount(13);
-  await expect(page.getByRole('heading', { name: 'Case 1 of 13' })).toBeFocused();
-  await press(page, 'hold');
-  await expect(result(page)).toContainText(en.needless(12));
-  await expect(page.locator('.customer')).toContainText(en.lost);
-  await press(page, 'undo', 'redrive');
-  await expect(page.locator('.coin')).toHaveCount(1);
-  await press(page, 'next');
-
-  const evidence = page.getByRole('region', { name: en.evidence.title });
-  await expect(evidence).toContainText('May have charged already');
-  await expect(evidence.getByRole('img')).toHaveCount(0);
-  for (const size of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
-    await page.setViewportSize(size);
-    for (const part of ['.brief', '.exhibit', '.evidence', '.control-bar']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+test('a newcomer causes the double charge within twelve clicks, without the picker', async ({ lab, page }) => {
+  const { steps, order } = lab.guide;
+  const { start } = lab.words.guide;
+  const tasks = [
+    start,
+    start,
+    start,
+    [...steps.deploy, order.fixFirst],
+    [...steps.confirm_fix, order.fixFirst],
+    steps.approve,
+    steps.redrive,
+    steps.consume,
+    steps.done,
+  ];
+  const coins = lab.provider.locator('.coin');
+  for (const task of tasks) {
+    await expect(lab.task).toHaveText(task.join(' '));
+    await expect(coins).toHaveCount(task === steps.done ? 1 : 0);
+    await lab.forward.click();
   }
-  await expect(page.locator('.clue')).toHaveCount(0);
-  await press(page, 'hold');
-  await expect(page.locator('.clue')).toContainText('timeout');
-  await press(page, 'what-if');
-  await expect(page.locator('.coin')).toHaveCount(2);
-  await expect(evidence.locator('.fails')).toContainText('Known effect');
-  await expect(page.getByRole('button', { name: en.actions.gate })).toBeFocused();
-  await press(page, 'gate');
+  await lab.button(en.actions.unchecked).click();
+  expect(tasks.length + 1).toBeLessThanOrEqual(12);
+  await expect(coins).toHaveText(['100', '100']);
+  await expect(lab.provider).toContainText('Charged 200 baht for a 100 baht order');
+  await expect(lab.gate('known_effect')).toContainText(lab.words.wouldRefuse);
+  await expect(page.locator('.checkpoint .off')).toHaveCount(13);
+
+  await lab.forward.click();
   await expect(page.locator('.state.current')).toHaveText('HELD');
   await expect(page.locator('.checkpoint .off')).toHaveCount(0);
+  await expect(coins).toContainClass('unknown');
+});
 
+test('a case hides its gates until the choice; then they are live, and Redrive runs them', async ({ page }) => {
+  const lab = new Lab(page, 'en');
+  await page.addInitScript(() => addEventListener('dlq-lab-step', () => document.body.classList.add('stepped')));
+  await page.goto('./?lang=en#story4');
+  await expect(page.locator('.gate.hidden .inputs')).toHaveText(Array(8).fill('?'));
+  await expect(lab.forward).toBeDisabled();
+  await expect(page.locator('.coin, .decides, .edge.refusal, .toolbar')).toHaveCount(0);
+  await lab.key('d');
+  for (const size of [
+    { width: 390, height: 844 },
+    { width: 1280, height: 800 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const part of ['.task', '.exhibit', '.diagram', '.control-bar']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  }
+  await press(page, 'hold');
+  await expect(lab.answer).toContainText(en.correct);
+  await expect(lab.forward).toHaveText(en.actions.redrive);
+  await press(page, 'undo', 'unchecked');
+  await expect(page.locator('body'), 'deciding a case emits no step').not.toContainClass('stepped');
+
+  await lab.clock(3);
+  await lab.press('redrive');
+  await lab.expectState('HELD:unknown_effect');
+  await expect(page.locator('body')).toContainClass('stepped');
   await expect(page).toHaveURL(/#story4$/);
   await page.reload();
-  await expectCase(page, 'known_effect');
-  await expect(page.getByRole('button', { name: en.cases.dead_letter.title })).toHaveAccessibleName(/needless hold/);
-  await page.goto('./?lang=en#story-continue');
-  await expectCase(page, 'remediation');
+  await expect(lab.picker.locator(':checked'), 'only the first choice counts').toHaveText(/Case 2 of 6.*✓/);
+  await turnTo(page, 'story-continue');
+  await expectCase(page, 'no_effect');
+  await press(page, 'hold');
+  await expect(lab.answer).toContainText(en.needless(12));
+  await lab.forward.click();
+  await expect(page.locator('.state.current')).toHaveText('SUCCEEDED');
 });
 
 test('each gate keeps its anchor, and a position stored by an older release resumes at the same gate', async ({ page }) => {
   await page.goto('./?lang=en#story-same-hash');
   await expectCase(page, 'same_hash');
   for (const [index, gate] of gates.entries()) {
-    await page.goto(`./?lang=en#story${index + 1}`);
+    await turnTo(page, `story${index + 1}`);
     await expectCase(page, gate);
   }
-  await page.locator('dlq-lab-story').evaluate((tour) => {
+  await page.evaluate(() => {
     sessionStorage.setItem('dlq-lab-story', '4');
-    Object.assign(tour, { start: { link: '' } });
+    document.body.replaceChildren(Object.assign(document.createElement('dlq-lab'), { story: true, compact: true }));
   });
   await expectCase(page, 'age');
-  await page.getByRole('button', { name: en.actions.leave }).press('Enter');
-  await expect(page.locator('dlq-lab-lifecycle .control-bar :focus')).toBeVisible();
 });
 
 test.describe('in Thai, by keyboard', () => {
   test.use({ language: 'th' });
 
-  test('all cases lead to the recap and then to the lesson', async ({ page }) => {
-    const heard = listen(page);
-    await page.goto('./?lang=th#story');
-    await whole(page);
-    await press(page, 'receive');
-    for (const { name, correct } of cases) {
-      await expectCase(page, name);
-      await press(page, 'redrive');
-      await expect(result(page)).toContainText(correct === 'redrive' ? th.correct : th.unsafe);
-      if (correct === 'hold') await press(page, 'gate');
-      if (name === 'remediation') {
-        expect(await faults(page)).toEqual([]);
-        await press(page, 'fix', 'redrive');
-        await expect(page.locator('.coin')).toHaveCount(1);
+  test('the main cases lead to the recap and the next page, and the others follow each other', async ({ lab, page }) => {
+    const redriveAll = async (group: typeof cases) => {
+      await lab.picker.selectOption(group[0]?.anchor ?? '');
+      for (const { name, correct, links } of group) {
+        await expectCase(page, name);
+        if (name === 'known_effect') expect(await faults(page)).toEqual([]);
+        await press(page, 'unchecked');
+        await expect(lab.answer).toContainText(correct === 'redrive' ? th.correct : th.unsafe);
+        await expect(page.locator('.gate.decides')).toHaveCount(correct === 'redrive' ? 0 : 1);
+        if (name === 'known_effect') expect(await faults(page)).toEqual([]);
+        if (correct === 'hold') await press(page, 'show-gated');
+        if (links.recovered) {
+          await press(page, 'show-recovered');
+          await expect(page.locator('.coin')).toHaveCount(1);
+        }
+        if (name !== cases.at(-1)?.name) await press(page, 'next');
       }
-      await press(page, 'next');
-    }
-    await expect(result(page)).toHaveText(th.score(4, 13, 9, 0));
+      await expect(lab.forward).toHaveAttribute('data-action', 'next-page');
+    };
+    await redriveAll(cases.slice(mainCases.length));
+    await redriveAll(mainCases);
+    await expect(lab.answer).toHaveText(th.score(3, 12, 9, 0));
     expect(await faults(page)).toEqual([]);
-    heard.check();
-    await press(page, 'next-page');
-    await expect(page).toHaveURL(/course\.html\?lang=th$/);
   });
 });

@@ -194,11 +194,7 @@ test('each letter does its action, and each prepared situation is one move befor
   });
   await test.step('every prepared situation has its name and opens', async () => {
     const { names } = lab.text.situations;
-    const title = lab.text.lab.situations;
-    await lab.button(title).click();
-    const sheet = lab.page.getByRole('dialog', { name: title });
-    for (const name of Object.values(names)) await expect(sheet.getByRole('button', { name })).toHaveCount(1);
-    await lab.button(lab.text.actions.close).click();
+    await expect(lab.picker.locator(`[label="${lab.text.lab.situations}"] option`)).toHaveText(Object.values(names));
     await lab.situation('tick_12');
     await lab.press('redrive');
     await lab.expectState('HELD:expired');

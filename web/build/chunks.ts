@@ -61,7 +61,6 @@ export class Chunks {
   /** Every chunk that these files and labs can come to need. */
   neededBy(files: string[], included: LabName[]): string[] {
     const roots = [...files, ...included.flatMap(elementsOf)];
-    if (included.includes('lifecycle')) roots.push('labs/lifecycle/tour/story-element.ts');
     if (included.includes('pattern-exercises')) roots.push('labs/patterns/patterns-element.ts');
     const needed = new Set(roots.map((file) => this.of(file)));
     for (const name of needed) {

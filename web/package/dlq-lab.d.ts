@@ -20,7 +20,7 @@ export declare class DlqLab extends HTMLElement {
   subject: 'agent' | (string & {});
   /** The URL of a folder with the Python runtime, for the `code` lab. The package does not contain it. */
   python: string;
-  /** Starts with the tour "Why each gate exists", unless it was seen or `start` names a state. */
+  /** Resumes the main lab's cases, unless they were finished or left, or `start` names a state. */
   story: boolean;
   bare: boolean;
   /** The language it speaks: its own, the page's, or the browser's. */

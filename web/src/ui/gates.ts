@@ -1,4 +1,4 @@
-// The gates that the tour explains, in the order of the anchors `story1` to `story9`.
+// The gates that the main lab's cases explain, in the order of the anchors `story1` to `story9`.
 import type { Gate } from '../core/view.ts';
 
 /** A gate before a redrive, or the consumer's door with the final ones. */

@@ -29,8 +29,10 @@ export interface LabElement extends LitElement {
   exercise?: string | object | undefined;
   /** What a lab speaks of, where it can speak of more than one thing. */
   subject?: string;
-  /** Opens the tour, where there is one. */
-  openTour?: (() => void) | undefined;
+  /** Resumes the main lab's cases. */
+  story?: boolean;
+  /** The page around the lab has the forward button. */
+  isNested?: boolean;
   nextPage?: NextPage | undefined;
   /** The ID of the case, scenario, topic or exercise on screen. */
   readonly entry?: string | undefined;

@@ -1,7 +1,7 @@
-//! The cases of the tour and of `lifecycle::story`: each failure happens without its gate, and not with it.
+//! The cases of the main lab and of `lifecycle::story`: each failure happens without its gate, and not with it.
 
 use lifecycle::operator::{Command, LabScreen, Operator};
-use lifecycle::{Checkpoint, LetterPlace, Lifecycle, Session, StateName, Try, story};
+use lifecycle::{Checkpoint, LetterPlace, Lifecycle, Session, StateName, Try, Verdict, story};
 use serde_json::Value;
 
 /// What the customer was charged before the redrive, and after it without the gate.
@@ -44,8 +44,8 @@ fn a_try_without_an_answer_is_known_to_have_worked_once_the_customer_was_charged
     assert_eq!(letter.end.tries, [Try::Failed, Try::Failed, Try::Worked, Try::Worked]);
 }
 
-fn tour() -> Vec<Value> {
-    serde_json::from_str(include_str!("../../../../web/src/labs/lifecycle/tour/cases.json")).unwrap()
+fn lab_cases() -> Vec<Value> {
+    serde_json::from_str(include_str!("../../../../web/src/labs/lifecycle/cases/cases.json")).unwrap()
 }
 
 fn open(case: &Value, step: &str) -> LabScreen {
@@ -54,8 +54,8 @@ fn open(case: &Value, step: &str) -> LabScreen {
 }
 
 #[test]
-fn each_numbered_tour_case_fails_only_its_own_gate() {
-    let cases = tour();
+fn each_numbered_case_fails_only_its_own_gate() {
+    let cases = lab_cases();
     for (index, (_, charged)) in CHARGED.into_iter().enumerate() {
         let anchor = format!("story{}", index + 1);
         let case = cases.iter().find(|case| case["anchor"] == anchor).unwrap();
@@ -82,13 +82,14 @@ fn each_numbered_tour_case_fails_only_its_own_gate() {
 }
 
 #[test]
-fn about_a_third_of_the_tour_is_safe_to_redrive_and_expires_on_hold() {
-    let cases = tour();
+fn a_quarter_of_the_cases_are_safe_to_redrive_and_expire_on_hold() {
+    let cases = lab_cases();
     let safe: Vec<_> = cases.iter().filter(|case| case["correct"] == "redrive").collect();
-    assert_eq!((safe.len(), cases.len()), (4, 13));
+    assert_eq!((safe.len(), cases.len()), (3, 12));
     for case in safe {
         assert!(open(case, "evidence").gates.iter().all(|gate| gate.passes), "{case}");
-        let sent = open(case, "redrive");
+        assert_eq!(open(case, "redrive").charged, Some(1));
+        let sent = open(case, "gated");
         assert_eq!(
             (sent.view.record.state, sent.charged, sent.view.altered),
             (StateName::Succeeded, Some(1), false)
@@ -100,6 +101,15 @@ fn about_a_third_of_the_tour_is_safe_to_redrive_and_expires_on_hold() {
 
 #[test]
 fn the_original_charges_once_when_its_copy_is_refused() {
-    let case = tour().into_iter().find(|case| case["name"] == "quarantined").unwrap();
+    let case = lab_cases().into_iter().find(|case| case["name"] == "quarantined").unwrap();
     assert_eq!(open(&case, "gated").charged, Some(1));
+}
+
+#[test]
+fn a_redrive_without_checks_runs_no_gate() {
+    for case in lab_cases() {
+        let view = open(&case, "redrive").view;
+        let mut gates = view.redrive_gates.iter().chain(&view.final_gates);
+        assert!(gates.all(|row| row.verdict == Verdict::Off), "{case}");
+    }
 }

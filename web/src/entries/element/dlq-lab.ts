@@ -3,14 +3,13 @@ import elements from 'virtual:elements';
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { chromeStyles } from './chrome.ts';
-import { isExerciseLink, isTourLink } from '../../core/links.ts';
+import { isExerciseLink } from '../../core/links.ts';
 import { track } from '../../core/pending-work.ts';
 import { loadLabFiles, MissingLabFile } from '../../core/lab-files.ts';
 import { type Fault, type LabElement, type NextPage, tell } from '../../ui/lab.ts';
 import { type Addresses, type LabName, manifests, names } from '../../site/registry.ts';
 import { choices, type Theme } from '../../ui/choices.ts';
 import type { PageName } from '../../site/structure.ts';
-import { isOver } from '../../labs/lifecycle/tour/progress.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { type Language, languageFor, texts } from '../../ui/text/language.ts';
 import { tokens } from '../../ui/tokens.ts';
@@ -31,13 +30,6 @@ function languageAround(element: Element): string | null {
   }
   return null;
 }
-
-const TOUR = 'dlq-lab-story';
-
-/** The main lab before any action. */
-const INITIAL_LINK = '1.lifecycle.';
-
-const importTour = () => import('../../labs/lifecycle/tour/story-element.ts');
 
 /** The 3D view is the default of `dlq-lab-walls.js` only where the page does not load `dlq-lab.js` too. */
 const defaultLab = (): string => (names[0] === 'walls' && !document.querySelector('script[src*="dlq-lab.js"]') ? 'walls' : 'lifecycle');
@@ -83,13 +75,16 @@ export class DlqLab extends LitElement {
   /** Whether the address of the page names this lab's moment. */
   @property({ type: Boolean }) addressed = false;
 
-  /** Starts with the tour, unless it was seen in this browser or `start` names a state. */
+  /** Resumes the main lab's cases, unless they were finished or left in this browser or `start` names a state. */
   @property({ type: Boolean }) story = false;
 
   /** Where the lesson and the other labs are; only the site's pages know, and they have their own header. */
   @property({ attribute: false }) addresses: Addresses | undefined;
 
   @property({ attribute: false }) nextPage: NextPage | undefined;
+
+  /** The page around the lab has the forward button. */
+  @property({ attribute: false }) isNested = false;
 
   /** The learner's ID under a course platform, which then stores the progress. The SCORM page sets it before the lab loads. */
   @property({ attribute: false }) learner: string | undefined;
@@ -108,21 +103,13 @@ export class DlqLab extends LitElement {
 
   @state() private isComplete = false;
 
-  #isTouring = false;
-
   #exerciseSnapshot: unknown = '';
 
   /** The `start` that contains an exercise. The lab reads it only when it loads. */
   #exerciseLink = '';
 
-  /** The lab's latest link, where it resumes after the tour. */
-  #resumeLink = '';
-
   /** Counts loads, so that only the latest one places its element. */
   #loads = 0;
-
-  /** Whether a press within leads to the next lab, and the focus with it. */
-  #isLed = false;
 
   /** Hears when the language around this is another. */
   readonly #around = new MutationObserver(() => this.requestUpdate());
@@ -134,11 +121,6 @@ export class DlqLab extends LitElement {
   /** The lab's current case, scenario, topic or exercise. */
   get entry(): string | undefined {
     return this.within?.entry;
-  }
-
-  /** Whether the tour is shown in place of the main lab. */
-  get isTouring(): boolean {
-    return this.#isTouring;
   }
 
   override connectedCallback(): void {
@@ -173,18 +155,10 @@ export class DlqLab extends LitElement {
     const previousLink = this.#exerciseLink;
     this.#exerciseLink = this.lab === 'levels' && !this.exercise && isExerciseLink(this.start) ? this.start : '';
     const isNew = changed.has('lab') || previous !== this.#exerciseSnapshot || previousLink !== this.#exerciseLink;
-    if (isNew || changed.has('start')) {
-      const startsWithTour = this.story && !this.start && (isNew ? !isOver() : this.#isTouring);
-      const isTouring = this.#known === 'lifecycle' && (isTourLink(this.start) || startsWithTour);
-      if (isNew || isTouring !== this.#isTouring) {
-        this.#isLed = !isNew;
-        this.#isTouring = isTouring;
-        void track(this.#load());
-      }
-    }
+    if (isNew) void track(this.#load());
     if (!this.within) return;
     const { language, compact, nextPage, python } = this;
-    Object.assign(this.within, { text: texts[language], language, compact, nextPage, python, way: this.#way, openTour: this.#tourOpener });
+    Object.assign(this.within, { text: texts[language], language, compact, nextPage, python, way: this.#way, story: this.story });
     if (changed.has('subject')) this.within.subject = this.subject;
     // The learner may have chosen otherwise since: only what the page has just said is given again.
     if (changed.has('start')) this.within.start = { link: this.start };
@@ -211,20 +185,20 @@ export class DlqLab extends LitElement {
     }
     try {
       await loadLabFiles(name);
-      await (this.#isTouring ? importTour() : elements[name]?.());
+      await elements[name]?.();
     } catch (error) {
       if (load === this.#loads) this.#tell('failed', { error, link: '' });
       return;
     }
     // Another lab may have been asked for meanwhile.
     if (load !== this.#loads) return;
-    this.#place(this.#isTouring ? TOUR : `dlq-lab-${name}`, this.start);
+    this.#place(`dlq-lab-${name}`, this.start);
   }
 
   /** A fresh lab; `kept` is what one that crashed has left. */
   #place(tag: string, link: string, kept?: unknown): void {
     const { language, level, solved, learner, predict, compact, subject, python } = this;
-    const given: Partial<LabElement> = { kind: this.#known && manifests[this.#known].kind, text: texts[language], language, level, exercise: this.exercise || undefined, solved, learner, compact, subject, python, way: this.#way, predicting: predict, start: { link }, kept, openTour: this.#tourOpener };
+    const given: Partial<LabElement> = { kind: this.#known && manifests[this.#known].kind, text: texts[language], language, level, exercise: this.exercise || undefined, solved, learner, compact, subject, python, way: this.#way, predicting: predict, start: { link }, kept, story: this.story, isNested: this.isNested };
     const lab = Object.assign(document.createElement(tag) as LabElement, given);
     lab.addEventListener('dlq-lab-step', () => {
       this.trouble = undefined;
@@ -234,14 +208,9 @@ export class DlqLab extends LitElement {
     lab.addEventListener('dlq-lab-ready', (event) => {
       if (isStanding) return;
       isStanding = true;
-      if (this.#isLed) this.focus();
-      this.#isLed = false;
       if (!this.beforeReady) return;
       event.stopPropagation();
       void track(this.#complete().then(() => tell.ready(lab)));
-    });
-    lab.addEventListener('dlq-lab-link', (event) => {
-      if (tag === 'dlq-lab-lifecycle') this.#resumeLink = (event as CustomEvent<{ link: string }>).detail.link;
     });
     lab.addEventListener('dlq-lab-failed', (event) => this.#tell('failed', (event as CustomEvent<Fault>).detail));
     lab.addEventListener('dlq-lab-crashed', (event) => {
@@ -250,15 +219,12 @@ export class DlqLab extends LitElement {
       if (isStanding) this.#tell('crashed', fault);
       else this.#tell('failed', { error: fault.error, link: fault.link });
     });
-    lab.addEventListener('dlq-lab-free', () => {
-      this.start = this.#resumeLink || INITIAL_LINK;
-    });
     this.within = lab;
   }
 
-  /** Loads the page's footer and the tour. The lab stays usable if either fails. */
+  /** Loads the page's footer. The lab stays usable if that fails. */
   async #complete(): Promise<void> {
-    await Promise.allSettled([this.beforeReady?.(), this.#tourOpener && importTour()]);
+    await Promise.allSettled([this.beforeReady?.()]);
     this.isComplete = true;
   }
 
@@ -306,15 +272,6 @@ export class DlqLab extends LitElement {
     if (this.theme !== 'auto') chosen.set('theme', this.theme);
     return addresses && ((page) => addresses(page as PageName, language, chosen));
   }
-
-  /** The main lab offers the tour on its own page, and wherever the `story` attribute is set. */
-  get #tourOpener(): (() => void) | undefined {
-    return this.#known === 'lifecycle' && (this.story || (this.addresses && !this.bare)) ? this.#openTour : undefined;
-  }
-
-  readonly #openTour = (): void => {
-    this.start = 'story';
-  };
 
   readonly #chooseLanguage = (language: Language): void => {
     this.lang = language;

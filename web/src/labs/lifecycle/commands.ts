@@ -25,7 +25,7 @@ const commands: Record<Command, (context: LabContext) => void> = {
     focusOn('.decision h3');
   },
   tick: ({ run, allows }) => allows('clock') && run.desk.act('tick'),
-  back: ({ run, canUndo }) => canUndo && run.back(),
+  back: ({ undo }) => undo?.(),
   forward: ({ run }) => run.forward(),
   predict: ({ run, isFree }) => isFree && run.setOptions({ isPredicting: !run.options.isPredicting }),
   restart: ({ reset }) => reset(),

@@ -6,6 +6,12 @@ export const compactStyles = css`
     margin: 0;
     overflow-wrap: anywhere;
   }
+  .compact select.picker {
+    flex: none;
+  }
+  .compact .exhibit + .scene {
+    display: none;
+  }
   @container (590px <= width < 730px) {
     .compact :is(.below, .gates > ol + div) {
       display: none;
@@ -49,6 +55,19 @@ export const compactStyles = css`
       grid-template: repeat(3, minmax(6.4rem, auto)) / 1.1fr 1.15fr 1fr;
       gap: 1px;
       background: var(--line);
+    }
+    /* A case's picker and task take the room of the gates' descriptions. */
+    .tiled .task ~ .gates {
+      grid-template-rows: repeat(3, minmax(4.7rem, auto));
+    }
+    .tiled .task ~ .gates .gate {
+      padding-block: 0.15rem;
+    }
+    .tiled .task ~ .gates .gate:has(input) small {
+      display: none;
+    }
+    .tiled .task ~ .stage .figure {
+      max-width: 35rem;
     }
     .tiled .gates ol {
       display: contents;
@@ -108,7 +127,7 @@ export const compactStyles = css`
       padding-block: 0.3rem;
     }
     /* A prediction takes the place of the diagram until it is answered, and the decision note that of the gates. */
-    .compact .stage:has(.question) .figure {
+    .compact .stage:has(.question) .scene {
       display: none;
     }
     .compact .question {

@@ -1,7 +1,7 @@
 // What every mode and panel of the lifecycle lab renders from.
 
 import type { LabId } from '../../core/manifest.ts';
-import type { LabScreen, StateName } from '../../core/view.ts';
+import type { Gate, LabScreen, StateName } from '../../core/view.ts';
 import type { Geometry } from '../../ui/diagram/geometry.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { ToolsText } from '../../ui/text/tools.ts';
@@ -11,7 +11,6 @@ import type { DialogName, PanelName } from './panels.ts';
 import type { LabRun } from './run.ts';
 import type { ScenarioForm } from './scenario/form.ts';
 import type { FormWords } from './scenario/texts.ts';
-import type { TaskLine } from './task-line.ts';
 import type { LabWords } from './words.en.ts';
 
 /** The part of the lab that loads after the first screen. */
@@ -22,7 +21,6 @@ export interface LabContext {
   run: LabRun;
   text: Text;
   words: LabWords;
-  tasks: TaskLine;
   /** In an exercise, the only controls that are shown. */
   allowed: readonly LabControl[] | undefined;
   allows: Allows;
@@ -30,7 +28,13 @@ export interface LabContext {
   isFree: boolean;
   /** False while the next outcome must not be given away. */
   showsNext: boolean;
-  canUndo: boolean;
+  /** False in a compact lab that shows only its author's run. */
+  hasCases: boolean;
+  caseName: string | undefined;
+  /** The page around the lab has the forward button. */
+  isNested: boolean;
+  /** Undefined if there is nothing to undo. */
+  undo: (() => void) | undefined;
   /** True until the result of an action is painted; history and panels follow it. */
   isPainting: boolean;
   compact: boolean;
@@ -39,9 +43,9 @@ export interface LabContext {
   goal: StateName | undefined;
   panel: PanelName | undefined;
   way: ((lab: LabId) => string) | undefined;
-  openTour: (() => void) | undefined;
-  /** The link to the scenario that the page began with; on the site, to the course's example. */
-  original: string;
+  /** The gate whose icon in the diagram is pointed at or focused. */
+  pointed: Gate | undefined;
+  point(gate: Gate | undefined): void;
   reset(): void;
   share(): void;
   openPanel(name: PanelName | undefined): void;

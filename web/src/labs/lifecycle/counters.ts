@@ -2,6 +2,7 @@
 import { css, html, type TemplateResult } from 'lit';
 import type { LabScreen } from '../../core/view.ts';
 import type { Text } from '../../ui/text/en.ts';
+import { coinsOf } from './provider.ts';
 import type { LabWords } from './words.en.ts';
 
 export const counterStyles = css`
@@ -13,6 +14,10 @@ export const counterStyles = css`
     padding-block-start: 0.3rem;
     border-block-start: 1px solid var(--line);
     font-size: 0.9rem;
+  }
+  .provider + .counters {
+    padding: 0 0.9rem;
+    border: 0;
   }
   .counters div {
     display: grid;
@@ -34,20 +39,23 @@ export const counterStyles = css`
   .duplicated div:last-child dd {
     color: var(--held-ink);
   }
-  .narrow ~ .counters div:first-child {
+  .narrow-stage .counters div:first-child {
     display: none;
   }
 `;
 
-export function counters({ view: { record, policy }, charged }: LabScreen, { counters: names }: Text, words: LabWords): TemplateResult {
-  const all: [string, string][] = [
+/** With `words`, the side effect is counted here too, for a layout without room for the provider. */
+export function counters(screen: LabScreen, { counters: names }: Text, words: LabWords | undefined): TemplateResult {
+  const { record, policy } = screen.view;
+  const coins = words ? coinsOf(screen).map((kind) => html`<span class="coin ${kind}"></span>`) : [];
+  const all: [string, unknown][] = [
     [names.operation, record.operation_id],
     [names.cycle, names.of(record.receives_this_cycle, policy.receive_budget)],
     [names.total, String(record.total_receives)],
     [names.redrives, names.of(record.redrives, policy.redrive_budget)],
-    [words.charged, words.times(charged)],
   ];
-  return html`<dl class="counters ${(charged ?? 0) > 1 ? 'duplicated' : ''}" aria-label=${names.title}>
+  if (words) all.push([words.charged, [words.times(screen.charged), coins]]);
+  return html`<dl class="counters ${coins.length > 1 ? 'duplicated' : ''}" aria-label=${names.title}>
     ${all.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}
   </dl>`;
 }

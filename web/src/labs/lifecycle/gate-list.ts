@@ -3,8 +3,9 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Gate, LiveGate } from '../../core/view.ts';
 import { gateNumber } from '../../ui/gate-number.ts';
-import { signs } from '../../ui/gate-signs.ts';
+import { gateIcon, redriveGateOf } from '../../ui/gate-signs.ts';
 import { icon } from '../../ui/icon.ts';
+import type { CaseStep } from './case-step.ts';
 import type { LabContext } from './context.ts';
 import { fact } from './facts.ts';
 import { gateInput } from './gate-inputs.ts';
@@ -55,13 +56,17 @@ export const gateListStyles = css`
     color: var(--ink-soft);
     overflow-wrap: anywhere;
   }
-  .gates .note.early {
+  .gate.pointed {
+    outline: 2px solid var(--focus);
+    outline-offset: -2px;
+  }
+  .gates .would-refuse {
     font-weight: 600;
-    color: var(--ink);
+    color: var(--held-ink);
   }
   .lamp {
     display: flex;
-    padding: 3px;
+    padding: 5px;
     color: var(--on-strong);
     background: var(--line-strong);
     border-radius: 50%;
@@ -80,30 +85,15 @@ export const gateListStyles = css`
     --hand: var(--ink-soft);
     color: var(--ink-soft);
   }
-  .idle .grouped:not(:hover, :focus-within) .inputs {
+  .idle ol:not(:hover, :focus-within) .inputs {
     --line-strong: var(--line);
   }
-  .idle .grouped .passes small {
-    display: none;
-  }
-  .grouped .gate {
-    padding-block: 0.15rem;
-    min-height: 44px;
-  }
-  .grouped .gate:has(.kind) {
-    padding-block-start: 0;
-  }
-  .kind {
-    flex: 1 0 100%;
-    margin: 0 -0.75rem 0.1rem;
-    padding: 0.05rem 0.75rem;
-    font-size: 0.8rem;
-    color: var(--ink-soft);
-    background: var(--page);
-  }
-  .kind strong {
-    margin-inline-end: 0.3rem;
-    color: var(--ink);
+  .concealed {
+    width: 44px;
+    line-height: 2;
+    text-align: center;
+    border: 1px dashed var(--line-strong);
+    border-radius: 9px;
   }
   /* A changed fact is hypothetical. */
   [data-kind='fact'] .inputs :is(.segments, button) {
@@ -134,85 +124,71 @@ export const gateListStyles = css`
   }
 `;
 
-const lamps = { passes: 'M6 12.5l4 4L18 8', fails: 'M7 7l10 10M17 7 7 17', off: 'M7 12h10', hidden: signs.known_effect };
+export const verdictIcons = { passes: 'M6 12.5l4 4L18 8', fails: 'M7 7l10 10M17 7 7 17', off: 'M7 12h10', hidden: '' };
 
 /** The gates that every receive checks. */
 const RECEIVE_GATES: Gate[] = ['identity', 'body'];
 
-interface GateListOptions {
-  /** Goes below the list. */
-  footer?: unknown;
-  /** The gate at which the guide asks for work. It is highlighted in place of the first failing one. */
-  advised?: Gate | undefined;
-  /** The first run has not reached the DLQ, so the list says when it will matter. */
-  isEarly?: boolean;
-}
-
 /** The gate that has refused the message. */
 const refusedBy = ({ screen }: LabContext) => (screen.can_rewind ? screen.path.at(-1)?.refused_by : undefined);
 
-/** An exercise has no room for the headings, and a compact lab has a legend instead. */
-const isGrouped = ({ isFree, compact }: LabContext): boolean => isFree && !compact;
-
-/** What kind of input follows, above the first gate of each kind. */
-function kindHeading(index: number, context: LabContext): unknown {
-  const { gates } = context.screen;
-  const kind = gates[index]?.kind;
-  if (!isGrouped(context) || !kind || kind === 'state' || kind === gates[index - 1]?.kind) return nothing;
-  const [name, meaning] = context.words.kinds[kind];
-  return html`<div class="kind"><strong>${name}</strong> ${meaning}</div>`;
+function verdictOf({ gate, passes, is_off }: LiveGate, context: LabContext, step: CaseStep | undefined): keyof typeof verdictIcons {
+  if (is_off) return 'off';
+  if (step?.unchecked && gate === step.gate) return 'fails';
+  if (step?.evidence || !(context.showsNext || gate === refusedBy(context))) return 'hidden';
+  return passes ? 'passes' : 'fails';
 }
 
-function row(
-  { gate, fact: input, passes, is_off, kind }: LiveGate,
-  index: number,
-  highlighted: unknown,
-  context: LabContext,
-): TemplateResult {
-  const { screen, text, words } = context;
-  const result = passes ? 'passes' : 'fails';
-  const shown = context.showsNext || gate === refusedBy(context) ? result : 'hidden';
-  const verdict = is_off ? 'off' : shown;
-  const marks = `${gate === highlighted && !passes ? 'decides' : ''} ${RECEIVE_GATES.includes(gate) ? 'at-receive' : ''}`;
-  return html`<li class="gate ${verdict} ${marks}" data-gate=${gate} data-kind=${kind ?? nothing}>
-    ${kindHeading(index, context)}
-    <span class="lamp" role="img" aria-label=${words.verdicts[verdict]}>${icon(lamps[verdict])}</span>
-    <p>
-      <b>${gateNumber[gate]}. ${text.gates.names[gate]}</b> ${icon(signs[gate === 'schema' ? 'remediation' : gate])}
-      <small>${is_off ? `${words.verdicts.off} · ` : nothing}${gate === 'known_effect' ? words.effects[screen.effect] : fact(input, text)}</small>
-    </p>
-    <span class="inputs">${gateInput(gate, context)}</span>
+function detail({ gate, fact: input, passes, is_off }: LiveGate, { screen, text, words }: LabContext, step: CaseStep | undefined): unknown {
+  if (step?.evidence) return nothing;
+  if (step?.unchecked && gate === step.gate)
+    return html`<small class="would-refuse">${passes ? words.wouldRefuseLater : words.wouldRefuse}</small>`;
+  return html`<small>${is_off ? `${words.verdicts.off} · ` : nothing}${gate === 'known_effect' ? words.effects[screen.effect] : fact(input, text)}</small>`;
+}
+
+function row(live: LiveGate, highlighted: unknown, context: LabContext, step: CaseStep | undefined): TemplateResult {
+  const { text, words, pointed } = context;
+  const { gate, kind } = live;
+  const verdict = verdictOf(live, context, step);
+  const marks = [
+    gate === highlighted && verdict === 'fails' ? 'decides' : '',
+    RECEIVE_GATES.includes(gate) && !live.passes ? 'at-receive' : '',
+    redriveGateOf(gate) === pointed ? 'pointed' : '',
+  ];
+  return html`<li class="gate ${verdict} ${marks.join(' ')}" data-gate=${gate} data-kind=${kind ?? nothing}>
+    <span class="lamp" role="img" aria-label=${words.verdicts[verdict]}>${icon(gateIcon(gate))}</span>
+    <p><b>${gateNumber[gate]}. ${text.gates.names[gate]}</b> ${icon(verdictIcons[verdict])} ${detail(live, context, step)}</p>
+    <span class="inputs">${step?.evidence ? html`<span class="concealed">?</span>` : gateInput(gate, context)}</span>
   </li>`;
 }
 
-function caption({ screen, words, isFree, compact }: LabContext): string {
-  if (screen.task === 'receive') return words.gatesAtReceive;
-  return isFree && compact ? words.kinds.legend : words.gatesOrder;
+/** The notes above and below the list. */
+function notes({ screen, words, isFree, compact }: LabContext, step: CaseStep | undefined): [string, string] {
+  if (step?.evidence) return [words.gatesHidden, words.checkedAgain];
+  const isFull = isFree && !compact;
+  if (screen.task === 'receive' && !step?.result)
+    return isFull ? [words.gatesLater, words.gatesAtReceive] : [words.gatesAtReceive, words.checkedAgain];
+  const above = isFree && compact ? words.kinds : words.gatesOrder;
+  if (screen.checkpoint === 'consume') return [above, words.whyFinal];
+  return [above, isFull ? `${words.kinds} ${words.changingFacts}` : words.checkedAgain];
 }
 
-function footnote(context: LabContext, isEarly: boolean | undefined): string {
-  const { screen, words } = context;
-  if (screen.checkpoint === 'consume') return words.whyFinal;
-  if (isEarly) return words.gatesAtReceive;
-  return isGrouped(context) ? `${words.checkedAgain} ${words.tickUnit}` : words.checkedAgain;
-}
-
-export function gateList(context: LabContext, { footer, advised, isEarly }: GateListOptions = {}): TemplateResult {
-  const { screen, text, words, allows } = context;
-  const isFinal = screen.checkpoint === 'consume';
+export function gateList(context: LabContext, step?: CaseStep, footer?: unknown): TemplateResult {
+  const { screen, text, allows } = context;
   const canDecide = (['redrive', 'consume', 'hold'] as const).some(allows);
-  const blocking = context.isFree ? screen.guide?.blocked_by : undefined;
-  const deciding = context.showsNext && canDecide ? (advised ?? blocking ?? screen.forecasts[0]?.transition.refused_by) : undefined;
+  const blocking = step?.task ? screen.guide?.blocked_by : undefined;
+  const deciding = context.showsNext && canDecide ? (step?.gate ?? blocking ?? screen.forecasts[0]?.transition.refused_by) : undefined;
   const highlighted = deciding ?? refusedBy(context);
-  const title = isFinal ? text.gates.finalTitle : text.gates.title;
+  const title = screen.checkpoint === 'consume' ? text.gates.finalTitle : text.gates.title;
+  const [above, below] = notes(context, step);
   const rows = repeat(
     screen.gates,
     ({ gate }) => gate,
-    (gate, index) => row(gate, index, highlighted, context),
+    (gate) => row(gate, highlighted, context, step),
   );
-  return html`<section class="card side gates ${screen.task === 'receive' || !canDecide ? 'idle' : ''}" aria-label=${title}>
-    <div><h3>${title}</h3><span class="note ${isEarly ? 'early' : ''}">${isEarly ? words.gatesLater : caption(context)}</span></div>
-    <ol class=${isGrouped(context) ? 'grouped' : ''}>${rows}</ol>
-    <div><span class="note">${footnote(context, isEarly)}</span>${footer}</div>
+  return html`<section class="card side gates ${(screen.task === 'receive' && !step?.result) || !canDecide ? 'idle' : ''}" aria-label=${title}>
+    <div><h3>${title}</h3><span class="note">${above}</span></div>
+    <ol>${rows}</ol>
+    <div><span class="note">${below}</span>${footer}</div>
   </section>`;
 }

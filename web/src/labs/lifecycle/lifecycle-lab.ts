@@ -1,34 +1,37 @@
 // The main lab's element: its state, layout and focus. Each mode in `modes/` renders it for one use.
-import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { type CSSResult, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import type { LabScreen, StateName } from '../../core/view.ts';
+import { guard } from 'lit/directives/guard.js';
+import { isTourLink } from '../../core/links.ts';
+import type { Gate, LabScreen, StateName } from '../../core/view.ts';
+import type { LabAction } from '../../ui/control-bar.ts';
 import { narrow, wide } from '../../ui/diagram/geometry.ts';
 import { animateMessage } from '../../ui/diagram/motion.ts';
 import { FocusReturn } from '../../ui/focus-return.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
+import type { Menu } from '../../ui/picker.ts';
 import type { LabControl } from './allowed.ts';
+import type { CaseNavigator } from './cases/navigator.ts';
+import { isOver, RESUME, savedAnchor } from './cases/progress.ts';
 import type { LabContext, Tools } from './context.ts';
 import { LifecycleEngine } from './lifecycle-client.ts';
+import { entryOf, FORM, firstEntry, isCustom, scenarioEntries } from './menu.ts';
 import { exerciseMode, reachesGates } from './modes/exercise.ts';
-import { freeMode, isGuided } from './modes/free.ts';
+import { firstStep, freeMode } from './modes/free.ts';
 import { replayMode } from './modes/replay.ts';
 import type { DialogName, PanelName } from './panels.ts';
 import { Replay } from './replay.ts';
 import { type Kept, LabRun } from './run.ts';
 import type { ScenarioForm } from './scenario/form.ts';
-import { COURSE, hasOwnMessage } from './scenario/link.ts';
+import { COURSE, hasOwnMessage, scenarioOf } from './scenario/link.ts';
 import { styles } from './styles.ts';
-import { TaskLine } from './task-line.ts';
 import { labWords } from './words.en.ts';
 
 /** The widths in pixels from which the wide diagram fits, the gates fit beside the narrow one, and beside the wide one. */
 const WIDTHS = { wide: 590, columns: 730, wideColumns: 1020 };
 
-/** The `start` that opens the scenario form. */
-const FORM = 'scenario';
-
 /** The next action. */
-const NEXT = '.control-bar .primary, .control-bar:not(:has(.primary)) [data-action=redrive][aria-disabled=false]';
+const NEXT = '[data-forward], .control-bar .primary, .control-bar:not(:has(.primary)) [data-action=redrive][aria-disabled=false]';
 
 @customElement('dlq-lab-lifecycle')
 export class LifecycleLabElement extends LabShell {
@@ -47,14 +50,22 @@ export class LifecycleLabElement extends LabShell {
   @property({ attribute: false }) allowed: readonly LabControl[] | undefined;
   /** The state that an exercise asks for. */
   @property({ attribute: false }) goal: StateName | undefined;
-  /** `replay` has Play and Step in place of the actions, and the slot `side` in place of the gates. `record` shows only details and history. */
-  @property({ attribute: false }) mode: 'operate' | 'replay' | 'record' = 'operate';
-  /** Opens the tour, where there is one. */
-  @property({ attribute: false }) openTour: (() => void) | undefined;
+  /** `replay` has Play and Step in place of the actions, and the slot `side` in place of the gates. */
+  @property({ attribute: false }) mode: 'operate' | 'replay' = 'operate';
+  /** The forward button of a replay, from the lab around it. */
+  @property({ attribute: false }) forward: LabAction | undefined;
+  /** The page around the lab has the forward button. */
+  @property({ attribute: false }) isNested = false;
+  /** Resumes the cases, and offers them in a compact lab too. */
+  @property({ attribute: false }) story = false;
   /** Replaces Share where this is a part of another lab. */
   @property({ attribute: false }) onShare: (() => void) | undefined;
 
   @state() private tools: Tools | undefined;
+  @state() private cases: CaseNavigator | undefined;
+  @state() private pointed: Gate | undefined;
+  /** Counts the picker's selections. One that only opens a dialog must not stay selected. */
+  @state() private picks = 0;
   @state() private hasColumns = false;
   @state() private geometry = wide;
   @state() private panel: PanelName | undefined;
@@ -62,7 +73,6 @@ export class LifecycleLabElement extends LabShell {
 
   readonly #run = new LabRun(this);
   readonly #replay = new Replay(this, this.#run);
-  readonly #tasks = new TaskLine(this);
   readonly #focus = new FocusReturn(this, NEXT);
   readonly #resized = new ResizeObserver(([entry]) => {
     // A new layout changes the height, which must not happen while sizes are being reported.
@@ -76,6 +86,7 @@ export class LifecycleLabElement extends LabShell {
   #form: ScenarioForm | undefined;
   #motion: Animation | undefined;
   #isPainting = false;
+  #loadingRest: Promise<void> | undefined;
 
   /** What the lab shows now. */
   get screen(): LabScreen | undefined {
@@ -108,6 +119,10 @@ export class LifecycleLabElement extends LabShell {
     return !this.allowed && this.mode === 'operate';
   }
 
+  get #hasCases(): boolean {
+    return this.#isFree && (!this.compact || this.story || isTourLink(this.start.link) || this.#run.anchor !== undefined);
+  }
+
   #fit(width: number): void {
     this.hasColumns = width >= (this.compact && !this.#isFree && reachesGates(this.allowed) ? WIDTHS.wide : WIDTHS.columns);
     this.geometry = width >= (this.hasColumns ? WIDTHS.wideColumns : WIDTHS.wide) ? wide : narrow;
@@ -117,27 +132,78 @@ export class LifecycleLabElement extends LabShell {
     const engine = await this.load();
     // The first update applies `subject` and `predicting`.
     await this.updateComplete;
+    const resumed = this.story && !this.kept && !isOver() ? (savedAnchor() ?? RESUME) : '';
+    if (isTourLink(this.start.link || resumed)) await this.bootRest();
     this.#run.begin(engine, this.kept);
-    this.#openStart();
+    this.#openStart(this.start.link || resumed);
     this.#firstStep = this.#run.step;
   }
 
-  #openStart(): void {
-    const { link } = this.start;
-    if (link !== FORM || !this.#isFree) this.#run.open(link);
-    else if (this.tools) this.#openDialog(FORM);
-    // The host's address must name the state again, so that a second link to the form opens it too.
-    if (link !== FORM) this.#startHome = this.#run.home;
-    else if (this.screen) this.setLink(this.screen.link);
+  #openStart(link = this.start.link): void {
+    if (!this.screen) return;
+    if (this.#isFree && (link === FORM || isTourLink(link))) {
+      this.#openEntry(link);
+      return;
+    }
+    this.#run.open(link);
+    this.#startHome = this.#run.home;
   }
 
-  protected override async bootRest(): Promise<void> {
-    const tools = await import('./tools.ts');
-    this.shadowRoot?.adoptedStyleSheets.push(...tools.styles.flatMap(({ styleSheet }) => styleSheet ?? []));
-    this.#tasks.lesson = new tools.Lesson(this.#run);
+  readonly #openEntry = (id: string): void => {
+    const { cases, start } = this;
+    this.picks += 1;
+    if (!cases) {
+      // The shell reports a failed load.
+      this.bootRest().then(
+        () => start === this.start && this.#openEntry(id),
+        () => undefined,
+      );
+    } else if (id === FORM) {
+      this.#openDialog(FORM);
+      // The host's address must name the state again, so that a second link to the form opens it too.
+      this.setLink(this.#run.anchor ?? this.screen?.link ?? null);
+    } else {
+      cases.open(id);
+    }
+  };
+
+  protected override bootRest(): Promise<void> {
+    this.#loadingRest ??= this.#loadRest();
+    return this.#loadingRest;
+  }
+
+  async #loadRest(): Promise<void> {
+    const [tools, cases] = await Promise.all([import('./tools.ts'), this.#isFree ? import('./cases/navigator.ts') : undefined]);
+    const added: CSSResult[] = [...tools.styles, ...(cases?.styles ?? [])];
+    this.shadowRoot?.adoptedStyleSheets.push(...added.flatMap(({ styleSheet }) => styleSheet ?? []));
     this.#form = new tools.ScenarioForm(this);
+    this.cases = cases && new cases.CaseNavigator(this, this.#run);
     this.tools = tools;
-    if (this.start.link === FORM) this.#openStart();
+  }
+
+  protected override menu(): Menu | undefined {
+    if (!this.#hasCases) return undefined;
+    const { cases } = this;
+    const [run, home, words] = [this.#run, this.#startHome, labWords[this.language]];
+    const menu = { kind: 'case', open: this.#openEntry } as const;
+    // The course's cases would replace the message and the rules that an author embedded.
+    if (!this.way && isCustom(home) && isCustom(run.home)) {
+      const entries = [
+        { id: home, title: words.menu.original },
+        { id: FORM, title: words.menu.edit },
+      ];
+      return { ...menu, entries, current: scenarioOf(run.home).join() === scenarioOf(home).join() ? home : undefined };
+    }
+    return {
+      ...menu,
+      entries: cases?.entries() ?? [firstEntry(words), ...scenarioEntries(run, words)],
+      current: cases?.current ?? entryOf(run),
+    };
+  }
+
+  /** Once the learner operates the lab in a case, Share offers that run. */
+  protected override linkToShare(): string | null {
+    return this.cases?.attempt?.isExploring ? (this.screen?.link ?? null) : super.linkToShare();
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -150,11 +216,11 @@ export class LifecycleLabElement extends LabShell {
   }
 
   #onResult(): void {
-    const { screen, predictions } = this.#run;
-    this.#tasks.onResult(this.#run);
+    const { screen, predictions, last } = this.#run;
     // The focus returns to what opened a panel only as long as no other step follows.
     if (!predictions.said && !screen?.is_holding) this.#focus.opener = undefined;
-    if (screen?.is_holding && this.#isFree) this.panel = 'note';
+    // A case that presents a hold shows the gates instead of the note.
+    if (screen?.is_holding && this.#isFree && last !== 'start') this.panel = 'note';
     else if (this.panel === 'note') this.panel = undefined;
     this.#isPainting = Boolean(screen?.answer) && !this.shadowRoot?.activeElement?.closest('.below');
     if (this.#isPainting) requestAnimationFrame(() => setTimeout(this.#painted, 40));
@@ -166,12 +232,12 @@ export class LifecycleLabElement extends LabShell {
   };
 
   protected override updated(): void {
-    const { screen, count, last } = this.#run;
+    const { count, moved } = this.#run;
     if (count === this.#shown) return;
     this.#shown = count;
     this.#motion?.cancel();
     const message = this.renderRoot.querySelector('.message');
-    if (message && screen && last !== 'not_in_dlq') this.#motion = animateMessage(message, screen.moved, this.geometry);
+    if (message) this.#motion = animateMessage(message, moved, this.geometry);
   }
 
   readonly #focusOn = (selector: string): void => {
@@ -193,9 +259,21 @@ export class LifecycleLabElement extends LabShell {
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLDialogElement>(`dialog.${name}`)?.showModal());
   };
 
+  readonly #point = (gate: Gate | undefined): void => {
+    this.pointed = gate;
+  };
+
+  #undo(screen: LabScreen): (() => void) | undefined {
+    const attempt = this.cases?.attempt;
+    if (attempt && !attempt.isExploring) return attempt.undo;
+    // An exercise cannot be undone beyond its start.
+    const isAtStart = this.allowed && this.#run.step === this.#firstStep && !screen.is_holding;
+    return screen.can_undo && !isAtStart ? this.#run.back : undefined;
+  }
+
   /** Undefined until the core and the scenario's text are loaded. */
   #context(): LabContext | undefined {
-    const { tools, language, allowed, compact, hasColumns, geometry, goal, way, panel, openTour } = this;
+    const { tools, language, allowed, compact, hasColumns, geometry, goal, way, panel, pointed, isNested } = this;
     const run = this.#run;
     const { screen, options } = run;
     const name = screen?.side_effect;
@@ -203,18 +281,18 @@ export class LifecycleLabElement extends LabShell {
     const scenario = tools?.textsFor(language, options.isAgent, hasOwnMessage(run.home), name);
     if (!screen || ((options.isAgent || name) && !scenario)) return undefined;
     const context: LabContext = {
-      ...{ screen, run, allowed, compact, hasColumns, geometry, goal, way, panel, openTour },
+      ...{ screen, run, allowed, compact, hasColumns, geometry, goal, way, panel, pointed, isNested },
       text: options.isAgent && scenario ? scenario.text : this.text,
       words: scenario?.lab ?? labWords[language],
-      tasks: this.#tasks,
+      hasCases: this.#hasCases,
+      caseName: this.#hasCases ? this.cases?.caseName : undefined,
       isFree: this.#isFree,
       isPainting: this.#isPainting,
       showsNext: !options.isPredicting && !options.hidesForecast && this.mode === 'operate',
-      // An exercise cannot be undone beyond its start.
-      canUndo: screen.can_undo && !(allowed && run.step === this.#firstStep && !screen.is_holding),
+      undo: this.#undo(screen),
       allows: (control) => this.mode === 'operate' && (allowed?.includes(control) ?? true),
-      original: way ? COURSE : this.#startHome,
-      reset: () => run.reset((isGuided(context) && this.#tasks.lesson?.home) || (this.home ?? run.home)),
+      point: this.#point,
+      reset: () => (this.cases ? this.cases.reset() : run.reset(this.home ?? run.home)),
       share: this.onShare ?? this.share,
       openPanel: this.#openPanel,
       openDialog: this.#openDialog,
@@ -229,9 +307,13 @@ export class LifecycleLabElement extends LabShell {
   }
 
   #renderMode(context: LabContext): unknown {
-    if (this.mode === 'record') return context.later((tools, loaded) => tools.recordMode(loaded));
-    if (this.mode === 'replay') return replayMode(context, this.#replay);
-    return this.allowed ? exerciseMode(context) : freeMode(context);
+    if (this.mode === 'replay') return replayMode(context, this.#replay, this.forward);
+    if (this.allowed) return exerciseMode(context);
+    const { cases, language, picks } = this;
+    const step = context.later((_, loaded) => cases?.step(loaded)) ?? firstStep(context);
+    // Most actions leave the long list as it is.
+    const picker = guard([cases, cases?.current, context.hasCases, this.#run.home, language, picks, !step.evidence], () => this.picker());
+    return freeMode(context, step, picker);
   }
 
   protected content(): TemplateResult | undefined {

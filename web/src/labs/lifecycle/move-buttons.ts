@@ -12,20 +12,32 @@ const shownMoves = ({ screen, allowed }: LabContext): MoveView[] =>
 /** The first move that leads on from the current state. */
 export const firstMove = (context: LabContext): Move | undefined => shownMoves(context).find(({ is_offered }) => is_offered)?.name;
 
+export const moveAction = (name: Move | 'hold', context: LabContext): LabAction => ({
+  name,
+  label: name === 'hold' ? context.text.actions.hold : context.text.moves[name],
+  ...controlOf(name, context),
+});
+
+/** Only a refusal that work or a finding can resolve offers another attempt. */
+export function afterRefusal({ screen: { guide }, run, words, openPanel }: LabContext): LabAction[] {
+  if (guide?.advice === 'rewind') return [{ name: 'rewind', label: words.rewind, run: run.rewind }];
+  const note = { name: 'note', label: words.writeNote, run: () => openPanel('note') };
+  return guide?.advice === 'different_case' ? [note, { name: 'rewind', label: words.exploreCase, run: run.rewind }] : [note];
+}
+
 export function moveButtons(context: LabContext, primary: Move | 'hold' | undefined): LabAction[] {
-  const { screen, text, allowed, geometry } = context;
+  const { screen, allowed, geometry } = context;
   const moves = shownMoves(context);
   const first = firstMove(context);
   const actions = moves.map(
     ({ name, is_offered, starts_here }): LabAction => ({
-      name,
-      label: text.moves[name],
+      ...moveAction(name, context),
       isPrimary: name === primary,
       // In a narrow bar, Redrive would appear under the finger that is tapping Receive.
-      ...controlOf(name, context, allowed ? starts_here : is_offered && (name === first || geometry !== narrow)),
+      isEnabled: allowed ? starts_here : is_offered && (name === first || geometry !== narrow),
     }),
   );
-  const hold = { name: 'hold', label: text.actions.hold, isPrimary: primary === 'hold', ...controlOf('hold', context, screen.can_hold) };
+  const hold = { ...moveAction('hold', context), isPrimary: primary === 'hold', isEnabled: screen.can_hold };
   if (context.allows('hold')) actions.splice(moves.filter(({ name }) => name.startsWith('receive')).length, 0, hold);
   return actions;
 }

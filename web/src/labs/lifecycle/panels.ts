@@ -20,9 +20,7 @@ import { optionsOf } from './options.ts';
 import { recordPanel } from './record-panel.ts';
 import { describeForecast, stepLabel } from './result.ts';
 import { ruleOf } from './rule.ts';
-import { scenarioOf } from './scenario/link.ts';
 import { sentences } from './sentences.ts';
-import { situationsSheet } from './situations.ts';
 import { sources } from './sources.ts';
 import { stepsOf } from './steps.ts';
 import { otherViews } from './views.ts';
@@ -86,7 +84,7 @@ export const panelStyles = css`
     }
   }
   @media print {
-    :host([printing]) :is(.lab-heading, .stage, .dock, .below, .decision > .buttons button) {
+    :host([printing]) :is(.lab-heading, .task, .stage, .stage > *, .dock, .below, .decision > .buttons button) {
       display: none;
     }
     :host([printing]) .board {
@@ -97,7 +95,7 @@ export const panelStyles = css`
 
 export type PanelName = keyof ToolsText['tabs']['names'];
 
-export type DialogName = 'keys' | 'situations' | 'editor' | 'scenario';
+export type DialogName = 'keys' | 'editor' | 'scenario';
 
 export function history({ screen, run, text, words, focusOn }: PanelContext): TemplateResult {
   const steps = stepsOf(screen.moments, text, (step) => stepLabel(step, screen, text, words));
@@ -125,13 +123,11 @@ export function textView({ screen, run: { options }, text, words }: PanelContext
   return twinPanel(sentences(screen.view, words.effects[screen.effect], text), forecasts, text);
 }
 
-export const details = ({ screen, text, words }: PanelContext): TemplateResult =>
-  recordPanel(screen.view, words.effects[screen.effect], text);
+const details = ({ screen, text, words }: PanelContext): TemplateResult => recordPanel(screen.view, words.effects[screen.effect], text);
 
-function about({ run, text, words, tasks, openDialog }: PanelContext): TemplateResult {
+function about({ run, text, openDialog }: PanelContext): TemplateResult {
   const { hidesDiagram, hidesForecast } = run.options;
   return html`<div class="choices">
-      ${checkbox(words.guide.show, tasks.isShown, tasks.show)}
       ${checkbox(text.preview.show, !hidesForecast, (isOn) => run.setOptions({ hidesForecast: !isOn }))}
       ${checkbox(text.lab.showPicture, !hidesDiagram, (isOn) => run.setOptions({ hidesDiagram: !isOn }))}
       <button aria-keyshortcuts="?" @click=${() => openDialog('keys')}>${text.lab.keys}</button>
@@ -142,7 +138,7 @@ function about({ run, text, words, tasks, openDialog }: PanelContext): TemplateR
 
 /** The row of reference panels with the open one. An exercise has only those that do not give its answer away. */
 export function toolbar(context: PanelContext): TemplateResult {
-  const { screen, run, text, isFree, panel, openPanel, openDialog } = context;
+  const { screen, run, text, isFree, panel, openPanel } = context;
   const panels = {
     record: details,
     source: () => sourcePanel(ruleOf(run.last, run.lastMove, screen.view, text), text),
@@ -154,8 +150,6 @@ export function toolbar(context: PanelContext): TemplateResult {
   const all = () => [
     checkbox(text.predict.show, run.options.isPredicting, (isPredicting) => run.setOptions({ isPredicting })),
     (['note', 'record', 'source', 'words'] as const).map(toggle),
-    // The examples would replace an author's message and rules with the course's.
-    scenarioOf(run.home).length > 0 ? nothing : html`<button @click=${() => openDialog('situations')}>${text.lab.situations}</button>`,
     toggle('about'),
     otherViews('lifecycle', run.link, context.way, text),
   ];
@@ -197,5 +191,5 @@ export function dialog(name: DialogName, context: PanelContext): TemplateResult 
   const { screen, run, text, words, allows, form } = context;
   if (name === 'scenario') return form.render(context);
   if (name === 'editor') return editor(words.inputs.edit, screen.view, run.desk, allows, text);
-  return name === 'keys' ? keySheet(namedKeys(text), text) : situationsSheet(run.open, text);
+  return keySheet(namedKeys(text), text);
 }

@@ -3,7 +3,7 @@
 // If the core crashes, the next lab gets the typed text and the name in the note, but never the consent to include the body.
 
 import { isRefused, type Refused } from '../../core/refused.ts';
-import type { Action, CompareView, LabScreen, Move, NoteView, ProspectView } from '../../core/view.ts';
+import type { Action, CompareView, LabScreen, Move, NoteView, ProspectView, Transition } from '../../core/view.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { tell } from '../../ui/lab.ts';
 import type { LabShell } from '../../ui/lab-shell.ts';
@@ -37,6 +37,10 @@ export class LabRun {
   count = 0;
   /** Counts the links that were opened; a reset is none. */
   opened = 0;
+  /** The address of the current case, which the lab reports in place of the core's link. */
+  anchor: string | undefined;
+  /** The arrows that the message took for the last result. */
+  moved: Transition[] = [];
   /** Another branch beside the current one. */
   compared: CompareView | undefined;
   /** A link that opens with the current note. */
@@ -112,7 +116,17 @@ export class LabRun {
   /** Starts again at the link `home`, in the current scenario. */
   reset(home: string): void {
     this.desk = this.#newDesk();
+    this.anchor = undefined;
     this.#send({ open: withOptions(home, this.options) }, 'restarted');
+  }
+
+  /** Shows a stage of a case. That is no step of the learner's run, so no step event is emitted. */
+  present(link: string, anchor: string | undefined): void {
+    this.desk = this.#newDesk();
+    this.anchor = anchor;
+    this.predictions.arrive();
+    this.#refresh({ open: withOptions(link, this.options) });
+    this.announce('start');
   }
 
   /** Opens a link. One without options of the page keeps the current ones. */
@@ -124,7 +138,7 @@ export class LabRun {
       this.#host.rejectLink(link, screen);
     } else if (screen) {
       this.options = options;
-      this.opened += 1;
+      this.#leaveCase();
       this.#arrive(screen);
     }
   };
@@ -137,10 +151,16 @@ export class LabRun {
       this.#refresh('show');
       return;
     }
+    this.#leaveCase();
     // The other example brings its own message, unless an author gave one, and repeats the same steps if they apply to it.
     const screen = this.#call({ open: withOptions(this.link, this.options) });
     if (isRefused(screen)) this.reset(this.home);
     else if (screen) this.#arrive(screen);
+  }
+
+  #leaveCase(): void {
+    this.opened += 1;
+    this.anchor = undefined;
   }
 
   #newDesk(drafts?: ReadonlyMap<Draft, string>): LifecycleDesk {
@@ -178,7 +198,7 @@ export class LabRun {
     this.screen = screen;
     this.compared = undefined;
     this.noteDraft.show(screen.note);
-    this.#host.setLink(screen.link);
+    this.#host.setLink(this.anchor ?? screen.link);
     this.#host.requestUpdate();
   }
 
@@ -186,11 +206,12 @@ export class LabRun {
     this.predictions.arrive();
     this.#show(screen);
     const here = screen.moments.find(({ place }) => place === 'here');
-    this.announce(last ?? (here ? { arrived: here } : 'start'));
+    this.announce(last ?? (here ? { arrived: here } : 'start'), screen.moved);
     tell.step(this.#host, { answer: this.last, link: this.link, predicted: this.predictions.said });
   }
 
-  announce(last: Last): void {
+  announce(last: Last, moved: Transition[] = []): void {
+    this.moved = moved;
     this.last = last;
     this.count += 1;
     this.#host.requestUpdate();

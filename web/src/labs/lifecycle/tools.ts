@@ -11,11 +11,8 @@ import { panelStyles } from './panels.ts';
 import { recordStyles } from './record-panel.ts';
 import { formStyles } from './scenario/styles.ts';
 
-export { Lesson } from './guide/lesson.ts';
-export { recordMode } from './modes/record.ts';
 export { graded } from './options.ts';
 export { decisionNote, dialog, history, prediction, textView, toolbar } from './panels.ts';
-export { backButton } from './scenario/back-button.ts';
 export { ScenarioForm } from './scenario/form.ts';
 export { customWords, textsFor } from './scenario/texts.ts';
 

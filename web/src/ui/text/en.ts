@@ -200,7 +200,7 @@ export const en = {
     } satisfies Record<Verdict, string>,
   },
   facts: {
-    state: (state: string) => (state === 'QUARANTINED' ? 'It was moved to the DLQ' : `Not in the DLQ (${state})`),
+    state: (state: string) => (state === 'QUARANTINED' ? 'State is QUARANTINED' : `State is ${state}, not QUARANTINED`),
     approved: (yes: boolean) => (yes ? 'An operator approved it' : 'Nobody has approved it'),
     remediation: (fixed: boolean) => (fixed ? 'marked as fixed' : 'not fixed'),
     schema: (schema: string | null, covered: boolean) => (schema === null ? 'No schema version' : `Consumer ${covered ? 'reads' : 'cannot read'} v${schema}`),

@@ -182,7 +182,7 @@ export const th: Text = {
     },
   },
   facts: {
-    state: (state) => (state === 'QUARANTINED' ? 'ย้ายมา DLQ แล้ว' : `ไม่ได้อยู่ใน DLQ (${state})`),
+    state: (state) => (state === 'QUARANTINED' ? 'สถานะเป็น QUARANTINED' : `สถานะเป็น ${state} ไม่ใช่ QUARANTINED`),
     approved: (yes: boolean) => (yes ? 'ผู้ดูแลอนุมัติแล้ว' : 'ยังไม่มีใครอนุมัติ'),
     remediation: (fixed: boolean) => (fixed ? 'แก้แล้ว' : 'ยังไม่แก้'),
     schema: (schema, covered) => (schema === null ? 'ไม่ระบุ schema' : `consumer อ่าน v${schema} ${covered ? 'ได้' : 'ไม่ได้'}`),

@@ -110,7 +110,7 @@ export const words = {
     code: (file: string) => `Rust, from ${file}`,
   },
   situations: {
-    lead: 'Open an example, predict the outcome, then press Redrive or Consume.',
+    lead: 'This example is one move before its outcome. Read the gates, then make the move.',
     names: {
       ready_to_redrive: 'Everything is ready to redrive',
       tick_11: 'Tick 11, one before the time to live',

@@ -110,7 +110,7 @@ export const words: ToolsWords = {
     code: (file: string) => `โค้ด Rust จาก ${file}`,
   },
   situations: {
-    lead: 'เปิดตัวอย่าง ทายผล แล้วกด Redrive หรือ Consume',
+    lead: 'ตัวอย่างนี้เหลืออีกขั้นเดียวก็จะรู้ผล ดูค่าของแต่ละ gate แล้วลองกดต่อ',
     names: {
       ready_to_redrive: 'ทุกอย่างพร้อมสำหรับการ redrive',
       tick_11: 'tick 11 ก่อนถึง TTL หนึ่ง tick',

@@ -57,7 +57,6 @@ export const words: AgentWords = {
       warning: 'Arguments can contain personal data or secrets. Check them before you share the note.',
     },
     twin: { where: (id, state, meaning) => `The tool call ${id} is ${state} (${meaning}).` },
-    situations: { names: { schema_unsupported: 'Approved, but the tool rejects v2 arguments', redriven_rolled_back: 'Redriven, then the tool is rolled back' } },
     record: { supported: 'Tool accepts', body: 'Canonical arguments' },
     limits: {
       points: [
@@ -72,7 +71,8 @@ export const words: AgentWords = {
     title: 'A tool call keeps failing. When is it safe to run again?',
     diagram: { wide: { main: 'Agent run', fails: 'call fails', succeeds: 'call succeeds' } },
     charged: 'Customer refunded',
-    gatesLater: 'These checks matter once the call is in the DLQ.',
+    provider: { total: (count) => (count === null ? 'May have refunded already' : `Refunded ${count * 100} baht of 100 baht owed`) },
+    gatesLater: 'They matter once the call is in the DLQ.',
     whyFinal: 'An approved call can wait before it runs, and these inputs can change meanwhile. Gates 4 to 7 are checked again, then the schema from gate 3.',
     inputs: { schemas: 'Argument schemas that the tool accepts', edit: 'Edit the tool call' },
     effects: { unknown: 'May have refunded already', happened: 'Already refunded' },
@@ -88,17 +88,17 @@ export const words: AgentWords = {
       atReceive: 'Gate 4 guards only redrives; an ordinary call needs an idempotency key.',
     },
     guide: {
-      start: ['Step 1 of 6: watch it fail.', 'An agent refunds an order with v2 arguments, which the tool does not accept yet. Press Call tool until the call moves to the DLQ.'],
+      start: ['Step 1 of 5: watch it fail.', 'An agent refunds an order with v2 arguments, which the tool does not accept yet. Press Call tool until the call moves to the DLQ.'],
     },
   },
   guide: {
     steps: {
-      deploy: ['Step 2 of 6: fix the cause.', 'A redrive runs the stored call again if eight checks (gates) pass. The same tool would fail again, so first deploy one that accepts these arguments.'],
-      confirm_fix: ['Step 2 of 6: confirm the fix.', 'The new tool passes your test. Confirm the fix before the Approval gate, because the approver signs off on it.'],
-      consume: ['Step 5 of 6: consume.', 'Nothing has been refunded yet. Press Consume: five gates check again, then the tool runs.'],
-      done: ['Processed, and refunded once.', 'This time the evidence allowed it. Next is a case in which it does not.'],
+      deploy: ['Step 2 of 5: fix the cause.', 'A redrive runs the stored call again if eight checks (gates) pass. Gate 3 needs a tool that accepts these arguments.'],
+      confirm_fix: ['Step 2 of 5: confirm the fix.', 'The new tool passes your test, so mark gate 3 as fixed.'],
+      consume: ['Step 5 of 5: consume.', 'Nothing has been refunded yet. Press Consume: five gates check again, then the tool runs.'],
+      done: ['Processed, and refunded once.', 'This time the evidence allowed it. In the next case, you decide.'],
       duplicated: ['Processed, but not safely.', 'An earlier refund was not ruled out. The next case shows what to do instead.'],
-      holding: ['You chose not to redrive.', 'The call stays QUARANTINED, and nothing rules out a later redrive. HELD is different: it means that a gate refused.'],
+      holding: ['You chose not to redrive.', 'The call stays in the DLQ, and nothing rules out a later redrive.'],
       receiveRefused: ['This call has changed.', 'Every attempt checks gates 6 and 7, so it will be refused before the tool runs. Call the tool to see that.'],
       rewind: ['Refused until your part is done.', 'No fact rules this call out. Go back, and finish any fix or approval that is missing.'],
       notInDlq: ['Refused: it was not in the DLQ.', 'Only a quarantined call is redriven. Go back to where it was.'],
@@ -112,11 +112,6 @@ export const words: AgentWords = {
         age: 'The request has expired (gate 5), and no fix or approval changes its age.',
         body: 'The arguments differ from the original (gate 7), so this is no longer what was requested.',
       },
-    },
-    timeout: {
-      start: ['Step 6 of 6: know when not to redrive.', 'This time the tool timed out and may have refunded. Press Hold in DLQ: the call stays QUARANTINED, whereas HELD means that a gate refused.'],
-      answered: ['The provider has the refund: a redrive would have paid twice.', 'Never redrive if a side effect happened or is unknown (it could repeat), or the call expired (may be unwanted), changed (another request) or used its redrive (could loop).'],
-      guessed: ['That is a different case.', 'Here the call timed out, and only the payment provider can rule out a refund. Press Reset to return to it.'],
     },
   },
 };

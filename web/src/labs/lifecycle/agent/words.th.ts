@@ -57,7 +57,6 @@ export const words: AgentWords = {
       warning: 'argument อาจมีข้อมูลส่วนบุคคลหรือความลับ ตรวจดูก่อนส่งต่อบันทึก',
     },
     twin: { where: (id, state, meaning) => `tool call ${id} อยู่ที่ ${state} (${meaning})` },
-    situations: { names: { schema_unsupported: 'อนุมัติแล้ว แต่ tool ไม่รองรับ v2', redriven_rolled_back: 'redrive แล้ว แต่ tool ถูก rollback' } },
     record: { supported: 'tool รองรับ', body: 'argument แบบ canonical' },
     limits: {
       points: [
@@ -72,7 +71,8 @@ export const words: AgentWords = {
     title: 'Tool call ล้มเหลวซ้ำ ๆ เมื่อไรจึงเรียกใหม่ได้',
     diagram: { wide: { main: 'Agent run', fails: 'เรียกแล้วล้มเหลว', succeeds: 'สำเร็จในครั้งแรก' } },
     charged: 'คืนเงินลูกค้า',
-    gatesLater: 'ด่านตรวจเหล่านี้จะสำคัญเมื่อ tool call เข้า DLQ แล้ว',
+    provider: { total: (count) => (count === null ? 'อาจคืนเงินไปแล้ว' : `คืนเงิน ${count * 100} บาท จากยอด 100 บาท`) },
+    gatesLater: 'ใช้ตรวจเมื่อ tool call เข้า DLQ แล้ว',
     whyFinal: 'tool call ที่อนุมัติแล้วอาจต้องรอ และเงื่อนไขอาจเปลี่ยนระหว่างนั้น จึงตรวจ 4 ถึง 7 ซ้ำ แล้วตรวจ schema ของ gate 3',
     inputs: { schemas: 'schema ของ argument ที่ tool รองรับ', edit: 'แก้ไข tool call' },
     effects: { unknown: 'อาจคืนเงินไปแล้ว', happened: 'คืนเงินไปแล้ว' },
@@ -88,17 +88,17 @@ export const words: AgentWords = {
       atReceive: 'gate 4 ป้องกันเฉพาะการ redrive ส่วนการเรียกตามปกติต้องใช้ idempotency key',
     },
     guide: {
-      start: ['ขั้น 1 จาก 6: ดูว่าการเรียกล้มเหลวอย่างไร', 'agent สั่งคืนเงินด้วย argument v2 ที่ tool ยังไม่รองรับ กด "เรียก tool" จนย้ายไป DLQ'],
+      start: ['ขั้น 1 จาก 5: ดูว่าการเรียกล้มเหลวอย่างไร', 'agent สั่งคืนเงินด้วย argument v2 ที่ tool ยังไม่รองรับ กด "เรียก tool" จนย้ายไป DLQ'],
     },
   },
   guide: {
     steps: {
-      deploy: ['ขั้น 2 จาก 6: แก้ต้นเหตุ', 'redrive คือเรียก tool call เดิมอีกครั้ง ต้องผ่านด่านตรวจ (gate) 8 ด่าน เริ่มจาก deploy tool ที่รองรับ argument นี้'],
-      confirm_fix: ['ขั้น 2 จาก 6: ยืนยันการแก้', 'tool รุ่นใหม่ทดสอบผ่านแล้ว ให้ยืนยันการแก้ก่อนขออนุมัติ เพราะผู้อนุมัติต้องรับรองการแก้นี้'],
-      consume: ['ขั้น 5 จาก 6: consume', 'ตอนนี้ยังไม่ได้คืนเงิน กด Consume เพื่อตรวจซ้ำ 5 gate แล้วเรียก tool'],
-      done: ['ประมวลผลแล้ว คืนเงินครั้งเดียว', 'ครั้งนี้หลักฐานบอกว่าทำได้อย่างปลอดภัย ต่อไปลองดูกรณีที่ไม่ควร redrive'],
+      deploy: ['ขั้น 2 จาก 5: แก้ต้นเหตุ', 'redrive คือเรียก tool call เดิมอีกครั้ง ต้องผ่านด่านตรวจ (gate) 8 ด่าน เริ่มจาก deploy tool ที่รองรับ argument นี้'],
+      confirm_fix: ['ขั้น 2 จาก 5: ยืนยันการแก้', 'tool รุ่นใหม่ทดสอบผ่านแล้ว ให้ยืนยันที่ gate 3 ว่าแก้แล้ว'],
+      consume: ['ขั้น 5 จาก 5: consume', 'ตอนนี้ยังไม่ได้คืนเงิน กด Consume เพื่อตรวจซ้ำ 5 gate แล้วเรียก tool'],
+      done: ['ประมวลผลแล้ว คืนเงินครั้งเดียว', 'ครั้งนี้หลักฐานบอกว่าทำได้อย่างปลอดภัย กรณีถัดไปคุณต้องตัดสินใจเอง'],
       duplicated: ['ประมวลผลแล้ว แต่ไม่ปลอดภัย', 'ครั้งก่อนอาจคืนเงินไปแล้ว กรณีถัดไปจะแสดงว่าควรทำอย่างไร'],
-      holding: ['คุณเลือกที่จะยังไม่ redrive', 'tool call ยังเป็น QUARANTINED และยัง redrive ภายหลังได้ ต่างจาก HELD ที่เกิดเมื่อ gate ปฏิเสธ'],
+      holding: ['คุณเลือกที่จะยังไม่ redrive', 'tool call ยังอยู่ใน DLQ และ redrive ภายหลังได้'],
       receiveRefused: ['tool call นี้ถูกแก้ไข', 'การเรียกทุกครั้งจะตรวจ gate 6 และ 7 จึงถูกปฏิเสธก่อน tool ทำงาน ลองกดดูได้'],
       notInDlq: ['ถูกปฏิเสธเพราะไม่ได้อยู่ใน DLQ', 'redrive ได้เฉพาะ tool call ที่อยู่ใน DLQ ให้กลับไปที่สถานะก่อนหน้า'],
       stop: ['หยุดก่อน: เรียกตอนนี้อาจคืนเงินซ้ำ', 'gate 4 ป้องกันเฉพาะการ redrive ส่วนการเรียกตามปกติต้องใช้ idempotency key (บทที่ 2) ซึ่ง tool นี้ยังไม่มี'],
@@ -111,11 +111,6 @@ export const words: AgentWords = {
         age: 'คำขอหมดอายุแล้ว (gate 5) จะแก้โค้ดหรืออนุมัติอายุก็ไม่ลดลง',
         body: 'argument ไม่ตรงกับต้นฉบับ (gate 7) จึงไม่ใช่คำขอเดิมแล้ว',
       },
-    },
-    timeout: {
-      start: ['ขั้น 6 จาก 6: เมื่อไรไม่ควร redrive', 'ครั้งนี้ tool timeout จึงอาจคืนเงินไปแล้ว กด "Hold ใน DLQ" เพื่อคงสถานะ QUARANTINED ส่วน HELD คือถูก gate ปฏิเสธ'],
-      answered: ['คืนเงินไปแล้วจริง ถ้า redrive จะจ่ายซ้ำ', 'ห้าม redrive ถ้า side effect เกิดแล้วหรือไม่ทราบ (อาจซ้ำ) หรือคำขอหมดอายุ (อาจไม่ต้องการแล้ว) ถูกแก้ไข (ไม่ใช่งานเดิม) หรือหมดโควตา (อาจวนไม่จบ)'],
-      guessed: ['แบบนี้เป็นอีกกรณีหนึ่ง', 'กรณีนี้เกิด timeout มีแต่ระบบชำระเงินที่ยืนยันได้ว่าไม่ได้คืนเงิน กด "เริ่มใหม่" เพื่อกลับไปกรณีเดิม'],
     },
   },
 };

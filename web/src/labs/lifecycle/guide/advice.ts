@@ -1,7 +1,10 @@
-// The core's advice as a step of the task line.
+// The core's advice as a task and a forward action. Following it from the start is case 1.
 import type { Gate, LabScreen, StateName } from '../../../core/view.ts';
+import type { LabAction } from '../../../ui/control-bar.ts';
+import { gateNumber } from '../../../ui/gate-number.ts';
+import type { CaseStep } from '../case-step.ts';
 import type { PanelContext } from '../context.ts';
-import type { LessonStep } from './lesson.ts';
+import { afterRefusal, firstMove, moveAction } from '../move-buttons.ts';
 import type { GuideWords } from './words.en.ts';
 
 /** Why no work makes the message safe. */
@@ -13,19 +16,26 @@ function reasonOf({ guide, effect }: LabScreen, { reasons }: GuideWords): string
   return (guide?.blocked_by && byGate[guide.blocked_by]) ?? '';
 }
 
-function stepOf({ screen, run, words, guideWords }: PanelContext): LessonStep {
+/** It has no forward action where the run has ended. */
+function stepOf(context: PanelContext): { task: readonly string[]; gate?: Gate; forward?: LabAction | undefined } {
+  const { screen, run, words, guideWords, panel } = context;
   const { steps, blocked, actions } = guideWords;
   const { advice = 'receive', blocked_by } = screen.guide ?? {};
   const work = (task: readonly string[], label: string, gate: Gate) => ({
     task,
     gate,
-    action: { name: 'work', label, run: run.followGuide },
+    forward: { name: 'work', label, run: run.followGuide },
   });
-  const because = ([title = '', next = '']: readonly string[]) => ({ task: [title, `${reasonOf(screen, guideWords)} ${next}`.trim()] });
+  const because = ([title = '', next = '']: readonly string[]) => [title, `${reasonOf(screen, guideWords)} ${next}`.trim()];
   const receiveTasks: Partial<Record<StateName, readonly string[]>> = { HELD: steps.receiveRefused, SUCCEEDED: steps.receiveSucceeds };
+  const recovery = afterRefusal(context)[0];
+  const note = panel === 'note' ? undefined : recovery;
   switch (advice) {
     case 'receive':
-      return { task: receiveTasks[screen.forecasts[0]?.transition.to ?? 'RETRY'] ?? words.guide.start };
+      return {
+        task: receiveTasks[screen.forecasts[0]?.transition.to ?? 'RETRY'] ?? words.guide.start,
+        forward: moveAction('receive_once', context),
+      };
     case 'deploy':
       return work(
         steps.deploy,
@@ -37,27 +47,42 @@ function stepOf({ screen, run, words, guideWords }: PanelContext): LessonStep {
     case 'approve':
       return work(steps.approve, actions.approve, 'approval');
     case 'redrive':
-      return { task: steps.redrive };
+      return { task: steps.redrive, forward: moveAction(advice, context) };
     case 'consume':
-      return blocked_by ? because(blocked.consume) : { task: steps.consume };
+      return { task: blocked_by ? because(blocked.consume) : steps.consume, forward: moveAction(advice, context) };
+    case 'hold':
+      return { task: because(blocked.hold), forward: moveAction(advice, context) };
     case 'rewind':
-      return { task: screen.view.record.hold?.reason === 'not_quarantined' ? steps.notInDlq : steps.rewind };
+      return { task: screen.view.record.hold?.reason === 'not_quarantined' ? steps.notInDlq : steps.rewind, forward: recovery };
     case 'different_case':
-      return { task: steps.different_case };
+      return { task: steps.different_case, forward: note };
+    case 'write_note':
+      return { task: because(blocked.write_note), forward: note };
+    case 'keep_holding':
+      return { task: because(blocked.keep_holding) };
     case 'stop':
       return { task: steps.stop };
     case 'done':
       return { task: screen.charged === 1 ? steps.done : steps.duplicated };
-    case 'hold':
-    case 'keep_holding':
-    case 'write_note':
-      return because(blocked[advice]);
   }
 }
 
-export function advisedStep(context: PanelContext): LessonStep {
-  const { is_holding, guide } = context.screen;
-  const step = stepOf(context);
+/** The diagram marks the first gate that would refuse. If the task is about another, this says why. */
+function whyThisGate(advised: Gate | undefined, { screen, guideWords: { order } }: PanelContext): string {
+  const first = screen.forecasts[0]?.transition.refused_by;
+  if (!first || first === (advised ?? screen.guide?.blocked_by ?? first)) return '';
+  return advised ? order.fixFirst : order.factFirst(gateNumber[first]);
+}
+
+export function advisedStep(context: PanelContext, onward: () => LabAction): CaseStep {
+  const { screen, guideWords, showsNext, form } = context;
+  const { task, gate, forward = onward() } = stepOf(context);
+  // Advice would give away a prediction, and would work against an experiment with other rules.
+  if (!showsNext || screen.view.altered) {
+    const move = firstMove(context);
+    return { forward: move ? moveAction(move, context) : forward };
+  }
   // A hold that nothing forces leaves the next action open.
-  return is_holding && !guide?.blocked_by ? { ...step, task: context.guideWords.steps.holding } : step;
+  if (screen.is_holding && !screen.guide?.blocked_by) return { task: guideWords.steps.holding, gate, forward };
+  return { task: form.shareTask(context) ?? [...task, whyThisGate(gate, context)], gate, forward };
 }

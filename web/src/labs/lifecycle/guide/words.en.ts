@@ -4,32 +4,23 @@ import { translated } from '../../../ui/text/language.ts';
 
 export const words = {
   steps: {
-    deploy: [
-      'Step 2 of 6: fix the cause.',
-      'A redrive must pass eight checks (gates). The same consumer would fail again, so first deploy one that reads this schema.',
-    ],
-    confirm_fix: [
-      'Step 2 of 6: confirm the fix.',
-      'The new consumer passes your test. Confirm the fix before the Approval gate, because the approver signs off on it.',
-    ],
+    deploy: ['Step 2 of 5: fix the cause.', 'A redrive must pass eight checks (gates). Gate 3 needs a consumer that reads this schema.'],
+    confirm_fix: ['Step 2 of 5: confirm the fix.', 'The new consumer passes your test, so mark gate 3 as fixed.'],
     approve: [
-      'Step 3 of 6: approve.',
+      'Step 3 of 5: approve.',
       'With the fix in place, approve the redrive. Gates 2 and 3 are the only ones that your work can satisfy.',
     ],
     redrive: [
-      'Step 4 of 6: redrive.',
+      'Step 4 of 5: redrive.',
       'Your work is done, and the evidence at gates 4 to 8 shows no risk. Press Redrive to allow one more attempt.',
     ],
     consume: [
-      'Step 5 of 6: consume.',
+      'Step 5 of 5: consume.',
       'Nothing has been processed yet. Press Consume: the consumer repeats five gates, then takes the message.',
     ],
-    done: ['Processed, and charged once.', 'This time the evidence allowed it. Next is a case in which it does not.'],
+    done: ['Processed, and charged once.', 'That is normal recovery: fix the cause, approve, redrive once. In the next case, you decide.'],
     duplicated: ['Processed, but not safely.', 'An earlier charge was not ruled out. The next case shows what to do instead.'],
-    holding: [
-      'You chose not to redrive.',
-      'The message stays QUARANTINED, and nothing rules out a later redrive. HELD is different: it means that a gate refused.',
-    ],
+    holding: ['You chose not to redrive.', 'The message stays in the DLQ, and nothing rules out a later redrive.'],
     receiveRefused: [
       'This message has changed.',
       'Every receive checks gates 6 and 7, so it will be refused before the consumer sees it. Receive it to see that.',
@@ -51,7 +42,7 @@ export const words = {
   },
   /** The reason goes between the title and the instruction. */
   blocked: {
-    hold: ['Do not redrive.', 'Hold in DLQ keeps it QUARANTINED; HELD means that a gate refused.'],
+    hold: ['Do not redrive.'],
     keep_holding: ['Holding is right.', 'The note records why.'],
     write_note: ['The refusal is correct.', 'Write the hold note.'],
     consume: ['It is no longer safe.', 'Press Consume, and the final gates refuse it.'],
@@ -67,47 +58,14 @@ export const words = {
       redrive_budget: 'The redrive budget is used up (gate 8), and no fix or approval restores it.',
     },
   },
-  timeout: {
-    start: [
-      'Step 6 of 6: know when not to redrive.',
-      'This time the payment call timed out and may have charged. Press Hold in DLQ: it stays QUARANTINED, whereas HELD means that a gate refused.',
-    ],
-    held: [
-      'Holding is right.',
-      'A timeout does not mean that nothing happened. Only the payment provider knows: look up the operation ID in its dashboard or API.',
-    ],
-    answered: [
-      'The provider has the charge: a redrive would have charged twice.',
-      'Never redrive if a side effect happened or is unknown (it could repeat), or the message expired (may be unwanted), changed (another request) or used its redrive (could loop).',
-    ],
-    guessed: [
-      'That is a different case.',
-      'Here the call timed out, and only the payment provider can rule out a charge. Press Reset to return to it.',
-    ],
+  order: {
+    fixFirst: 'Gate 2 fails too, but approval comes after the fix.',
+    factFirst: (gate: number) => `Gate ${gate} would refuse first, but passing it would not help.`,
   },
   actions: {
     deploy: (schema: string) => `Deploy v${schema}`,
     confirmFix: 'Confirm fix',
     approve: 'Approve',
-    nextCase: 'Next case',
-    ask: 'Ask the provider',
-    firstChallenge: 'Try a challenge',
-    nextChallenge: 'Next challenge',
-    tour: 'Start the tour',
-    drill: 'Go on call: a 5-minute incident drill',
-  },
-  challenge: (number: number, count: number) => `Challenge ${number} of ${count}:`,
-  solved: 'Solved.',
-  challenges: {
-    refused: [
-      'Make up a case that a gate refuses: change one input, then redrive.',
-      'One failing gate is enough, and a refusal uses no redrive budget.',
-    ],
-    expires_in_flight: ['Make it expire between redrive and consume.', 'A check can go stale, which is why the final gates repeat it.'],
-    transient: [
-      'Let one attempt fail, then reach SUCCEEDED without the DLQ.',
-      'Retries fix transient failures. The DLQ is for poison messages.',
-    ],
   },
   takeaway: {
     summary:

@@ -1,80 +1,35 @@
-// The lab itself: every control, the heading, and the guide, whose advice is the primary action.
+// The lab itself: the heading with the picker, the current case's task, every control, and the forward button.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Advice, Move } from '../../../core/view.ts';
-import type { Controls, LabAction } from '../../../ui/control-bar.ts';
-import { narrow } from '../../../ui/diagram/geometry.ts';
+import type { Controls } from '../../../ui/control-bar.ts';
 import { labHeading } from '../../../ui/heading.ts';
-import { segments } from '../../../ui/segments.ts';
+import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';
 import { gateList } from '../gate-list.ts';
-import type { LessonStep } from '../guide/lesson.ts';
-import { firstMove, moveButtons } from '../move-buttons.ts';
+import { afterRefusal, firstMove, moveAction, moveButtons } from '../move-buttons.ts';
 import { hasOwnMessage } from '../scenario/link.ts';
 import { viewLink } from '../views.ts';
 import { board, standardControls } from './board.ts';
 
-const ADVISED_MOVES: Partial<Record<Advice, Move | 'hold'>> = {
-  receive: 'receive_once',
-  redrive: 'redrive',
-  consume: 'consume',
-  hold: 'hold',
-};
-
-/** Whether the task line is shown. */
-export const isGuided = ({ isFree, tasks, compact, showsNext, screen }: LabContext): boolean =>
-  isFree && tasks.isShown && !compact && showsNext && !screen.view.altered;
-
-/** Only a refusal that work or a finding can resolve offers another attempt. */
-function afterRefusal({ screen: { guide }, run, words, panel, openPanel }: LabContext): LabAction[] {
-  if (guide?.advice === 'rewind') return [{ name: 'rewind', label: words.rewind, isPrimary: true, run: run.rewind }];
-  const note = { name: 'note', label: words.writeNote, isPrimary: panel !== 'note', run: () => openPanel('note') };
-  return guide?.advice === 'different_case' ? [note, { name: 'rewind', label: words.exploreCase, run: run.rewind }] : [note];
+/** The step until the cases have loaded. */
+export function firstStep(context: LabContext): CaseStep {
+  const { screen, text, words, showsNext, reset } = context;
+  const move = firstMove(context);
+  const task = screen.guide?.advice === 'receive' ? words.guide.start : [];
+  return {
+    task: showsNext && !screen.view.altered ? task : undefined,
+    forward: move ? moveAction(move, context) : { name: 'again', label: text.actions.again, run: reset },
+  };
 }
 
-function usualActions(context: LabContext, step: LessonStep | undefined): LabAction[] {
-  const { guide, task } = context.screen;
-  if (task === 'recover') return afterRefusal(context);
-  // The advice would give away a prediction, and would work against a challenge.
-  return moveButtons(context, guide && context.showsNext && !step?.isChallenge ? ADVISED_MOVES[guide.advice] : firstMove(context));
+function controls(context: LabContext, { forward, actions }: CaseStep): Controls {
+  const all = actions ?? (context.screen.task === 'recover' ? afterRefusal(context) : moveButtons(context, undefined));
+  const others = all.filter(({ name, isEnabled = true }) => isEnabled && name !== forward.name);
+  return { ...(context.isNested ? { actions: [forward, ...others] } : { forward, actions: others }), ...standardControls(context) };
 }
 
-function controls(context: LabContext, step: LessonStep | undefined): Controls {
-  const usual = usualActions(context, step);
-  const secondary = usual.map((action) => ({ ...action, isPrimary: false }));
-  if (step?.needsShare) return { actions: secondary, ...standardControls(context), share: { run: context.share, isPrimary: true } };
-  if (step?.needsReset) return { actions: secondary, ...standardControls(context, true) };
-  if (step?.action) {
-    // A narrow bar has room for one short button beside the lesson's.
-    const fits = ({ name }: LabAction) => context.geometry !== narrow || (step.gate !== undefined && name !== 'hold');
-    const others = secondary.filter((action) => action.isEnabled !== false && fits(action));
-    return { actions: [{ ...step.action, isPrimary: true }, ...others], ...standardControls(context) };
-  }
-  const isFinished = !usual.some(({ isPrimary }) => isPrimary) && !['fix', 'approve'].includes(context.screen.task);
-  return { actions: usual, ...standardControls(context, isFinished) };
-}
-
-/** The scenario and the tour. */
-function choices({ run, compact, openTour, openDialog, later, words: { scenario, tour } }: LabContext): TemplateResult {
-  const isOwn = hasOwnMessage(run.home);
-  const choice = (label: string, isAgent: boolean) => ({
-    label,
-    isOn: run.options.isAgent === isAgent,
-    select: () => run.setOptions({ isAgent }),
-  });
-  return html`<div class="buttons">
-    ${isOwn ? nothing : segments('radio', scenario.title, [choice(scenario.message, false), choice(scenario.agent, true)])}
-    ${compact ? nothing : html`<button class="link-button" @click=${() => openDialog('scenario')}>${isOwn ? scenario.edit : scenario.own}</button>`}
-    ${later((tools, loaded) => tools.backButton(loaded))}
-    ${openTour ? html`<button class="link-button" @click=${openTour}>${tour}</button>` : nothing}
-  </div>`;
-}
-
-function heading(context: LabContext): unknown {
-  const { screen, run, text, words, compact, hasColumns } = context;
+function heading({ screen, run, text, words, compact }: LabContext, picker: unknown): unknown {
   return [
-    compact
-      ? html`<h2 class="unseen">${text.lab.title}</h2>`
-      : labHeading(words.title, words.setup, hasColumns ? choices(context) : nothing),
+    compact ? html`<h2 class="unseen">${text.lab.title}</h2>${picker}` : labHeading(words.title, words.setup, picker),
     compact && hasOwnMessage(run.home)
       ? html`<p class="note own-message">${text.counters.operation}: <code>${screen.view.record.operation_id}</code></p>`
       : nothing,
@@ -82,22 +37,23 @@ function heading(context: LabContext): unknown {
   ];
 }
 
-export function freeMode(context: LabContext): TemplateResult {
-  const { run, text, words, tasks, compact, later } = context;
-  const guided = isGuided(context) ? tasks.step(context) : undefined;
-  const step = later((_, loaded) => loaded.form.shareStep(loaded)) ?? guided;
-  const horizon = guided && tasks.horizon(context);
+const taskLine = ([title, ...sentences]: readonly string[], { words }: LabContext): TemplateResult =>
+  html`<div class="task" role="group" aria-label=${words.guide.title}><p aria-live="polite"><b>${title}</b> ${sentences.join(' ')}</p></div>`;
+
+export function freeMode(context: LabContext, step: CaseStep, picker: unknown): TemplateResult {
+  const { run, text, words, compact, hasCases, later } = context;
   const note = context.panel === 'note' ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
-  const footer = compact ? nothing : viewLink('check', words.turnOff, run.link, context.way);
+  const footer = compact || step.evidence ? nothing : viewLink('check', words.turnOff, run.link, context.way);
   const { right, wrong } = run.predictions.tally;
+  // Without its task line, nothing would say why a gate is highlighted.
+  const shown = hasCases ? step : { forward: step.forward };
   return board(context, {
-    above: heading(context),
-    task: step && tasks.isShown ? tasks.render(step, words) : undefined,
-    horizon,
+    step: shown,
+    above: heading(context, picker),
+    task: shown.task && taskLine(shown.task, context),
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: controls(context, step),
-    side: note ?? gateList(context, { footer, advised: step?.gate, isEarly: horizon === 'dlq' }),
-    after: (compact ? context.openTour : !context.hasColumns) ? choices(context) : nothing,
+    side: note ?? gateList(context, shown, footer),
     hasToolbar: true,
   });
 }

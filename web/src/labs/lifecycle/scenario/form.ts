@@ -3,7 +3,6 @@ import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 
 import { live } from 'lit/directives/live.js';
 import { close } from '../../../ui/dialog.ts';
 import type { PanelContext } from '../context.ts';
-import type { LessonStep } from '../guide/lesson.ts';
 import { withOptions } from '../link-options.ts';
 import { draftOf, FIELDS, type Field, type Review, review, type ScenarioDraft } from './draft.ts';
 import { errorOf, type Finding, outlookOf } from './findings.ts';
@@ -33,9 +32,9 @@ export class ScenarioForm {
     this.#host = host;
   }
 
-  /** From Start until the next action, the next step is to share the scenario. */
-  shareStep({ run, formWords }: PanelContext): LessonStep | undefined {
-    return run.count === this.#startedAt ? { task: formWords.started, needsShare: true } : undefined;
+  /** From Start until the next action, the task is to share the scenario. */
+  shareTask({ run, formWords }: PanelContext): readonly string[] | undefined {
+    return run.count === this.#startedAt ? formWords.started : undefined;
   }
 
   render(context: PanelContext): TemplateResult {
@@ -96,7 +95,7 @@ export class ScenarioForm {
     this.#home = run.home;
     this.#startedAt = run.count;
     focusOn('.task');
-    focusOn('.control-bar .primary');
+    focusOn('[data-action=share]');
   }
 
   #field(field: Field, draft: ScenarioDraft, result: Review, context: PanelContext): TemplateResult {

@@ -50,17 +50,17 @@ export const form = {
     'Your scenario is ready.',
     'Press Share for a link, an element for your page or a class poll. To share a later state, go there first.',
   ],
-  toCourse: 'Back to the course’s example',
-  toOriginal: 'Back to the original scenario',
-  again: 'Back to step 1',
 };
 
-const FIRST_STEP = 'Step 1 of 6: watch it fail.';
+const FIRST_STEP = 'Step 1 of 5: watch it fail.';
 
 export const words: CustomWords = {
   form,
   message: {
-    lab: { guide: { start: [FIRST_STEP, 'The consumer cannot read this message’s schema. Press Receive until it moves to the DLQ.'] } },
+    lab: {
+      provider: { amount: '' },
+      guide: { start: [FIRST_STEP, 'The consumer cannot read this message’s schema. Press Receive until it moves to the DLQ.'] },
+    },
   },
   named: (name) => ({
     text: {
@@ -74,7 +74,7 @@ export const words: CustomWords = {
     },
     lab: {
       charged: name,
-      kinds: { finding: ['Find out', 'Record what the downstream system reports'] },
+      provider: { name: 'Downstream system' },
       effects: { unknown: `“${name}” may have happened`, happened: `“${name}” already happened` },
       effectAdvice: {
         none: `The downstream system confirms that the failed attempts did not cause “${name}”, so a redrive cannot duplicate it.`,
@@ -102,25 +102,6 @@ export const words: CustomWords = {
         unknown: `Only the downstream system knows if “${name}” happened (gate 4): look up the operation ID there.`,
         happened: `“${name}” already happened (gate 4), and no fix or approval undoes that.`,
       },
-      timeout: {
-        start: [
-          'Step 6 of 6: know when not to redrive.',
-          `This time a call timed out, so “${name}” may have happened. Press Hold in DLQ: it stays QUARANTINED, whereas HELD means that a gate refused.`,
-        ],
-        held: [
-          'Holding is right.',
-          'A timeout does not mean that nothing happened. Only the downstream system knows: look up the operation ID there.',
-        ],
-        answered: [
-          `“${name}” did happen: a redrive would have duplicated it.`,
-          'Never redrive if a side effect happened or is unknown, or if the message expired, changed or used up its redrive budget.',
-        ],
-        guessed: [
-          'That is a different case.',
-          `Here the call timed out, and only the downstream system can rule out “${name}”. Press Reset to return to it.`,
-        ],
-      },
-      actions: { ask: 'Ask downstream' },
     },
   }),
 };

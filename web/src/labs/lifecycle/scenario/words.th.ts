@@ -1,7 +1,7 @@
 // The scenario form, and the lab's text for an author's message, in Thai.
 import type { CustomWords } from './texts.ts';
 
-const FIRST_STEP = 'ขั้น 1 จาก 6: ดูว่าข้อความล้มเหลวอย่างไร';
+const FIRST_STEP = 'ขั้น 1 จาก 5: ดูว่าข้อความล้มเหลวอย่างไร';
 
 export const words: CustomWords = {
   form: {
@@ -46,12 +46,9 @@ export const words: CustomWords = {
     },
     start: 'เริ่ม',
     started: ['สถานการณ์ของคุณพร้อมแล้ว', 'กด "แชร์" เพื่อรับลิงก์ element สำหรับหน้าเว็บ หรือโพลในชั้นเรียน ถ้าจะแชร์สถานะอื่นให้เล่นไปถึงจุดนั้นก่อน'],
-    toCourse: 'กลับไปตัวอย่างของบทเรียน',
-    toOriginal: 'กลับไปสถานการณ์เดิม',
-    again: 'กลับไปขั้น 1',
   },
   message: {
-    lab: { guide: { start: [FIRST_STEP, 'ข้อความนี้ใช้ schema ที่ consumer ยังอ่านไม่ได้ กด "รับข้อความ" จนย้ายไป DLQ'] } },
+    lab: { provider: { amount: '' }, guide: { start: [FIRST_STEP, 'ข้อความนี้ใช้ schema ที่ consumer ยังอ่านไม่ได้ กด "รับข้อความ" จนย้ายไป DLQ'] } },
   },
   named: (name) => ({
     text: {
@@ -65,7 +62,7 @@ export const words: CustomWords = {
     },
     lab: {
       charged: name,
-      kinds: { finding: ['ต้องตรวจสอบ', 'บันทึกตามที่ระบบปลายทางตอบ'] },
+      provider: { name: 'ระบบปลายทาง' },
       effects: { unknown: `“${name}” อาจเกิดขึ้นแล้ว`, happened: `“${name}” เกิดขึ้นแล้ว` },
       effectAdvice: {
         none: `ระบบปลายทางยืนยันว่า “${name}” ไม่ได้เกิดขึ้นในครั้งที่ล้มเหลว การ redrive จึงไม่ทำให้เกิดซ้ำ`,
@@ -85,19 +82,6 @@ export const words: CustomWords = {
         unknown: `มีแต่ระบบปลายทางที่รู้ว่า “${name}” เกิดขึ้นหรือยัง (gate 4) ต้องค้น operation ID ในระบบนั้น`,
         happened: `“${name}” เกิดขึ้นแล้ว (gate 4) จะแก้โค้ดหรืออนุมัติก็ย้อนไม่ได้`,
       },
-      timeout: {
-        start: [
-          'ขั้น 6 จาก 6: เมื่อไรไม่ควร redrive',
-          `ครั้งนี้ระบบปลายทาง timeout “${name}” จึงอาจเกิดขึ้นแล้ว กด "Hold ใน DLQ" เพื่อคงสถานะ QUARANTINED ส่วน HELD คือถูก gate ปฏิเสธ`,
-        ],
-        held: ['Hold ไว้ถูกต้องแล้ว', 'timeout ไม่ได้แปลว่าไม่เกิดอะไรขึ้น ต้องค้น operation ID ในระบบปลายทางจึงจะรู้'],
-        answered: [
-          `“${name}” เกิดขึ้นแล้วจริง ถ้า redrive จะเกิดซ้ำ`,
-          'ห้าม redrive ถ้า side effect เกิดแล้วหรือไม่ทราบ หรือข้อความหมดอายุ ถูกแก้ไข หรือหมดโควตา',
-        ],
-        guessed: ['แบบนี้เป็นอีกกรณีหนึ่ง', `กรณีนี้เกิด timeout มีแต่ระบบปลายทางที่ยืนยันได้ว่า “${name}” ไม่ได้เกิดขึ้น กด "เริ่มใหม่" เพื่อกลับไปกรณีเดิม`],
-      },
-      actions: { ask: 'ถามระบบปลายทาง' },
     },
   }),
 };

@@ -1,6 +1,7 @@
-// The tour's stored progress: the open case for this tab, and the first choice in each case for this browser.
+// The cases' stored progress: the open case for this tab, and the first choice in each case for this browser.
 import { localStore, sessionStore, storageKeys } from '../../../core/storage.ts';
-import type { Choice } from './cases.ts';
+
+export type Choice = 'hold' | 'redrive';
 
 /** In sessionStorage an anchor, `OVER`, or the number of gates explained so far (older releases). In localStorage, `seen`. */
 const PLACE = storageKeys.tourPosition;
@@ -13,7 +14,7 @@ const OVER = '10';
 /** The link that opens the first unanswered case. */
 export const RESUME = 'story-continue';
 
-/** Whether the tour was finished or left, so that it does not open by itself again. */
+/** Whether the cases were finished or left, so that the `story` attribute no longer resumes them. */
 export function isOver(): boolean {
   const here = sessionStore.read(PLACE);
   return here === null ? localStore.read(PLACE) !== null : here === OVER;
@@ -24,7 +25,7 @@ export function markOver(): void {
   localStore.write(PLACE, 'seen');
 }
 
-/** The anchor to resume at, if this tab is in the middle of the tour. */
+/** The anchor to resume at, if this tab is in the middle of the cases. */
 export function savedAnchor(): string | undefined {
   const saved = sessionStore.read(PLACE) ?? '';
   if (/^[1-8]$/.test(saved)) return `story${Number(saved) + 1}`;
@@ -35,8 +36,8 @@ export const saveAnchor = (anchor: string): void => void sessionStore.write(PLAC
 
 const stored = (): URLSearchParams => new URLSearchParams(localStore.read(ANSWERS) ?? '');
 
-/** Whether every case has been answered. */
-export const isComplete = (): boolean => stored().get('complete') === 'true';
+/** Whether cases 2 to 6 have been answered. */
+export const isComplete = (): boolean => ['known_effect', 'no_effect', 'age', 'body', 'final'].every((name) => stored().has(name));
 
 export const savedAnswers = (): Map<string, Choice> =>
   new Map([...stored()].filter((entry): entry is [string, Choice] => entry[1] === 'hold' || entry[1] === 'redrive'));

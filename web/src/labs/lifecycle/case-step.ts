@@ -1,0 +1,23 @@
+// What the current case adds to the lab: its task, its forward action, and anything that it shows in place of the run.
+import type { TemplateResult } from 'lit';
+import type { Gate, LabScreen } from '../../core/view.ts';
+import type { Announcement } from '../../ui/answer.ts';
+import type { LabAction } from '../../ui/control-bar.ts';
+
+export interface CaseStep {
+  /** The title and the instruction. */
+  task?: readonly string[] | undefined;
+  forward: LabAction;
+  /** Replaces the lab's moves. */
+  actions?: LabAction[];
+  /** The gate that the task is about. */
+  gate?: Gate | undefined;
+  /** Replaces the description of the last command. */
+  result?: Announcement;
+  /** The document to decide on. The gate inputs are hidden while it is shown. */
+  evidence?: TemplateResult | undefined;
+  /** The outcome of a redrive without checks. The picture shows it, while the gates keep the inputs of the decision. */
+  unchecked?: LabScreen | undefined;
+  /** Replaces the picture and the gates. */
+  recap?: TemplateResult;
+}

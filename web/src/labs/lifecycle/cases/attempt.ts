@@ -1,0 +1,131 @@
+// One attempt at a case: the learner reads the evidence, holds or redrives, and sees the outcome without and with the gates.
+import type { LabScreen, Transition } from '../../../core/view.ts';
+import type { Announcement } from '../../../ui/answer.ts';
+import type { LabAction } from '../../../ui/control-bar.ts';
+import type { CaseStep } from '../case-step.ts';
+import type { PanelContext } from '../context.ts';
+import { withOptions } from '../link-options.ts';
+import type { LabRun } from '../run.ts';
+import { trial } from '../scenario/trial.ts';
+import type { Case, Stage } from './cases.ts';
+import { exhibit } from './exhibit.ts';
+import type { Choice } from './progress.ts';
+import type { CasesText, CaseWords } from './words.en.ts';
+
+/** The arrows of the steps that a screen has after its first `count`. */
+function movedSince(count: number, { moments, path }: LabScreen): Transition[] {
+  const states = moments.slice(count - 1).map(({ state }) => state);
+  return states.flatMap((state, index) => path.find(({ from, to }) => from === state && to === states[index + 1]) ?? []);
+}
+
+/** The timeout case in the words of an agent's or an author's scenario. */
+const timeoutWords = ({ words, guideWords }: PanelContext, { cases, timeout }: CasesText): CaseWords => ({
+  ...timeout,
+  hold: () => words.effectAdvice.happened,
+  redrive: () => words.duplicate.certain,
+  gated: () => `${timeout.refused} ${guideWords.reasons.unknown}`,
+  takeaway: cases.known_effect.takeaway,
+});
+
+export class Attempt {
+  readonly case: Case;
+  readonly #run: LabRun;
+  readonly #onChoice: (choice: Choice) => void;
+  readonly #evidenceSteps: number;
+  /** The stages after the evidence. */
+  #stages: Stage[] = [];
+  #unchecked: LabScreen | undefined;
+  /** The run's count of results when the current stage was shown. */
+  #shownAt = 0;
+
+  constructor(opened: Case, run: LabRun, onChoice: (choice: Choice) => void) {
+    this.case = opened;
+    this.#run = run;
+    this.#onChoice = onChoice;
+    this.#show([]);
+    this.#evidenceSteps = run.screen?.moments.length ?? 0;
+  }
+
+  /** Whether the learner has operated the lab since the current stage was shown. */
+  get isExploring(): boolean {
+    return this.#run.count !== this.#shownAt;
+  }
+
+  /** Returns to the previous stage; undefined at the evidence. */
+  get undo(): (() => void) | undefined {
+    return this.#stages.length > 0 ? () => this.#show(this.#stages.slice(0, -1)) : undefined;
+  }
+
+  get #stage(): Stage {
+    return this.#stages.at(-1) ?? 'evidence';
+  }
+
+  restart(): void {
+    this.#show([]);
+  }
+
+  #show(stages: Stage[]): void {
+    const { links, anchor } = this.case;
+    const run = this.#run;
+    this.#stages = stages;
+    const stage = this.#stage;
+    // The unchecked redrive runs in a lab of its own, so that the learner's lab never has a gate off.
+    const open = withOptions(links.redrive, run.options);
+    this.#unchecked = stage === 'redrive' ? trial(undefined, (engine) => engine.run({ open })) : undefined;
+    run.present((stage !== 'redrive' && links[stage]) || links.evidence, anchor);
+    const shown = this.#unchecked ?? run.screen;
+    if (shown && stage !== 'evidence') run.moved = movedSince(this.#evidenceSteps, shown);
+    this.#shownAt = run.count;
+  }
+
+  /** Undefined once the case is finished. */
+  get #nextStage(): 'redrive' | 'gated' | 'recovered' | undefined {
+    const { correct, afterHold, links } = this.case;
+    const stage = this.#stage;
+    if (stage === 'hold' || stage === 'redrive') return stage === correct ? afterHold : 'gated';
+    return stage === 'gated' && links.recovered ? 'recovered' : undefined;
+  }
+
+  #result({ screen, words: lab }: PanelContext, own: CaseWords, words: CasesText): Announcement {
+    const times = lab.times((this.#unchecked ?? screen).charged);
+    const stage = this.#stage;
+    const say = (tone: Announcement['tone'], ...sentences: string[]) => ({ code: '', words: sentences.join(' '), tone });
+    if (stage === 'evidence') return say('', words.prompt);
+    if (stage === 'recovered') return say('good', words.recovered(times));
+    if (stage === 'gated') return own.gated ? say('good', own.gated(times)) : say('good', words.passed, own.redrive(times));
+    if (stage === this.case.correct) return say('good', words.correct, own[stage](times));
+    if (stage === 'hold') return say('held', words.needless(screen.view.record.age), own.hold(times));
+    return say('held', this.#stages.includes('hold') ? words.avoided : words.unsafe, own.redrive(times));
+  }
+
+  /** `sentBody` is the body that the producer sent. */
+  step(context: PanelContext, words: CasesText, onward: LabAction, sentBody: string): CaseStep {
+    const { name, anchor } = this.case;
+    const { screen, text } = context;
+    const own = anchor ? words.cases[name] : timeoutWords(context, words);
+    const result = this.#result(context, own, words);
+    const to = (stage: Stage) => () => {
+      if (stage === 'hold' || stage === 'redrive') this.#onChoice(stage);
+      this.#show([...this.#stages, stage]);
+    };
+    if (this.#stage === 'evidence') {
+      return {
+        task: ['', own.setup],
+        result,
+        evidence: exhibit(anchor ? name : 'timeout', screen.view, sentBody, words),
+        forward: { name: 'answer', label: words.actions.answer, isEnabled: false, run: () => undefined },
+        actions: [
+          { name: 'hold', label: text.actions.hold, run: to('hold') },
+          { name: 'unchecked', label: words.actions.unchecked, run: to('redrive') },
+        ],
+      };
+    }
+    const action = (stage: 'redrive' | 'gated' | 'recovered') => ({ name: `show-${stage}`, label: words.actions[stage], run: to(stage) });
+    const next = this.#nextStage;
+    const step = { task: own.takeaway, forward: next ? action(next) : onward };
+    if (this.isExploring) return step;
+    const unchecked = this.#unchecked;
+    const gate = unchecked && [...screen.gates, ...unchecked.gates].find(({ passes }) => !passes)?.gate;
+    return { ...step, result, unchecked, gate, actions: this.#stage === 'hold' && !next ? [action('redrive')] : [] };
+  }
+}

@@ -1,0 +1,36 @@
+// The cases that the learner decides. Each stage is a link that the core replays; `crates/lifecycle/tests/lifecycle/story.rs` checks every outcome.
+import { withFields } from '../../../core/links.ts';
+import type { View } from '../../../core/view.ts';
+import type { StoryGate } from '../../../ui/gates.ts';
+import { withSteps } from '../scenario/link.ts';
+import data from './cases.json' with { type: 'json' };
+import type { Choice } from './progress.ts';
+
+/** A case that must be held is named after the gate that it explains. */
+export type CaseName = StoryGate | 'no_effect' | 'near_expiry' | 'same_hash';
+
+/** `redrive` runs with every gate off, and `gated` with every gate on. `recovered` fixes the cause first. */
+export type Stage = 'evidence' | Choice | 'gated' | 'recovered';
+
+export interface Case {
+  name: CaseName;
+  /** `storyN` for gate N, `story9` for the final gates, otherwise `story-NAME`. Only the course's own cases have one. */
+  anchor?: string;
+  correct: Choice;
+  /** What a learner who rightly holds should still see. */
+  afterHold?: 'redrive' | 'recovered';
+  links: Record<Exclude<Stage, 'recovered'>, string> & { recovered?: string };
+}
+
+export const cases = data as (Case & { anchor: string })[];
+
+/** Cases 2 to 6. */
+export const mainCases: typeof cases = cases.slice(0, 5);
+
+/** The timeout case for an agent's or an author's message, which can be redriven after the steps `ready`. */
+export function timeoutCase(home: string, ready: string, policy: View['policy']): Case {
+  const after = (steps: string, options = '') => withSteps(home, `${ready}~u${steps}`, options);
+  const rules = `p${policy.receive_budget}-${policy.redrive_budget}-${policy.ttl}~r12345678~f12345`;
+  const links = { evidence: after(''), hold: after('', 'oe'), redrive: withFields(after('~d~k', 'e'), { rules }), gated: after('~d') };
+  return { name: 'known_effect', correct: 'hold', afterHold: 'redrive', links };
+}

@@ -1,0 +1,224 @@
+// Which case, challenge or example is open, and what follows it. It loads after the first screen.
+import type { CSSResult } from 'lit';
+import { isTourLink } from '../../../core/links.ts';
+import type { Challenge, Move } from '../../../core/view.ts';
+import type { LabAction } from '../../../ui/control-bar.ts';
+import type { LabShell } from '../../../ui/lab-shell.ts';
+import type { MenuEntry } from '../../../ui/picker.ts';
+import { toolsTexts } from '../../../ui/text/tools.ts';
+import type { CaseStep } from '../case-step.ts';
+import type { PanelContext } from '../context.ts';
+import { advisedStep } from '../guide/advice.ts';
+import { withOptions } from '../link-options.ts';
+import { entryOf, FIRST_CASE, firstEntry, scenarioEntries } from '../menu.ts';
+import { moveAction } from '../move-buttons.ts';
+import type { LabRun } from '../run.ts';
+import { COURSE, withSteps } from '../scenario/link.ts';
+import { stepsToRedrive, trial } from '../scenario/trial.ts';
+import situations from '../situations.json';
+import { labWords } from '../words.en.ts';
+import { Attempt } from './attempt.ts';
+import { cases, mainCases, timeoutCase } from './cases.ts';
+import { exhibitStyles } from './exhibit.ts';
+import { type Choice, markOver, RESUME, saveAnchor, saveAnswers, savedAnswers } from './progress.ts';
+import { firstCase, recap, recapStyles, score } from './recap.ts';
+import { type CasesText, casesTexts } from './words.en.ts';
+
+export const styles: CSSResult[] = [exhibitStyles, recapStyles];
+
+const RECAP = 'story-recap';
+
+/** The course's example, quarantined, fixed and approved. */
+const READY = withSteps(COURSE, 'c~s1-2~f~a');
+
+const challenges = [
+  { name: 'refused', anchor: 'story-refused', link: READY },
+  { name: 'expires_in_flight', anchor: 'story-expires-in-flight', link: READY },
+  { name: 'transient', anchor: 'story-transient', link: COURSE },
+] as const satisfies { name: Challenge; anchor: string; link: string }[];
+
+interface Opened {
+  id: string | undefined;
+  attempt: Attempt | undefined;
+  /** The run's counts of opened links and of results at that time. */
+  links: number;
+  results: number;
+}
+
+export class CaseNavigator {
+  readonly #host: LabShell;
+  readonly #run: LabRun;
+  readonly #answers = savedAnswers();
+  readonly #sentBody = trial(undefined, (engine) => engine.view().record.body.canonical);
+  #last: Opened | undefined;
+  /** The steps after which the last scenario's message can be redriven, if it ever can. */
+  #ready: { home: string; steps: string | undefined } | undefined;
+
+  constructor(host: LabShell, run: LabRun) {
+    this.#host = host;
+    this.#run = run;
+  }
+
+  /** A link that was opened since has replaced the entry. */
+  get #opened(): Opened | undefined {
+    return this.#last?.links === this.#run.opened ? this.#last : undefined;
+  }
+
+  get #words(): CasesText {
+    return casesTexts[this.#host.language];
+  }
+
+  get current(): string | undefined {
+    return this.#opened?.id ?? entryOf(this.#run);
+  }
+
+  get attempt(): Attempt | undefined {
+    return this.#opened?.attempt;
+  }
+
+  get caseName(): string | undefined {
+    return this.current === FIRST_CASE ? firstCase.name : this.attempt?.case.name;
+  }
+
+  entries(): MenuEntry[] {
+    const words = this.#words;
+    const lab = labWords[this.#host.language];
+    const text = toolsTexts[this.#host.language];
+    const status = (name: string, correct: Choice) => (this.#answers.get(name) === correct ? '✓' : undefined);
+    const all = cases.map(({ name, anchor, correct }) => ({ id: anchor, title: words.cases[name].title, status: status(name, correct) }));
+    return [
+      { ...firstEntry(lab), status: status(firstCase.name, firstCase.correct) },
+      ...all.slice(0, mainCases.length).map((entry, index) => ({ ...entry, title: lab.menu.numbered(index + 2, entry.title) })),
+      { id: RECAP, title: words.recap },
+      ...all.slice(mainCases.length).map((entry) => ({ ...entry, group: words.groups.more })),
+      ...challenges.map(({ name, anchor }) => ({ id: anchor, title: words.challenges[name].title, group: words.groups.challenges })),
+      ...situations.map(({ name, link }) => ({
+        id: link,
+        title: text.situations.names[name as keyof typeof text.situations.names],
+        group: text.lab.situations,
+      })),
+      ...scenarioEntries(this.#run, lab),
+    ];
+  }
+
+  /** Opens an entry at its start. An unknown anchor opens case 1. */
+  readonly open = (wanted: string): void => {
+    const run = this.#run;
+    const id = wanted === RESUME ? this.#firstUnanswered() : wanted;
+    const decided = cases.find(({ anchor }) => anchor === id);
+    const challenge = challenges.find(({ anchor }) => anchor === id);
+    if (isTourLink(id) && id !== RECAP) saveAnchor(id);
+    else markOver();
+    run.options = { ...run.options, isAgent: false };
+    if (decided) {
+      this.#mark(id, new Attempt(decided, run, (choice) => this.#record(decided.name, choice)));
+    } else if (challenge || id === RECAP) {
+      run.present(challenge?.link ?? COURSE, id);
+      this.#mark(id);
+    } else if (isTourLink(id)) {
+      run.present(COURSE, FIRST_CASE);
+      // From its first action, case 1 has the core's links.
+      run.anchor = undefined;
+      this.#last = undefined;
+    } else {
+      run.open(id);
+      this.#mark(id);
+    }
+  };
+
+  /** Returns to the start of the case or challenge. In the recap it clears the answers. */
+  reset(): void {
+    const { id, attempt } = this.#opened ?? {};
+    if (attempt) {
+      attempt.restart();
+    } else if (id === RECAP) {
+      this.#answers.clear();
+      saveAnswers(this.#answers, false);
+      this.open(FIRST_CASE);
+    } else if (id && isTourLink(id)) {
+      this.open(id);
+    } else {
+      this.#restartScenario();
+    }
+  }
+
+  readonly #restartScenario = (): void => {
+    this.#last = undefined;
+    this.#run.reset(this.#run.home);
+  };
+
+  #mark(id: string | undefined, attempt?: Attempt): void {
+    this.#last = { id, attempt, links: this.#run.opened, results: this.#run.count };
+  }
+
+  #firstUnanswered(): string {
+    if (this.#answers.size === 0) return FIRST_CASE;
+    return mainCases.find(({ name }) => !this.#answers.has(name))?.anchor ?? RECAP;
+  }
+
+  /** Only the first choice in a case is scored. */
+  #record(name: string, choice: Choice): void {
+    // Another tab may have answered since this one opened.
+    for (const [answered, saved] of savedAnswers()) this.#answers.set(answered, saved);
+    if (!this.#answers.has(name)) this.#answers.set(name, choice);
+    saveAnswers(this.#answers, this.#answers.size > cases.length);
+  }
+
+  /** The next entry of the same group; after its last, the site's next page. */
+  #onward(context: PanelContext): LabAction {
+    const { text, screen, hasCases, focusOn } = context;
+    const { nextPage } = this.#host;
+    const { current } = this;
+    const again = {
+      name: 'again',
+      label: text.actions.again,
+      run: this.#run.anchor && current !== RECAP ? context.reset : this.#restartScenario,
+    };
+    const end = nextPage ? { name: 'next-page', label: nextPage.label, run: () => location.assign(nextPage.href) } : again;
+    if (!hasCases) return again;
+    if (entryOf(this.#run) !== FIRST_CASE) return this.#timeout(context) ?? end;
+    const entries = this.entries();
+    const [here, next] = entries.slice(entries.findIndex(({ id }) => id === current));
+    if (!next || next.group !== here?.group) return end;
+    const run = () => {
+      if (current === FIRST_CASE && screen.task === 'done' && screen.charged === 1) this.#record(firstCase.name, 'redrive');
+      this.open(next.id);
+      focusOn('.task, .recap h3');
+    };
+    return { name: 'next', label: next.group || next.id === RECAP ? text.actions.next(next.title) : this.#words.actions.next, run };
+  }
+
+  /** An agent's or an author's message has one more case, if it can be redriven at all. */
+  #timeout({ screen: { view }, run }: PanelContext): LabAction | undefined {
+    if (this.attempt || view.altered) return undefined;
+    const home = withOptions(run.home, run.options);
+    if (this.#ready?.home !== home) this.#ready = { home, steps: stepsToRedrive(home) };
+    const { steps } = this.#ready;
+    if (!steps) return undefined;
+    const open = () => this.#mark(this.current, new Attempt(timeoutCase(home, steps, view.policy), run, () => undefined));
+    return { name: 'next', label: this.#words.actions.next, run: open };
+  }
+
+  step(context: PanelContext): CaseStep {
+    const { screen, run, text } = context;
+    const { id, attempt, results } = this.#opened ?? {};
+    const words = this.#words;
+    const onward = () => this.#onward(context);
+    if (attempt) return attempt.step(context, words, onward(), this.#sentBody);
+    if (id === RECAP) {
+      const result = { code: '', words: score(this.#answers, words), tone: '' } as const;
+      return { recap: recap(this.#answers, words, this.open), result, forward: onward(), actions: [] };
+    }
+    const challenge = challenges.find(({ anchor }) => anchor === id)?.name;
+    if (challenge) {
+      const { goal, lesson } = words.challenges[challenge];
+      if (screen.solved === challenge) return { task: [words.solved, lesson], forward: onward(), actions: [] };
+      const retry = { name: 'again', label: text.actions.again, run: context.reset };
+      const due = { ...retry, name: 'answer', label: words.actions.solve, isEnabled: false };
+      return { task: [words.challenge, goal], forward: screen.forecasts.length > 0 ? due : retry };
+    }
+    const move = results === run.count && (situations.find(({ link }) => link === id)?.move as Move | undefined);
+    if (move) return { task: ['', text.situations.lead], forward: moveAction(move, context) };
+    return advisedStep(context, onward);
+  }
+}

@@ -1,0 +1,76 @@
+// The recap: each case's rule, with the learner's first choice.
+import { type CSSResult, css, html, nothing, type TemplateResult } from 'lit';
+import { icon } from '../../../ui/icon.ts';
+import { verdictIcons } from '../gate-list.ts';
+import { FIRST_CASE } from '../menu.ts';
+import { cases, mainCases } from './cases.ts';
+import type { Choice } from './progress.ts';
+import type { CasesText } from './words.en.ts';
+
+export const recapStyles: CSSResult = css`
+  .recap ol {
+    display: grid;
+    gap: 1rem;
+    max-width: 54rem;
+    margin: 1rem 0 0;
+    padding: 0;
+    font-size: clamp(0.85rem, 1.5cqi, 1rem);
+  }
+  .recap li {
+    display: grid;
+    grid-template-columns: 52px 1fr;
+    gap: 0.75rem;
+    align-items: center;
+  }
+  button.case {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    padding: 0;
+  }
+  button.case.correct {
+    color: var(--pass);
+    background: var(--pass-soft);
+  }
+  button.case:is(.unsafe, .needless) {
+    color: var(--held-ink);
+    background: var(--held-soft);
+  }
+`;
+
+type Answers = ReadonlyMap<string, Choice>;
+
+type Grade = keyof CasesText['grades'];
+
+/** Case 1, as it is stored and listed. */
+export const firstCase = { name: 'dead_letter', anchor: FIRST_CASE, correct: 'redrive' } as const;
+
+function gradeOf({ name, correct }: { name: string; correct: Choice }, answers: Answers): Grade {
+  const choice = answers.get(name);
+  if (!choice) return 'open';
+  if (choice === correct) return 'correct';
+  return choice === 'hold' ? 'needless' : 'unsafe';
+}
+
+/** Lists the six cases, and any other that was answered. */
+export function recap(answers: Answers, words: CasesText, open: (anchor: string) => void): TemplateResult {
+  const listed = [firstCase, ...cases.filter((it) => mainCases.includes(it) || answers.has(it.name))];
+  const rows = listed.map((it, index) => {
+    const grade = gradeOf(it, answers);
+    const [topic, rule] = it.name === firstCase.name ? words.firstTakeaway : words.cases[it.name].takeaway;
+    const label = `${index + 1}. ${topic} (${words.grades[grade]})`;
+    return html`<li>
+      <button class="case ${grade}" aria-label=${label} title=${label} @click=${() => open(it.anchor)}>
+        ${index + 1}${grade === 'open' ? nothing : icon(verdictIcons[grade === 'correct' ? 'passes' : 'fails'])}
+      </button>
+      <span><b>${topic}</b> ${rule}</span>
+    </li>`;
+  });
+  return html`<section class="card recap"><h3>${words.rule}</h3><ol>${rows}</ol></section>`;
+}
+
+export function score(answers: Answers, words: CasesText): string {
+  const grades = [firstCase, ...cases].map((it) => gradeOf(it, answers));
+  const count = (wanted: Grade) => grades.filter((grade) => grade === wanted).length;
+  return words.score(count('correct'), grades.length - count('open'), count('unsafe'), count('needless'));
+}
