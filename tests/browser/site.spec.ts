@@ -2,6 +2,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { words as gradebook } from '../../web/src/teach/gradebook/words.en.ts';
+import { pageFile } from '../../web/src/core/manifest.ts';
+import { path, type StopId } from '../../web/src/site/path.ts';
 import { order, overviews } from '../../web/src/site/structure.ts';
 import { words as course } from '../../web/src/site/text/course.en.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
@@ -9,6 +11,7 @@ import { words as navigation } from '../../web/src/site/text/navigation.en.ts';
 import { words as overview } from '../../web/src/site/text/overview.en.ts';
 import released from '../released/level-codes.json' with { type: 'json' };
 import { faults } from './axe.ts';
+import { forward } from './exercise.ts';
 import { gradeClass } from './gradebook.ts';
 import { expect, listen, speak, test, turnTo, whole } from './lab.ts';
 
@@ -18,80 +21,104 @@ const DRILL_CODE =
   'dlq1.payments.1.d~u-0~l~b~p~a0~m-1~e11431-0~r-20-20-1~t~r-22-20-1~t2~e12231-0~r-20-20-1~t~r-7-20-1~t~e12511-0~r-20-20-1~t~r-20-20-1~t~z12513-1~z12521-0~k12531~h-0~e14331-0~r-20-20-1~t~r-96-20-1~t5~z14332-1.7.yflyNQo';
 
 const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
+const resume = (page: Page) => page.locator('.summary .primary');
 
-test('Next leads through each chapter’s pages to the checklist, numbered as in Learn, and Previous leads back', async ({ page }) => {
-  test.slow();
-  const pages = (names: string) => names.split(' ').map((name) => `./${name.replace(/(#.*)?$/, '.html?lang=en$1')}`);
-  const chapters = {
-    dlq: ['./?lang=en', './?lang=en#story', ...pages('course.en levels cases code#state-machine incident#first-incident learn#dlq-recap')],
-    idempotency: pages('refund delivery crash-levels pattern-exercises code#ack-order learn#idempotency-recap'),
-    streams: pages('flow flow-levels periodic timers clocks workflow schedule-levels learn#streams-recap'),
-  };
-  const project = pages('incident#payments incident#agent');
-  await page.goto('./learn.html?lang=en#idempotency');
-  await expect(page.getByText(navigation.chapters.idempotency.intro)).toBeInViewport();
-  for (const [id, addresses] of Object.entries({ ...chapters, project })) {
-    expect(await page.locator(`#${id} .path a`).evaluateAll((all) => all.map((it) => it.getAttribute('href')))).toEqual(addresses);
+test('Learn lists the path with its minutes, and links to every lab that is not on it', async ({ page }) => {
+  await page.goto('./learn.html#idempotency');
+  await expect(page.getByText(navigation.parts.idempotency.summary)).toBeInViewport();
+  for (const [part, stops] of Object.entries(path)) {
+    await expect(page.locator(`#${part} .path a`)).toHaveText(stops.map(({ id }) => navigation.stops[id]));
+    await expect(page.locator(`#${part} hgroup`)).toContainText(overview.minutes(stops.reduce((sum, { minutes }) => sum + minutes, 0)));
   }
-  await expect(link(page, course.start(2))).toHaveAttribute('href', './refund.html?lang=en');
-  await expect(link(page, course.start(3))).toHaveAttribute('href', './flow.html?lang=en');
-  await link(page, course.start(1)).click();
-  const path = [...Object.values(chapters).flat(), ...project, ...pages('learn#end')];
-  for (const [chapter, [id, addresses]] of Object.entries(chapters).entries()) {
-    for (const [index, address] of addresses.entries()) {
-      await expect(page.locator('nav.pager .position')).toContainText(navigation.position(chapter + 1, index + 1, addresses.length));
-      if (index === 0) await expect(page.locator('.introduction p')).toHaveText(navigation.chapters[id as keyof typeof chapters].intro);
-      await page.locator(`nav.pager [rel=next][href="${path[path.indexOf(address) + 1]}"]`).click();
-      await expect(page.locator('nav.pager [rel=prev]')).toHaveAttribute('href', address);
-    }
-  }
-  for (const [index, address] of project.entries()) {
-    await expect(page.locator('nav.pager .position')).toContainText(navigation.project.position(index + 1, project.length));
-    await page.locator(`nav.pager [rel=next][href="${path[path.indexOf(address) + 1]}"]`).click();
-    await expect(page.locator('nav.pager [rel=prev]')).toHaveAttribute('href', address);
-  }
-  const title = page.getByRole('heading', { name: 'Production checklist' });
-  await expect(title).toBeInViewport();
-  await expect(page.locator('nav.pager [rel=next]')).toHaveCount(0);
-  await page.goto('./learn.html?lang=en#streams-recap');
-  await expect(page.getByRole('heading', { name: navigation.recap(3) })).toBeFocused();
-  await expect(page.locator('.points p')).toHaveText(Object.values(course.chapters.streams.points).map(({ text }) => text));
+  for (const lab of order.slice(1, -1)) await expect(page.locator(`main a[href^="./${pageFile(lab)}"]`).first()).toBeVisible();
+  await link(page, navigation.stops['dlq-recap']).click();
+  await expect(page.getByRole('heading', { name: navigation.stops['dlq-recap'] })).toBeFocused();
+  for (const name of ['Triage cases', overview.coding.code.name, 'Dead-letter triage']) await expect(link(page, name)).toBeVisible();
+  await page.locator('.question summary').first().click();
+  await expect(forward(page)).toHaveText(course.reveal(2));
+  await forward(page).press('Enter');
+  await expect(page.locator('.question[open]')).toHaveCount(2);
+  await expect(forward(page)).toBeFocused();
   await expect(page.locator('main')).not.toContainText(/\p{Script=Thai}/u);
+  await page.goBack();
+  await expect(forward(page)).toHaveCount(0);
 });
 
-test('Continue follows the learner, but not to the home page, a glossary link or an optional page', async ({ page }) => {
-  const resume = page.locator('.summary .primary');
+test('a stop on the same page opens at its top, and Back, Previous and a reload keep the position', async ({ page }) => {
+  const expectStop = (entry: string) => expect(page.locator('select.picker')).toHaveValue(entry);
+  await page.goto('./delivery.html#upsert');
+  await page.locator('.pager [rel=next]').click();
+  await expectStop('exactly-once');
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+  await page.goBack();
+  await expectStop('upsert');
+  await page.goForward();
+  await expectStop('exactly-once');
+  await page.reload();
+  await page.locator('.pager [rel=prev]').click();
+  await expectStop('upsert');
+  await link(page, 'Learn').click();
+  await expect(resume(page)).toHaveAttribute('href', './delivery.html#upsert');
+  // Skipping finishes nothing.
+  await expect(page.locator('.summary progress')).toHaveAttribute('value', '0');
+});
+
+test('Continue follows the learner, but not to the home page, a glossary link or optional practice', async ({ page }) => {
   const visit = async (address: string) => {
     await page.goto(address);
     await expect(page.locator('nav.pager')).toBeVisible();
   };
-  // An earlier release stored codes, but no position.
-  await page.goto('./tools.html');
-  await page.evaluate((codes) => localStorage.setItem('dlq-lab-levels', codes), released.levels.slice(1).join('\n'));
-  await page.goto('./learn.html');
-  await expect(resume).toHaveText('Continue: DLQ exercises');
-  await resume.click();
-  await page.locator('[data-action=receive_cycle]').click();
-  await link(page, 'Next: Triage cases').click();
-  await expect(page.locator('nav.pager')).toBeVisible();
+  for (const address of ['./refund.html', './', './delivery.html#1.delivery.s3...at-least-once', './pattern-exercises.html', './cases.html']) await visit(address);
+  await expect(page.locator('nav.pager')).toHaveText(`${navigation.backToCourse} ${navigation.stops.refund}`);
   await page.locator('[data-action=redrive]').click();
   await expect(page.locator('.lesson')).toBeVisible();
-  for (const address of ['./', './delivery.html#1.delivery.s3...at-least-once', './check.html']) await visit(address);
-  await expect(page.locator('nav.pager [rel=next]')).toHaveText('Back to the course Triage cases');
   await link(page, 'Learn').click();
-  await expect(resume).toHaveAttribute('href', './cases.html#consumer-upgrade');
-  await expect(page.locator('.path [aria-current=step]')).toContainText('1 of 8 answered');
-  await page.goto('./learn.html#dlq-recap');
-  await expect(link(page, 'Dead-letter triage')).toBeVisible();
-  await link(page, 'Learn').click();
-  await expect(resume).toHaveText('Continue: Chapter 1 recap');
+  await expect(resume(page)).toHaveAttribute('href', './refund.html');
+  await expect(page.locator('#dlq .badge')).toHaveText(['0 of 8 solved', '1 reviewed']);
   // Practice returns to the exercise that was skipped, wherever the learner is.
-  await visit('./refund.html');
   await page.evaluate((codes) => localStorage.setItem('dlq-lab-levels', codes), released.levels.slice(1).join('\n'));
   await link(page, 'Practice').click();
-  await expect(resume).toHaveAttribute('href', /^\.\/levels\.html#/);
-  await expect(page.locator('#cases .answered')).toHaveAccessibleName(/Answered$/);
+  await expect(resume(page)).toHaveAttribute('href', /^\.\/levels\.html#/);
+  await expect(page.locator('#cases .reviewed')).toHaveAccessibleName(/Reviewed$/);
   await expect(page.locator('#cases .done')).toHaveCount(0);
+});
+
+test('every position of an earlier release resumes on the path, which counts only its own exercises', async ({ page }) => {
+  const store = (entries: Record<string, string>) =>
+    page.evaluate((entries) => {
+      Object.assign(localStorage, entries);
+      dispatchEvent(new StorageEvent('storage'));
+    }, entries);
+  await page.goto('./learn.html');
+  await whole(page);
+  const kept = 'lesson incident dlq-recap refund delivery pattern-exercises handlers idempotency-recap flow flow-levels periodic timers clocks workflow schedule-levels streams-recap payments agent end';
+  const moved = { levels: 'lesson', cases: 'incident', code: 'incident', 'crash-levels': 'handlers', tour: 'lifecycle' };
+  for (const [last, stop] of [...kept.split(' ').map((id) => [id, id]), ...Object.entries(moved)]) {
+    await store({ 'dlq-lab-course-v1': `page.${last}=1&last=${last}` });
+    await expect(resume(page)).toHaveText(`Continue: ${navigation.stops[stop as StopId]}`);
+  }
+  await expect(resume(page)).toHaveAttribute('href', './#story-continue');
+  // Codes and visits, but no position.
+  await store({ 'dlq-lab-course-v1': 'page.refund=1&page.check=1&page.handlers=1', 'dlq-lab-levels': released.levels.join('\n') });
+  await expect(resume(page)).toHaveAttribute('href', './incident.html#first-incident');
+  await expect(page.locator('.path .done a')).toHaveText([navigation.stops.lesson, navigation.stops.refund]);
+});
+
+test('the dock is pinned, with room below the page, only on a teaching page in a browser that can pin it', async ({ page }) => {
+  await page.goto('./refund.html');
+  await expect(page.locator('.dock')).toHaveCSS('position', 'fixed');
+  await page.goto('./crontab.html');
+  await whole(page);
+  await expect(page.locator('html')).toHaveCSS('padding-bottom', '0px');
+  // Older browsers give every size container layout containment.
+  await page.addInitScript(() => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('[style*=container-type] { contain: layout }');
+    document.adoptedStyleSheets = [sheet];
+  });
+  await page.goto('./refund.html');
+  await expect(page.locator('.dock')).toHaveCSS('position', 'sticky');
+  await expect(page.locator('html')).toHaveCSS('padding-bottom', '0px');
 });
 
 test('the checklist follows other tabs, survives a reload, and is copied and downloaded as Markdown', async ({ page, context }) => {
@@ -153,17 +180,13 @@ test('every glossary term links to a state that its lab accepts', async ({ page 
   }
 });
 
-test('a first visit opens the lab; the tour opens without a request, and Back returns to the same state', async ({ lab, page }) => {
-  await expect(link(page, 'Queue config checker')).toHaveAttribute('href', './settings.html');
+test('a case of the main lab opens without a request, and Back returns to the same state', async ({ lab, page }) => {
   await lab.press('receive_cycle');
   await expect(page).toHaveURL(/lifecycle\.c/);
-  await lab.button(lab.words.tour).click();
-  await expect(page).toHaveURL(/#story$/);
-  await page.goBack();
-  await lab.expectState('QUARANTINED');
   await turnTo(page, 'story4');
-  await expect(page.locator('dlq-lab-story')).toHaveJSProperty('start', { link: 'story4' });
-  await page.locator('dlq-lab-story').dispatchEvent('dlq-lab-free');
+  await expect(page.locator('select.picker')).toHaveValue('story4');
+  await page.goBack();
+  await expect(page.locator('select.picker')).toHaveValue('story');
   await lab.expectState('QUARANTINED');
 });
 
@@ -241,7 +264,7 @@ test('without storage, the config checker is two key presses away and the theme 
   await page.goto('./practice.html');
   await page.getByRole('combobox', { name: texts.en.chrome.theme }).selectOption('dark');
   await link(page, 'Learn').press('Enter');
-  await expect(link(page, course.start(1))).toHaveAttribute('href', './?theme=dark');
+  await expect(link(page, course.start)).toHaveAttribute('href', './?theme=dark');
   await link(page, 'Tools').press('Enter');
   await link(page, 'Queue config checker').press('Enter');
   await expect(page).toHaveURL(/settings\.html\?theme=dark/);

@@ -72,6 +72,7 @@ export const furtherTopics: Record<ChapterId, Place[]> = {
   dlq: [],
   idempotency: [
     { id: 'rebalance', page: 'delivery', entries: ['rebalance'], needs: 'pattern-exercises' },
+    { id: 'reordering', page: 'crash-levels', entries: ['order-stays-yours'] },
     { id: 'dlq-ack', page: 'crash-levels', entries: ['poison-gone'] },
   ],
   streams: [

@@ -30,7 +30,7 @@ export function recap(site: SiteContext, id: ChapterId, completion: Completion |
   )}`;
 }
 
-/** Opens the first closed question of the rendered recap, and brings the one after it into view. */
+/** Opens the first closed question of the rendered recap, and brings what follows it into view. */
 export function revealAction({ language }: SiteContext, redraw: () => void): LabAction | undefined {
   const questions = [...document.querySelectorAll<HTMLDetailsElement>('.question')];
   const index = questions.findIndex(({ open }) => !open);
@@ -38,7 +38,7 @@ export function revealAction({ language }: SiteContext, redraw: () => void): Lab
   if (!question) return undefined;
   const run = () => {
     question.open = true;
-    (questions[index + 1] ?? question).scrollIntoView({ block: 'nearest' });
+    (questions[index + 1] ?? document.querySelector('.optional'))?.scrollIntoView({ block: 'nearest' });
     redraw();
   };
   return { name: 'reveal', label: courseTexts[language].reveal(index + 1), run };

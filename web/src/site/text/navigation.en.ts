@@ -63,6 +63,7 @@ export const words = {
     payments: drills.payments,
     end: 'Production checklist',
     rebalance: 'Rebalancing',
+    reordering: 'Out-of-order messages',
     'dlq-ack': 'A crash on the way to the DLQ',
     replay: 'Replaying a log',
     retention: 'Retention',

@@ -65,6 +65,7 @@ export const words: typeof en = {
     payments: drills.payments,
     end: 'Checklist ก่อนขึ้น production',
     rebalance: 'Rebalance',
+    reordering: 'ข้อความมาผิดลำดับ',
     'dlq-ack': 'Crash ระหว่างย้ายเข้า DLQ',
     replay: 'การ replay log',
     retention: 'Retention',
