@@ -42,7 +42,7 @@ export const dockStyles = css`
   .dock:has([data-forward]) {
     position: var(--dock-position, sticky);
     inset-inline: var(--dock-inset, auto);
-    bottom: var(--dock-bottom, 0px);
+    bottom: var(--dock-bottom, var(--bar, 0px));
     z-index: 3;
   }
   @media (height < 520px), print {
