@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { scenes } from '../../web/src/core/types/flow.ts';
 import { lessons as en } from '../../web/src/labs/flow/lessons/words.en.ts';
 import { lessons as th } from '../../web/src/labs/flow/lessons/words.th.ts';
-import { scenesInOrder } from '../../web/src/labs/flow/outline.ts';
+import { outline } from '../../web/src/labs/flow/outline.ts';
 import { fromPercent, toPercent } from '../../web/src/labs/flow/percent.ts';
 import { articles, sources } from '../../web/src/labs/flow/sources.ts';
 
@@ -15,7 +15,7 @@ const VENDORS: Record<string, RegExp> = {
 };
 
 test('the outline has each scenario once', () => {
-  expect(scenesInOrder.toSorted()).toEqual(scenes.toSorted());
+  expect(outline.flatMap(([, listed]) => listed).toSorted()).toEqual(scenes.toSorted());
 });
 
 test('each "In real systems" entry has a source from its vendor, in both languages', () => {
@@ -27,7 +27,8 @@ test('each "In real systems" entry has a source from its vendor, in both languag
     expect(Boolean(th[scene].note), scene).toBe(Boolean(en[scene].note));
     for (const [system, { url, version }] of Object.entries(sources[scene])) {
       expect(url, `${scene}: ${system}`).toMatch(VENDORS[system] ?? /^$/);
-      expect(version, `${scene}: ${system}`).toMatch(/^(API )?\d/);
+      // SQS is a service, and has no releases.
+      expect(version ?? '', `${scene}: ${system}`).toMatch(system === 'SQS' ? /^$/ : /^\d/);
     }
   }
 });

@@ -2,11 +2,12 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { type Scene, scenes } from '../../web/src/core/types/flow.ts';
-import { expect, moving, speak, testOf } from './lab.ts';
+import { expect, moving, speak, testOf, turnTo, whole } from './lab.ts';
 import { expectShared } from './shared-link.ts';
 import { flowTexts } from './words.ts';
 import { scaleOf } from '../../web/src/labs/flow/lanes.ts';
 import { lessons } from '../../web/src/labs/flow/lessons/words.en.ts';
+import { outline } from '../../web/src/labs/flow/outline.ts';
 import { words as omitted } from '../../web/src/ui/omitted/words.en.ts';
 import { en } from '../../web/src/ui/text/en.ts';
 
@@ -24,13 +25,11 @@ const slider = (page: Page) => page.getByRole('slider', { name: words.time });
 
 const result = (page: Page) => page.locator('.dock [role=status]');
 
-const gallery = (page: Page) => page.getByRole('region', { name: words.gallery.title });
+const forward = (page: Page) => page.locator('[data-forward]');
 
-const card = (page: Page, scene: Scene) => gallery(page).getByRole('button', { name: lessons[scene].title });
-
-/** Chooses a scene by its picture, and waits until it plays above. */
+/** Selects a scenario in the picker, and waits until it is drawn. */
 async function choose(page: Page, scene: Scene): Promise<void> {
-  await card(page, scene).click();
+  await page.locator('select.picker').selectOption(scene);
   await expect(page.getByRole('heading', { name: lessons[scene].title, exact: true })).toBeInViewport();
 }
 
@@ -46,11 +45,12 @@ const [jammed = '', flowing = ''] = lessons.poison.worlds;
 
 test('both worlds, the result, its buttons and the chart are in the first view on a desk and on a phone', async ({ page, opened }) => {
   await opened();
+  await forward(page).click();
   for (const [width, height, language] of [[1280, 800, 'en'], [390, 844, 'en'], [390, 844, 'th']] as const) {
     await page.setViewportSize({ width, height });
     await speak(page, language);
     await expect(result(page)).toContainText('poison message');
-    for (const part of ['.world.wrong', '.world.good', '.dock', '.event-chart']) await expect(page.locator(part), `${part} ${width} ${language}`).toBeInViewport({ ratio: 0.98 });
+    for (const part of ['.world.wrong', '.world.good >> nth=0', '.world.summary', '.dock', '.event-chart']) await expect(page.locator(part), `${part} ${width} ${language}`).toBeInViewport({ ratio: 0.98 });
   }
 });
 
@@ -60,6 +60,8 @@ test.describe('with motion', () => {
   test('it plays by itself: one lane jams behind a poison message, and beside it all flow on', async ({ page, opened }) => {
     await opened();
     await expect(slider(page)).not.toHaveValue('0');
+    await expect(forward(page)).toHaveText(words.stage.skipToFailure);
+    await expect(forward(page)).toBeEnabled();
     await press(page, actions.pause);
     // From here on four times as fast.
     await page.locator('details.more > summary').click();
@@ -68,12 +70,12 @@ test.describe('with motion', () => {
     await expect(result(page)).toContainText(/behind 3 poison messages/);
     await time(page, '1000');
     expect(await waiting(page, jammed)).toBeGreaterThan(300);
-    expect(await waiting(page, flowing)).toBeLessThan(10);
     // It is mended in the run, which plays on until the lanes flow again.
     await press(page, /^Fix:/);
     await expect(result(page)).toHaveText(/Retry queue \+ DLQ: (no backlog|\d messages? waiting) \(3\d\d before the fix\)/, { timeout: 30_000 });
     await expect(page).toHaveURL(/#1\.flow\.s\d+-6\.\.\.poison~1/);
-    await expect(page.locator('.world.wrong')).toHaveCount(0);
+    await expect(page.locator('.world.wrong h3')).toHaveText([words.stage.unfixed(jammed)]);
+    expect(await waiting(page, words.stage.fromStart(flowing))).toBeLessThan(10);
     await press(page, actions.undo);
     await expect(result(page)).toContainText(/behind 3 poison messages/);
   });
@@ -103,7 +105,8 @@ test('a worker is killed and the service breaks where they are drawn, in the wor
     await expect(chart).not.toContainText(words.stage.down);
   });
   await choose(page, 'retention');
-  await time(page, '1000');
+  await expect(result(page)).toHaveText('1-hour retention: 18,236 messages lost.');
+  await time(page, '990');
   await expect(result(page)).toHaveText('1-hour retention: 18,236 messages lost. 3-hour retention: 0 messages lost.');
   await choose(page, 'poison');
   await test.step('the service breaks and heals', async () => {
@@ -131,9 +134,6 @@ test('each scene has its picture from the core, is mended where it plays, and is
     expect(lines[0]).toBe('at_ms,"Try again until it works","Six tries, then DLQ"');
     expect(lines).toHaveLength(402);
   });
-  await expect(gallery(page).getByRole('button')).toHaveCount(scenes.length);
-  await expect(card(page, 'poison')).toContainText('Over the full run Backlog: 5,827 · 0');
-  await expect(card(page, 'redrive')).toContainText('Late: 11,519 · 0');
   await test.step('a fix from the full run is compared with the incident only', async () => {
     const peak = page.locator('.event-chart .most');
     const incident = (await peak.textContent()) ?? '';
@@ -142,7 +142,7 @@ test('each scene has its picture from the core, is mended where it plays, and is
     await press(page, /^Fix:/);
     await expect(peak).toHaveText(words.stage.before(incident));
     await expect(result(page)).toContainText(`(${incident.replace('Peak: ', '')} before the fix)`);
-    await expect(page.locator('.world h3')).toHaveText([/^Fixed late/, words.stage.fromStart(flowing)]);
+    await expect(page.locator('.world h3')).toHaveText([words.stage.unfixed(jammed), /^Fixed late/, words.stage.fromStart(flowing)]);
     const { dialog, steps } = await expectShared(page);
     expect(dialog).toContain(omitted.flowPanels);
     expect(steps).toMatchObject([{ summary: { scenario: 'poison', fixed: true } }]);
@@ -159,6 +159,7 @@ test('each scene has its picture from the core, is mended where it plays, and is
     await expect(page.locator('.event-chart')).toContainText(words.stage.capacity('150'));
     await expect(result(page)).toContainText('over the capacity of 150');
     await expect(page.locator('.world.wrong h3')).toHaveText(lessons['retry-storm'].worlds.slice(0, 1));
+    await forward(page).click();
     await time(page, '340');
     await expect(page.locator('.world.good')).toHaveCount(2);
   });
@@ -166,13 +167,13 @@ test('each scene has its picture from the core, is mended where it plays, and is
   await test.step('what only another world mends is played in that one', async () => {
     await time(page, '1000');
     const names = page.locator('.world h3');
-    const [wrong = '', good = ''] = await names.allTextContents();
+    const [wrong = '', good = ''] = lessons['hot-key'].worlds;
     await press(page, /^Fix:/);
-    await expect(names).toHaveText([words.stage.rerun, good]);
+    await expect(names).toHaveText([wrong, words.stage.rerun(good)]);
     await time(page, '437');
     await expectShared(page);
     await press(page, actions.undo);
-    await expect(names).toHaveText([wrong, good]);
+    await expect(names).toHaveText([wrong]);
   });
   await test.step('an incident that passes is shown at its worst, and the primary button leads through the fix to the next scene', async () => {
     await choose(page, 'lag-in-time');
@@ -180,8 +181,46 @@ test('each scene has its picture from the core, is mended where it plays, and is
     await page.locator('.dock .primary').click();
     await expect(result(page)).toContainText(/3\d,\d{3} before the fix/);
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('heading', { name: lessons['lag-alert'].title })).toBeVisible();
+    await expect(page.getByRole('heading', { name: lessons['lag-in-time'].title, exact: true })).toBeHidden();
+    // Off the course's path, the picker's order applies.
+    await choose(page, 'lag-alert');
+    await forward(page).click();
+    await expect(page.getByRole('heading', { name: lessons.drain.title })).toBeVisible();
   });
+});
+
+/** What the broken and the fixed picture say. */
+const mechanisms: Partial<Record<Scene, [RegExp, RegExp]>> = {
+  'run-book': [/71 h 52 min.*first fired at 67 h.*nobody has looked/s, /first fired at 11 min.*100 reviewed/s],
+  'second-reader': [/the first 1,264 are gone/, /billing: offset 1,952.*offset 1,371, lag 581/s],
+  replay: [/1,247 processed twice/, /1,247 known IDs skipped/],
+  'hot-key': [/idle.*Hot key: A.*611 waiting.*stay in order/s, /Trade-off: A1004 ran before A1003/],
+  'more-partitions': [/maps to P4.*A6 ran before A1/s, /A1 A2 A3 A4 A5 A6/],
+};
+
+test('each scenario opens by its ID on the failure, which stays beside the fix, and ends with its takeaway', async ({ page, opened }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await opened('redrive');
+  await expect(page.locator('.picker option')).toHaveCount(scenes.length);
+  await expect(page.locator('.picker')).toHaveValue('redrive');
+  for (const scene of outline.flatMap(([, listed]) => listed)) {
+    const { title, worlds, fix, conclusion } = lessons[scene];
+    await turnTo(page, scene);
+    await expect(page.locator('.lab-heading h2')).toHaveText(title);
+    if (fix) {
+      await expect(page.locator('.world h3')).toHaveText(worlds.slice(0, -1));
+      await expect(forward(page)).toHaveText(fix);
+      await forward(page).click();
+    }
+    await expect(result(page)).toContainText(conclusion);
+    await whole(page);
+    await expect(page.locator('.world.wrong h3').first()).toContainText(worlds[0] ?? '');
+    await expect(page.locator('.mechanism')).toHaveText(mechanisms[scene] ?? []);
+    await expect(page.locator('.picker')).toHaveValue(scene);
+    await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
+    const [fixed, dock] = await Promise.all(['.world:not(.summary)', '.dock'].map((part) => page.locator(part).last().boundingBox()));
+    expect.soft((fixed?.y ?? 0) + (fixed?.height ?? 0), `${scene} is above the dock`).toBeLessThanOrEqual(dock?.y ?? 0);
+  }
 });
 
 test('a picture that has no width yet has a scale', () => {

@@ -8,6 +8,7 @@ import { lessons } from '../../web/src/labs/flow/lessons/words.en.ts';
 import { lessons as lessonsTh } from '../../web/src/labs/flow/lessons/words.th.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { en } from '../../web/src/ui/text/en.ts';
+import { th } from '../../web/src/ui/text/th.ts';
 import { expect, firsts, testOf, turnTo, whole } from './lab.ts';
 import { flowTexts } from './words.ts';
 
@@ -24,8 +25,8 @@ async function ran(page: Page): Promise<void> {
 }
 
 async function choose(page: Page, scene: Scene): Promise<void> {
-  await page.getByRole('combobox', { name: words.scene, exact: true }).selectOption(scene);
-  await expect(page.locator('dlq-lab-flow-gallery [aria-current=true]')).toContainText(lessons[scene].title);
+  await page.getByRole('combobox', { name: en.picker.kinds.scenario, exact: true }).selectOption(scene);
+  await expect(page.locator('.lab-heading h2')).toContainText(lessons[scene].title);
 }
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -107,6 +108,7 @@ test('what differs is told in words, the chart in a sentence, a table and a CSV,
   expect(second?.y, 'each sentence has its own line').toBeGreaterThanOrEqual((first?.y ?? 0) + (first?.height ?? 0));
   const chart = page.getByRole('img', { name: /^Retry queue \+ DLQ: peak of/ });
   const stroke = (selector: string) => page.locator(selector).evaluate((line) => getComputedStyle(line).stroke);
+  await press(page, words.stage.whole);
   // The healthy system is the first line here and the last in the main chart.
   expect(await stroke('dlq-lab-chart .line >> nth=0')).toBe(await stroke('.event-chart .curve.well'));
   expect(await stroke('dlq-lab-chart .line >> nth=1')).toBe(await stroke('.event-chart .curve:not(.well)'));
@@ -191,7 +193,7 @@ test('turns are taken at a time, refused with their reason, taken back, and stan
   await expect(page.getByText(words.noInterventions)).toBeVisible();
   await press(page, words.forward);
   await expect(turn(page, 'workers')).toBeVisible();
-  const scene = page.getByRole('combobox', { name: words.scene, exact: true });
+  const scene = page.getByRole('combobox', { name: en.picker.kinds.scenario, exact: true });
   await test.step('a link written by hand names a scene alone: it begins as it is shipped, with its turns', async () => {
     await turnTo(page, '1.flow....redrive');
     await expect(scene).toHaveValue('redrive');
@@ -301,7 +303,7 @@ test.describe('in Thai', () => {
       }
       throw new Error(`${name} is not reached`);
     };
-    const scene = await tabTo('combobox', said.scene, 'Shift+Tab');
+    const scene = await tabTo('combobox', th.picker.kinds.scenario, 'Shift+Tab');
     for (const next of ['retry-storm', 'run-book', 'redrive'] as const) {
       await page.keyboard.press('ArrowDown');
       await expect(page.getByRole('heading', { name: lessonsTh[next].title })).toBeVisible();

@@ -1,5 +1,6 @@
 //! Follows one partition key's messages through a log: where each waits, and the order in which they are processed.
 
+use crate::figures::bounded;
 use crate::keys::partition;
 use crate::message::{Message, Slot, State};
 use crate::simulation::Simulation;
@@ -33,8 +34,8 @@ pub struct KeyPartition {
 pub struct KeyFrame {
     /// The original partitions, and the added one that the key maps to.
     pub partitions: Vec<KeyPartition>,
-    /// The latest processed messages, in processing order, and whether each overtook an earlier one.
-    pub processed: Vec<(u32, bool)>,
+    /// The latest processed messages, in processing order: sequence number, whether it overtook, and partition.
+    pub processed: Vec<(u32, bool, u32)>,
     /// The latest message that overtook, and the oldest one that it passed.
     pub overtaking: Option<(u32, u32)>,
 }
@@ -49,7 +50,7 @@ pub(crate) struct KeyTrace {
     remaining: Vec<u32>,
     /// By partition, the offset up to which processing has been recorded.
     recorded: Vec<u64>,
-    processed: Vec<(u32, bool)>,
+    processed: Vec<(u32, bool, u32)>,
     overtaking: Option<(u32, u32)>,
 }
 
@@ -100,13 +101,13 @@ impl KeyTrace {
                 }
                 let passed = self.remaining.last().filter(|oldest| **oldest < number);
                 self.overtaking = passed.map(|oldest| (number, *oldest)).or(self.overtaking);
-                self.processed.push((number, passed.is_some()));
+                self.processed.push((number, passed.is_some(), bounded(index as u64)));
             }
         }
     }
 
     pub(crate) fn frame(&self, run: &Simulation) -> KeyFrame {
-        let current = partition(self.key, crate::figures::bounded(run.log.partitions.len() as u64));
+        let current = partition(self.key, bounded(run.log.partitions.len() as u64));
         let partitions = (0..).zip(&run.log.partitions).map(|(number, partition)| KeyPartition {
             number,
             is_new: number >= run.world.partitions,

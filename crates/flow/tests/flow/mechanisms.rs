@@ -67,7 +67,8 @@ fn repartitioning_shows_a_message_overtaking_one_that_still_waits() {
         let [(grown, _), (fixed, _)] = record("more-partitions", seed, 200);
         let frame = &grown.keys[usize::try_from(grown.failure_at.unwrap() / 500).unwrap()];
         let (later, earlier) = frame.overtaking.unwrap();
-        assert!(later > earlier && frame.processed.contains(&(later, true)));
+        let added = frame.partitions.iter().find(|it| it.is_new).unwrap().number;
+        assert!(later > earlier && frame.processed.contains(&(later, true, added)));
         assert!(frame.partitions.iter().flat_map(|it| &it.pending).any(|it| it.0 == earlier));
         assert!(fixed.keys[400].processed.is_sorted() && fixed.keys[400].overtaking.is_none());
     }

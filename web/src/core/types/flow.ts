@@ -180,8 +180,8 @@ export type InterventionView = {
 export type KeyFrame = {
   /** The original partitions, and the added one that the key maps to. */
   partitions: Array<KeyPartition>;
-  /** The latest processed messages, in processing order, and whether each overtook an earlier one. */
-  processed: Array<[number, boolean]>;
+  /** The latest processed messages, in processing order: sequence number, whether it overtook, and partition. */
+  processed: Array<[number, boolean, number]>;
   /** The latest message that overtook, and the oldest one that it passed. */
   overtaking: [number, number] | null;
 };

@@ -122,6 +122,7 @@ export interface Charted {
   frames: Frames[];
   /** What went wrong before it was mended. */
   before: Frames | undefined;
+  hidesHealthy: boolean;
   span: [from: number, until: number];
   at: number;
   done: InterventionView[];
@@ -162,7 +163,7 @@ export function eventChart(charted: Charted, go: (at: number) => void, words: Fl
   const area = areaOf(charted);
   const knob = Math.max(58, labelWidth(units.short(at)));
   // Only the handle moves while it plays.
-  const still = guard([...frames, before, from, until, done, width, height, words], () => drawn(charted, area, words, units));
+  const still = guard([...frames, before, charted.hidesHealthy, from, until, done, width, height, words], () => drawn(charted, area, words, units));
   return html`<div class="event-chart">
     <svg height=${height} aria-hidden="true">
       ${still}
@@ -186,7 +187,7 @@ export function eventChart(charted: Charted, go: (at: number) => void, words: Fl
 }
 
 /** All of the chart but its handle. */
-function drawn({ frames, before, span: [from, until], done, height }: Charted, area: Area, words: FlowText, units: Units): SVGTemplateResult {
+function drawn({ frames, before, hidesHealthy, span: [from, until], done, height }: Charted, area: Area, words: FlowText, units: Units): SVGTemplateResult {
   const { x, y, width, top, base, most } = area;
   const curve = (one: Frames) => `M${[...one.values].map((value, frame) => `${x(one.time(frame)).toFixed(1)} ${y(value).toFixed(1)}`).join('L')}`;
   const wrong = before ? [before] : frames.length > 1 ? frames.slice(0, -1) : frames;
@@ -209,7 +210,7 @@ function drawn({ frames, before, span: [from, until], done, height }: Charted, a
     ${ticks.map((time) => svg`<text x=${x(time)} y=${height - 6} text-anchor=${anchor(x(time))}>${time === 0 ? units.short(0) : units.time(time)}</text>`)}
     ${before ? nothing : svg`<path class="area" d=${`${curve(worst)}V${base}H${x(worst.from)}Z`} />`}
     ${before ? nothing : wrong.map((one, place) => svg`<path class=${['curve', place > 0 ? 'second' : ''].join(' ')} d=${curve(one)} />`)}
-    ${well ? svg`<path class="curve well" d=${curve(well)} />` : nothing}
+    ${well && !hidesHealthy ? svg`<path class="curve well" d=${curve(well)} />` : nothing}
     ${before ? svg`<path class="curve before" d=${curve(before)} />` : nothing}
     ${worst.view.poison.map(([, , came]) => came / 1000).filter(within).map((came) => svg`<rect class="bad-came" x=${x(came) - 6} y=${base - 6} width="12" height="12" rx="2" />`)}
     ${done.filter(({ at }) => within(at)).map(({ at }) => svg`<path class="hand-did" d=${`M${x(at)} ${top}V${base}`} />`)}

@@ -1,8 +1,8 @@
 // What the flow worker answers. A run works in slices, so that a stop, a hold or a newer question is heard between two of them.
 //
 // All worlds run in one worker, a slice of each in turn, so that they end together. A newer run ends the present one.
-import { FlowLab, FlowTrack } from 'bindings/flow.js';
-import { type Alarms, type Catalogue, type FiguresView, type FlowView, type Gauge, type PictureView, type Refusal, type Scene, series, type SettingFaultView, type TrackView, type Year } from '../../core/types/flow.ts';
+import { FlowLab, type FlowTrack } from 'bindings/flow.js';
+import { type Alarms, type Catalogue, type FiguresView, type FlowView, type MechanismView, type PictureView, type Refusal, series, type SettingFaultView, type TrackView, type Year } from '../../core/types/flow.ts';
 import { pause } from '../../core/pause.ts';
 import { isRefused, type Refused } from '../../core/refused.ts';
 
@@ -30,10 +30,8 @@ export interface Track {
   view: TrackView;
   /** The columns one after the other, each as long as there are frames. */
   columns: Uint32Array;
+  mechanism: MechanismView | null;
 }
-
-/** A scene as it is shipped, small: each of its compared worlds, and what the whole run came to. */
-export type Small = (Track & { result: [Gauge, number] })[];
 
 /** What a world's run has shown. */
 export interface Run {
@@ -131,7 +129,7 @@ async function run(lab: FlowLab, isAlone: boolean): Promise<Run[] | null> {
   return worlds.map((world) => shown(lab, world));
 }
 
-const tracked = (track: FlowTrack): Track => ({ view: track.view() as TrackView, columns: track.columns() });
+const tracked = (track: FlowTrack): Track => ({ view: track.view() as TrackView, columns: track.columns(), mechanism: track.mechanism() as MechanismView | null });
 
 /** Lets something go on slice by slice until it is over; false when it is not wanted any more. */
 async function whole(goOn: () => boolean, isWanted: () => boolean): Promise<boolean> {
@@ -167,20 +165,6 @@ async function earlier(link: string, undone: number, world: number, span: Span):
   return tracks?.[0] ?? null;
 }
 
-async function small(scene: Scene): Promise<Small> {
-  const all: Small = [];
-  for (;;) {
-    const track = FlowTrack.shipped(scene, all.length);
-    if (!track) return all;
-    const isWanted = () => true;
-    await whole(() => track.go_on(SHARE), isWanted);
-    const shown = tracked(track);
-    await whole(() => track.end(SHARE), isWanted);
-    all.push({ ...shown, result: track.result() as [Gauge, number] });
-    track.free();
-  }
-}
-
 const pageLab = () => (instance ??= new FlowLab());
 
 /** Times are in milliseconds. */
@@ -206,7 +190,6 @@ export const flowMethods = {
   calm: (world: number, after: number) => pageLab().calm_after(world, after),
   tracks: (worlds: number[], span: Span) => follow(pageLab(), worlds, span),
   earlier,
-  small,
   /** What an alert would have told in each run, beyond an age or a count; null when that is no number. */
   alarms: (isAge: boolean, threshold: string) => pageLab().alarms(isAge, threshold) as Alarms[] | null,
   /** The partitions that years ahead need, or what is wrong with a number. */

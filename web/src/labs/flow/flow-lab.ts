@@ -5,13 +5,18 @@ import { guard } from 'lit/directives/guard.js';
 import { type Flows, interventionText, startFlows } from './flow-client.ts';
 import type { InterventionRefusal, Run, Span, Track } from './flow-answers.ts';
 import type { Alarms, FlowView, InterventionName, Parameter, ParameterView, PictureView, Scene, SettingFaultView, Year } from '../../core/types/flow.ts';
+import { scenes } from '../../core/types/flow.ts';
 import type { Growth, SceneAction } from './flow-answers.ts';
 import { NotLoaded } from '../../core/remote.ts';
 import { isRefused, type Refused } from '../../core/refused.ts';
+import type { LabAction } from '../../ui/control-bar.ts';
+import { dock } from '../../ui/dock.ts';
+import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink, LabShell } from '../../ui/lab-shell.ts';
 import { readView, ViewLink, withView } from '../../ui/link-view.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
+import type { Menu } from '../../ui/picker.ts';
 import { type FlowText, flowTexts } from './words.en.ts';
 import { alertPanel, firstThresholds, thresholdText, type Thresholds, type Watched } from './alert-panel.ts';
 import { type Chart, chartsPanel, tellingMoment } from './charts-panel.ts';
@@ -161,6 +166,7 @@ export class FlowLabElement extends LabShell {
   }
 
   async #openStart(start: string): Promise<void> {
+    if (scenes.includes(start as Scene)) return this.#do({ begin: start });
     const read = readView(start, viewFields);
     if (!isRefused(read)) return this.#do({ open: read.link }, this.span, this.limits ? undefined : read.view);
     if (!this.view) await this.#do({ begin: FIRST });
@@ -428,11 +434,14 @@ export class FlowLabElement extends LabShell {
     const shown = this.tracks.length > 0 ? this.tracked : undefined;
     const isDone = this.percent === undefined && runs.length > 0 && this.isWhole;
     const lessons = this.compact ? undefined : this.#lessons;
+    // The title belongs to the scenario on screen, which follows the picker once its run is ready.
+    const { scene, is_shipped } = shown ?? view;
     return html`<div class=${`flow ${this.limits ? 'limited' : ''}`} aria-busy=${isBusy}>
-      ${lessons ? this.#course?.lessonHeading(shown ?? view, view.scene, lessons, this.#choose, words) : nothing}
+      ${lessons ? labHeading(lessons[scene].title, is_shipped ? lessons[scene].setup : words.customized, this.picker()) : nothing}
       ${this.refusal && !this.limits && !this.isOpen ? html`<p class="problem" role="alert">${words.refusals[this.refusal]}</p>` : nothing}
       ${shown ? this.#stage(shown, view) : nothing} ${this.#messages > SLOW && !isDone ? this.#running(words, units) : nothing}
-      ${lessons && (shown || !isBusy) ? html`${this.#course?.lessonEnding((shown ?? view).scene, lessons, this.text)}${this.#gallery(view)}` : nothing}
+      ${!shown && !this.limits && this.#messages > SLOW ? dock(undefined, 0, { forward: this.onward(this.#reset), reset: { run: this.#reset } }, this.text) : nothing}
+      ${lessons && (shown || !isBusy) ? html`${this.#course?.lessonEnding(scene, lessons, this.text)}${this.#checklist()}` : nothing}
       ${this.compact && !this.limits
         ? nothing
         : html`<details class="more" @toggle=${(event: Event) => this.#open((event.target as HTMLDetailsElement).open)}>
@@ -452,16 +461,30 @@ export class FlowLabElement extends LabShell {
     return names ? withLessonNames(this.#words, view, names) : this.#words;
   }
 
-  #gallery({ scene }: FlowView): TemplateResult {
-    return html`<dlq-lab-flow-gallery .language=${this.language} .present=${scene} .small=${this.#small} .choose=${this.#choose}></dlq-lab-flow-gallery>
-      ${this.way ? html`<a class="way" href=${`${this.way('learn')}#end`}>${this.#words.checklist}</a>` : nothing}`;
+  #checklist(): TemplateResult | typeof nothing {
+    return this.way ? html`<a class="way" href=${`${this.way('learn')}#end`}>${this.#words.checklist}</a>` : nothing;
   }
+
+  protected override menu(): Menu | undefined {
+    const entries = this.#lessons && this.#course?.menuEntries(this.#lessons, this.#words);
+    return entries && { kind: 'scenario', entries, current: this.view?.scene, open: this.#choose };
+  }
+
+  /** A second press while the next scenario is computed must not skip it. */
+  #onwardFrom(shown: Scene, chosen: Scene): LabAction {
+    if (shown === chosen) return this.onward(this.#reset);
+    return { name: 'next-entry', label: this.text.actions.next(this.#lessons?.[chosen].title ?? ''), run: () => {} };
+  }
+
+  readonly #reset = (): void => {
+    const scene = this.view?.scene ?? FIRST;
+    if (this.limits) void this.#do({ open: this.start.link });
+    else if (!this.reopenStart(scene)) void this.#do({ begin: scene });
+  };
 
   readonly #take = (): void => void this.#do({ take: actionOf(this.next, this.limits?.from ?? this.at), replacesLast: this.limits !== undefined });
 
-  readonly #small = (scene: Scene) => this.#ask((flows) => flows.small(scene));
-
-  readonly #choose = (scene: Scene): void => {
+  readonly #choose = (scene: string): void => {
     void this.#do({ begin: scene });
     this.renderRoot.querySelector('.lab-heading')?.scrollIntoView({ block: 'nearest' });
   };
@@ -478,15 +501,13 @@ export class FlowLabElement extends LabShell {
     const [words, units] = [this.#words, this.#units];
     const act = (deed: InterventionName, at: number, numbers: string[] = []) =>
       void this.#do({ take: interventionText(deed, at, numbers) }, spanAfter(at, this.span, this.#length));
-    const scenes = this.compact ? undefined : this.#course?.scenesInOrder;
-    const next = scenes?.[scenes.indexOf(view.scene) + 1];
     const on: StageCallbacks = {
       kill: (worker, at) => act('kill', at, [String(worker)]),
       serve: (isBroken, at) => act(isBroken ? 'break' : 'heal', at),
       undo: limits?.deeds.size === 0 ? undefined : () => void this.#do({ go: 'back' }),
-      reset: () => void (limits ? this.#do({ open: this.start.link }) : this.reopenStart(view.scene) || this.#do({ begin: view.scene })),
+      reset: this.#reset,
       share: limits ? undefined : this.share,
-      next: next && (() => this.#choose(next)),
+      onward: this.#onwardFrom(view.scene, latest.scene),
       apply: limits?.deeds.size ? this.#take : undefined,
       mend: (at) => void this.#mend(at),
       turn: (isAll) => {

@@ -25,6 +25,7 @@ const latest = <T>(changes: [number, T][], frame: number): T | undefined => chan
 
 export class Frames {
   readonly view: Track['view'];
+  readonly mechanism: Track['mechanism'];
   /** Milliseconds from the start of the run. */
   readonly from: number;
   readonly until: number;
@@ -34,9 +35,10 @@ export class Frames {
   /** The value is the DLQ's depth instead of the gauge. */
   readonly #isDlqDepth: boolean;
 
-  constructor({ view, columns }: Track, isDlqDepth = false) {
+  constructor({ view, columns, mechanism }: Track, isDlqDepth = false) {
     this.#isDlqDepth = isDlqDepth;
     this.view = view;
+    this.mechanism = mechanism;
     this.#columns = columns;
     this.#step = view.step / 1000;
     this.from = view.from / 1000;
@@ -117,6 +119,10 @@ export class Frames {
     const first = column.lanes + lane * OF_LANE;
     const worker = latest(this.view.owners[lane] ?? [], this.frame(time)) ?? null;
     return { came: this.#read(first, time), waits: this.#read(first + 1, time), worker };
+  }
+
+  peakBacklog(lane: number): number {
+    return Math.max(...this.#column(column.lanes + lane * OF_LANE + 1));
   }
 
   /** What the workers call is broken. */

@@ -1,36 +1,19 @@
-// The teaching text around a scenario: its heading with the scenario picker, its takeaway and its note. The exercises do not load it.
+// The teaching text around a scenario: its entry in the picker, its takeaway and its note. The exercises do not load it.
 import { html, nothing, type TemplateResult } from 'lit';
-import { live } from 'lit/directives/live.js';
-import type { FlowView, Scene } from '../../core/types/flow.ts';
-import { labHeading } from '../../ui/heading.ts';
+import type { Scene } from '../../core/types/flow.ts';
+import type { MenuEntry } from '../../ui/picker.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import type { Text } from '../../ui/text/en.ts';
-import './gallery.ts';
+import './mechanisms/mechanism.ts';
 import { type Lessons, lessonTexts } from './lessons.ts';
-import { numberOf, outline, scenesInOrder } from './outline.ts';
+import { outline } from './outline.ts';
 import { articles, sources } from './sources.ts';
 import type { FlowText } from './words.en.ts';
 
-export { lessonTexts, scenesInOrder };
+export { lessonTexts };
 
-/** The title belongs to the scenario on screen, which follows `chosen` once its run is ready. */
-export function lessonHeading(
-  { scene, is_shipped }: FlowView,
-  chosen: Scene,
-  lessons: Lessons,
-  choose: (scene: Scene) => void,
-  words: FlowText,
-): TemplateResult {
-  const option = (one: Scene) =>
-    html`<option value=${one} .selected=${live(one === chosen)}>${numberOf(one)}. ${lessons[one].title}</option>`;
-  const picker = html`<div class="picker">
-    <span aria-hidden="true"><span class="long">${words.scene}</span> ${numberOf(chosen)}/${scenesInOrder.length} ▾</span>
-    <select aria-label=${words.scene} @change=${(event: Event) => choose((event.target as HTMLSelectElement).value as Scene)}>
-      ${outline.map(([topic, scenes]) => html`<optgroup label=${words.gallery.topics[topic]}>${scenes.map(option)}</optgroup>`)}
-    </select>
-  </div>`;
-  return labHeading(lessons[scene].title, is_shipped ? lessons[scene].setup : words.customized, picker);
-}
+export const menuEntries = (lessons: Lessons, { topics }: FlowText): MenuEntry[] =>
+  outline.flatMap(([topic, scenes]) => scenes.map((id) => ({ id, title: lessons[id].title, group: topics[topic] })));
 
 export function lessonEnding(scene: Scene, lessons: Lessons, text: Text): TemplateResult {
   const { note } = lessons[scene];

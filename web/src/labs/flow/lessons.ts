@@ -10,6 +10,8 @@ export interface Lesson extends Takeaway {
   worlds: string[];
   /** Labels the button that applies the fix. Absent when the healthy system is only a control. */
   fix?: string;
+  /** The takeaway in one sentence, which ends the last result. */
+  conclusion: string;
   /** A case or a design question that belongs to this scenario. */
   note?: { title: string; text: string; link?: string };
 }

@@ -9,8 +9,3 @@ export const outline: [Topic, Scene[]][] = [
   ['partitions', ['idle-consumers', 'hot-key', 'more-partitions']],
   ['backlog', ['lag-in-time', 'lag-alert', 'drain', 'useful-age']],
 ];
-
-export const scenesInOrder = outline.flatMap(([, scenes]) => scenes);
-
-/** A scenario's number, counted from 1. */
-export const numberOf = (scene: Scene): number => scenesInOrder.indexOf(scene) + 1;

@@ -8,8 +8,8 @@ export interface StageState {
   at: number;
   /** The systems on screen, the healthy one last. */
   systems: { title: string; frames: Frames }[];
-  /** Set once a fix is in effect: its name, and the run without it. */
-  fix: { name: string; before: Frames } | undefined;
+  /** Set once a fix is in effect: its name, and the runs without and with it. */
+  fix: { name: string; before: Frames; after: Frames } | undefined;
   hasInjectedCrash: boolean;
 }
 
@@ -38,11 +38,11 @@ export function scenarioResult({ at, systems, fix, hasInjectedCrash }: StageStat
     return { code: '', tone: 'held', words: stage.crashResult(states) };
   }
   const first = systems[0]?.frames;
-  if (fix && first) {
+  if (fix) {
     return {
       code: '',
       tone: 'good',
-      words: stage.mended(fix.name, stateOf(first), stage.bare(fix.before.gauge, fix.before.value(at), units)),
+      words: stage.mended(fix.name, stateOf(fix.after), stage.bare(fix.before.gauge, fix.before.value(at), units)),
     };
   }
   return { code: '', tone: first?.isCalm(at) ? '' : 'held', words: states };

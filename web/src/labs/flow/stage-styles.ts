@@ -59,13 +59,38 @@ const own = css`
       display: none;
     }
   }
+  /* The forward button stops playback, and the chart selects a time. */
+  @container (width < 560px) {
+    .control-bar [data-forward] + .own {
+      display: none;
+    }
+  }
   .worlds {
-    display: grid;
-    gap: 0.6rem 1rem;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.5rem 1rem;
   }
   .world {
+    flex: 1 1 18rem;
+    box-sizing: border-box;
+    min-width: 0;
     padding: 0.5rem 0.9rem;
+  }
+  /* The diagrams share one width, so a third card must not wrap alone. */
+  @container (width < 58rem) {
+    .worlds:has(> :nth-child(3):not(.summary)) .world {
+      flex-basis: 100%;
+    }
+  }
+  .world:only-child {
+    --min-row: 21px;
+  }
+  .world.summary {
+    flex-basis: 100%;
+    padding-block: 0;
+  }
+  .summary :is(h3, .count) {
+    font-size: 0.9rem;
   }
   .world > * {
     display: flex;
@@ -73,7 +98,7 @@ const own = css`
     align-items: center;
     gap: 0 0.75rem;
   }
-  .world > .lanes {
+  .world > :is(.lanes, dlq-lab-flow-mechanism) {
     display: block;
   }
   .world header {

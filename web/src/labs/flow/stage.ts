@@ -68,8 +68,8 @@ export interface StageCallbacks {
   undo: (() => void) | undefined;
   reset(): void;
   share: (() => void) | undefined;
-  /** Opens the next scene. */
-  next: (() => void) | undefined;
+  /** The forward button once the scenario is finished. */
+  onward: LabAction;
   /** Applies the action that is selected in an exercise. */
   apply: (() => void) | undefined;
   /** What goes wrong is mended in the run. */
@@ -78,6 +78,15 @@ export interface StageCallbacks {
   turn(isWhole: boolean): void;
   /** The moment at which it stands still. */
   rest(at: number): void;
+}
+
+/** One system's card. */
+interface Panel {
+  frames: Frames;
+  title: string;
+  canInject: boolean;
+  /** Only its title and count are shown. */
+  isSummary?: boolean;
 }
 
 @customElement('dlq-lab-flow-stage')
@@ -109,8 +118,8 @@ export class FlowStageElement extends LitElement {
 
   @state() private at = 0;
   @state() private isPlaying = false;
-  /** The world in which it goes well stands in place of the others: no change in the run would mend them. */
-  @state() private isReplaced = false;
+  /** The fix is shown as a second run, because no action during the run would apply it. */
+  @state() private isRerun = false;
   @state() private widths = { lanes: 560, chart: 1200 };
 
   #frames: Frames[] = [];
@@ -122,7 +131,6 @@ export class FlowStageElement extends LitElement {
   #broken: Frames | undefined;
   /** An exercise's run before any change. */
   #original: Frames | undefined;
-  #hadFocus = false;
   #turn = 0;
   #before = 0;
   /** Where playback will pause. */
@@ -165,7 +173,6 @@ export class FlowStageElement extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    this.#hadFocus = this.shadowRoot?.activeElement?.matches('.primary') ?? false;
     const isMended = this.hasUpdated && changed.has('mendedAt') && this.mendedAt !== undefined;
     if (changed.has('beforeFix')) this.#broken = this.beforeFix && new Frames(this.beforeFix);
     let action: InterventionView | undefined;
@@ -180,7 +187,7 @@ export class FlowStageElement extends LitElement {
     else if (action) this.#playFrom(action.at);
     else if (changed.has('span') || isMended) {
       const [from, until] = this.span;
-      this.isReplaced = false;
+      this.isRerun = false;
       // It goes on from where it was mended.
       this.at = (isMended && this.mendedAt) || from;
       if (this.isAlone) this.at = Math.max(from, Math.min(until, this.moment));
@@ -190,18 +197,29 @@ export class FlowStageElement extends LitElement {
   }
 
   protected override updated(changed: PropertyValues<this>): void {
-    if (changed.has('tracks')) this.#measure();
-    // The primary button is removed when there is no next scene.
-    if (this.#hadFocus && !this.shadowRoot?.activeElement) this.focus();
+    if (changed.has('tracks') || changed.has('isWhole') || (changed as PropertyValues).has('isRerun')) this.#measure();
     // The result changes with every frame, so it is announced only when playback stops.
     this.renderRoot.querySelector('.banner')?.setAttribute('aria-live', this.isPlaying ? 'off' : 'polite');
+    this.on.show({ at: this.#selectedTime, rerun: this.isRerun });
+  }
+
+  get #selectedTime(): StageView['at'] {
     const at = this.isPlaying ? this.#target : this.at;
-    this.on.show({ at: at === this.#highlight ? undefined : Math.ceil(at), rerun: this.isReplaced });
+    return at === this.#highlight ? undefined : Math.ceil(at);
+  }
+
+  get #isFixDue(): boolean {
+    return Boolean(this.lesson?.fix) && !this.isRerun && this.mendedAt === undefined;
+  }
+
+  /** A scenario opens on its failure alone. Someone who explores it gets the comparison at once. */
+  get #hidesHealthy(): boolean {
+    return this.#isFixDue && this.view.is_shipped && !this.isWhole && !lastFault(this.view);
   }
 
   #restore({ at, rerun }: StageView): void {
     const [from, until] = this.span;
-    this.isReplaced = rerun;
+    this.isRerun = rerun;
     this.#rest(at === undefined ? this.#highlight : Math.max(from, Math.min(until, at)));
   }
 
@@ -223,6 +241,8 @@ export class FlowStageElement extends LitElement {
     const [failing, healthy] = this.#broken ? [this.#broken, this.#frames[0]] : [this.#frames[0], this.#frames.at(-1)];
     const end = this.#end;
     if (!failing || !healthy || lastFault(this.view) || (this.mendedAt !== undefined && !this.#broken)) return end;
+    const failureAt = this.#hidesHealthy && failing.mechanism?.failure_at;
+    if (failureAt) return Math.max(this.span[0], Math.min(end, failureAt));
     const gap = (time: number) => Math.abs(failing.value(time) - healthy.value(time));
     const times = Array.from(healthy.values, (_, frame) => Math.min(end, healthy.time(frame)));
     const widest = times.reduce((best, time) => (gap(time) >= gap(best) ? time : best), end);
@@ -291,10 +311,10 @@ export class FlowStageElement extends LitElement {
   /** Mends it here and now, and plays on; what only another world mends is played in that one from the beginning. */
   #mend(): void {
     // An early press skips ahead to the failure, so that there is something to fix. Earlier actions are kept.
-    const at = this.isPlaying || this.#frames[0]?.isCalm(this.at) ? this.#highlight : this.at;
+    const at = this.#frames[0]?.isCalm(this.at) ? this.#highlight : this.at;
     if (this.view.mend && takesActions(this.view)) return this.on.mend(Math.max(Math.round(at), turnsOf(this.view).at(-1)?.at ?? 0));
     const [from] = this.span;
-    this.isReplaced = true;
+    this.isRerun = true;
     if (isStill()) return this.#rest(this.#highlight);
     this.at = from;
     this.#play();
@@ -313,26 +333,41 @@ export class FlowStageElement extends LitElement {
   #titles(): string[] {
     const { stage } = this.#words;
     const names = this.#names();
-    if (this.isAlone || !(this.isReplaced || this.#isMended)) return names;
-    const fixed = this.isReplaced ? stage.rerun : stage.fixedLate(this.#units.short(this.mendedAt ?? 0));
-    return names.map((name, place) => (place < names.length - 1 ? fixed : this.isReplaced ? name : stage.fromStart(name)));
+    const last = names.length - 1;
+    if (this.isRerun) return names.map((name, place) => (place < last ? name : stage.rerun(name)));
+    if (this.isAlone || !this.#isMended) return names;
+    return names.map((name, place) => (place < last ? stage.fixedLate(this.#units.short(this.mendedAt ?? 0)) : stage.fromStart(name)));
+  }
+
+  /** The broken system stays beside the fixed one. */
+  #panels(): Panel[] {
+    const titles = this.#titles();
+    const panels = this.#frames.map((frames, place) => ({ frames, title: titles[place] ?? '', canInject: !this.isAlone && takesActions(this.view, place) }));
+    if (this.#hidesHealthy) return panels.slice(0, -1);
+    if (!this.#broken || this.isAlone) return panels;
+    const before = { frames: this.#broken, title: this.#words.stage.unfixed(this.#names()[0] ?? ''), canInject: false };
+    return [before, ...panels.map((panel, place) => ({ ...panel, isSummary: place > 0 }))];
   }
 
   /** The curve that the current one is compared with. */
   #baseline(current: Frames): Frames | undefined {
     const original = this.#original;
-    if (!original) return this.isReplaced ? current : this.#broken;
+    if (!original) return this.#broken;
     return original.values.some((value, frame) => value !== current.values[frame]) ? original : undefined;
   }
 
-  #result(shown: Frames[], first: Frames): Announcement {
+  #result(first: Frames, healthy: Frames): Announcement {
     const [words, units, titles, { at }] = [this.#words, this.#units, this.#titles(), this];
     if (this.isAlone) return exerciseResult(first, at, this.#showsDlq, words, units);
     const fault = lastFault(this.view);
-    const before = this.isReplaced ? first : this.#isMended && this.#broken;
-    const fix = before && !(fault && at >= fault.at) ? { name: this.#names().at(-1) ?? '', before } : undefined;
+    const before = this.isRerun ? first : this.#isMended && this.#broken;
+    const fix = before && !(fault && at >= fault.at) ? { name: this.#names().at(-1) ?? '', before, after: this.isRerun ? healthy : first } : undefined;
+    // A selected time is for reading the numbers, so it has those of every system.
+    const shown = this.#hidesHealthy && this.#selectedTime === undefined ? this.#frames.slice(0, -1) : this.#frames;
     const systems = shown.map((frames, place) => ({ title: titles[place] ?? '', frames }));
-    return scenarioResult({ at, systems, fix, hasInjectedCrash: fault?.deed === 'kill' }, words, units);
+    const result = scenarioResult({ at, systems, fix, hasInjectedCrash: fault?.deed === 'kill' }, words, units);
+    if (!this.lesson || this.#isFixDue || this.isPlaying || fault || !this.view.is_shipped) return result;
+    return { ...result, words: words.stage.concluded(result.words, this.lesson.conclusion) };
   }
 
   /** A redrive exercise is about emptying the DLQ, so its chart shows that. */
@@ -350,30 +385,32 @@ export class FlowStageElement extends LitElement {
   }
 
   protected override render(): TemplateResult {
-    const { view, at, span, isReplaced } = this;
+    const { view, at, span, isRerun } = this;
     const [words, units] = [this.#words, this.#units];
     const frames = this.#frames;
     const [first] = frames;
     if (!first) return html``;
     const good = frames.at(-1) as Frames;
-    const shown = isReplaced ? frames.map(() => good) : frames;
+    const panels = this.#panels();
+    const shown = panels.map((panel) => panel.frames);
+    const hidesHealthy = this.#hidesHealthy;
     const travel = (span[1] - span[0]) * TRAVEL;
     const heap = (one: Frames) => [...Array(one.lanes).keys()].map((lane) => one.lane(lane, at).waits);
     const scale = scaleOf(Math.max(...shown.flatMap(heap)), Math.max(...shown.map((one) => one.rolling(travel))), this.widths.lanes);
     const titles = this.#titles();
-    const legend = this.isAlone ? [words.stage.original, words.stage.changed] : this.#broken ? [words.stage.beforeFix, words.stage.afterFix] : isReplaced ? this.#names() : titles;
-    const result = this.#result(shown, first);
+    const legend = this.isAlone ? [words.stage.original, words.stage.changed] : this.#broken ? [words.stage.beforeFix, words.stage.afterFix] : isRerun ? this.#names() : titles;
+    const result = this.#result(first, good);
     const isAlone = frames.length === 1;
     return html`
       <div class=${`picture ${this.isAlone ? 'exercise' : ''}`}>
       <slot></slot>
-      <div class=${`worlds of-${frames.length}`}>
-        ${shown.map((one, place) => {
+      <div class="worlds">
+        ${panels.map((panel) => {
+          const one = panel.frames;
           // A world alone is judged by itself, where its number says so.
           const isGood = isAlone || one.capacity !== null ? one.isCalm(at) : one === good || (this.#isMended && one.isCalm(at));
           const kind = isGood && !one.isBroken(at) ? 'good' : isAlone && one.view.calm === null ? '' : 'wrong';
-          const canInject = !this.isAlone && takesActions(view, isReplaced ? frames.length - 1 : place);
-          return this.#world(one, titles[place] ?? '', kind, { travel, scale, canInject }, words, units);
+          return this.#world(panel, kind, { travel, scale }, words, units);
         })}
       </div>
       <div class="card chart">
@@ -381,14 +418,15 @@ export class FlowStageElement extends LitElement {
           <p>
             <b>${this.#showsDlq ? words.stage.dlqDepth : [...new Set(frames.map(({ gauge }) => words.stage.axes[gauge]))].join(' / ')}</b>
             ${this.isAlone ? nothing : html`<span>${words.stage.range(units.short(span[0]), units.short(span[1]), units.short(this.#length))}</span>`}
-            ${legend.length < 2 ? nothing : legend.map((name, place) => html`<span class=${`legend ${place === legend.length - 1 ? 'healthy' : place > 0 ? 'dashed' : ''}`}>${name}</span>`)}
+            ${legend.slice(0, hidesHealthy ? -1 : undefined).map((name, place) => html`<span class=${`legend ${place === legend.length - 1 ? 'healthy' : place > 0 ? 'dashed' : ''}`}>${name}</span>`)}
             ${first.view.poison.length > 0 ? html`<span class="legend poison">${words.causes.poison}</span>` : nothing}
           </p>
           ${this.isAlone ? nothing : html`<button @click=${() => this.on.turn(!this.isWhole)}>${this.isWhole ? words.stage.event : words.stage.whole}</button>`}
         </header>
         ${eventChart(
           {
-            frames: isReplaced ? [good] : this.#curves,
+            frames: this.#curves,
+            hidesHealthy,
             before: this.#baseline(this.#curves[0] ?? first),
             span,
             at,
@@ -408,30 +446,43 @@ export class FlowStageElement extends LitElement {
   }
 
   #controls(): Controls {
-    const { undo, reset, share } = this.on;
-    const canUndo = this.isReplaced || this.canUndo || this.mendedAt !== undefined;
+    const { apply, undo, reset, share } = this.on;
+    const canUndo = this.isRerun || this.canUndo || this.mendedAt !== undefined;
     return {
-      actions: this.#primary().map((action) => ({ ...action, name: 'advance', isPrimary: true })),
+      forward: this.isAlone ? undefined : this.#forward(),
+      actions: apply ? [{ name: 'advance', label: this.#words.stage.apply, run: apply, isPrimary: true }] : [],
       play: isStill() ? undefined : { run: () => this.#press(), isPlaying: this.isPlaying },
       step: { run: () => this.#step() },
-      undo: undo && { run: () => (this.isReplaced ? (this.isReplaced = false) : undo()), isEnabled: canUndo },
+      undo: undo && { run: () => (this.isRerun ? this.#restore({ at: undefined, rerun: false }) : undo()), isEnabled: canUndo },
       reset: { run: reset },
       share: share && { run: share },
     };
   }
 
-  /** One button leads through the page and keeps the focus: the fix, its result, the next scene. */
-  #primary(): Omit<LabAction, 'name'>[] {
-    const { apply, next } = this.on;
-    const words = this.#words;
-    if (apply) return [{ label: words.stage.apply, run: apply }];
-    if (!this.lesson) return [];
-    if (this.lesson.fix && !this.isReplaced && this.mendedAt === undefined) return [{ label: this.lesson.fix, run: () => this.#mend() }];
-    if (this.isPlaying) return [{ label: words.stage.skip, run: () => this.#rest(this.#highlight) }];
-    return next ? [{ label: words.stage.next, run: next }] : [];
+  /** The failure, the fix, its result, then onward. */
+  #forward(): LabAction {
+    const { skip, skipToFailure } = this.#words.stage;
+    if (this.isPlaying) return { name: 'skip', label: this.#isFixDue ? skipToFailure : skip, run: () => this.#rest(this.#highlight) };
+    return this.#isFixDue ? { name: 'fix', label: this.lesson?.fix ?? '', run: () => this.#mend() } : this.on.onward;
   }
 
-  #world(frames: Frames, name: string, kind: string, { travel, scale, canInject }: { travel: number; scale: Scale; canInject: boolean }, words: FlowText, units: Units): TemplateResult {
+  #world(panel: Panel, kind: string, layout: { travel: number; scale: Scale }, words: FlowText, units: Units): TemplateResult {
+    const { frames, title, isSummary } = panel;
+    const { at } = this;
+    const picture = () =>
+      frames.mechanism && !this.isAlone
+        ? html`<dlq-lab-flow-mechanism .language=${this.language} .picture=${{ frames, failing: this.#frames[0], at, units }}></dlq-lab-flow-mechanism>`
+        : this.#lanes(panel, layout, words, units);
+    return html`<section class=${`card world ${kind} ${isSummary ? 'summary' : ''}`} aria-label=${title}>
+      <header>
+        <h3>${title}</h3>
+        <p class="count">${words.stage.gauge(frames.gauge, frames.value(at), units)}</p>
+      </header>
+      ${isSummary ? nothing : picture()}
+    </section>`;
+  }
+
+  #lanes({ frames, canInject }: Panel, { travel, scale }: { travel: number; scale: Scale }, words: FlowText, units: Units): TemplateResult {
     const { at } = this;
     const [dead, delayed] = [frames.dead(at), frames.delayed(at)];
     const signs = (count: number, kind: string) =>
@@ -443,12 +494,7 @@ export class FlowStageElement extends LitElement {
       kill: canInject ? (worker) => this.#inject((at) => this.on.kill(worker, at)) : undefined,
       turn: canInject ? (isBroken) => this.#inject((at) => this.on.serve(isBroken, at)) : undefined,
     };
-    return html`<section class=${`card world ${kind}`} aria-label=${name}>
-      <header>
-        <h3>${name}</h3>
-        <p class="count">${words.stage.gauge(frames.gauge, frames.value(at), units)}</p>
-      </header>
-      ${lanesOf({ frames, time: at, travel, width: this.widths.lanes, scale, isDense: this.isAlone }, pressing, words, units)}
+    return html`${lanesOf({ frames, time: at, travel, width: this.widths.lanes, scale, isDense: this.isAlone }, pressing, words, units)}
       <footer>
         <b>DLQ: ${units.count(dead)}</b> ${signs(dead, 'dead')} ${signs(delayed, 'later')}
         ${delayed > 0 ? html`<span>${words.stage.later(units.count(delayed))}</span>` : nothing}
@@ -456,7 +502,6 @@ export class FlowStageElement extends LitElement {
         ${merged > 0 ? html`<span>${words.stage.merged(units.count(merged))}</span>` : nothing}
         <span class=${`unit ${scale.unit > 1 ? 'many' : ''}`}>${words.stage.unit(scale.unit, units)}</span>
         <span class="arriving">${words.stage.arriving}</span>
-      </footer>
-    </section>`;
+      </footer>`;
   }
 }

@@ -91,48 +91,6 @@ const own = css`
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr));
     align-items: end;
   }
-  .lab-heading {
-    position: relative;
-  }
-  .lab-heading hgroup {
-    padding-inline-end: 11rem;
-  }
-  .picker {
-    position: absolute;
-    inset: 0 0 auto auto;
-    padding-inline: 0.6rem;
-    font-size: 0.9rem;
-    font-weight: 600;
-    line-height: 42px;
-    background: var(--card);
-    border: 1.5px solid var(--line-strong);
-    border-radius: 10px;
-  }
-  /* The list needs the full titles, but the closed picker has room only for the number. */
-  .picker select {
-    position: absolute;
-    inset: -1px;
-    width: calc(100% + 2px);
-    opacity: 0;
-    cursor: pointer;
-  }
-  .picker:has(:focus-visible) {
-    outline: 3px solid var(--focus);
-    outline-offset: 2px;
-  }
-  @container (width < 700px) {
-    .picker .long {
-      display: none;
-    }
-    .lab-heading hgroup {
-      padding-inline-end: 0;
-    }
-    .lab-heading h2 {
-      min-height: 44px;
-      padding-inline-end: 5rem;
-      align-content: center;
-    }
-  }
   .lesson-note a {
     color: inherit;
   }

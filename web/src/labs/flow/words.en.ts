@@ -11,8 +11,7 @@ const plural = (value: number, noun: string, { count }: Units): string => `${cou
 
 export const words = {
   title: 'Simulation',
-  lead: 'Each scenario runs a baseline and its variants from one seed, so they get the same arrivals and failures. In the diagram, select a consumer to crash it, or the API to start an outage.',
-  scene: 'Scenario',
+  lead: 'Each scenario runs a baseline and its variants from one seed, so they get the same arrivals and failures. To crash a consumer or start an API outage, select it where the diagram shows it, or use the operator actions.',
   here: 'Baseline',
   twins: {
     queue: 'Queue',
@@ -92,7 +91,7 @@ export const words = {
     stuck: (waiting: number, poison: number, units: Units) => `${plural(waiting, 'message', units)} blocked behind ${plural(poison, 'poison message', units)}`,
     mended: (world: string, now: string, before: string) => `Fix applied. ${world}: ${now} (${before} before the fix).`,
     skip: 'Skip to result',
-    next: 'Next scenario',
+    skipToFailure: 'Skip to the failure',
     whole: 'Show full run',
     event: 'Show incident',
     yours: 'Your system',
@@ -101,7 +100,9 @@ export const words = {
     arriving: 'arriving',
     fixedLate: (time: string) => `Fixed late, at ${time}`,
     fromStart: (name: string) => `${name} all along`,
-    rerun: 'Rerun with the fix',
+    rerun: (name: string) => `With the fix: ${name}`,
+    unfixed: (name: string) => `Before the fix: ${name}`,
+    concluded: (result: string, conclusion: string) => `${result} ${conclusion}`,
     beforeFix: 'Before the fix',
     afterFix: 'After the fix',
     original: 'Original',
@@ -119,17 +120,12 @@ export const words = {
     before: (most: string) => `${most} before the fix`,
     csv: 'Download main chart (CSV)',
   },
-  gallery: {
-    title: 'All scenarios',
-    lead: 'Start with the first four; the other topics can follow in any order. Red is the failing system and green the healthy one.',
-    topics: {
-      failures: 'Retries and the DLQ',
-      delivery: 'Delivery and replay',
-      partitions: 'Partitions',
-      backlog: 'Consumer lag and backlogs',
-    } satisfies Record<Topic, string>,
-    range: 'Over the full run',
-  },
+  topics: {
+    failures: 'Retries and the DLQ',
+    delivery: 'Delivery and replay',
+    partitions: 'Partitions',
+    backlog: 'Consumer lag and backlogs',
+  } satisfies Record<Topic, string>,
   csvColumns,
   customized: 'This scenario has custom settings. Reset undoes your changes.',
   checklist: 'Review your own system with the production checklist',

@@ -4,8 +4,7 @@ import type { FlowText } from './words.en.ts';
 
 export const words: FlowText = {
   title: 'การจำลอง',
-  lead: 'ทุกระบบใช้ seed เดียวกัน จึงเจอทราฟฟิกและ error เหมือนกันและเทียบผลกันได้ ลองกด consumer ในแผนภาพเพื่อจำลอง crash หรือกดที่ API เพื่อจำลองระบบล่ม',
-  scene: 'สถานการณ์',
+  lead: 'ทุกระบบใช้ seed เดียวกัน จึงเจอทราฟฟิกและ error เหมือนกันและเทียบผลกันได้ จำลอง crash หรือระบบล่มได้จากคำสั่งด้านล่าง หรือกด consumer และ API ในแผนภาพที่มีปุ่มเหล่านี้',
   here: 'ระบบหลัก',
   twins: {
     queue: 'ใช้ queue แทน',
@@ -81,7 +80,7 @@ export const words: FlowText = {
     stuck: (waiting, poison, { count }) => `${count(waiting)} ข้อความติดอยู่หลัง poison message ${poison} ข้อความ`,
     mended: (world, now, before) => `แก้แล้ว ${world}: ${now} (ก่อนแก้ ${before})`,
     skip: 'ข้ามไปดูผล',
-    next: 'สถานการณ์ถัดไป',
+    skipToFailure: 'ข้ามไปดูปัญหา',
     whole: 'ดูทั้งหมด',
     event: 'ดูช่วงเกิดเหตุ',
     yours: 'ระบบของคุณ',
@@ -90,7 +89,9 @@ export const words: FlowText = {
     arriving: 'กำลังเข้า',
     fixedLate: (time) => `แก้ทีหลัง ที่เวลา ${time}`,
     fromStart: (name) => `${name} แต่แรก`,
-    rerun: 'แก้แล้วจำลองใหม่',
+    rerun: (name) => `หลังแก้: ${name}`,
+    unfixed: (name) => `ก่อนแก้: ${name}`,
+    concluded: (result, conclusion) => `${result} · ${conclusion}`,
     beforeFix: 'ก่อนแก้',
     afterFix: 'หลังแก้',
     original: 'ค่าเดิม',
@@ -108,12 +109,7 @@ export const words: FlowText = {
     before: (most) => `${most} (ก่อนแก้)`,
     csv: 'ดาวน์โหลดกราฟหลัก (CSV)',
   },
-  gallery: {
-    title: 'สถานการณ์ทั้งหมด',
-    lead: 'เริ่มจากสี่สถานการณ์แรก แล้วเลือกหัวข้ออื่นตามลำดับใดก็ได้ สีแดงคือระบบที่มีปัญหา สีเขียวคือระบบที่ทำงานปกติ',
-    topics: { failures: 'Retry และ DLQ', delivery: 'การส่งข้อความและ replay', partitions: 'Partition', backlog: 'Consumer lag และ backlog' },
-    range: 'ผลตลอดการจำลอง',
-  },
+  topics: { failures: 'Retry และ DLQ', delivery: 'การส่งข้อความและ replay', partitions: 'Partition', backlog: 'Consumer lag และ backlog' },
   csvColumns,
   customized: 'สถานการณ์นี้ถูกปรับค่าแล้ว กด “เริ่มใหม่” เพื่อยกเลิกสิ่งที่คุณเปลี่ยน',
   checklist: 'ตรวจระบบของคุณด้วย checklist ก่อนขึ้น production',

@@ -7,6 +7,7 @@ export const lessons: Lessons = {
     setup: 'A poison message fails on every attempt, so retrying it blocks the messages behind it in its partition.',
     worlds: ['Unlimited retries', 'Retry queue + DLQ'],
     fix: 'Fix: add a DLQ',
+    conclusion: 'A DLQ ends head-of-line blocking by a poison message.',
     summary:
       'Retrying a poison message in place blocks its whole partition: head-of-line blocking. Retry from a separate queue with backoff, and move the message to a dead-letter queue (DLQ) after a limit, here 6 attempts. The trade-off: later messages can overtake it.',
     systems: {
@@ -21,9 +22,10 @@ export const lessons: Lessons = {
   },
   'second-reader': {
     title: 'Queue vs. log',
-    setup: 'A second service subscribes one minute late and needs the earlier messages.',
+    setup: 'Billing reads every message. Analytics subscribes one minute late and needs the earlier ones.',
     worlds: ['Queue', 'Log'],
     fix: 'Fix: use a log',
+    conclusion: 'A log retains records, and each consumer group has its own offset.',
     summary:
       'A queue deletes a message once it is acknowledged. A log retains it, and each consumer group tracks its own position (offset). Use a queue for tasks, and a log for events that several services read or replay.',
     systems: { SQS: 'Queue: DeleteMessage', Kafka: 'Log: auto.offset.reset=earliest', RabbitMQ: 'Queue: quorum queue. Log: stream' },
@@ -35,9 +37,10 @@ export const lessons: Lessons = {
   },
   replay: {
     title: 'Replay and idempotent consumers',
-    setup: 'At 90 seconds the offset is rewound by one minute, so those messages are delivered again.',
+    setup: 'At 90 seconds the billing service’s offset is rewound by one minute, so those messages are delivered again.',
     worlds: ['No deduplication', 'Idempotent consumer'],
     fix: 'Fix: deduplicate',
+    conclusion: 'Replay is safe only with an idempotent consumer.',
     summary:
       'A replay repeats every side effect unless the consumer is idempotent: it records each processed message ID in the same transaction as the work, and skips IDs it has seen.',
     systems: {
@@ -51,6 +54,7 @@ export const lessons: Lessons = {
     setup: 'Eight consumers share four partitions, so four sit idle while the backlog grows.',
     worlds: ['4 partitions', '8 partitions'],
     fix: 'Fix: add partitions',
+    conclusion: 'The partition count caps a consumer group’s parallelism.',
     summary:
       'The partition count caps how many consumers in a group can work at once. Plan enough partitions for peak traffic before you add consumers.',
     systems: {
@@ -63,6 +67,7 @@ export const lessons: Lessons = {
     setup: 'Consumers crash in 1% of attempts, and the timing of the ack decides whether messages are duplicated or lost.',
     worlds: ['At-least-once', 'At-most-once', 'Idempotent consumer'],
     fix: 'Fix: deduplicate',
+    conclusion: 'Pair at-least-once delivery with an idempotent consumer.',
     summary:
       'Acknowledging after processing (at-least-once) can duplicate work. Acknowledging first (at-most-once) can lose it. Combine at-least-once delivery with an idempotent consumer to get each effect once.',
     systems: { SQS: 'DeleteMessage, visibility timeout', Kafka: 'Offset commit', RabbitMQ: 'basic.ack' },
@@ -72,6 +77,7 @@ export const lessons: Lessons = {
     setup: 'The API is down for two seconds, and every failed call retries exactly eight seconds later.',
     worlds: ['Fixed backoff', 'Backoff with jitter'],
     fix: 'Fix: add jitter',
+    conclusion: 'Jitter spreads retries out, which prevents a retry storm.',
     summary:
       'Calls that fail together retry together and overload a service that has just recovered: a retry storm. Jitter randomizes each backoff delay, which spreads the retries out.',
     systems: {
@@ -84,6 +90,7 @@ export const lessons: Lessons = {
     setup: 'Both systems build up a backlog of 40,000 messages before their consumers start.',
     worlds: ['2 consumers', '20 consumers'],
     fix: 'Fix: add consumers',
+    conclusion: 'Measure consumer lag in time to catch up, not in messages.',
     summary:
       'Consumer lag is how far consumers are behind. Time to catch up is backlog ÷ (consume rate − produce rate). With 10 new messages a second, consuming 200 a second takes minutes; consuming 20 takes over an hour.',
     systems: {
@@ -97,6 +104,7 @@ export const lessons: Lessons = {
     title: 'Alerting on message age',
     setup: 'Consumers stall during quiet traffic: the backlog stays near 300, but messages wait five minutes.',
     worlds: ['Stalled consumers', 'Healthy consumers'],
+    conclusion: 'Alert on the oldest message’s age, not on queue depth.',
     summary:
       'An alert on queue depth above 1,000 misses this stall, yet fires during a harmless burst. Alert on the age of the oldest message instead. You can test both thresholds under “Settings and metrics”.',
     systems: {
@@ -107,9 +115,10 @@ export const lessons: Lessons = {
   },
   'hot-key': {
     title: 'Hot partitions',
-    setup: 'Messages are partitioned by merchant, and one merchant sends 40% of the traffic.',
+    setup: 'Messages are partitioned by merchant, and merchant A sends 40% of the traffic.',
     worlds: ['One hot key', 'Evenly spread keys'],
     fix: 'Fix: use a finer key',
+    conclusion: 'No hot partition, but order now holds only per account.',
     summary:
       'All messages with the same partition key go to one partition, so adding partitions does not relieve a hot key. Choose a finer key, such as the account ID. Order is then guaranteed only within that key.',
     systems: { Kafka: 'Record key', SQS: 'FIFO: MessageGroupId', RabbitMQ: 'Consistent hash exchange: routing key' },
@@ -119,6 +128,7 @@ export const lessons: Lessons = {
     setup: 'A topic grows from 4 to 12 partitions while it still has a backlog.',
     worlds: ['4 → 12 partitions', 'Fixed partition count'],
     fix: 'Fix: keep the count',
+    conclusion: 'Repartitioning moves keys, so drain the backlog first.',
     summary:
       'The partition is hash(key) % N. Changing N moves keys, so new messages can overtake older ones. Plan the count up front, or pause producers and drain the backlog before you change it.',
     systems: { Kafka: 'kafka-topics.sh --alter --partitions' },
@@ -128,6 +138,7 @@ export const lessons: Lessons = {
     setup: 'The log retains messages for one hour, but the consumers are down for two.',
     worlds: ['1-hour retention', '3-hour retention'],
     fix: 'Fix: retain longer',
+    conclusion: 'Retention must outlast the outage plus the time to catch up.',
     summary:
       'Retention deletes old messages whether or not they were consumed. Set it longer than your worst outage plus the time to catch up, and alert before lag reaches it.',
     systems: { SQS: 'MessageRetentionPeriod', Kafka: 'retention.ms', RabbitMQ: 'Stream: max-age' },
@@ -137,6 +148,7 @@ export const lessons: Lessons = {
     setup: 'After a two-hour outage, most of the backlog is stale one-time codes and notifications.',
     worlds: ['Process everything', 'Skip expired messages'],
     fix: 'Fix: set a TTL',
+    conclusion: 'A time to live (TTL) skips stale work; ledger events never expire.',
     summary:
       'Give each message type a time to live (TTL). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A ledger event records money that has already moved, so it must be processed however late it is.',
     systems: {
@@ -149,6 +161,7 @@ export const lessons: Lessons = {
     setup: 'You scale from 2 to 16 consumers to clear a backlog, but the topic has only 4 partitions.',
     worlds: ['4 partitions', '16 partitions'],
     fix: 'Fix: add partitions',
+    conclusion: 'New partitions take only new traffic, so provision them before a backlog.',
     summary:
       'Scaling out helps only up to the partition count. New partitions take new traffic only and can reorder messages, so provision spare partitions before an incident.',
     systems: { Kafka: 'The topic’s partition count, consumer group rebalance', RabbitMQ: 'Super stream' },
@@ -162,6 +175,7 @@ export const lessons: Lessons = {
     setup: 'Messages reach the DLQ every day, but the alert fires only when there are more than 100.',
     worlds: ['Alert above 100', 'Alert above 0'],
     fix: 'Fix: alert above 0',
+    conclusion: 'Alert on the first dead letter, and give the DLQ an owner.',
     summary: 'An unmonitored DLQ is silent data loss. Alert on the first message, and give the queue an owner and a runbook.',
     systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
   },
@@ -170,6 +184,7 @@ export const lessons: Lessons = {
     setup: 'You redrive 10,000 messages from the DLQ into a queue that is also serving live traffic.',
     worlds: ['Unthrottled redrive', 'Limited to 20 a second'],
     fix: 'Fix: limit the rate',
+    conclusion: 'A rate-limited redrive leaves capacity for live traffic.',
     summary:
       'A bulk redrive makes live traffic wait behind it. Keep the rate, including retries, below your spare capacity, and send a small canary batch first to confirm that the cause is fixed.',
     systems: { SQS: 'StartMessageMoveTask: MaxNumberOfMessagesPerSecond', Kafka: 'Producer quota: producer_byte_rate' },

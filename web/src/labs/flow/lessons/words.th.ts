@@ -7,6 +7,7 @@ export const lessons: Lessons = {
     setup: 'poison message ล้มเหลวทุกครั้ง ระหว่างที่ consumer ยัง retry อยู่ ข้อความข้างหลังใน partition เดียวกันต้องรอทั้งหมด',
     worlds: ['Retry ไม่จำกัด', 'Retry queue + DLQ'],
     fix: 'แก้: เพิ่ม DLQ',
+    conclusion: 'DLQ แก้ head-of-line blocking ที่เกิดจาก poison message',
     summary:
       'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ในอีกคิวพร้อม backoff แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
     systems: {
@@ -22,9 +23,10 @@ export const lessons: Lessons = {
   },
   'second-reader': {
     title: 'Queue กับ log ต่างกันอย่างไร',
-    setup: 'service ที่สองเริ่มอ่านช้าไปหนึ่งนาที และต้องการข้อความก่อนหน้านั้นด้วย',
+    setup: 'service billing อ่านอยู่ก่อนแล้ว ส่วน analytics เริ่มอ่านช้าไปหนึ่งนาที และต้องการข้อความก่อนหน้านั้นด้วย',
     worlds: ['Queue', 'Log'],
     fix: 'แก้: ใช้ log',
+    conclusion: 'log เก็บข้อความไว้ และแต่ละ consumer group มี offset ของตัวเอง',
     summary:
       'queue ลบข้อความทันทีที่ ack ส่วน log เก็บไว้ และแต่ละ consumer group จำตำแหน่งที่อ่าน (offset) เอง งานที่ทำแล้วจบให้ใช้ queue ส่วน event ที่หลาย service ต้องอ่านหรือ replay ให้ใช้ log',
     systems: { SQS: 'Queue: DeleteMessage', Kafka: 'Log: auto.offset.reset=earliest', RabbitMQ: 'Queue: quorum queue. Log: stream' },
@@ -36,9 +38,10 @@ export const lessons: Lessons = {
   },
   replay: {
     title: 'Replay และ idempotent consumer',
-    setup: 'ในวินาทีที่ 90 มีการถอย offset ไปหนึ่งนาที ข้อความช่วงนั้นจึงถูกส่งมาอีกครั้ง',
+    setup: 'ในวินาทีที่ 90 service billing ถอย offset ไปหนึ่งนาที ข้อความช่วงนั้นจึงถูกส่งมาอีกครั้ง',
     worlds: ['ไม่กันข้อความซ้ำ', 'Idempotent consumer'],
     fix: 'แก้: กันข้อความซ้ำ',
+    conclusion: 'replay ปลอดภัยก็ต่อเมื่อ consumer เป็น idempotent',
     summary: 'replay ทำให้ side effect เกิดซ้ำ เว้นแต่ consumer เป็น idempotent คือบันทึก ID ของข้อความใน transaction เดียวกับงาน และข้าม ID ที่เคยทำแล้ว',
     systems: {
       Kafka: 'kafka-consumer-groups.sh --reset-offsets โดยต้องหยุด consumer ใน group ก่อน',
@@ -51,6 +54,7 @@ export const lessons: Lessons = {
     setup: 'มี consumer 8 ตัวแต่มีแค่ 4 partition จึงว่างอยู่ 4 ตัวทั้งที่ backlog โตขึ้นเรื่อย ๆ',
     worlds: ['4 partition', '8 partition'],
     fix: 'แก้: เพิ่ม partition',
+    conclusion: 'consumer group ทำงานขนานได้ไม่เกินจำนวน partition',
     summary: 'จำนวน partition คือเพดานของจำนวน consumer ที่ทำงานพร้อมกันได้ใน group เดียว ควรเผื่อ partition ให้พอกับช่วงพีกก่อนเพิ่ม consumer',
     systems: {
       Kafka: 'consumer group ให้ consumer อ่านได้ partition ละตัวเดียว ส่วน share group (Kafka 4.2) อ่านร่วมกันได้หลายตัว',
@@ -62,6 +66,7 @@ export const lessons: Lessons = {
     setup: 'consumer crash ราว 1% ของการประมวลผล จังหวะที่ ack เป็นตัวกำหนดว่าข้อความจะซ้ำหรือหาย',
     worlds: ['At-least-once', 'At-most-once', 'Idempotent consumer'],
     fix: 'แก้: กันข้อความซ้ำ',
+    conclusion: 'ให้ใช้ at-least-once คู่กับ idempotent consumer',
     summary:
       'ack หลังประมวลผล (at-least-once) งานอาจซ้ำ ack ก่อน (at-most-once) งานอาจหาย ให้ใช้ at-least-once คู่กับ idempotent consumer ผลจึงเกิดครั้งเดียว',
     systems: { SQS: 'DeleteMessage, visibility timeout', Kafka: 'Offset commit', RabbitMQ: 'basic.ack' },
@@ -71,6 +76,7 @@ export const lessons: Lessons = {
     setup: 'API ล่มสองวินาที แล้วทุก call ที่ล้มเหลวก็ retry ในอีกแปดวินาทีพอดี',
     worlds: ['Backoff คงที่', 'Backoff พร้อม jitter'],
     fix: 'แก้: เพิ่ม jitter',
+    conclusion: 'jitter กระจายเวลา retry จึงไม่เกิด retry storm',
     summary:
       'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบที่เพิ่งฟื้นรับไม่ไหว เรียกว่า retry storm ส่วน jitter คือการสุ่มเวลา backoff เพื่อให้ retry กระจายออกไป',
     systems: { SQS: 'ChangeMessageVisibility โดยสุ่มเวลารอ', Kafka: 'consumer ต้องสุ่มเวลารอเอง เช่น ใช้ pause() และ resume() กับ retry topic' },
@@ -80,6 +86,7 @@ export const lessons: Lessons = {
     setup: 'ทั้งสองระบบมี backlog สะสม 40,000 ข้อความก่อนที่ consumer จะเริ่มทำงาน',
     worlds: ['Consumer 2 ตัว', 'Consumer 20 ตัว'],
     fix: 'แก้: เพิ่ม consumer',
+    conclusion: 'ให้วัด consumer lag เป็นเวลาที่ใช้ตามทัน ไม่ใช่จำนวนข้อความ',
     summary:
       'consumer lag บอกว่า consumer ตามหลังอยู่เท่าไร เวลาที่ใช้ตามให้ทันคือ backlog ÷ (อัตราอ่าน − อัตราเข้า) เมื่อมีข้อความใหม่วินาทีละ 10 ถ้าอ่านได้วินาทีละ 200 จะใช้ไม่กี่นาที แต่ถ้าได้แค่ 20 จะเกินหนึ่งชั่วโมง',
     systems: {
@@ -93,6 +100,7 @@ export const lessons: Lessons = {
     title: 'ตั้ง alert จากอายุข้อความ',
     setup: 'consumer หยุดทำงานตอนทราฟฟิกน้อย backlog มีแค่ราว 300 แต่ข้อความต้องรอถึงห้านาที',
     worlds: ['Consumer หยุดทำงาน', 'Consumer ปกติ'],
+    conclusion: 'ให้ตั้ง alert จากอายุข้อความที่เก่าที่สุด ไม่ใช่ queue depth',
     summary:
       'alert ที่รอให้ค้างเกิน 1,000 ข้อความจะพลาดเหตุนี้ แต่กลับเตือนตอน burst ที่ไม่มีปัญหา จึงควรตั้ง alert จากอายุของข้อความที่เก่าที่สุด ลองทั้งสองแบบได้ใน “การตั้งค่าและ metric”',
     systems: {
@@ -103,9 +111,10 @@ export const lessons: Lessons = {
   },
   'hot-key': {
     title: 'Hot partition',
-    setup: 'ระบบแบ่ง partition ตามร้านค้า และมีร้านหนึ่งส่งมาถึง 40% ของทราฟฟิก',
+    setup: 'แบ่ง partition ตามร้านค้า แต่ 40% ของข้อความมาจากร้าน A',
     worlds: ['มี hot key', 'Key กระจายเท่ากัน'],
     fix: 'แก้: เปลี่ยน key',
+    conclusion: 'hot partition หายไป แต่รับประกันลำดับได้แค่ภายในบัญชี',
     summary:
       'ข้อความที่มี partition key เดียวกันไปลง partition เดียวกันเสมอ เพิ่ม partition จึงไม่ช่วย ให้เลือก key ที่ละเอียดขึ้น เช่น account ID โดยจะรับประกันลำดับได้เฉพาะภายใน key นั้น',
     systems: { Kafka: 'Record key', SQS: 'FIFO: MessageGroupId', RabbitMQ: 'Consistent hash exchange: routing key' },
@@ -115,6 +124,7 @@ export const lessons: Lessons = {
     setup: 'topic เพิ่มจาก 4 เป็น 12 partition ขณะที่ยังมี backlog',
     worlds: ['4 → 12 partition', 'จำนวน partition คงที่'],
     fix: 'แก้: คงจำนวนเดิม',
+    conclusion: 'repartition ทำให้ key ย้ายที่ จึงต้องระบาย backlog ก่อน',
     summary:
       'partition คำนวณจาก hash(key) % N เมื่อ N เปลี่ยน key จะย้ายที่ ข้อความใหม่จึงแซงข้อความเก่าได้ ควรเผื่อจำนวนไว้แต่แรก หรือหยุด producer และระบาย backlog ให้หมดก่อนเปลี่ยน',
     systems: { Kafka: 'kafka-topics.sh --alter --partitions' },
@@ -124,6 +134,7 @@ export const lessons: Lessons = {
     setup: 'log เก็บข้อความไว้หนึ่งชั่วโมง แต่ consumer หยุดไปสองชั่วโมง',
     worlds: ['Retention 1 ชั่วโมง', 'Retention 3 ชั่วโมง'],
     fix: 'แก้: เพิ่ม retention',
+    conclusion: 'retention ต้องนานกว่าช่วงที่ล่มรวมกับเวลาที่ใช้ตามให้ทัน',
     summary: 'retention ลบข้อความเก่าโดยไม่สนว่าอ่านแล้วหรือยัง จึงต้องตั้งให้นานกว่าช่วงที่ระบบอาจล่มรวมกับเวลาที่ใช้ตามให้ทัน และตั้ง alert ก่อน lag จะถึงค่านี้',
     systems: { SQS: 'MessageRetentionPeriod', Kafka: 'retention.ms', RabbitMQ: 'Stream: max-age' },
   },
@@ -132,6 +143,7 @@ export const lessons: Lessons = {
     setup: 'หลังระบบล่มสองชั่วโมง backlog ส่วนใหญ่เป็น OTP และการแจ้งเตือนที่เก่าเกินใช้',
     worlds: ['ประมวลผลทั้งหมด', 'ข้ามข้อความหมดอายุ'],
     fix: 'แก้: ตั้ง TTL',
+    conclusion: 'TTL ช่วยข้ามงานที่เก่าเกินใช้ แต่ ledger event ห้ามหมดอายุ',
     summary:
       'กำหนดอายุ (TTL) ให้ข้อความแต่ละชนิด ข้อความที่หมดอายุให้ ack และนับไว้โดยไม่ต้องประมวลผล งานที่ยังมีประโยชน์จะได้เสร็จเร็วขึ้น คำขอชำระเงินก็เก่าเกินใช้ได้ ให้พักไว้แล้วถามลูกค้าอีกครั้ง ส่วน ledger event บันทึกเงินที่เคลื่อนไปแล้ว จึงต้องประมวลผลให้ครบไม่ว่าจะช้าเพียงใด',
     systems: {
@@ -144,6 +156,7 @@ export const lessons: Lessons = {
     setup: 'คุณเพิ่ม consumer จาก 2 เป็น 16 ตัวเพื่อระบาย backlog แต่ topic มีแค่ 4 partition',
     worlds: ['4 partition', '16 partition'],
     fix: 'แก้: เพิ่ม partition',
+    conclusion: 'partition ใหม่รับเฉพาะข้อความใหม่ จึงต้องเผื่อไว้ก่อนเกิด backlog',
     summary: 'เพิ่ม consumer ช่วยได้ไม่เกินจำนวน partition ส่วน partition ที่เพิ่มทีหลังรับได้เฉพาะข้อความใหม่และอาจทำให้ลำดับสลับ จึงควรเผื่อไว้ก่อนเกิดเหตุ',
     systems: { Kafka: 'จำนวน partition ของ topic, consumer group rebalance', RabbitMQ: 'Super stream' },
     note: {
@@ -156,6 +169,7 @@ export const lessons: Lessons = {
     setup: 'มีข้อความเข้า DLQ ทุกวัน แต่ alert เตือนเมื่อเกิน 100 ข้อความเท่านั้น',
     worlds: ['เตือนเมื่อเกิน 100', 'เตือนเมื่อเกิน 0'],
     fix: 'แก้: เตือนทันที',
+    conclusion: 'ให้ตั้ง alert ตั้งแต่ dead letter แรก และกำหนดผู้รับผิดชอบ DLQ',
     summary: 'DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว ให้ตั้ง alert ตั้งแต่ข้อความแรก และกำหนดผู้รับผิดชอบพร้อม runbook',
     systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
   },
@@ -164,6 +178,7 @@ export const lessons: Lessons = {
     setup: 'คุณ redrive 10,000 ข้อความจาก DLQ กลับเข้าคิวที่ยังรับทราฟฟิกปกติอยู่',
     worlds: ['Redrive รวดเดียว', 'จำกัดวินาทีละ 20'],
     fix: 'แก้: จำกัดอัตรา',
+    conclusion: 'redrive แบบ rate limit เหลือกำลังไว้ให้ทราฟฟิกปกติ',
     summary: 'redrive รวดเดียวทำให้ทราฟฟิกปกติต้องรอ ให้จำกัดอัตราโดยนับรวม retry ไม่ให้เกินกำลังที่เหลือ และส่งชุดเล็ก (canary) ก่อนเพื่อยืนยันว่าแก้ต้นเหตุแล้ว',
     systems: { SQS: 'StartMessageMoveTask: MaxNumberOfMessagesPerSecond', Kafka: 'Producer quota: producer_byte_rate' },
   },
