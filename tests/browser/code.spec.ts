@@ -79,7 +79,7 @@ test('the state machine: a broken invariant, then a difference, then a pass', as
 test('from the chapter, each handler fails as its task says and passes with the solution on the page', async ({ page }) => {
   test.slow();
   await page.goto('./learn.html?lang=en#idempotency');
-  await page.locator('a[href*="code.html"][href$="#idempotency-key"]').first().click();
+  await page.getByRole('link', { name: 'Handler exercises' }).click();
   const violations = [
     ['ack-order', 'lost'],
     ['idempotency-key', 'duplicated'],
@@ -88,8 +88,8 @@ test('from the chapter, each handler fails as its task says and passes with the 
     ['lock-order', 'deadlock'],
     ['no-keys', 'duplicated'],
   ] as const;
-  for (const [task, violation] of violations) {
-    await pick(page, task);
+  for (const [index, [task, violation]] of violations.entries()) {
+    if (index > 0) await forward(page).press('Enter');
     await check(page, 'failed');
     await expect(verdict(page)).toContainText(words.handler.violations[violation].meaning);
     await expect(page.locator('.sequence')).toContainText('Broker to Worker 1: Deliver');

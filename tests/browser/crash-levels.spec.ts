@@ -110,6 +110,8 @@ test('a wrong way is told why and played, going back leads out of it, and a solv
   const words = deliveryTexts.en;
   const state = page.getByRole('status', { name: levelsTexts.en.state });
   await test.step('a consumer that is not right shows the shortest run to each bad end', async () => {
+    await expect(forward(page)).toBeDisabled();
+    await page.locator('.choosing select').last().selectOption({ index: 1 });
     await page.locator('[data-action=check]').click();
     await expect(state).toContainText(stories.en['outside-call']?.wrong['doubled'] ?? '');
     await expect(page.getByRole('region', { name: words.strategies['call-then-commit'] })).toContainText(words.ending.paid_twice);

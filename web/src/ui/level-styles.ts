@@ -101,6 +101,9 @@ export const levelStyles = css`
     .brief:has(.picker) > * {
       grid-column: 1 / -1;
     }
+    .brief .story {
+      grid-row: 2;
+    }
     /* The goals already show it, and the lab needs the room. */
     .dock:has([data-forward]) .quiet {
       position: absolute;

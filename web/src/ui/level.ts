@@ -5,8 +5,6 @@ import { icon } from './icon.ts';
 import type { Progress } from './progress.ts';
 import type { LevelsText, Story } from './text/levels.ts';
 
-export { levelStyles } from './level-styles.ts';
-
 export const storageNote = (progress: Progress | undefined, forget: () => void, words: LevelsText): TemplateResult =>
   progress?.isOnPlatform
     ? html`<p class="note">${words.savedOnPlatform}</p>`

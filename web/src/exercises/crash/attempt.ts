@@ -73,11 +73,6 @@ export class Attempt {
     if (link) this.begin = { link };
   }
 
-  reset(): void {
-    this.give('');
-    this.choose(this.level.strategies[0] ?? '');
-  }
-
   #judge(steps: string): void {
     this.#steps = steps;
     this.grade = this.#engine.grade(this.name, { steps, said: said(this.strategy, this.reason) });

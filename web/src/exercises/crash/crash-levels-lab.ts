@@ -12,7 +12,7 @@ import { crashStories } from './texts.ts';
 import '../../labs/delivery/delivery-lab.ts';
 import type { Docked, Limits } from '../../labs/delivery/delivery-lab.ts';
 import { Attempt } from './attempt.ts';
-import { checkerDock, mendTask } from './mend-task.ts';
+import { checkerDock, mendTask, replays } from './mend-task.ts';
 import { saveAttempt, savedAttempt } from '../../ui/saved-attempt.ts';
 import { styles } from './styles.ts';
 import { goalWords } from './wording.ts';
@@ -51,7 +51,8 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
     const goals = level.goal.map((goal) => goalWords(goal, this.text, language));
     const due = level.reasons && !reason ? crashLevelsTexts[language].noReason : undefined;
     const check = level.kind === 'mend' && !due ? () => this.#try((attempt) => attempt.tryAll()) : undefined;
-    return { grade, goals, refusal, check, due, hasOwnReset: true };
+    const actions = replays(this.attempt, (link) => this.#play(link), language);
+    return { grade, goals, refusal, check, due, actions, hasOwnReset: level.kind === 'run' };
   }
 
   /** Does something in the present attempt, and shows what came of it. */
@@ -72,12 +73,10 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
     const mending = {
       choose: (strategy: string) => this.#try((attempt) => attempt.choose(strategy)),
       give: (reason: string) => this.#try((attempt) => attempt.give(reason)),
-      reset: () => this.#try((attempt) => attempt.reset()),
-      play: (link: string) => this.#play(link),
     };
     const reasons = crashStories[language][name]?.reasons ?? {};
     if (level.kind !== 'mend') return this.#lab(attempt, nothing);
-    return this.#lab(attempt, mendTask(attempt, reasons, mending, language), checkerDock(attempt, mending, language));
+    return this.#lab(attempt, mendTask(attempt, reasons, mending, language), checkerDock(attempt, language));
   }
 
   /** What is decided stands below the picture. */

@@ -4,6 +4,7 @@ import { live } from 'lit/directives/live.js';
 import type { CrashLevel } from './crash-levels-view.ts';
 import { crashLevelsTexts } from './words.en.ts';
 import { type DeliveryText, deliveryTexts } from '../../labs/delivery/words.en.ts';
+import type { LabAction } from '../../ui/control-bar.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { Docked } from '../../labs/delivery/delivery-lab.ts';
 import type { Attempt } from './attempt.ts';
@@ -11,8 +12,6 @@ import type { Attempt } from './attempt.ts';
 interface DesignActions {
   choose(strategy: string): void;
   give(reason: string): void;
-  play(link: string): void;
-  reset(): void;
 }
 
 export function mendTask({ level, strategy, reason }: Attempt, reasons: Record<string, string>, doing: DesignActions, language: Language): TemplateResult | typeof nothing {
@@ -27,15 +26,20 @@ export function mendTask({ level, strategy, reason }: Attempt, reasons: Record<s
   return fields.length > 0 ? html`<div class="choosing">${fields}</div>` : nothing;
 }
 
-/** The checker's result, with a button for each counterexample. */
-export function checkerDock({ level, grade }: Attempt, doing: DesignActions, language: Language): Docked {
+/** A button for each counterexample but the first, which Check shows. */
+export const replays = ({ grade }: Attempt, play: (link: string) => void, language: Language): LabAction[] =>
+  (grade?.broken.slice(1) ?? []).map(({ verdict, link }) => ({
+    name: `show-${verdict}`,
+    label: crashLevelsTexts[language].play(deliveryTexts[language].short[verdict]),
+    run: () => play(link),
+  }));
+
+/** What the checker tests, or what it found. */
+export function checkerDock({ level, grade }: Attempt, language: Language): Docked {
   const words = crashLevelsTexts[language];
   const { short } = deliveryTexts[language];
   const found = grade?.broken ?? [];
-  const replays = found.map(({ verdict, link }) => ({ name: `show-${verdict}`, label: words.play(short[verdict]), run: () => doing.play(link) }));
-  // The checker itself shows the first one.
-  const controls = { actions: replays.slice(1), reset: { run: doing.reset } };
-  const docked = (says: string, tone: Docked['result']['tone']): Docked => ({ result: { code: '', words: says, tone }, controls });
+  const docked = (says: string, tone: Docked['result']['tone']): Docked => ({ result: { code: '', words: says, tone } });
   if (!grade) return docked(words.world(worldWords(level, language).join(', ')), '');
   if (found.length > 0) return docked(words.found(found.map(({ verdict, length }) => words.run(short[verdict], length)).join(', ')), 'held');
   const mayHold = level.goal.some((goal) => typeof goal === 'object' && 'avoids' in goal);

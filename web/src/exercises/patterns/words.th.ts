@@ -6,6 +6,5 @@ export const words: PatternExercisesText = {
   keeps: 'แก้การออกแบบจนไม่มีการรันใดผิด',
   maxOffsetCommits: (limit) => `commit offset ไม่เกิน ${limit} ครั้ง`,
   maxStoredIds: (limit) => `ครบหนึ่งปีเก็บ ID ไม่เกิน ${limit}`,
-  reproduceFirst: 'เริ่มจากเดินทีละขั้นและทำให้ระบบล้มจนเกิดปัญหา จากนั้นจึงแก้การออกแบบได้',
   nowFix: 'จำลองปัญหาได้แล้ว ต่อไปให้แก้การออกแบบ แล้วตรวจกับทุกการรัน',
 };

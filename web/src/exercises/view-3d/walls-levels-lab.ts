@@ -35,7 +35,7 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
 
   #engine!: WallsLevelsEngine;
   /** The rules, or the marked places, that are to be judged. */
-  #said = '';
+  @state() private said = '';
 
   protected async load(): Promise<Levels<WallsLevel>> {
     const engine = await loadEngine();
@@ -46,7 +46,7 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
   protected begin({ name, level }: Named<WallsLevel>): void {
     this.begins = { link: `1.lifecycle.${level.start}` };
     this.grade = undefined;
-    this.#said = '';
+    this.said = '';
     if (level.kind === 'lead') this.#judge(name, { steps: '', said: '' });
   }
 
@@ -67,8 +67,8 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
   }
 
   #choose(said: string): void {
-    if (said !== this.#said && !this.grade?.passed) this.grade = undefined;
-    this.#said = said;
+    if (said !== this.said && !this.grade?.passed) this.grade = undefined;
+    this.said = said;
   }
 
   protected standing({ name, level }: Named<WallsLevel>): Standing {
@@ -78,7 +78,7 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
       grade,
       hasOwnReset: level.kind === 'lead',
       goals: level.goal.map((goal) => goalWords(goal, level, words)),
-      check: this.#said ? () => this.#judge(name, { steps: '', said: this.#said }) : undefined,
+      check: this.said ? () => this.#judge(name, { steps: '', said: this.said }) : undefined,
       due: level.kind === 'lead' ? undefined : words.due[level.kind],
       refusal: grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
       isUntried: grade?.used === 0,

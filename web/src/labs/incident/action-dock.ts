@@ -69,9 +69,9 @@ export const actionDockStyles = css`
       order: 1;
     }
     .drill-dock .panes button {
-      flex: 1 1 0;
+      flex: 1 1 auto;
       padding-inline: 0.25rem;
-      font-size: clamp(0.7rem, 3.6cqi, 0.95rem);
+      font-size: clamp(0.65rem, 3.6cqi, 0.95rem);
       white-space: nowrap;
       background: var(--page);
       border-color: transparent;

@@ -137,7 +137,9 @@ export class CasesLabElement extends ToolShell {
     this.setLink(this.current.name);
     await this.updateComplete;
     this.#find('.which-gate h4')?.focus({ preventScroll: true });
-    this.#find('.which-gate')?.scrollIntoView({ block: 'nearest' });
+    const [question, covered] = [this.#find('.which-gate'), this.#find('.dock')?.getBoundingClientRect().top ?? 0];
+    const box = question?.getBoundingClientRect();
+    if (box && (box.top < 0 || box.bottom > covered)) question?.scrollIntoView({ block: 'nearest' });
   }
 
   async #answer(given: CaseAnswer): Promise<void> {

@@ -26,8 +26,9 @@ function stateBox(state: State, count: number, { boxes, padding, titleHeight }: 
 }
 
 function arrows({ edges, gates, dlq, boxes, padding }: Geometry, words: DiagramText): SVGTemplateResult {
+  const area = dlq.map((box) => rectangle(box, padding));
   return svg`<marker id="head-idle" class="idle" viewBox="0 0 10 10" refX="9" refY="5" markerUnits="userSpaceOnUse" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0 10 5 0 10z" fill="currentColor" /></marker>
-    <g class="queue">${dlq.map((box) => rectangle(box, padding))}<text class="start" x=${padding} y=${boxes.quarantined[1] - 4}>DLQ</text></g>
+    <g class="queue"><g class="outline">${area}</g>${area}<text class="start" x=${padding} y=${boxes.quarantined[1] - 4}>DLQ</text></g>
     ${edges.map(({ points }) => arrow(pathThrough(points), 'idle'))}
     ${pill(gates.redrive, words.gates, 'gates')}${pill(gates.final, words.finalGates, 'gates')}`;
 }

@@ -23,6 +23,7 @@ export const styles = css`
     inset: 0;
     width: 100%;
     height: 100%;
+    overflow: visible;
   }
   /* On its own layer, so that a frame of the animation does not repaint the resting messages. */
   .moving {
@@ -42,6 +43,10 @@ export const styles = css`
   }
   .queue rect {
     fill: var(--aside-soft);
+  }
+  .queue .outline {
+    stroke: var(--aside);
+    stroke-width: 2;
   }
   .queue text {
     font-weight: 700;
