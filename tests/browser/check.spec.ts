@@ -47,12 +47,15 @@ test('it starts with all gates on, says what it verified, and plays what each ga
     'Covered by a final gate: Remediation, Known effect, Age, Identity, Body.',
     'Backup: Redrive budget',
   ]);
-  await test.step('the first button plays a double charge', async () => {
+  await test.step('the forward button plays a double charge, then the same steps with every gate on', async () => {
     await button(page, words.demo).click();
     await expect(page.locator('.control-bar .primary')).toBeFocused();
-    await history(page).last().click();
+    await button(page, words.toResult).click();
     await expect(verdict(page)).toContainText(words.chargedTwice);
     await expect(page.getByText('2 times', { exact: true })).toBeVisible();
+    await button(page, words.restore).click();
+    await expect(page.locator('.state.current')).toHaveText('HELD');
+    await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'next-page');
   });
   await test.step('a row of the table sets the switches, the verdict and the diagram', async () => {
     await page.getByText(words.tableLead).click();

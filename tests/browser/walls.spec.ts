@@ -109,6 +109,7 @@ test.describe('with motion', () => {
     await next(page, 'fixed');
     await expect(page).toHaveURL(/#1\.lifecycle\.c~t3~s1-2~a~f~d~t2~u~k\/v1~guided4$/);
     await expect(page.locator('.sign')).toContainText('HELD');
+    await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'next-page');
     await next(page, 'held');
     await expect(told(page)).toContainText(words.prompts.redrive);
   });

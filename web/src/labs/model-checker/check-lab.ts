@@ -6,6 +6,8 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { COURSE, LifecycleEngine, type LifecycleLabElement, otherViews, withSteps } from '../lifecycle/index.ts';
 import type { Report, Run } from '../../core/report.ts';
 import { type Fault, tell } from '../../ui/lab.ts';
+import { fieldOf } from '../../core/links.ts';
+import type { LabAction } from '../../ui/control-bar.ts';
 import { fold } from '../../ui/fold.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
@@ -13,7 +15,7 @@ import { takeaway } from '../../ui/takeaway.ts';
 import { type CheckContext, mainRun } from './findings.ts';
 import { FINAL } from './gates.ts';
 import { invariantsPanel } from './invariants.ts';
-import { asLink, atStart, emptyRun, rulesIn, withEffect } from './links.ts';
+import { asLink, atEnd, atStart, emptyRun, rulesIn, withEffect } from './links.ts';
 import { necessity } from './necessity.ts';
 import { gatesPanel, modelPanel } from './rule-panels.ts';
 import { course, type RuleChoice, written } from './rules.ts';
@@ -40,6 +42,8 @@ export class CheckLabElement extends LabShell {
   @state() private link = '';
 
   @state() private isDuplicated = false;
+  /** Whether the forward button has restored the course's rules, which ends its sequence. */
+  @state() private isRestored = false;
 
   @query('dlq-lab-lifecycle') private diagram!: LifecycleLabElement | null;
 
@@ -86,6 +90,7 @@ export class CheckLabElement extends LabShell {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (!changed.has('start')) return;
     this.#autoplay = undefined;
+    this.isRestored = false;
     this.opened = { link: asLink(this.start.link) };
     this.home = this.way || !this.start.link ? COURSE : withSteps(this.opened.link);
   }
@@ -106,6 +111,27 @@ export class CheckLabElement extends LabShell {
     this.#isDemo = true;
   };
 
+  /** Turns a gate off, shows the counterexample, and repeats its steps under the course's rules. */
+  #forward(): LabAction {
+    const { link } = this;
+    const words = checkTexts[this.language];
+    const choice = rulesIn(link);
+    const finish = (rules: RuleChoice) => () => {
+      this.isRestored = rules === course;
+      // Before the step that records it, only the opened link has the side effect.
+      const run = fieldOf(link, 'steps') === fieldOf(this.opened.link, 'steps') ? this.opened.link : link;
+      this.opened = { link: atEnd(run, rules) };
+    };
+    if (written(choice) === written(course)) {
+      const run = this.subject ? () => this.#choose({ consumeOff: FINAL.map((_, index) => index + 1) }) : this.#demo;
+      return this.isRestored ? this.onward(run) : { name: 'demo', label: this.subject ? words.noFinal : words.demo, run };
+    }
+    // A second press must not undo the demo before its search has ended.
+    if (this.#isDemo && !this.#search.problem) return { name: 'demo', label: words.demo, run: this.#demo };
+    if (fieldOf(link, 'position')) return { name: 'result', label: words.toResult, run: finish(choice) };
+    return { name: 'restore', label: words.restore, run: finish(course) };
+  }
+
   #onLink(event: CustomEvent<{ link: string }>): void {
     event.stopPropagation();
     const { link } = event.detail;
@@ -119,7 +145,9 @@ export class CheckLabElement extends LabShell {
   /** The checker's own step events report searches, so the diagram's stay inside. */
   #onStep(event: CustomEvent<{ answer: unknown }>): void {
     event.stopPropagation();
-    if (event.detail.answer === 'restarted' && this.#search.problem) this.#search.restart();
+    if (event.detail.answer !== 'restarted') return;
+    this.isRestored = false;
+    if (this.#search.problem) this.#search.restart();
   }
 
   #onReady(event: Event): void {
@@ -157,8 +185,9 @@ export class CheckLabElement extends LabShell {
     const search = this.#search;
     const words = checkTexts[language];
     const choice = rulesIn(link);
-    const demo = written(choice) === written(course) && !this.subject ? this.#demo : undefined;
-    const context: CheckContext = { search, choice, demo, isDuplicated, sideEffect: this.diagram?.screen?.side_effect, text, words, choose: this.#choose, play: (run) => void this.#play(run, false) };
+    const forward = this.#forward();
+    const offersDemo = forward.run === this.#demo && forward.name === 'demo';
+    const context: CheckContext = { search, choice, offersDemo, isDuplicated, sideEffect: this.diagram?.screen?.side_effect, text, words, choose: this.#choose, play: (run) => void this.#play(run, false) };
     const views = way ? html`<div class="buttons views">${otherViews('check', link, way, text)}</div>` : nothing;
     const panels = html`<div class="panels">${invariantsPanel(context)}${modelPanel(context)}</div>`;
     return html`${compact ? html`<h2 class="unseen">${words.title}</h2>` : labHeading(words.title, words.setup)}
@@ -171,6 +200,7 @@ export class CheckLabElement extends LabShell {
         .load=${this.#load}
         .onShare=${this.share}
         .start=${this.opened}
+        .forward=${forward}
         .home=${this.home}
         @dlq-lab-error=${this.#onRejectedLink}
         @dlq-lab-link=${this.#onLink}

@@ -18,8 +18,8 @@ export interface CheckContext {
   text: Text;
   words: CheckText;
   choose(change: Partial<RuleChoice>): void;
-  /** Turns off the final Known effect gate and plays the result; undefined once the rules were changed. */
-  demo: (() => void) | undefined;
+  /** Whether the forward button would play the double charge. */
+  offersDemo: boolean;
   /** Plays a run on the diagram, under the rules that it was found with. */
   play(run: Run): void;
 }

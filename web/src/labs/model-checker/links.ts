@@ -26,6 +26,9 @@ export const emptyRun = (choice: RuleChoice): string => asLink(written(choice));
 /** The same run, before its first step. */
 export const atStart = (link: string): string => withFields(link, { position: '0' });
 
+/** The same steps under these rules, after the last one. */
+export const atEnd = (link: string, choice: RuleChoice): string => withFields(link, { position: '', rules: written(choice) });
+
 /** The same run, in which the unknown side effect did happen. That option needs link version 3. */
 export const withEffect = (link: string): string => withFields(link, { version: '3', options: 'e' });
 

@@ -42,7 +42,7 @@ const own = css`
     gap: 0.5rem;
     box-sizing: border-box;
     height: 100%;
-    padding: 0.6rem 0.75rem;
+    padding: 0.5rem 0.75rem 0;
   }
   @container (width >= 1120px) {
     .lab {
@@ -60,7 +60,6 @@ const own = css`
     display: grid;
     gap: 0.2rem;
     align-content: start;
-    min-height: 5lh;
     font-size: 0.875rem;
   }
   .necessity summary {
@@ -68,20 +67,13 @@ const own = css`
     font-weight: 600;
     cursor: pointer;
   }
-  button.demo {
-    margin-inline-start: auto;
-    font-weight: 600;
-    color: var(--on-strong);
-    background: var(--strong);
-    border-color: var(--strong);
-  }
   .gate-switches {
     display: grid;
     grid-template-columns: 1fr 1fr;
     gap: 0.25rem 0.75rem;
   }
   .gate-switches fieldset {
-    gap: 0.3rem;
+    gap: 0.1rem 0.3rem;
     padding: 0;
     border: 0;
   }

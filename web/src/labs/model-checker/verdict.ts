@@ -33,7 +33,7 @@ function caption(context: CheckContext, link: string): unknown {
   if (!report) return nothing;
   const run = mainRun(report);
   if (context.isDuplicated && !run) return words.needsIdempotency;
-  if (context.demo) return html`<span>${words.demoLead}</span><button class="demo" @click=${context.demo}>${words.demo}</button>`;
+  if (context.offersDemo) return words.demoLead;
   if (!run) return report.ended === 'done' ? words.verified : nothing;
   const title = violations(report).length > 0 ? words.counterexample : words.example;
   const step = stepIn(link, run);

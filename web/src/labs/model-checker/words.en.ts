@@ -9,6 +9,8 @@ export const words = {
   setup: 'It tests safety rules (invariants) against every order of events. Turn a gate off to see what breaks.',
   details: 'Invariants and model settings',
   demo: 'Show a double charge',
+  toResult: 'Skip to the result',
+  restore: 'Replay with the safe rules',
   demoLead: 'What if the final Known effect gate is off?',
   chargedTwice: 'The customer is charged twice.',
   happensTwice: (name: string) => `“${name}” happens twice.`,

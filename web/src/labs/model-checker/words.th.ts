@@ -6,6 +6,8 @@ export const words: CheckText = {
   setup: 'ตรวจกฎความปลอดภัย (invariant) กับทุกลำดับเหตุการณ์ ลองข้ามสัก gate แล้วดูว่าอะไรผิดพลาด',
   details: 'Invariant และการตั้งค่าแบบจำลอง',
   demo: 'ดูกรณีตัดเงินซ้ำ',
+  toResult: 'ข้ามไปดูผล',
+  restore: 'ลองใหม่ด้วยกฎที่ปลอดภัย',
   demoLead: 'ถ้าข้าม final gate ที่ตรวจ side effect ล่ะ',
   chargedTwice: 'ลูกค้าถูกตัดเงินสองครั้ง',
   happensTwice: (name) => `“${name}” เกิดสองครั้ง`,

@@ -10,7 +10,7 @@ import { BEGINNING, REDRIVEN, WallsEngine } from './walls-client.ts';
 import { tell } from '../../ui/lab.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { historyLine } from '../../ui/timeline.ts';
-import { type Controls, controlBar, type LabAction } from '../../ui/control-bar.ts';
+import { type Controls, type LabAction } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { brokenLink, LabShell } from '../../ui/lab-shell.ts';
@@ -50,8 +50,6 @@ export class WallsLabElement extends LabShell {
 
   /** In a level: what is done there. What would do it for the learner is then left out. */
   @property({ attribute: false }) task: 'lead' | 'switch' | 'paint' | '' = '';
-  /** Submits the answer of an exercise that is solved in the table. */
-  @property({ attribute: false }) check: LabAction | undefined;
   /** Where the core comes from, when a page around the lab has its own. */
   @property({ attribute: false }) load = () => WallsEngine.load();
 
@@ -331,7 +329,7 @@ export class WallsLabElement extends LabShell {
           </section>
           ${isTable ? this.#front(screen) : nothing}
         </div>
-        ${canMove ? dock(result, this.#count, this.#controls(screen), text) : html`<div class="dock">${controlBar({ actions: this.check ? [this.check] : [] }, text)}</div>`}
+        ${canMove ? dock(result, this.#count, this.#controls(screen), text) : nothing}
       </div>
       ${screen.altered && !this.task && this.act === 'free' ? html`<p class="note">${text.lab.altered}</p>` : nothing}
       ${this.compact ? nothing : takeaway(words.takeaway, text, sources)}
@@ -344,9 +342,12 @@ export class WallsLabElement extends LabShell {
     const isGuided = act !== 'free';
     const canReplay = next === null && !this.task;
     const label = isGuided ? this.#words.next[act] : canReplay ? this.#words.replay : text.moves[move];
-    const send: LabAction = { name: 'next', label, run: this.#next, isPrimary: true, isEnabled: isGuided || canReplay || next !== null };
+    const send: LabAction = { name: 'next', label, run: this.#next, isEnabled: isGuided || canReplay || next !== null };
+    const isFinished = act === 'held';
+    const forward = isFinished ? this.onward(() => this.#reset('passed')) : send;
     return {
-      actions: [send],
+      forward: this.task ? undefined : forward,
+      actions: this.task || isFinished ? [send] : [],
       undo: isGuided
         ? { run: this.#undoGuided, isEnabled: this.#guided.length > 0 }
         : { run: this.#travel.back, isEnabled: moments[this.#firstStep]?.place !== 'here' },

@@ -80,7 +80,7 @@ export const words = {
     moved: ['Another attempt at this charge timed out: the customer may have paid.', 'This consumer does not recheck: see the red opening.'],
     slipped: ['Time of use: the consumer trusted the stale check and may have charged twice.', 'This is a TOCTOU race.'],
     fixed: ['Rewound to just before consume.', 'The consumer now rechecks the side effect with a final gate, so the red opening is gone.'],
-    held: ['The final gate held the message.', 'A recheck narrows the race; only an atomic check and write closes it.'],
+    held: ['The final gate held the message.', 'A recheck narrows a TOCTOU race; only an atomic check and write closes it.'],
   } satisfies Record<Exclude<Act, 'free'>, [string, string]>,
   next: {
     passed: 'Wait in the queue',
