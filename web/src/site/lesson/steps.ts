@@ -45,7 +45,8 @@ export function startSteps(article: HTMLElement): void {
     else if (current < stepAt(READING_BAND.top) || steps[current] !== document.activeElement) select(steps.length - 1);
   });
   for (const [index, step] of steps.entries()) {
-    step.addEventListener('focusin', () => select(index));
+    // Not on focus: the current exercise pins its dock, which must not move between press and release.
+    for (const type of ['click', 'keydown', 'input']) step.addEventListener(type, () => select(index));
     step.addEventListener('dlq-lab-progress', (event) => {
       for (const code of (event as CustomEvent<{ codes: string[] }>).detail.codes) solved.add(exerciseOf(code));
       select(current);

@@ -135,25 +135,6 @@ export const diagramStyles = css`
     font-weight: 700;
     fill: var(--held-ink);
   }
-  /* What the first run has not reached is an outline. Its text is hidden or keeps its contrast. */
-  .until-dlq :is(text.after-dlq, .checkpoint path),
-  .until-redrive :is(text.after-redrive, .consume path) {
-    visibility: hidden;
-  }
-  .until-dlq :is(.edge.after-dlq, .checkpoint circle),
-  .until-redrive :is(.edge.after-redrive, .consume circle) {
-    opacity: 0.2;
-  }
-  .diagram.until-dlq :is(.checkpoint, [data-state='REDRIVEN'], [data-state='HELD']) rect,
-  .diagram.until-redrive .checkpoint.consume rect {
-    stroke: var(--line);
-    stroke-dasharray: 4 3;
-  }
-  .until-dlq :is([data-state='REDRIVEN'], [data-state='HELD']) text {
-    font-size: 1em;
-    font-weight: 400;
-    fill: var(--ink-soft);
-  }
   .message {
     fill: var(--paper);
     stroke: var(--ink);
@@ -165,9 +146,6 @@ export const diagramStyles = css`
   }
 `;
 
-/** The point up to which the diagram is drawn in full. */
-export type Horizon = 'dlq' | 'redrive';
-
 export interface DiagramInput {
   screen: LabScreen;
   geometry: Geometry;
@@ -175,7 +153,6 @@ export interface DiagramInput {
   next: Transition | undefined;
   /** The state that an exercise asks for. */
   goal: StateName | undefined;
-  horizon?: Horizon | undefined;
   /** The message was redriven without its gates. */
   skipped?: boolean | undefined;
   highlighted?: Gate | undefined;
@@ -185,18 +162,6 @@ export interface DiagramInput {
   gateNames?: Record<Gate, string>;
 }
 
-/** The arrows that matter only after a horizon. */
-const LATER_EDGES: Partial<Record<EdgeName, string>> = {
-  hold: 'after-dlq',
-  redrive: 'after-dlq',
-  refused: 'after-dlq',
-  consume: 'after-redrive',
-  refusedLate: 'after-redrive',
-};
-
-/** The final gates come after both horizons. */
-const HORIZON_CLASSES: Record<Horizon, string> = { dlq: 'until-dlq until-redrive', redrive: 'until-redrive' };
-
 const TONES = ['idle', 'taken', 'ahead', 'refusal', 'unchecked'] as const;
 
 const box = ([x, y, width, height]: Box, radius: number, kind = ''): SVGTemplateResult =>
@@ -205,8 +170,8 @@ const box = ([x, y, width, height]: Box, radius: number, kind = ''): SVGTemplate
 const label = ([x, y]: Point, words: string | undefined, kind = ''): SVGTemplateResult =>
   svg`<text class=${kind} x=${x} y=${y}>${words}</text>`;
 
-export const arrow = (path: string, tone: (typeof TONES)[number], kind = ''): SVGTemplateResult =>
-  svg`<path class="edge ${tone} ${kind}" d=${path} marker-end="url(#head-${tone})" />`;
+export const arrow = (path: string, tone: (typeof TONES)[number]): SVGTemplateResult =>
+  svg`<path class="edge ${tone}" d=${path} marker-end="url(#head-${tone})" />`;
 
 /** What does not depend on the run. */
 export function background({ name, queues, edges, gates }: Geometry, { diagram }: DiagramWords, skipped = false): SVGTemplateResult {
@@ -215,12 +180,12 @@ export function background({ name, queues, edges, gates }: Geometry, { diagram }
     svg`<marker id="head-${tone}" class=${tone} viewBox="0 0 10 10" refX="8" refY="5" markerUnits="userSpaceOnUse" markerWidth="10" markerHeight="10" orient="auto"><path d="M0 0 10 5 0 10z" fill="currentColor" /></marker>`;
   const edge = (key: EdgeName) => {
     const [path, at] = edges[key];
-    const [words, kind] = skipped && key === 'redrive' ? [labels.skipped, 'unchecked'] : [labels[key], LATER_EDGES[key]];
-    return [arrow(path, 'idle', LATER_EDGES[key]), at ? label(at, words, kind) : nothing];
+    const [words, kind] = skipped && key === 'redrive' ? [labels.skipped, 'unchecked'] : [labels[key]];
+    return [arrow(path, 'idle'), at ? label(at, words, kind) : nothing];
   };
   return svg`${TONES.map(head)}
     ${(['main', 'dlq'] as const).map((queue) => [box(queues[queue][0], 12, queue), label(queues[queue][1], labels[queue])])}
-    ${label(gates.receive, labels.receive, 'after-dlq')}
+    ${label(gates.receive, labels.receive)}
     ${(Object.keys(edges) as EdgeName[]).map(edge)}`;
 }
 
@@ -287,7 +252,7 @@ export const envelope = (current: StateName, geometry: Geometry): SVGTemplateRes
   svg`<g class="message" transform="translate(${restOf(current, geometry).join(' ')})"><path d="M-17-12h34v23h-34zM-17-12h34L0 2z" /></g>`;
 
 export function diagram(input: DiagramInput, description: string, words: DiagramWords): TemplateResult {
-  const { screen, geometry, next, goal, horizon, skipped, onGate } = input;
+  const { screen, geometry, next, goal, skipped, onGate } = input;
   const current = screen.view.record.state;
   const enter = ({ target }: Event) =>
     onGate?.(((target as Element).closest('[data-icon]')?.getAttribute('data-icon') as Gate | null) ?? undefined);
@@ -295,7 +260,7 @@ export function diagram(input: DiagramInput, description: string, words: Diagram
   const taken = (transition: Transition) =>
     arrow(routeOf(transition, geometry), skipped && transition.at !== 'receive' ? 'unchecked' : 'taken');
   return html`<div class="figure ${geometry.name}" @mouseover=${enter} @focusin=${enter} @mouseleave=${leave} @focusout=${leave} @keydown=${moveFocus}><svg
-    class="diagram ${geometry.name} ${skipped ? 'skipped' : ''} ${horizon ? HORIZON_CLASSES[horizon] : ''}"
+    class="diagram ${geometry.name} ${skipped ? 'skipped' : ''}"
     viewBox="0 0 ${geometry.size.join(' ')}"
     role=${onGate ? 'group' : 'img'}
     aria-label=${description}

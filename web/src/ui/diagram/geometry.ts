@@ -96,7 +96,7 @@ export const narrow: Geometry = {
     succeeds: ['M54 40V6H322V38', [280, 20]],
     recovers: ['M182 55H244', [215, 71]],
     hold: ['M46 173C42 199 76 199 72 175', [96, 190]],
-    redrive: ['M118 158H248', [184, 126]],
+    redrive: ['M118 158H248', [232, 200]],
     refused: ['M184 158V212H120', [240, 227]],
     consume: ['M278 143V100V72', [309, 134]],
     refusedLate: ['M278 100H342V212H120'],

@@ -1,0 +1,38 @@
+// The reference answers to the lesson's exercises.
+import { expect, type Locator, type Page } from '@playwright/test';
+
+const press = (lab: Locator, action: string): Promise<void> => lab.locator(`[data-action=${action}]`).click();
+
+const predict = (lab: Locator, name: string): Promise<void> => lab.getByRole('button', { name }).first().click();
+
+const answers: Record<string, (lab: Locator) => Promise<void>> = {
+  'schema-three': async (lab) => {
+    await lab.locator('[data-gate=approval] input').press('Space');
+    await press(lab, 'redrive');
+    await predict(lab, 'HELD:unfixed');
+  },
+  'last-tick': async (lab) => {
+    await lab.getByRole('slider').fill('11');
+    await press(lab, 'redrive');
+    await lab.getByRole('slider').fill('12');
+    await press(lab, 'consume');
+  },
+  'changed-later': async (lab) => {
+    await lab.locator('[data-gate=body] [type=radio]').last().press('Space');
+    await press(lab, 'consume');
+    await predict(lab, 'HELD:body_changed');
+  },
+  'hold-note': async (lab) => {
+    await lab.locator('.note-form select').selectOption('unknown_effect');
+    for (const index of [2, 3]) await lab.locator('.note-form input').nth(index).check();
+    await press(lab, 'check');
+  },
+};
+
+/** Solves the exercise that the forward button is waiting for. */
+export async function solveLessonExercise(page: Page): Promise<void> {
+  const name = (await page.locator('dlq-lab[aria-current]').getAttribute('level')) ?? '';
+  const lab = page.locator(`dlq-lab[level=${name}]`);
+  await answers[name]?.(lab);
+  await expect(lab.locator('.hand-in input')).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
+}
