@@ -4,9 +4,11 @@ import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import type { FlowLevel } from '../../web/src/exercises/flow/flow-levels-view.ts';
 import type { InterventionName } from '../../web/src/core/types/flow.ts';
+import { fromDuration, toDuration } from '../../web/src/labs/flow/duration.ts';
 import { toPercent } from '../../web/src/labs/flow/percent.ts';
 import type { FlowStory } from '../../web/src/exercises/flow/texts.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
+import { check, codeField, forward } from './exercise.ts';
 import { expect, firsts, testOf, turnTo, whole } from './lab.ts';
 import { flowTexts, levelsTexts, storiesOf } from './words.ts';
 
@@ -57,11 +59,11 @@ async function set(page: Page, said: string): Promise<void> {
     await expect(field).toBeVisible();
     const choice = field.locator('select');
     if ((await choice.count()) > 0) await down(page, choice, Number(value));
-    else await write(page, field.locator('input'), value);
+    else await write(page, field.locator('input'), ['ac', 'an', 'xr'].includes(letter) ? toDuration(Number(value), flowTexts.en) : value);
   }
 }
 
-/** Applies an action such as `w7200000-4`; the exercise decides its time. */
+/** Enters an action such as `w7200000-4`; the exercise decides its time. */
 async function take(page: Page, language: Language, step: string): Promise<void> {
   const words = flowTexts[language];
   const deeds: Record<string, InterventionName> = { w: 'workers', y: 'replay', r: 'redrive_rate', c: 'redrive_canary' };
@@ -73,8 +75,8 @@ async function take(page: Page, language: Language, step: string): Promise<void>
   const places = await list.locator('option').allTextContents();
   if (offered.length > 1) await down(page, list, Math.max(places.indexOf(words.deeds[deed]), offered.indexOf(deed)));
   const fields = page.locator('.turns input[type=text]');
-  for (const [at, number] of numbers.entries()) await write(page, fields.nth(at), String(at === 3 ? toPercent(number) : number));
-  await press(page, page.locator('.dock .primary'), 'Enter');
+  const typed = (number: number, at: number) => (deed === 'replay' || at === 1 ? toDuration(number, words) : String(at === 3 ? toPercent(number) : number));
+  for (const [at, number] of numbers.entries()) await write(page, fields.nth(at), typed(number, at));
 }
 
 async function solve(page: Page, language: Language, name: string, { solution, jobs }: FlowLevel): Promise<void> {
@@ -83,11 +85,11 @@ async function solve(page: Page, language: Language, name: string, { solution, j
       const job = page.getByRole('group', { name: stories[language][name]?.jobs[jobs[at] ?? ''] ?? '' });
       if (letter === 'b') for (const place of [0, 1]) await press(page, job.getByRole('checkbox').nth(place), 'Space');
     }
-    await press(page, page.locator('.jobs .move'), 'Enter');
-    return;
+    return check(page);
   }
   await set(page, solution.said ?? '');
   for (const step of (solution.steps ?? '').split('~').filter(Boolean)) await take(page, language, step);
+  await check(page);
 }
 
 /** One level a kind, and a turn with one number and with many: natively every solution of every level is graded. */
@@ -103,8 +105,8 @@ test.describe('by keyboard in Thai', () => {
       await turnTo(page, name);
       await expect(page.getByRole('heading', { level: 2, name: stories.th[name]?.title ?? '' }).first()).toBeVisible();
       await begun(page, 'th', name);
-      const code = page.getByRole('textbox', { name: levelsTexts.th.code });
-      await expect(code).toBeHidden();
+      const code = codeField(page);
+      await expect(code).toHaveCount(0);
       await solve(page, 'th', name, level);
       await expect(state(page, 'th'), name).toContainText(stories.th[name]?.done ?? '');
       await expect(code).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
@@ -117,17 +119,49 @@ test('a wrong way is told why, with what each run has shown, and a solved level 
   await expect(state(page)).toHaveText(levelsTexts.en.goalsMet(2, 3));
   const original = await page.locator('.event-chart .curve').getAttribute('d');
   await set(page, 'w16');
+  await check(page);
   await expect(state(page)).toContainText(stories.en['room-to-read']?.wrong['idle'] ?? '');
   await expect(page.locator('.goals li').nth(1)).toContainText('Idle consumers: none (full run: 12)');
-  await page.getByRole('button', { name: levelsTexts.en.again }).click();
-  await expect(state(page)).toHaveText(levelsTexts.en.goalsMet(2, 3));
+  await page.locator('[data-action=reset]').click();
+  await expect(page.locator('.goals .met')).toHaveCount(2);
   await solve(page, 'en', 'room-to-read', levels[2]?.level as FlowLevel);
   await expect(state(page)).toContainText(stories.en['room-to-read']?.done ?? '');
   await expect(page.locator('.curve.well')).toHaveCount(1);
   await expect(page.locator('.curve.before')).toHaveAttribute('d', original ?? '');
-  for (const part of [state(page), page.getByRole('button', { name: levelsTexts.en.next })]) await expect(part).toBeInViewport({ ratio: 1 });
+  for (const part of [state(page), forward(page)]) await expect(part).toBeInViewport({ ratio: 1 });
   await opened('the-storm');
   await expect(page.getByText(levelsTexts.en.solvedOf(1, 9))).toBeVisible();
+});
+
+test('a duration needs a unit, in either language', () => {
+  const read = (typed: string) => fromDuration(typed, flowTexts.th);
+  for (const typed of ['4h', ' 4 Hours ', '4 ชม.', '4ชั่วโมง', '240m', '3.5 h 30 min']) expect(read(typed), typed).toBe('14400000');
+  for (const typed of ['', '4', '1.5', '-4h', '4x', 'h', '1h 30', '1,5h', '1e3s']) expect(read(typed), typed).toBe('');
+  for (const value of [0, 4, 1500, 90_000, 120_000, 86_400_000]) expect(read(toDuration(value, flowTexts.th))).toBe(String(value));
+});
+
+test('a lone dead letter is seen only with a threshold of 0 and a human response time, and nothing runs before Check', async ({ page, opened }) => {
+  await opened('somebody-looks');
+  const { wrong, done } = stories.en['somebody-looks'] as FlowStory;
+  const response = page.locator('[name=response]');
+  await set(page, 'x10');
+  for (const [typed, shown, text] of [
+    ['4', page.getByRole('alert'), flowTexts.en.durationHint],
+    ['4h', state(page), wrong['no-alert']],
+    ['4 ms', state(page), wrong['no-owner']],
+  ] as const) {
+    await response.fill(typed);
+    await response.press('Enter');
+    await expect(shown).toContainText(text ?? typed);
+  }
+  await set(page, 'x0~xr14400000');
+  await whole(page);
+  await expect(codeField(page)).toHaveCount(0);
+  await check(page);
+  await expect(state(page)).toContainText(done);
+  await response.fill('20 h');
+  await check(page);
+  await expect(state(page)).toContainText(wrong['too-late'] ?? done);
 });
 
 test.describe('on a phone in Thai', () => {
@@ -135,7 +169,6 @@ test.describe('on a phone in Thai', () => {
 
   test('no prefilled action solves an exercise, and a calculated rate does at any selected time', async ({ page, opened }) => {
     const words = flowTexts.th;
-    const apply = page.getByRole('button', { name: words.stage.apply });
     const withActions = levels.filter(({ level }) => level.deeds).toReversed();
     await opened(withActions[0]?.name);
     for (const { name, level } of withActions) {
@@ -144,28 +177,29 @@ test.describe('on a phone in Thai', () => {
       await begun(page, 'th', name);
       for (const [deed] of level.deeds ?? []) {
         if (level.deeds?.length !== 1) await page.locator('select.deed').selectOption(deed);
-        await apply.click();
+        await check(page);
         // Only this action has no number to leave empty.
         if (deed === 'redrive_all') await expect(state(page, 'th')).toContainText(stories.th[name]?.wrong['all-at-once'] ?? '');
         else await expect(page.getByRole('alert')).toContainText(words.refusals.not_a_turn);
       }
-      await expect(page.getByRole('textbox', { name: levelsTexts.th.code })).toBeHidden();
+      await expect(codeField(page)).toHaveCount(0);
     }
 
     await turnTo(page, 'ten-thousand-letters');
     await expect(page.locator('.chart header')).toContainText(words.stage.dlqDepth);
     await whole(page);
     await expect(page.getByRole('slider', { name: words.time })).toHaveValue('0');
-    await apply.click();
-    await expect(page.locator('.dock [role=status]')).toContainText(words.stage.inDlq('0'));
+    await check(page);
+    await expect(page.locator('.played .dock [role=status]')).toContainText(words.stage.inDlq('0'));
     // With motion the bar also has Play.
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.getByRole('slider', { name: words.time }).fill('500');
     await page.evaluate(() => scrollTo(0, 0));
-    const [chart, dock, bar] = await Promise.all(['.event-chart', '.dock', '.control-bar'].map((part) => page.locator(part).boundingBox()));
+    const [chart, dock, bar] = await Promise.all(['.event-chart', '.frame > .dock', '.played .control-bar'].map((part) => page.locator(part).boundingBox()));
     expect((chart?.y ?? 0) + (chart?.height ?? 0), 'the chart is above the dock').toBeLessThanOrEqual(dock?.y ?? 0);
     expect(bar?.height, 'the actions are in one row').toBeLessThan(60);
     await take(page, 'th', 'r0-800');
+    await check(page);
     await expect(state(page, 'th')).toContainText(stories.th['ten-thousand-letters']?.done ?? '');
   });
 });

@@ -222,7 +222,7 @@ test('a number out of bounds stays where it was typed, a scenario is text that i
     await expect(alert(page)).toContainText(words.bounds('0', '512'));
     await expect(page.locator('[aria-invalid=true]')).toHaveValue('513');
     // A ledger event is never dropped; what was refused before stays as it is.
-    await setting(page, 'money_age', '60000');
+    await setting(page, 'money_age', '1 min');
     await expect(alert(page).last()).toContainText(words.problems.money_never_expires);
     await expect(alert(page)).toHaveCount(2);
     await expect(page.locator('[aria-invalid=true]').first()).toHaveValue('513');
@@ -256,7 +256,7 @@ test('a number out of bounds stays where it was typed, a scenario is text that i
   });
   await choose(page, 'guarantees');
   await test.step('a large run says so before it starts, and the page stays alive', async () => {
-    await setting(page, 'length', '3000000000');
+    await setting(page, 'length', '50000 min');
     await setting(page, 'rate', '120');
     await expect(page.getByText(/18,000,000 messages/)).toBeVisible();
     await expect(page.locator('dlq-lab-chart')).toHaveCount(0);

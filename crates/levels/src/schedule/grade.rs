@@ -23,7 +23,7 @@ pub struct End {
     pub end: &'static str,
     /// How many actions it has.
     pub length: u32,
-    /// The link that plays it.
+    /// The link that plays it; empty for a [`ClaimDesign`], which has no links.
     pub link: String,
 }
 

@@ -8,7 +8,7 @@ export type End = {
   end: EndName;
   /** How many actions it has. */
   length: number;
-  /** The link that plays it. */
+  /** The link that plays it; empty for a [`ClaimDesign`], which has no links. */
   link: string;
 };
 

@@ -8,23 +8,30 @@ import type { FlowGrade, FlowLevel } from './flow-levels-view.ts';
 import type { Named } from '../../core/level-files.ts';
 import type { Fault, Step } from '../../ui/lab.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
+import { levelsTexts } from '../../ui/text/levels.ts';
 import { flowTexts } from '../../labs/flow/words.en.ts';
 import { flowLevelsTexts } from './words.en.ts';
 import { flowStories } from './texts.ts';
 import '../../labs/flow/flow-lab.ts';
-import type { Limits } from '../../labs/flow/flow-lab.ts';
+import type { FlowLabElement, Limits } from '../../labs/flow/flow-lab.ts';
 import { type Units, unitsOf } from '../../labs/flow/units.ts';
 import { jobsTask, letterOf, type Said } from './jobs-task.ts';
 import { styles } from './styles.ts';
 import { goalWords } from './wording.ts';
 import { storageKey } from './manifest.json';
 
+/** The field of the exercise's form that an event comes from. */
+const fieldOf = (event: Event): Element | null => (event.composedPath()[0] as Element).closest('.moves :is(input, select)');
+
 @customElement('dlq-lab-flow-levels')
 export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   static override styles = styles;
 
   @state() private grade: FlowGrade | undefined;
+  @state() private isRunning = false;
   @state() private isJudging = false;
+  /** Whether Check was pressed since the last change to the form. */
+  @state() private isChecked = false;
   /** Where the lab within begins; none in a choice, which has no world. */
   @state() private begins: { link: string } | undefined;
   @state() private said: Said[] = [];
@@ -56,6 +63,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     const tries = this.#tries;
     this.grade = undefined;
     this.isJudging = false;
+    this.isChecked = false;
     this.begins = undefined;
     this.said = (level.jobs ?? []).map(() => ({ others: false, past: false }));
     void this.#worker.call.level(name).then((link) => {
@@ -74,6 +82,15 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     if (grade?.code) this.pass(name, grade.code);
   }
 
+  /** A run is graded when the lab reports it. */
+  async #check({ name, level }: Named<FlowLevel>): Promise<void> {
+    this.isChecked = true;
+    this.isRunning = true;
+    if (level.jobs) await this.#judge(name, this.#worker.call.answers(name, this.said.map(letterOf).join('')));
+    else await this.renderRoot.querySelector<FlowLabElement>('dlq-lab-flow')?.submit();
+    this.isRunning = false;
+  }
+
   get #units(): Units {
     return unitsOf(this.language, flowTexts[this.language]);
   }
@@ -82,14 +99,15 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     const { grade, language } = this;
     const [words, units] = [flowLevelsTexts[language], this.#units];
     const jobs = flowStories[language][name]?.jobs ?? {};
+    const isStale = grade?.passed && !this.isChecked;
     return {
       grade,
       goals: level.goal.map((goal, at) => goalWords(goal, grade?.measured[at] ?? [], jobs, words, flowTexts[language], units)),
       refusal: grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
-      check: level.jobs && (() => void this.#judge(name, this.#worker.call.answers(name, this.said.map(letterOf).join('')))),
+      check: () => void this.#check({ name, level }),
       hasOwnReset: !level.jobs,
-      isUntried: grade?.used === 0,
-      judging: this.isJudging ? words.judging : undefined,
+      isUntried: grade?.used === 0 && !this.isChecked,
+      judging: this.isRunning || this.isJudging ? words.judging : isStale ? levelsTexts[language].notTried : undefined,
     };
   }
 
@@ -103,7 +121,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
       };
       return jobsTask(level.jobs, flowStories[language][name]?.jobs ?? {}, this.said, say, words);
     }
-    return html`${begins ? this.#lab(name, begins) : html`<p class="card" role="status" aria-busy="true">${this.text.chrome.loading}</p>`} ${this.#judged(level)}`;
+    return html`${begins ? this.#lab({ name, level }, begins) : html`<p class="card" role="status" aria-busy="true">${this.text.chrome.loading}</p>`} ${this.#judged(level)}`;
   }
 
   /** How it is graded, and when its action runs. */
@@ -112,7 +130,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     return html`<p class="note">${words.seeds(seeds.length)} ${deeds ? words.from(this.#units.time(from)) : nothing}</p>`;
   }
 
-  #lab(name: string, begins: { link: string }): TemplateResult {
+  #lab({ name, level }: Named<FlowLevel>, begins: { link: string }): TemplateResult {
     return html`${keyed(
       begins,
       html`<dlq-lab-flow
@@ -123,6 +141,8 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
         .start=${begins}
         .compact=${true}
         ?dense=${this.compact}
+        @input=${(event: Event) => (this.isChecked &&= !fieldOf(event))}
+        @keyup=${(event: KeyboardEvent) => event.key === 'Enter' && fieldOf(event)?.matches('input') && this.#check({ name, level })}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => void this.#judge(name, this.#worker.call.judge(name, detail.link))}
       ></dlq-lab-flow>`,
     )}`;

@@ -52,7 +52,7 @@ const FIRST: Scene = 'poison';
 export interface Limits {
   settings: ReadonlyMap<Parameter, number>;
   deeds: ReadonlyMap<InterventionName, number>;
-  /** When the exercise's one action runs. */
+  /** When the exercise's one action runs, and the time that is shown first. */
   from: number;
 }
 
@@ -301,7 +301,7 @@ export class FlowLabElement extends LabShell {
     if (this.isWhole) this.#tellStep(this.view, shown ? this.#stageView.rerun : (this.#opening?.rerun ?? false), isInitial);
     if (this.#isNew && this.isWhole) {
       this.#isNew = false;
-      this.at = this.limits?.deeds.size ? this.limits.from : tellingMoment(this.#shownChart, this.view, runs, this.#words);
+      this.at = this.limits?.deeds.size || this.limits?.from ? this.limits.from : tellingMoment(this.#shownChart, this.view, runs, this.#words);
     }
     await Promise.all([this.#track(shown && (await this.#untilCalm(shown))), this.#draw(), this.#watch()]);
   }
@@ -482,7 +482,19 @@ export class FlowLabElement extends LabShell {
     else if (!this.reopenStart(scene)) void this.#do({ begin: scene });
   };
 
-  readonly #take = (): void => void this.#do({ take: actionOf(this.next, this.limits?.from ?? this.at), replacesLast: this.limits !== undefined });
+  readonly #take = (): Promise<void> => this.#do({ take: actionOf(this.next, this.limits?.from ?? this.at, this.#words), replacesLast: this.limits !== undefined });
+
+  /** In an exercise, a changed setting waits for `submit`. */
+  readonly #set = (parameter: Parameter, number: string, typed: string): void => {
+    if (this.limits) this.drafts = new Map(this.drafts).set(parameter, { text: typed, number });
+    else void this.#do({ set: [parameter, number], typed });
+  };
+
+  /** Applies an exercise's settings and its action. They are sent together, so only their final result is run. */
+  async submit(): Promise<void> {
+    const settings = [...this.drafts].map(([parameter, { text, number }]) => this.#do({ set: [parameter, number], typed: text }));
+    await Promise.all(this.limits?.deeds.size ? [...settings, this.#take()] : settings);
+  }
 
   readonly #choose = (scene: string): void => {
     void this.#do({ begin: scene });
@@ -504,11 +516,10 @@ export class FlowLabElement extends LabShell {
     const on: StageCallbacks = {
       kill: (worker, at) => act('kill', at, [String(worker)]),
       serve: (isBroken, at) => act(isBroken ? 'break' : 'heal', at),
-      undo: limits?.deeds.size === 0 ? undefined : () => void this.#do({ go: 'back' }),
+      undo: limits ? undefined : () => void this.#do({ go: 'back' }),
       reset: this.#reset,
       share: limits ? undefined : this.share,
       onward: this.#onwardFrom(view.scene, latest.scene),
-      apply: limits?.deeds.size ? this.#take : undefined,
       mend: (at) => void this.#mend(at),
       turn: (isAll) => {
         this.isAll = isAll;
@@ -531,7 +542,7 @@ export class FlowLabElement extends LabShell {
       .mendedAt=${mendedAt(view)}
       .beforeFix=${this.beforeFix?.track}
       .restored=${this.restored}
-      .canUndo=${limits ? latest.can_go[0] : this.acted > 0}
+      .canUndo=${this.acted > 0}
       .speed=${this.speed}
       .on=${on}
     >${limits ? html`<div class="card moves">${this.#settings(latest, words, units)} ${this.#interventions(latest, words, units)}</div>` : nothing}</dlq-lab-flow-stage>`;
@@ -592,7 +603,7 @@ export class FlowLabElement extends LabShell {
   #settings(view: FlowView, words: FlowText, units: Units): TemplateResult | typeof nothing {
     const only = this.limits?.settings;
     if (only?.size === 0) return nothing;
-    return settingsPanel(view, this.parameters, this.drafts, (parameter, number, typed) => void this.#do({ set: [parameter, number], typed }), words, units, only);
+    return settingsPanel(view, this.parameters, this.drafts, this.#set, words, units, only);
   }
 
   #charts(view: FlowView, words: FlowText, units: Units): TemplateResult {
@@ -632,9 +643,9 @@ export class FlowLabElement extends LabShell {
 /** Numbers that were refused stay until they are put right, or all are others. */
 function draftsAfter(action: SceneAction, fault: SettingFaultView | null, before: ReadonlyMap<Parameter, Draft>): ReadonlyMap<Parameter, Draft> {
   if ('set' in action) {
-    const [code] = action.set;
+    const [code, number] = action.set;
     const drafts = new Map(before);
-    if (fault) drafts.set(code as Parameter, { text: action.typed, fault });
+    if (fault) drafts.set(code as Parameter, { text: action.typed, number, fault });
     else drafts.delete(code as Parameter);
     return drafts;
   }

@@ -4,6 +4,7 @@ import { live } from 'lit/directives/live.js';
 import type { InterventionRefusal } from './flow-answers.ts';
 import type { FlowView, InterventionName, InterventionView } from '../../core/types/flow.ts';
 import { button } from '../../ui/controls.ts';
+import { fromDuration, toDuration } from './duration.ts';
 import { interventionText } from './flow-client.ts';
 import { fromPercent, toPercent } from './percent.ts';
 import type { FlowText } from './words.en.ts';
@@ -22,19 +23,21 @@ const examples: Record<InterventionName, string[]> = {
   break: [],
   heal: [],
   partitions: ['12'],
-  retention: ['600000'],
-  replay: ['60000'],
+  retention: ['10 min'],
+  replay: ['1 min'],
   join: [],
   aside: ['6'],
   approve: [],
   redrive_all: [],
   redrive_rate: ['1200'],
-  redrive_canary: ['50', '15000', '1200', '20'],
+  redrive_canary: ['50', '15 s', '1200', '20'],
   pause: [],
 };
 
 /** The places of a canary's fields. */
 const [OBSERVE, FAILURES] = [1, 3];
+
+const isDuration = (deed: InterventionName, place: number): boolean => deed === 'retention' || deed === 'replay' || place === OBSERVE;
 
 /** An action's form. In an exercise the numbers are the answer, so only a canary's observation time is filled in. */
 export const formOf = (deed: InterventionName, isExercise: boolean): NextIntervention => ({
@@ -43,8 +46,9 @@ export const formOf = (deed: InterventionName, isExercise: boolean): NextInterve
 });
 
 /** A form's action in link syntax. */
-export function actionOf({ deed, numbers }: NextIntervention, at: number): string {
-  return interventionText(deed, at, numbers.map((number, place) => (place === FAILURES ? fromPercent(number) : number.trim())));
+export function actionOf({ deed, numbers }: NextIntervention, at: number, words: FlowText): string {
+  const read = (typed: string, place: number) => (isDuration(deed, place) ? fromDuration(typed, words) : place === FAILURES ? fromPercent(typed) : typed.trim());
+  return interventionText(deed, at, numbers.map(read));
 }
 
 interface Callbacks {
@@ -87,11 +91,12 @@ export function interventionsPanel(
           <span>${labels[place] ?? ''}${most && next.deed === 'workers' ? html` ${words.upTo(units.count(most))}` : nothing}</span>
           <input
             type="text"
-            inputmode=${place === FAILURES ? 'decimal' : 'numeric'}
+            inputmode=${place === FAILURES ? 'decimal' : isDuration(next.deed, place) ? 'text' : 'numeric'}
+            placeholder=${isDuration(next.deed, place) ? toDuration(30_000, words) : nothing}
             autocomplete="off"
             aria-invalid=${refusal ? 'true' : 'false'}
             .value=${live(number)}
-            @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && on.take()}
+            @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && !isExercise && on.take()}
             @input=${(event: Event) => on.change({ ...next, numbers: next.numbers.map((it, other) => (other === place ? (event.target as HTMLInputElement).value : it)) })}
           />
         </label>`,
@@ -107,6 +112,7 @@ export function interventionsPanel(
 }
 
 function interventionWords({ at, deed, numbers }: InterventionView, words: FlowText, units: Units): string {
-  const said = deed === 'redrive_canary' ? numbers.map((number, place) => `${words.canary[place] ?? ''} ${units.count(place === FAILURES ? toPercent(number) : number)}`) : numbers.map(units.count);
+  const values = numbers.map((number, place) => (isDuration(deed, place) ? toDuration(number, words) : units.count(place === FAILURES ? toPercent(number) : number)));
+  const said = deed === 'redrive_canary' ? values.map((value, place) => `${words.canary[place] ?? ''} ${value}`) : values;
   return [units.time(at), words.deeds[deed], ...said].join(' · ');
 }

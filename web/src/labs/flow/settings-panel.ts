@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { FlowView, Parameter, ParameterView, SettingFaultView } from '../../core/types/flow.ts';
+import { fromDuration, toDuration } from './duration.ts';
 import { fromPercent, toPercent } from './percent.ts';
 import type { FlowText } from './words.en.ts';
 import type { Units } from './units.ts';
@@ -16,10 +17,11 @@ const groups: Record<keyof FlowText['groups'], Parameter[]> = {
   kinds: ['code_share', 'notice_share', 'money_share', 'code_age', 'notice_age', 'money_age'],
 };
 
-/** What was typed and refused stays until it is put right. */
+/** What was entered and not applied: it was refused, or an exercise has not been checked yet. */
 export interface Draft {
   text: string;
-  fault: SettingFaultView;
+  number: string;
+  fault?: SettingFaultView;
 }
 
 /** `number` is in the core's unit; `typed` is the field's text. */
@@ -43,7 +45,7 @@ export function settingsPanel(
   if (only) {
     return html`<section class="settings" aria-label=${words.settings}>
       <div class="grid">${[...only.keys()].map(one)}</div>
-      ${parameters.some(({ code, unit }) => only.has(code) && typeof unit === 'string') ? html`<p class="note">${words.pressEnter}</p>` : nothing}
+      ${parameters.some(({ code, unit }) => only.has(code) && unit === 'millis') ? html`<p class="note">${words.durationHint}</p>` : nothing}
     </section>`;
   }
   return html`<section class="card settings" aria-label=${words.settings}>
@@ -70,38 +72,40 @@ function setting(
   isBounded: boolean,
 ): TemplateResult {
   const shown = unit === 'share' ? toPercent : (number: number) => number;
+  const isDuration = unit === 'millis';
+  const bound = (number: number) => (isDuration ? toDuration(number, words) : units.count(shown(number)));
+  const fault = draft?.fault;
   const changed = (event: Event) => {
     const typed = (event.target as HTMLInputElement | HTMLSelectElement).value;
-    set(code, unit === 'share' ? fromPercent(typed) : typed, typed);
+    set(code, unit === 'share' ? fromPercent(typed) : isDuration ? fromDuration(typed, words) : typed, typed);
   };
   const label = html`<span>${words.parameters[code]}${isBounded ? nothing : html` <code>${code}</code>`}${isBounded && typeof unit === 'string' && unit !== 'millis' ? html` ${words.upTo(units.count(max))}` : nothing}${isBounded || value === usual ? nothing : html` <span class="changed">≠</span>`}</span>`;
   if (typeof unit !== 'string') {
     return html`<label class="field">
       ${label}
       <select name=${code} @change=${changed}>
-        ${unit.choice.map((choice, at) => html`<option value=${at} .selected=${live(at === value)}>${words.choices[choice]}</option>`)}
+        ${unit.choice.map((choice, at) => html`<option value=${at} .selected=${live(at === Number(draft?.number ?? value))}>${words.choices[choice]}</option>`)}
       </select>
     </label>`;
   }
-  const unitWords = unit === 'millis' && value >= 1000 ? `${words.units[unit]} = ${units.time(value)}` : words.units[unit];
   return html`<label class="field">
     ${label}
     <span class="with-unit">
       <input
         name=${code}
         type="text"
-        inputmode=${unit === 'share' ? 'decimal' : 'numeric'}
+        inputmode=${unit === 'share' ? 'decimal' : isDuration ? 'text' : 'numeric'}
         autocomplete="off"
-        aria-invalid=${draft ? 'true' : 'false'}
-        aria-describedby=${draft ? `${code}-fault` : nothing}
-        .value=${draft?.text ?? String(shown(value))}
+        aria-invalid=${fault ? 'true' : 'false'}
+        aria-describedby=${fault ? `${code}-fault` : nothing}
+        .value=${draft?.text ?? (isDuration ? toDuration(value, words) : String(shown(value)))}
         @change=${changed}
       />
-      ${unitWords}
+      ${words.units[unit]}
     </span>
-    ${draft
+    ${fault
       ? html`<span class="problem" id=${`${code}-fault`} role="alert">
-          ${words.problems[draft.fault.code]} ${words.bounds(units.count(shown(min)), units.count(shown(max)))} ${words.stays}
+          ${words.problems[fault.code]} ${isDuration && !draft.number ? words.durationHint : words.bounds(bound(min), bound(max))} ${words.stays}
         </span>`
       : nothing}
   </label>`;

@@ -70,8 +70,6 @@ export interface StageCallbacks {
   share: (() => void) | undefined;
   /** The forward button once the scenario is finished. */
   onward: LabAction;
-  /** Applies the action that is selected in an exercise. */
-  apply: (() => void) | undefined;
   /** What goes wrong is mended in the run. */
   mend(at: number): void;
   /** All of the run, or the part in which it happens. */
@@ -446,11 +444,10 @@ export class FlowStageElement extends LitElement {
   }
 
   #controls(): Controls {
-    const { apply, undo, reset, share } = this.on;
+    const { undo, reset, share } = this.on;
     const canUndo = this.isRerun || this.canUndo || this.mendedAt !== undefined;
     return {
       forward: this.isAlone ? undefined : this.#forward(),
-      actions: apply ? [{ name: 'advance', label: this.#words.stage.apply, run: apply, isPrimary: true }] : [],
       play: isStill() ? undefined : { run: () => this.#press(), isPlaying: this.isPlaying },
       step: { run: () => this.#step() },
       undo: undo && { run: () => (this.isRerun ? this.#restore({ at: undefined, rerun: false }) : undo()), isEnabled: canUndo },

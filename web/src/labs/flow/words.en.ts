@@ -84,7 +84,6 @@ export const words = {
     outageResult: (world: string, now: string, retrying: string, dead: string) =>
       `API outage: every call fails. ${world}: ${now}, ${retrying} waiting to retry, ${dead} in the DLQ. Select the API to end it.`,
     crashResult: (result: string) => `A consumer has crashed. ${result}`,
-    apply: 'Apply',
     range: (from: string, until: string, length: string) => `Time: ${from} to ${until} (full run: ${length})`,
     at: (time: string) => `At ${time}`,
     sentences: (parts: string[]) => `${parts.join('. ')}.`,
@@ -129,7 +128,6 @@ export const words = {
   csvColumns,
   customized: 'This scenario has custom settings. Reset undoes your changes.',
   checklist: 'Review your own system with the production checklist',
-  pressEnter: 'Press Enter to apply a number.',
   more: 'Settings and metrics',
   run: 'Run',
   stop: 'Stop',
@@ -278,8 +276,8 @@ export const words = {
     break: 'Start an API outage',
     heal: 'End the API outage',
     partitions: 'Increase partitions to',
-    retention: 'Set retention (ms)',
-    replay: 'Rewind offsets by (ms)',
+    retention: 'Set retention',
+    replay: 'Rewind offsets by',
     join: 'Add a second service',
     aside: 'Add a retry queue and DLQ (max attempts)',
     approve: 'Approve payments for redrive',
@@ -288,7 +286,7 @@ export const words = {
     redrive_canary: 'Redrive a canary batch first',
     pause: 'Pause the redrive',
   } satisfies Record<InterventionName, string>,
-  canary: ['Canary size', 'Observe for (ms)', 'Then redrive per minute', 'Pause if failures exceed (%)'],
+  canary: ['Canary size', 'Observe for', 'Then redrive per minute', 'Pause if failures exceed (%)'],
   refusals: {
     in_the_past: 'Select a time after the last action.',
     after_the_end: 'Select a time before the end of the run.',
@@ -298,7 +296,7 @@ export const words = {
     partitions_only_grow: 'Partitions can only be added.',
     already_joined: 'The second service has already joined.',
     too_many: 'A run can have at most 200 actions.',
-    not_a_turn: 'Enter a number in every field. Only a percentage can have decimals.',
+    not_a_turn: 'Fill in every field. A count is a whole number, and a duration needs a unit.',
   } satisfies Record<InterventionRefusal, string>,
   settings: 'Parameters',
   settingsLead: 'Changing a value reruns the simulation. ≠ marks values that differ from the default.',
@@ -357,7 +355,7 @@ export const words = {
     hours_from: 'On-call hours start',
     hours_until: 'On-call hours end',
   } satisfies Record<Parameter, string>,
-  units: { count: '', micros: 'µs', millis: 'ms', per_minute: 'per minute', per_second: 'per second', share: '%', percent: '%', hour: 'o’clock' } satisfies Record<Extract<Unit, string>, string>,
+  units: { count: '', micros: 'µs', millis: '', per_minute: 'per minute', per_second: 'per second', share: '%', percent: '%', hour: 'o’clock' } satisfies Record<Extract<Unit, string>, string>,
   choices: {
     queue: 'queue',
     log: 'log',
@@ -397,6 +395,9 @@ export const words = {
   scenario: 'Edit as text',
   scenarioLead: 'One “name = value” per line, with shares in parts per million (10000 is 1%). Copy the text to save the scenario, or paste one to load it.',
   readIt: 'Load',
+  /** What may be typed for each unit, separated by spaces. */
+  timeUnitNames: { ms: 'milliseconds', s: 'seconds', min: 'minutes', h: 'hours' },
+  durationHint: 'Give a duration with its unit: 30 s, 15 min, 4 h.',
   time_units: { ms: 'ms', s: 's', min: 'min', h: 'h' },
   model: 'The simulation has no network, replicas or disks. Its broker never fails, and its queues and DLQs keep messages forever. SQS deletes them after 4 days by default; a standard queue keeps the original timestamp when a message moves to the DLQ, while a FIFO queue resets it. A RabbitMQ 4 quorum queue allows 20 redeliveries by default, which is 21 deliveries in all, and then drops the message unless a dead-letter exchange is set. A replay here skips lost and dead-lettered messages; a real log delivers those again too.',
 };
