@@ -2,10 +2,11 @@
 import '../../site/lesson/whole-lab.ts';
 import './brief.ts';
 import { startSteps } from '../../site/lesson/steps.ts';
+import type { DlqLab } from '../element/dlq-lab.ts';
 
 const article = document.querySelector<HTMLElement>('article.lesson');
 
 if (article) {
-  for (const lab of article.querySelectorAll('dlq-lab')) lab.isNested = true;
+  for (const lab of article.querySelectorAll<DlqLab>('dlq-lab')) lab.isNested = true;
   startSteps(article);
 }
