@@ -9,7 +9,6 @@ import { folders } from '../../web/build/labs.ts';
 import { namesIn } from '../../web/src/site/lab-names.ts';
 import { Lab } from './lab.ts';
 import { toolsTexts } from './words.ts';
-import { texts } from '../../web/src/ui/text/language.ts';
 
 const levels = folders.levels.levels ?? 0;
 

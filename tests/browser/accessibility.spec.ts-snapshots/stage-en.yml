@@ -1,8 +1,23 @@
 - region "Message lifecycle":
   - group "Task":
     - paragraph: The refusal is correct. The message has expired (gate 5), and no fix or approval changes its age. Write the hold note.
-    - button "Dismiss the task line"
-  - 'img "State diagram. The message is HELD: refused by a gate."': "Main queue Dead-letter queue receive: gates 6, 7 attempt fails fails again attempts exhausted attempt succeeds retry succeeds Hold in DLQ redrive: 8 gates a gate refuses consume: 5 final gates a gate refuses 1 2 3 4 × 6 7 8 4 5 6 7 3 READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD"
+  - 'group "State diagram. The message is HELD: refused by a gate."':
+    - text: "Main queue Dead-letter queue receive: gates 6, 7 attempt fails fails again attempts exhausted first attempt succeeds retry succeeds Hold redrive: 8 gates stopped: needs a person consume: 5 final gates"
+    - img "Quarantined"
+    - img "Approval"
+    - img "Remediation"
+    - img "Known effect"
+    - img "Age"
+    - img "Identity"
+    - img "Body"
+    - img "Redrive budget"
+    - img "Known effect"
+    - img "Age"
+    - img "Identity"
+    - img "Body"
+    - img "Schema"
+    - text: READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD
+  - paragraph: /Payment provider Nothing charged for a 100 baht order/
   - term: Operation ID
   - definition: /video-review-\d+/
   - term: Receives this cycle
@@ -11,8 +26,6 @@
   - definition: "3"
   - term: Redrives
   - definition: 0 of 1
-  - term: Customer charged
-  - definition: 0 times
 - status "Result":
   - code: HELD:expired
   - text: Refused at gate 5 (Age). The message reached its time to live (TTL). A redrive does not reset its age.
@@ -27,10 +40,8 @@
   - list:
     - listitem:
       - img "Passes"
-      - paragraph: 1. Quarantined It was moved to the DLQ
+      - paragraph: 1. Quarantined State is QUARANTINED
     - listitem:
-      - strong: Your work
-      - text: Do it, and the gate passes
       - img "Passes"
       - paragraph: 2. Approval An operator approved it
       - group "Approval":
@@ -48,8 +59,6 @@
         - checkbox "Fixed" [checked]
         - text: Fixed
     - listitem:
-      - strong: Find out
-      - text: Record what the payment provider reports
       - img "Passes"
       - paragraph: 4. Known effect No earlier side effect
       - radiogroup "Known effect":
@@ -60,8 +69,6 @@
         - radio "Happened"
         - text: Happened
     - listitem:
-      - strong: Facts
-      - text: Change one only to explore a different case
       - img "Fails"
       - paragraph: /5\. Age \d+ ticks old, TTL \d+/
       - slider "Clock": /\d+/
@@ -86,6 +93,6 @@
     - listitem:
       - img "Passes"
       - paragraph: 8. Redrive budget 0 of 1 used
-  - text: Brokers do not run these checks; your code must. A tick is the lab’s unit of time.
+  - text: You satisfy 2 and 3, and find out 4. Gates 5 to 8 are facts. Changing one makes a new case.
   - link "Turn gates off":
     - /url: ./check.html?lang=en#1.lifecycle.c~s1-2~a~f~n12~d

@@ -1,8 +1,23 @@
 - region "วงจรชีวิตของข้อความ":
   - group "ภารกิจ":
     - paragraph: gate ปฏิเสธถูกต้องแล้ว ข้อความหมดอายุแล้ว (gate 5) จะแก้โค้ดหรืออนุมัติอายุก็ไม่ลดลง ให้เขียน hold note
-    - button "ซ่อนคำแนะนำ"
-  - 'img "แผนภาพสถานะ ข้อความอยู่ที่ HELD: ถูก gate ปฏิเสธ"': "คิวหลัก Dead-letter queue ตอนรับ: gate 6, 7 รับแล้วล้มเหลว ล้มเหลวซ้ำ retry ครบจำนวน สำเร็จในครั้งแรก retry สำเร็จ Hold ใน DLQ redrive: 8 gate gate ปฏิเสธ consume: 5 final gate gate ปฏิเสธ 1 2 3 4 × 6 7 8 4 5 6 7 3 READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD"
+  - 'group "แผนภาพสถานะ ข้อความอยู่ที่ HELD: ถูก gate ปฏิเสธ"':
+    - text: "คิวหลัก Dead-letter queue ตอนรับ: gate 6, 7 รับแล้วล้มเหลว ล้มเหลวซ้ำ retry ครบจำนวน สำเร็จในครั้งแรก retry สำเร็จ Hold redrive: 8 gate หยุด: ต้องให้คนตัดสินใจ consume: 5 final gate"
+    - img "อยู่ใน DLQ"
+    - img "การอนุมัติ"
+    - img "แก้ต้นเหตุ"
+    - img "Side effect"
+    - img "อายุ"
+    - img "ID ของงาน"
+    - img "เนื้อหา"
+    - img "โควตา redrive"
+    - img "Side effect"
+    - img "อายุ"
+    - img "ID ของงาน"
+    - img "เนื้อหา"
+    - img "Schema"
+    - text: READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD
+  - paragraph: /ระบบชำระเงิน ยอด 100 บาท ยังไม่ได้ตัดเงิน/
   - term: Operation ID
   - definition: /video-review-\d+/
   - term: รับในรอบนี้
@@ -11,8 +26,6 @@
   - definition: "3"
   - term: Redrive แล้ว
   - definition: 0 จาก 1
-  - term: ตัดเงินลูกค้า
-  - definition: 0 ครั้ง
 - status "ผลลัพธ์":
   - code: HELD:expired
   - text: "ไม่ผ่าน gate 5 (อายุ): อายุของข้อความถึง TTL แล้ว การ redrive ไม่ได้เริ่มนับอายุใหม่"
@@ -27,10 +40,8 @@
   - list:
     - listitem:
       - img "ผ่าน"
-      - paragraph: 1. อยู่ใน DLQ ย้ายมา DLQ แล้ว
+      - paragraph: 1. อยู่ใน DLQ สถานะเป็น QUARANTINED
     - listitem:
-      - strong: งานของคุณ
-      - text: ทำแล้ว gate จะผ่าน
       - img "ผ่าน"
       - paragraph: 2. การอนุมัติ ผู้ดูแลอนุมัติแล้ว
       - group "การอนุมัติ":
@@ -48,8 +59,6 @@
         - checkbox "แก้แล้ว" [checked]
         - text: แก้แล้ว
     - listitem:
-      - strong: ต้องตรวจสอบ
-      - text: บันทึกตามที่ระบบชำระเงินตอบ
       - img "ผ่าน"
       - paragraph: 4. Side effect ครั้งก่อนไม่เกิด side effect
       - radiogroup "Side effect":
@@ -60,8 +69,6 @@
         - radio "เกิดแล้ว"
         - text: เกิดแล้ว
     - listitem:
-      - strong: ข้อเท็จจริง
-      - text: เปลี่ยนเพื่อลองกรณีอื่นเท่านั้น
       - img "ไม่ผ่าน"
       - paragraph: /5\. อายุ \d+ tick จาก TTL \d+/
       - slider "เวลา": /\d+/
@@ -86,6 +93,6 @@
     - listitem:
       - img "ผ่าน"
       - paragraph: 8. โควตา redrive ใช้ไป 0 จาก 1
-  - text: broker ไม่ได้ตรวจให้ โค้ดของคุณต้องตรวจเอง ส่วน tick คือหน่วยเวลาของแล็บนี้
+  - text: "งานของคุณ: 2–3 ต้องตรวจสอบ: 4 ข้อเท็จจริง: 5–8 ถ้าเปลี่ยนข้อเท็จจริงจะกลายเป็นอีกกรณี"
   - link "ลองข้าม gate":
     - /url: ./check.html?lang=th#1.lifecycle.c~s1-2~a~f~n12~d

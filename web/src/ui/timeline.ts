@@ -104,8 +104,8 @@ export interface Travel {
 }
 
 /** The history of a lab. Undo is in the control bar. */
-export const timeline = (moments: Moment[], travel: Travel, text: Text): TemplateResult =>
-  html`<section class="timeline history" aria-label=${text.timeline.title}>
+export const timeline = (moments: Moment[], travel: Travel, text: Text, role?: 'group'): TemplateResult =>
+  html`<section class="timeline history" role=${role ?? nothing} aria-label=${text.timeline.title}>
     <span class="note" aria-hidden="true">${text.timeline.title}</span>
     <div>${historyLine(moments, travel, text)}</div>
   </section>`;

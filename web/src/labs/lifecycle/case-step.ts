@@ -12,6 +12,8 @@ export interface CaseStep {
   actions?: LabAction[];
   /** The gate that the task is about. */
   gate?: Gate | undefined;
+  /** Why that is not the gate which the diagram marks as refusing. It follows the task, or else the result. */
+  why?: string;
   /** Replaces the description of the last command. */
   result?: Announcement;
   /** The document to decide on. The gate inputs are hidden while it is shown. */

@@ -9,6 +9,9 @@ export const compactStyles = css`
   .compact select.picker {
     flex: none;
   }
+  .tiled .control-bar [data-forward] {
+    min-width: 7rem;
+  }
   .compact .exhibit + .scene {
     display: none;
   }

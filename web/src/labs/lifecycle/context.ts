@@ -38,6 +38,8 @@ export interface LabContext {
   /** True until the result of an action is painted; history and panels follow it. */
   isPainting: boolean;
   compact: boolean;
+  /** A page can have several compact exercises, whose sections must not be landmarks with equal names. */
+  sectionRole: 'group' | undefined;
   hasColumns: boolean;
   geometry: Geometry;
   goal: StateName | undefined;

@@ -176,7 +176,7 @@ function notes({ screen, words, isFree, compact }: LabContext, step: CaseStep | 
 export function gateList(context: LabContext, step?: CaseStep, footer?: unknown): TemplateResult {
   const { screen, text, allows } = context;
   const canDecide = (['redrive', 'consume', 'hold'] as const).some(allows);
-  const blocking = step?.task ? screen.guide?.blocked_by : undefined;
+  const blocking = step?.why ? screen.guide?.blocked_by : undefined;
   const deciding = context.showsNext && canDecide ? (step?.gate ?? blocking ?? screen.forecasts[0]?.transition.refused_by) : undefined;
   const highlighted = deciding ?? refusedBy(context);
   const title = screen.checkpoint === 'consume' ? text.gates.finalTitle : text.gates.title;
@@ -186,7 +186,7 @@ export function gateList(context: LabContext, step?: CaseStep, footer?: unknown)
     ({ gate }) => gate,
     (gate) => row(gate, highlighted, context, step),
   );
-  return html`<section class="card side gates ${(screen.task === 'receive' && !step?.result) || !canDecide ? 'idle' : ''}" aria-label=${title}>
+  return html`<section class="card side gates ${(screen.task === 'receive' && !step?.result) || !canDecide ? 'idle' : ''}" role=${context.sectionRole ?? nothing} aria-label=${title}>
     <div><h3>${title}</h3><span class="note">${above}</span></div>
     <ol>${rows}</ol>
     <div><span class="note">${below}</span>${footer}</div>

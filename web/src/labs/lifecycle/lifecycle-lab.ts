@@ -287,6 +287,7 @@ export class LifecycleLabElement extends LabShell {
       hasCases: this.#hasCases,
       caseName: this.#hasCases ? this.cases?.caseName : undefined,
       isFree: this.#isFree,
+      sectionRole: compact && allowed ? 'group' : undefined,
       isPainting: this.#isPainting,
       showsNext: !options.isPredicting && !options.hidesForecast && this.mode === 'operate',
       undo: this.#undo(screen),

@@ -97,7 +97,7 @@ export type PanelName = keyof ToolsText['tabs']['names'];
 
 export type DialogName = 'keys' | 'editor' | 'scenario';
 
-export function history({ screen, run, text, words, focusOn }: PanelContext): TemplateResult {
+export function history({ screen, run, text, words, sectionRole, focusOn }: PanelContext): TemplateResult {
   const steps = stepsOf(screen.moments, text, (step) => stepLabel(step, screen, text, words));
   // The line has one tab stop, the current step, so the focus follows it.
   const going = (go: () => void) => {
@@ -113,7 +113,7 @@ export function history({ screen, run, text, words, focusOn }: PanelContext): Te
       focusOn('.compare h2');
     },
   };
-  return html`${timeline(steps, travel, text)}
+  return html`${timeline(steps, travel, text, sectionRole)}
     ${run.compared ? comparePanel(comparisonOf(run.compared, screen.moments, text), () => run.compare(undefined), text) : nothing}`;
 }
 

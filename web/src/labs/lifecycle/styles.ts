@@ -81,6 +81,14 @@ const layout = css`
     }
   }
   @container (width < 590px) {
+    /* An exercise's few controls come directly after the diagram. */
+    .run:not(.full, .tiled) .gates ol {
+      display: flex;
+      flex-direction: column;
+      & .gate:has(.inputs > *) {
+        order: -1;
+      }
+    }
     .later hgroup p {
       display: none;
     }
@@ -104,6 +112,12 @@ const layout = css`
   }
   .full .gate {
     flex: 1 0 auto;
+  }
+  /* Before a decision there is nothing to undo, and the two choices need the room. */
+  @container (560px <= width < 900px) {
+    .own:has([data-action='unchecked']) + .standard button:not([data-action='share']) {
+      display: none;
+    }
   }
   /* Hold in DLQ and Redrive share one row on a phone. */
   @container (width < 420px) {

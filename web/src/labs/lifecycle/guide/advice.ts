@@ -84,5 +84,5 @@ export function advisedStep(context: PanelContext, onward: () => LabAction): Cas
   }
   // A hold that nothing forces leaves the next action open.
   if (screen.is_holding && !screen.guide?.blocked_by) return { task: guideWords.steps.holding, gate, forward };
-  return { task: form.shareTask(context) ?? [...task, whyThisGate(gate, context)], gate, forward };
+  return { task: form.shareTask(context) ?? task, gate, why: whyThisGate(gate, context), forward };
 }

@@ -51,7 +51,7 @@ function stage(context: LabContext, { step, task, caption }: Parts, next: Foreca
   const isUnsafe = Boolean(step?.unchecked && step.gate);
   const stakes = [hasProvider ? provider(screen, isUnsafe, words) : nothing, counters(screen, text, hasProvider ? undefined : words)];
   return html`${hasColumns ? nothing : task}
-    <section class="card stage ${geometry.name}-stage" aria-label=${text.lab.title}>
+    <section class="card stage ${geometry.name}-stage" role=${context.sectionRole ?? nothing} aria-label=${text.lab.title}>
       <slot name="task">${hasColumns ? task : nothing}</slot>
       ${step?.evidence}
       <div class="scene ${step?.unchecked && !isUnsafe ? 'harmless' : ''}">${picture(context, step, next)}</div>
@@ -72,6 +72,7 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
   const showsNext = context.showsNext && !screen.is_holding && !step?.result;
   const next = showsNext ? screen.forecasts.find(({ name }) => context.allows(name)) : undefined;
   const result = step?.result ?? resultOf(run.last, screen, next, text, words);
+  if (step?.why && !step.task) result.words += ` ${step.why}`;
   const { said } = run.predictions;
   const graded = said && later((tools, loaded) => tools.graded(said, run.last, screen.view, loaded.text));
   // Shortcuts, history and panels would get around the decision.

@@ -45,12 +45,11 @@ export function freeMode(context: LabContext, step: CaseStep, picker: unknown): 
   const note = context.panel === 'note' ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
   const footer = compact || step.evidence ? nothing : viewLink('check', words.turnOff, run.link, context.way);
   const { right, wrong } = run.predictions.tally;
-  // Without its task line, nothing would say why a gate is highlighted.
-  const shown = hasCases ? step : { forward: step.forward };
+  const shown = hasCases ? step : { ...step, task: undefined };
   return board(context, {
     step: shown,
     above: heading(context, picker),
-    task: shown.task && taskLine(shown.task, context),
+    task: shown.task && taskLine([...shown.task, step.why ?? ''], context),
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: controls(context, step),
     side: note ?? gateList(context, shown, footer),
