@@ -302,4 +302,6 @@ test('the end of a run is asked for before it is run, and each bad end is played
     await bad.nth(labels.indexOf(label)).click();
     await expect(page.locator(`.lane.${codeOf(label)}`), label).toBeVisible();
   }
+  await page.locator('[data-forward]').click();
+  await expect(page.locator('.picker'), 'a failed run leads to the topic with the fix').toHaveValue('crash');
 });

@@ -139,6 +139,7 @@ export const sequenceStyles: CSSResult = css`
     forced-color-adjust: none;
   }
   .seq-line[data-line='lost'] {
+    margin-top: 4px;
     clip-path: inset(-1rem 12px -1rem 0);
   }
   .seq-line[data-line='lost']::after {

@@ -438,9 +438,13 @@ export class DeliveryLabElement extends LabShell {
     return this.limits ? undefined : { kind: 'topic', entries: this.#topics.entries, current: this.#topic, open: (id) => this.#open(id) };
   }
 
+  /** A run outside the topics may have failed, so it leads to the topic that has the fix. */
   get #onward(): LabAction {
     const topic = this.#topic;
-    return this.onward(topic ? () => this.#open(topic) : this.#restart);
+    if (topic) return this.onward(() => this.#open(topic));
+    if (this.compact) return this.onward(this.#restart);
+    const next = this.#isAgent ? 'agent' : 'crash';
+    return { name: 'next-entry', label: this.text.actions.next(this.#topics.title(next)), run: () => this.#open(next) };
   }
 
   override focus(options?: FocusOptions): void {

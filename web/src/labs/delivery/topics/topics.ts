@@ -37,16 +37,20 @@ export class Topics {
     this.#showDelivery = showDelivery;
   }
 
+  title(topic: Topic): string {
+    return texts[this.#host.language].names[topic];
+  }
+
   get entries(): MenuEntry[] {
     const topics: Topic[] = ['crash', 'two-workers', ...(hasLab(LAB) ? patternNames : []), 'agent'];
-    return topics.map((id) => ({ id, title: texts[this.#host.language].names[id] }));
+    return topics.map((id) => ({ id, title: this.title(id) }));
   }
 
   /** The heading of the pattern on screen. */
   get heading(): { title: string; setup: string } | undefined {
     const { pattern } = this;
     const { language } = this.#host;
-    return pattern && (this.#texts?.[language].patterns[pattern] ?? { title: texts[language].names[pattern], setup: '' });
+    return pattern && (this.#texts?.[language].patterns[pattern] ?? { title: this.title(pattern), setup: '' });
   }
 
   /** The site loads the patterns before the lab is ready. An embedded lab loads their file only when one is opened. */
