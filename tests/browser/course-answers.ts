@@ -1,0 +1,85 @@
+// The reference answers of the path's stops, in order, each with the time that the course allows a learner for it.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { words as schedule } from '../../web/src/exercises/schedule/words.en.ts';
+import { words as patterns } from '../../web/src/labs/patterns/words.en.ts';
+import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
+import { solutionOf } from './code-driver.ts';
+import { turnTo, whole } from './lab.ts';
+import { solveLessonExercise } from './lesson.ts';
+
+interface Answer {
+  /** Thinking, and the answer's own clicks and typing. */
+  seconds: number;
+  give(page: Page): Promise<void>;
+}
+
+const SECONDS = { decision: 30, run: 60, design: 180, code: 300, guidedDrill: 300, drill: 900 };
+
+const press = (page: Page, action: string): Promise<void> => page.locator(`[data-action=${action}]`).click();
+
+const decision = (action: string): Answer => ({ seconds: SECONDS.decision, give: (page) => press(page, action) });
+
+const design = (give: Answer['give']): Answer => ({ seconds: SECONDS.design, give });
+
+const handler = (task: string): Answer => ({
+  seconds: SECONDS.code,
+  async give(page) {
+    await page.locator('.cm-content').press('ControlOrMeta+a');
+    await page.keyboard.insertText(solutionOf(task));
+  },
+});
+
+function savedRun(drill: string, seconds: number): Answer {
+  const links = readFileSync(new URL('../released/other-links.tsv', import.meta.url), 'utf8');
+  const [link = ''] = new RegExp(`^\\S+\\.${drill}-\\d+(?=\\tpassed true)`, 'm').exec(links) ?? [];
+  return { seconds, give: (page) => turnTo(page, link) };
+}
+
+async function enter(page: Page, field: string, value: string): Promise<void> {
+  await page.locator(field).fill(value);
+  await page.locator(field).blur();
+  await whole(page);
+}
+
+async function crashRelay(page: Page): Promise<void> {
+  for (const action of ['step', 'step', 'step', 'crash']) await press(page, action);
+}
+
+async function fixRelay(page: Page): Promise<void> {
+  for (const choice of ['relay-publishes-first', 'stable-id', 'dedup'] as const) {
+    const label = patterns.choices[choice];
+    await page.locator('select', { hasText: label }).selectOption({ label });
+  }
+}
+
+async function limitRedrive(page: Page): Promise<void> {
+  await page.locator('select.deed').selectOption('redrive_rate');
+  await enter(page, '.turns input', '1200');
+}
+
+async function drainBacklog(page: Page): Promise<void> {
+  await enter(page, '[name=code_age]', '2 min');
+  await enter(page, '[name=notice_age]', '1 h');
+  await enter(page, '.turns input', '4');
+}
+
+async function designWorkflow(page: Page): Promise<void> {
+  const { claim, update, keys, recovery } = schedule.parts;
+  for (const name of [claim.options.lease, update.options.conditional, keys.options.keys, recovery.options.reconcile])
+    await page.getByRole('radio', { name }).check();
+}
+
+export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
+  lifecycle: ['hold', 'unchecked', 'hold', 'hold', 'hold'].map(decision),
+  lesson: lessonExercises.map(() => ({ seconds: SECONDS.run, give: solveLessonExercise })),
+  incident: [savedRun('first-incident', SECONDS.guidedDrill)],
+  handlers: [handler('idempotency-key')],
+  inbox: [handler('inbox')],
+  'pattern-exercises': [{ seconds: SECONDS.run, give: crashRelay }, design(fixRelay)],
+  agent: [savedRun('agent', SECONDS.drill)],
+  'flow-levels': [design(limitRedrive)],
+  'drain-in-an-hour': [design(drainBacklog)],
+  'schedule-levels': [design(designWorkflow)],
+  payments: [savedRun('payments', SECONDS.drill)],
+};
