@@ -95,7 +95,17 @@ export const levelStyles = css`
     padding-block: 0.1rem;
   }
   .frame > .dock:not(:has([data-forward])) {
-    position: static;
+    bottom: var(--frame-dock-bottom);
+  }
+  .frame > .dock:not(:has(button)) .control-bar {
+    display: none;
+  }
+  /* It has nothing to show yet, but stays a live region. */
+  .frame > .dock:has(.quiet):not(:has(button)) {
+    height: 0;
+    padding: 0;
+    overflow: hidden;
+    opacity: 0;
   }
   @container (width < 560px) {
     .brief:has(.picker) > * {

@@ -209,7 +209,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
       // A course platform's package has no page that a link could open.
       share: this.learner === undefined && this.menu() ? { run: this.share } : undefined,
     };
-    return html`<div class="dock" ${ref(isNested ? undefined : this.#observeDock)}>${feedbackLine(result, words)}${controlBar(controls, text)}</div>`;
+    return html`<div class="dock" ${ref(this.#observeDock)}>${feedbackLine(result, words)}${controlBar(controls, text)}</div>`;
   }
 
   #codes({ name, level }: Named<Level>, { grade, score }: Standing, total: number): unknown {

@@ -44,10 +44,10 @@ export function lifecycleResult(
   const limits = messages.bounds.replace(/\{(\w+)\}/g, (_, name: string) => figures[name]?.toLocaleString('en') ?? '');
   const holding = invariants.filter(({ status }) => status === 'holds').length;
 
-  return html`${gateProgress(report, codeLanguage, editingWords[language])}
-    ${shown ? html`<h3 class="finding" tabindex="-1">${shown.title}</h3><dlq-code-run .run=${shown.run} .language=${language} .codeLanguage=${codeLanguage}></dlq-code-run>` : nothing}
+  return html`${shown ? html`<h3 class="finding" tabindex="-1">${shown.title}</h3><dlq-code-run .run=${shown.run} .language=${language} .codeLanguage=${codeLanguage}></dlq-code-run>` : nothing}
     ${shown?.run.note ? html`<p>${messages.notes[shown.run.note]}</p>` : nothing}
     ${shown?.run.link && labAddress ? html`<a href="${labAddress}#${shown.run.link}" target="_blank">${lifecycle.openInLab}</a>` : nothing}
+    ${gateProgress(report, codeLanguage, editingWords[language])}
     ${verdict === 'passes' ? html`<h3>${words.boundsTitle}</h3><p class="bounds">${limits}</p>` : nothing}
     ${report.notes.map((note) => html`<p class="note">${messages.notes[note]}</p>`)}
     ${
