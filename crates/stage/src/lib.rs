@@ -28,7 +28,6 @@
 //! - **Nothing is drawn unless somebody asks.** The page asks when something has changed.
 
 #![forbid(unsafe_code)]
-#![cfg_attr(not(feature = "canvas"), expect(dead_code, reason = "only the canvas draws the pieces"))]
 
 mod space;
 mod camera;
@@ -37,6 +36,7 @@ mod picture;
 mod pieces;
 #[cfg(feature = "canvas")]
 mod light;
+mod svg;
 #[cfg(feature = "canvas")]
 mod canvas;
 
