@@ -60,6 +60,7 @@ const own = css`
     display: grid;
     gap: 0.2rem;
     align-content: start;
+    min-height: calc(3lh + 1.7rem);
     font-size: 0.875rem;
   }
   .necessity summary {
