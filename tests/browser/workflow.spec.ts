@@ -71,10 +71,13 @@ test('one press pays twice, and what helps is the next press, all of it in one v
     await expect(page).toHaveURL(/#2\.workflow\.o~c\.\.\.durable-workflow-without-keys$/);
     await expect(page.locator('.dock')).not.toContainText(/retry/i);
     await press(page, timeout.forward.reconcile);
+    const broken = page.getByRole('region', { name: timeout.withoutFix }).locator('.records span');
+    await expect(broken).toHaveText([timeout.recorded.undone, timeout.payouts[1] ?? '']);
     await expectResult('foundPaid', 'done', 1);
     await select(timeout.unsafeRetry);
     await expectResult('paidTwice', 'done', 2);
     await press(page, timeout.forward.retry);
+    await expect(broken).toHaveText([timeout.recorded.done, timeout.payouts[2] ?? '']);
     await expectResult('deduplicated', 'done', 1);
     await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
     await select(timeout.recoveries.reconcile);

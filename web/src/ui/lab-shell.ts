@@ -208,9 +208,9 @@ export abstract class LabShell extends LitElement {
     if (phase === 'failed') return nothing;
     const content = phase === 'loading' ? undefined : this.content();
     if (content === undefined) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
-    // The lifecycle lab opens the tour's links, and the delivery lab those of the patterns.
+    // The delivery lab opens the patterns' links.
     const name = this.localName.replace('dlq-lab-', '');
-    const lab = { story: 'lifecycle', patterns: 'delivery' }[name] ?? name;
+    const lab = name === 'patterns' ? 'delivery' : name;
     const dialog = () =>
       html`<dlq-share .lab=${lab} .kind=${this.kind} .link=${this.#sharedLink} .omitted=${this.omitted()} .language=${this.language} .way=${this.way} @close=${this.#closeShare}></dlq-share>`;
     return html`<div class="lab" aria-busy=${phase !== 'ready'}>

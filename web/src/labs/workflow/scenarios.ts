@@ -3,8 +3,8 @@ import source from 'core:workflow';
 import initWorkflow, { PayoutTimeoutLab, WorkflowLab } from 'bindings/workflow.js';
 import { compile } from '../../core/core.ts';
 import { SteppedEngine } from '../../core/stepped.ts';
-import type { ScreenView, TimeoutRow, TimeoutScreen } from '../../core/types/workflow.ts';
-import { isTimeoutLink } from './timeout/links.ts';
+import type { ScreenView, TimeoutRow, TimeoutScreen, TimeoutView } from '../../core/types/workflow.ts';
+import { brokenLinks, isTimeoutLink } from './timeout/links.ts';
 import { type Compared, WorkflowEngine } from './workflow-client.ts';
 
 export type WorkflowScreen = ScreenView | TimeoutScreen;
@@ -58,6 +58,14 @@ export class WorkflowScenarios extends SteppedEngine<WorkflowScreen, Router> {
   crash(): WorkflowEngine {
     this.lab.current = this.lab.crash;
     return this.lab.crash;
+  }
+
+  /** The runs that a fix of the timeout is compared with. */
+  brokenTimeouts(): TimeoutView[] {
+    const lab = new this.#timeoutCore();
+    const views = brokenLinks.map((link) => (lab.open(link) as TimeoutScreen).view);
+    lab.free();
+    return views;
   }
 
   /** Every design under each fault, and under each way to handle a timeout. */

@@ -34,6 +34,7 @@ export const words = {
     faults: { response_lost: 'Response lost', request_lost: 'Request lost', rejected: 'Rejected' } satisfies Record<CallFault, string>,
     recoveries: { compensate: 'Compensate', retry: 'Retry', reconcile: 'Reconcile' } satisfies Record<Recovery, string>,
     recovery: 'After the timeout',
+    withoutFix: 'Without the fix',
     unsafeRetry: 'Unsafe retry',
     actors: { workflow: 'Workflow', bank: 'Bank' },
     ours: 'Workflow’s records',

@@ -23,6 +23,7 @@ export const words: WorkflowText = {
     faults: { response_lost: 'Response หาย', request_lost: 'Request หาย', rejected: 'ถูกปฏิเสธ' },
     recoveries: { compensate: 'Compensate', retry: 'Retry', reconcile: 'Reconcile' },
     recovery: 'หลัง timeout',
+    withoutFix: 'ถ้าไม่แก้',
     unsafeRetry: 'Retry (เสี่ยงซ้ำ)',
     actors: { workflow: 'Workflow', bank: 'ธนาคาร' },
     ours: 'ข้อมูลของ workflow',

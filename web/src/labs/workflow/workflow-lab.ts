@@ -4,7 +4,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { Playback } from '../../ui/playback.ts';
 import type { Refused } from '../../core/refused.ts';
 import { beforeAccident, type Compared, fresh, type WorkflowEngine } from './workflow-client.ts';
-import type { Answer, SceneView, ScreenView, TimeoutRow, TimeoutScreen, VariantName, Verdict } from '../../core/types/workflow.ts';
+import type { Answer, SceneView, ScreenView, TimeoutRow, TimeoutScreen, TimeoutView, VariantName, Verdict } from '../../core/types/workflow.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { fold } from '../../ui/fold.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
@@ -44,6 +44,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
 
   @state() private rows: Compared[] = [];
   @state() private timeoutRows: TimeoutRow[] = [];
+  @state() private brokenTimeouts: TimeoutView[] = [];
   /** The moment under a finger, by its place among the scenes. */
   @state() private held: number | undefined;
   /** The picture told the run, so that what is said is what was seen. */
@@ -84,6 +85,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   protected override fill(): void {
     this.core.ask((engine) => {
       ({ faults: this.rows, timeouts: this.timeoutRows } = engine.compared());
+      this.brokenTimeouts = engine.brokenTimeouts();
     });
   }
 
@@ -222,7 +224,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const forward = allowed ? undefined : (nextRecovery(screen.view, change, words) ?? this.onward(() => this.open(atTimeout)));
     const reset = { run: () => this.reopenStart() || this.open(allowed ? this.start.link : atTimeout) };
     return html`<div class="stage">
-      ${timeoutPicture(screen.view, allowed ? undefined : timeoutChoices(screen.view, change, words), words.timeout, this.text)}
+      ${timeoutPicture(screen.view, allowed ? [] : this.brokenTimeouts, allowed ? undefined : timeoutChoices(screen.view, change, words), words.timeout, this.text)}
       ${this.dock(screen, { forward, reset })}
     </div>`;
   }

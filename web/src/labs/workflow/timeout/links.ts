@@ -18,5 +18,10 @@ export function timeoutLink({ design, fault, recovery }: TimeoutRun): string {
   return `${PREFIX}${steps.filter(Boolean).join('~')}...${design}`;
 }
 
+const start: TimeoutRun = { design: 'durable-workflow-without-keys', fault: 'response_lost', recovery: null };
+
 /** Where the scenario starts: the bank has paid, and the call has timed out. */
-export const atTimeout = timeoutLink({ design: 'durable-workflow-without-keys', fault: 'response_lost', recovery: null });
+export const atTimeout = timeoutLink(start);
+
+/** The two wrong responses to that timeout. */
+export const brokenLinks: string[] = (['compensate', 'retry'] as const).map((recovery) => timeoutLink({ ...start, recovery }));

@@ -1,14 +1,23 @@
 // The picture of a payout timeout: the messages between the workflow and the bank, and what each has recorded.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { TimeoutEvent, TimeoutView } from '../../../core/types/workflow.ts';
-import { type SequenceStep, sequenceDiagram } from '../../../ui/sequence.ts';
+import { type Sequence, type SequenceStep, sequenceCard, sequenceDiagram } from '../../../ui/sequence.ts';
 import type { Text } from '../../../ui/text/en.ts';
 import { tones } from '../wording.ts';
 import type { WorkflowText } from '../words.en.ts';
 
 export const timeoutStyles = css`
-  .card.timeout {
+  /* Where the two do not fit side by side, the current run is on top. */
+  .runs.timeout-runs {
     --sequence-gap: clamp(0.3rem, 1.3cqi, 0.9rem);
+    display: flex;
+    flex-wrap: wrap-reverse;
+  }
+  .timeout-runs .run {
+    flex: 1 1 22rem;
+  }
+  .card.timeout {
+    flex: 1 1 46rem;
     display: flex;
     flex-wrap: wrap;
     gap: 0.4rem 2rem;
@@ -18,7 +27,7 @@ export const timeoutStyles = css`
     flex: 1 1 22rem;
     min-height: clamp(17rem, 34cqi, 25rem);
   }
-  .timeout .coin {
+  .timeout-runs .coin {
     display: inline-block;
     width: 1em;
     height: 1em;
@@ -88,22 +97,34 @@ function stepsOf({ events, is_keyed }: TimeoutView, words: Words): Step[] {
   });
 }
 
-export function timeoutPicture(view: TimeoutView, choices: TemplateResult | undefined, words: Words, text: Text): TemplateResult {
+function sequenceOf(view: TimeoutView, title: string, words: Words): Sequence<'workflow' | 'bank'> {
   const { place, payouts, verdict } = view;
   const recorded = typeof place === 'string' ? place : view.is_unknown ? 'unknown' : 'due';
   const records = (title: string, entry = '') => html`<span class="records"><small>${title}</small> <span>${entry}</span></span>`;
   const tone = tones[verdict];
-  const diagram = sequenceDiagram(
-    {
-      title: words.picture,
-      actors: (['workflow', 'bank'] as const).map((id) => ({ id, name: words.actors[id] })),
-      rows: stepsOf(view, words),
-      outcome: {
-        label: [records(words.ours, words.recorded[recorded]), records(words.bank, words.payouts[payouts])],
-        tone: tone === 'held' ? 'bad' : tone || undefined,
-      },
+  return {
+    title,
+    actors: (['workflow', 'bank'] as const).map((id) => ({ id, name: words.actors[id] })),
+    rows: stepsOf(view, words),
+    outcome: {
+      label: [records(words.ours, words.recorded[recorded]), records(words.bank, words.payouts[payouts])],
+      tone: tone === 'held' ? 'bad' : tone || undefined,
     },
-    text,
-  );
-  return html`<section class="card timeout" aria-label=${words.picture}>${diagram} ${choices ?? nothing}</section>`;
+  };
+}
+
+/** A fix is shown beside the one of `brokenRuns` that it corrects. */
+export function timeoutPicture(
+  view: TimeoutView,
+  brokenRuns: TimeoutView[],
+  choices: TemplateResult | undefined,
+  words: Words,
+  text: Text,
+): TemplateResult {
+  const mistake = view.recovery === 'retry' ? 'retry' : 'compensate';
+  const broken = view.verdict === 'done_once' && brokenRuns.find(({ fault, recovery }) => fault === view.fault && recovery === mistake);
+  return html`<div class="runs timeout-runs">
+    ${broken ? sequenceCard(sequenceOf(broken, words.withoutFix, words), false, text) : nothing}
+    <section class="card timeout" aria-label=${words.picture}>${sequenceDiagram(sequenceOf(view, words.picture, words), text)} ${choices ?? nothing}</section>
+  </div>`;
 }
