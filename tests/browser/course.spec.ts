@@ -125,3 +125,11 @@ for (const viewport of [
     heard.check();
   });
 }
+
+test('focusing a button of an exercise’s dock does not scroll the page', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./levels.html#last-tick');
+  await whole(page);
+  await page.locator('[data-action=redrive]').focus();
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+});

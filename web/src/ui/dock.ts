@@ -35,6 +35,10 @@ export const dockStyles = css`
   :is(input, select, button, summary):not(.dock *) {
     scroll-margin-block: var(--sticky-top, 0) calc(11rem + var(--bar, 0px));
   }
+  /* These are in view even within the page's scroll padding, so focusing one must not scroll. */
+  .dock button {
+    scroll-margin-block: var(--dock-clearance, 0) calc(-1 * var(--dock-clearance, 0px));
+  }
   .dock:not(:has(.control-bar)) {
     position: static;
   }
