@@ -133,3 +133,15 @@ test('focusing a button of an exercise’s dock does not scroll the page', async
   await page.locator('[data-action=redrive]').focus();
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
+
+test('Consume stays in place when a redrive brings up the final gates', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 1000 });
+  await page.goto('./levels.html#last-tick');
+  await whole(page);
+  await page.getByRole('slider').fill('11');
+  const consume = page.locator('[data-action=consume]');
+  const before = await consume.boundingBox();
+  await page.locator('[data-action=redrive]').click();
+  await expect(consume).toBeEnabled();
+  expect((await consume.boundingBox())?.y).toBe(before?.y);
+});

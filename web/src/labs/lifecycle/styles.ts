@@ -98,6 +98,12 @@ const layout = css`
     grid-template: 1fr auto / minmax(0, 1fr) clamp(24rem, 40cqi, 31rem);
     gap: 0 0.75rem;
   }
+  /* The five final gates take as much room as the eight, so that Consume does not move. */
+  @container (width >= 730px) {
+    .columns .gates {
+      min-height: 35rem;
+    }
+  }
   .full .columns .gates {
     min-height: 32.75rem;
   }
