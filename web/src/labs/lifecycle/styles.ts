@@ -101,7 +101,7 @@ const layout = css`
   /* The five final gates take as much room as the eight, so that Consume does not move. */
   @container (width >= 730px) {
     .columns .gates {
-      min-height: 35rem;
+      min-height: 35.25rem;
     }
   }
   .full .columns .gates {
