@@ -93,6 +93,6 @@
     - listitem:
       - img "Passes"
       - paragraph: 8. Redrive budget 0 of 1 used
-  - text: You satisfy 2 and 3, and find out 4. Gates 5 to 8 are facts. Changing one makes a new case.
+  - text: Gates 2 and 3 take work, 4 takes a lookup. 5 to 8 are facts. Changing one makes a new case.
   - link "Turn gates off":
     - /url: ./check.html?lang=en#1.lifecycle.c~s1-2~a~f~n12~d

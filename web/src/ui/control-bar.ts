@@ -37,6 +37,9 @@ export const controlBarStyles = css`
     font-weight: 400;
     border: 1.5px solid var(--line);
   }
+  .control-bar [data-forward][aria-disabled='true'] {
+    border: 1.5px dashed var(--idle);
+  }
   @container (width < 690px) {
     .control-bar .standard {
       gap: 0;

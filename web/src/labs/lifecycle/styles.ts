@@ -49,6 +49,11 @@ const layout = css`
   .task p {
     margin: 0;
   }
+  .task svg {
+    margin-inline-end: 0.3rem;
+    vertical-align: -3px;
+    color: var(--focus);
+  }
   .task p:lang(en) {
     line-height: 1.45;
   }

@@ -49,7 +49,7 @@ export const words = {
   gatesHidden: 'Decide first, then see their inputs',
   wouldRefuse: 'Would have refused',
   wouldRefuseLater: 'Would have refused at consume',
-  kinds: 'You satisfy 2 and 3, and find out 4. Gates 5 to 8 are facts.',
+  kinds: 'Gates 2 and 3 take work, 4 takes a lookup. 5 to 8 are facts.',
   changingFacts: 'Changing one makes a new case.',
   checkedAgain: 'Brokers do not run these checks; your code must.',
   whyFinal: 'A redriven message waits in the queue, and these inputs can change meanwhile. The consumer checks 4 to 7 again, then the schema from gate 3.',

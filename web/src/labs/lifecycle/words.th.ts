@@ -18,7 +18,7 @@ export const words: LabWords = {
     amount: '100',
     total: (count) => (count === null ? 'อาจตัดเงินไปแล้ว' : count ? `ตัดเงิน ${count * 100} บาท จากยอด 100 บาท` : 'ยอด 100 บาท ยังไม่ได้ตัดเงิน'),
     unwanted: 'ตัดเงิน 100 บาท ทั้งที่ไม่ควรตัด',
-    coins: { unknown: 'ครั้งที่ timeout', happened: 'ครั้งที่ timeout', redrive: 'redrive', delivery: 'รับตามปกติ' },
+    coins: { unknown: 'ตอน timeout', happened: 'ตอน timeout', redrive: 'redrive', delivery: 'รับตามปกติ' },
   },
   diagram: {
     wide: {

@@ -49,7 +49,7 @@ export const words: typeof en = {
     'idempotency-recap': 'สรุปบทที่ 2',
     flow: 'Poison message',
     'retry-storm': 'Retry storm',
-    'run-book': 'การเฝ้าดู DLQ',
+    'run-book': 'การเฝ้าระวัง DLQ',
     'flow-levels': 'Redrive 10,000 ข้อความ',
     'second-reader': 'Queue กับ log',
     'hot-key': 'Hot partition',

@@ -18,7 +18,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
   known_effect: {
     title: 'A payment timed out',
     setup:
-      'Another order is in the DLQ after an outage at the payment provider. The provider is back up, the redrive is approved, and the customer is waiting.',
+      'This time the order is in the DLQ after an outage at the payment provider. The provider is back up, the redrive is approved, and the customer is waiting.',
     hold: () => 'You asked the provider: the payment went through, and only the response was lost.',
     redrive: (times) => `The customer was charged ${times}. The call that timed out had gone through; only its response was lost.`,
     gated: () => 'Gate 4 refuses, so there is no double charge. Next, ask the provider whether this operation ID was charged.',

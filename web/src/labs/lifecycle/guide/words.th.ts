@@ -36,7 +36,7 @@ export const words: GuideWords = {
     },
   },
   order: {
-    fixFirst: 'gate 2 ก็ยังไม่ผ่าน แต่ต้องแก้ก่อนจึงอนุมัติได้',
+    fixFirst: '(ส่วน gate 2 จะขออนุมัติหลังแก้เสร็จ)',
     factFirst: (gate) => `gate ${gate} จะปฏิเสธก่อน แต่ถึงทำให้ผ่านก็ยังไม่ปลอดภัย`,
   },
   actions: {

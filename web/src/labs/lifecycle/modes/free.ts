@@ -1,7 +1,10 @@
 // The lab itself: the heading with the picker, the current case's task, every control, and the forward button.
 import { html, nothing, type TemplateResult } from 'lit';
+import type { Gate } from '../../../core/view.ts';
 import type { Controls } from '../../../ui/control-bar.ts';
+import { gateIcon } from '../../../ui/gate-signs.ts';
 import { labHeading } from '../../../ui/heading.ts';
+import { icon } from '../../../ui/icon.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';
 import { gateList } from '../gate-list.ts';
@@ -37,8 +40,8 @@ function heading({ screen, run, text, words, compact }: LabContext, picker: unkn
   ];
 }
 
-const taskLine = ([title, ...sentences]: readonly string[], { words }: LabContext): TemplateResult =>
-  html`<div class="task" role="group" aria-label=${words.guide.title}><p aria-live="polite"><b>${title}</b> ${sentences.join(' ')}</p></div>`;
+const taskLine = ([title, ...sentences]: readonly string[], gate: Gate | undefined, { words }: LabContext): TemplateResult =>
+  html`<div class="task" role="group" aria-label=${words.guide.title}><p aria-live="polite">${gate ? icon(gateIcon(gate)) : nothing}<b>${title}</b> ${sentences.join(' ')}</p></div>`;
 
 export function freeMode(context: LabContext, step: CaseStep, picker: unknown): TemplateResult {
   const { run, text, words, compact, hasCases, later } = context;
@@ -49,7 +52,7 @@ export function freeMode(context: LabContext, step: CaseStep, picker: unknown): 
   return board(context, {
     step: shown,
     above: heading(context, picker),
-    task: shown.task && taskLine([...shown.task, step.why ?? ''], context),
+    task: shown.task && taskLine([...shown.task, step.why ?? ''], step.gate, context),
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: controls(context, step),
     side: note ?? gateList(context, shown, footer),
