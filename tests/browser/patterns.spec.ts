@@ -12,9 +12,9 @@ const control = (page: Page, name: string) => page.locator(`[data-action=${name}
 /** The outcome lines of each pattern's first and last stage. */
 const outcomes = {
   outbox: ['1 order saved · 0 parcels shipped', '1 order saved · 1 parcel shipped'],
-  upsert: ['Address: Chiang Mai (stale) · 3 SMS (1 duplicate)', 'Address: Phuket · 2 SMS'],
+  upsert: ['Address: Chiang Mai (stale) · 3 SMS (1 duplicate)', 'Address: Phuket · one SMS per move'],
   'exactly-once': ['2 receipts read (1 duplicate) · 2 payments (1 duplicate)', '1 receipt read · 1 payment'],
-  rebalance: ['6 top-ups · 9 credited (3 duplicates)', '6 top-ups · 6 credited'],
+  rebalance: ['6 records · 9 processed (3 duplicates)', '6 records · 6 processed'],
 } as const;
 
 testOf('delivery')(
@@ -44,7 +44,13 @@ testOf('delivery')(
       }
       await expect(outcome).toHaveText(outcomes[pattern][1]);
       await expect(result).toHaveClass(/good/);
-      await expect(page.locator('.current .seq-transaction').first()).toBeVisible();
+      await expect(page.locator('.run h3').first()).toContainText('Before:');
+      if (pattern === 'outbox') await expect(page.locator('.run.current')).toContainText(words.diagram.idIsKnown(1));
+      if (pattern === 'rebalance') {
+        await expect(page.locator('.record.duplicate')).toHaveText(['0', '1', '2']);
+        await expect(page.locator('.current .record.skipped')).toHaveText(['0', '1', '2']);
+        await expect(page.locator('.current .seq-arrow')).toHaveCount(3);
+      } else await expect(page.locator('.current .seq-transaction').first()).toBeVisible();
       await expect(picker).toHaveValue(pattern);
       await expect(forward).toHaveAttribute('data-action', /^next-/);
       await expect(page.getByRole('button', { name: words.canFail })).toHaveCount(0);
@@ -54,6 +60,7 @@ testOf('delivery')(
     await page.getByLabel(words.settings['offset-commit'], { exact: true }).selectOption({ label: words.choices['before-batch'] });
     await page.getByRole('button', { name: words.canFail }).click();
     await expect(outcome).toContainText(words.diagram.harms.lost(3));
+    await expect(page.locator('.record.lost')).toHaveText(['0', '1', '2']);
     await expect(page).toHaveURL(/#1\.patterns\.s2~r~s5\.\.\.rebalance_before-batch_idempotent-handler$/);
     expect(await faults(page)).toEqual([]);
 

@@ -4,6 +4,13 @@ import type { Text } from './text/en.ts';
 
 export type SequenceTone = 'good' | 'bad' | undefined;
 
+/** What an actor holds, drawn on its lifeline. It needs the space of a diagram with at most three actors. */
+export interface SequenceBox {
+  caption: string;
+  value: unknown;
+  tone?: SequenceTone;
+}
+
 /** An arrow; without `to`, a note on the lifeline of `from`, such as a crash. */
 export interface SequenceStep<Actor extends string = string> {
   from: Actor;
@@ -16,8 +23,8 @@ export interface SequenceStep<Actor extends string = string> {
   stored?: unknown;
   /** Shown below the step. */
   detail?: unknown;
-  /** Saves a line by starting beside the previous arrow, which it must not overlap. */
-  isBeside?: boolean | undefined;
+  fromBox?: SequenceBox | undefined;
+  toBox?: SequenceBox | undefined;
   /** Has not happened yet: it is hidden, but keeps its space. */
   isPending?: boolean | undefined;
 }
@@ -51,10 +58,15 @@ export function sequenceDiagram<Actor extends string>({ title, actors, rows, out
   const nameOf = (actor: Actor) => actors[indexOf(actor)]?.name ?? '';
   const position = (actor: Actor) => margin + (indexOf(actor) * (100 - 2 * margin)) / Math.max(1, actors.length - 1);
   const span = (...ends: Actor[]) => `--left: ${Math.min(...ends.map(position))}; --right: ${Math.max(...ends.map(position))}`;
-  const step = ({ from, to, label, line, tone, stored, detail, isBeside, isPending }: SequenceStep<Actor>) =>
-    html`<li class=${to ? 'seq-arrow' : 'seq-note'} data-tone=${tone ?? nothing} ?data-beside=${isBeside} ?data-pending=${isPending} .style=${span(from, to ?? from)}>
+  const box = (actor: Actor, other: Actor, content: SequenceBox | undefined) =>
+    content &&
+    html`<div class="seq-box" data-side=${indexOf(actor) > indexOf(other) ? 'right' : 'left'} data-tone=${content.tone ?? nothing} .style=${span(actor)}>${content.caption} <b>${content.value}</b></div>`;
+  const step = ({ from, to, label, line, tone, stored, detail, fromBox, toBox, isPending }: SequenceStep<Actor>) =>
+    html`<li class=${to ? 'seq-arrow' : 'seq-note'} data-tone=${tone ?? nothing} ?data-pending=${isPending} .style=${span(from, to ?? from)}>
       <span class="unseen">${to ? text.direction(nameOf(from), nameOf(to)) : nameOf(from)}:</span>
-      <div class="seq-label"><div>${label}</div></div>
+      ${box(from, to ?? from, fromBox)}
+      ${label ? html`<div class="seq-label"><div>${label}</div></div>` : nothing}
+      ${to && box(to, from, toBox)}
       ${to ? html`<div class="seq-line" data-line=${line ?? nothing} ?data-leftward=${indexOf(to) < indexOf(from)}></div>` : nothing}
       ${stored ? html`<div class="seq-stored">${stored}</div>` : nothing}
       ${detail ? html`<div class="seq-detail"><div>${detail}</div></div>` : nothing}

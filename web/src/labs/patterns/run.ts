@@ -1,10 +1,14 @@
 // A pattern's run as the core reported it, and ways to read its screens.
-import type { Choice, Item, Screen, StoreKind } from '../../core/types/patterns.ts';
+import type { Choice, Event, Item, Screen, StoreKind } from '../../core/types/patterns.ts';
 
 /** The screen at the start, and after each action. */
 export type Run = [start: Screen, ...steps: Screen[]];
 
 export const endOf = (run: Run): Screen => run.at(-1) ?? run[0];
+
+/** Each event with the screen after it. */
+export const eventsOf = (run: Run): (Event & { screen: Screen })[] =>
+  run.flatMap((screen) => screen.log.slice(-1).map((event) => ({ ...event, screen })));
 
 export const isBroken = ({ guarantees }: Screen): boolean => guarantees.some((it) => it.is_broken);
 

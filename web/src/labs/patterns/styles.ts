@@ -22,8 +22,21 @@ const own = css`
   .runs {
     --sequence-gap: clamp(0.45rem, 1cqi, 0.65rem);
   }
-  .run:has([data-beside]) {
+  .run:has(li:nth-child(10)) {
     --sequence-gap: 0.3rem;
+  }
+  .record {
+    display: inline-block;
+    width: 1.3em;
+    color: var(--card);
+    background: var(--ink);
+    border-radius: 4px;
+  }
+  .record:is(.duplicate, .lost) {
+    background: var(--held-ink);
+  }
+  .record.skipped {
+    background: var(--pass);
   }
   .runs:has(.run + .run) .sequence {
     min-height: clamp(20rem, 36cqi, 27rem);

@@ -12,6 +12,7 @@ export const words = {
   patterns: lessons,
   diagram,
   normalRun: 'Without a fault',
+  before: (title: string) => `Before: ${title}`,
   ownRun: 'Your run',
   changeDesign: 'Change the design',
   stepThrough: 'Step through it and inject faults',

@@ -9,6 +9,7 @@ export const words: PatternsText = {
   patterns: lessons,
   diagram,
   normalRun: 'เมื่อไม่มีอะไรผิดพลาด',
+  before: (title) => `ก่อนแก้: ${title}`,
   ownRun: 'การรันของคุณ',
   changeDesign: 'ลองเปลี่ยนการออกแบบ',
   stepThrough: 'เดินทีละขั้นและทำให้ระบบล้มเอง',

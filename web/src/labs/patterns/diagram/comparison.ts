@@ -18,14 +18,18 @@ export function comparison(
   const title = (index: number) => `${index + 1}. ${words.patterns[run[0].pattern].stages[index]?.title}`;
   const card = (shown: Run | undefined, name: string, isCurrent: boolean) =>
     shown && sequenceCard(sequence(shown, name, words), isCurrent, text);
-  if (stage === 0) {
-    const current = run.length > 1 ? card(run, title(0), true) : card(normal, words.normalRun, true);
-    return html`${current} ${card(stages[1] && [stages[1][0]], title(1), false)}`;
+  const previous = stage ? stages[stage - 1] : undefined;
+  // A failure after a fix is a new problem, so it starts a new comparison.
+  if (stage === 0 || (stage && previous && !isBroken(endOf(previous)) && isBroken(endOf(run)))) {
+    const current = run.length > 1 ? card(run, title(stage), true) : card(normal, words.normalRun, true);
+    const fix = stages[stage + 1];
+    return html`${current} ${card(fix && [fix[0]], title(stage + 1), false)}`;
   }
+  // Both fixes of a rebalance change one setting of its first design.
   const failure = stages
-    .slice(0, stage ?? 1)
+    .slice(0, run[0].pattern === 'rebalance' ? 1 : (stage ?? 1))
     .map(endOf)
     .map(isBroken)
     .lastIndexOf(true);
-  return html`${card(stages[failure], title(failure), false)} ${card(run, stage ? title(stage) : words.ownRun, true)}`;
+  return html`${card(stages[failure], words.before(title(failure)), false)} ${card(run, stage ? title(stage) : words.ownRun, true)}`;
 }

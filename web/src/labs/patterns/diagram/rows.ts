@@ -1,17 +1,14 @@
 // Turns the events of each pattern's run into the rows of a sequence diagram.
-import type { Event, EventKind, PatternName, Screen, StoreKind } from '../../../core/types/patterns.ts';
+import type { EventKind, PatternName, Screen, StoreKind } from '../../../core/types/patterns.ts';
 import type { SequenceRow, SequenceStep, SequenceTone, SequenceTransaction } from '../../../ui/sequence.ts';
-import { itemsOf, type Run, uses } from '../run.ts';
+import { eventsOf, itemsOf, type Run, uses } from '../run.ts';
 import type { PatternsText } from '../words.en.ts';
+import { rebalance } from './rebalance.ts';
 
 type Words = PatternsText['diagram'];
 export type Actor = keyof Words['actors'];
 type Step = SequenceStep<Actor>;
 type Row = SequenceRow<Actor>;
-
-/** Each event with the screen after it. */
-const eventsOf = (run: Run): (Event & { screen: Screen })[] =>
-  run.flatMap((screen) => screen.log.slice(-1).map((event) => ({ ...event, screen })));
 
 const arrow = (from: Actor, to: Actor, label: string, tone?: SequenceTone): Step => ({ from, to, label, tone });
 
@@ -54,14 +51,21 @@ function outbox(run: Run, words: Words): Row[] {
     if (!order) crash.push(lost(sender, 'database', words.insertOrder));
     if (order?.mark === 'lost') crash.push(lost(sender, 'broker', words.event));
     const inserts = [insertOrder, arrow('service', 'database', words.insertEvent)];
+    const [ship, tone] = effect(screen, 'shipments', words.ship, words);
+    const deliver = (label: string, result: SequenceTone): Step[] => [
+      arrow('broker', 'consumer', `m${number}`),
+      { from: 'consumer', label, tone: result },
+    ];
     const rows: Partial<Record<EventKind, Row | Row[]>> = {
       order_committed: insertOrder,
       order_and_event_committed: { label: words.oneTransaction, covers: ['service', 'database'], tone: 'good', steps: inserts },
       outbox_read: arrow('database', 'relay', words.unsentRow),
       published: arrow(sender, 'broker', words.publish(number)),
       marked_sent: arrow('relay', 'database', words.markSent),
-      shipped: arrow('broker', 'consumer', ...effect(screen, 'shipments', words.ship(number), words)),
-      duplicate_skipped: arrow('broker', 'consumer', words.knownId(number), 'good'),
+      shipped: uses(screen, 'dedup')
+        ? deliver(words.idIsNew(number, ship), tone)
+        : arrow('broker', 'consumer', `m${number}: ${ship}`, tone),
+      duplicate_skipped: deliver(words.idIsKnown(number), 'good'),
       service_crashed: crash,
       relay_crashed: crash,
     };
@@ -124,33 +128,6 @@ function exactlyOnce(run: Run, words: Words): Row[] {
     if (kind === 'transaction_aborted') builder.end(words.transaction.aborted);
   }
   return builder.rows;
-}
-
-/** Consecutive records with the same result share one arrow. */
-function rebalance(run: Run, words: Words): Row[] {
-  let owner: 'consumer_a' | 'consumer_b' = 'consumer_a';
-  let records: string[] = [];
-  const events = eventsOf(run);
-  const markAt = (screen: Screen) => itemsOf(screen, owner).at(-1)?.mark;
-  return events.flatMap(({ kind, number, screen }, index): Row | Row[] => {
-    const from = owner;
-    const isIdempotent = uses(screen, 'idempotent-handler');
-    if (kind === 'polled') return arrow('kafka', from, words.poll(number));
-    if (kind === 'offset_committed')
-      return { ...arrow(from, 'kafka', words.commit(number)), isBeside: !isIdempotent && events[index - 1]?.kind === 'applied' };
-    if (kind === 'rebalanced') {
-      owner = from === 'consumer_a' ? 'consumer_b' : 'consumer_a';
-      return fault(from, words.rebalanced);
-    }
-    records.push(`#${number}`);
-    const next = events[index + 1];
-    if (next?.kind === kind && markAt(next.screen) === markAt(screen)) return [];
-    const list = records.join(' ');
-    records = [];
-    if (kind === 'record_skipped') return arrow(from, 'database', words.skip(list), 'good');
-    const credit = arrow(from, 'database', ...effect(screen, from, words.credit(list), words));
-    return isIdempotent ? { label: words.withId, covers: [from, 'database'], tone: 'good', steps: [credit] } : credit;
-  });
 }
 
 export const rowsOf: Record<PatternName, (run: Run, words: Words) => Row[]> = { outbox, upsert, 'exactly-once': exactlyOnce, rebalance };

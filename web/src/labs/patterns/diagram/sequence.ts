@@ -9,7 +9,7 @@ const ACTORS: Record<PatternName, Actor[]> = {
   outbox: ['service', 'database', 'relay', 'broker', 'consumer'],
   upsert: ['consumer', 'database', 'sms'],
   'exactly-once': ['downstream', 'kafka', 'worker', 'bank'],
-  rebalance: ['kafka', 'consumer_a', 'consumer_b', 'database'],
+  rebalance: ['consumer_a', 'kafka', 'consumer_b'],
 };
 
 function outcome(screen: Screen, { totals, harms }: PatternsText['diagram']): string {
@@ -20,7 +20,7 @@ function outcome(screen: Screen, { totals, harms }: PatternsText['diagram']): st
     });
     return [total, ...found].join(' ');
   };
-  const total = (store: Exclude<keyof typeof totals, 'address' | 'credits'>) => {
+  const total = (store: Exclude<keyof typeof totals, 'address' | 'credits' | 'smsPerMove'>) => {
     const items = itemsOf(screen, store);
     return withHarm(totals[store](items.length), items);
   };
@@ -28,7 +28,10 @@ function outcome(screen: Screen, { totals, harms }: PatternsText['diagram']): st
   const credits = [...itemsOf(screen, 'consumer_a'), ...itemsOf(screen, 'consumer_b')].filter(({ mark }) => mark !== 'skipped');
   const parts: Record<PatternName, string[]> = {
     outbox: [totals.orders(itemsOf(screen, 'orders').length), total('shipments')],
-    upsert: [withHarm(totals.address(customers[0]?.number ?? 0), customers), total('sms')],
+    upsert: [
+      withHarm(totals.address(customers[0]?.number ?? 0), customers),
+      screen.is_finished && !isBroken(screen) ? totals.smsPerMove : total('sms'),
+    ],
     'exactly-once': [total('downstream'), total('bank')],
     rebalance: [total('partition'), withHarm(totals.credits(credits.length), credits)],
   };

@@ -134,23 +134,25 @@ export const lessons: Record<PatternName, Lesson> = {
   rebalance: {
     title: 'Rebalances and offset commits',
     setup:
-      'Consumer A reads six top-ups from a partition (an ordered log) and commits its offset (its position). In a rebalance, B takes over from there.',
-    question: 'A credits three records, then commits the offset of the next one. What if it loses the partition before that commit?',
+      'Kafka holds six top-ups, records 0 to 5. In a rebalance, Consumer B takes over from Consumer A at the committed offset: the next record to read.',
+    question: 'Consumer A processes records 0, 1 and 2, then commits: “next to read is 3”. What if a rebalance comes before that commit?',
     stages: [
       {
         title: 'Commit after each batch',
-        result: 'A applied records 0 to 2, but lost the partition before committing. B started at offset 0 and applied the batch again.',
+        result:
+          'Consumer A processed 0, 1 and 2 but had not committed. Kafka still said “next to read is 0”, so Consumer B processed them again.',
         next: 'Commit after each record',
       },
       {
         title: 'Commit after each record',
-        result: 'Three times as many commits, and record 2 is still applied twice. The gap is smaller, but it is not closed.',
+        result:
+          'Each commit stores the record’s offset + 1. The rebalance came before record 2’s commit, so that one is still processed twice.',
         next: 'Make the handler idempotent',
       },
       {
         title: 'With an idempotent handler',
         result:
-          'A rebalance redelivers everything after the committed offset. An idempotent handler skips it, so batched commits are safe.',
+          'A rebalance redelivers uncommitted records. An idempotent handler saves each ID in the top-up’s transaction, so Consumer B skips them.',
       },
     ],
     takeaway: {

@@ -6,11 +6,11 @@ export const lessons: Record<PatternName, Lesson> = {
   outbox: {
     title: 'Transactional outbox',
     setup: 'service ต้องบันทึก order และ publish event แต่ไม่มี transaction ที่ครอบทั้งฐานข้อมูลและ broker',
-    question: 'ปกติการเขียนทั้งสองที่สำเร็จ และลูกค้าได้ของ ถ้า service crash ระหว่างการเขียนสองครั้งนี้จะเกิดอะไรขึ้น',
+    question: 'ปกติการเขียนทั้งสองแห่งสำเร็จ และลูกค้าได้ของ ถ้า service crash ระหว่างการเขียนสองครั้งนี้จะเกิดอะไรขึ้น',
     stages: [
       {
         title: 'บันทึก แล้วจึง publish',
-        result: 'service crash ระหว่างการเขียนสองที่ (dual write) order ถูกบันทึกแล้วแต่ไม่มี event จึงไม่มีการส่งของ',
+        result: 'service crash ระหว่างการเขียนสองแห่ง (dual write) order ถูกบันทึกแล้วแต่ไม่มี event จึงไม่มีการส่งของ',
         next: 'เพิ่ม outbox',
       },
       {
@@ -113,22 +113,22 @@ export const lessons: Record<PatternName, Lesson> = {
   },
   rebalance: {
     title: 'Rebalance และการ commit offset',
-    setup: 'consumer A อ่านรายการเติมเงินจาก partition (log ที่เรียงลำดับ) และ commit offset (ตำแหน่งที่อ่านถึง) เมื่อเกิด rebalance B จะรับช่วงต่อจากตรงนั้น',
-    question: 'A เติมเงินทีละสาม record แล้ว commit offset ของ record ถัดไป ถ้าเสีย partition ไปก่อน commit จะเกิดอะไรขึ้น',
+    setup: 'Kafka มีรายการเติมเงิน record 0 ถึง 5 และจำว่าต้องอ่านต่อที่ใด (offset) เมื่อ rebalance จะเปลี่ยนตัวผู้อ่าน',
+    question: 'Consumer A ทำ record 0, 1, 2 แล้ว commit ว่า “อ่านต่อที่ 3” ถ้าเกิด rebalance ก่อน commit จะเป็นอย่างไร',
     stages: [
       {
         title: 'Commit หลังจบแต่ละ batch',
-        result: 'A ทำ record 0 ถึง 2 แล้ว แต่เสีย partition ไปก่อน commit B จึงเริ่มที่ offset 0 และทำทั้ง batch ซ้ำ',
+        result: 'Consumer A ทำ 0, 1, 2 แล้วแต่ commit ไม่ทัน ค่าใน Kafka จึงยังเป็น “อ่านต่อที่ 0” ทำให้ Consumer B เติมเงินซ้ำ',
         next: 'Commit หลังทุก record',
       },
       {
         title: 'Commit หลังทุก record',
-        result: 'commit มากขึ้นสามเท่า แต่ record 2 ยังถูกทำสองครั้ง ช่องว่างแคบลงแต่ไม่หายไป',
+        result: 'ทำเสร็จหนึ่ง record ก็ commit ค่า offset + 1 ทันที แต่ record 2 ยัง commit ไม่ทัน จึงถูกทำซ้ำอยู่ดี',
         next: 'ทำ handler ให้ idempotent',
       },
       {
         title: 'Handler เป็น idempotent',
-        result: 'rebalance ส่งทุก record ที่ยังไม่ commit มาอีกครั้ง handler ที่ idempotent จะข้ามตัวซ้ำ จึง commit เป็น batch ได้อย่างปลอดภัย',
+        result: 'record เดิมยังถูกส่งซ้ำ แต่ idempotent handler จำ ID ไว้ในฐานข้อมูลด้วย transaction เดียวกับการเติมเงิน ทำให้ Consumer B ข้ามตัวซ้ำได้',
       },
     ],
     takeaway: {
