@@ -49,11 +49,11 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   await press(page, words.send('B', '฿20'));
   await expect(told(page)).toContainText(words.lost('฿20', false));
   await expect(page).toHaveURL(/#2\.clocks\..*o1-2~w1~a1$/);
-  await expect(scene).toContainText('B’s clock is 1 s behind');
-  await expect(scene.getByRole('img')).toHaveAccessibleName(/^First, A writes ฿10.*11\.0, Then B writes ฿20.*10\.5$/);
+  await expect(scene).toContainText('B’s clock 1 s behind');
+  await expect(scene.getByRole('img')).toHaveAccessibleName(/B’s clock is 1 s behind, First, A writes ฿10.*11\.0, Then B writes ฿20.*10\.5$/);
   await test.step('each write is at the same place on both rulers, where they read differently', async () => {
     const marks = scene.locator('.stamp, .crossed');
-    await expect(marks).toHaveText(['11.0', '11.5', '10.0', '10.5']);
+    await expect(marks).toHaveText(['12:00:11.0', '12:00:11.5', '12:00:10.0', '12:00:10.5']);
     const centers = await marks.evaluateAll((all) => all.map((mark) => mark.getBoundingClientRect()).map(({ x, width }) => x + width / 2));
     expect(centers.slice(2)).toEqual(centers.slice(0, 2).map((center) => expect.closeTo(center, 0)));
   });
@@ -62,6 +62,8 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   await press(page, words.fix);
   await expect(page.getByText(words.tradeOff['version-compare-and-set'], { exact: true })).toBeVisible();
   await expect(rows).toHaveText([/฿10 timestamp 12:00:11\.0/, /฿20 version 2/]);
+  await expect(scene.locator('.blocked')).toHaveText(['฿20 discarded']);
+  await expect(scene.locator('.entered')).toHaveText(['฿10 stored', '฿10 replaced', '฿20 stored']);
   await expect(told(page)).toContainText(words.fixed('฿20'));
   await slider.press('Home');
   await expect(rows).toHaveText([/฿20 timestamp 12:00:13\.5/, /฿20 version 2/]);

@@ -21,7 +21,7 @@ import { movesPanel } from './moves-panel.ts';
 import { picturePanel } from './picture-panel.ts';
 import { policiesPanel } from './policies-panel.ts';
 import { queuesPanel } from './queues-panel.ts';
-import { rulers } from './rulers.ts';
+import { latestWrites, rulers } from './rulers.ts';
 import { storedRows } from './stored-rows.ts';
 import { sources } from './sources.ts';
 import { styles } from './styles.ts';
@@ -146,13 +146,14 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
 
   #overview(screen: ScreenView): TemplateResult {
     const words = this.#words;
+    const writes = latestWrites(screen, this.#pending(screen) && this.turned);
     return html`<section class="card scene" aria-label=${words.scene}>
-      ${rulers(screen, this.#pending(screen) && this.turned, words)}
-      ${this.#scenario === 'skew' ? this.#skewSlider(screen.view) : nothing} ${storedRows(screen, words)}
+      ${rulers(screen, writes, words)} ${storedRows(screen, writes, words)}
+      ${this.#scenario === 'skew' ? this.#skewSlider(screen.view) : nothing}
     </section>`;
   }
 
-  /** Replays the scenario with another skew. Its value is how far B is behind, so that it moves with B's ruler. */
+  /** Replays the scenario with another skew. Its value is how far B is behind. */
   #skewSlider({ writers, writes, policy }: ClocksView): TemplateResult {
     const offset = writers[1]?.offset ?? 0;
     const replay = ({ target }: Event) => {

@@ -1,48 +1,79 @@
-// The row that the database keeps under last write wins, and beside it the row under the selected policy.
-import { css, html, nothing, type TemplateResult } from 'lit';
-import type { BesideView, ScreenView, Stamp } from '../../core/types/clocks.ts';
+// The writes going into the database, or blocked: under last write wins, and below it under the selected policy.
+import { css, html, type TemplateResult } from 'lit';
+import type { BesideView, Fate, ScreenView, Stamp } from '../../core/types/clocks.ts';
 import { LAST_WRITE_WINS } from './clocks-client.ts';
-import { isLost, letterOf, priceOf, shortTime, signs, stampWords, timestampOf, writeOf } from './wording.ts';
+import type { Write } from './rulers.ts';
+import { isLost, letterOf, priceOf, stampWords, timeOf, timestampOf, writeOf } from './wording.ts';
 import type { ClocksText } from './words.en.ts';
 
 export const storedRowStyles = css`
-  .databases {
-    display: flex;
-    gap: 0.5em;
-    margin-block-start: 0.25em;
+  .outcome + .outcome {
+    margin-block-start: 0.4em;
+    padding-block-start: 0.4em;
+    border-block-start: 1px solid var(--line);
   }
-  .database {
-    flex: 1;
-    min-width: 0;
-    padding: 0.3em 0.4em;
-    text-align: center;
-    border: 2px solid var(--line-strong);
-    border-radius: 10px;
-  }
-  .database :is(h3, p) {
+  .outcome :is(h3, p) {
     margin: 0;
     font-size: 1em;
   }
-  .database.broken {
-    border-color: var(--held);
-    background: var(--held-soft);
+  .arrival {
+    display: grid;
+    grid-template-rows: 1fr auto;
+    justify-items: center;
+    text-align: center;
+    color: var(--pass);
   }
-  .database.safe {
-    border-color: var(--pass);
-    background: var(--pass-soft);
+  .arrival.failed {
+    color: var(--held-ink);
   }
-  .database .stored {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 1em;
-    align-items: baseline;
-    justify-content: center;
-    margin-block: 0.15em;
-    border: 1px solid var(--line-strong);
+  .arrival.sent {
+    color: var(--ink-soft);
+    stroke-dasharray: 3 4;
+  }
+  .arrival b {
+    padding-inline: 0.4em;
+    border: 2px solid;
+    border-radius: 8px;
+  }
+  .arrival svg {
+    height: 28px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 4;
+  }
+  .database {
+    margin-inline-start: clamp(0px, 100% - 24em, 24%);
+    padding: 0 0.4em 0.3em;
+    line-height: 1.35;
+    text-align: center;
+    border: 2px solid var(--rim, var(--line-strong));
+    border-radius: 50% / 0.45em;
+    background: var(--fill, var(--page));
+  }
+  .database::before {
+    content: '';
+    display: block;
+    height: 0.6em;
+    margin: -2px calc(-0.4em - 2px) 0.1em;
+    border: inherit;
+    border-radius: 50%;
     background: var(--card);
   }
+  .outcome:only-child svg {
+    height: 42px;
+  }
+  .database.broken {
+    --rim: var(--held);
+    --fill: var(--held-soft);
+  }
+  .database.safe {
+    --rim: var(--pass);
+    --fill: var(--pass-soft);
+  }
   .stored b {
-    font-size: 1.2em;
+    margin-inline: 0.2em;
+    font-size: 1.35em;
+    line-height: 1.1;
   }
 `;
 
@@ -55,35 +86,48 @@ function comparison(server: string, arriving: Stamp, stored: Stamp, { row }: Clo
   if ('version' in arriving && 'version' in stored) return row.versions(server, arriving.version, stored.version + 1);
   if (!('wall_clock' in arriving && 'wall_clock' in stored)) return '';
   if (arriving.wall_clock === stored.wall_clock) return row.tie;
-  return row[arriving.wall_clock < stored.wall_clock ? 'older' : 'newer'](
-    server,
-    shortTime(arriving.wall_clock),
-    shortTime(stored.wall_clock),
-  );
+  return row[arriving.wall_clock < stored.wall_clock ? 'older' : 'newer'](server, timeOf(arriving.wall_clock));
 }
 
-function database({ policy, fates, record }: BesideView, { view, path }: ScreenView, words: ClocksText): TemplateResult {
+const arrows = { sent: 'M20 0V18', entered: 'M20 0V25M11 15l9 10 9-10', blocked: 'M20 0V5M12 6l16 15M28 6 12 21M0 26H40' };
+
+/** `isLate`: the row that the database keeps arrived before this write. */
+function arrival(write: number, fate: Fate | undefined, isLate: boolean, words: ClocksText): TemplateResult {
+  const hasFailed = isLost(fate) || fate === 'refused';
+  const arrived = fate === 'refused' || (isLate && fate !== 'current' && fate !== 'conflict') ? 'blocked' : 'entered';
+  const arrow = !fate || fate === 'sent' ? 'sent' : arrived;
+  return html`<div class="arrival ${arrow} ${hasFailed ? 'failed' : ''}">
+    <b>${priceOf(write, words)} ${isLost(fate) ? words.row.discarded : fate && words.fates[fate]}</b>
+    <svg viewBox="0 0 40 28" aria-hidden="true"><path d=${arrows[arrow]} /></svg>
+  </div>`;
+}
+
+function database({ policy, fates, record }: BesideView, { view, path }: ScreenView, writes: Write[], words: ClocksText): TemplateResult {
   const stampOf = (write: number): Stamp =>
     (policy === view.policy && view.writes[write]?.stamp) || { wall_clock: timestampOf(write, path) };
-  const [first = 0, second, third] = path.filter(({ action }) => action.startsWith('a')).map(writeOf);
+  const arrivals = path.filter(({ action }) => action.startsWith('a')).map(writeOf);
+  const [first = 0, second, third] = arrivals;
+  const isLate = (write: number) => record.some((kept) => arrivals.indexOf(kept) < arrivals.indexOf(write));
   const compared =
     second === undefined || third !== undefined
       ? ''
       : comparison(letterOf(view.writes[second]?.writer ?? 0), stampOf(second), stampOf(first), words);
-  const lost = fates.findLastIndex(isLost);
-  const subject = lost < 0 ? fates.length - 1 : lost;
-  const fate = second === undefined ? undefined : fates[subject];
+  const tone = fates.some(isLost) ? 'broken' : 'safe';
   const row = (write: number) =>
     html`<p class="stored"><span>${words.row.keeps} <b>${priceOf(write, words)}</b></span> <span>${storedStamp(stampOf(write), words)}</span></p>`;
-  return html`<div class="database ${fate ? (isLost(fate) ? 'broken' : 'safe') : ''}">
-    <h3>${words.policyShort[policy]}</h3>
-    ${record.length > 0 ? record.map(row) : html`<p class="stored">${words.holds}: ${words.empty}</p>`}
-    <p>${compared || words.policyRule[policy]}</p>
-    ${fate ? html`<b class=${isLost(fate) ? 'off' : ''}>${signs[fate]} ${priceOf(subject, words)}: ${words.fates[fate]}</b>` : nothing}
+  return html`<div class="outcome">
+    <div class="columns">
+      <h3>${words.policyShort[policy]}</h3>
+      ${writes.map(({ number }) => arrival(number, fates[number], isLate(number), words))}
+    </div>
+    <div class="database ${second === undefined ? '' : tone}">
+      ${record.length > 0 ? record.map(row) : html`<p class="stored">${words.holds}: ${words.empty}</p>`}
+      <p>${compared || words.policyRule[policy]}</p>
+    </div>
   </div>`;
 }
 
-export function storedRows(screen: ScreenView, words: ClocksText): TemplateResult {
+export function storedRows(screen: ScreenView, writes: Write[], words: ClocksText): TemplateResult {
   const shown = screen.beside.filter(({ policy }) => policy === LAST_WRITE_WINS || policy === screen.view.policy);
-  return html`<div class="databases">${shown.map((outcome) => database(outcome, screen, words))}</div>`;
+  return html`<div>${shown.map((outcome) => database(outcome, screen, writes, words))}</div>`;
 }

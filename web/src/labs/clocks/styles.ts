@@ -35,10 +35,9 @@ const own = css`
   .card.scene {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: 0.25em;
     align-content: start;
     padding: 0.5em 0.7em;
-    font-size: clamp(0.8rem, 2cqi, 1rem);
+    font-size: clamp(0.8rem, 2cqi, 0.95rem);
   }
   .scene label {
     display: flex;
@@ -51,7 +50,7 @@ const own = css`
     flex: 0 1 14em;
     min-width: 0;
     height: 44px;
-    margin: 0;
+    margin: 0 0 -0.5em;
     accent-color: var(--hand);
   }
   @container (width < 620px) {

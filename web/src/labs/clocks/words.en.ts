@@ -46,9 +46,10 @@ export const words = {
   row: {
     version: (version: number) => `version ${version}`,
     versions: (server: string, read: number, found: number) => `${server} read version ${read}; the row was ${read === found ? 'still' : 'already'} at ${found}`,
+    discarded: 'discarded',
     keeps: 'Database keeps',
-    older: (server: string, own: string, stored: string) => `${server}’s timestamp ${own} looks older than ${stored}`,
-    newer: (server: string, own: string, stored: string) => `${server}’s timestamp ${own} is newer than ${stored}`,
+    older: (server: string, own: string) => `${server}’s timestamp, ${own}, looks older`,
+    newer: (server: string, own: string) => `${server}’s timestamp, ${own}, is newer`,
     tie: 'Equal timestamps: the last to arrive wins',
   },
   turn: (stored: string, next: string) => `A set the price to ${stored}. B has read it and is about to change it to ${next}. What if B’s clock is behind?`,
