@@ -192,10 +192,10 @@ test('each scene has its picture from the core, is mended where it plays, and is
 /** What the broken and the fixed picture say. */
 const mechanisms: Partial<Record<Scene, [RegExp, RegExp]>> = {
   'run-book': [/71 h 52 min.*first fired at 67 h.*nobody has looked/s, /first fired at 11 min.*100 reviewed/s],
-  'second-reader': [/the first 1,264 are gone/, /billing: offset 1,952.*offset 1,371, lag 581/s],
+  'second-reader': [/the first 1,264 are gone/, /billing: offset 1,952.*still catching up.*the other 179/s],
   replay: [/1,247 processed twice/, /1,247 known IDs skipped/],
-  'hot-key': [/idle.*Hot key: A.*611 waiting.*stay in order/s, /Trade-off: A1004 ran before A1003/],
-  'more-partitions': [/maps to P4.*A6 ran before A1/s, /A1 A2 A3 A4 A5 A6/],
+  'hot-key': [/idle.*Hot key: A.*611 waiting.*stay in order/s, /Trade-off: message #1004 ran before #1003/],
+  'more-partitions': [/maps to P4.*#6 ran before #1/s, /#1 #2 #3 #4 #5 #6/],
 };
 
 test('each scenario opens by its ID on the failure, which stays beside the fix, and ends with its takeaway', async ({ page, opened }) => {
@@ -213,6 +213,7 @@ test('each scenario opens by its ID on the failure, which stays beside the fix, 
       await forward(page).click();
     }
     await expect(result(page)).toContainText(conclusion);
+    if (scene === 'more-partitions') await expect(result(page)).toContainText('in the first 160 s (89 grew to 1,904');
     await whole(page);
     await expect(page.locator('.world.wrong h3').first()).toContainText(worlds[0] ?? '');
     await expect(page.locator('.mechanism')).toHaveText(mechanisms[scene] ?? []);

@@ -37,7 +37,7 @@ export const words = {
     gauge: (gauge: Gauge, value: number, { count, time }: Units): string =>
       ({
         waiting: () => `Backlog: ${count(value)}`,
-        past_read: () => `Replayed: ${count(value)}`,
+        past_read: () => `Replayed${value > 0 ? ' so far' : ''}: ${count(value)}`,
         doubled: () => `Duplicates: ${count(value)}`,
         lost: () => `Lost: ${count(value)}`,
         calls: () => `Calls/s: ${count(value)}`,
@@ -51,7 +51,7 @@ export const words = {
       const messages = plural(value, 'message', units);
       return {
         waiting: () => (value === 0 ? 'no backlog' : `${messages} waiting`),
-        past_read: () => `the new service gets ${plural(value, 'earlier message', units)}`,
+        past_read: () => `the new service has read ${plural(value, 'earlier message', units)}${value > 0 ? ' so far' : ''}`,
         doubled: () => `${messages} processed twice`,
         lost: () => `${messages} lost`,
         calls: () => `${plural(value, 'API call', units)} a second`,
@@ -89,6 +89,8 @@ export const words = {
     sentences: (parts: string[]) => `${parts.join('. ')}.`,
     stuck: (waiting: number, poison: number, units: Units) => `${plural(waiting, 'message', units)} blocked behind ${plural(poison, 'poison message', units)}`,
     mended: (world: string, now: string, before: string) => `Fix applied. ${world}: ${now} (${before} before the fix).`,
+    asOf: (state: string, time: string) => `${state} in the first ${time}`,
+    grown: (from: string, to: string) => `${from} grew to ${to}`,
     skip: 'Skip to result',
     skipToFailure: 'Skip to the failure',
     whole: 'Show full run',

@@ -30,7 +30,7 @@ export const words: FlowText = {
     gauge: (gauge, value, { count, time }) =>
       ({
         waiting: () => `Backlog ${count(value)}`,
-        past_read: () => `ได้อ่าน ${count(value)}`,
+        past_read: () => `อ่านย้อนหลังแล้ว ${count(value)}`,
         doubled: () => `ซ้ำ ${count(value)}`,
         lost: () => `หาย ${count(value)}`,
         calls: () => `${count(value)} ครั้งต่อวินาที`,
@@ -43,7 +43,7 @@ export const words: FlowText = {
     told: (gauge, value, { count, time }) =>
       ({
         waiting: () => (value === 0 ? 'ไม่มี backlog' : `รออยู่ ${count(value)} ข้อความ`),
-        past_read: () => `service ใหม่อ่านย้อนหลังได้ ${count(value)} ข้อความ`,
+        past_read: () => `service ใหม่อ่านย้อนหลังไปแล้ว ${count(value)} ข้อความ`,
         doubled: () => `ประมวลผลซ้ำ ${count(value)} ข้อความ`,
         lost: () => `หาย ${count(value)} ข้อความ`,
         calls: () => `เรียก API ${count(value)} ครั้งในหนึ่งวินาที`,
@@ -77,7 +77,9 @@ export const words: FlowText = {
     at: (time) => `ที่เวลา ${time}`,
     sentences: (parts) => parts.join(' · '),
     stuck: (waiting, poison, { count }) => `${count(waiting)} ข้อความติดอยู่หลัง poison message ${poison} ข้อความ`,
-    mended: (world, now, before) => `แก้แล้ว ${world}: ${now} (ก่อนแก้ ${before})`,
+    mended: (world, now, before) => `หลังเปลี่ยนเป็น “${world}” ${now} (ก่อนแก้ ${before})`,
+    asOf: (state, time) => `${state} เมื่อผ่านไป ${time}`,
+    grown: (from, to) => `เพิ่มจาก ${from} เป็น ${to}`,
     skip: 'ข้ามไปดูผล',
     skipToFailure: 'ข้ามไปดูปัญหา',
     whole: 'ดูทั้งหมด',

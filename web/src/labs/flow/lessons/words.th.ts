@@ -167,9 +167,9 @@ export const lessons: Lessons = {
   'run-book': {
     title: 'การเฝ้าระวัง DLQ',
     setup: 'มีข้อความเข้า DLQ ทุกวัน แต่ alert เตือนเมื่อเกิน 100 ข้อความเท่านั้น',
-    worlds: ['เตือนเมื่อเกิน 100', 'เตือนเมื่อเกิน 0'],
+    worlds: ['เตือนเมื่อเกิน 100', 'เตือนตั้งแต่ข้อความแรก'],
     fix: 'แก้: เตือนทันที',
-    conclusion: 'ให้ตั้ง alert ตั้งแต่ dead letter แรก และกำหนดผู้รับผิดชอบ DLQ',
+    conclusion: 'DLQ ต้องมีทั้ง alert และผู้รับผิดชอบ',
     summary: 'DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว ให้ตั้ง alert ตั้งแต่ข้อความแรก และกำหนดผู้รับผิดชอบพร้อม runbook',
     systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
   },

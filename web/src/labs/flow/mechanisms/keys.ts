@@ -83,7 +83,7 @@ const scaleOf = ({ failing }: Picture): number =>
 const isHotKey = ({ frames }: Picture): boolean => frames.gauge === 'waiting';
 
 const processedChips = (processed: KeyFrame['processed'], tone: string): TemplateResult[] =>
-  processed.map(([number, overtook]) => html`<span class="chip ${overtook ? tone : ''}">A${number}</span> `);
+  processed.map(([number, overtook]) => html`<span class="chip ${overtook ? tone : ''}">#${number}</span> `);
 
 function row({ number, is_new, is_idle, pending }: KeyPartition, { processed }: KeyFrame, scale: number, picture: Picture): TemplateResult {
   const { frames, at, words, units } = picture;
@@ -94,7 +94,7 @@ function row({ number, is_new, is_idle, pending }: KeyPartition, { processed }: 
   const chips = pending.slice(0, isHotKey(picture) ? MAX_CHIPS - 1 : MAX_CHIPS).map(([sequence, ahead], index, all) => {
     const right = `clamp(${least}, ${percent(ahead, scale)} - var(--chip), 100% - ${all.length - index} * var(--chip))`;
     least = `${right} + var(--chip)`;
-    return html`<span class="chip" .style=${`right: ${right}`}>A${sequence}</span> `;
+    return html`<span class="chip" .style=${`right: ${right}`}>#${sequence}</span> `;
   });
   const state = waits > 0 ? words.keys.waiting(units.count(waits)) : words.keys[is_idle ? 'idle' : 'busy'];
   const done = isHotKey(picture) ? [] : processed.filter(([, , partition]) => partition === number).slice(-MAX_CHIPS);

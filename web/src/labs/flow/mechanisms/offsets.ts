@@ -62,7 +62,7 @@ interface Pointer {
 }
 
 /** Where the replay began, or where the second service is. */
-function secondPointer({ end, joined, rewound, skipped }: OffsetFrame, { frames, at, words, units }: Picture): Pointer | undefined {
+function secondPointer({ joined, rewound, skipped }: OffsetFrame, { frames, at, words, units }: Picture): Pointer | undefined {
   const [text, { count }] = [words.offsets, units];
   if (rewound !== null) {
     if (skipped > 0) return { offset: rewound, label: text.skipped(count(rewound), count(skipped)), tone: 'good' };
@@ -71,7 +71,9 @@ function secondPointer({ end, joined, rewound, skipped }: OffsetFrame, { frames,
   if (!joined) return undefined;
   const [earlier, offset] = joined;
   if (frames.isShared) return { offset: earlier, label: text.gone(count(earlier)), tone: 'bad' };
-  return { offset, label: text.catchingUp(count(offset), count(end - offset)), tone: 'good' };
+  // Partitions catch up at different times, so the sum of their offsets would point past records that are still unread.
+  if (frames.value(at) < earlier) return { offset: frames.value(at), label: text.catchingUp, tone: 'good' };
+  return { offset, label: text.caughtUp, tone: 'good' };
 }
 
 export function offsetsPicture(frame: OffsetFrame, picture: Picture): TemplateResult {
@@ -82,6 +84,7 @@ export function offsetsPicture(frame: OffsetFrame, picture: Picture): TemplateRe
   const perBox = Math.ceil(total / MAX_BOXES / 100) * 100;
   const starts = Array.from({ length: Math.ceil(total / perBox) }, (_, index) => index * perBox);
   const second = secondPointer(frame, picture);
+  const remaining = frame.joined && !isQueue && deleted === 0 ? frame.joined[0] - frames.value(at) : 0;
   const box = (start: number) => {
     if (start >= end) return html`<span></span>`;
     const middle = (start + Math.min(end, start + perBox)) / 2;
@@ -93,9 +96,9 @@ export function offsetsPicture(frame: OffsetFrame, picture: Picture): TemplateRe
   const pointer = (it: Pointer) =>
     html`<p class="pointer ${it.tone}" .style=${`--x: ${percent(it.offset, starts.length * perBox)}`}><i></i><b>${it.label}</b></p>`;
   return html`${frames.gauge === 'past_read' ? html`<p>${isQueue ? text.queue : text.log}</p>` : nothing}
-    ${pointer({ offset, label: (isQueue ? text.atMessage : text.atOffset)(units.count(offset)), tone: '' })}
+    ${pointer({ offset, label: isQueue ? text.billing : text.atOffset(units.count(offset)), tone: '' })}
     <div class="records" aria-hidden="true">${starts.map(box)}</div>
     ${second ? pointer(second) : html`<p class="pointer"></p>`}
-    ${frame.joined && !isQueue ? html`<p>${text.read(units.count(frames.value(at)), units.count(frame.joined[1] - frames.value(at)))}</p>` : nothing}
+    ${remaining > 0 ? html`<p>${text.remaining(units.count(remaining))}</p>` : nothing}
     <small>${(isQueue ? text.queueScale : text.logScale)(units.count(perBox))}</small>`;
 }
