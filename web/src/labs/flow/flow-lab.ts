@@ -472,7 +472,7 @@ export class FlowLabElement extends LabShell {
 
   /** A second press while the next scenario is computed must not skip it. */
   #onwardFrom(shown: Scene, chosen: Scene): LabAction {
-    if (shown === chosen) return this.onward(this.#reset);
+    if (shown === chosen) return this.onward(() => void this.#do({ begin: shown }));
     return { name: 'next-entry', label: this.text.actions.next(this.#lessons?.[chosen].title ?? ''), run: () => {} };
   }
 
