@@ -32,17 +32,17 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   await opened('skew');
   const slider = page.getByRole('slider', { name: words.slider });
   const scene = page.getByRole('region', { name: words.scene });
-  const rows = scene.locator('.stored');
+  const rows = scene.locator('.stored, .baseline');
   for (const [width, height] of [[1280, 800], [390, 844]] as const) {
     await page.setViewportSize({ width, height });
     for (const part of [page.getByRole('heading', { name: words.title }), scene, told(page), beside(page, 'vector-clock'), forward(page)]) {
       await expect(part).toBeInViewport({ ratio: 1 });
     }
   }
-  await slider.press('ArrowRight');
+  await slider.press('ArrowLeft');
   // An equal timestamp still wins.
   await expect(told(page)).toHaveText(words.would.stay('฿20'));
-  await slider.press('ArrowRight');
+  await slider.press('ArrowLeft');
   await expect(told(page)).toHaveText(words.would.go('฿20'));
   await expect(beside(page, 'newest-timestamp-wins')).not.toContainText(words.fates.newest_lost);
   await expect(beside(page, 'version-compare-and-set')).not.toContainText(words.fates.current);
@@ -59,14 +59,15 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   });
   await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
   await expect(beside(page, 'version-compare-and-set')).toContainText(words.fates.current);
+  await expect(rows).toHaveText([/฿10 timestamp 12:00:11\.0/]);
+  await expect(scene.locator('.blocked')).toHaveText(['฿20 discarded']);
   await press(page, words.fix);
   await expect(page.getByText(words.tradeOff['version-compare-and-set'], { exact: true })).toBeVisible();
-  await expect(rows).toHaveText([/฿10 timestamp 12:00:11\.0/, /฿20 version 2/]);
-  await expect(scene.locator('.blocked')).toHaveText(['฿20 discarded']);
-  await expect(scene.locator('.entered')).toHaveText(['฿10 stored', '฿10 replaced', '฿20 stored']);
+  await expect(rows).toHaveText([/฿20 version 2/, 'Last write wins kept ฿10 and lost an update.']);
+  await expect(scene.locator('.entered')).toHaveText(['฿10 replaced', '฿20 stored']);
   await expect(told(page)).toContainText(words.fixed('฿20'));
-  await slider.press('Home');
-  await expect(rows).toHaveText([/฿20 timestamp 12:00:13\.5/, /฿20 version 2/]);
+  await slider.press('End');
+  await expect(rows).toHaveText([/฿20 version 2/, 'Last write wins kept ฿20.']);
   await forward(page).click();
   await press(page, words.deliver('฿20'));
   await press(page, words.fix);

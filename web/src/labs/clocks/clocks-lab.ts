@@ -123,9 +123,9 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     </div>`;
     if (allowed || this.compact) return stage;
     return html`${labHeading(words.title, words.setup, this.picker())} ${stage}
+      ${takeaway(words.takeaway, this.text, sources)}
       <div>${words.logicalClocks.map((sentence) => html`<p class="note">${sentence}</p>`)}</div>
       ${queuesPanel(words.queues)}
-      ${takeaway(words.takeaway, this.text, sources)}
       <div>
         ${folded(words.whatItRuns, policiesPanel(beside, view, (policy) => this.#under(policy), words))}
         ${this.rows.length > 0 ? folded(words.everyClock, [matrixPanel(this.rows, this.play, words), durationsPanel(this.durations, this.play, words)]) : nothing}
@@ -153,16 +153,17 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     </section>`;
   }
 
-  /** Replays the scenario with another skew. Its value is how far B is behind. */
+  /** Replays the scenario with another skew. */
   #skewSlider({ writers, writes, policy }: ClocksView): TemplateResult {
     const offset = writers[1]?.offset ?? 0;
     const replay = ({ target }: Event) => {
       this.turned = 1;
-      this.open(skewed(-(target as HTMLInputElement).valueAsNumber, writes.length > 1, policy));
+      this.open(skewed((target as HTMLInputElement).valueAsNumber, writes.length > 1, policy));
     };
     return html`<label>
-      ${this.#words.slider}
-      <input type="range" min="-4" max="4" .value=${live(String(-offset))} aria-valuetext=${skewWords(offset, this.#words)} @input=${replay} />
+      ${this.#words.slider} <small aria-hidden="true">${this.#words.rulers.ends.behind}</small>
+      <input type="range" min="-4" max="4" .value=${live(String(offset))} aria-valuetext=${skewWords(offset, this.#words)} @input=${replay} />
+      <small aria-hidden="true">${this.#words.rulers.ends.ahead}</small>
     </label>`;
   }
 

@@ -8,7 +8,7 @@ export const rulerStyles = css`
   /* A label, then one column for each write. */
   .columns {
     display: grid;
-    grid-template-columns: clamp(24%, 9.8em, 42%);
+    grid-template-columns: clamp(24%, 10.2em, 42%);
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
     line-height: 1.35;
@@ -39,18 +39,15 @@ export const rulerStyles = css`
     display: flex;
     gap: 0.35em;
     align-items: center;
-    padding-block: 0.25em;
+    padding-block: 0.5em;
     white-space: nowrap;
-  }
-  .scene:has(.outcome:only-child) .server {
-    padding-block: 0.75em;
   }
   .server b {
     display: block;
   }
   .server svg {
     flex: none;
-    width: 2.8em;
+    width: 3.3em;
     fill: none;
     stroke: currentColor;
     stroke-width: 2;
@@ -73,6 +70,15 @@ export const rulerStyles = css`
     background: var(--tone);
     color: var(--on-strong);
     font-weight: 700;
+  }
+  /* A phone compares the clocks only at the last write; earlier readings are dots. */
+  @container (width < 560px) {
+    .instant:not(:last-child) .crossed {
+      border-radius: 50%;
+      padding: 4px;
+      font-size: 0;
+      background: var(--tone);
+    }
   }
 `;
 

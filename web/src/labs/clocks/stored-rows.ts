@@ -1,16 +1,18 @@
-// The writes going into the database, or blocked: under last write wins, and below it under the selected policy.
-import { css, html, type TemplateResult } from 'lit';
+// The writes going into the database, or blocked. Under another policy, the result of last write wins stays for comparison.
+import { css, html, nothing, type TemplateResult } from 'lit';
 import type { BesideView, Fate, ScreenView, Stamp } from '../../core/types/clocks.ts';
 import { LAST_WRITE_WINS } from './clocks-client.ts';
 import type { Write } from './rulers.ts';
-import { isLost, letterOf, priceOf, stampWords, timeOf, timestampOf, writeOf } from './wording.ts';
+import { isLost, letterOf, priceOf, pricesOf, stampWords, timeOf, timestampOf, writeOf } from './wording.ts';
 import type { ClocksText } from './words.en.ts';
 
 export const storedRowStyles = css`
-  .outcome + .outcome {
-    margin-block-start: 0.4em;
-    padding-block-start: 0.4em;
-    border-block-start: 1px solid var(--line);
+  .baseline {
+    margin: 0.4em 0 0;
+    text-align: center;
+  }
+  .baseline.broken {
+    color: var(--held-ink);
   }
   .outcome :is(h3, p) {
     margin: 0;
@@ -36,7 +38,7 @@ export const storedRowStyles = css`
     border-radius: 8px;
   }
   .arrival svg {
-    height: 28px;
+    height: 36px;
     fill: none;
     stroke: currentColor;
     stroke-width: 4;
@@ -58,9 +60,6 @@ export const storedRowStyles = css`
     border: inherit;
     border-radius: 50%;
     background: var(--card);
-  }
-  .outcome:only-child svg {
-    height: 42px;
   }
   .database.broken {
     --rim: var(--held);
@@ -128,6 +127,9 @@ function database({ policy, fates, record }: BesideView, { view, path }: ScreenV
 }
 
 export function storedRows(screen: ScreenView, writes: Write[], words: ClocksText): TemplateResult {
-  const shown = screen.beside.filter(({ policy }) => policy === LAST_WRITE_WINS || policy === screen.view.policy);
-  return html`<div>${shown.map((outcome) => database(outcome, screen, writes, words))}</div>`;
+  const [selected, before] = [screen.view.policy, LAST_WRITE_WINS].map((name) => screen.beside.find(({ policy }) => policy === name));
+  const baseline = ({ fates, record }: BesideView) =>
+    html`<p class="baseline ${fates.some(isLost) ? 'broken' : ''}">${words.row.baseline(pricesOf(record, words), fates.some(isLost))}</p>`;
+  return html`${selected ? database(selected, screen, writes, words) : nothing}
+    ${before?.record.length && before !== selected ? baseline(before) : nothing}`;
 }

@@ -46,6 +46,10 @@ const own = css`
     justify-content: center;
     white-space: nowrap;
   }
+  .scene label small {
+    font-size: inherit;
+    color: var(--hand);
+  }
   .scene input {
     flex: 0 1 14em;
     min-width: 0;

@@ -37,6 +37,7 @@ export const words = {
   scene: 'Servers, clocks and database',
   slider: 'Change B’s clock',
   rulers: {
+    ends: { behind: 'behind', ahead: 'ahead' },
     clock: (server: string) => `${server}’s clock`,
     skew: (server: string, offset: string) => `${server}’s clock is ${offset}`,
     order: { first: 'First,', later: 'Then', same: 'Same time:' },
@@ -47,6 +48,7 @@ export const words = {
     version: (version: number) => `version ${version}`,
     versions: (server: string, read: number, found: number) => `${server} read version ${read}; the row was ${read === found ? 'still' : 'already'} at ${found}`,
     discarded: 'discarded',
+    baseline: (kept: string, hasLost: boolean) => `Last write wins kept ${kept}${hasLost ? ' and lost an update' : ''}.`,
     keeps: 'Database keeps',
     older: (server: string, own: string) => `${server}’s timestamp, ${own}, looks older`,
     newer: (server: string, own: string) => `${server}’s timestamp, ${own}, is newer`,

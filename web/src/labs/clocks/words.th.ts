@@ -35,6 +35,7 @@ export const words: ClocksText = {
   scene: 'เซิร์ฟเวอร์ นาฬิกา และฐานข้อมูล',
   slider: 'ปรับนาฬิกาของ B',
   rulers: {
+    ends: { behind: 'ช้า', ahead: 'เร็ว' },
     clock: (server) => `นาฬิกา ${server}`,
     skew: (server, offset) => `นาฬิกาของ ${server} ${offset}`,
     order: { first: 'เกิดก่อน', later: 'เกิดทีหลัง', same: 'พร้อมกัน' },
@@ -45,6 +46,7 @@ export const words: ClocksText = {
     version: (version) => `version ${version}`,
     versions: (server, read, found) => `${server} อ่าน version ${read} มา ${read === found ? `และตอนเขียนยังเป็น ${found}` : `แต่ตอนเขียนเป็น ${found} แล้ว`}`,
     discarded: 'ถูกทิ้ง',
+    baseline: (kept, hasLost) => `เดิม last write wins เก็บ ${kept}${hasLost ? ' และทำอีกราคาหาย' : ''}`,
     keeps: 'ฐานข้อมูลเก็บ',
     older: (server, own) => `timestamp ของ ${server} คือ ${own} จึงดูเก่ากว่า`,
     newer: (server, own) => `timestamp ของ ${server} คือ ${own} ซึ่งใหม่กว่า`,
