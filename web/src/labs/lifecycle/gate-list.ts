@@ -165,6 +165,7 @@ function row(live: LiveGate, highlighted: unknown, context: LabContext, step: Ca
 /** The notes above and below the list. */
 function notes({ screen, words, isFree, compact }: LabContext, step: CaseStep | undefined): [string, string] {
   if (step?.evidence) return [words.gatesHidden, words.checkedAgain];
+  if (step?.unchecked) return [words.gatesBefore, words.checkedAgain];
   const isFull = isFree && !compact;
   if (screen.task === 'receive' && !step?.result)
     return isFull ? [words.gatesLater, words.gatesAtReceive] : [words.gatesAtReceive, words.checkedAgain];

@@ -46,6 +46,7 @@ export const words = {
   gatesOrder: 'The first failing gate decides',
   gatesAtReceive: 'A receive checks only 6 and 7',
   gatesLater: 'They matter once the message is in the DLQ.',
+  gatesBefore: 'As they were before your redrive',
   gatesHidden: 'Decide first, then see their inputs',
   wouldRefuse: 'Would have refused',
   wouldRefuseLater: 'Would have refused at consume',

@@ -43,6 +43,7 @@ export const words: LabWords = {
   gatesOrder: 'หยุดที่ gate แรกที่ไม่ผ่าน',
   gatesAtReceive: 'ตอนรับตรวจเฉพาะ 6 และ 7',
   gatesLater: 'ใช้ตรวจเมื่อข้อความเข้า DLQ แล้ว',
+  gatesBefore: 'ค่าก่อนที่คุณจะ redrive',
   gatesHidden: 'ตัดสินใจก่อน แล้วจึงเห็นค่าของแต่ละ gate',
   wouldRefuse: 'ถ้าได้ตรวจ จะปฏิเสธ',
   wouldRefuseLater: 'ถ้าได้ตรวจ จะปฏิเสธตอน consume',

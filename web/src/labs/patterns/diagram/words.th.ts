@@ -52,7 +52,7 @@ export const diagram: Shape<typeof english> = {
   commitOffset: 'commit offset',
   read: 'อ่าน',
   commit: 'commit',
-  noCommit: 'ไม่ทัน commit',
+  noCommit: 'commit ไม่ทัน',
   nextToRead: 'อ่านต่อที่',
   records: { processed: 'ทำแล้ว', saved: 'ทำและจำ ID', duplicate: 'ทำซ้ำ', skipped: 'ID เดิม: ข้าม', lost: 'ตกหล่น' },
   rebalanced: (consumer) => `Rebalance: ${consumer} รับช่วงต่อ`,
