@@ -63,11 +63,11 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   await expect(scene.locator('.blocked')).toHaveText(['฿20 discarded']);
   await press(page, words.fix);
   await expect(page.getByText(words.tradeOff['version-compare-and-set'], { exact: true })).toBeVisible();
-  await expect(rows).toHaveText([/฿20 version 2/, 'Last write wins kept ฿10 and lost an update.']);
+  await expect(rows).toHaveText([/฿20 version 2/, 'Before: last write wins kept ฿10 and lost an update.']);
   await expect(scene.locator('.entered')).toHaveText(['฿10 replaced', '฿20 stored']);
   await expect(told(page)).toContainText(words.fixed('฿20'));
   await slider.press('End');
-  await expect(rows).toHaveText([/฿20 version 2/, 'Last write wins kept ฿20.']);
+  await expect(rows).toHaveText([/฿20 version 2/, 'Before: last write wins kept ฿20.']);
   await forward(page).click();
   await press(page, words.deliver('฿20'));
   await press(page, words.fix);

@@ -48,7 +48,7 @@ export const words = {
     version: (version: number) => `version ${version}`,
     versions: (server: string, read: number, found: number) => `${server} read version ${read}; the row was ${read === found ? 'still' : 'already'} at ${found}`,
     discarded: 'discarded',
-    baseline: (kept: string, hasLost: boolean) => `Last write wins kept ${kept}${hasLost ? ' and lost an update' : ''}.`,
+    baseline: (kept: string, hasLost: boolean) => `Before: last write wins kept ${kept}${hasLost ? ' and lost an update' : ''}.`,
     keeps: 'Database keeps',
     older: (server: string, own: string) => `${server}’s timestamp, ${own}, looks older`,
     newer: (server: string, own: string) => `${server}’s timestamp, ${own}, is newer`,

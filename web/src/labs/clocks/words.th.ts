@@ -46,7 +46,7 @@ export const words: ClocksText = {
     version: (version) => `version ${version}`,
     versions: (server, read, found) => `${server} อ่าน version ${read} มา ${read === found ? `และตอนเขียนยังเป็น ${found}` : `แต่ตอนเขียนเป็น ${found} แล้ว`}`,
     discarded: 'ถูกทิ้ง',
-    baseline: (kept, hasLost) => `เดิม last write wins เก็บ ${kept}${hasLost ? ' และทำอีกราคาหาย' : ''}`,
+    baseline: (kept, hasLost) => `เดิม last write wins เก็บ ${kept}${hasLost ? ' ส่วนอีกราคาหายไป' : ''}`,
     keeps: 'ฐานข้อมูลเก็บ',
     older: (server, own) => `timestamp ของ ${server} คือ ${own} จึงดูเก่ากว่า`,
     newer: (server, own) => `timestamp ของ ${server} คือ ${own} ซึ่งใหม่กว่า`,
