@@ -133,7 +133,8 @@ export class FlowStageElement extends LitElement {
   #before = 0;
   /** Where playback will pause. */
   #target = 0;
-  readonly #resized = new ResizeObserver(() => this.#measure());
+  /** A new width changes the height, which must not happen while sizes are being reported. */
+  readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#measure()));
 
   override connectedCallback(): void {
     super.connectedCallback();
