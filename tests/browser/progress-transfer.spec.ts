@@ -6,6 +6,7 @@ import { progressFragment } from '../../web/src/site/transfer/format.ts';
 import { words } from '../../web/src/site/transfer/words.en.ts';
 import { words as gradebook } from '../../web/src/teach/gradebook/words.en.ts';
 import { faults } from './axe.ts';
+import { openHandIn } from './exercise.ts';
 
 const released: Record<string, string[]> = JSON.parse(readFileSync(new URL('../released/level-codes.json', import.meta.url), 'utf8'));
 const [FIRST = '', SECOND = '', THIRD = ''] = released['levels'] ?? [];
@@ -70,6 +71,7 @@ test('hand-ins from one computer name their students, and the teacher settles wh
   await page.goto(`./levels.html?lang=en&solved=${FIRST}`);
   await expect(page.getByText('1 of 13 solved')).toBeVisible();
   await page.route('**/levels_bg-*.wasm', (route) => route.abort(), { times: 1 });
+  await openHandIn(page);
   await page.getByRole('link', { name: 'Hand in with your name' }).click();
   await page.getByRole('alert').getByRole('button', { name: overview.retry }).click();
   await expect(page.getByText('1 of 74 solved')).toBeVisible();
