@@ -94,7 +94,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   readonly #handIn = new HandIn(this);
   /** The lab's own dock sticks above the frame's, whose height depends on the feedback. */
   readonly #dockObserver = new ResizeObserver(([entry]) =>
-    this.style.setProperty('--frame-dock-height', `${entry?.borderBoxSize[0]?.blockSize ?? 0}px`),
+    // In Firefox this can resize the lab, which must not happen while sizes are being reported.
+    requestAnimationFrame(() => this.style.setProperty('--frame-dock-height', `${entry?.borderBoxSize[0]?.blockSize ?? 0}px`)),
   );
   readonly #observeDock = (dock: Element | undefined): void => (dock ? this.#dockObserver.observe(dock) : this.#dockObserver.disconnect());
   // These events do not bubble: they are heard on their way to the lab within.

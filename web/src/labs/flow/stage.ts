@@ -133,8 +133,7 @@ export class FlowStageElement extends LitElement {
   #before = 0;
   /** Where playback will pause. */
   #target = 0;
-  /** A new width changes the height, which must not happen while sizes are being reported. */
-  readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#measure()));
+  readonly #resized = new ResizeObserver(() => this.#measure());
 
   override connectedCallback(): void {
     super.connectedCallback();
