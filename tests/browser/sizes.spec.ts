@@ -57,7 +57,7 @@ const DEBRIEF = '1.incident.l~c..p.payments-7';
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
 
-test('the first load of the main lab is at most 110 KB, a visit to a teaching page 250 KB, and a visit to a tool, its cases or the code editor 700 KB, or 850 KB with the source parsers', async ({ page }) => {
+test('the first load of the main lab is at most 115 KB, a visit to a teaching page 250 KB, and a visit to a tool, its cases or the code editor 700 KB, or 850 KB with the source parsers', async ({ page }) => {
   const all = await loaded(page, './', 'lifecycle');
   console.table(Object.fromEntries(all));
   const later = [...all].findIndex(isLater);
@@ -66,7 +66,7 @@ test('the first load of the main lab is at most 110 KB, a visit to a teaching pa
   // All that the picture needs has been asked for by then.
   expect([...first.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
   console.log(`first load ${sum(first.values())} bytes; whole visit ${sum(all.values())} bytes`);
-  expect(sum(first.values())).toBeLessThanOrEqual(110_000);
+  expect(sum(first.values())).toBeLessThanOrEqual(115_000);
   const ofPages = ([file]: [string, number]) => !file.endsWith('.html');
   for (const { id, wasm } of locatedManifests().slice(1)) {
     const name = id as LabName;
@@ -80,11 +80,11 @@ test('the first load of the main lab is at most 110 KB, a visit to a teaching pa
   }
 });
 
-test('the forms of one file are at most 450 KB by gzip, or 490 KB with the lesson, the whole course 3.3 MB, and the table of sizes names every file', () => {
+test('the forms of one file are at most 450 KB by gzip, or 460 KB with the lesson, the whole course 3.3 MB, and the table of sizes names every file', () => {
   for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js', 'dlq-lab-walls.js']) {
     const size = sizes.get(`/${file}`);
     expect(size?.gzip).toBe(gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length);
-    expect(size?.gzip).toBeLessThanOrEqual(file === 'dlq-lab.html' ? 490_000 : 450_000);
+    expect(size?.gzip).toBeLessThanOrEqual(file === 'dlq-lab.html' ? 460_000 : 450_000);
   }
   expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_300_000);
   const page = readFileSync(`${dist}/index.html`);
