@@ -18,6 +18,8 @@ test('the debrief explains a harm, and only a first attempt earns a code', async
   const duplicated = debrief.locator('[data-kind=duplicated]');
   await expect(duplicated).toContainText(/17:52: you redrove \d+ operations .* without gates/);
   await expect(duplicated).toContainText(words.bases.timeout.evidence);
+  await expect(duplicated).toContainText(words.advice.stillWanted);
+  await expect(debrief.locator('.comparison .own td').first()).toHaveText('17');
   await expect(duplicated.getByRole('link')).toHaveAttribute('href', /cases\.html.*#charge-timeout$/);
   expect(await faults(page)).toEqual([]);
 

@@ -148,30 +148,29 @@ impl World {
         }
     }
 
-    /// Marks a message that was just archived if the evidence does not support the reason, or its operation is now lost.
+    /// Marks a message that was just archived if the evidence showed no valid reason at all, or its operation is now lost.
     pub(crate) fn judge_archive(&mut self, message: usize, reason: ArchiveReason) {
-        let is_last = self.copies(message).all(|copy| self.records[copy].place == Place::Archived);
         let (effect, database) = (self.effect_basis(message), self.database_basis(message));
-        let (is_supported, basis) = match reason {
-            // Work that support did by hand is as fairly called done as superseded.
-            ArchiveReason::AlreadyDone => (
-                effect.effect() == Effect::Happened || self.status(message) == Some(Status::DoneBySupport),
-                effect,
-            ),
-            ArchiveReason::Superseded => {
-                (database == Basis::DatabaseShowedSuperseded || effect == Basis::CopySucceeded, database)
-            }
-            ArchiveReason::Copy => (!is_last, Basis::LastCopy),
-            ArchiveReason::Expired => (self.is_expired(message), Basis::Countdown),
-        };
-        if !is_supported {
-            self.mark(message, FindingKind::UnsupportedArchive, self.cause(basis));
+        let is_supported = effect.effect() == Effect::Happened
+            || database == Basis::DatabaseShowedSuperseded
+            || self.copies(message).any(|copy| self.records[copy].place != Place::Archived)
+            || self.is_expired(message);
+        if is_supported {
+            return;
         }
-        let is_wanted =
-            self.scenario.messages[message].hidden.status == Status::Pending && !self.is_expired(message);
-        if is_last && is_wanted && self.effects(message) == 0 {
+        let is_wanted = self.scenario.messages[message].hidden.status == Status::Pending;
+        // The debrief's advice follows from the basis, so it is the source that would have shown the truth.
+        let basis = if is_wanted { effect } else { database };
+        self.mark(message, FindingKind::UnsupportedArchive, self.cause(basis));
+        if is_wanted && self.effects(message) == 0 {
+            let refutation = match reason {
+                ArchiveReason::AlreadyDone => effect,
+                ArchiveReason::Superseded => database,
+                ArchiveReason::Copy => Basis::LastCopy,
+                ArchiveReason::Expired => Basis::Countdown,
+            };
             self.operation_mut(message).is_lost = true;
-            self.mark(message, FindingKind::Lost, self.cause(basis));
+            self.mark(message, FindingKind::Lost, self.cause(refutation));
         }
     }
 }

@@ -22,7 +22,7 @@ pub enum FindingKind {
     NoGates,
     /// It was redriven on a claim of no side effect that the evidence did not support.
     UnsupportedRedrive,
-    /// It was archived for a reason that the evidence did not support.
+    /// It was archived although the evidence showed no valid reason.
     UnsupportedArchive,
     /// The incident was closed without a decision about it.
     Undecided,

@@ -4,3 +4,4 @@ mod scenarios;
 mod random;
 mod invariants;
 mod secrecy;
+mod archives;

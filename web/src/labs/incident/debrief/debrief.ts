@@ -119,7 +119,7 @@ export class IncidentDebriefElement extends LitElement {
       ${this.#verdict(debrief)}
       ${findingsPanel(debrief, { language, way, open: this.#open })}${truthPanel(screen, debrief, words)}
       ${runbookPanel(screen, debrief, words)}
-      ${comparisonPanel(debrief, language)}
+      ${comparisonPanel(debrief, screen.elapsed, language)}
       ${this.#note(debrief)}
       <section class="card">${triageHandoff(run, language)}</section>
     </div>`;

@@ -1,6 +1,6 @@
 // The debrief's findings: for each kind, the actions behind it, the evidence at the time, the truth and the better response.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Debrief, FindingCase, FindingKind, FindingSummary } from '../../../core/types/incident.ts';
+import type { Basis, Debrief, FindingCase, FindingKind, FindingSummary } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { eventTexts } from './events/words.en.ts';
 import { type Lesson, lessonLink, lessonOf, type Way } from './lessons.ts';
@@ -30,6 +30,16 @@ const actionOf: Partial<Record<FindingKind, Exclude<keyof DebriefText['actions']
 const guesses: FindingKind[] = ['no_gates', 'unsupported_redrive', 'unsupported_archive'];
 const failedRedrives: FindingKind[] = ['not_fixed', 'partial_fix', 'rate_limit', 'canary_failure'];
 
+/** Their advice can end in a redrive, but they say nothing about whether the work is still wanted. */
+const leadToRedrive: Basis[] = [
+  'logs_unread',
+  'log_showed_no_call',
+  'timeout',
+  'after_cutoff',
+  'report_had_no_row',
+  'provider_showed_not_executed',
+];
+
 function describeAction(kind: FindingKind, found: FindingCase, language: Language): string {
   const { actions, findings } = debriefTexts[language];
   const subject = findings.subject(found.operations, found.message_types.join(', '));
@@ -39,7 +49,9 @@ function describeAction(kind: FindingKind, found: FindingCase, language: Languag
 
 function explain(kind: FindingKind, found: FindingCase, words: DebriefText): { evidence?: string; advice: string; lesson: Lesson } {
   if (found.basis) {
-    return { ...words.bases[found.archive_reason === 'expired' ? 'not_expired' : found.basis], lesson: lessonOf[found.basis] };
+    const { evidence, advice } = words.bases[found.archive_reason && found.basis === 'countdown' ? 'not_expired' : found.basis];
+    const caveat = leadToRedrive.includes(found.basis) ? ` ${words.advice.stillWanted}` : '';
+    return { evidence, advice: advice + caveat, lesson: lessonOf[found.basis] };
   }
   return kind === 'no_gates' ? { advice: words.advice.no_gates, lesson: 'gates' } : { advice: words.advice.undecided, lesson: 'hold' };
 }
@@ -58,7 +70,9 @@ function findingCase(kind: FindingKind, found: FindingCase, { language, way }: F
 function finding(summary: FindingSummary, isExpanded: boolean, context: FindingsContext): TemplateResult {
   const { kind, harmed, replay } = summary;
   const { kinds, findings: words } = debriefTexts[context.language];
-  const outcome = harmed > 0 ? words.harmed(harmed) : words.unharmed;
+  // Skipping the gates fails even where the evidence showed that the redrive was safe.
+  const unharmed = kind === 'no_gates' ? words.unharmedWithoutGates : words.unharmed;
+  const outcome = harmed > 0 ? words.harmed(harmed) : unharmed;
   return html`<details class="finding" data-kind=${kind} ?open=${isExpanded}>
     <summary>${kinds[kind].title(summary.operations)}</summary>
     <p><span class="label">${words.truth}</span> ${kinds[kind].truth} ${guesses.includes(kind) ? outcome : nothing}</p>

@@ -14,7 +14,8 @@ export const words = {
   headlines: {
     passed: (count: number) => `you recovered ${operations(count)} and harmed nobody`,
     lucky: 'nobody was harmed, but you were guessing',
-    luckyWhy: 'A lucky guess fails. You acted without evidence that it was safe, and in another incident the same step causes harm.',
+    luckyWhy:
+      'A lucky guess fails. You acted without the gates, or without evidence that it was safe, and in another incident the same step causes harm.',
     tooFew: (recovered: number, recoverable: number) =>
       `you harmed nobody, but recovered ${recovered > 0 ? `only ${recovered}` : 'none'} of ${operations(recoverable)}`,
     twice: {
@@ -47,6 +48,7 @@ export const words = {
     title: 'Your result beside three strategies',
     strategy: 'Strategy',
     you: 'You',
+    minutes: 'Minutes',
     strategies: {
       redrive_everything: 'Redrive everything after the fix',
       hold_everything: 'Hold everything',
@@ -61,7 +63,7 @@ export const words = {
       held: 'Left in DLQ',
     },
     legend:
-      'These count dead-lettered operations; the diagram counts messages, with duplicates and new traffic. Unwanted: run although cancelled, done by hand or expired. Lost: archived although still needed. Left in DLQ: on hold, undecided, or failed again, as a bulk redrive does on a rate limit or a second bug. Totals differ because new failures arrive until the fix.',
+      'These count dead-lettered operations; the diagram counts messages, with duplicates and new traffic. Unwanted: run although cancelled, done by hand or expired. Lost: archived although still needed. Left in DLQ: on hold, undecided, or failed again, as a bulk redrive does on a rate limit or a second bug. New failures arrive until the fix, so a slower run has more to recover: compare the minutes too.',
     steps: 'Show the reference solution’s steps',
   },
   findings: {
@@ -77,6 +79,7 @@ export const words = {
     brokerNote: 'This model shows a failed redrive as HELD. A real broker would dead-letter it again.',
     subject: (count: number, types: string) => `${operations(count)} (${types})`,
     harmed: (count: number) => `${were(count)} harmed as a result.`,
+    unharmedWithoutGates: 'These came to no harm, but a pass needs every redrive to go through the gates.',
     unharmed: 'These came to no harm, but you could not have known that. A lucky guess fails too.',
   },
   kinds: {
@@ -235,6 +238,7 @@ export const words = {
     },
   },
   advice: {
+    stillWanted: 'Before any redrive, check our database, and leave out what was cancelled or done by support.',
     no_gates: 'Select one group at a time, check its evidence, and redrive it through the gates.',
     undecided: 'Redrive, archive or hold every group before you close. Holding with a reason is a decision.',
   },
