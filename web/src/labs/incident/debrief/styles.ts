@@ -181,8 +181,10 @@ export const debriefStyles = css`
       justify-content: space-between;
       padding: 0.3rem;
     }
+    /* The minutes share its row. */
     .comparison tbody th {
-      flex-basis: 100%;
+      flex-basis: calc(100% - 3.5rem);
+      align-self: center;
       padding: 0;
       font-weight: 600;
     }
