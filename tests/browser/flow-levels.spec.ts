@@ -203,3 +203,14 @@ test.describe('on a phone in Thai', () => {
     await expect(state(page, 'th')).toContainText(stories.th['ten-thousand-letters']?.done ?? '');
   });
 });
+
+test('an invalid field earns no code with its earlier value', async ({ page, opened }) => {
+  await opened('somebody-looks');
+  for (const [threshold, response, codes] of [['10', '1h', 0], ['0', '99d', 0], ['0', '1h', 1]] as const) {
+    await page.locator('[name=alert]').fill(threshold);
+    await page.locator('[name=response]').fill(response);
+    await check(page);
+    await whole(page);
+    await expect(codeField(page)).toHaveCount(codes);
+  }
+});

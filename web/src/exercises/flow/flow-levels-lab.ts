@@ -41,6 +41,8 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   #limits: Limits = { settings: new Map(), deeds: new Map(), from: 0 };
   /** Counts the tries, so that the judgement of an earlier one is left aside. */
   #tries = 0;
+  /** The link to the latest run, until it is graded. */
+  #ungraded: string | undefined;
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -65,6 +67,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     this.isJudging = false;
     this.isChecked = false;
     this.begins = undefined;
+    this.#ungraded = undefined;
     this.said = (level.jobs ?? []).map(() => ({ others: false, past: false }));
     void this.#worker.call.level(name).then((link) => {
       if (link !== null && tries === this.#tries) this.begins = { link };
@@ -82,12 +85,24 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     if (grade?.code) this.pass(name, grade.code);
   }
 
-  /** A run is graded when the lab reports it. */
+  get #flowLab(): FlowLabElement | null {
+    return this.renderRoot.querySelector<FlowLabElement>('dlq-lab-flow');
+  }
+
+  /** Grades a run that the lab has reported. While a field is invalid, the run has its earlier value, and waits. */
+  #gradeRun(name: string, link = this.#ungraded): void {
+    const isInvalid = this.#flowLab?.hasInvalidInput;
+    this.#ungraded = isInvalid ? link : undefined;
+    if (isInvalid) this.isChecked = false;
+    else if (link !== undefined) void this.#judge(name, this.#worker.call.judge(name, link));
+  }
+
   async #check({ name, level }: Named<FlowLevel>): Promise<void> {
     this.isChecked = true;
     this.isRunning = true;
     if (level.jobs) await this.#judge(name, this.#worker.call.answers(name, this.said.map(letterOf).join('')));
-    else await this.renderRoot.querySelector<FlowLabElement>('dlq-lab-flow')?.submit();
+    else await this.#flowLab?.submit();
+    this.#gradeRun(name);
     this.isRunning = false;
   }
 
@@ -143,7 +158,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
         ?dense=${this.compact}
         @input=${(event: Event) => (this.isChecked &&= !fieldOf(event))}
         @keyup=${(event: KeyboardEvent) => event.key === 'Enter' && fieldOf(event)?.matches('input') && this.#check({ name, level })}
-        @dlq-lab-step=${({ detail }: CustomEvent<Step>) => void this.#judge(name, this.#worker.call.judge(name, detail.link))}
+        @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#gradeRun(name, detail.link)}
       ></dlq-lab-flow>`,
     )}`;
   }

@@ -490,6 +490,11 @@ export class FlowLabElement extends LabShell {
     else void this.#do({ set: [parameter, number], typed });
   };
 
+  /** A setting or action was refused, so the run differs from what the form shows. */
+  get hasInvalidInput(): boolean {
+    return this.refusal !== null || [...this.drafts.values()].some(({ fault }) => fault);
+  }
+
   /** Applies an exercise's settings and its action. They are sent together, so only their final result is run. */
   async submit(): Promise<void> {
     const settings = [...this.drafts].map(([parameter, { text, number }]) => this.#do({ set: [parameter, number], typed: text }));
