@@ -248,3 +248,27 @@ test('a teacher adapts the template, revises it after sending it, and grades the
   await grade(student, ['0', '0', '0']);
   await student.context().close();
 });
+
+test('an author’s hold note without controls still shows the gates as evidence', async ({ page }) => {
+  const exercise = {
+    format: 1,
+    name: 'hold-note',
+    version: 1,
+    kind: 'note',
+    start: { steps: 'c~s1-2~a~f~u' },
+    goal: [{ ends: 'HOLD' }],
+    par: 1,
+    hints: 0,
+    distractors: [],
+    solution: { steps: 'hold', said: 'unknown_effect' },
+    text: { en: { title: 'Note', story: 'Hold it.', goals: ['Hold'], hints: [], done: 'Done', wrong: {} } },
+  };
+  await page.goto('./levels.html');
+  await page.evaluate(
+    (exercise) => document.body.replaceChildren(Object.assign(document.createElement('dlq-lab'), { exercise })),
+    exercise,
+  );
+  await expect(page.locator('li[data-gate=known_effect]')).toHaveClass(/fails/);
+  await page.locator('[data-action=hold]').click();
+  await expect(page.locator('.note-form')).toBeVisible();
+});

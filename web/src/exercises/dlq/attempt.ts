@@ -50,7 +50,7 @@ export class Attempt {
     const first = this.trace?.link ?? engine.home(level);
     this.home = level.predict || this.trace ? foretelling(first) : first;
     this.#showStart();
-    if (isNoteOnly(level)) {
+    if (isNoteOnly(name)) {
       this.#steps = 'hold';
       this.note = engine.note(level, this.home);
     } else if (level.kind !== 'rules') this.#judge();
@@ -71,7 +71,7 @@ export class Attempt {
   /** A changed note is not graded until it is checked again. */
   editNote(): void {
     this.isChecked = false;
-    if (isNoteOnly(this.level)) this.grade = undefined;
+    if (isNoteOnly(this.name)) this.grade = undefined;
     else this.#judge();
   }
 

@@ -12,8 +12,8 @@ const asksForHold = ({ goal }: Level): boolean =>
 
 export const controlsOf = (level: Level): LabControl[] => [...(level.allowed ?? []), ...(asksForHold(level) ? (['hold'] as const) : [])];
 
-/** A note on a hold, with nothing to do in the lab first. */
-export const isNoteOnly = (level: Level): boolean => level.kind === 'note' && asksForHold(level) && !level.allowed?.length;
+/** Its task has all the evidence. An author's note may rely on what the lab shows. */
+export const isNoteOnly = (name: string): boolean => name === 'hold-note';
 
 /** The state to mark on the diagram, unless that would give the answer away. */
 export const goalState = (level: Level): StateName | undefined =>

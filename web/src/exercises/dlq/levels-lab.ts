@@ -105,7 +105,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const missed = isChecked && !grade?.distractor ? grade?.rubric.find(({ met }) => !met)?.name : undefined;
     return {
       // Without a lab, the note is the whole task.
-      grade: grade && isNoteOnly(level) ? { ...grade, goals: grade.goals.map(() => grade.passed) } : grade,
+      grade: grade && isNoteOnly(name) ? { ...grade, goals: grade.goals.map(() => grade.passed) } : grade,
       goals: this.#story(name)?.goals ?? [],
       check: canCheck ? () => this.#try((attempt) => attempt.check()) : undefined,
       due: note ? words.completeNote : undefined,
@@ -155,7 +155,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const { grade, trace, note, draft } = attempt;
     const words = levelsTexts[language];
     const form = note ? noteForm(note, draft, () => this.#try((attempt) => attempt.editNote()), text, words) : nothing;
-    if (isNoteOnly(level)) return html`${form}`;
+    if (isNoteOnly(name)) return html`${form}`;
     const setRules = (rules: RuleChoice) => this.#try((attempt) => attempt.switch(rules));
     const story = this.#story(name);
     const retry = grade?.passed ? nothing : html`<b lang=${story?.lang ?? nothing}>${story?.retry}</b>`;
