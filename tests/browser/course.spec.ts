@@ -126,6 +126,18 @@ for (const viewport of [
   });
 }
 
+test('the forward button leaves a set that ends at the learner’s own stop', async ({ page }) => {
+  await page.goto('./schedule-levels.html#what-must-be-written');
+  await whole(page);
+  await page.goto('./schedule-levels.html');
+  await whole(page);
+  await page.locator('.picker').selectOption('what-must-be-written');
+  await expect(page).toHaveURL(/#what-must-be-written$/);
+  await referenceAnswers['schedule-levels']?.[0]?.give(page);
+  for (const action of ['check', 'next-page']) await page.locator(`[data-forward][data-action=${action}]`).click();
+  await expect(page).toHaveURL(/#streams-recap$/);
+});
+
 test('focusing a button of an exercise’s dock does not scroll the page', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./levels.html#last-tick');

@@ -32,11 +32,14 @@ export class CourseNavigation {
     if (!lab) return;
     lab.onEntry = redraw;
     onForward('next-entry', () => scrollTo(0, 0));
-    addEventListener('hashchange', () => {
+    const rejoinPath = (): void => {
       this.#isBrowsing = false;
       scrollTo(0, 0);
       redraw();
-    });
+    };
+    addEventListener('hashchange', rejoinPath);
+    // Browsing can end at the learner's own stop, where the address does not change.
+    onForward('next-page', () => lab.nextPage && new URL(lab.nextPage.href, location.href).href === location.href && rejoinPath());
   }
 
   /** Returns the header's line about the position. The main lab keeps the site's tagline. */
