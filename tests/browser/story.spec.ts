@@ -126,3 +126,16 @@ test.describe('in Thai, by keyboard', () => {
     expect(await faults(page)).toEqual([]);
   });
 });
+
+test('the address follows a challenge’s run, a prediction is an answer due, and story keeps the agent', async ({ page, lab }) => {
+  await lab.picker.selectOption('story-refused');
+  await lab.press('redrive');
+  await expect(page).toHaveURL(/#1\.lifecycle\.c~s1-2~f~a~d$/);
+  await page.evaluate(() => {
+    localStorage.clear();
+    document.body.replaceChildren(Object.assign(document.createElement('dlq-lab'), { story: true, subject: 'agent', predict: true }));
+  });
+  await expect(lab.picker.locator(':checked')).toContainText(/agent/i);
+  await lab.forward.click();
+  await expect(lab.forward).toBeDisabled();
+});

@@ -132,7 +132,7 @@ export class LifecycleLabElement extends LabShell {
     const engine = await this.load();
     // The first update applies `subject` and `predicting`.
     await this.updateComplete;
-    const resumed = this.story && !this.kept && !isOver() ? (savedAnchor() ?? RESUME) : '';
+    const resumed = this.story && this.subject !== 'agent' && !this.kept && !isOver() ? (savedAnchor() ?? RESUME) : '';
     if (isTourLink(this.start.link || resumed)) await this.bootRest();
     this.#run.begin(engine, this.kept);
     this.#openStart(this.start.link || resumed);
@@ -161,7 +161,7 @@ export class LifecycleLabElement extends LabShell {
     } else if (id === FORM) {
       this.#openDialog(FORM);
       // The host's address must name the state again, so that a second link to the form opens it too.
-      this.setLink(this.#run.anchor ?? this.screen?.link ?? null);
+      this.setLink(this.#run.address);
     } else {
       cases.open(id);
     }
@@ -199,11 +199,6 @@ export class LifecycleLabElement extends LabShell {
       entries: cases?.entries() ?? [firstEntry(words), ...scenarioEntries(run, words)],
       current: cases?.current ?? entryOf(run),
     };
-  }
-
-  /** Once the learner operates the lab in a case, Share offers that run. */
-  protected override linkToShare(): string | null {
-    return this.cases?.attempt?.isExploring ? (this.screen?.link ?? null) : super.linkToShare();
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {

@@ -53,6 +53,7 @@ export class LabRun {
     const kept: Kept = { drafts: this.desk.drafts, name: this.noteDraft.remarks.name, home: this.home };
     tell.crashed(this.#host, { error, link: this.link, kept });
   });
+  #isOperated = false;
 
   constructor(host: LabShell) {
     this.#host = host;
@@ -63,6 +64,11 @@ export class LabRun {
   /** Empty when the state does not fit into a link. */
   get link(): string {
     return this.screen?.link ?? '';
+  }
+
+  /** The link that reopens the screen: a case's anchor, until the learner operates the lab. */
+  get address(): string | null {
+    return (this.#isOperated ? undefined : this.anchor) ?? this.screen?.link ?? null;
   }
 
   /** The number of the current step. */
@@ -124,6 +130,7 @@ export class LabRun {
   present(link: string, anchor: string | undefined): void {
     this.desk = this.#newDesk();
     this.anchor = anchor;
+    this.#isOperated = false;
     this.predictions.arrive();
     this.#refresh({ open: withOptions(link, this.options) });
     this.announce('start');
@@ -198,11 +205,12 @@ export class LabRun {
     this.screen = screen;
     this.compared = undefined;
     this.noteDraft.show(screen.note);
-    this.#host.setLink(this.anchor ?? screen.link);
+    this.#host.setLink(this.address);
     this.#host.requestUpdate();
   }
 
   #arrive(screen: LabScreen, last?: Last): void {
+    this.#isOperated = true;
     this.predictions.arrive();
     this.#show(screen);
     const here = screen.moments.find(({ place }) => place === 'here');

@@ -27,7 +27,11 @@ export function firstStep(context: LabContext): CaseStep {
 function controls(context: LabContext, { forward, actions }: CaseStep): Controls {
   const all = actions ?? (context.screen.task === 'recover' ? afterRefusal(context) : moveButtons(context, undefined));
   const others = all.filter(({ name, isEnabled = true }) => isEnabled && name !== forward.name);
-  return { ...(context.isNested ? { actions: [forward, ...others] } : { forward, actions: others }), ...standardControls(context) };
+  const due = context.run.predictions.question && { ...forward, name: 'answer', label: context.text.predict.show, isEnabled: false };
+  return {
+    ...(context.isNested ? { actions: [forward, ...others] } : { forward: due ?? forward, actions: others }),
+    ...standardControls(context),
+  };
 }
 
 function heading({ screen, run, text, words, compact }: LabContext, picker: unknown): unknown {
