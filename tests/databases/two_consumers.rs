@@ -213,7 +213,8 @@ impl Trial<'_> {
         let code = self.consumers[worker].todo.pop().unwrap();
         if self.branch(worker, &code, &format!("if {rows} row")) {
             let todo = &mut self.consumers[worker].todo;
-            todo.truncate(todo.iter().rposition(|code| code.contains("offset")).map_or(0, |ack| ack + 1));
+            let is_ack = |code: &String| code.starts_with("broker.ack") || code.contains("offset");
+            todo.truncate(todo.iter().rposition(is_ack).map_or(0, |ack| ack + 1));
         }
         if self.program.handler.iter().any(|code| code.contains("consumer_offsets")) {
             let stored = self.database.monitor.ask("SELECT next FROM consumer_offsets;");
