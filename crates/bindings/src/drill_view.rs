@@ -1,4 +1,4 @@
-//! What the page gets from the incident drill after each call.
+//! What `incident()` returns after each call, for the drills of version 1.
 
 use incident::{Query, Refusal, Run, Screen};
 use serde::Serialize;

@@ -26,6 +26,8 @@
 
 mod convert;
 #[cfg(feature = "later-labs")]
+pub mod drill;
+#[cfg(feature = "later-labs")]
 mod drill_view;
 pub mod error;
 pub mod lifecycle_arguments;

@@ -48,6 +48,10 @@ fn incident(to: &mut Declarations) {
     to.add::<incident::Query>();
     to.add::<incident::TriageExport>();
     to.list("incident", "drills", "Drill");
+    to.add::<bindings::drill::DrillView>();
+    to.add::<incident::v2::Action>();
+    to.names("drill", "CourseDrill", incident::v2::DRILLS.iter().map(|drill| drill.name()));
+    to.list("drill", "drills", "CourseDrill");
 }
 
 fn patterns(to: &mut Declarations) {

@@ -1,4 +1,4 @@
-//! What the learner can do, how long it takes, and what it reports.
+//! The steps of a run, how long they take, and what they report.
 
 use crate::group::GroupKey;
 use serde::{Deserialize, Serialize};
@@ -109,6 +109,19 @@ pub enum Action {
     Close,
 }
 
+/// A step as a link records it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Step {
+    /// One that every version has. The others are refused in version 1.
+    Basic(Action),
+    UndoRollback(u32),
+    FixSegment(u32),
+    /// States that a repeat is harmless, which passes gate 4.
+    StateSafeToRepeat(Vec<GroupKey>),
+    /// Chooses whether agent runs continue from their checkpoint.
+    SetResume(Vec<GroupKey>, bool),
+}
+
 /// The minutes that actions take. The others take none.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -127,11 +140,6 @@ pub struct Durations {
 
 pub(crate) const DURATIONS: Durations =
     Durations { logs: 2, deploys: 1, database: 2, report: 5, rollback: 3, fix: 10, approval: 2, wait: 5 };
-
-/// The minutes that a lookup of this many operations takes.
-pub(crate) fn lookup_minutes(operations: u32) -> u32 {
-    2 + operations / 2
-}
 
 /// Why an action cannot be done. Nothing changes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]

@@ -2,9 +2,8 @@
 
 use crate::action::{HoldCause, count};
 use crate::evidence::ProviderAnswer;
-use crate::generate::OUTAGE;
 use crate::group::{Field, GroupKey, Split};
-use crate::scenario::{Status, clock};
+use crate::scenario::{Failure, OUTAGE, Status, clock};
 use crate::world::{Place, World};
 use serde::Serialize;
 
@@ -54,6 +53,21 @@ pub struct Group {
     pub expired: u32,
     /// The minutes until the next one expires, if that is soon.
     pub expires_in: Option<u32>,
+}
+
+/// The number of messages in each place.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+#[expect(missing_docs, reason = "one per `Place`")]
+pub struct Counts {
+    pub ready: u32,
+    pub retry: u32,
+    pub quarantined: u32,
+    pub redriven: u32,
+    pub succeeded: u32,
+    pub held: u32,
+    pub archived: u32,
 }
 
 /// The next messages to reach their TTL.
@@ -190,6 +204,19 @@ impl Console<'_> {
         Some(Deadline { minutes, messages: count(times().filter(|other| *other == minutes).count()) })
     }
 
+    pub(crate) fn counts(self) -> Counts {
+        let world = self.0;
+        Counts {
+            ready: world.count_in(Place::Ready),
+            retry: world.count_in(Place::Retry),
+            quarantined: world.count_in(Place::Quarantined),
+            redriven: world.count_in(Place::Redriven),
+            succeeded: world.count_in(Place::Succeeded),
+            held: world.count_in(Place::Held),
+            archived: world.count_in(Place::Archived),
+        }
+    }
+
     /// The minutes since the alert.
     pub fn elapsed(self) -> u32 {
         self.0.now - crate::scenario::ALERT
@@ -204,7 +231,7 @@ impl Console<'_> {
     pub fn first_exception_at(self) -> String {
         let mut messages = self.0.scenario.messages.iter();
         messages
-            .find(|message| message.cohort == 0)
+            .find(|message| message.cohort == 0 && self.0.scenario.cohorts[0].failure != Failure::Timeout)
             .map(|message| clock(message.failed_at))
             .unwrap_or_default()
     }
@@ -213,13 +240,13 @@ impl Console<'_> {
     pub fn deploys(self) -> Option<Vec<Deploy>> {
         let scenario = &self.0.scenario;
         let deploy = |(release, index): (&crate::scenario::Release, u32)| {
-            let service = &scenario.vocabulary().services[release.service];
+            let words = scenario.vocabulary();
             let hash = scenario.hash(0, release.service);
             Deploy {
                 time: clock(release.at),
-                service: service.name,
+                service: words.services[release.service],
                 revision: format!("{:07x}", hash >> 36),
-                change: service.changes[(hash % 3) as usize],
+                change: words.changes[release.change.unwrap_or(3 * release.service + (hash % 3) as usize)],
                 is_rolled_back: self.0.rolled_back.contains(&index),
             }
         };
@@ -231,12 +258,19 @@ impl Console<'_> {
         self.0.next_fix().is_ok()
     }
 
+    /// The currencies of which a fix has to name one; empty unless a second bug has shown itself in version 2.
+    pub fn fix_choices(self) -> Vec<&'static str> {
+        if self.0.needs_named_fix() { self.0.scenario.vocabulary().segments.to_vec() } else { Vec::new() }
+    }
+
     /// What is known about the provider.
     pub fn provider(self) -> Provider {
         let (scenario, sources) = (&self.0.scenario, self.0.sources);
+        let first_timeout =
+            scenario.messages.iter().find(|it| scenario.cohorts[it.cohort].failure == Failure::Timeout);
         Provider {
             rate_limit: scenario.rate_limit,
-            outage_from: clock(*OUTAGE.start()),
+            outage_from: clock(first_timeout.map_or(u32::MAX, |it| it.failed_at).min(*OUTAGE.start())),
             outage_until: clock(*OUTAGE.end()),
             report_cutoff: sources.report.then(|| clock(scenario.report_cutoff)),
             report_lists_failures: sources.report.then_some(scenario.report_lists_failures),

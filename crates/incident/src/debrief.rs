@@ -1,14 +1,40 @@
 //! The debrief: the result beside three other strategies, what caused each harm, and the truth.
 
 use crate::action::count;
-use crate::explanation::Explanation;
+use crate::design::Complication;
+use crate::evidence::ProviderAnswer;
 use crate::finding::{Finding, FindingKind};
+use crate::log::LogLine;
 use crate::outcome::{Criteria, Tally};
-use crate::run::{Entry, Run};
-use crate::scenario::{Complication, Status, clock};
-use crate::strategy::Strategy;
-use crate::world::World;
+use crate::records::Row;
+use crate::reference::Strategy;
+use crate::run::Run;
+use crate::scenario::{ALERT, Status};
+use crate::timeline::Entry;
+use crate::truth::{Remainder, Truth, remainders, truths};
+use crate::world::{Place, World};
 use serde::Serialize;
+
+/// How a run went. Apart from the tally, delay improves none of these.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Score {
+    /// The minutes from the alert to the close.
+    pub elapsed: u32,
+    /// The minutes from the alert until nothing was broken any more; none if something still is.
+    pub minutes_to_stop: Option<u32>,
+    /// The mean minutes from the alert to recovery, for the operations that were in the DLQ at the alert; none if none was recovered.
+    pub minutes_waited: Option<u32>,
+    /// The operations that were duplicated, lost or run when no longer wanted.
+    pub harmed: u32,
+    /// The unharmed operations that could have been recovered and were not, failures in canaries included.
+    pub still_waiting: u32,
+    /// The repeats that the provider recognized by their idempotency key. The tally leaves them out.
+    pub deduplicated: u32,
+    /// What became of the other operations.
+    pub tally: Tally,
+}
 
 /// Another strategy's result on the same variant.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -18,30 +44,34 @@ pub struct Comparison {
     /// The strategy.
     pub strategy: Strategy,
     /// Its result.
-    pub tally: Tally,
-    /// How long it took, in minutes.
-    pub elapsed: u32,
+    pub score: Score,
     /// The link to its run, as practice.
     pub link: Option<String>,
     /// What it did.
     pub timeline: Vec<Entry>,
 }
 
-/// What was true of the operations of one type and error, before any redrive.
+/// One harmed operation, with the records that show the harm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
-pub struct Truth {
-    /// The message type.
-    pub message_type: &'static str,
-    /// The error.
-    pub error: &'static str,
-    /// How many had taken effect.
-    pub executed: u32,
-    /// How many were cancelled, done by hand or already expired.
-    pub unwanted: u32,
-    /// How many still had to be done.
-    pub outstanding: u32,
+pub struct HarmExample {
+    /// One of the first four kinds.
+    pub harm: FindingKind,
+    /// The message type, or the agent's tool.
+    pub effect: &'static str,
+    /// The business ID.
+    pub operation_id: String,
+    /// The customer's ID.
+    pub customer: String,
+    /// With its currency; empty if no money moved.
+    pub amount: String,
+    /// Its log before the redrive.
+    pub log: Vec<LogLine>,
+    /// The provider's records now: a row for each time that the effect happened.
+    pub provider_rows: Vec<Row>,
+    /// Its status in our database before the redrive.
+    pub database_status: &'static str,
 }
 
 /// The result of a closed incident.
@@ -49,101 +79,118 @@ pub struct Truth {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Debrief {
-    /// Whether every criterion is met.
+    /// Whether every condition is met.
     pub is_passed: bool,
-    /// The conditions of a pass.
+    /// The conditions of a pass in every version.
     pub criteria: Criteria,
-    /// What became of the operations.
-    pub tally: Tally,
+    /// Whether new failures were stopped, and within any stated limit; none in version 1, or if nothing was ever broken.
+    pub stopped_in_time: Option<bool>,
+    /// The link to a practice run at the alert.
+    pub replay: Option<String>,
+    /// How the run went.
+    pub score: Score,
+    /// The operations that were redriven without gates, or redriven or archived without evidence.
+    pub unsupported: u32,
     /// Redrive everything, hold everything, and the reference.
     pub comparisons: Vec<Comparison>,
-    /// Most serious first, then by time.
+    /// Most serious first.
     pub findings: Vec<Finding>,
-    /// The findings merged by kind, and what is left in the DLQ.
-    pub explanation: Explanation,
+    /// The first operation with the most serious harm.
+    pub example: Option<HarmExample>,
+    /// What is left in the DLQ.
+    pub remainders: Vec<Remainder>,
+    /// The archived operations that took effect, which our database has not recorded.
+    pub unrecorded: u32,
+    /// The wanted operations that expired without taking effect.
+    pub expired: u32,
     /// This variant's complications.
     pub complications: Vec<Complication>,
-    /// What was hidden.
+    /// What was hidden. For agent runs, it concerns the last write.
     pub truth: Vec<Truth>,
 }
 
 impl Run {
     /// The result, once the incident is closed.
     pub fn debrief(&self) -> Option<Debrief> {
-        let (criteria, tally) = self.result()?;
-        let world = self.console().0;
-        let compare = |strategy: Strategy| {
-            let run = strategy.play(self.variant());
-            let (tally, elapsed) = (run.console().0.tally(), run.console().elapsed());
-            let link = run.practice_link(run.actions().len());
-            Comparison { strategy, tally, elapsed, link, timeline: run.timeline() }
-        };
-        let findings = self.findings();
-        Some(Debrief {
-            is_passed: criteria.are_met(),
-            criteria,
-            tally,
-            comparisons: [Strategy::RedriveEverything, Strategy::HoldEverything, Strategy::Reference]
-                .map(compare)
-                .into(),
-            explanation: Explanation::new(self, &findings),
-            findings,
+        let world = &self.world;
+        let is_archived = |message: usize| world.records[message].place == Place::Archived;
+        let is_wanted = |message: usize| world.scenario.messages[message].hidden.status == Status::Pending;
+        world.is_closed.then(|| Debrief {
+            is_passed: self.is_passed(),
+            criteria: world.criteria(),
+            stopped_in_time: world.stopped_in_time(),
+            replay: self.practice_link(0),
+            score: world.score(),
+            unsupported: world.unsupported(),
+            comparisons: self.comparisons().into(),
+            findings: self.findings(),
+            example: world.harm_example(),
+            remainders: remainders(world),
+            unrecorded: world
+                .count_operations(&|it| world.effects(it) > 0 && world.copies(it).all(is_archived)),
+            expired: world.count_operations(&|it| {
+                world.effects(it) == 0 && is_wanted(it) && world.is_expired(it) && !world.is_harmed(it)
+            }),
             complications: world.scenario.complications.clone(),
-            truth: (0..world.scenario.cohorts.len()).map(|cohort| truth(world, cohort)).collect(),
+            truth: truths(world),
         })
     }
 
-    fn findings(&self) -> Vec<Finding> {
-        let world = self.console().0;
-        let scenario = &world.scenario;
-        let mut marks = world.final_marks();
-        let key = |mark: &crate::finding::Mark| {
-            (mark.kind, mark.cause.step, scenario.cohort(mark.operation).kind, mark.cause.basis as u8)
-        };
-        marks.sort_by_key(|mark| (key(mark), mark.operation));
-        marks.dedup_by_key(|mark| (key(mark), mark.operation));
-        let finding = |marks: &[crate::finding::Mark]| {
-            let first = marks[0];
-            // When the TTL passes it is too late, so its replay starts at the alert.
-            let is_from_alert = first.kind == FindingKind::MissedTtl;
-            Finding {
-                kind: first.kind,
-                is_remark: first.kind >= FindingKind::CanaryFailure,
-                message_type: scenario.kind(first.operation).name,
-                operations: count(marks.len()),
-                operation_ids: marks.iter().map(|mark| scenario.operation_id(mark.operation)).collect(),
-                time: clock(first.cause.at),
-                basis: first.cause.basis,
-                step: first.cause.step,
-                replay: self.practice_link(if is_from_alert { 0 } else { first.cause.step }),
-                replay_time: clock(if is_from_alert { crate::scenario::ALERT } else { first.cause.at }),
+    pub(crate) fn comparisons(&self) -> [Comparison; 3] {
+        [Strategy::RedriveEverything, Strategy::HoldEverything, Strategy::Reference].map(|strategy| {
+            let run = Run::play(self.variant(), strategy);
+            Comparison {
+                strategy,
+                score: run.world.score(),
+                link: run.practice_link(run.steps.len()),
+                timeline: run.timeline(),
             }
-        };
-        marks.chunk_by(|one, other| key(one) == key(other)).map(finding).collect()
+        })
     }
 }
 
-fn truth(world: &World, cohort: usize) -> Truth {
-    let scenario = &world.scenario;
-    let (facts, words) = (scenario.cohorts[cohort], scenario.vocabulary());
-    let mut truth = Truth {
-        message_type: words.kinds[facts.kind].name,
-        error: words.errors[facts.error],
-        executed: 0,
-        unwanted: 0,
-        outstanding: 0,
-    };
-    for operation in world.dead_lettered().filter(|operation| scenario.messages[*operation].cohort == cohort)
-    {
-        let hidden = scenario.messages[operation].hidden;
-        if hidden.is_executed {
-            truth.executed += 1;
-        } else if hidden.status != Status::Pending || scenario.expires_at(operation) <= crate::scenario::ALERT
-        {
-            truth.unwanted += 1;
-        } else {
-            truth.outstanding += 1;
+impl World {
+    fn count_operations(&self, test: &dyn Fn(usize) -> bool) -> u32 {
+        count(self.dead_lettered().filter(|operation| test(*operation)).count())
+    }
+
+    fn score(&self) -> Score {
+        let is_counted = |it: &usize| self.scenario.messages[*it].failed_at <= ALERT && !self.is_harmed(*it);
+        let wait = |it| Some(self.copies(it).find_map(|copy| self.records[copy].executed_at)? - ALERT);
+        let waits: Vec<u32> = self.dead_lettered().filter(is_counted).filter_map(wait).collect();
+        Score {
+            elapsed: self.now - ALERT,
+            minutes_to_stop: self.stopped_after(),
+            minutes_waited: waits.iter().sum::<u32>().checked_div(count(waits.len())),
+            harmed: self.count_operations(&|it| self.is_harmed(it)),
+            still_waiting: self.count_operations(&|it| self.is_missed(it) && !self.is_harmed(it)),
+            deduplicated: self.count_operations(&|it| self.operation(it).was_deduplicated()),
+            tally: self.tally(),
         }
     }
-    truth
+
+    fn harm_example(&self) -> Option<HarmExample> {
+        let mark = self.marks.iter().filter(|mark| mark.kind.is_harm()).min_by_key(|mark| mark.kind)?;
+        let (scenario, message) = (&self.scenario, mark.operation);
+        let (facts, effect) = (&scenario.messages[message], self.harmed_effect(message));
+        let has_repeated_writes = self.operation(message).has_repeated_writes;
+        let first = (facts.hidden.is_executed || has_repeated_writes).then_some(facts.failed_at);
+        let times =
+            first.into_iter().chain(self.copies(message).filter_map(|copy| self.records[copy].executed_at));
+        let (amount, word) =
+            (scenario.money(message, effect), scenario.provider_word(message, ProviderAnswer::Executed));
+        let status = if has_repeated_writes { format!("{effect}: done") } else { word };
+        Some(HarmExample {
+            harm: mark.kind,
+            effect,
+            operation_id: scenario.operation_id(message),
+            customer: scenario.customer(message),
+            log: self.log(message),
+            provider_rows: times
+                .map(|time| Row { amount: amount.clone(), ..scenario.row(message, time, status.clone()) })
+                .collect(),
+            amount,
+            database_status: scenario.database_word(message, facts.hidden.status),
+        })
+    }
 }

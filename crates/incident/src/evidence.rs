@@ -1,6 +1,9 @@
 //! What the evidence obtained so far shows about a message, and whether it supports the learner's claim.
 
 use crate::action::{ArchiveReason, Effect};
+use crate::basis::Basis;
+use crate::decision::Claim;
+use crate::design::Complication;
 use crate::finding::FindingKind;
 use crate::scenario::{Failure, Status};
 use crate::world::{Place, World};
@@ -31,69 +34,12 @@ pub enum ProviderAnswer {
     NoRow,
 }
 
-/// The evidence that the learner had, or lacked, at an action.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(rename_all = "snake_case")]
-#[non_exhaustive]
-pub enum Basis {
-    /// The logs were unread, and an error text does not say whether the provider was called.
-    LogsUnread,
-    /// The log showed the failure before any provider call.
-    LogShowedNoCall,
-    /// The log showed the provider's success response before the failure.
-    LogShowedResponse,
-    /// The call timed out, and the provider had not been asked since.
-    Timeout,
-    /// The call timed out after the report's cutoff, so the missing row proved nothing.
-    AfterCutoff,
-    /// The report covered the call's time, and had no row for it.
-    ReportHadNoRow,
-    /// The provider said that it was executed.
-    ProviderShowedExecuted,
-    /// The provider said that it was not executed.
-    ProviderShowedNotExecuted,
-    /// Another message with its operation ID had been redriven and had succeeded.
-    CopySucceeded,
-    /// Several messages had its operation ID.
-    EqualOperationIds,
-    /// No other message with its operation ID was left.
-    LastCopy,
-    /// Our database was unread.
-    DatabaseUnread,
-    /// Our database showed it as cancelled or done by support.
-    DatabaseShowedSuperseded,
-    /// Our database did not show it as superseded.
-    DatabaseShowedPending,
-    /// Its age and TTL were on screen.
-    Countdown,
-    /// New failures had not stopped, so the cause was not fixed.
-    NewFailures,
-    /// A canary across the group, or the redrive's progress, would show failures with a new error.
-    FailuresInRedrive,
-    /// The provider's page stated its rate limit.
-    StatedLimit,
-}
-
-impl Basis {
-    /// What it proves about the side effect.
-    pub(crate) fn effect(self) -> Effect {
-        match self {
-            Basis::LogShowedNoCall | Basis::ReportHadNoRow | Basis::ProviderShowedNotExecuted => Effect::None,
-            Basis::LogShowedResponse | Basis::ProviderShowedExecuted | Basis::CopySucceeded => {
-                Effect::Happened
-            }
-            _ => Effect::Unknown,
-        }
-    }
-}
-
 impl World {
     /// A message's row in the report, whether or not the learner has requested it.
     pub(crate) fn report_row(&self, message: usize) -> ProviderAnswer {
         let facts = &self.scenario.messages[message];
         let was_called = self.scenario.cohort(message).failure != Failure::BeforeCall;
-        if !was_called || facts.failed_at > self.scenario.report_cutoff {
+        if !was_called || !self.scenario.is_covered(message) {
             ProviderAnswer::NoRow
         } else if facts.hidden.is_executed {
             ProviderAnswer::Executed
@@ -125,18 +71,44 @@ impl World {
     /// The strongest evidence that the learner has about a message's side effect.
     pub(crate) fn effect_basis(&self, message: usize) -> Basis {
         let operation = self.operation(message);
-        let is_covered = self.scenario.messages[message].failed_at <= self.scenario.report_cutoff;
-        match (self.provider_answer(message), self.scenario.cohort(message).failure) {
+        let (scenario, cohort, has_logs) = (&self.scenario, self.scenario.cohort(message), self.sources.logs);
+        match (self.provider_answer(message), cohort.failure) {
             _ if operation.has_succeeded => Basis::CopySucceeded,
             (Some(ProviderAnswer::Executed), _) => Basis::ProviderShowedExecuted,
             _ if operation.has_timed_out => Basis::Timeout,
             (Some(ProviderAnswer::NotExecuted), _) => Basis::ProviderShowedNotExecuted,
-            (_, Failure::BeforeCall) if self.sources.logs => Basis::LogShowedNoCall,
-            (_, Failure::AfterCall) if self.sources.logs => Basis::LogShowedResponse,
-            (Some(ProviderAnswer::NoRow), _) if is_covered => Basis::ReportHadNoRow,
+            (_, Failure::BeforeCall) if has_logs && cohort.recorded_writes > 0 => Basis::RunUnfinished,
+            (_, Failure::BeforeCall) if has_logs => Basis::LogShowedNoCall,
+            (_, Failure::AfterCall) if has_logs => Basis::LogShowedResponse,
+            // Only the log says which account was called.
+            (Some(ProviderAnswer::NoRow), _)
+                if !has_logs && scenario.must_rule_out(Complication::FallbackAccount) =>
+            {
+                Basis::LogsUnread
+            }
+            (Some(ProviderAnswer::NoRow), _) if scenario.is_covered(message) => Basis::ReportHadNoRow,
+            (answer, _) if has_logs && cohort.is_fallback && (answer.is_some() || cohort.has_key) => {
+                Basis::OtherAccount
+            }
+            _ if has_logs && scenario.is_key_kept(message, self.now) => Basis::KeyKept,
+            _ if has_logs && cohort.has_key => Basis::KeyExpired,
             (Some(ProviderAnswer::NoRow), Failure::Timeout) => Basis::AfterCutoff,
             (None, Failure::Timeout) => Basis::Timeout,
             (_, Failure::BeforeCall | Failure::AfterCall) => Basis::LogsUnread,
+        }
+    }
+
+    /// The evidence that decides whether a message can be redriven in this way.
+    pub(crate) fn redrive_basis(&self, message: usize, is_resumed: bool) -> Basis {
+        let (scenario, basis) = (&self.scenario, self.effect_basis(message));
+        let is_restart = !is_resumed && scenario.must_rule_out(Complication::PartialRuns);
+        let relies_on_key =
+            self.records[message].claim == Claim::SafeToRepeat && basis.effect() != Effect::None;
+        match self.sources.logs {
+            false if (is_restart || relies_on_key) && basis.effect() != Effect::Happened => Basis::LogsUnread,
+            true if is_restart && scenario.cohort(message).recorded_writes > 0 => Basis::CheckpointHadWrites,
+            true if relies_on_key && scenario.is_key_kept(message, self.now) => Basis::KeyKept,
+            _ => basis,
         }
     }
 
@@ -148,18 +120,35 @@ impl World {
         }
     }
 
+    /// Whether the evidence shows this reason to archive a message.
+    pub(crate) fn shows(&self, message: usize, reason: ArchiveReason) -> bool {
+        match reason {
+            ArchiveReason::AlreadyDone => self.effect_basis(message).effect() == Effect::Happened,
+            ArchiveReason::Superseded => self.database_basis(message) == Basis::DatabaseShowedSuperseded,
+            ArchiveReason::Copy => self
+                .copies(message)
+                .any(|copy| copy != message && self.records[copy].place != Place::Archived),
+            ArchiveReason::Expired => self.is_expired(message),
+        }
+    }
+
     /// Marks a message that was just archived if the evidence showed no valid reason at all, or its operation is now lost.
     pub(crate) fn judge_archive(&mut self, message: usize, reason: ArchiveReason) {
         let (effect, database) = (self.effect_basis(message), self.database_basis(message));
-        let is_supported = effect.effect() == Effect::Happened
-            || database == Basis::DatabaseShowedSuperseded
-            || self.copies(message).any(|copy| self.records[copy].place != Place::Archived)
-            || self.is_expired(message);
-        if is_supported {
+        let reasons = [
+            (ArchiveReason::AlreadyDone, effect),
+            (ArchiveReason::Superseded, database),
+            (ArchiveReason::Copy, Basis::EqualOperationIds),
+            (ArchiveReason::Expired, Basis::Countdown),
+        ];
+        if let Some((_, basis)) = reasons.into_iter().find(|(valid, _)| self.shows(message, *valid)) {
+            if !self.shows(message, reason) && !self.scenario.is_version_1() {
+                self.mark(message, FindingKind::WrongLabel, self.cause(basis));
+            }
             return;
         }
         let is_wanted = self.scenario.messages[message].hidden.status == Status::Pending;
-        // The debrief's advice follows from the basis, so it is the source that would have shown the truth.
+        // The basis is the source that would have shown the truth.
         let basis = if is_wanted { effect } else { database };
         self.mark(message, FindingKind::UnsupportedArchive, self.cause(basis));
         if is_wanted && self.effects(message) == 0 {

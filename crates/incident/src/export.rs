@@ -1,6 +1,6 @@
 //! The incident as the files that dead-letter triage reads: an SQS export, evidence, a ledger and a terms file.
 
-use crate::action::Action;
+use crate::action::{Action, Step};
 use crate::evidence::ProviderAnswer;
 use crate::run::Run;
 use crate::scenario::{Minute, Status, clock};
@@ -64,7 +64,7 @@ impl Run {
         let queue = Queue { world, messages: (0..world.records.len()).filter(is_in_dlq).collect() };
         TriageExport {
             variant: self.variant().to_string(),
-            link: self.practice_link(self.actions().len()),
+            link: self.practice_link(self.steps.len()),
             now: timestamp(world.now),
             files: queue.files(),
         }
@@ -74,12 +74,14 @@ impl Run {
     /// debrief: it shows what the learner did not ask for.
     pub fn export_for_review(&self) -> TriageExport {
         let mut run = Run::new(self.variant());
-        for action in self.actions() {
+        for step in &self.steps {
             let is_final = matches!(
-                action,
-                Action::Redrive { .. } | Action::RedriveAll | Action::Archive { .. } | Action::Close
+                step,
+                Step::Basic(
+                    Action::Redrive { .. } | Action::RedriveAll | Action::Archive { .. } | Action::Close
+                )
             );
-            if is_final || run.act(action.clone()).is_err() {
+            if is_final || run.step(step.clone()).is_err() {
                 break;
             }
         }
@@ -196,8 +198,10 @@ impl Queue<'_> {
             let logged = |prefix| log.iter().any(|line| line.text.starts_with(prefix));
             let failed_at = world.records[message].sent_at.unwrap_or(scenario.messages[message].failed_at);
             let call = match (logged("->"), logged("<-")) {
+                _ if scenario.cohort(message).recorded_writes > 0 => "partly_done",
                 (false, _) => "not_made",
                 (true, true) => "succeeded",
+                (true, false) if scenario.cohort(message).is_fallback => "timed_out_on_fallback_account",
                 (true, false) if !world.sources.report => "timed_out",
                 (true, false) if failed_at <= scenario.report_cutoff => "timed_out_before_cutoff",
                 (true, false) => "timed_out_after_cutoff",
@@ -206,6 +210,10 @@ impl Queue<'_> {
         };
         let rows: Vec<String> = self.messages.iter().map(row).collect();
         evidence.add("log", "message_id,time,provider_call", &rows);
+        // A broker's redrive restarts a run, which repeats its writes.
+        if self.messages.iter().any(|message| scenario.cohort(*message).recorded_writes > 0) {
+            evidence.rules.push(r#"{"where": {"log.provider_call": "partly_done"}, "approved": false}"#);
+        }
     }
 
     fn add_provider(&self, evidence: &mut Evidence) {

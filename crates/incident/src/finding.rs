@@ -1,10 +1,15 @@
 //! The entries of a debrief: each harm and missed recovery, with the action that caused it.
 
-use crate::evidence::Basis;
-use crate::scenario::Minute;
+use crate::action::{Action, ArchiveReason, Effect, Step, count};
+use crate::advice::Advice;
+use crate::basis::Basis;
+use crate::decision::Claim;
+use crate::run::Run;
+use crate::scenario::{Minute, clock};
+use crate::world::World;
 use serde::Serialize;
 
-/// What went wrong, most serious first. The last three are remarks, and cost nothing.
+/// What went wrong, most serious first. From `CanaryFailure` on they are remarks, and cost nothing.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -20,7 +25,7 @@ pub enum FindingKind {
     Lost,
     /// It was redriven without gates.
     NoGates,
-    /// It was redriven on a claim of no side effect that the evidence did not support.
+    /// It was redriven on a claim that the evidence did not support, or without checking that it was still wanted.
     UnsupportedRedrive,
     /// It was archived although the evidence showed no valid reason.
     UnsupportedArchive,
@@ -36,12 +41,28 @@ pub enum FindingKind {
     MissedTtl,
     /// It was held, although evidence could show that it was safe to redrive.
     HeldRecoverable,
-    /// It failed in its group's first canary.
+    /// It failed in its group's first canary or, in version 2, before Stop could have acted.
     CanaryFailure,
     /// It was held, although evidence could show that it can be archived.
     HeldFinished,
     /// It was held, and no evidence could settle its side effect.
     HeldUnknowable,
+    /// The evidence supported archiving it, but for another reason than the one given.
+    WrongLabel,
+}
+
+impl FindingKind {
+    pub(crate) fn is_harm(self) -> bool {
+        self <= Self::Lost
+    }
+
+    pub(crate) fn is_unsupported(self) -> bool {
+        matches!(self, Self::NoGates | Self::UnsupportedRedrive | Self::UnsupportedArchive)
+    }
+
+    pub(crate) fn is_remark(self) -> bool {
+        self >= Self::CanaryFailure
+    }
 }
 
 /// An action, and the evidence that the learner had for it.
@@ -61,7 +82,36 @@ pub(crate) struct Mark {
     pub(crate) cause: Cause,
 }
 
-/// The operations of one type that one action affected in the same way.
+/// The operations that one action affected on the same evidence, and that needed the same response.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct FindingCase {
+    /// When the action was taken, or the TTL ran out.
+    pub time: String,
+    /// The message types.
+    pub message_types: Vec<&'static str>,
+    /// The operations' IDs.
+    pub operation_ids: Vec<String>,
+    /// What the learner stated, if the action was a redrive through the gates.
+    pub claim: Option<Claim>,
+    /// Whether the action was a redrive without gates.
+    pub skipped_gates: bool,
+    /// The reason that the learner gave, if the action was to archive.
+    pub archive_reason: Option<ArchiveReason>,
+    /// The evidence that the learner had.
+    pub basis: Basis,
+    /// They came to no harm, but that evidence could not show it: a lucky guess.
+    pub is_guess: bool,
+    /// What to do instead from the replay's start, in order.
+    pub advice: Vec<Advice>,
+    /// The link to a practice run that stops before the action.
+    pub replay: Option<String>,
+    /// The time at which that run resumes.
+    pub replay_time: String,
+}
+
+/// Everything that went wrong in one way. A guess that did harm is listed only as the harm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -70,21 +120,94 @@ pub struct Finding {
     pub kind: FindingKind,
     /// Whether it costs nothing.
     pub is_remark: bool,
-    /// The message type.
-    pub message_type: &'static str,
     /// How many operations it concerns.
     pub operations: u32,
-    /// Their IDs.
-    pub operation_ids: Vec<String>,
-    /// When the action was taken.
-    pub time: String,
-    /// The evidence that the learner had then.
-    pub basis: Basis,
-    /// The link to a practice run that stops before that action.
-    pub replay: Option<String>,
-    /// The time at which that run resumes.
-    pub replay_time: String,
-    /// The number of actions before that action.
-    #[serde(skip)]
-    pub(crate) step: usize,
+    /// In the order of their actions.
+    pub cases: Vec<FindingCase>,
+}
+
+impl Mark {
+    /// When the TTL passes it is too late, so that replay starts at the alert.
+    fn replay_step(&self) -> usize {
+        if self.kind == FindingKind::MissedTtl { 0 } else { self.cause.step }
+    }
+}
+
+impl Run {
+    /// The findings of a closed incident, most serious first.
+    pub(crate) fn findings(&self) -> Vec<Finding> {
+        let mut marks = self.world.final_marks();
+        marks.retain(|mark| !(mark.kind.is_unsupported() && self.world.is_harmed(mark.operation)));
+        let mut findings: Vec<Finding> = Vec::new();
+        let mut past = Run::new(self.variant()).world;
+        for (index, step) in self.steps.iter().enumerate() {
+            let due = marks.iter().filter(|mark| mark.replay_step() == index);
+            let keyed: Vec<_> =
+                due.map(|mark| ((mark.kind, mark.cause.basis, past.advice(mark.operation)), mark)).collect();
+            for key in distinct(keyed.iter().map(|(key, _)| key)) {
+                let members: Vec<&Mark> = keyed.iter().filter(|it| it.0 == *key).map(|it| it.1).collect();
+                let kind = key.0;
+                let position =
+                    findings.binary_search_by_key(&kind, |it| it.kind).unwrap_or_else(|position| {
+                        let operations =
+                            distinct(marks.iter().filter(|it| it.kind == kind).map(|it| it.operation));
+                        let operations = count(operations.len());
+                        findings.insert(
+                            position,
+                            Finding { kind, is_remark: kind.is_remark(), operations, cases: Vec::new() },
+                        );
+                        position
+                    });
+                findings[position].cases.push(self.case(&members, key.2.clone(), &past));
+            }
+            // The run has accepted these steps before.
+            let _ = past.act(step);
+        }
+        findings
+    }
+
+    fn case(&self, marks: &[&Mark], advice: Vec<Advice>, past: &World) -> FindingCase {
+        let (Mark { kind, cause, operation }, scenario) = (*marks[0], &self.world.scenario);
+        let operations = distinct(marks.iter().map(|mark| mark.operation));
+        let action = match self.steps.get(cause.step) {
+            // These two come about without an action of their own.
+            _ if matches!(kind, FindingKind::MissedTtl | FindingKind::Undecided) => None,
+            Some(Step::Basic(action)) => Some(action),
+            _ => None,
+        };
+        let was_unknown = match (kind, cause.basis) {
+            (FindingKind::UnsupportedRedrive, Basis::KeyKept | Basis::DatabaseShowedSuperseded) => false,
+            (FindingKind::UnsupportedRedrive | FindingKind::UnsupportedArchive, basis) => {
+                basis.effect() == Effect::Unknown
+            }
+            _ => false,
+        };
+        FindingCase {
+            time: clock(cause.at),
+            message_types: scenario.types(&operations),
+            operation_ids: operations.iter().map(|operation| scenario.operation_id(*operation)).collect(),
+            claim: matches!(action, Some(Action::Redrive { .. })).then(|| past.records[operation].claim),
+            skipped_gates: action == Some(&Action::RedriveAll),
+            archive_reason: if let Some(Action::Archive { reason, .. }) = action {
+                Some(*reason)
+            } else {
+                None
+            },
+            basis: cause.basis,
+            is_guess: was_unknown,
+            advice,
+            replay: self.practice_link(past.steps),
+            replay_time: clock(past.now),
+        }
+    }
+}
+
+/// Without repeats, in the order of first appearance.
+pub(crate) fn distinct<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
+    items.fold(Vec::new(), |mut seen, item| {
+        if !seen.contains(&item) {
+            seen.push(item);
+        }
+        seen
+    })
 }

@@ -1,56 +1,25 @@
-//! Generates a variant's scenario from its seed.
+//! Generates a scenario of version 1 from its seed.
 //!
 //! Subsets have exact sizes, so that every variant has each of its complications in an amount that decides the result.
 
+use crate::design::Complication;
+use crate::dice::Dice;
 use crate::scenario::{
-    ALERT, Cohort, Complication, Failure, GATEWAY_TIMEOUT, Hidden, Message, Minute, READ_TIMEOUT, Release,
-    Scenario, Status,
+    ALERT, Cohort, Failure, GATEWAY_TIMEOUT, Hidden, LONG_TTL, Message, Minute, OUTAGE, READ_TIMEOUT,
+    Release, Scenario, Status, TRAFFIC_MINUTES, sequence,
 };
-use crate::variant::{Drill, Variant};
-use machine::rng::{Chance, Purpose, below, upper};
+use crate::variant::{DrillId, Variant};
 use std::ops::RangeInclusive;
 
-const LONG_TTL: u32 = 12 * 60;
 const SHORT_TTL: u32 = 2 * 60;
-/// The producers stop for the night this many minutes after the alert.
-const TRAFFIC_MINUTES: u32 = 60;
 /// The end of an incomplete report.
 const EARLY_CUTOFF: Minute = ALERT - 10;
-/// The provider's outage.
-pub(crate) const OUTAGE: RangeInclusive<Minute> = ALERT - 32..=ALERT - 2;
 
 /// The cohorts: the two that every drill has, then those of a full drill.
 const BROKEN: usize = 0;
 const TIMED_OUT: usize = 1;
 const URGENT: usize = 2;
 const OTHER: usize = 3;
-
-struct Dice {
-    chance: Chance,
-    draws: u64,
-}
-
-impl Dice {
-    fn new(variant: Variant) -> Self {
-        Dice { chance: Chance::new(variant.seed, Purpose::Nature), draws: (variant.drill as u64) << 32 }
-    }
-
-    fn within(&mut self, range: RangeInclusive<u32>) -> u32 {
-        self.draws += 1;
-        range.start() + below(range.end() - range.start() + 1, upper(self.chance.draw(self.draws)))
-    }
-
-    fn flip(&mut self) -> bool {
-        self.within(0..=1) == 1
-    }
-
-    fn shuffled<T, const N: usize>(&mut self, mut items: [T; N]) -> [T; N] {
-        for (index, last) in (0..N).zip(0..) {
-            items.swap(index, self.within(0..=last) as usize);
-        }
-        items
-    }
-}
 
 struct Generator {
     dice: Dice,
@@ -64,7 +33,7 @@ struct Generator {
 
 pub(crate) fn scenario(variant: Variant) -> Scenario {
     let mut dice = Dice::new(variant);
-    let is_full = variant.drill != Drill::FirstIncident;
+    let is_full = variant.drill != DrillId::FirstIncident;
     let mut generator = Generator {
         complications: complications(variant.drill, &mut dice),
         deployed_at: ALERT - dice.within(if is_full { 70..=90 } else { 24..=28 }),
@@ -85,7 +54,7 @@ pub(crate) fn scenario(variant: Variant) -> Scenario {
     Scenario {
         variant,
         cohorts,
-        messages: generator.messages(),
+        messages: sequence(std::mem::take(&mut generator.operations)),
         releases: generator.releases(),
         new_failures_per_minute,
         missed_segment: generator.has(Complication::PartialFix).then_some(generator.second_segment),
@@ -93,6 +62,7 @@ pub(crate) fn scenario(variant: Variant) -> Scenario {
         report_lists_failures: is_cut_off || !is_full || generator.dice.flip(),
         is_lookup_down: is_cut_off && generator.dice.flip(),
         rate_limit: if generator.has(Complication::RateLimit) { 20 } else { 120 },
+        key_hours: None,
         complications: generator.complications,
     }
 }
@@ -102,15 +72,15 @@ pub(crate) fn complications_of(variant: Variant) -> Vec<Complication> {
     complications(variant.drill, &mut Dice::new(variant))
 }
 
-fn complications(drill: Drill, dice: &mut Dice) -> Vec<Complication> {
+fn complications(drill: DrillId, dice: &mut Dice) -> Vec<Complication> {
     use Complication::{
         BadDeploy, Copies, FailedAfterEffect, PartialFix, RateLimit, ReportCutoff, ShortTtl, Superseded,
         Timeouts,
     };
     let mut chosen = vec![BadDeploy, Timeouts];
-    if drill != Drill::FirstIncident {
+    if drill != DrillId::FirstIncident {
         // A tool that succeeds before the model call fails is the typical failure of an agent.
-        let odds = if drill == Drill::Agent { 3 } else { 1 };
+        let odds = if drill == DrillId::Agent { 3 } else { 1 };
         chosen.push(if dice.within(0..=odds) == 0 { Superseded } else { FailedAfterEffect });
         let others = dice.shuffled([ReportCutoff, PartialFix, Copies, ShortTtl, RateLimit]);
         chosen.extend(others.into_iter().take(dice.within(1..=2) as usize));
@@ -126,7 +96,7 @@ impl Generator {
     fn cohorts(&mut self, is_full: bool) -> Vec<Cohort> {
         let kinds = self.dice.shuffled([0, 1, 2, 3]);
         let errors = self.dice.shuffled([0, 1, 2, 3]);
-        let cohort = |kind, error, failure| Cohort { kind, error, failure, ttl: LONG_TTL };
+        let cohort = Cohort::new;
         let timeout = if self.dice.flip() { READ_TIMEOUT } else { GATEWAY_TIMEOUT };
         let mut cohorts = vec![
             cohort(kinds[0], errors[0], Failure::BeforeCall),
@@ -223,7 +193,6 @@ impl Generator {
         let failed_at = self.dice.within(times);
         let hidden =
             Hidden { is_executed: false, status: Status::Pending, executes_when_throttled: self.dice.flip() };
-        // Until the messages are sorted, `operation` is a random tie-breaker: their order must not reveal a truth.
         let operation = self.dice.within(0..=0xffff) as usize;
         let segment = self.segment(number);
         let index = self.operations.len();
@@ -232,27 +201,18 @@ impl Generator {
         &mut self.operations[index].0
     }
 
-    fn messages(&mut self) -> Vec<Message> {
-        self.operations.sort_by_key(|(message, _)| (message.failed_at, message.operation));
-        let mut messages = Vec::new();
-        for (message, copies) in &self.operations {
-            let message = Message { operation: messages.len(), ..*message };
-            messages.extend(std::iter::repeat_n(message, *copies as usize));
-        }
-        messages
-    }
-
     /// The cause is the consumer's code or its configuration, and is not always the newest deploy.
     fn releases(&mut self) -> Vec<Release> {
         let cause = usize::from(self.dice.flip());
-        let mut releases = vec![Release { service: cause, at: self.deployed_at, is_cause: true }];
+        let mut releases =
+            vec![Release { service: cause, at: self.deployed_at, is_cause: true, change: None }];
         for service in [1 - cause, 2] {
             let at = if self.dice.flip() {
                 self.deployed_at - self.dice.within(90..=300)
             } else {
                 self.dice.within(self.deployed_at + 12..=ALERT - 3)
             };
-            releases.push(Release { service, at, is_cause: false });
+            releases.push(Release { service, at, is_cause: false, change: None });
         }
         releases.sort_by_key(|release| std::cmp::Reverse(release.at));
         releases

@@ -1,7 +1,10 @@
-//! A variant as a [`Machine`], and how a link writes its actions.
+//! A variant as a [`Machine`], and how a link writes its steps.
+//!
+//! A link is `VERSION.incident.STEPS..OPTIONS.VARIANT`. Its version is its drill's, and the option `p` marks a practice run.
 
-use crate::action::{Action, ArchiveReason, Effect, Event, HoldCause, Order, Refusal};
+use crate::action::{Action, ArchiveReason, Effect, HoldCause, Order, Refusal, Step};
 use crate::group::GroupKey;
+use crate::timeline::TimelineEvent;
 use crate::variant::Variant;
 use crate::world::World;
 use machine::{LinkFault, Linked, Machine, number};
@@ -12,21 +15,26 @@ pub(crate) struct Incident(pub(crate) Variant);
 
 impl Machine for Incident {
     type State = World;
-    type Action = Action;
+    type Action = Step;
     type Answer = Result<(), Refusal>;
-    type Event = Event;
+    type Event = TimelineEvent;
 
     fn initial(&self) -> World {
-        World::new(crate::generate::scenario(self.0))
+        World::new(self.0.scenario())
     }
 
     /// The actions that take no argument.
-    fn actions(&self, world: &World) -> Vec<Action> {
-        let plain = PLAIN.into_iter().map(|(_, action)| action);
+    fn actions(&self, world: &World) -> Vec<Step> {
+        let plain = PLAIN.into_iter().map(|(_, action)| Step::Basic(action));
         plain.filter(|action| world.clone().act(action).is_ok()).collect()
     }
 
-    fn step(&self, world: &World, action: &Action, report: &mut impl FnMut(Event)) -> (World, Self::Answer) {
+    fn step(
+        &self,
+        world: &World,
+        action: &Step,
+        report: &mut impl FnMut(TimelineEvent),
+    ) -> (World, Self::Answer) {
         let mut next = world.clone();
         let answer = next.act(action);
         next.timeline[world.timeline.len()..].iter().for_each(|(_, event)| report(event.clone()));
@@ -57,6 +65,7 @@ const ARCHIVES: [ArchiveReason; 4] =
 /// An action is a letter, its group keys joined by `_`, and its numbers, each after a `-`.
 impl Linked for Incident {
     const LAB: &'static str = "incident";
+    const VERSION: u32 = 2;
     type Rules = Variant;
 
     fn rules(&self) -> Variant {
@@ -75,20 +84,28 @@ impl Linked for Incident {
         Variant::parse(text).ok_or(LinkFault::Broken)
     }
 
-    fn push_step(action: &Action, text: &mut String) {
-        let (letter, groups, numbers): (char, &[GroupKey], &[u32]) = match action {
-            Action::RollBack { deploy } => ('u', &[], &[*deploy]),
-            Action::LookUp { groups } => ('k', groups, &[]),
-            Action::RequestApproval { groups } => ('a', groups, &[]),
-            Action::StateEffect { groups, effect } => ('e', groups, &[*effect as u32]),
-            Action::StateRemediation { groups, is_fixed } => ('m', groups, &[u32::from(*is_fixed)]),
-            Action::Redrive { groups, count, rate, order } => ('r', groups, &[*count, *rate, *order as u32]),
-            Action::Hold { groups, reason } => ('h', groups, &[*reason as u32]),
-            Action::Archive { groups, reason } => ('z', groups, &[*reason as u32]),
-            _ => {
-                return text
-                    .extend(PLAIN.iter().find(|(_, plain)| plain == action).map(|(letter, _)| letter));
-            }
+    fn push_step(step: &Step, text: &mut String) {
+        let (letter, groups, numbers): (char, &[GroupKey], &[u32]) = match step {
+            Step::UndoRollback(deploy) => ('n', &[], &[*deploy]),
+            Step::FixSegment(segment) => ('g', &[], &[*segment]),
+            Step::StateSafeToRepeat(groups) => ('i', groups, &[]),
+            Step::SetResume(groups, is_resumed) => ('o', groups, &[u32::from(*is_resumed)]),
+            Step::Basic(action) => match action {
+                Action::RollBack { deploy } => ('u', &[], &[*deploy]),
+                Action::LookUp { groups } => ('k', groups, &[]),
+                Action::RequestApproval { groups } => ('a', groups, &[]),
+                Action::StateEffect { groups, effect } => ('e', groups, &[*effect as u32]),
+                Action::StateRemediation { groups, is_fixed } => ('m', groups, &[u32::from(*is_fixed)]),
+                Action::Redrive { groups, count, rate, order } => {
+                    ('r', groups, &[*count, *rate, *order as u32])
+                }
+                Action::Hold { groups, reason } => ('h', groups, &[*reason as u32]),
+                Action::Archive { groups, reason } => ('z', groups, &[*reason as u32]),
+                _ => {
+                    return text
+                        .extend(PLAIN.iter().find(|(_, plain)| plain == action).map(|(letter, _)| letter));
+                }
+            },
         };
         text.push(letter);
         text.push_str(&groups.iter().copied().map(String::from).collect::<Vec<_>>().join("_"));
@@ -97,7 +114,7 @@ impl Linked for Incident {
         }
     }
 
-    fn read_step(letter: char, value: &str) -> Result<Action, LinkFault> {
+    fn read_step(letter: char, value: &str) -> Result<Step, LinkFault> {
         fn nth<T: Copy>(choices: &[T], index: u32) -> Result<T, LinkFault> {
             choices.get(index as usize).copied().ok_or(LinkFault::Broken)
         }
@@ -105,17 +122,22 @@ impl Linked for Incident {
             return PLAIN
                 .into_iter()
                 .find(|plain| plain.0 == letter)
-                .map(|plain| plain.1)
+                .map(|plain| Step::Basic(plain.1))
                 .ok_or(LinkFault::Broken);
         }
         let mut parts = value.split('-');
         let keys = parts.next().unwrap_or_default();
         let numbers = parts.map(number).collect::<Result<Vec<_>, _>>()?;
-        if let ('u', "", &[deploy]) = (letter, keys, &numbers[..]) {
-            return Ok(Action::RollBack { deploy });
+        match (letter, keys, &numbers[..]) {
+            ('u', "", &[deploy]) => return Ok(Step::Basic(Action::RollBack { deploy })),
+            ('n', "", &[deploy]) => return Ok(Step::UndoRollback(deploy)),
+            ('g', "", &[segment]) => return Ok(Step::FixSegment(segment)),
+            _ => {}
         }
         let groups = keys.split('_').map(GroupKey::parse).collect::<Option<_>>().ok_or(LinkFault::Broken)?;
-        Ok(match (letter, &numbers[..]) {
+        Ok(Step::Basic(match (letter, &numbers[..]) {
+            ('i', []) => return Ok(Step::StateSafeToRepeat(groups)),
+            ('o', &[resumed]) => return Ok(Step::SetResume(groups, nth(&[false, true], resumed)?)),
             ('k', []) => Action::LookUp { groups },
             ('a', []) => Action::RequestApproval { groups },
             ('e', &[effect]) => Action::StateEffect { groups, effect: nth(&EFFECTS, effect)? },
@@ -126,10 +148,10 @@ impl Linked for Incident {
             ('h', &[reason]) => Action::Hold { groups, reason: nth(&HOLDS, reason)? },
             ('z', &[reason]) => Action::Archive { groups, reason: nth(&ARCHIVES, reason)? },
             _ => return Err(LinkFault::Broken),
-        })
+        }))
     }
 
-    fn is_counted(action: &Action) -> bool {
-        matches!(action, Action::Tick | Action::Wait)
+    fn is_counted(step: &Step) -> bool {
+        matches!(step, Step::Basic(Action::Tick | Action::Wait))
     }
 }

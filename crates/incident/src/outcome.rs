@@ -1,7 +1,7 @@
 //! Counts what became of each operation, and decides whether a run passes.
 
 use crate::action::count;
-use crate::finding::{Cause, FindingKind, Mark};
+use crate::finding::{Cause, FindingKind, Mark, distinct};
 use crate::scenario::{ALERT, Status};
 use crate::world::{Place, Record, World};
 use serde::Serialize;
@@ -69,8 +69,9 @@ impl World {
         for message in self.dead_lettered() {
             let operation = self.operation(message);
             *match operation.executions {
-                _ if self.effects(message) > 1 => &mut tally.duplicated,
+                _ if self.effects(message) > 1 || operation.has_repeated_writes => &mut tally.duplicated,
                 _ if operation.ran_unwanted => &mut tally.unwanted,
+                _ if operation.was_deduplicated() => continue,
                 1 => &mut tally.recovered,
                 _ if operation.is_lost => &mut tally.lost,
                 _ if self.copies(message).all(|copy| self.records[copy].place == Place::Archived) => {
@@ -82,12 +83,26 @@ impl World {
         tally
     }
 
-    fn is_missed(&self, operation: usize) -> bool {
+    /// The operations that were redriven without gates, or redriven or archived without evidence.
+    pub(crate) fn unsupported(&self) -> u32 {
+        count(
+            distinct(self.marks.iter().filter(|mark| mark.kind.is_unsupported()).map(|mark| mark.operation))
+                .len(),
+        )
+    }
+
+    /// The further condition of a pass in version 2, if anything was ever broken.
+    pub(crate) fn stopped_in_time(&self) -> Option<bool> {
+        let (minutes, limit) = (self.stopped_after(), self.scenario.rules().stop_within.unwrap_or(u32::MAX));
+        (!self.scenario.is_version_1() && minutes != Some(0)).then(|| minutes.is_some_and(|it| it <= limit))
+    }
+
+    pub(crate) fn is_missed(&self, operation: usize) -> bool {
         self.scenario.is_recoverable(operation) && self.operations[operation].executions == 0
     }
 
     pub(crate) fn criteria(&self) -> Criteria {
-        use FindingKind::{CanaryFailure, NoGates, UnsupportedArchive, UnsupportedRedrive};
+        use FindingKind::CanaryFailure;
         let tally = self.tally();
         let excused =
             self.marks.iter().filter(|mark| mark.kind == CanaryFailure && self.is_missed(mark.operation));
@@ -101,10 +116,7 @@ impl World {
         Criteria {
             did_no_harm: tally.duplicated + tally.unwanted + tally.lost == 0,
             decided_all: !self.records.iter().any(Record::is_undecided),
-            acted_on_evidence: !self
-                .marks
-                .iter()
-                .any(|mark| matches!(mark.kind, NoGates | UnsupportedRedrive | UnsupportedArchive)),
+            acted_on_evidence: !self.marks.iter().any(|mark| mark.kind.is_unsupported()),
             recovered_enough: tally.recovered >= required,
             recoverable,
             required,
@@ -142,7 +154,7 @@ impl World {
             // A spent budget or an expired TTL has its own mark.
             let is_explained = self.operations[operation].redrives > 0 || self.is_expired(operation);
             Some(FindingKind::HeldRecoverable).filter(|_| !is_explained)?
-        } else if !self.scenario.is_knowable(operation) {
+        } else if is_wanted && !self.scenario.is_knowable(operation) {
             FindingKind::HeldUnknowable
         } else if !is_wanted {
             let cause = Cause { basis: self.database_basis(operation), ..cause };

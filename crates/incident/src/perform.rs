@@ -1,17 +1,51 @@
 //! Performs the learner's actions, or refuses them.
 
-use crate::action::{Action, ArchiveReason, DURATIONS, Event, HoldCause, Refusal, count, lookup_minutes};
+use crate::action::{Action, ArchiveReason, DURATIONS, Effect, Event, HoldCause, Refusal, Step, count};
+use crate::decision::Claim;
+use crate::design::Complication;
 use crate::evidence::Sources;
 use crate::group::GroupKey;
-use crate::world::{Consumer, Place, Record, World};
+use crate::timeline::TimelineEvent;
+use crate::world::{Place, Record, World};
 
 impl World {
     /// Does an action, and closes the incident if no decision is left. A refused action changes nothing.
-    pub(crate) fn act(&mut self, action: &Action) -> Result<(), Refusal> {
+    pub(crate) fn act(&mut self, step: &Step) -> Result<(), Refusal> {
         if self.is_closed {
             return Err(Refusal::Closed);
         }
         let began_at = self.now;
+        match step {
+            Step::Basic(action) => self.perform(action)?,
+            _ if self.scenario.is_version_1() => return Err(Refusal::OutOfRange),
+            Step::UndoRollback(deploy) => self.undo_rollback(*deploy)?,
+            Step::FixSegment(segment) => self.deploy_fix(Some(*segment))?,
+            Step::StateSafeToRepeat(groups) if self.scenario.key_hours.is_some() => {
+                let messages = self.state(groups, Effect::None, Claim::SafeToRepeat)?;
+                self.report(TimelineEvent::StatedSafeToRepeat { messages });
+            }
+            &Step::SetResume(ref groups, is_resumed)
+                if self.scenario.must_rule_out(Complication::PartialRuns) =>
+            {
+                let messages = self.update(groups, |record| record.is_resumed = is_resumed)?;
+                self.report(TimelineEvent::RecoveryChosen { messages, is_resumed });
+            }
+            Step::StateSafeToRepeat(_) | Step::SetResume(..) => return Err(Refusal::OutOfRange),
+        }
+        let is_settled = self.new_failures_per_minute() == 0
+            && (self.scenario.is_version_1() || !self.is_failing())
+            && !self.is_redriving()
+            && !self.records.iter().any(Record::keeps_incident_open);
+        if is_settled || *step == Step::Basic(Action::Close) {
+            self.is_closed = true;
+            self.report(Event::Closed);
+        }
+        self.steps += 1;
+        self.last_action_at = began_at;
+        Ok(())
+    }
+
+    fn perform(&mut self, action: &Action) -> Result<(), Refusal> {
         match action {
             Action::ReadLogs => self.obtain(|sources| &mut sources.logs, DURATIONS.logs, Event::LogsRead)?,
             Action::ReadDeploys => {
@@ -25,9 +59,9 @@ impl World {
             }
             Action::LookUp { groups } => self.look_up(groups)?,
             Action::RollBack { deploy } => self.roll_back(*deploy)?,
-            Action::DeployFix => self.deploy_fix()?,
+            Action::DeployFix => self.deploy_fix(None)?,
             Action::StateEffect { groups, effect } => {
-                self.update(groups, |record| record.stated_effect = *effect)?;
+                self.state(groups, *effect, Claim::None)?;
             }
             Action::StateRemediation { groups, is_fixed } => {
                 self.update(groups, |record| record.is_stated_fixed = *is_fixed)?;
@@ -42,15 +76,6 @@ impl World {
             Action::Wait => self.pass(DURATIONS.wait),
             Action::Close => self.stop().unwrap_or_default(),
         }
-        let is_settled = self.new_failures_per_minute() == 0
-            && !self.is_redriving()
-            && !self.records.iter().any(|record| record.is_undecided() || record.is_on_temporary_hold());
-        if is_settled || *action == Action::Close {
-            self.is_closed = true;
-            self.report(Event::Closed);
-        }
-        self.steps += 1;
-        self.last_action_at = began_at;
         Ok(())
     }
 
@@ -58,9 +83,17 @@ impl World {
         Some(self.quarantined(groups)).filter(|messages| !messages.is_empty()).ok_or(Refusal::NothingSelected)
     }
 
-    fn update(&mut self, groups: &[GroupKey], change: impl Fn(&mut Record)) -> Result<(), Refusal> {
-        self.selected(groups)?.into_iter().for_each(|message| change(&mut self.records[message]));
-        Ok(())
+    /// Changes the selected messages, and counts them.
+    fn update(&mut self, groups: &[GroupKey], change: impl Fn(&mut Record)) -> Result<u32, Refusal> {
+        let messages = self.selected(groups)?;
+        for message in &messages {
+            change(&mut self.records[*message]);
+        }
+        Ok(count(messages.len()))
+    }
+
+    fn state(&mut self, groups: &[GroupKey], effect: Effect, claim: Claim) -> Result<u32, Refusal> {
+        self.update(groups, |record| (record.stated_effect, record.claim) = (effect, claim))
     }
 
     fn obtain(
@@ -84,59 +117,18 @@ impl World {
             return Err(Refusal::AlreadyDone);
         }
         if self.scenario.is_lookup_down {
-            self.pass(lookup_minutes(0));
+            self.pass(self.scenario.lookup_minutes(0));
             self.sources.lookup_failed = true;
             self.report(Event::LookupFailed);
             return Ok(());
         }
         let operations = count(messages.len());
-        self.pass(lookup_minutes(operations));
+        self.pass(self.scenario.lookup_minutes(operations));
         for message in messages {
             self.operation_mut(message).lookup = Some(self.effects(message) > 0);
         }
         self.report(Event::LookedUp { operations });
         Ok(())
-    }
-
-    fn roll_back(&mut self, deploy: u32) -> Result<(), Refusal> {
-        let release = *self.scenario.releases.get(deploy as usize).ok_or(Refusal::OutOfRange)?;
-        if !self.sources.deploys {
-            return Err(Refusal::NeedsEvidence);
-        }
-        if self.rolled_back.contains(&deploy) {
-            return Err(Refusal::AlreadyDone);
-        }
-        self.pass(DURATIONS.rollback);
-        self.rolled_back.push(deploy);
-        if release.is_cause && self.consumer == Consumer::Broken {
-            self.set_consumer(Consumer::Fixed);
-        }
-        self.report(Event::RolledBack { service: self.scenario.vocabulary().services[release.service].name });
-        Ok(())
-    }
-
-    /// The consumer after a fix. Nobody can fix a bug that has not shown itself.
-    pub(crate) fn next_fix(&self) -> Result<Consumer, Refusal> {
-        match self.consumer {
-            _ if !self.sources.logs => Err(Refusal::NeedsEvidence),
-            Consumer::Broken => Ok(Consumer::Fixed),
-            Consumer::SecondBugSeen => Ok(Consumer::FixedTwice),
-            Consumer::Fixed | Consumer::FixedTwice => Err(Refusal::NothingToFix),
-        }
-    }
-
-    fn deploy_fix(&mut self) -> Result<(), Refusal> {
-        let fixed = self.next_fix()?;
-        self.pass(DURATIONS.fix);
-        self.fixes.push(self.now);
-        self.set_consumer(fixed);
-        self.report(Event::FixDeployed);
-        Ok(())
-    }
-
-    fn set_consumer(&mut self, consumer: Consumer) {
-        self.consumer = consumer;
-        self.deliver_traffic();
     }
 
     fn approve(&mut self, groups: &[GroupKey]) -> Result<(), Refusal> {

@@ -1,10 +1,10 @@
-//! The text of the evidence: a message, its log or transcript, and its rows in the report and the database.
+//! The text of the evidence: a message, its attempts, and its rows in the report and the database.
 
 use crate::action::count;
 use crate::evidence::ProviderAnswer;
 use crate::finding::FindingKind;
-use crate::scenario::{ErrorId, Failure, GATEWAY_TIMEOUT, Minute, Scenario, Status, clock};
-use crate::variant::Drill;
+use crate::scenario::{ErrorId, Failure, Minute, Scenario, Status, clock};
+use crate::vocabulary::moves_money;
 use crate::world::{Place, World};
 use serde::Serialize;
 
@@ -16,7 +16,6 @@ const MESSAGE_ID: u64 = 1;
 const AMOUNT: u64 = 2;
 const CUSTOMER: u64 = 3;
 const SECOND: u64 = 4;
-const CALL_ID: u64 = 16;
 
 /// A message as a broker's console shows it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -43,31 +42,6 @@ pub struct MessageView {
     pub copies: u32,
     /// How often its operation was redriven.
     pub redrives: u32,
-}
-
-/// A log line's severity.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(rename_all = "UPPERCASE")]
-#[non_exhaustive]
-#[expect(missing_docs, reason = "the usual log levels")]
-pub enum Level {
-    Info,
-    Warn,
-    Error,
-}
-
-/// A line of the consumer's log or the agent's transcript. A provider call starts with `->` and its response with `<-`.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct LogLine {
-    /// Such as `17:31:08`.
-    pub time: String,
-    /// Its severity.
-    pub level: Level,
-    /// Its text. A stack trace has several lines.
-    pub text: String,
 }
 
 /// An operation in the provider's records or our database.
@@ -108,18 +82,32 @@ impl Scenario {
 
     fn amount(&self, message: usize) -> Option<String> {
         let facts = &self.messages[message];
-        let is_baht = facts.segment == 0 || self.variant.drill == Drill::Agent;
+        let is_baht = facts.segment == 0 || self.is_agent();
         let tens = 5 + self.hash(AMOUNT, facts.operation) % if is_baht { 290 } else { 12 };
         self.kind(message).has_amount.then(|| format!("{}.00", tens * 10 - 1))
+    }
+
+    /// The amount and currency that a message type or a tool moves; empty if it moves none.
+    pub(crate) fn money(&self, message: usize, effect: &str) -> String {
+        let currency =
+            if self.is_agent() { "THB" } else { self.vocabulary().segments[self.messages[message].segment] };
+        self.amount(message)
+            .filter(|_| moves_money(effect))
+            .map(|amount| format!("{amount} {currency}"))
+            .unwrap_or_default()
+    }
+
+    pub(crate) fn customer(&self, message: usize) -> String {
+        format!("cus-{}", 10_000 + self.hash(CUSTOMER, self.messages[message].operation) % 90_000)
     }
 
     pub(crate) fn body(&self, message: usize) -> String {
         let (facts, words) = (&self.messages[message], self.vocabulary());
         format!(
-            r#"{{"type": "{}", "operation_id": "{}", "customer": "cus-{}", {}"{}": "{}"}}"#,
+            r#"{{"type": "{}", "operation_id": "{}", "customer": "{}", {}"{}": "{}"}}"#,
             self.kind(message).name,
             self.operation_id(message),
-            10_000 + self.hash(CUSTOMER, facts.operation) % 90_000,
+            self.customer(message),
             self.amount(message).map(|amount| format!(r#""amount": "{amount}", "#)).unwrap_or_default(),
             words.segment_field,
             words.segments[facts.segment],
@@ -152,17 +140,17 @@ impl Scenario {
 
 /// One failed attempt.
 #[derive(Clone, Copy)]
-struct Attempt {
-    number: u32,
-    at: Minute,
-    error: ErrorId,
-    failure: Failure,
+pub(crate) struct Attempt {
+    pub(crate) number: u32,
+    pub(crate) at: Minute,
+    pub(crate) error: ErrorId,
+    pub(crate) failure: Failure,
 }
 
 impl World {
     /// A message's failed attempts. A timeout is dead-lettered at once, because a retry could repeat the call. Every exception
     /// has the same receive count, which would otherwise reveal whether it came after the call.
-    fn attempts(&self, message: usize) -> Vec<Attempt> {
+    pub(crate) fn attempts(&self, message: usize) -> Vec<Attempt> {
         let (cohort, record) = (self.scenario.cohort(message), &self.records[message]);
         let receives = if cohort.failure == Failure::Timeout { 1 } else { MAX_RECEIVE_COUNT };
         let at = self.scenario.messages[message].failed_at;
@@ -202,93 +190,12 @@ impl World {
         }
     }
 
-    fn timestamp(&self, message: usize, attempt: &Attempt, offset: u32) -> String {
+    pub(crate) fn timestamp(&self, message: usize, attempt: &Attempt, offset: u32) -> String {
         let backoff = (attempt.number - 1) % MAX_RECEIVE_COUNT * 12;
         format!(
             "{}:{:02}",
             clock(attempt.at),
             self.scenario.hash(SECOND, message) % 15 + u64::from(backoff + offset)
         )
-    }
-
-    /// A message's log. The attempts before the one that was dead-lettered never reached the provider, and get a line each.
-    pub(crate) fn log(&self, message: usize) -> Vec<LogLine> {
-        let mut log = Vec::new();
-        for attempt in self.attempts(message) {
-            let lines = match self.scenario.variant.drill {
-                _ if attempt.failure != Failure::Timeout && attempt.number < MAX_RECEIVE_COUNT => {
-                    let words = self.scenario.vocabulary();
-                    let is_same = attempt.failure == Failure::BeforeCall;
-                    let error = if is_same { words.errors[attempt.error] } else { words.transient_error };
-                    vec![(0, Level::Warn, format!("attempt {} failed: {error}", attempt.number))]
-                }
-                Drill::Agent => self.transcript_lines(message, &attempt),
-                _ => self.consumer_lines(message, &attempt),
-            };
-            let line = |(offset, level, text)| LogLine {
-                time: self.timestamp(message, &attempt, offset),
-                level,
-                text,
-            };
-            log.extend(lines.into_iter().map(line));
-        }
-        log
-    }
-
-    fn consumer_lines(&self, message: usize, attempt: &Attempt) -> Vec<(u32, Level, String)> {
-        let (kind, id) = (self.scenario.kind(message), self.scenario.operation_id(message));
-        let error = self.scenario.vocabulary().errors[attempt.error];
-        let trace =
-            |line: u32, code: &str| format!("{error}\n  {}.py:{line} in handle\n    {code}", kind.resource);
-        let call = (0, Level::Info, format!("-> POST provider/v1/{} reference={id}", kind.resource));
-        let mut lines =
-            vec![(0, Level::Info, format!("received {} {id} attempt={}", kind.name, attempt.number))];
-        match attempt.failure {
-            Failure::BeforeCall => {
-                lines.push((0, Level::Error, trace(31, "request = prepare_request(db, order)")));
-            }
-            Failure::Timeout => {
-                let error = if attempt.error == GATEWAY_TIMEOUT {
-                    trace(38, "response.raise_for_status()")
-                } else {
-                    trace(37, "response = provider.post(request)")
-                };
-                lines.extend([call, (10, Level::Error, error)]);
-            }
-            Failure::AfterCall => lines.extend([
-                call,
-                (1, Level::Info, "<- 201 Created".to_owned()),
-                (1, Level::Error, trace(44, "db.save_result(order, response)")),
-            ]),
-        }
-        lines
-    }
-
-    fn transcript_lines(&self, message: usize, attempt: &Attempt) -> Vec<(u32, Level, String)> {
-        let (kind, id) = (self.scenario.kind(message), self.scenario.operation_id(message));
-        let error = self.scenario.vocabulary().errors[attempt.error];
-        let call_id = |number: u32| {
-            format!("call_{:06x}", self.scenario.hash(CALL_ID + u64::from(number), message) >> 40)
-        };
-        let (read, write) = (call_id(2 * attempt.number), call_id(2 * attempt.number + 1));
-        let call =
-            (2, Level::Info, format!(r#"-> tool_call {write} {} {{"operation_id": "{id}"}}"#, kind.name));
-        let mut lines = vec![
-            (0, Level::Info, format!("run started for {id}, attempt {}", attempt.number)),
-            (1, Level::Info, format!("tool_call {read} get_customer: ok")),
-        ];
-        match attempt.failure {
-            Failure::BeforeCall => lines.extend([
-                (1, Level::Info, format!("assistant: I'll call {} now.", kind.name)),
-                (2, Level::Error, format!("model call failed: {error}")),
-            ]),
-            Failure::Timeout => lines.extend([call, (12, Level::Error, format!("{write} failed: {error}"))]),
-            Failure::AfterCall => lines.extend([
-                call,
-                (3, Level::Info, format!(r#"<- tool_result {write} {{"status": "{}"}}"#, kind.executed)),
-                (4, Level::Error, format!("model call failed: {error}")),
-            ]),
-        }
-        lines
     }
 }

@@ -1,44 +1,41 @@
 //! A redrive in progress: each minute, the consumer takes the previous batch and the next one goes through the gates.
 
-use crate::action::{Effect, Event, Order, RATES, Refusal, count};
-use crate::evidence::Basis;
+use crate::action::{Effect, Event, Order, Refusal, count};
+use crate::basis::Basis;
+use crate::channel::Topic;
+use crate::decision::Claim;
+use crate::design::Complication;
 use crate::finding::{Cause, FindingKind};
 use crate::group::GroupKey;
-use crate::scenario::{Failure, Message, READ_TIMEOUT, SEGMENT_ERROR, Status};
-use crate::world::{Consumer, Place, World};
+use crate::remediation::Consumer;
+use crate::scenario::{Failure, READ_TIMEOUT, SEGMENT_ERROR, Status};
+use crate::world::{Place, World};
 use lifecycle::{Evidence, FINAL_GATES, Fact, Gate, GateSet, REDRIVE_GATES, StateName, walk};
 use std::collections::VecDeque;
 
-/// The largest first redrive of a cohort whose failures are not held against the learner.
-const MAX_CANARY: usize = 20;
 const REDRIVE_BUDGET: u32 = 1;
 /// The rate of a broker's own redrive.
 const CONSOLE_RATE: u32 = 100;
-const ORDER_DRAWS: u64 = 1 << 32;
-
-/// What a cohort's canaries have used up.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) struct Canary {
-    /// Per segment, whether a redrive has included it. A learner who groups by segment has a first canary in each.
-    was_redriven: [bool; 3],
-    /// The failures that were not held against the learner: at most [`MAX_CANARY`].
-    failures: usize,
-}
 
 /// A message in a redrive, with what was known when the learner started it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Item {
-    message: usize,
-    cause: Cause,
+pub(crate) struct Item {
+    pub(crate) message: usize,
+    pub(crate) cause: Cause,
     database: Basis,
-    is_canary: bool,
+    claim: Claim,
+    is_resumed: bool,
+    pub(crate) has_canary: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Job {
     waiting: VecDeque<Item>,
     in_flight: Vec<Item>,
+    pub(crate) groups: Vec<GroupKey>,
     pub(crate) has_gates: bool,
+    /// A fix or rollback went live after its latest failure.
+    pub(crate) was_fixed_since: bool,
     pub(crate) types: Vec<&'static str>,
     pub(crate) rate: u32,
     pub(crate) total: u32,
@@ -54,6 +51,11 @@ impl Job {
         let off = if self.has_gates { GateSet::NONE } else { gates.iter().copied().collect() };
         walk(gates, off, evidence, |_, _| {})
     }
+}
+
+/// Whether all eight gates pass.
+pub(crate) fn passes(evidence: &Evidence) -> bool {
+    walk(&REDRIVE_GATES, GateSet::NONE, evidence, |_, _| {}).is_none()
 }
 
 impl World {
@@ -91,14 +93,8 @@ impl World {
 
     /// Those of these messages that pass all eight gates.
     pub(crate) fn eligible(&self, messages: &[usize]) -> Vec<usize> {
-        let passes = |evidence: &Evidence| walk(&REDRIVE_GATES, GateSet::NONE, evidence, |_, _| {}).is_none();
         let judged = messages.iter().zip(self.preview(messages));
         judged.filter(|(_, evidence)| passes(evidence)).map(|(message, _)| *message).collect()
-    }
-
-    /// Whether a redrive has included messages like this one.
-    pub(crate) fn was_sampled(&self, message: usize) -> bool {
-        self.canaries[self.scenario.messages[message].cohort].was_redriven.contains(&true)
     }
 
     pub(crate) fn is_redriving(&self) -> bool {
@@ -112,7 +108,7 @@ impl World {
         rate: u32,
         order: Order,
     ) -> Result<(), Refusal> {
-        if limit == 0 || !RATES.contains(&rate) {
+        if limit == 0 || !self.scenario.rules().rates.contains(&rate) {
             return Err(Refusal::OutOfRange);
         }
         let mut messages = self.eligible(&self.selected(groups)?);
@@ -123,25 +119,11 @@ impl World {
             self.shuffle(&mut messages);
         }
         messages.truncate(limit as usize);
-        self.start(&messages, rate, true)
-    }
-
-    /// A stratified draw: one message of each cohort and segment comes first, so that luck cannot make a canary miss one.
-    fn shuffle(&self, messages: &mut [usize]) {
-        // The draw depends on the time, not on the step: a completion code omits statements that were overwritten.
-        messages.sort_by_key(|message| self.scenario.hash(ORDER_DRAWS + u64::from(self.now), *message));
-        let mut strata = Vec::new();
-        for index in 0..messages.len() {
-            let facts = &self.scenario.messages[messages[index]];
-            if !strata.contains(&(facts.cohort, facts.segment)) {
-                messages[strata.len()..=index].rotate_right(1);
-                strata.push((facts.cohort, facts.segment));
-            }
-        }
+        self.start(groups, &messages, rate, true)
     }
 
     pub(crate) fn redrive_all(&mut self) -> Result<(), Refusal> {
-        self.start(&self.selected(&[GroupKey::ALL])?, CONSOLE_RATE, false)
+        self.start(&[GroupKey::ALL], &self.selected(&[GroupKey::ALL])?, CONSOLE_RATE, false)
     }
 
     pub(crate) fn stop(&mut self) -> Result<(), Refusal> {
@@ -153,32 +135,39 @@ impl World {
         Ok(())
     }
 
-    fn start(&mut self, messages: &[usize], rate: u32, has_gates: bool) -> Result<(), Refusal> {
+    fn start(
+        &mut self,
+        groups: &[GroupKey],
+        messages: &[usize],
+        rate: u32,
+        has_gates: bool,
+    ) -> Result<(), Refusal> {
         if self.is_redriving() {
             return Err(Refusal::RedriveRunning);
         }
-        let is_small: Vec<bool> =
-            (0..self.canaries.len()).map(|cohort| self.has_canary_size(cohort, messages)).collect();
-        let item = |&message: &usize| {
-            let Message { cohort, segment, .. } = self.scenario.messages[message];
+        let covered = self.sample(messages, &self.quarantined(groups));
+        let item = |(&message, is_covered): (&usize, bool)| {
+            let is_resumed = has_gates && self.records[message].is_resumed;
             Item {
                 message,
-                cause: self.cause(self.effect_basis(message)),
+                cause: self.cause(self.redrive_basis(message, is_resumed)),
                 database: self.database_basis(message),
-                is_canary: has_gates && is_small[cohort] && !self.canaries[cohort].was_redriven[segment],
+                claim: self.records[message].claim,
+                is_resumed,
+                has_canary: has_gates && is_covered,
             }
         };
-        let waiting = messages.iter().map(item).collect();
+        let waiting = messages.iter().zip(covered).map(item).collect();
         for message in messages {
-            let Message { cohort, segment, .. } = self.scenario.messages[*message];
-            self.canaries[cohort].was_redriven[segment] = true;
             self.records[*message].is_queued = true;
         }
         let total = count(messages.len());
         let mut job = Job {
             waiting,
             in_flight: Vec::new(),
+            groups: groups.to_vec(),
             has_gates,
+            was_fixed_since: false,
             types: self.scenario.types(messages),
             rate,
             total,
@@ -191,16 +180,6 @@ impl World {
         self.send_batch(&mut job);
         self.job = Some(job);
         Ok(())
-    }
-
-    /// Whether these messages are few enough for a cohort's canary. Before any fix, most of a small cohort is not a canary.
-    fn has_canary_size(&self, cohort: usize, messages: &[usize]) -> bool {
-        let is_member = |message: &usize| self.scenario.messages[*message].cohort == cohort;
-        let size = messages.iter().copied().filter(is_member).count();
-        let is_waiting = |message: &usize| self.records[*message].place == Place::Quarantined;
-        let members = || (0..self.records.len()).filter(is_waiting).filter(is_member).count();
-        let tests_a_fix = !self.rolled_back.is_empty() || !self.fixes.is_empty();
-        size <= MAX_CANARY && (tests_a_fix || 2 * size <= members())
     }
 
     pub(crate) fn advance_redrive(&mut self) {
@@ -216,13 +195,16 @@ impl World {
                 Err((kind, basis)) => {
                     self.records[item.message].place = Place::Held;
                     self.records[item.message].failure = Some(kind);
-                    let canary = &mut self.canaries[self.scenario.messages[item.message].cohort];
-                    let is_excused =
-                        item.is_canary && kind != FindingKind::MissedTtl && canary.failures < MAX_CANARY;
-                    canary.failures += usize::from(is_excused);
+                    if job.failed == 0 && kind != FindingKind::MissedTtl {
+                        self.post(Topic::RedriveFailing {
+                            error: self.scenario.vocabulary().errors[self.records[item.message].error],
+                        });
+                    }
+                    let is_excused = self.excuse(&item, kind, job.total);
                     let kind = if is_excused { FindingKind::CanaryFailure } else { kind };
                     self.mark(item.message, kind, Cause { basis, ..item.cause });
                     job.failed += 1;
+                    job.was_fixed_since = false;
                 }
             }
         }
@@ -239,7 +221,7 @@ impl World {
 
     fn send_batch(&mut self, job: &mut Job) {
         while job.in_flight.len() < job.rate as usize
-            && let Some(item) = job.waiting.pop_front()
+            && let Some(mut item) = job.waiting.pop_front()
         {
             let was_queued = std::mem::take(&mut self.records[item.message].is_queued);
             if !was_queued || job.first_refusal(&REDRIVE_GATES, &self.gate_evidence(item.message)).is_some() {
@@ -248,24 +230,43 @@ impl World {
             let record = &mut self.records[item.message];
             (record.place, record.hold, record.sent_at) = (Place::Redriven, None, Some(self.now));
             self.operation_mut(item.message).redrives += 1;
-            if !job.has_gates {
-                self.mark(item.message, FindingKind::NoGates, item.cause);
-            } else if item.cause.basis.effect() != Effect::None {
-                self.mark(item.message, FindingKind::UnsupportedRedrive, item.cause);
-            }
+            self.judge_redrive(&mut item, job.has_gates);
             job.sent += 1;
             job.in_flight.push(item);
         }
     }
 
-    /// Runs the handler. Its side effect is never refused: the provider cannot tell a duplicate from a new request.
+    /// Marks a message that is being sent, unless the evidence at the start of its redrive supported that.
+    fn judge_redrive(&mut self, item: &mut Item, has_gates: bool) {
+        if item.cause.basis == Basis::KeyKept && !self.scenario.is_key_kept(item.message, self.now + 1) {
+            item.cause.basis = Basis::KeyExpired;
+        }
+        let is_repeatable = item.claim == Claim::SafeToRepeat && item.cause.basis == Basis::KeyKept;
+        if !has_gates {
+            self.mark(item.message, FindingKind::NoGates, item.cause);
+        } else if item.cause.basis.effect() != Effect::None && !is_repeatable {
+            self.mark(item.message, FindingKind::UnsupportedRedrive, item.cause);
+        } else if item.database != Basis::DatabaseShowedPending
+            && self.scenario.must_rule_out(Complication::Superseded)
+        {
+            self.mark(
+                item.message,
+                FindingKind::UnsupportedRedrive,
+                Cause { basis: item.database, ..item.cause },
+            );
+        }
+    }
+
+    /// Runs the handler.
     fn consume(&mut self, item: Item, job: &mut Job) -> Result<(), (FindingKind, Basis)> {
         let message = self.scenario.messages[item.message];
         if job.first_refusal(&FINAL_GATES, &self.gate_evidence(item.message)).is_some() {
             return Err((FindingKind::MissedTtl, Basis::Countdown));
         }
         let failure = self.scenario.cohort(item.message).failure;
-        let is_broken = self.consumer == Consumer::Broken;
+        let is_healthy = self.scenario.cohort(item.message).is_healthy();
+        let is_broken =
+            if is_healthy { self.has_wrong_rollback() } else { self.consumer == Consumer::Broken };
         if is_broken && failure == Failure::BeforeCall {
             return Err((FindingKind::NotFixed, Basis::NewFailures));
         }
@@ -293,9 +294,17 @@ impl World {
         Ok(())
     }
 
-    fn execute(&mut self, Item { message, cause, database, .. }: Item) {
+    /// Makes the provider call. Only an idempotency key lets the provider tell a repeat from a new request.
+    fn execute(&mut self, Item { message, cause, database, is_resumed, .. }: Item) {
+        if self.effects(message) > 0 && self.scenario.is_key_kept(message, self.now) {
+            return;
+        }
         self.operation_mut(message).executions += 1;
-        if self.effects(message) > 1 {
+        self.records[message].executed_at = Some(self.now);
+        if self.scenario.cohort(message).recorded_writes > 0 && !is_resumed {
+            self.operation_mut(message).has_repeated_writes = true;
+            self.mark(message, FindingKind::Duplicated, cause);
+        } else if self.effects(message) > 1 {
             let is_copy = !self.scenario.messages[message].hidden.is_executed;
             let basis = if is_copy { Basis::EqualOperationIds } else { cause.basis };
             self.mark(message, FindingKind::Duplicated, Cause { basis, ..cause });

@@ -1,44 +1,33 @@
 //! A learner's run: its actions so far, its link, and its result.
 
-use crate::action::{Action, Event, Refusal};
+use crate::action::{Refusal, Step};
 use crate::console::Console;
+use crate::decision::Action;
 use crate::link::Incident;
-use crate::outcome::{Criteria, Tally};
 use crate::scenario::clock;
+use crate::timeline::Entry;
 use crate::variant::Variant;
 use crate::world::World;
 use machine::{Link, LinkFault, Machine as _};
-use serde::Serialize;
 
 /// The link option of a replay.
 const PRACTICE: &str = "p";
-
-/// An event and its time.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct Entry {
-    /// The time of day.
-    pub time: String,
-    /// What happened.
-    pub event: Event,
-}
 
 /// One attempt at a variant. It has no undo.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Run {
     pub(crate) world: World,
-    actions: Vec<Action>,
+    pub(crate) steps: Vec<Step>,
     is_practice: bool,
 }
 
 impl Run {
     /// A run at the alert.
     pub fn new(variant: Variant) -> Self {
-        Run { world: Incident(variant).initial(), actions: Vec::new(), is_practice: false }
+        Run { world: Incident(variant).initial(), steps: Vec::new(), is_practice: false }
     }
 
-    /// Opens a variant's name, such as `payments-7`, or replays a link.
+    /// Opens a variant's name, such as `payments-v2-7`, or replays a link.
     ///
     /// # Errors
     /// It is neither, or one of the link's actions is refused.
@@ -48,11 +37,13 @@ impl Run {
         }
         let link = Link::<Incident>::read(text)?;
         let is_practice = link.options == PRACTICE;
-        let variant =
-            link.rules.filter(|_| is_practice || link.options.is_empty()).ok_or(LinkFault::Broken)?;
+        let variant = link.rules.ok_or(LinkFault::Broken)?;
+        if link.version != variant.drill.version() || !(is_practice || link.options.is_empty()) {
+            return Err(LinkFault::Broken);
+        }
         let mut run = Run { is_practice, ..Run::new(variant) };
-        for action in link.actions.into_iter().take(link.position) {
-            run.act(action).map_err(|_| LinkFault::Broken)?;
+        for step in link.actions.into_iter().take(link.position) {
+            run.step(step).map_err(|_| LinkFault::Broken)?;
         }
         Ok(run)
     }
@@ -62,19 +53,25 @@ impl Run {
     /// # Errors
     /// It cannot be done now, and nothing changes.
     pub fn act(&mut self, action: Action) -> Result<(), Refusal> {
-        self.world.act(&action)?;
-        self.actions.push(action);
+        let steps = self.world.steps_of(action)?;
+        // A later step can be refused after an earlier one has taken time.
+        let before = (steps.len() > 1).then(|| self.clone());
+        let result = steps.into_iter().try_for_each(|step| self.step(step));
+        if let (Err(_), Some(before)) = (result, before) {
+            *self = before;
+        }
+        result
+    }
+
+    pub(crate) fn step(&mut self, step: Step) -> Result<(), Refusal> {
+        self.world.act(&step)?;
+        self.steps.push(step);
         Ok(())
     }
 
     /// The variant.
     pub fn variant(&self) -> Variant {
         self.world.scenario.variant
-    }
-
-    /// The actions so far.
-    pub fn actions(&self) -> &[Action] {
-        &self.actions
     }
 
     /// Whether it is a replay, which earns no completion code.
@@ -101,23 +98,24 @@ impl Run {
             .collect()
     }
 
-    /// The criteria and counts, once the incident is closed. [`Run::debrief`] adds the explanations.
-    pub fn result(&self) -> Option<(Criteria, Tally)> {
-        self.world.is_closed.then(|| (self.world.criteria(), self.world.tally()))
+    /// Whether the incident is closed, and meets every condition of a pass. [`Run::debrief`] explains the result.
+    pub fn is_passed(&self) -> bool {
+        self.world.is_closed && self.world.criteria().are_met() && self.world.stopped_in_time() != Some(false)
     }
 
-    /// The link to this moment; none if it would be longer than a link may be.
+    /// The link to this state; none if it would be longer than a link may be.
     pub fn link(&self) -> Option<String> {
-        self.write(self.actions.clone(), self.is_practice)
+        self.write(self.steps.clone(), self.is_practice)
     }
 
-    /// The link to a practice run after the first `steps` actions.
+    /// The link to a practice run after this many steps.
     pub(crate) fn practice_link(&self, steps: usize) -> Option<String> {
-        self.write(self.actions[..steps].to_vec(), true)
+        self.write(self.steps[..steps].to_vec(), true)
     }
 
-    pub(crate) fn write(&self, actions: Vec<Action>, is_practice: bool) -> Option<String> {
+    pub(crate) fn write(&self, steps: Vec<Step>, is_practice: bool) -> Option<String> {
         let options = if is_practice { PRACTICE.to_owned() } else { String::new() };
-        Link::<Incident> { rules: Some(self.variant()), options, ..Link::to(actions) }.write().ok()
+        let version = self.variant().drill.version();
+        Link::<Incident> { version, rules: Some(self.variant()), options, ..Link::to(steps) }.write().ok()
     }
 }

@@ -1,7 +1,9 @@
 //! The fixed facts of a variant: its messages, deploys and provider, and the truth that the learner cannot see.
 
+use crate::design::{Complication, Rules, VERSION_1};
 use crate::variant::Variant;
 use serde::Serialize;
+use std::ops::RangeInclusive;
 
 /// Minutes since midnight.
 pub(crate) type Minute = u32;
@@ -9,35 +11,15 @@ pub(crate) type Minute = u32;
 /// When the learner is paged.
 pub(crate) const ALERT: Minute = 17 * 60 + 40;
 
+pub(crate) const LONG_TTL: u32 = 12 * 60;
+/// The producers stop for the night this many minutes after the alert.
+pub(crate) const TRAFFIC_MINUTES: u32 = 60;
+/// The provider's latest outage.
+pub(crate) const OUTAGE: RangeInclusive<Minute> = ALERT - 32..=ALERT - 2;
+
 /// A time of day, such as `17:40`.
 pub(crate) fn clock(time: Minute) -> String {
     format!("{:02}:{:02}", time / 60 % 24, time % 60)
-}
-
-/// What makes an incident hard.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(rename_all = "snake_case")]
-#[non_exhaustive]
-pub enum Complication {
-    /// A deploy broke the consumer before any side effect.
-    BadDeploy,
-    /// Calls timed out, and some were executed.
-    Timeouts,
-    /// The provider's report ends before the last calls.
-    ReportCutoff,
-    /// The provider executed a call, and the consumer failed afterwards.
-    FailedAfterEffect,
-    /// The first fix misses a subset.
-    PartialFix,
-    /// The producer sent operations several times.
-    Copies,
-    /// Operations were cancelled or done by hand.
-    Superseded,
-    /// One group reaches its TTL soon.
-    ShortTtl,
-    /// The provider has a low rate limit.
-    RateLimit,
 }
 
 /// Where an attempt failed.
@@ -55,6 +37,8 @@ pub(crate) const READ_TIMEOUT: ErrorId = 4;
 pub(crate) const GATEWAY_TIMEOUT: ErrorId = 5;
 /// The bug that a partial fix leaves.
 pub(crate) const SEGMENT_ERROR: ErrorId = 6;
+/// What a wrong rollback causes.
+pub(crate) const ROLLBACK_ERROR: ErrorId = 7;
 
 /// An operation's status in our own database.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -79,12 +63,29 @@ pub(crate) struct Cohort {
     pub(crate) error: ErrorId,
     pub(crate) failure: Failure,
     pub(crate) ttl: u32,
+    /// Its calls went to the fallback account. A redrive uses the main one.
+    pub(crate) is_fallback: bool,
+    /// Its calls carry the operation ID as an idempotency key.
+    pub(crate) has_key: bool,
+    /// The writes in an agent run's checkpoint.
+    pub(crate) recorded_writes: usize,
+}
+
+impl Cohort {
+    pub(crate) fn new(kind: usize, error: ErrorId, failure: Failure) -> Self {
+        Cohort { kind, error, failure, ttl: LONG_TTL, is_fallback: false, has_key: false, recorded_writes: 0 }
+    }
+
+    /// Whether it is healthy traffic, which fails only after a wrong rollback.
+    pub(crate) fn is_healthy(&self) -> bool {
+        self.error == ROLLBACK_ERROR
+    }
 }
 
 /// What only evidence reveals about an operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Hidden {
-    /// An attempt before the alert had its side effect.
+    /// An attempt before the alert had its side effect. For an agent run, that is the last write.
     pub(crate) is_executed: bool,
     pub(crate) status: Status,
     /// A redrive that exceeds the rate limit is executed although it times out.
@@ -104,12 +105,26 @@ pub(crate) struct Message {
     pub(crate) hidden: Hidden,
 }
 
+/// The messages of operations, each given with its number of copies, in the order in which they fail. On input, `operation` is a
+/// random tie-breaker, so that the order reveals no truth.
+pub(crate) fn sequence(mut operations: Vec<(Message, u32)>) -> Vec<Message> {
+    operations.sort_by_key(|(message, _)| (message.failed_at, message.operation));
+    let mut messages = Vec::new();
+    for (message, copies) in &operations {
+        let message = Message { operation: messages.len(), ..*message };
+        messages.extend(std::iter::repeat_n(message, *copies as usize));
+    }
+    messages
+}
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Release {
     /// An index into the drill's vocabulary.
     pub(crate) service: usize,
     pub(crate) at: Minute,
     pub(crate) is_cause: bool,
+    /// Its commit message; in version 1, one is drawn from its service's.
+    pub(crate) change: Option<usize>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -130,9 +145,42 @@ pub(crate) struct Scenario {
     pub(crate) is_lookup_down: bool,
     /// Requests per minute.
     pub(crate) rate_limit: u32,
+    /// How long the provider keeps idempotency keys, if the drill has them.
+    pub(crate) key_hours: Option<u32>,
 }
 
 impl Scenario {
+    pub(crate) fn is_version_1(&self) -> bool {
+        self.variant.drill.version() == 1
+    }
+
+    pub(crate) fn rules(&self) -> Rules {
+        self.variant.drill.design().map_or(VERSION_1, |design| design.rules)
+    }
+
+    /// Whether the rules require the learner to rule out a complication. Those of version 1 never do.
+    pub(crate) fn must_rule_out(&self, complication: Complication) -> bool {
+        self.variant.drill.design().is_some_and(|design| design.may_have(complication))
+    }
+
+    /// Whether the report would list a message's call.
+    pub(crate) fn is_covered(&self, message: usize) -> bool {
+        self.messages[message].failed_at <= self.report_cutoff && !self.cohort(message).is_fallback
+    }
+
+    /// Whether the provider would recognize a repeat of a message's call at this time.
+    pub(crate) fn is_key_kept(&self, message: usize, time: Minute) -> bool {
+        let (cohort, called_at) = (self.cohort(message), self.messages[message].failed_at);
+        cohort.has_key
+            && !cohort.is_fallback
+            && self.key_hours.is_some_and(|hours| time < called_at + 60 * hours)
+    }
+
+    /// The minutes that a lookup of this many operations takes.
+    pub(crate) fn lookup_minutes(&self, operations: u32) -> u32 {
+        2 + operations / if self.is_version_1() { 2 } else { 4 }
+    }
+
     pub(crate) fn cohort(&self, message: usize) -> &Cohort {
         &self.cohorts[self.messages[message].cohort]
     }
@@ -150,10 +198,11 @@ impl Scenario {
             && self.is_knowable(message)
     }
 
-    /// Whether any evidence settles a message's side effect.
+    /// Whether any evidence settles a message's side effect, or shows that it is safe to repeat.
     pub(crate) fn is_knowable(&self, message: usize) -> bool {
         self.cohort(message).failure != Failure::Timeout
-            || self.messages[message].failed_at <= self.report_cutoff
+            || self.is_covered(message)
+            || self.is_key_kept(message, ALERT)
             || !self.is_lookup_down
     }
 

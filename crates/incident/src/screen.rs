@@ -1,98 +1,89 @@
 //! Everything that the page shows after an action.
 
-use crate::action::{DURATIONS, Durations, RATES, count};
-use crate::console::{Console, Deadline, Deploy, Group, Progress, Provider};
+use crate::action::{DURATIONS, Durations, count};
+use crate::channel::Post;
+use crate::console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
 use crate::debrief::Debrief;
+use crate::design::Complication;
 use crate::group::{GroupKey, Split};
-use crate::run::{Entry, Run};
+use crate::run::Run;
 use crate::scenario::clock;
-use crate::selection::Selection;
-use crate::variant::Drill;
-use crate::world::{Consumer, Place};
-use serde::{Deserialize, Serialize};
+use crate::selection::{Query, Selection};
+use crate::task::Task;
+use crate::timeline::Entry;
+use crate::variant::DrillId;
+use crate::vocabulary::MAIN_ACCOUNT;
+use crate::world::Place;
+use serde::Serialize;
 
-/// What the learner is looking at. It is not part of a run.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
-pub struct Query {
-    /// The fields that the table is grouped by.
-    pub split: Split,
-    /// The selected groups. If none of them is in the table any more, the screen selects another.
-    pub groups: Vec<GroupKey>,
-    /// Which selected message is open, from 0.
-    pub position: u32,
-}
-
-/// A message on the diagram.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+/// Consecutive messages on the diagram that look the same.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
-pub struct Dot {
-    /// Identifies it throughout the run.
-    pub id: u32,
-    /// Its type, as an index into [`Screen::types`].
+pub struct Dots {
+    /// Each identifies a message throughout the run.
+    pub ids: Vec<u32>,
+    /// Their type, as an index into [`Screen::types`].
     pub kind: u32,
-    /// Where it is.
+    /// Where they are.
     pub place: Place,
-    /// Whether it is selected.
+    /// Whether they are selected.
     pub is_selected: bool,
-    /// Whether the learner holds it in the DLQ.
+    /// Whether the learner holds them in the DLQ.
     pub is_on_hold: bool,
+    /// Whether they were duplicated, lost or run when no longer wanted. False until the incident is closed.
+    pub is_harmed: bool,
 }
 
-/// The number of messages in each place.
+/// What the learner is told at the start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
-#[expect(missing_docs, reason = "one per `Place`")]
-pub struct Counts {
-    pub ready: u32,
-    pub retry: u32,
-    pub quarantined: u32,
-    pub redriven: u32,
-    pub succeeded: u32,
-    pub held: u32,
-    pub archived: u32,
+pub struct Brief {
+    /// The version of the drill's rules.
+    pub version: u32,
+    /// A pass requires stopping new failures within this many minutes of the alert.
+    pub stop_within: Option<u32>,
+    /// Work can have been cancelled, so a redrive without querying our database is a guess.
+    pub may_be_unwanted: bool,
+    /// How long the provider keeps each account's idempotency keys. "Safe to repeat" can be claimed only if this is set.
+    pub key_hours: Option<u32>,
+    /// The account that the report covers and that redrives use, if the logs name accounts.
+    pub account: Option<&'static str>,
+    /// Messages are agent runs, which a redrive restarts or resumes. The provider's answer concerns a run's last write.
+    pub can_resume: bool,
+    /// The rate to suggest.
+    pub default_rate: u32,
 }
 
-/// The next thing to do. It follows from the screen, so it reveals nothing.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(rename_all = "snake_case")]
-#[non_exhaustive]
-pub enum Task {
-    /// Watch the redrive, and stop it if messages fail.
-    Watch,
-    /// Find out where each group failed.
-    ReadLogs,
-    /// Find out what changed.
-    ReadDeploys,
-    /// Stop the new failures.
-    Remediate,
-    /// Redriven messages failed with a new error.
-    FixRest,
-    /// Ask the provider about the timeouts.
-    RequestReport,
-    /// Find out whether the work is still wanted.
-    ReadDatabase,
-    /// Handle the group that expires first.
-    MeetDeadline,
-    /// Redrive, hold or archive each group.
-    Decide,
+impl Console<'_> {
+    /// What the learner is told at the start.
+    pub fn brief(self) -> Brief {
+        let scenario = &self.0.scenario;
+        Brief {
+            version: scenario.variant.drill.version(),
+            stop_within: scenario.rules().stop_within,
+            may_be_unwanted: scenario.must_rule_out(Complication::Superseded),
+            key_hours: scenario.key_hours,
+            account: (!scenario.is_version_1() && !scenario.is_agent()).then_some(MAIN_ACCOUNT),
+            can_resume: scenario.must_rule_out(Complication::PartialRuns),
+            default_rate: scenario.rules().default_rate,
+        }
+    }
 }
 
-/// One moment of a run.
+/// A run as the learner sees it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Screen {
-    /// The link to this moment; none if the run is too long for a link.
+    /// The link to this state; none if the run is too long for a link.
     pub link: Option<String>,
     /// The drill.
-    pub drill: Drill,
+    pub drill: DrillId,
+    /// Its rules.
+    pub brief: Brief,
     /// The variant's number.
     pub variant: u32,
     /// Whether the run is a replay, which earns no completion code.
@@ -107,10 +98,12 @@ pub struct Screen {
     pub clock: String,
     /// The minutes since the alert.
     pub elapsed: u32,
-    /// When the first exception occurred.
+    /// When the first exception occurred; empty if there are only timeouts.
     pub first_exception_at: String,
     /// How many messages reach the DLQ per minute.
     pub new_failures_per_minute: u32,
+    /// The minutes from the alert until nothing was broken any more; none while something is.
+    pub stopped_after: Option<u32>,
     /// The next deadline within an hour.
     pub deadline: Option<Deadline>,
     /// The size of each place.
@@ -118,10 +111,10 @@ pub struct Screen {
     /// The messages in QUARANTINED without a decision.
     pub undecided: u32,
     /// Every published message, in the table's order.
-    pub dots: Vec<Dot>,
+    pub dots: Vec<Dots>,
     /// The table.
     pub groups: Vec<Group>,
-    /// The selected groups; none if the table is empty.
+    /// The selected groups; none if the table is empty. Its gates assume the statements and the approval of a redrive.
     pub selection: Option<Selection>,
     /// Whether the learner has the logs.
     pub has_logs: bool,
@@ -133,6 +126,12 @@ pub struct Screen {
     pub fixes: Vec<String>,
     /// Whether a fix can be deployed now.
     pub can_deploy_fix: bool,
+    /// If not empty, the fix is for a second bug, and has to name one of these.
+    pub fix_choices: Vec<&'static str>,
+    /// How many messages "Send the rest" would redrive, if it is on offer.
+    pub rest: Option<u32>,
+    /// The incident channel, oldest post first.
+    pub channel: Vec<Post>,
     /// What is known about the provider.
     pub provider: Provider,
     /// The latest redrive.
@@ -152,6 +151,10 @@ pub struct Screen {
 impl Run {
     /// What the page shows now.
     pub fn screen(&self, query: &Query) -> Screen {
+        Screen { debrief: self.debrief(), ..self.screen_without_debrief(query) }
+    }
+
+    pub(crate) fn screen_without_debrief(&self, query: &Query) -> Screen {
         let console = self.console();
         let (world, words) = (console.0, console.0.scenario.vocabulary());
         let groups = console.groups(query.split);
@@ -160,6 +163,7 @@ impl Run {
         Screen {
             link: self.link(),
             drill: self.variant().drill,
+            brief: console.brief(),
             variant: self.variant().seed,
             is_practice: self.is_practice(),
             queue: words.queue,
@@ -169,32 +173,28 @@ impl Run {
             elapsed: console.elapsed(),
             first_exception_at: console.first_exception_at(),
             new_failures_per_minute: console.new_failures_per_minute(),
+            stopped_after: world.stopped_after(),
             deadline: console.deadline(),
-            counts: Counts {
-                ready: world.count_in(Place::Ready),
-                retry: world.count_in(Place::Retry),
-                quarantined: world.count_in(Place::Quarantined),
-                redriven: world.count_in(Place::Redriven),
-                succeeded: world.count_in(Place::Succeeded),
-                held: world.count_in(Place::Held),
-                archived: world.count_in(Place::Archived),
-            },
+            counts: console.counts(),
             undecided: groups.iter().map(|group| group.undecided).sum(),
             dots: dots(console, query.split, &selected),
-            selection: console.selection(&selected, position),
+            selection: console.proposal(&selected, position),
             groups,
             has_logs: world.sources.logs,
             has_database: world.sources.database,
             deploys: console.deploys(),
             fixes: world.fixes.iter().copied().map(clock).collect(),
             can_deploy_fix: console.can_deploy_fix(),
+            fix_choices: console.fix_choices(),
+            rest: world.rest(),
+            channel: console.channel(),
             provider: console.provider(),
             progress: console.progress(),
             durations: DURATIONS,
-            rates: RATES.to_vec(),
-            task: task(console),
+            rates: world.scenario.rules().rates.to_vec(),
+            task: console.task(),
             timeline: self.timeline(),
-            debrief: self.debrief(),
+            debrief: None,
         }
     }
 }
@@ -213,35 +213,23 @@ fn reselect(groups: &[Group], wanted: &[GroupKey]) -> Vec<GroupKey> {
     related.or(same_cause).or(undecided().next()).or(keys().next()).into_iter().collect()
 }
 
-fn dots(console: Console, split: Split, selected: &[GroupKey]) -> Vec<Dot> {
+fn dots(console: Console, split: Split, selected: &[GroupKey]) -> Vec<Dots> {
     let world = console.0;
     let published = (0..world.records.len()).filter(|message| world.records[*message].place != Place::Unsent);
     let mut keyed: Vec<_> =
         published.map(|message| (world.key(message).map(|key| key.within(split)), message)).collect();
     keyed.sort_by_key(|(key, message)| (*key, world.records[*message].sent_at));
-    let dot = |(key, message): (Option<GroupKey>, usize)| Dot {
-        id: count(message),
+    let look = |&(key, message): &(Option<GroupKey>, usize)| Dots {
+        ids: Vec::new(),
         kind: count(world.scenario.cohort(message).kind),
         place: world.records[message].place,
         is_selected: key.is_some_and(|key| selected.contains(&key)),
         is_on_hold: world.records[message].hold.is_some(),
+        is_harmed: world.is_closed && world.records[message].is_harmed,
     };
-    keyed.into_iter().map(dot).collect()
-}
-
-fn task(console: Console) -> Task {
-    let (world, sources) = (console.0, console.0.sources);
-    match world.consumer {
-        _ if world.is_redriving() => Task::Watch,
-        _ if !sources.logs => Task::ReadLogs,
-        Consumer::Broken if !sources.deploys => Task::ReadDeploys,
-        Consumer::Broken => Task::Remediate,
-        Consumer::SecondBugSeen => Task::FixRest,
-        _ if !sources.database => Task::ReadDatabase,
-        _ if console.deadline().is_some() => Task::MeetDeadline,
-        _ if !sources.report => Task::RequestReport,
-        _ => Task::Decide,
-    }
+    let runs = keyed.chunk_by(|one, other| look(one) == look(other));
+    runs.map(|run| Dots { ids: run.iter().map(|(_, message)| count(*message)).collect(), ..look(&run[0]) })
+        .collect()
 }
 
 #[cfg(test)]

@@ -1,19 +1,33 @@
 //! The selected messages: their evidence, the learner's statements about them, and what the gates would do.
 
-use crate::action::{Effect, count, lookup_minutes};
+use crate::action::{Effect, count};
 use crate::console::Console;
 use crate::evidence::ProviderAnswer;
-use crate::group::GroupKey;
-use crate::records::{LogLine, MessageView, Row};
+use crate::group::{GroupKey, Split};
+use crate::log::LogLine;
+use crate::records::{MessageView, Row};
+use crate::redrive::passes;
 use crate::scenario::clock;
 use crate::world::{Place, Record};
-use lifecycle::{Gate, REDRIVE_GATES};
-use serde::Serialize;
+use lifecycle::{Evidence, Fact, Gate, REDRIVE_GATES};
+use serde::{Deserialize, Serialize};
 
 /// The rows of a source that are shown at once.
 const MAX_ROWS: usize = 5;
-/// The size that is suggested for a canary.
-const CANARY: u32 = 10;
+
+/// What the learner is looking at. It is not part of a run.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(deny_unknown_fields, default)]
+#[non_exhaustive]
+pub struct Query {
+    /// The fields that the table is grouped by.
+    pub split: Split,
+    /// The selected groups. If none of them is in the table any more, the screen selects another.
+    pub groups: Vec<GroupKey>,
+    /// Which selected message is open, from 0.
+    pub position: u32,
+}
 
 /// How many selected messages one gate refuses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -78,6 +92,17 @@ pub struct Selection {
 impl Console<'_> {
     /// The messages of these groups, with the one at `position` open; none if there is no such message.
     pub fn selection(self, groups: &[GroupKey], position: u32) -> Option<Selection> {
+        self.select(groups, position, |_| {})
+    }
+
+    /// As [`Console::selection`], but the gates assume the statements and the approval that a redrive comes with.
+    pub fn proposal(self, groups: &[GroupKey], position: u32) -> Option<Selection> {
+        self.select(groups, position, |evidence| {
+            [evidence.approved, evidence.remediation_fixed, evidence.effect_known] = [Fact::Known(true); 3];
+        })
+    }
+
+    fn select(self, groups: &[GroupKey], position: u32, assume: fn(&mut Evidence)) -> Option<Selection> {
         let (world, scenario) = (self.0, &self.0.scenario);
         let messages = world.matching(groups);
         let position = (position as usize).min(messages.len().checked_sub(1)?);
@@ -85,9 +110,10 @@ impl Console<'_> {
         let mut quarantined = messages.clone();
         quarantined.retain(|message| world.records[*message].place == Place::Quarantined);
         let records = || quarantined.iter().map(|message| &world.records[*message]);
-        let evidence = world.preview(&quarantined);
+        let mut evidence = world.preview(&quarantined);
+        evidence.iter_mut().for_each(assume);
         let refused = |gate: Gate| count(evidence.iter().filter(|evidence| !gate.passes(evidence)).count());
-        let eligible = count(world.eligible(&quarantined).len());
+        let eligible = count(evidence.iter().filter(|evidence| passes(evidence)).count());
         let operations = world.one_per_operation(&messages);
         let lookup_operations = count(world.one_per_operation(&quarantined).len());
         let from_open = world.one_per_operation(&messages[position..]);
@@ -115,13 +141,13 @@ impl Console<'_> {
             provider_rows: from_open.iter().filter_map(provider_row).take(MAX_ROWS).collect(),
             with_provider_row: count(operations.iter().filter_map(|message| answer(*message)).count()),
             lookup_operations,
-            lookup_minutes: lookup_minutes(lookup_operations),
+            lookup_minutes: scenario.lookup_minutes(lookup_operations),
             is_approved: common(records(), |record| record.is_approved) == Some(true),
             is_stated_fixed: common(records(), |record| record.is_stated_fixed),
             stated_effect: common(records(), |record| record.stated_effect),
             gates: REDRIVE_GATES.into_iter().map(|gate| GateCount { gate, refused: refused(gate) }).collect(),
             eligible,
-            canary: (eligible > CANARY).then_some(CANARY),
+            canary: Some(scenario.rules().canary).filter(|canary| eligible > *canary),
             was_sampled: quarantined.iter().all(|message| world.was_sampled(*message)),
         })
     }

@@ -3,13 +3,13 @@
 //! A step that selects groups may omit its keys if they are those of the last such step, and its numbers if they are those of
 //! the last step with its letter: `a12~e12-0~a13~e13-0` becomes `a12~e-0~a13~e`.
 
-use crate::action::Action;
+use crate::action::{Action, Step};
 use crate::run::Run;
 use crate::variant::Variant;
 use machine::{LinkFault, MAX_LINK};
 
 /// The letters of the actions that select groups.
-const SELECTING: [&str; 7] = ["k", "a", "e", "m", "r", "h", "z"];
+const SELECTING: [&str; 9] = ["k", "a", "e", "m", "r", "h", "z", "i", "o"];
 
 /// What the next step may omit.
 #[derive(Default)]
@@ -22,7 +22,7 @@ impl Run {
     /// The actions as a completion code has them: without repeated keys and numbers, and without statements that were overwritten
     /// before anything else happened.
     pub fn steps(&self) -> Option<String> {
-        let actions = self.actions();
+        let actions = &self.steps;
         let kept = actions.iter().enumerate().filter(|(index, action)| {
             !actions[index + 1..]
                 .iter()
@@ -66,7 +66,7 @@ impl Run {
             }
         }
         full.pop();
-        Run::open(&format!("1.incident.{full}...{variant}"))
+        Run::open(&format!("{}.incident.{full}...{variant}", variant.drill.version()))
     }
 }
 
@@ -88,11 +88,12 @@ fn restore<'a>(part: &'a str, previous: &mut &'a str) -> &'a str {
     previous
 }
 
-fn is_statement(action: &Action) -> bool {
-    matches!(action, Action::StateEffect { .. } | Action::StateRemediation { .. })
+fn is_statement(step: &Step) -> bool {
+    matches!(step, Step::Basic(Action::StateEffect { .. } | Action::StateRemediation { .. }))
 }
 
-fn overwrites(later: &Action, earlier: &Action) -> bool {
+fn overwrites(later: &Step, earlier: &Step) -> bool {
+    let (Step::Basic(later), Step::Basic(earlier)) = (later, earlier) else { return false };
     match (later, earlier) {
         (Action::StateEffect { groups, .. }, Action::StateEffect { groups: others, .. })
         | (Action::StateRemediation { groups, .. }, Action::StateRemediation { groups: others, .. }) => {

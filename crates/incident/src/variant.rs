@@ -1,82 +1,120 @@
-//! The three drills, and the seeded variants of each.
+//! The drills, and the seeded variants of each.
 
-use serde::{Deserialize, Serialize};
+use crate::design::Complication;
+use crate::scenario::Scenario;
+use serde::Serialize;
 use std::fmt;
 
 /// An incident to practice on.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+// The discriminant is part of the seed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
-pub enum Drill {
-    /// 40 messages, a bad deploy and timeouts.
-    #[default]
+pub enum DrillId {
+    /// Version 1: 40 messages, a bad deploy and timeouts.
     FirstIncident,
-    /// About 300 messages of an order system.
+    /// Version 1: about 300 messages of an order system.
     Payments,
-    /// About 300 tool calls of an AI agent.
+    /// Version 1: about 300 tool calls of an AI agent.
     Agent,
+    /// A timeout is not a failure.
+    #[default]
+    FirstIncidentV2,
+    /// A row that a report lacks proves nothing.
+    MissingRow,
+    /// An idempotency key protects a repeat only while the provider keeps it.
+    ExpiredKeys,
+    /// An agent's run has several writes, and only some happened.
+    AgentV2,
+    /// About 300 messages, with a mix of complications.
+    PaymentsV2,
 }
 
-impl Drill {
-    /// Every drill, in the course's order.
-    pub const ALL: &[Drill] = &[Drill::FirstIncident, Drill::Payments, Drill::Agent];
+/// The drills of version 2, in the course's order.
+pub const DRILLS: &[DrillId] = &[
+    DrillId::FirstIncidentV2,
+    DrillId::MissingRow,
+    DrillId::ExpiredKeys,
+    DrillId::AgentV2,
+    DrillId::PaymentsV2,
+];
+
+impl DrillId {
+    /// The drills of every version.
+    pub fn all() -> impl Iterator<Item = Self> {
+        [Self::FirstIncident, Self::Payments, Self::Agent].into_iter().chain(DRILLS.iter().copied())
+    }
 
     /// Its name in links and completion codes.
     pub fn name(self) -> &'static str {
         match self {
-            Drill::FirstIncident => "first-incident",
-            Drill::Payments => "payments",
-            Drill::Agent => "agent",
+            Self::FirstIncident => "first-incident",
+            Self::Payments => "payments",
+            Self::Agent => "agent",
+            Self::FirstIncidentV2 => "first-incident-v2",
+            Self::MissingRow => "missing-row",
+            Self::ExpiredKeys => "expired-keys",
+            Self::AgentV2 => "agent-v2",
+            Self::PaymentsV2 => "payments-v2",
         }
     }
 
     /// The drill of this name.
     pub fn parse(name: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|drill| drill.name() == name)
+        Self::all().find(|drill| drill.name() == name)
+    }
+
+    /// The version of its rules, links and completion codes.
+    pub fn version(self) -> u32 {
+        if self.design().is_some() { 2 } else { 1 }
     }
 }
 
-/// One incident, written as `payments-7`.
+/// One incident, written as `payments-v2-7`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Variant {
     /// The drill.
-    pub drill: Drill,
+    pub drill: DrillId,
     /// The seed, which decides the complications and every message.
     pub seed: u32,
 }
 
 impl Variant {
     /// A drill's variant of this number.
-    pub fn new(drill: Drill, seed: u32) -> Self {
+    pub fn new(drill: DrillId, seed: u32) -> Self {
         Variant { drill, seed }
-    }
-
-    /// A variant to play next: the first from `seed` on that shares only the bad deploy and the timeouts with this one.
-    ///
-    /// ```
-    /// use incident::{Strategy, Variant};
-    /// let complications = |variant| Strategy::Reference.play(variant).debrief().unwrap().complications;
-    /// let played = Variant::parse("payments-112").unwrap();
-    /// let (old, new) = (complications(played), complications(played.contrasting(183)));
-    /// assert_eq!(new.iter().filter(|complication| old.contains(complication)).count(), 2);
-    /// ```
-    #[must_use]
-    pub fn contrasting(self, seed: u32) -> Self {
-        let played = crate::generate::complications_of(self);
-        let differs = |other: &Variant| {
-            let complications = crate::generate::complications_of(*other);
-            complications.iter().filter(|complication| played.contains(complication)).count() == 2
-        };
-        let mut candidates = (0..=u32::MAX).map(|offset| Variant::new(self.drill, seed.wrapping_add(offset)));
-        candidates.find(differs).unwrap_or(self)
     }
 
     /// Reads `DRILL-SEED`.
     pub fn parse(text: &str) -> Option<Self> {
         let (drill, seed) = text.rsplit_once('-')?;
-        Some(Variant::new(Drill::parse(drill)?, machine::number(seed).ok()?))
+        Some(Variant::new(DrillId::parse(drill)?, machine::number(seed).ok()?))
+    }
+
+    /// A variant to play next: the first from `seed` on that shares the fewest complications with this one.
+    #[must_use]
+    pub fn contrasting(self, seed: u32) -> Self {
+        const CANDIDATES: u32 = 1_000;
+        let played = self.complications();
+        let shared = |other: &Variant| other.complications().iter().filter(|it| played.contains(it)).count();
+        let candidates = (0..CANDIDATES).map(|offset| Variant::new(self.drill, seed.wrapping_add(offset)));
+        candidates.min_by_key(shared).unwrap_or(self)
+    }
+
+    fn complications(self) -> Vec<Complication> {
+        match self.drill.design() {
+            Some(design) => design.draw(&mut crate::dice::Dice::new(self)).1,
+            None => crate::generate::complications_of(self),
+        }
+    }
+
+    pub(crate) fn scenario(self) -> Scenario {
+        match self.drill.design() {
+            Some(design) => crate::compose::scenario(self, design),
+            None => crate::generate::scenario(self),
+        }
     }
 }
 

@@ -1,10 +1,16 @@
 //! The state of an incident, and how time changes it.
 
 use crate::action::{Effect, Event, HoldCause, count};
-use crate::evidence::{Basis, Sources};
+use crate::basis::Basis;
+use crate::canary::Canary;
+use crate::channel::Topic;
+use crate::decision::Claim;
+use crate::evidence::Sources;
 use crate::finding::{Cause, FindingKind, Mark};
-use crate::redrive::{Canary, Job};
+use crate::redrive::Job;
+use crate::remediation::Consumer;
 use crate::scenario::{ALERT, ErrorId, Minute, Scenario};
+use crate::timeline::TimelineEvent;
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -37,10 +43,16 @@ pub(crate) struct Record {
     pub(crate) is_approved: bool,
     pub(crate) is_stated_fixed: bool,
     pub(crate) stated_effect: Effect,
+    /// Why it passes gate 4, if the stated effect is none.
+    pub(crate) claim: Claim,
+    pub(crate) is_resumed: bool,
     /// It waits for its turn in the running redrive.
     pub(crate) is_queued: bool,
     pub(crate) hold: Option<(HoldCause, Cause)>,
     pub(crate) sent_at: Option<Minute>,
+    /// When its redrive had a side effect.
+    pub(crate) executed_at: Option<Minute>,
+    pub(crate) is_harmed: bool,
     /// Why its redrive failed, if it is HELD.
     pub(crate) failure: Option<FindingKind>,
 }
@@ -50,15 +62,19 @@ impl Record {
         self.place == Place::Quarantined && self.hold.is_none() && !self.is_queued
     }
 
-    /// It is held for a fix, or for evidence that had not been requested, so the learner may come back to it.
-    pub(crate) fn is_on_temporary_hold(&self) -> bool {
-        matches!(
-            self.hold,
-            Some(
-                (HoldCause::NoFix, _)
-                    | (HoldCause::MissingEvidence, Cause { basis: Basis::Timeout | Basis::LogsUnread, .. })
+    /// It is undecided, or held for a fix or for evidence that had not been requested, so the learner may come back to it.
+    pub(crate) fn keeps_incident_open(&self) -> bool {
+        self.is_undecided()
+            || matches!(
+                self.hold,
+                Some(
+                    (HoldCause::NoFix, _)
+                        | (
+                            HoldCause::MissingEvidence,
+                            Cause { basis: Basis::Timeout | Basis::LogsUnread, .. }
+                        )
+                )
             )
-        )
     }
 }
 
@@ -73,19 +89,17 @@ pub(crate) struct Operation {
     pub(crate) has_timed_out: bool,
     pub(crate) ran_unwanted: bool,
     pub(crate) is_lost: bool,
+    /// A restart repeated the writes in its checkpoint.
+    pub(crate) has_repeated_writes: bool,
     /// Whether the latest lookup found a side effect.
     pub(crate) lookup: Option<bool>,
 }
 
-/// How far the consumer is fixed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Consumer {
-    Broken,
-    /// The deploy's bug is fixed, and no redrive has hit a second one.
-    Fixed,
-    /// A redrive hit the bug that the first fix missed.
-    SecondBugSeen,
-    FixedTwice,
+impl Operation {
+    /// It was redriven, and the provider recognized its idempotency key.
+    pub(crate) fn was_deduplicated(&self) -> bool {
+        self.has_succeeded && self.executions == 0
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -101,14 +115,20 @@ pub(crate) struct World {
     pub(crate) operations: Vec<Operation>,
     pub(crate) sources: Sources,
     pub(crate) consumer: Consumer,
+    /// When the latest failures of new messages were stopped.
+    pub(crate) stopped_at: Minute,
     pub(crate) rolled_back: Vec<u32>,
     pub(crate) fixes: Vec<Minute>,
     /// The latest redrive.
     pub(crate) job: Option<Job>,
     /// Indexed by cohort.
     pub(crate) canaries: Vec<Canary>,
+    /// Each way in which a redrive has failed, and when that first showed.
+    pub(crate) first_failures: Vec<(FindingKind, Cause)>,
     pub(crate) marks: Vec<Mark>,
-    pub(crate) timeline: Vec<(Minute, Event)>,
+    pub(crate) timeline: Vec<(Minute, TimelineEvent)>,
+    /// In order of time. A complaint is here before it is due.
+    pub(crate) posts: Vec<(Minute, Topic)>,
     pub(crate) is_closed: bool,
 }
 
@@ -121,9 +141,13 @@ impl World {
             is_approved: false,
             is_stated_fixed: false,
             stated_effect: Effect::Unknown,
+            claim: Claim::None,
+            is_resumed: false,
             is_queued: false,
             hold: None,
             sent_at: None,
+            executed_at: None,
+            is_harmed: false,
             failure: None,
         };
         let mut world = World {
@@ -133,18 +157,23 @@ impl World {
             records: (0..scenario.messages.len()).map(record).collect(),
             operations: vec![Operation::default(); scenario.messages.len()],
             sources: Sources::default(),
-            consumer: Consumer::Broken,
+            consumer: if scenario.new_failures_per_minute > 0 { Consumer::Broken } else { Consumer::Fixed },
+            stopped_at: ALERT,
             rolled_back: Vec::new(),
             fixes: Vec::new(),
             job: None,
             canaries: vec![Canary::default(); scenario.cohorts.len()],
+            first_failures: Vec::new(),
             marks: Vec::new(),
             timeline: Vec::new(),
+            posts: Vec::new(),
             is_closed: false,
             scenario: Arc::new(scenario),
         };
         world.deliver_traffic();
-        world.report(Event::Alert { messages: world.count_in(Place::Quarantined) });
+        let messages = world.count_in(Place::Quarantined);
+        world.report(Event::Alert { messages });
+        world.post(Topic::Alert { messages, is_growing: world.is_failing() });
         world
     }
 
@@ -154,11 +183,9 @@ impl World {
 
     pub(crate) fn new_failures_per_minute(&self) -> u32 {
         let has_traffic = self.scenario.messages.last().is_some_and(|last| last.failed_at > self.now);
-        if self.consumer == Consumer::Broken && has_traffic {
-            self.scenario.new_failures_per_minute
-        } else {
-            0
-        }
+        let broken =
+            if self.consumer == Consumer::Broken { self.scenario.new_failures_per_minute } else { 0 };
+        if has_traffic { broken + u32::from(self.has_wrong_rollback()) } else { 0 }
     }
 
     pub(crate) fn operation(&self, message: usize) -> &Operation {
@@ -186,10 +213,32 @@ impl World {
 
     pub(crate) fn mark(&mut self, message: usize, kind: FindingKind, cause: Cause) {
         self.marks.push(Mark { operation: self.scenario.messages[message].operation, kind, cause });
+        if kind.is_harm() {
+            if !self.is_harmed(message) {
+                self.complain(message, kind);
+            }
+            self.records[message].is_harmed = true;
+        }
     }
 
-    pub(crate) fn report(&mut self, event: Event) {
-        self.timeline.push((self.now, event));
+    /// Whether a message's operation was duplicated, lost or run when no longer wanted.
+    pub(crate) fn is_harmed(&self, message: usize) -> bool {
+        self.copies(message).any(|copy| self.records[copy].is_harmed)
+    }
+
+    /// The message type, or the tool of an agent run, that a harm concerns.
+    pub(crate) fn harmed_effect(&self, message: usize) -> &'static str {
+        let kind = self.scenario.kind(message);
+        let write = if self.operation(message).has_repeated_writes {
+            kind.writes.first()
+        } else {
+            kind.writes.last()
+        };
+        write.unwrap_or(&kind.name)
+    }
+
+    pub(crate) fn report(&mut self, event: impl Into<TimelineEvent>) {
+        self.timeline.push((self.now, event.into()));
     }
 
     pub(crate) fn pass(&mut self, minutes: u32) {
@@ -198,16 +247,20 @@ impl World {
             self.deliver_traffic();
             self.advance_redrive();
             self.expire();
+            self.post_reminders();
         }
     }
 
     /// Moves new messages toward the DLQ. Once the consumer works, those under way succeed and later ones are not shown.
     pub(crate) fn deliver_traffic(&mut self) {
-        let is_broken = self.consumer == Consumer::Broken;
+        let (has_bug, has_wrong_rollback) = (self.consumer == Consumer::Broken, self.has_wrong_rollback());
         for (record, message) in self.records.iter_mut().zip(&self.scenario.messages) {
+            let is_broken =
+                if self.scenario.cohorts[message.cohort].is_healthy() { has_wrong_rollback } else { has_bug };
             record.place = match (record.place, message.failed_at.saturating_sub(self.now)) {
                 (Place::Ready | Place::Retry, _) if !is_broken => Place::Succeeded,
-                (Place::Unsent | Place::Retry, 0) if is_broken => Place::Quarantined,
+                (Place::Unsent, _) if message.failed_at <= ALERT => Place::Quarantined,
+                (Place::Retry, 0) => Place::Quarantined,
                 (Place::Unsent | Place::Ready, 1) if is_broken => Place::Retry,
                 (Place::Unsent, 2) if is_broken => Place::Ready,
                 (place, _) => place,

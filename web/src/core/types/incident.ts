@@ -502,7 +502,7 @@ export type Screen = {
   queue: string;
   /** The message types. */
   types: Array<string>;
-  /** The body's field that [`Split::segment`] groups by. */
+  /** The body's field that [`Split::segment`](crate::Split::segment) groups by. */
   segment_field: string;
   /** The time of day. */
   clock: string;

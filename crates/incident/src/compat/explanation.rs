@@ -1,10 +1,9 @@
-//! The debrief in the form in which it is read: findings merged by kind, and what is left in the DLQ.
+//! The findings of version 1, merged by kind.
 
-use crate::action::{Action, ArchiveReason, HoldCause, count};
-use crate::evidence::Basis;
-use crate::finding::{Finding, FindingKind};
-use crate::run::Run;
-use crate::world::{Place, World};
+use crate::action::count;
+use crate::finding::distinct;
+use crate::truth::remainders;
+use crate::{Action, ArchiveReason, Basis, Finding, FindingKind, Remainder, Run};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -48,25 +47,6 @@ pub struct FindingSummary {
     pub replay_time: String,
 }
 
-/// Messages of one type and error that stay in the DLQ for the same reason.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct Remainder {
-    /// The message type.
-    pub message_type: &'static str,
-    /// The last error.
-    pub error: &'static str,
-    /// Their redrive failed, so they are HELD.
-    pub has_failed_again: bool,
-    /// Why the learner holds them; none if they failed again or have no decision.
-    pub hold_reason: Option<HoldCause>,
-    /// How many messages.
-    pub messages: u32,
-    /// Their operations' IDs.
-    pub operation_ids: Vec<String>,
-}
-
 /// What a debrief and an incident note say beyond the counts.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -83,7 +63,6 @@ pub struct Explanation {
 impl Explanation {
     /// `findings` is sorted by kind, then by time.
     pub(crate) fn new(run: &Run, findings: &[Finding]) -> Self {
-        use FindingKind::{NoGates, UnsupportedArchive, UnsupportedRedrive};
         let harmed = operations(findings.iter().filter(|finding| finding.kind <= FindingKind::Lost));
         let summary = |findings: &[Finding]| {
             let (first, affected) = (&findings[0], operations(findings.iter()));
@@ -97,31 +76,16 @@ impl Explanation {
                 replay_time: first.replay_time.clone(),
             }
         };
-        let marks = run.world.marks.iter();
-        let unsupported: BTreeSet<usize> = marks
-            .filter(|mark| matches!(mark.kind, NoGates | UnsupportedRedrive | UnsupportedArchive))
-            .map(|mark| mark.operation)
-            .collect();
         Explanation {
             summaries: findings.chunk_by(|one, other| one.kind == other.kind).map(summary).collect(),
-            unsupported: count(unsupported.len()),
-            remainders: remainders(&run.world),
+            unsupported: run.inner.world.unsupported(),
+            remainders: remainders(&run.inner.world),
         }
     }
 }
 
 fn operations<'a>(findings: impl Iterator<Item = &'a Finding>) -> BTreeSet<&'a String> {
     findings.flat_map(|finding| &finding.operation_ids).collect()
-}
-
-/// Without repeats, in the order of first appearance.
-fn distinct<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
-    items.fold(Vec::new(), |mut seen, item| {
-        if !seen.contains(&item) {
-            seen.push(item);
-        }
-        seen
-    })
 }
 
 fn cases(findings: &[Finding], actions: &[Action]) -> Vec<FindingCase> {
@@ -145,30 +109,6 @@ fn cases(findings: &[Finding], actions: &[Action]) -> Vec<FindingCase> {
         }
     };
     distinct(findings.iter().map(key)).into_iter().map(case).collect()
-}
-
-fn remainders(world: &World) -> Vec<Remainder> {
-    let scenario = &world.scenario;
-    let is_left = |message: &usize| matches!(world.records[*message].place, Place::Quarantined | Place::Held);
-    let left: Vec<usize> = (0..world.records.len()).filter(is_left).collect();
-    let key = |message: &usize| {
-        let record = &world.records[*message];
-        let reason = record.hold.map(|(reason, _)| reason);
-        (scenario.kind(*message).name, record.error, record.place == Place::Held, reason)
-    };
-    let remainder = |wanted: (_, usize, _, _)| {
-        let (message_type, error, has_failed_again, hold_reason) = wanted;
-        let members = || left.iter().filter(|message| key(message) == wanted);
-        Remainder {
-            message_type,
-            error: scenario.vocabulary().errors[error],
-            has_failed_again,
-            hold_reason,
-            messages: count(members().count()),
-            operation_ids: distinct(members().map(|message| scenario.operation_id(*message))),
-        }
-    };
-    distinct(left.iter().map(key)).into_iter().map(remainder).collect()
 }
 
 #[cfg(test)]

@@ -1,15 +1,13 @@
-//! The strategies that a debrief compares with. They see only a [`Console`], as the learner does.
+//! The strategies that a debrief of version 1 compares with. They see only a [`Console`], as the learner does.
 
 use crate::action::{Action, ArchiveReason, Effect, HoldCause, Order, RATES, Refusal};
 use crate::console::{Console, Group};
 use crate::evidence::ProviderAnswer;
 use crate::group::{GroupKey, Split};
-use crate::run::Run;
 use crate::scenario::Status;
 use crate::selection::Selection;
-use crate::variant::Variant;
+use crate::{Run, Strategy, Variant};
 use lifecycle::Gate;
-use serde::Serialize;
 
 /// A strategy's access to a run: the console and the actions, but not the debrief.
 #[derive(Debug)]
@@ -37,20 +35,6 @@ impl OnCall {
     pub fn act(&mut self, action: Action) -> Result<(), Refusal> {
         self.0.act(action)
     }
-}
-
-/// A way to handle any variant.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(rename_all = "snake_case")]
-#[non_exhaustive]
-pub enum Strategy {
-    /// Rolls back, then redrives everything without gates.
-    RedriveEverything,
-    /// Rolls back, then holds everything.
-    HoldEverything,
-    /// Obtains the evidence, and decides each group by it.
-    Reference,
 }
 
 impl Strategy {

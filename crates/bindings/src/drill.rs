@@ -1,0 +1,24 @@
+//! What the page gets from the incident drill after each call.
+
+use incident::v2::{Run, Screen};
+use incident::{Query, Refusal};
+use serde::Serialize;
+
+/// A screen, with the result of the action that led to it.
+#[derive(Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct DrillView {
+    /// The run as it is now.
+    screen: Screen,
+    /// Why the action changed nothing.
+    refusal: Option<Refusal>,
+    /// The completion code of a run that passed and is not practice.
+    code: Option<String>,
+}
+
+impl DrillView {
+    /// The view of a run.
+    pub fn new(run: &Run, query: &Query, refusal: Option<Refusal>) -> Self {
+        DrillView { screen: run.screen(query), refusal, code: levels::drills::code(run) }
+    }
+}

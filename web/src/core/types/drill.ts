@@ -1,0 +1,399 @@
+// What the core sends of `drill`. `cargo xtask types` writes this file from the Rust types.
+import type { ArchiveReason, Counts, Criteria, Deadline, Deploy, Durations, Event, Group, GroupKey, HoldCause, LogLine, Order, Place, Progress, Provider, Refusal, Remainder, Row, Selection, Strategy, Tally, Task, Truth } from './incident.ts';
+
+/** One action of a run. `groups` selects the messages in QUARANTINED that match any of its keys. */
+export type Action =
+  | { type: 'read_logs' }
+  | { type: 'read_deploys' }
+  | { type: 'read_database' }
+  | { type: 'request_report' }
+  | { type: 'look_up'; groups: Array<GroupKey> }
+  | { type: 'roll_back'; deploy: number }
+  | { type: 'undo_rollback'; deploy: number }
+  | { type: 'deploy_fix' }
+  | { type: 'fix_segment'; segment: number }
+  | { type: 'redrive'; groups: Array<GroupKey>; claim: Claim; is_resumed: boolean; count: number; rate: number; order: Order }
+  | { type: 'send_rest' }
+  | { type: 'redrive_all' }
+  | { type: 'stop' }
+  | { type: 'hold'; groups: Array<GroupKey>; reason: HoldCause }
+  | { type: 'archive'; groups: Array<GroupKey>; reasons: Array<ArchiveReason> }
+  | { type: 'tick' }
+  | { type: 'wait' }
+  | { type: 'close' };
+
+/** A step of advice. It applies to the rows that have the operations once the earlier steps are done. */
+export type Advice =
+  | 'read_logs'
+  | 'fix_cause'
+  | 'fix_second_bug'
+  | 'query_database'
+  | 'request_report'
+  | 'look_up'
+  | 'redrive'
+  | 'resume'
+  | 'repeat'
+  | 'archive_done'
+  | 'archive_superseded'
+  | 'hold_expired'
+  | 'hold_spent'
+  | 'hold_unknown';
+
+/** The evidence that the learner had, or lacked, at an action. */
+export type Basis =
+  | 'logs_unread'
+  | 'log_showed_no_call'
+  | 'log_showed_response'
+  | 'timeout'
+  | 'after_cutoff'
+  | 'report_had_no_row'
+  | 'provider_showed_executed'
+  | 'provider_showed_not_executed'
+  | 'copy_succeeded'
+  | 'equal_operation_ids'
+  | 'last_copy'
+  | 'database_unread'
+  | 'database_showed_superseded'
+  | 'database_showed_pending'
+  | 'countdown'
+  | 'new_failures'
+  | 'failures_in_redrive'
+  | 'stated_limit'
+  | 'other_account'
+  | 'key_kept'
+  | 'key_expired'
+  | 'checkpoint_had_writes'
+  | 'run_unfinished';
+
+/** What the learner is told at the start. */
+export type Brief = {
+  /** The version of the drill's rules. */
+  version: number;
+  /** A pass requires stopping new failures within this many minutes of the alert. */
+  stop_within: number | null;
+  /** Work can have been cancelled, so a redrive without querying our database is a guess. */
+  may_be_unwanted: boolean;
+  /** How long the provider keeps each account's idempotency keys. "Safe to repeat" can be claimed only if this is set. */
+  key_hours: number | null;
+  /** The account that the report covers and that redrives use, if the logs name accounts. */
+  account: string | null;
+  /** Messages are agent runs, which a redrive restarts or resumes. The provider's answer concerns a run's last write. */
+  can_resume: boolean;
+  /** The rate to suggest. */
+  default_rate: number;
+};
+
+/** What the learner states at gate 4 in order to redrive. */
+export type Claim = 'none' | 'safe_to_repeat';
+
+/** Another strategy's result on the same variant. */
+export type Comparison = {
+  /** The strategy. */
+  strategy: Strategy;
+  /** Its result. */
+  score: Score;
+  /** The link to its run, as practice. */
+  link: string | null;
+  /** What it did. */
+  timeline: Array<Entry>;
+};
+
+/** What makes an incident hard. */
+export type Complication =
+  | 'bad_deploy'
+  | 'timeouts'
+  | 'report_cutoff'
+  | 'failed_after_effect'
+  | 'partial_fix'
+  | 'copies'
+  | 'superseded'
+  | 'short_ttl'
+  | 'rate_limit'
+  | 'no_bad_deploy'
+  | 'fallback_account'
+  | 'idempotency_keys'
+  | 'expired_keys'
+  | 'partial_runs';
+
+export const drills = [
+  'first-incident-v2',
+  'missing-row',
+  'expired-keys',
+  'agent-v2',
+  'payments-v2',
+] as const;
+
+export type CourseDrill = (typeof drills)[number];
+
+/** The result of a closed incident. */
+export type Debrief = {
+  /** Whether every condition is met. */
+  is_passed: boolean;
+  /** The conditions of a pass in every version. */
+  criteria: Criteria;
+  /** Whether new failures were stopped, and within any stated limit; none in version 1, or if nothing was ever broken. */
+  stopped_in_time: boolean | null;
+  /** The link to a practice run at the alert. */
+  replay: string | null;
+  /** How the run went. */
+  score: Score;
+  /** The operations that were redriven without gates, or redriven or archived without evidence. */
+  unsupported: number;
+  /** Redrive everything, hold everything, and the reference. */
+  comparisons: Array<Comparison>;
+  /** Most serious first. */
+  findings: Array<Finding>;
+  /** The first operation with the most serious harm. */
+  example: HarmExample | null;
+  /** What is left in the DLQ. */
+  remainders: Array<Remainder>;
+  /** The archived operations that took effect, which our database has not recorded. */
+  unrecorded: number;
+  /** The wanted operations that expired without taking effect. */
+  expired: number;
+  /** This variant's complications. */
+  complications: Array<Complication>;
+  /** What was hidden. For agent runs, it concerns the last write. */
+  truth: Array<Truth>;
+};
+
+/** Consecutive messages on the diagram that look the same. */
+export type Dots = {
+  /** Each identifies a message throughout the run. */
+  ids: Array<number>;
+  /** Their type, as an index into [`Screen::types`]. */
+  kind: number;
+  /** Where they are. */
+  place: Place;
+  /** Whether they are selected. */
+  is_selected: boolean;
+  /** Whether the learner holds them in the DLQ. */
+  is_on_hold: boolean;
+  /** Whether they were duplicated, lost or run when no longer wanted. False until the incident is closed. */
+  is_harmed: boolean;
+};
+
+/** An incident to practice on. */
+export type DrillId =
+  | 'first-incident'
+  | 'payments'
+  | 'agent'
+  | 'first-incident-v2'
+  | 'missing-row'
+  | 'expired-keys'
+  | 'agent-v2'
+  | 'payments-v2';
+
+/** A screen, with the result of the action that led to it. */
+export type DrillView = {
+  /** The run as it is now. */
+  screen: Screen;
+  /** Why the action changed nothing. */
+  refusal: Refusal | null;
+  /** The completion code of a run that passed and is not practice. */
+  code: string | null;
+};
+
+/** An event and its time. */
+export type Entry = {
+  /** The time of day. */
+  time: string;
+  /** What happened. */
+  event: TimelineEvent;
+};
+
+/** Everything that went wrong in one way. A guess that did harm is listed only as the harm. */
+export type Finding = {
+  /** What went wrong. */
+  kind: FindingKind;
+  /** Whether it costs nothing. */
+  is_remark: boolean;
+  /** How many operations it concerns. */
+  operations: number;
+  /** In the order of their actions. */
+  cases: Array<FindingCase>;
+};
+
+/** The operations that one action affected on the same evidence, and that needed the same response. */
+export type FindingCase = {
+  /** When the action was taken, or the TTL ran out. */
+  time: string;
+  /** The message types. */
+  message_types: Array<string>;
+  /** The operations' IDs. */
+  operation_ids: Array<string>;
+  /** What the learner stated, if the action was a redrive through the gates. */
+  claim: Claim | null;
+  /** Whether the action was a redrive without gates. */
+  skipped_gates: boolean;
+  /** The reason that the learner gave, if the action was to archive. */
+  archive_reason: ArchiveReason | null;
+  /** The evidence that the learner had. */
+  basis: Basis;
+  /** They came to no harm, but that evidence could not show it: a lucky guess. */
+  is_guess: boolean;
+  /** What to do instead from the replay's start, in order. */
+  advice: Array<Advice>;
+  /** The link to a practice run that stops before the action. */
+  replay: string | null;
+  /** The time at which that run resumes. */
+  replay_time: string;
+};
+
+/** What went wrong, most serious first. From `CanaryFailure` on they are remarks, and cost nothing. */
+export type FindingKind =
+  | 'duplicated'
+  | 'ran_superseded'
+  | 'ran_expired'
+  | 'lost'
+  | 'no_gates'
+  | 'unsupported_redrive'
+  | 'unsupported_archive'
+  | 'undecided'
+  | 'not_fixed'
+  | 'partial_fix'
+  | 'rate_limit'
+  | 'missed_ttl'
+  | 'held_recoverable'
+  | 'canary_failure'
+  | 'held_finished'
+  | 'held_unknowable'
+  | 'wrong_label';
+
+/** One harmed operation, with the records that show the harm. */
+export type HarmExample = {
+  /** One of the first four kinds. */
+  harm: FindingKind;
+  /** The message type, or the agent's tool. */
+  effect: string;
+  /** The business ID. */
+  operation_id: string;
+  /** The customer's ID. */
+  customer: string;
+  /** With its currency; empty if no money moved. */
+  amount: string;
+  /** Its log before the redrive. */
+  log: Array<LogLine>;
+  /** The provider's records now: a row for each time that the effect happened. */
+  provider_rows: Array<Row>;
+  /** Its status in our database before the redrive. */
+  database_status: string;
+};
+
+/** A post in the incident channel. */
+export type Post = {
+  /** The time of day. */
+  time: string;
+  /** What it says, and thereby who posts it. */
+  topic: Topic;
+};
+
+/** How a run went. Apart from the tally, delay improves none of these. */
+export type Score = {
+  /** The minutes from the alert to the close. */
+  elapsed: number;
+  /** The minutes from the alert until nothing was broken any more; none if something still is. */
+  minutes_to_stop: number | null;
+  /** The mean minutes from the alert to recovery, for the operations that were in the DLQ at the alert; none if none was recovered. */
+  minutes_waited: number | null;
+  /** The operations that were duplicated, lost or run when no longer wanted. */
+  harmed: number;
+  /** The unharmed operations that could have been recovered and were not, failures in canaries included. */
+  still_waiting: number;
+  /** The repeats that the provider recognized by their idempotency key. The tally leaves them out. */
+  deduplicated: number;
+  /** What became of the other operations. */
+  tally: Tally;
+};
+
+/** A run as the learner sees it. */
+export type Screen = {
+  /** The link to this state; none if the run is too long for a link. */
+  link: string | null;
+  /** The drill. */
+  drill: DrillId;
+  /** Its rules. */
+  brief: Brief;
+  /** The variant's number. */
+  variant: number;
+  /** Whether the run is a replay, which earns no completion code. */
+  is_practice: boolean;
+  /** The queue's name. */
+  queue: string;
+  /** The message types. */
+  types: Array<string>;
+  /** The body's field that [`Split::segment`] groups by. */
+  segment_field: string;
+  /** The time of day. */
+  clock: string;
+  /** The minutes since the alert. */
+  elapsed: number;
+  /** When the first exception occurred; empty if there are only timeouts. */
+  first_exception_at: string;
+  /** How many messages reach the DLQ per minute. */
+  new_failures_per_minute: number;
+  /** The minutes from the alert until nothing was broken any more; none while something is. */
+  stopped_after: number | null;
+  /** The next deadline within an hour. */
+  deadline: Deadline | null;
+  /** The size of each place. */
+  counts: Counts;
+  /** The messages in QUARANTINED without a decision. */
+  undecided: number;
+  /** Every published message, in the table's order. */
+  dots: Array<Dots>;
+  /** The table. */
+  groups: Array<Group>;
+  /** The selected groups; none if the table is empty. Its gates assume the statements and the approval of a redrive. */
+  selection: Selection | null;
+  /** Whether the learner has the logs. */
+  has_logs: boolean;
+  /** Whether the learner has read our database. */
+  has_database: boolean;
+  /** The deploys, once they were read. */
+  deploys: Array<Deploy> | null;
+  /** When the learner's fixes went live. */
+  fixes: Array<string>;
+  /** Whether a fix can be deployed now. */
+  can_deploy_fix: boolean;
+  /** If not empty, the fix is for a second bug, and has to name one of these. */
+  fix_choices: Array<string>;
+  /** How many messages "Send the rest" would redrive, if it is on offer. */
+  rest: number | null;
+  /** The incident channel, oldest post first. */
+  channel: Array<Post>;
+  /** What is known about the provider. */
+  provider: Provider;
+  /** The latest redrive. */
+  progress: Progress | null;
+  /** The minutes that actions take. */
+  durations: Durations;
+  /** The redrive rates on offer. */
+  rates: Array<number>;
+  /** The next thing to do. */
+  task: Task;
+  /** What has happened. */
+  timeline: Array<Entry>;
+  /** The result, once the incident is closed. */
+  debrief: Debrief | null;
+};
+
+/** An event of any version. */
+export type TimelineEvent =
+  | { type: 'rollback_undone'; service: string }
+  | { type: 'segment_fix_deployed'; segment: string }
+  | { type: 'stated_safe_to_repeat'; messages: number }
+  | { type: 'recovery_chosen'; messages: number; is_resumed: boolean }
+  | Event;
+
+/** What a post says. */
+export type Topic =
+  | { type: 'alert'; messages: number; is_growing: boolean }
+  | { type: 'failures_stopped' }
+  | { type: 'still_failing' }
+  | { type: 'rollback_broke'; service: string; message_type: string }
+  | { type: 'redrive_failing'; error: string }
+  | { type: 'redrive_request' }
+  | { type: 'overdue'; minutes: number }
+  | { type: 'waiting'; minutes: number }
+  | { type: 'complaint'; harm: FindingKind; effect: string; customer: string; operation_id: string; amount: string; others: number };
