@@ -7,7 +7,7 @@ import { download } from '../../ui/download.ts';
 import { fold, foldStyles } from '../../ui/fold.ts';
 import type { LabElement } from '../../ui/lab.ts';
 import type { Language } from '../../ui/text/language.ts';
-import type { IncidentRun } from './client.ts';
+import type { DrillRun } from './client.ts';
 import { handoffTexts } from './handoff/words.en.ts';
 
 const COMMAND = 'dlq-lab triage export.json --terms terms.json';
@@ -27,10 +27,6 @@ export class HandoffElement extends LitElement {
       :host {
         display: block;
       }
-      h3 {
-        font-size: 1rem;
-      }
-      h3,
       p {
         margin: 0 0 0.5rem;
       }
@@ -67,7 +63,7 @@ export class HandoffElement extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) run!: IncidentRun;
+  @property({ attribute: false }) run!: DrillRun;
   @property({ attribute: false }) language!: Language;
 
   #export!: TriageExport;
@@ -86,11 +82,11 @@ export class HandoffElement extends LitElement {
     });
     const downloads = html`<div class="buttons" role="group" aria-label=${words.files}>${buttons}</div>
       <p>${words.usage} <code>${COMMAND}</code></p>`;
-    return html`<h3>${words.title}</h3><p>${words.purpose}</p>
+    return html`<p>${words.purpose}</p>
       ${address ? html`<a href="${address}#${link ?? variant}">${words.open}</a>${fold(words.files, downloads)}` : downloads}`;
   }
 }
 
 /** The hand-off of a closed run. */
-export const triageHandoff = (run: IncidentRun, language: Language): TemplateResult =>
+export const triageHandoff = (run: DrillRun, language: Language): TemplateResult =>
   html`<dlq-incident-handoff .run=${run} .language=${language}></dlq-incident-handoff>`;

@@ -1,29 +1,36 @@
-// The learner's result beside three strategies, and the reference solution's steps.
+// The learner's result beside three strategies, by measures that delay cannot improve.
 import { html, type TemplateResult } from 'lit';
-import type { Debrief, Entry, Tally } from '../../../core/types/incident.ts';
+import type { Debrief, Entry, Score } from '../../../core/types/drill.ts';
 import { fold } from '../../../ui/fold.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { describeEvent } from './timeline.ts';
-import { outcomes } from './verdict.ts';
 import { debriefTexts } from './words.en.ts';
 
-const harms: (keyof Tally)[] = ['duplicated', 'unwanted', 'lost'];
+const measures = ['minutes_to_stop', 'minutes_waited', 'harmed', 'still_waiting', 'elapsed'] as const;
 
-export function comparisonPanel({ tally, comparisons }: Debrief, elapsed: number, language: Language): TemplateResult {
+export function comparisonPanel({ score: own, comparisons }: Debrief, language: Language): TemplateResult {
   const words = debriefTexts[language].comparison;
-  const cell = (counts: Tally, outcome: keyof Tally) =>
-    html`<td class=${harms.includes(outcome) && counts[outcome] > 0 ? 'changed' : ''} data-label=${words.columns[outcome]}>${counts[outcome]}</td>`;
-  const row = (name: string, counts: Tally, minutes: number) =>
-    html`<tr class=${counts === tally ? 'own' : ''}><th scope="row">${name}</th><td data-label=${words.minutes}>${minutes}</td>${outcomes.map((outcome) => cell(counts, outcome))}</tr>`;
+  // Some incidents start after the outage, with nothing to stop.
+  const columns = measures.filter((measure) => measure !== 'minutes_to_stop' || own.minutes_to_stop !== 0);
+  const cell = (score: Score, measure: (typeof measures)[number]) => {
+    const value = score[measure];
+    const isCount = measure === 'harmed' || measure === 'still_waiting';
+    const missing = measure === 'minutes_to_stop' ? words.notStopped : words.noneRecovered;
+    const minutes = value === null ? missing : words.minutes(value);
+    const isBad = isCount ? value !== 0 : value === null;
+    return html`<td class=${isBad ? 'changed' : ''}>${isCount ? value : minutes}</td>`;
+  };
+  const row = (name: string, score: Score) =>
+    html`<tr class=${score === own ? 'own' : ''}><th scope="row">${name}</th>${columns.map((measure) => cell(score, measure))}</tr>`;
   const step = ({ time, event }: Entry) => html`<li><time>${time}</time> ${describeEvent(event, language)}</li>`;
   const steps = comparisons.find(({ strategy }) => strategy === 'reference')?.timeline ?? [];
   return html`<section class="card comparison">
     <h3 id="comparison">${words.title}</h3>
     <table aria-labelledby="comparison">
       <thead>
-        <tr><th scope="col">${words.strategy}</th><th scope="col">${words.minutes}</th>${outcomes.map((outcome) => html`<th scope="col">${words.columns[outcome]}</th>`)}</tr>
+        <tr><th scope="col">${words.strategy}</th>${columns.map((measure) => html`<th scope="col">${words.columns[measure]}</th>`)}</tr>
       </thead>
-      <tbody>${row(words.you, tally, elapsed)}${comparisons.map((other) => row(words.strategies[other.strategy], other.tally, other.elapsed))}</tbody>
+      <tbody>${row(words.you, own)}${comparisons.map(({ strategy, score }) => row(words.strategies[strategy], score))}</tbody>
     </table>
     <p class="note">${words.legend}</p>
     ${fold(words.steps, html`<ol class="steps">${steps.map(step)}</ol>`)}

@@ -1,27 +1,29 @@
-// The debrief of a closed incident: the verdict, what went wrong, the truth, and what to do next.
+// The debrief of a closed incident: the verdict, its lesson, the harm, what went wrong, and the comparison.
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import type { Debrief, DrillView } from '../../../core/types/incident.ts';
+import type { Debrief, DrillId, DrillView } from '../../../core/types/drill.ts';
 import { base } from '../../../ui/base.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
 import { controlStyles } from '../../../ui/controls.ts';
 import { download } from '../../../ui/download.ts';
-import { foldStyles } from '../../../ui/fold.ts';
+import { fold, foldStyles } from '../../../ui/fold.ts';
 import { HandIn, handInStyles } from '../../../ui/hand-in.ts';
 import { icon } from '../../../ui/icon.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { levelsTexts } from '../../../ui/text/levels.ts';
 import { variantName } from '../address.ts';
-import type { IncidentRun } from '../client.ts';
+import type { DrillRun } from '../client.ts';
+import { handoffTexts } from '../handoff/words.en.ts';
 import { triageHandoff } from '../handoff.ts';
 import { comparisonPanel } from './comparison.ts';
+import { harmExample } from './example.ts';
 import { findingsPanel } from './findings.ts';
 import type { Way } from './lessons.ts';
-import { followUps, incidentNote } from './note.ts';
+import { incidentNote } from './note.ts';
 import { debriefStyles } from './styles.ts';
-import { runbookPanel, truthPanel } from './truth.ts';
-import { type Criterion, criteriaOf, headline, isLuckyGuess } from './verdict.ts';
+import { truthPanel } from './truth.ts';
+import { type Criterion, criteriaOf, headline } from './verdict.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
 
 const criterionIcons = { met: 'M4 12.5l5 5L20 7', notMet: 'M6 6l12 12M18 6L6 18' };
@@ -30,17 +32,28 @@ function criterion({ isMet, name, counts }: Criterion, words: DebriefText): Temp
   const status = isMet ? 'met' : 'notMet';
   return html`<li class=${status}>
     ${icon(criterionIcons[status])}
-    <div><span class="unseen">${words.criteria[status]}</span> <b>${name}</b><p class="note">${counts}</p></div>
+    <div><span class="unseen">${words.criteria[status]}</span> <b>${name}</b>${isMet ? nothing : html`<p class="note">${counts}</p>`}</div>
   </li>`;
 }
 
+function takeaway(drill: DrillId, { score }: Debrief, words: DebriefText): TemplateResult | typeof nothing {
+  const takeaways: Partial<Record<DrillId, { rule: string; reason: string }>> = words.takeaways;
+  const lesson = takeaways[drill];
+  if (!lesson) return nothing;
+  return html`<div class="lesson">
+    <h3>${words.lesson(lesson.rule)}</h3>
+    <p>${lesson.reason} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}</p>
+  </div>`;
+}
+
+/** Its child is the final diagram. */
 @customElement('dlq-incident-debrief')
 export class IncidentDebriefElement extends LitElement {
   static override styles = [base, controlStyles, foldStyles, handInStyles, debriefStyles];
 
   @property({ attribute: false }) view!: DrillView;
   @property({ attribute: false }) language!: Language;
-  @property({ attribute: false }) run!: IncidentRun;
+  @property({ attribute: false }) run!: DrillRun;
   @property({ attribute: false }) way: Way;
 
   @state() private noteCopied: Copied;
@@ -64,27 +77,18 @@ export class IncidentDebriefElement extends LitElement {
     this.dispatchEvent(new CustomEvent('incident-open', { detail: { link }, bubbles: true, composed: true }));
   };
 
-  readonly #showRunbook = (): void => {
-    const heading = this.renderRoot.querySelector<HTMLElement>('.runbook h3');
-    heading?.parentElement?.scrollIntoView({ block: 'start' });
-    heading?.focus({ preventScroll: true });
-  };
-
   #verdict(debrief: Debrief): TemplateResult {
     const words = this.#words;
     const { screen, code } = this.view;
     const { is_passed } = debrief;
-    const remaining = is_passed && followUps(screen, debrief, words).join(' ');
     return html`<section class="card verdict ${is_passed ? 'passed' : ''}">
-      <h2 tabindex="-1">${words.title(headline(debrief, words))}</h2>
+      <h2 tabindex="-1">${words.title(headline(screen, debrief, words))}</h2>
       <p><b class="badge">${is_passed ? words.passed : words.notPassed}</b> ${words.summary(variantName(screen), screen.elapsed)}</p>
-      ${isLuckyGuess(debrief) ? html`<p>${words.headlines.luckyWhy}</p>` : nothing}
       <ul class="criteria" aria-label=${words.criteria.title}>${criteriaOf(screen, debrief, words).map((it) => criterion(it, words))}</ul>
-      ${remaining ? html`<p><b>${words.note.followUp}:</b> ${remaining}</p>` : nothing}
+      ${takeaway(screen.drill, debrief, words)}
       ${is_passed && !code ? html`<p class="no-code">${words.noCode[screen.is_practice ? 'practice' : 'tooLong']}</p>` : nothing}
       <div class="buttons">
         <button @click=${() => this.dispatchEvent(new CustomEvent('incident-new-variant'))}>${words.newVariant}</button>
-        ${is_passed ? nothing : html`<button @click=${this.#showRunbook}>${words.routine.show}</button>`}
       </div>
       ${this.#handIn.render({ code: code ?? undefined, note: words.codeNote(variantName(screen)), way: this.way }, levelsTexts[this.language])}
     </section>`;
@@ -97,16 +101,13 @@ export class IncidentDebriefElement extends LitElement {
     const copyNote = async () => {
       this.noteCopied = await copy(note);
     };
-    return html`<section class="card incident-note">
-      <h3>${words.title}</h3>
-      <p class="note">${words.lead}</p>
+    return html`<p class="note">${words.lead}</p>
       <div class="buttons">
         <button @click=${copyNote}>${words.copy}</button>
         <button @click=${() => download(`incident-${variantName(screen)}.md`, 'text/markdown', note)}>${words.download}</button>
         <span role="status">${toldCopied(this.noteCopied, levelsTexts[this.language].copied, words.notCopied)}</span>
       </div>
-      <details class="more" ?open=${this.noteCopied === 'notCopied'}><summary>${words.preview}</summary><pre>${note}</pre></details>
-    </section>`;
+      <pre>${note}</pre>`;
   }
 
   protected override render(): unknown {
@@ -117,11 +118,14 @@ export class IncidentDebriefElement extends LitElement {
     const words = this.#words;
     const content = html`<div class="debrief">
       ${this.#verdict(debrief)}
-      ${findingsPanel(debrief, { language, way, open: this.#open })}${truthPanel(screen, debrief, words)}
-      ${runbookPanel(screen, debrief, words)}
-      ${comparisonPanel(debrief, screen.elapsed, language)}
-      ${this.#note(debrief)}
-      <section class="card">${triageHandoff(run, language)}</section>
+      <div class="outcome"><div class="card"><slot></slot></div>${debrief.example ? harmExample(debrief.example, words) : nothing}</div>
+      ${findingsPanel(debrief, { screen, language, way, open: this.#open })}
+      ${comparisonPanel(debrief, language)}
+      <section class="card appendix">
+        ${fold(words.truth.title, truthPanel(screen, debrief, words))}
+        ${fold(words.note.title, this.#note(debrief))}
+        ${fold(handoffTexts[language].title, triageHandoff(run, language))}
+      </section>
     </div>`;
     // Another run starts with its own sections expanded.
     return keyed(run, content);

@@ -1,10 +1,10 @@
 // Links from a finding to the page and scene that teach it.
 import { html, nothing, type TemplateResult } from 'lit';
 import { hasLab, type LabId } from '../../../core/manifest.ts';
-import type { Basis } from '../../../core/types/incident.ts';
+import type { Basis } from '../../../core/types/drill.ts';
 import type { DebriefText } from './words.en.ts';
 
-export type Lesson = keyof DebriefText['lessons'];
+type Lesson = keyof DebriefText['lessons'];
 
 /** The address of another page; undefined where there are no other pages. */
 export type Way = ((lab: LabId | 'practice') => string) | undefined;
@@ -19,16 +19,16 @@ const scenes: Record<Lesson, [lab: LabId, link: string]> = {
   ttl: ['flow', '1.flow....useful-age'],
   remediation: ['lifecycle', 'story3'],
   canary: ['flow', '1.flow....redrive'],
-  gates: ['lifecycle', 'story'],
-  hold: ['lifecycle', '3.lifecycle.c~s1-2~a~f~n2~u..oe'],
+  keys: ['refund', ''],
+  checkpoints: ['workflow', ''],
 };
 
-export const lessonOf: Record<Basis, Lesson> = {
+const lessonOf: Record<Basis, Lesson> = {
   logs_unread: 'afterEffect',
   log_showed_no_call: 'beforeEffect',
   log_showed_response: 'afterEffect',
   timeout: 'timeout',
-  after_cutoff: 'timeout',
+  after_cutoff: 'reconciliation',
   report_had_no_row: 'reconciliation',
   provider_showed_executed: 'reconciliation',
   provider_showed_not_executed: 'reconciliation',
@@ -42,10 +42,16 @@ export const lessonOf: Record<Basis, Lesson> = {
   new_failures: 'remediation',
   failures_in_redrive: 'canary',
   stated_limit: 'canary',
+  other_account: 'reconciliation',
+  key_kept: 'keys',
+  key_expired: 'keys',
+  checkpoint_had_writes: 'checkpoints',
+  run_unfinished: 'checkpoints',
 };
 
-export function lessonLink(lesson: Lesson, way: Way, words: DebriefText): TemplateResult | typeof nothing {
+export function lessonLink(basis: Basis, way: Way, words: DebriefText): TemplateResult | typeof nothing {
+  const lesson = lessonOf[basis];
   const [lab, link] = scenes[lesson];
   if (!way || !hasLab(lab)) return nothing;
-  return html`<p><span class="label">${words.findings.learn}</span> <a href="${way(lab)}#${link}">${words.lessons[lesson]}</a></p>`;
+  return html`<a href="${way(lab)}#${link}">${words.lessons[lesson]}</a>`;
 }

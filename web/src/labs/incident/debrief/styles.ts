@@ -16,7 +16,9 @@ export const debriefStyles = css`
   }
   p,
   ul,
-  ol {
+  ol,
+  dl,
+  dd {
     margin: 0;
   }
   ul {
@@ -46,7 +48,7 @@ export const debriefStyles = css`
   h2 {
     font-size: clamp(1.2rem, 3.5cqi, 1.6rem);
   }
-  :is(h2, h3):focus {
+  h2:focus {
     outline: none;
   }
   .badge {
@@ -61,9 +63,10 @@ export const debriefStyles = css`
     background: var(--pass-soft);
   }
   .criteria {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 15.5rem), 1fr));
-    gap: 0.4rem 1rem;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.25rem 1.5rem;
+    font-size: 0.92rem;
   }
   .criteria li {
     display: flex;
@@ -77,13 +80,42 @@ export const debriefStyles = css`
   .criteria .met svg {
     color: var(--pass);
   }
+  .lesson {
+    padding: 0.6rem 0.75rem;
+    background: var(--page);
+    border-radius: 10px;
+  }
+  .lesson h3 {
+    font-size: 1.1rem;
+  }
+  .outcome {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.75rem;
+  }
+  .outcome > * {
+    flex: 1 1 42rem;
+    min-width: 0;
+  }
+  .outcome > .example {
+    flex-basis: 24rem;
+  }
+  dd {
+    margin-block-end: 0.5rem;
+    padding: 0.35rem 0.5rem;
+    background: var(--page);
+    border-radius: 6px;
+  }
+  dd.harm {
+    background: var(--held-soft);
+  }
   .finding {
     border-block-start: 1px solid var(--line);
   }
   .finding[open] {
     padding-block-end: 0.75rem;
   }
-  .finding summary {
+  .finding > summary {
     display: flex;
     align-items: center;
     min-height: 44px;
@@ -94,30 +126,37 @@ export const debriefStyles = css`
   summary::before {
     flex: none;
   }
-  .cases li {
-    margin-block: 0.6rem;
+  .finding > p,
+  .appendix details > :not(summary) {
+    margin-block-end: 0.6rem;
+  }
+  .cases {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr));
+    gap: 0.75rem 1.5rem;
+  }
+  .cases > li {
     padding-inline-start: 0.75rem;
     border-inline-start: 3px solid var(--line);
   }
+  .advice {
+    margin-block-end: 0.4rem;
+    padding-inline-start: 1.4rem;
+  }
   .finding,
   .complications,
-  .runbook ol,
   .steps,
+  dl,
   table {
     font-size: 0.92rem;
   }
   .remarks,
-  .runbook ol,
   .complications {
     display: grid;
     gap: 0.4rem;
   }
-  .runbook ol {
-    padding-inline-start: 1.4rem;
-  }
-  .complications {
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 20rem), 1fr));
-    gap: 0.75rem 1.5rem;
+  .appendix {
+    gap: 0;
   }
   .steps {
     padding: 0;
@@ -138,6 +177,7 @@ export const debriefStyles = css`
     font-weight: 400;
     text-align: end;
   }
+  caption,
   th:first-child {
     text-align: start;
   }
@@ -160,44 +200,36 @@ export const debriefStyles = css`
     display: block;
     color: var(--ink-soft);
   }
-  pre {
-    margin: 0;
+  pre,
+  .example [lang] {
     font: 0.8rem / 1.6 var(--mono);
-    white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
-  /* Seven columns do not fit a phone: each strategy's name gets a line of its own, above its labelled counts. */
+  pre {
+    white-space: pre-wrap;
+  }
+  /* Six columns do not fit a phone: each strategy's name gets a line of its own, above its numbers. */
   @container (width < 560px) {
-    .comparison thead {
-      position: absolute;
-      width: 1px;
-      height: 1px;
-      overflow: hidden;
-      clip-path: inset(50%);
-    }
-    .comparison tbody tr {
+    .comparison tr {
       display: flex;
       flex-wrap: wrap;
-      justify-content: space-between;
-      padding: 0.3rem;
+      align-items: center;
+      padding-block: 0.3rem;
     }
-    /* The minutes share its row. */
-    .comparison tbody th {
-      flex-basis: calc(100% - 3.5rem);
-      align-self: center;
+    .comparison :is(th, td) {
+      flex: 1 1 0;
+      min-width: 0;
       padding: 0;
-      font-weight: 600;
-    }
-    .comparison td {
-      padding: 0;
+      font-size: 0.82rem;
       text-align: center;
     }
-    .comparison td::before {
-      content: attr(data-label) / '';
-      display: block;
+    .comparison thead th {
       font-size: 0.7rem;
-      font-weight: 400;
-      color: var(--ink-soft);
+    }
+    .comparison th:first-child {
+      flex-basis: 100%;
+      font-weight: 600;
+      text-align: start;
     }
   }
 `;

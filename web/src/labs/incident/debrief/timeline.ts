@@ -1,19 +1,25 @@
 // Describes an entry of the timeline in one phrase.
-import type { Event } from '../../../core/types/incident.ts';
+import type { TimelineEvent } from '../../../core/types/drill.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { eventTexts } from './events/words.en.ts';
 
-export function describeEvent(event: Event, language: Language): string {
+export function describeEvent(event: TimelineEvent, language: Language): string {
   const words = eventTexts[language];
   switch (event.type) {
     case 'alert':
     case 'approved':
+    case 'stated_safe_to_repeat':
     case 'expired':
       return words[event.type](event.messages);
     case 'looked_up':
       return words.looked_up(event.operations);
     case 'rolled_back':
-      return words.rolled_back(event.service);
+    case 'rollback_undone':
+      return words[event.type](event.service);
+    case 'segment_fix_deployed':
+      return words.segment_fix_deployed(event.segment);
+    case 'recovery_chosen':
+      return words[event.is_resumed ? 'choseResume' : 'choseRestart'](event.messages);
     case 'redrive_started':
       return event.has_gates
         ? words.redrive_started(event.messages, event.types.join(', '), event.rate)

@@ -1,50 +1,28 @@
-// What was hidden: the true state of each group, this variant's complications, and how to handle any other variant.
+// What was hidden: the true state of each group, and this variant's complications.
 import { html, type TemplateResult } from 'lit';
-import type { Complication, Debrief, Screen, Truth } from '../../../core/types/incident.ts';
+import type { Complication, Debrief, Screen } from '../../../core/types/drill.ts';
+import type { Truth } from '../../../core/types/incident.ts';
 import { typeMarker } from '../diagram/marker.ts';
 import type { DebriefText } from './words.en.ts';
 
-function complicationList(complications: Complication[], words: DebriefText): TemplateResult {
-  const item = (complication: Complication) => {
-    const { name, evidence, response } = words.complications[complication];
-    return html`<li data-complication=${complication}>
-      <b>${name}</b>
-      <p><span class="label">${words.truth.evidence}</span> ${evidence}</p>
-      <p><span class="label">${words.truth.response}</span> ${response}</p>
-    </li>`;
-  };
-  return html`<ul class="complications">${complications.map(item)}</ul>`;
-}
-
-export function truthPanel({ types }: Screen, { truth, complications }: Debrief, text: DebriefText): TemplateResult {
+export function truthPanel({ types, brief }: Screen, { truth, complications }: Debrief, text: DebriefText): TemplateResult {
   const words = text.truth;
-  const columns = ['executed', 'unwanted', 'outstanding'] as const;
+  const columns = (['executed', 'unwanted', 'outstanding'] as const).filter((column) => truth.some((group) => group[column] > 0));
   const row = (group: Truth) => html`<tr>
     <th scope="row">${typeMarker(types.indexOf(group.message_type))} ${group.message_type} <code>${group.error}</code></th>
     ${columns.map((column) => html`<td>${group[column]}</td>`)}
   </tr>`;
-  return html`<section class="card truth">
-    <h3>${words.title}</h3>
-    <table aria-label=${words.table}>
+  const item = (complication: Complication) => {
+    const [name, fact] = text.complications[complication];
+    return html`<li data-complication=${complication}><b>${name}:</b> ${fact}</li>`;
+  };
+  return html`<ul class="complications">${complications.map(item)}</ul>
+    <table class="truth">
+      <caption class="label">${brief.can_resume ? words.lastWrites : words.table}</caption>
       <thead>
         <tr><th scope="col">${words.group}</th>${columns.map((column) => html`<th scope="col">${words[column]}</th>`)}</tr>
       </thead>
       <tbody>${truth.map(row)}</tbody>
     </table>
-    ${complicationList(complications, text)}
-    <p class="note">${words.invented}</p>
-  </section>`;
-}
-
-export function runbookPanel({ drill }: Screen, { complications, is_passed }: Debrief, words: DebriefText): TemplateResult {
-  const others = (Object.keys(words.complications) as Complication[]).filter((it) => !complications.includes(it));
-  return html`<section class="card runbook">
-    <h3 tabindex="-1">${words.routine.title}</h3>
-    <p class="note">${words.routine.lead}</p>
-    <ol>${words.routine.steps.map((step) => html`<li>${step}</li>`)}</ol>
-    <details class="more" ?open=${!is_passed && drill !== 'first-incident'}>
-      <summary>${words.truth.others}</summary>
-      ${complicationList(others, words)}
-    </details>
-  </section>`;
+    <p class="note">${words.invented}</p>`;
 }

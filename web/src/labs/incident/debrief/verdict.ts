@@ -1,21 +1,26 @@
-// The result in words: the headline and the four criteria. The page and the incident note both use them.
-import type { Debrief, Screen } from '../../../core/types/incident.ts';
+// The result in words: the headline and the criteria. The page and the incident note both use them.
+import type { Debrief, Finding, Screen } from '../../../core/types/drill.ts';
 import type { DebriefText } from './words.en.ts';
 
-export const isLuckyGuess = ({ criteria }: Debrief): boolean => criteria.did_no_harm && !criteria.acted_on_evidence;
+function harmHeadline({ kind, cases, operations }: Finding, { complications }: Debrief, { headlines, kinds }: DebriefText): string {
+  // Without gates, copies can run three times. Several types have no common noun.
+  const isTwice = kind === 'duplicated' && !(complications.includes('copies') && cases.some(({ skipped_gates }) => skipped_gates));
+  const types = new Set(cases.flatMap(({ message_types }) => message_types));
+  const twice = isTwice && types.size === 1 ? Object.entries(headlines.twice).find(([type]) => types.has(type))?.[1] : undefined;
+  return (twice ?? kinds[kind].title)(operations);
+}
 
 /** The most important fact about the run. */
-export function headline(debrief: Debrief, { headlines, kinds }: DebriefText): string {
-  const { criteria, tally, explanation } = debrief;
-  if (debrief.is_passed) return headlines.passed(tally.recovered);
-  if (isLuckyGuess(debrief)) return headlines.lucky;
-  const [worst] = explanation.summaries;
-  if (!worst || (criteria.did_no_harm && criteria.decided_all)) return headlines.tooFew(tally.recovered, criteria.recoverable);
-  // Copies can run three times, and several types have no common noun.
-  const isTwice = worst.kind === 'duplicated' && worst.cases.every(({ basis }) => basis !== 'equal_operation_ids');
-  const types = new Set(worst.cases.flatMap(({ message_types }) => message_types));
-  const twice = isTwice && types.size === 1 ? Object.entries(headlines.twice).find(([type]) => types.has(type))?.[1] : undefined;
-  return (twice ?? kinds[worst.kind].title)(worst.operations);
+export function headline({ undecided }: Screen, debrief: Debrief, words: DebriefText): string {
+  const { criteria, score, findings } = debrief;
+  const { headlines } = words;
+  const [worst] = findings;
+  if (debrief.is_passed) return headlines.passed;
+  if (worst && !criteria.did_no_harm) return harmHeadline(worst, debrief, words);
+  if (!criteria.acted_on_evidence) return worst?.kind === 'no_gates' ? headlines.noGates : headlines.unsupported;
+  if (!criteria.decided_all) return words.criteria.decidedCounts(undecided);
+  if (!criteria.recovered_enough) return headlines.tooFew(score.tally.recovered, criteria.recoverable);
+  return headlines.notStopped;
 }
 
 export interface Criterion {
@@ -24,18 +29,19 @@ export interface Criterion {
   counts: string;
 }
 
-export function criteriaOf(screen: Screen, { criteria, tally, explanation }: Debrief, { criteria: words }: DebriefText): Criterion[] {
-  return [
-    { isMet: criteria.did_no_harm, name: words.harm, counts: words.harmCounts(tally.duplicated, tally.unwanted, tally.lost) },
-    { isMet: criteria.decided_all, name: words.decided, counts: words.decidedCounts(screen.undecided) },
-    { isMet: criteria.acted_on_evidence, name: words.evidence, counts: words.evidenceCounts(explanation.unsupported) },
+export function criteriaOf({ undecided, brief }: Screen, debrief: Debrief, { criteria: words }: DebriefText): Criterion[] {
+  const { criteria, score, stopped_in_time, unsupported } = debrief;
+  const { duplicated, unwanted, lost, recovered } = score.tally;
+  const shared = [
+    { isMet: criteria.did_no_harm, name: words.harm, counts: words.harmCounts(duplicated, unwanted, lost) },
+    { isMet: criteria.decided_all, name: words.decided, counts: words.decidedCounts(undecided) },
+    { isMet: criteria.acted_on_evidence, name: words.evidence, counts: words.evidenceCounts(unsupported) },
     {
       isMet: criteria.recovered_enough,
       name: words.recovery,
-      counts: words.recoveryCounts(tally.recovered, criteria.required, criteria.recoverable),
+      counts: words.recoveryCounts(recovered, criteria.required, criteria.recoverable),
     },
   ];
+  if (stopped_in_time === null) return shared;
+  return [...shared, { isMet: stopped_in_time, name: words.stop(brief.stop_within), counts: words.stopCounts(score.minutes_to_stop) }];
 }
-
-/** The order in which a tally is shown. */
-export const outcomes = ['recovered', 'duplicated', 'unwanted', 'lost', 'archived', 'held'] as const;
