@@ -10,7 +10,7 @@ export const words = {
   sampleName: 'Sample incident',
   drill: {
     name: (variant: string) => `Drill ${variant}`,
-    task: 'This is the drill’s queue before the first redrive. Answer both questions for each group from its evidence, then approve. Rules already withhold approval from any superseded or expired work. A real queue’s export works the same way.',
+    task: 'This is the drill’s queue before the first redrive. Answer both questions for each group from its evidence, then approve. Rules already withhold approval from any superseded, expired or partly done work. A real queue’s export works the same way.',
   },
   clearAnswers: 'Answer it yourself',
   messages: (count: string) => counted(count, 'message'),
