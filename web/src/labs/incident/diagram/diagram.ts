@@ -1,13 +1,13 @@
 // The lifecycle diagram with every message of the incident on it.
-import { html, LitElement, nothing, type PropertyValues, type SVGTemplateResult, svg } from 'lit';
+import { html, LitElement, nothing, type PropertyValues, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import type { Dot, Screen } from '../../../core/types/incident.ts';
+import type { Dots, Screen } from '../../../core/types/drill.ts';
 import { diagramStyles } from '../../../ui/diagram/diagram.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { frame } from './frame.ts';
 import { type Geometry, narrow, STATES, WIDE_FROM, wide } from './geometry.ts';
-import { type Layout, layOut, MARKER_SCALE, type PlacedDot, pathsOf } from './layout.ts';
-import { TYPE_COLOURS } from './marker.ts';
+import { countOf, type Layout, layOut, MARKER_SCALE, type PlacedDot, pathsOf } from './layout.ts';
+import { harmMarker, TYPE_COLOURS } from './marker.ts';
 import { hasArrived, positionAt, type Trip, tripsBetween } from './motion.ts';
 import { styles } from './styles.ts';
 import { type DiagramText, diagramTexts } from './words.en.ts';
@@ -16,6 +16,7 @@ import { type DiagramText, diagramTexts } from './words.en.ts';
 const markerPaths: SVGTemplateResult = svg`<g transform="scale(${1 / MARKER_SCALE})" stroke-width=${MARKER_SCALE}>
   ${TYPE_COLOURS.map((colour) => svg`<path fill=${colour} />`)}
   ${TYPE_COLOURS.map((colour) => svg`<path class="on-hold" fill="none" stroke=${colour} />`)}
+  <path class="harmed" fill-rule="evenodd" />
 </g>`;
 
 function describe({ counts, undecided, new_failures_per_minute, selection }: Screen, words: DiagramText): string {
@@ -27,12 +28,19 @@ function describe({ counts, undecided, new_failures_per_minute, selection }: Scr
   ].join('. ');
 }
 
+/** The legend of the harm marker, which is also its text equivalent. */
+function harmLegend(dots: Dots[], words: DiagramText): TemplateResult | undefined {
+  const harmed = dots.filter((run) => run.is_harmed);
+  if (harmed.length === 0) return undefined;
+  const counts = [...new Set(harmed.map((run) => run.place))].map((place) =>
+    words.countIn(countOf(harmed.filter((run) => run.place === place)), place === 'archived' ? words.archive : place.toUpperCase()),
+  );
+  return html`<p class="harm-legend">${harmMarker} ${words.harmed} <b>${counts.join(', ')}</b></p>`;
+}
+
 /** Messages move only forward in time, within one run. */
 const continues = (before: Screen, after: Screen): boolean =>
   before.drill === after.drill && before.variant === after.variant && before.elapsed <= after.elapsed;
-
-const looksTheSame = (a: Dot, b: Dot | undefined): boolean =>
-  a.id === b?.id && a.kind === b.kind && a.place === b.place && a.is_selected === b.is_selected && a.is_on_hold === b.is_on_hold;
 
 @customElement('dlq-incident-diagram')
 export class IncidentDiagramElement extends LitElement {
@@ -69,8 +77,7 @@ export class IncidentDiagramElement extends LitElement {
     const [before, previous] = [this.#layout, changed.get('screen') as Screen | undefined];
     // Most actions move no message.
     const drawn = changed.has('screen') ? previous?.dots : screen.dots;
-    const isSame = drawn?.length === screen.dots.length && drawn.every((dot, index) => looksTheSame(dot, screen.dots[index]));
-    if (isSame && !changed.has('geometry')) return;
+    if (!changed.has('geometry') && JSON.stringify(drawn) === JSON.stringify(screen.dots)) return;
     this.#layout = layOut(screen.dots, geometry);
     if (!previous || changed.has('geometry') || !continues(previous, screen) || matchMedia('(prefers-reduced-motion: reduce)').matches) {
       this.#trips.clear();
@@ -86,11 +93,12 @@ export class IncidentDiagramElement extends LitElement {
     return html`<div class="figure" role="img" aria-label=${describe(screen, words)}>
       <svg class="diagram ${geometry.name}" viewBox=${viewBox} aria-hidden="true">
         ${frame(screen, geometry, words)}
-        <path class="selection" d=${this.#layout.selection || nothing} />
+        <path class="selection" d=${(!screen.debrief && this.#layout.selection) || nothing} />
         <g class="resting">${markerPaths}</g>
       </svg>
       <svg class="moving" viewBox=${viewBox} aria-hidden="true">${markerPaths}</svg>
-    </div>`;
+    </div>
+    ${harmLegend(screen.dots, words)}`;
   }
 
   protected override updated(): void {
@@ -109,7 +117,10 @@ export class IncidentDiagramElement extends LitElement {
   }
 
   #drawResting(): void {
-    const resting = [...this.#layout.dots.values()].filter(({ dot }) => !this.#trips.has(dot.id));
+    const resting: PlacedDot[] = [];
+    this.#layout.dots.forEach((dot, id) => {
+      if (!this.#trips.has(id)) resting.push(dot);
+    });
     this.#draw('.resting', resting);
   }
 

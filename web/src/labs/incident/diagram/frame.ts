@@ -1,7 +1,7 @@
 // The diagram's boxes, arrows, gates and counts.
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import type { Screen } from '../../../core/types/incident.ts';
+import type { Screen } from '../../../core/types/drill.ts';
 import { arrow } from '../../../ui/diagram/diagram.ts';
 import type { Box } from '../../../ui/diagram/geometry.ts';
 import { centre, type Geometry, pathThrough, STATES, type State } from './geometry.ts';
@@ -10,9 +10,9 @@ import type { DiagramText } from './words.en.ts';
 const rectangle = ([x, y, width, height]: Box, radius: number): SVGTemplateResult =>
   svg`<rect x=${x} y=${y} width=${width} height=${height} rx=${radius} />`;
 
-function pill(box: Box, label: string, kind: string): SVGTemplateResult {
+function pill(box: Box, label: string): SVGTemplateResult {
   const [x, y] = centre(box);
-  return svg`<g class="pill ${kind}">${rectangle(box, box[3] / 2)}<text x=${x} y=${y} dy="0.35em">${label}</text></g>`;
+  return svg`<g class="pill">${rectangle(box, box[3] / 2)}<text x=${x} y=${y} dy="0.35em">${label}</text></g>`;
 }
 
 function stateBox(state: State, count: number, { boxes, padding, titleHeight }: Geometry): SVGTemplateResult {
@@ -25,12 +25,17 @@ function stateBox(state: State, count: number, { boxes, padding, titleHeight }: 
   </g>`;
 }
 
+function archiveBox(label: string, { boxes, padding, titleHeight }: Geometry): SVGTemplateResult {
+  const [x, y] = boxes.archived;
+  return svg`<g class="archived">${rectangle(boxes.archived, padding)}<text class="start" x=${x + padding + 1} y=${y + titleHeight * 0.76}>${label}</text></g>`;
+}
+
 function arrows({ edges, gates, dlq, boxes, padding }: Geometry, words: DiagramText): SVGTemplateResult {
   const area = dlq.map((box) => rectangle(box, padding));
   return svg`<marker id="head-idle" class="idle" viewBox="0 0 10 10" refX="9" refY="5" markerUnits="userSpaceOnUse" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0 10 5 0 10z" fill="currentColor" /></marker>
     <g class="queue"><g class="outline">${area}</g>${area}<text class="start" x=${padding} y=${boxes.quarantined[1] - 4}>DLQ</text></g>
     ${edges.map(({ points }) => arrow(pathThrough(points), 'idle'))}
-    ${pill(gates.redrive, words.gates, 'gates')}${pill(gates.final, words.finalGates, 'gates')}`;
+    ${pill(gates.redrive, words.gates)}${pill(gates.final, words.finalGates)}`;
 }
 
 /** Explains the hollow markers. Only the wide layout has room for it. */
@@ -49,9 +54,9 @@ export function frame(screen: Screen, geometry: Geometry, words: DiagramText): S
   const { counts, new_failures_per_minute: rate } = screen;
   const [x, y] = geometry.newFailures;
   return svg`${guard([geometry, words], () => arrows(geometry, words))}
-    ${STATES.map((state) => stateBox(state, counts[state], geometry))}
+    ${STATES.map((state) => guard([counts[state], geometry], () => stateBox(state, counts[state], geometry)))}
     ${counts.held ? nothing : heldCaption(geometry, words)}
-    ${pill(geometry.boxes.archived, words.archived(counts.archived), 'archived')}
+    ${archiveBox(words.archived(counts.archived), geometry)}
     <text class="start new-failures ${rate > 0 ? 'ongoing' : ''}" x=${x} y=${y}>${words.newFailures(rate)}</text>
     ${screen.dots.some((dot) => dot.is_on_hold) ? holdLegend(geometry, words) : nothing}`;
 }

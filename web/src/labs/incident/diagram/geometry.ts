@@ -2,7 +2,7 @@
 import type { Counts, Place } from '../../../core/types/incident.ts';
 import type { Box, Point } from '../../../ui/diagram/geometry.ts';
 
-/** The places that are drawn as a box of messages. */
+/** The places that are states of the lifecycle. */
 export const STATES = ['ready', 'retry', 'quarantined', 'redriven', 'succeeded', 'held'] as const satisfies (keyof Counts)[];
 
 export type State = (typeof STATES)[number];
@@ -44,15 +44,15 @@ export const wide: Geometry = {
     redriven: [394, 110, 128, 70],
     succeeded: [440, 1, 249, 102],
     held: [283, 192, 149, 58],
-    archived: [304, 81, 120, 26],
+    archived: [300, 46, 128, 58],
   },
   gates: { redrive: [294, 134, 76, 26], final: [556, 134, 116, 26] },
   edges: [
     edge('ready', 'retry', [105, 24], [148, 24]),
-    edge('retry', 'quarantined', [202, 47], [202, 90]),
+    edge('retry', 'quarantined', [226, 47], [226, 90]),
     edge('retry', 'succeeded', [254, 24], [438, 24]),
     edge('quarantined', 'redriven', [275, 147], [392, 147]),
-    edge('quarantined', 'archived', [275, 100], [302, 100]),
+    edge('quarantined', 'archived', [275, 98], [298, 98]),
     edge('redriven', 'succeeded', [522, 147], [614, 147], [614, 105]),
     edge('redriven', 'held', [522, 147], [614, 147], [614, 228], [434, 228]),
   ],
@@ -60,7 +60,7 @@ export const wide: Geometry = {
     [0, 72, 281, 184],
     [0, 186, 438, 70],
   ],
-  newFailures: [214, 64],
+  newFailures: [2, 65],
   padding: 9,
   titleHeight: 25,
   maxPitch: 22,
@@ -68,33 +68,33 @@ export const wide: Geometry = {
 
 export const narrow: Geometry = {
   name: 'narrow',
-  size: [340, 208],
+  size: [340, 172],
   boxes: {
-    ready: [1, 1, 70, 31],
-    retry: [88, 1, 70, 31],
-    quarantined: [4, 67, 152, 137],
-    redriven: [166, 119, 124, 38],
-    succeeded: [182, 1, 157, 62],
-    held: [162, 165, 120, 39],
-    archived: [174, 67, 92, 18],
+    ready: [1, 1, 70, 26],
+    retry: [88, 1, 76, 26],
+    quarantined: [4, 58, 150, 111],
+    redriven: [219, 101, 106, 31],
+    succeeded: [182, 1, 157, 58],
+    held: [160, 138, 122, 31],
+    archived: [167, 63, 89, 34],
   },
-  gates: { redrive: [170, 89, 56, 20], final: [254, 89, 85, 20] },
+  gates: { redrive: [160, 107, 49, 18], final: [260, 72, 79, 18] },
   edges: [
-    edge('ready', 'retry', [71, 16], [87, 16]),
-    edge('retry', 'quarantined', [148, 32], [148, 66]),
-    edge('retry', 'succeeded', [158, 16], [181, 16]),
-    edge('quarantined', 'redriven', [156, 99], [198, 99], [198, 118]),
-    edge('quarantined', 'archived', [156, 76], [173, 76]),
-    edge('redriven', 'succeeded', [242, 119], [242, 99], [305, 99], [305, 64]),
-    edge('redriven', 'held', [242, 119], [242, 99], [305, 99], [305, 185], [283, 185]),
+    edge('ready', 'retry', [71, 14], [87, 14]),
+    edge('retry', 'quarantined', [148, 27], [148, 57]),
+    edge('retry', 'succeeded', [164, 14], [181, 14]),
+    edge('quarantined', 'redriven', [154, 116], [218, 116]),
+    edge('quarantined', 'archived', [154, 80], [166, 80]),
+    edge('redriven', 'succeeded', [298, 101], [298, 60]),
+    edge('redriven', 'held', [298, 101], [298, 81], [332, 81], [332, 154], [283, 154]),
   ],
   dlq: [
-    [0, 52, 160, 156],
-    [0, 161, 286, 47],
+    [0, 44, 157, 128],
+    [0, 135, 286, 37],
   ],
-  newFailures: [2, 46],
+  newFailures: [2, 39],
   padding: 5,
-  titleHeight: 18,
+  titleHeight: 16,
   maxPitch: 17,
 };
 

@@ -20,3 +20,13 @@ export function typeShape(kind: number, r: number): string {
 /** A decorative marker to put before the type's name. */
 export const typeMarker = (kind: number): TemplateResult =>
   html`<svg class="type-marker" viewBox="0 0 120 120" width="12" height="12" aria-hidden="true"><path d="M60 60${typeShape(kind, 50)}" fill=${TYPE_COLOURS[kind] ?? ''} /></svg>`;
+
+/** A disc with a cross cut out of it, in the same form as `typeShape`. It needs the even-odd fill rule. */
+export function harmShape(r: number): string {
+  const [arm, width] = [Math.round(r * 0.38), Math.round(r * 0.22)];
+  const half = [arm, -arm, width, width, -arm, arm, arm, arm, -width, width, -arm, -arm];
+  return `${typeShape(0, r)}m${Math.round(r)} -${width}l${half.join(' ')} ${half.map((step) => -step).join(' ')}z`;
+}
+
+/** A decorative marker to put before a sentence about harm. */
+export const harmMarker: TemplateResult = html`<svg viewBox="0 0 120 120" width="14" height="14" aria-hidden="true"><path d="M60 60${harmShape(60)}" fill="currentColor" fill-rule="evenodd" /></svg>`;

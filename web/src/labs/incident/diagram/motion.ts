@@ -17,20 +17,20 @@ export interface Trip {
 
 /** The trips that lead from one layout to the next, by message ID. */
 export function tripsBetween(before: Layout, after: Layout, geometry: Geometry, now: number): [number, Trip][] {
-  const batches = new Map<string, [PlacedDot, PlacedDot][]>();
+  const batches = new Map<string, [number, PlacedDot, PlacedDot][]>();
   for (const [id, to] of after.dots) {
     const from = before.dots.get(id) ?? { ...to, dot: { ...to.dot, place: 'ready' }, at: centre(geometry.boxes.ready) };
     if (from.dot.place === to.dot.place) continue;
     const key = `${from.dot.place} ${to.dot.place}`;
     const batch = batches.get(key) ?? [];
-    batch.push([from, to]);
+    batch.push([id, from, to]);
     batches.set(key, batch);
   }
   return [...batches.values()].flatMap((batch) => {
     let via: Point[] | undefined;
-    return batch.map(([from, to], index): [number, Trip] => {
+    return batch.map(([id, from, to], index): [number, Trip] => {
       via ??= route(from.dot.place, to.dot.place, geometry.edges) ?? [];
-      return [to.dot.id, { from, via, startsAt: now + (STAGGER_MS * index) / batch.length }];
+      return [id, { from, via, startsAt: now + (STAGGER_MS * index) / batch.length }];
     });
   });
 }

@@ -18,7 +18,7 @@ export const styles = css`
       aspect-ratio: ${narrow.size[0]} / ${narrow.size[1]};
     }
   }
-  svg {
+  .figure svg {
     position: absolute;
     inset: 0;
     width: 100%;
@@ -75,6 +75,18 @@ export const styles = css`
     stroke: var(--hand);
     stroke-width: 1.8;
     stroke-linejoin: round;
+  }
+  .harmed {
+    fill: var(--held-ink);
+  }
+  .harm-legend {
+    margin: 0.4rem 0 0;
+    font-size: 0.85rem;
+    text-align: center;
+    color: var(--held-ink);
+  }
+  .harm-legend svg {
+    vertical-align: -2px;
   }
   .legend circle {
     fill: none;

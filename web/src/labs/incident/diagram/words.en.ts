@@ -7,7 +7,10 @@ export const words = {
   onHold: 'on hold',
   failedAgain: 'failed again',
   archived: (count: number) => `Archived: ${count}`,
-  newFailures: (rate: number): string => (rate > 0 ? `New failures: ${rate} a minute` : 'No new failures'),
+  archive: 'the archive',
+  harmed: 'Duplicated, lost, or run when no longer wanted:',
+  countIn: (count: number, place: string) => `${count} in ${place}`,
+  newFailures: (rate: number): string => (rate > 0 ? `New failures: ${rate}/min` : 'No new failures'),
   description: (counts: string) => `Lifecycle diagram. Messages in each state: ${counts}`,
   decisions: (undecided: number, selected: number) => `Without a decision: ${undecided}. Selected: ${selected}.`,
 };

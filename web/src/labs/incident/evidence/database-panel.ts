@@ -5,7 +5,7 @@ import { block, nothingSelected, offer, type PanelContext, pager, rowTable } fro
 export function databasePanel(context: PanelContext): TemplateResult {
   const { words, screen } = context;
   const { selection } = screen;
-  if (!screen.has_database) return offer(context, words.database, screen.durations.database, { type: 'read_database' });
+  if (!screen.has_database) return offer(context, words.database, 'database');
   if (!selection?.database_rows) return nothingSelected(context);
   return html`${pager(context, selection)}
     ${block(words.tabs.database, rowTable(selection.database_rows, words))}

@@ -1,45 +1,66 @@
-// The deploy list, with the controls to roll back or deploy a fix.
+// The deploy list, with the controls to roll back, undo a rollback or deploy a fix.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Deploy } from '../../../core/types/incident.ts';
 import { actionButton, logWords, offer, type PanelContext } from './parts.ts';
 
 function deployItem(context: PanelContext, deploy: Deploy, index: number): TemplateResult {
   const [words, id] = [context.words.deploys, `deploy-${index}`];
-  const minutes = context.screen.durations.rollback;
+  const { durations, brief } = context.screen;
+  const button = actionButton(context, {
+    label: deploy.is_rolled_back ? words.undoRollback : words.rollBack,
+    minutes: durations.rollback,
+    action: { type: deploy.is_rolled_back ? 'undo_rollback' : 'roll_back', deploy: index },
+    describedBy: id,
+  });
   return html`<li>
-    <p id=${id} lang="en">
-      <b>${deploy.time}</b> <b class="mono">${deploy.service}</b> <span class="mono soft">${deploy.revision}</span>
-      <span class="change soft">${deploy.change}</span>
+    <p id=${id}>
+      <b>${deploy.time}</b> <b class="mono" lang="en">${deploy.service}</b>
+      ${deploy.is_rolled_back ? html`<b class="rolled-back">${words.rolledBack}</b>` : html`<span class="mono soft">${deploy.revision}</span>`}
+      <span class="change" lang="en">${deploy.change}</span>
     </p>
-    ${
-      deploy.is_rolled_back
-        ? html`<span class="rolled-back">${words.rolledBack}</span>`
-        : actionButton(context, { label: words.rollBack, minutes, action: { type: 'roll_back', deploy: index }, describedBy: id })
-    }
+    ${deploy.is_rolled_back && brief.version === 1 ? nothing : button}
   </li>`;
 }
 
-export function deploysPanel(context: PanelContext): TemplateResult {
+/** The fix for a second bug, which has to name what fails. Undefined unless the core asks for one. */
+export function namedFix(context: PanelContext): TemplateResult | undefined {
+  const { fix_choices, segment_field, durations } = context.screen;
+  if (fix_choices.length === 0) return undefined;
+  const words = context.words.deploys;
+  const choice = (name: string, segment: number) =>
+    actionButton(context, { label: words.fixFor(name), minutes: durations.fix, action: { type: 'fix_segment', segment } });
+  return html`<div class="action-row named-fix" role="group" aria-labelledby="what-fails">
+    <p id="what-fails">${words.whatFails(segment_field)}</p>
+    ${fix_choices.map(choice)}
+  </div>`;
+}
+
+function plainFix(context: PanelContext): TemplateResult {
   const { screen } = context;
   const words = context.words.deploys;
-  if (!screen.deploys) return offer(context, words, screen.durations.deploys, { type: 'read_deploys' });
-  const rate = screen.new_failures_per_minute;
   const whyUnavailable = screen.has_logs ? words.nothingToFix : words.needsLogs(logWords(context).name);
-  return html`<p>
-      ${words.firstException(screen.first_exception_at)} <b class=${rate > 0 ? 'problem' : ''}>${words.newFailures(rate)}</b>
+  return html`<div class="action-row">
+    <p id="fix-status" class="soft">
+      <span>${screen.fixes.length > 0 ? words.fixesLive(screen.fixes) : nothing}</span>
+      <span>${screen.can_deploy_fix ? nothing : whyUnavailable}</span>
     </p>
-    <ul class="deploys">${screen.deploys.map((deploy, index) => deployItem(context, deploy, index))}</ul>
-    <div class="action-row">
-      <p id="fix-status" class="soft">
-        <span>${screen.fixes.length > 0 ? words.fixesLive(screen.fixes) : nothing}</span>
-        <span>${screen.can_deploy_fix ? nothing : whyUnavailable}</span>
-      </p>
-      ${actionButton(context, {
-        label: words.fix,
-        minutes: screen.durations.fix,
-        action: { type: 'deploy_fix' },
-        isEnabled: screen.can_deploy_fix,
-        describedBy: 'fix-status',
-      })}
-    </div>`;
+    ${actionButton(context, {
+      label: words.fix,
+      minutes: screen.durations.fix,
+      action: { type: 'deploy_fix' },
+      isEnabled: screen.can_deploy_fix,
+      describedBy: 'fix-status',
+    })}
+  </div>`;
+}
+
+export function deploysPanel(context: PanelContext): TemplateResult {
+  const { deploys, first_exception_at, new_failures_per_minute: rate } = context.screen;
+  const words = context.words.deploys;
+  if (!deploys) return offer(context, words, 'deploys');
+  return html`<p>
+      ${first_exception_at ? words.firstException(first_exception_at) : nothing} <b class=${rate > 0 ? 'problem' : ''}>${words.newFailures(rate)}</b>
+    </p>
+    <ul class="deploys">${deploys.map((deploy, index) => deployItem(context, deploy, index))}</ul>
+    ${namedFix(context) ?? plainFix(context)}`;
 }

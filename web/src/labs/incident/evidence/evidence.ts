@@ -1,7 +1,7 @@
-// The incident's evidence, one tab per source.
+// The incident's evidence, one tab per source. The first click on a tab obtains its source.
 import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import type { Screen } from '../../../core/types/incident.ts';
+import type { Screen } from '../../../core/types/drill.ts';
 import { base } from '../../../ui/base.ts';
 import { controlStyles } from '../../../ui/controls.ts';
 import { FocusReturn } from '../../../ui/focus-return.ts';
@@ -12,6 +12,7 @@ import { logsPanel } from './logs-panel.ts';
 import { messagePanel } from './message-panel.ts';
 import { logWords, type PanelContext } from './parts.ts';
 import { providerPanel } from './provider-panel.ts';
+import { sources } from './sources.ts';
 import { styles } from './styles.ts';
 import { evidenceTexts } from './words.en.ts';
 
@@ -20,14 +21,6 @@ const PANELS = { message: messagePanel, logs: logsPanel, deploys: deploysPanel, 
 export type EvidenceTab = keyof typeof PANELS;
 
 const TABS = Object.keys(PANELS) as EvidenceTab[];
-
-const obtained = (screen: Screen): Record<EvidenceTab, boolean> => ({
-  message: true,
-  logs: screen.has_logs,
-  deploys: screen.deploys !== null,
-  database: screen.has_database,
-  provider: screen.provider.report_cutoff !== null,
-});
 
 @customElement('dlq-incident-evidence')
 export class IncidentEvidenceElement extends LitElement {
@@ -67,7 +60,12 @@ export class IncidentEvidenceElement extends LitElement {
   #tabButton(tab: EvidenceTab, context: PanelContext): TemplateResult {
     const { screen, words } = context;
     const name = tab === 'logs' ? logWords(context).name : words.tabs[tab];
-    const isUnread = !obtained(screen)[tab];
+    const source = tab === 'message' ? undefined : sources(screen)[tab];
+    const isUnread = source && !source.isObtained;
+    const open = () => {
+      this.#emit('incident-tab', tab);
+      if (isUnread) context.act(source.action);
+    };
     return html`<button
       role="tab"
       id="tab-${tab}"
@@ -75,8 +73,8 @@ export class IncidentEvidenceElement extends LitElement {
       aria-selected=${tab === this.tab}
       tabindex=${tab === this.tab ? 0 : -1}
       title=${isUnread ? words.unread : nothing}
-      @click=${() => this.#emit('incident-tab', tab)}
-    >${name}${isUnread ? html`<span class="unread"></span>` : nothing}</button>`;
+      @click=${open}
+    >${name}${isUnread ? html` <span class="unread">+${words.duration(source.minutes)}</span>` : nothing}</button>`;
   }
 
   protected override render() {

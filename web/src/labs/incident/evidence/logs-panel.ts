@@ -1,20 +1,27 @@
-// The open message's log, or its transcript in the agent drill.
+// The open message's log, or its transcript in the agent drills.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LogLine } from '../../../core/types/incident.ts';
 import { block, logWords, nothingSelected, offer, type PanelContext, pager } from './parts.ts';
 
-const logLine = ({ time, level, text }: LogLine): TemplateResult =>
-  html`<div class="line" data-level=${level} lang="en"><span class="soft">${time}</span> <b>${level.padEnd(5)}</b> ${text}</div>`;
+/** Keeps each `name=value` on one line. */
+const withFields = (text: string): unknown[] =>
+  text.split(/(\S+=\S+)/).map((part, index) => (index % 2 ? html`<span class="field">${part}</span>` : part));
+
+function logLine({ time, level, text }: LogLine): TemplateResult {
+  const severity = level === 'INFO' ? nothing : html`<b>${level}</b> `;
+  return html`<div class="line ${/^(->|<-)/.test(text) ? 'call' : ''}" data-level=${level} lang="en"><time class="soft">${time} </time>${severity}${withFields(text)}</div>`;
+}
 
 export function logsPanel(context: PanelContext): TemplateResult {
-  const { has_logs, durations, selection } = context.screen;
+  const { has_logs, selection } = context.screen;
   const words = logWords(context);
-  if (!has_logs) return offer(context, words, durations.logs, { type: 'read_logs' });
+  if (!has_logs) return offer(context, words, 'logs');
   if (!selection?.log) return nothingSelected(context);
   const legend = html`<p class="legend soft">
     <span><b class="mono">-&gt;</b> ${words.call}</span> <span><b class="mono">&lt;-</b> ${words.response}</span>
   </p>`;
   return html`${pager(context, selection)}
-    ${block(words.name, html`<div>${selection.log.map(logLine)}</div>`, 'log')}
-    ${selection.log.some(({ text }) => text.startsWith('->')) ? legend : nothing}`;
+    ${block(words.name, selection.log.map(logLine), 'log')}
+    ${selection.log.some(({ text }) => text.startsWith('->')) ? legend : nothing}
+    <p class="legend soft">${words.sameStep}</p>`;
 }

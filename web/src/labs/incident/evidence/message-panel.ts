@@ -1,5 +1,6 @@
 // The open message, as a broker's console shows it.
 import { html, nothing, type TemplateResult } from 'lit';
+import { namedFix } from './deploys-panel.ts';
 import { block, nothingSelected, type PanelContext, pager } from './parts.ts';
 
 export function messagePanel(context: PanelContext): TemplateResult {
@@ -8,6 +9,7 @@ export function messagePanel(context: PanelContext): TemplateResult {
   const [{ message }, words] = [selection, context.words.message];
   return html`${pager(context, selection)}
     ${block(words.body, html`<span lang="en">${message.body}</span>`, 'body')}
+    ${namedFix(context)}
     <dl>
       <dt>${words.messageId}</dt>
       <dd class="mono">${message.message_id}</dd>

@@ -1,7 +1,9 @@
 // The parts that several evidence tabs share: action buttons, the message pager and tables of rows.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Action, Row, Screen, Selection } from '../../../core/types/incident.ts';
+import type { Action, Screen } from '../../../core/types/drill.ts';
+import type { Row, Selection } from '../../../core/types/incident.ts';
 import { icon } from '../../../ui/icon.ts';
+import { type SourceName, sources } from './sources.ts';
 import type { EvidenceText } from './words.en.ts';
 
 /** What a tab is drawn from, and how it reports the learner's input. */
@@ -22,11 +24,11 @@ interface ActionButton {
   describedBy?: string;
 }
 
-/** The words for the logs, which are transcripts in the agent drill. */
+/** The words for the logs, which are transcripts in the agent drills. */
 export const logWords = ({ screen, words }: PanelContext): EvidenceText['logs'] =>
-  screen.drill === 'agent' ? words.transcript : words.logs;
+  screen.drill === 'agent' || screen.brief.can_resume ? words.transcript : words.logs;
 
-/** A button with its duration. It stays focusable while disabled. */
+/** A button with its duration. It stays focusable while disabled. A double click acts once, or it would undo its own rollback. */
 export function actionButton({ screen, words, act }: PanelContext, button: ActionButton): TemplateResult {
   const isEnabled = (button.isEnabled ?? true) && !screen.debrief;
   return html`<button
@@ -34,15 +36,15 @@ export function actionButton({ screen, words, act }: PanelContext, button: Actio
     data-action=${button.action.type}
     aria-disabled=${!isEnabled}
     aria-describedby=${button.describedBy ?? nothing}
-    @click=${() => isEnabled && act(button.action)}
+    @click=${({ detail }: MouseEvent) => isEnabled && detail < 2 && act(button.action)}
   >${button.label} <span class="duration">(${words.duration(button.minutes)})</span></button>`;
 }
 
-/** A source that the learner has not obtained yet. */
-export const offer = (context: PanelContext, words: { offer: string; obtain: string }, minutes: number, action: Action): TemplateResult =>
+/** A source that is not obtained yet. The arrow keys open its tab without spending time. */
+export const offer = (context: PanelContext, words: { offer: string; obtain: string }, name: SourceName): TemplateResult =>
   html`<div class="offer">
     <p id="offer">${words.offer}</p>
-    ${actionButton(context, { label: words.obtain, minutes, action, isPrimary: true, describedBy: 'offer' })}
+    ${actionButton(context, { ...sources(context.screen)[name], label: words.obtain, isPrimary: true, describedBy: 'offer' })}
   </div>`;
 
 export const nothingSelected = ({ words }: PanelContext): TemplateResult => html`<div class="offer"><p>${words.nothingSelected}</p></div>`;

@@ -1,45 +1,36 @@
-// The provider's status page, its report and the lookup by ID.
+// What the provider states and has recorded, beside when the selected messages failed. The learner draws the conclusion.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Selection } from '../../../core/types/incident.ts';
-import { actionButton, block, offer, type PanelContext, rowTable } from './parts.ts';
+import { block, offer, type PanelContext, rowTable } from './parts.ts';
 
-function rows({ words }: PanelContext, { provider_rows, with_provider_row }: Selection): TemplateResult {
-  const empty = with_provider_row > 0 ? words.provider.noLaterRows : words.provider.noRows;
-  return block(words.provider.rows, provider_rows.length > 0 ? rowTable(provider_rows, words) : empty, 'rows');
+const fact = (name: string, value: string, kind: 'theirs' | 'ours'): TemplateResult =>
+  html`<div class=${kind}><dt>${name}</dt><dd>${value}</dd></div>`;
+
+function facts(context: PanelContext): TemplateResult {
+  const { provider, brief, selection } = context.screen;
+  const { provider: words, duration } = context.words;
+  const message = selection?.message;
+  return html`<dl class="facts">
+    ${fact(words.report, provider.report_cutoff ? words.coverage(provider.report_cutoff, brief.account) : words.notRequested, 'theirs')}
+    ${selection ? fact(words.failed, words.period(selection.first_failure, selection.last_failure), 'ours') : nothing}
+    ${brief.key_hours ? fact(words.keys, words.retention(brief.key_hours), 'theirs') : nothing}
+    ${brief.key_hours && message ? fact(words.age(message.operation_id), duration(message.age), 'ours') : nothing}
+  </dl>`;
 }
 
-function lookup(context: PanelContext, selection: Selection, hasRows: boolean): TemplateResult {
-  const words = context.words.provider;
-  return html`<div class="action-row">
-    <p id="lookup-scope">
-      <span>${words.failedAt(selection.first_failure, selection.last_failure)}</span>
-      <span>${hasRows ? words.withRow(selection.with_provider_row, selection.operations) : nothing}</span>
-    </p>
-    ${
-      selection.lookup_operations > 0
-        ? actionButton(context, {
-            label: words.lookUp(selection.lookup_operations),
-            minutes: selection.lookup_minutes,
-            action: { type: 'look_up', groups: selection.groups },
-            describedBy: 'lookup-scope',
-          })
-        : nothing
-    }
-  </div>`;
+function rows({ screen, words }: PanelContext, { provider_rows, with_provider_row, operations }: Selection): TemplateResult {
+  return html`<p>${words.provider.withRow(with_provider_row, operations)} ${screen.brief.can_resume ? words.provider.lastWrite : nothing}</p>
+    ${provider_rows.length > 0 ? block(words.provider.rows, rowTable(provider_rows, words)) : nothing}`;
 }
 
 export function providerPanel(context: PanelContext): TemplateResult {
-  const { provider, selection, durations } = context.screen;
+  const { provider, brief, selection } = context.screen;
   const words = context.words.provider;
-  const hasRows = provider.report_cutoff !== null || Boolean(selection?.with_provider_row);
-  const coverage = provider.report_lists_failures ? words.listsAll : words.listsExecuted;
-  return html`<p><b>${words.statusPage}</b> ${words.outage(provider.outage_from, provider.outage_until)} ${words.rateLimit(provider.rate_limit)}</p>
-    ${
-      provider.report_cutoff === null
-        ? offer(context, words, durations.report, { type: 'request_report' })
-        : html`<p><b>${words.report}</b> ${words.cutoff(provider.report_cutoff)} ${coverage}</p>`
-    }
-    ${selection && hasRows ? rows(context, selection) : nothing}
+  const hasReport = provider.report_cutoff !== null;
+  const contents = provider.report_lists_failures ? words.listsAll : words.listsExecuted;
+  return html`${facts(context)}
+    ${hasReport ? html`<p>${contents} ${brief.account ? words.lookupScope : nothing}</p>` : offer(context, words, 'provider')}
     ${provider.has_lookup_failed ? html`<p class="problem">${words.lookupFailed}</p>` : nothing}
-    ${selection ? lookup(context, selection, hasRows) : nothing}`;
+    ${selection && (hasReport || selection.with_provider_row > 0) ? rows(context, selection) : nothing}
+    <p><b>${words.rateLimit(provider.rate_limit)}</b> <span class="soft">${words.outage(provider.outage_from, provider.outage_until)}</span></p>`;
 }

@@ -44,10 +44,10 @@ export const styles = css`
     border-bottom: 1px solid var(--line);
   }
   button[role='tab'] {
-    position: relative;
     flex: auto;
+    height: 2.9rem;
     padding: 0 0.1rem;
-    font-size: clamp(0.75rem, 3.8cqi, 0.92rem);
+    font-size: clamp(0.7rem, 3.6cqi, 0.92rem);
     font-weight: 600;
     color: var(--ink-soft);
     background: none;
@@ -55,22 +55,19 @@ export const styles = css`
     border-bottom: 3px solid transparent;
     border-radius: 0;
   }
-  @container (width < 23rem) {
-    [lang='en'] > button[role='tab'] {
-      flex-basis: min-content;
-      line-height: 1.2;
-    }
-  }
   button[role='tab'][aria-selected='true'] {
     color: var(--ink);
     border-color: var(--strong);
   }
+  /* It adds no width, so the tabs stay in place when it goes. */
   .unread {
-    position: absolute;
-    top: 5px;
-    right: 0.2rem;
-    border: 3.5px solid var(--hand);
-    border-radius: 50%;
+    display: flex;
+    justify-content: center;
+    contain: inline-size;
+    font-size: 0.7rem;
+    font-weight: 400;
+    white-space: nowrap;
+    color: var(--hand);
   }
   [role='tabpanel'] {
     display: flex;
@@ -144,8 +141,18 @@ export const styles = css`
     display: block;
     font-size: 0.75rem;
   }
+  .named-fix {
+    flex-wrap: wrap;
+    margin-block: 0.2rem;
+  }
+  .named-fix > #what-fails {
+    flex-basis: 100%;
+    font-weight: 600;
+  }
+  .named-fix button {
+    flex: 1;
+  }
   .block {
-    flex: auto;
     padding: 0.3rem 0.5rem;
     overflow: auto;
     overflow-wrap: anywhere;
@@ -156,25 +163,19 @@ export const styles = css`
   .block [lang='en'] {
     line-height: 1.35;
   }
-  /* Beside the diagram, long evidence scrolls so that the controls below it stay in place. */
-  @container (width >= 24rem) {
-    :is(.log, .rows) {
-      flex: 1 1 4.2rem;
-      contain: size;
-    }
-  }
-  /* A log that scrolls opens at its end, where the latest attempt is. */
-  .log {
-    display: flex;
-    flex-direction: column-reverse;
-  }
-  .log > div {
-    margin-bottom: auto;
-  }
   .line {
-    padding-inline-start: 2ch;
-    text-indent: -2ch;
+    padding: 1px 0 1px 9ch;
+    text-indent: -9ch;
     white-space: pre-wrap;
+  }
+  .call {
+    font-weight: 700;
+  }
+  time {
+    font-weight: 400;
+  }
+  .field {
+    white-space: nowrap;
   }
   [data-level='WARN'] b {
     color: light-dark(#855305, var(--aside));
@@ -193,6 +194,25 @@ export const styles = css`
     grid-template-columns: auto minmax(0, 1fr);
     gap: 0.1rem 0.7rem;
     align-items: baseline;
+  }
+  .facts {
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+    gap: 2px;
+    align-items: stretch;
+  }
+  .facts div {
+    padding: 0.2rem 0.4rem;
+    background: var(--page);
+    border-radius: 6px;
+  }
+  .facts .ours {
+    background: var(--aside-soft);
+  }
+  .facts dt {
+    font-size: 0.75rem;
+  }
+  .facts dd {
+    font-weight: 600;
   }
   table {
     width: 100%;
@@ -222,7 +242,7 @@ export const styles = css`
     font-size: 0.78rem;
   }
   .rolled-back {
-    font-weight: 600;
-    color: var(--ink-soft);
+    white-space: nowrap;
+    color: var(--hand);
   }
 `;

@@ -1,0 +1,53 @@
+// The styles of the incident channel.
+import { css } from 'lit';
+
+export const styles = css`
+  /* A new post moves nothing else on the page. */
+  :host {
+    display: block;
+    height: 3.7rem;
+    contain: strict;
+    container-type: inline-size;
+  }
+  [role='log'] {
+    box-sizing: border-box;
+    height: 100%;
+    overflow: hidden auto;
+    overflow-anchor: none;
+    scrollbar-width: thin;
+    font-size: clamp(0.72rem, 3.4cqi, 0.85rem);
+    line-height: 1.4;
+    background: var(--card);
+    border: 1px solid var(--line);
+    border-radius: 10px;
+  }
+  [lang='th'] {
+    line-height: 1.6;
+  }
+  :focus-visible {
+    outline: 3px solid var(--focus);
+    outline-offset: -3px;
+  }
+  .post {
+    margin: 0;
+    padding: 1px 0.4rem;
+    border-inline-start: 4px solid var(--strong);
+  }
+  .post + .post {
+    color: var(--ink-soft);
+    border-top: 1px solid var(--line);
+    border-inline-start-color: transparent;
+  }
+  .post.complaint {
+    color: var(--held-ink);
+    background: var(--held-soft);
+    border-inline-start-color: var(--held);
+  }
+  .post.complaint:first-child {
+    color: var(--card);
+    background: var(--held);
+  }
+  svg {
+    vertical-align: -2px;
+  }
+`;
