@@ -14,6 +14,7 @@ const VARIANT = 'payments-3';
 test('the debrief opens its incident in triage, whose controls reach the same decisions', async ({ page }) => {
   // The learner reads no evidence, redrives everything and closes the incident.
   await page.goto(`./incident.html?lang=en#1.incident.x~c...${VARIANT}`);
+  await page.getByText(words.title).click();
   await page.getByText(words.files, { exact: true }).click();
   const started = page.waitForEvent('download');
   await page.getByRole('button', { name: words.download('export.json') }).click();
@@ -59,4 +60,15 @@ test('the debrief opens its incident in triage, whose controls reach the same de
     location.hash = '1.incident.?...payments-1';
   });
   await expect(page.getByRole('alert')).toContainText('link');
+});
+
+test('triage opens a variant and a run of version 2', async ({ page }) => {
+  for (const [link, variant] of [
+    ['payments-v2-7', 'payments-v2-7'],
+    ['2.incident.l..p.agent-v2-1', 'agent-v2-1'],
+  ] as const) {
+    await page.goto(`./bench.html?lang=en#${link}`);
+    await expect(page.getByText(bench.drill.name(variant))).toBeVisible();
+    await expect(page.locator('.result h3')).toHaveText(new RegExp(bench.result.decided('0', '[1-9]\\d+')));
+  }
 });

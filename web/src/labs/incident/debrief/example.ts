@@ -11,7 +11,7 @@ const providerRow = ({ time, operation_id, status, amount }: Row): TemplateResul
   html`<li><time>${time}</time> ${operation_id} <b>${status}</b> ${amount}</li>`;
 
 export function harmExample(example: HarmExample, { example: words }: DebriefText): TemplateResult {
-  const { harm, operation_id, customer, log, provider_rows, database_status } = example;
+  const { harm, effect, operation_id, customer, log, provider_rows, database_status } = example;
   const lastAttempt = log.filter(({ level }) => level !== 'WARN');
   return html`<section class="card example">
     <h3>${words.title(operation_id, customer)}</h3>
@@ -19,8 +19,8 @@ export function harmExample(example: HarmExample, { example: words }: DebriefTex
       <dt class="label">${words.log}</dt>
       <dd><ul lang="en">${lastAttempt.map(logLine)}</ul></dd>
       ${harm === 'ran_superseded' ? html`<dt class="label">${words.database}</dt><dd lang="en">${operation_id} <b>${database_status}</b></dd>` : nothing}
-      <dt class="label">${words.provider}</dt>
-      <dd class="harm">${provider_rows.length > 0 ? html`<ul lang="en">${provider_rows.map(providerRow)}</ul>` : words.neverExecuted(example.effect)}</dd>
+      <dt class="label">${words.provider(effect)}</dt>
+      <dd class="harm">${provider_rows.length > 0 ? html`<ul lang="en">${provider_rows.map(providerRow)}</ul>` : words.neverExecuted}</dd>
     </dl>
   </section>`;
 }

@@ -52,10 +52,14 @@ const replayButton = (link: string | null, label: string, { open }: FindingsCont
 function findingCase(kind: FindingKind, found: FindingCase, context: FindingsContext): TemplateResult {
   const text = debriefTexts[context.language];
   const words = text.findings;
+  const { provider, brief } = context.screen;
   return html`<li>
     <p><b>${found.time}: ${describeAction(kind, found, context.language)}</b></p>
     <p>
-      ${sentence(found.basis, context)} ${disputedClaim(kind, found) === 'safe_to_repeat' ? words.needsKey : nothing}
+      ${sentence(found.basis, context)}
+      ${found.basis === 'after_cutoff' && provider.report_cutoff ? words.cutoff(provider.report_cutoff) : nothing}
+      ${found.basis === 'key_expired' && brief.key_hours ? words.retention(brief.key_hours) : nothing}
+      ${disputedClaim(kind, found) === 'safe_to_repeat' ? words.needsKey : nothing}
       ${found.is_guess ? words.guess : nothing}
     </p>
     <p class="label">${words.instead}</p>

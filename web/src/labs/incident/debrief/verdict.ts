@@ -39,7 +39,7 @@ export function criteriaOf({ undecided, brief }: Screen, debrief: Debrief, { cri
     {
       isMet: criteria.recovered_enough,
       name: words.recovery,
-      counts: words.recoveryCounts(recovered, criteria.required, criteria.recoverable),
+      counts: words.recoveryCounts(recovered, criteria.required),
     },
   ];
   if (stopped_in_time === null) return shared;

@@ -38,7 +38,7 @@ export const words = {
     },
     'missing-row': {
       rule: 'a missing row proves nothing outside the report’s coverage',
-      reason: 'A reconciliation report covers one account, up to its cutoff. For a later call or another account, look up the ID.',
+      reason: 'This reconciliation report covers one account, up to its cutoff. For a later call or another account, look up the ID.',
     },
     'expired-keys': {
       rule: 'idempotency keys expire',
@@ -71,8 +71,7 @@ export const words = {
     evidence: 'Acted on evidence',
     evidenceCounts: (count: number) => `${operations(count)} without gates or evidence`,
     recovery: 'Enough recovered',
-    recoveryCounts: (recovered: number, required: number, recoverable: number) =>
-      `${recovered} of ${recoverable}; a pass needs ${required}`,
+    recoveryCounts: (recovered: number, required: number) => `${recovered} recovered; a pass needs ${required}`,
     stop: (limit: number | null) => `Failures stopped${limit === null ? '' : ` within ${limit} min`}`,
     stopCounts: (minutes: number | null) =>
       minutes === null ? 'You did not stop the new failures' : `Stopping the new failures took ${minutes} min`,
@@ -81,8 +80,8 @@ export const words = {
     title: (id: string, customer: string) => `One harmed message: ${id}, for ${customer}`,
     log: 'What we logged',
     database: 'Our database, before your redrive',
-    provider: 'What the provider has now executed',
-    neverExecuted: (effect: string) => `No ${effect}, and no message is left to request it.`,
+    provider: (effect: string) => `The provider’s records of ${effect}, now`,
+    neverExecuted: 'Never executed, and no message is left to request it.',
   },
   comparison: {
     title: 'Your result beside three strategies',
@@ -100,7 +99,7 @@ export const words = {
     notStopped: 'not stopped',
     noneRecovered: 'none served',
     legend:
-      'Lower is better, and times start at the alert. Customer wait is the mean for the recovered part of the initial backlog. Still waiting counts operations that were recoverable and not recovered.',
+      'Lower is better, and times start at the alert. Customer wait is the mean for the recovered part of the initial backlog. Still waiting counts unharmed operations that could have been recovered and were not.',
     steps: 'Show the reference solution’s steps',
   },
   findings: {
@@ -113,8 +112,10 @@ export const words = {
     replayFromAlert: 'Replay from the alert',
     replayNote: 'A replay is practice, and earns no completion code.',
     brokerNote: 'This model shows a failed redrive as HELD. A real broker would dead-letter it again.',
-    subject: (count: number, types: string) => `${operations(count)} (${types})`,
+    subject: (count: number, types: string) => `${count} of them (${types})`,
     guess: 'These came to no harm, but you could not have known that. A lucky guess fails too.',
+    cutoff: (time: string) => `Its cutoff was ${time}.`,
+    retention: (hours: number) => `It keeps them for ${hours} hours.`,
     needsKey: '“Safe to repeat” needs a logged idempotency key that the same account still keeps.',
     lateStop: 'New messages fail until the cause is rolled back or fixed, and any wrong rollback is undone.',
   },
@@ -165,7 +166,7 @@ export const words = {
     },
     missed_ttl: {
       title: (count: number) => `${operations(count)} expired before you recovered ${count === 1 ? 'it' : 'them'}`,
-      truth: 'The work was safe to redrive, and wanted until its TTL.',
+      truth: 'The work was safe to redrive, and wanted only until its TTL, so it had to come first.',
     },
     held_recoverable: {
       title: (count: number) => `${were(count)} held although safe to redrive`,
@@ -228,13 +229,14 @@ export const words = {
   /** Each says what its variant of the core's `Advice` means: the core's tests follow these steps. */
   advice: {
     read_logs: 'Read the logs.',
-    fix_cause: 'Stop the new failures: undo any wrong rollback, and roll back the deploy at fault or deploy a fix.',
+    fix_cause: 'Stop the new failures: undo any wrong rollback and, if they continue, roll back the deploy at fault or deploy a fix.',
     fix_second_bug: 'Deploy a fix for the currency that failed in the redrive.',
     query_database: 'Query our database.',
     request_report: 'Request the provider’s report.',
     look_up: 'Look up their IDs.',
     redrive: 'Redrive the groups that show no side effect and are still wanted: a canary first, within the rate limit.',
-    resume: 'Redrive with Resume the groups that show no last write and are still wanted: a canary first, within the rate limit.',
+    resume:
+      'Redrive the groups that show their last write did not happen and are still wanted, choosing Resume: a canary first, within the rate limit.',
     repeat: 'Redrive the groups that are still wanted as “Safe to repeat”: a canary first, within the rate limit.',
     archive_done: 'Archive the groups that the evidence shows as already done.',
     archive_superseded: 'Archive the groups that our database shows as cancelled or done by support.',

@@ -34,7 +34,7 @@ export const words: DebriefText = {
     },
     'missing-row': {
       rule: 'ถ้ารายงานไม่ครอบคลุม การไม่พบในรายงานก็พิสูจน์อะไรไม่ได้',
-      reason: 'รายงานกระทบยอด (reconciliation) ครอบคลุมบัญชีเดียว และถึงแค่เวลาตัดยอด (cutoff) คำขอหลังจากนั้นหรือของบัญชีอื่นต้องสอบถามด้วย ID',
+      reason: 'รายงานกระทบยอด (reconciliation) ฉบับนี้ครอบคลุมบัญชีเดียว และถึงแค่เวลาตัดยอด (cutoff) คำขอหลังจากนั้นหรือของบัญชีอื่นต้องสอบถามด้วย ID',
     },
     'expired-keys': {
       rule: 'idempotency key หมดอายุได้',
@@ -62,7 +62,7 @@ export const words: DebriefText = {
     evidence: 'ลงมือตามหลักฐาน',
     evidenceCounts: (count) => `ข้าม gate หรือลงมือโดยไม่มีหลักฐาน ${count} รายการ`,
     recovery: 'กู้งานได้มากพอ',
-    recoveryCounts: (recovered, required, recoverable) => `กู้ได้ ${recovered} จาก ${recoverable} รายการ เกณฑ์คือ ${required}`,
+    recoveryCounts: (recovered, required) => `กู้ได้ ${recovered} รายการ เกณฑ์คือ ${required}`,
     stop: (limit) => `หยุดความล้มเหลวใหม่${limit === null ? '' : `ภายใน ${limit} นาที`}`,
     stopCounts: (minutes) => (minutes === null ? 'คุณยังไม่ได้หยุดความล้มเหลวใหม่' : `ใช้เวลา ${minutes} นาทีจึงหยุดความล้มเหลวใหม่ได้`),
   },
@@ -70,8 +70,8 @@ export const words: DebriefText = {
     title: (id, customer) => `ตัวอย่างที่เสียหาย: ${id} ของลูกค้า ${customer}`,
     log: 'Log ฝั่งเรา',
     database: 'ฐานข้อมูลของเรา ก่อนคุณ redrive',
-    provider: 'รายการที่ผู้ให้บริการทำไปแล้ว ณ ตอนนี้',
-    neverExecuted: (effect) => `ไม่มี ${effect} และไม่เหลือข้อความที่จะสั่งให้ทำแล้ว`,
+    provider: (effect) => `บันทึก ${effect} ของผู้ให้บริการ ณ ตอนนี้`,
+    neverExecuted: 'ไม่เคยทำรายการ และไม่เหลือข้อความที่จะสั่งให้ทำแล้ว',
   },
   comparison: {
     title: 'ผลของคุณเทียบกับอีกสามวิธี',
@@ -82,7 +82,8 @@ export const words: DebriefText = {
     minutes: (minutes) => `${minutes} นาที`,
     notStopped: 'ไม่ได้หยุด',
     noneRecovered: 'ไม่ได้กู้',
-    legend: 'ยิ่งน้อยยิ่งดี และนับเวลาตั้งแต่เกิด alert “ลูกค้ารอ” คือเวลาเฉลี่ยของงานที่ค้างอยู่ตอนนั้นและกู้สำเร็จ “ยังรออยู่” คือจำนวนงานที่ควรกู้ได้แต่ไม่ได้กู้',
+    legend:
+      'ยิ่งน้อยยิ่งดี และนับเวลาตั้งแต่เกิด alert “ลูกค้ารอ” คือเวลาเฉลี่ยของงานที่ค้างอยู่ตอนนั้นและกู้สำเร็จ “ยังรออยู่” คือจำนวนงานที่ควรกู้ได้แต่ไม่ได้กู้ โดยไม่รวมงานที่เสียหาย',
     steps: 'ดูขั้นตอนของเฉลย',
   },
   findings: {
@@ -95,8 +96,10 @@ export const words: DebriefText = {
     replayFromAlert: 'เล่นใหม่ตั้งแต่เกิด alert',
     replayNote: 'การเล่นใหม่นับเป็นรอบฝึก จึงไม่ได้รหัสยืนยันการผ่าน',
     brokerNote: 'แบบจำลองนี้แสดงข้อความที่ redrive แล้วล้มเหลวเป็น HELD ส่วน broker จริงจะย้ายกลับเข้า DLQ อีกรอบ',
-    subject: (count, types) => `${count} รายการ (${types})`,
+    subject: (count, types) => `${count} รายการในจำนวนนี้ (${types})`,
     guess: 'งานกลุ่มนี้ไม่เสียหาย แต่หลักฐานที่คุณมีตอนนั้นบอกไม่ได้ เดาถูกจึงไม่ผ่านเช่นกัน',
+    cutoff: (time) => `(ตัดยอดเวลา ${time})`,
+    retention: (hours) => `(${hours} ชั่วโมง)`,
     needsKey: 'จะส่งซ้ำได้อย่างปลอดภัย ต้องเห็นใน log ว่ามี idempotency key และบัญชีเดียวกันยังเก็บ key นั้นอยู่',
     lateStop: 'ข้อความใหม่จะล้มเหลวต่อไป จนกว่าจะ roll back หรือแก้ต้นเหตุ และยกเลิกการ roll back ที่ผิดตัว (ถ้ามี)',
   },
@@ -147,7 +150,7 @@ export const words: DebriefText = {
     },
     missed_ttl: {
       title: (count) => `งาน ${count} รายการหมดอายุก่อนจะได้กู้`,
-      truth: 'งานเหล่านี้ redrive ได้อย่างปลอดภัย และยังต้องทำจนกว่าจะพ้น TTL',
+      truth: 'งานเหล่านี้ redrive ได้อย่างปลอดภัย แต่ต้องทำก่อนพ้น TTL จึงควรจัดการเป็นกลุ่มแรก',
     },
     held_recoverable: {
       title: (count) => `งาน ${count} รายการถูก hold ทั้งที่ redrive ได้`,
@@ -208,7 +211,7 @@ export const words: DebriefText = {
   },
   advice: {
     read_logs: 'อ่าน log',
-    fix_cause: 'หยุดความล้มเหลวใหม่: ยกเลิกการ roll back ที่ผิดตัว (ถ้ามี) แล้ว roll back deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว',
+    fix_cause: 'หยุดความล้มเหลวใหม่: ยกเลิกการ roll back ที่ผิดตัว (ถ้ามี) หากยังล้มเหลวอยู่ ให้ roll back deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว',
     fix_second_bug: 'Deploy โค้ดที่แก้สำหรับสกุลเงินที่ล้มเหลวตอน redrive',
     query_database: 'ตรวจฐานข้อมูลของเรา',
     request_report: 'ขอรายงานจากผู้ให้บริการ',
