@@ -217,7 +217,7 @@ export const debriefStyles = css`
       padding-block: 0.3rem;
     }
     .comparison :is(th, td) {
-      flex: 1 1 0;
+      flex: 1 1 15%;
       min-width: 0;
       padding: 0;
       font-size: 0.82rem;

@@ -99,7 +99,7 @@ export const words = {
     notStopped: 'not stopped',
     noneRecovered: 'none served',
     legend:
-      'Lower is better, and times start at the alert. Customer wait is the mean for the recovered part of the initial backlog. Still waiting counts unharmed operations that could have been recovered and were not.',
+      'Speed counts only without harm. Times start at the alert. Customer wait is the mean for the recovered part of the initial backlog. Still waiting counts unharmed operations that could have been recovered and were not.',
     steps: 'Show the reference solution’s steps',
   },
   findings: {
