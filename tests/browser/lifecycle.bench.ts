@@ -109,11 +109,11 @@ test('from action to paint, on a processor slowed four times', async ({ lab }) =
 
 test('from action to paint in the incident drill, while 300 messages are redriven', async ({ page }) => {
   // Every message is approved and stated as safe, and a redrive of 10 a minute has started.
-  const steps = 'd~u-0~l~b~p~a0~m0-1~e0-0~r0-300-10-1';
-  await page.goto(`./incident.html?lang=en#1.incident.${steps}..p.payments-7`);
+  const steps = 'd~l~f~b~p~a0~m0-1~e0-0~r0-300-10-1';
+  await page.goto(`./incident.html?lang=en#2.incident.${steps}..p.payments-v2-3`);
   await whole(page);
   const rounds = sized(25, 2);
   const times = await paintTimes(page.locator('[data-action=next-minute]'), rounds);
   await expect(page).toHaveURL(new RegExp(`${steps}~t${rounds}\\.`));
-  console.log(`incident drill, action to paint, CPU slowed 4x: ${spread(times)} ms (budget 33 / 50)`);
+  console.log(`incident drill, action to paint, CPU slowed 4x: ${spread(times)} ms (budget 33 / 50, and 1.2 times the main lab's median)`);
 });

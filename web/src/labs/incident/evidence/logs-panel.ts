@@ -5,7 +5,7 @@ import { block, logWords, nothingSelected, offer, type PanelContext, pager } fro
 
 /** Keeps each `name=value` on one line. */
 const withFields = (text: string): unknown[] =>
-  text.split(/(\S+=\S+)/).map((part, index) => (index % 2 ? html`<span class="field">${part}</span>` : part));
+  text.split(/(\S+=\S+)/).map((part, index) => (index % 2 ? html`<span class="pair">${part}</span>` : part));
 
 function logLine({ time, level, text }: LogLine): TemplateResult {
   const severity = level === 'INFO' ? nothing : html`<b>${level}</b> `;

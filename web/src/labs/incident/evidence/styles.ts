@@ -174,13 +174,16 @@ export const styles = css`
   time {
     font-weight: 400;
   }
-  .field {
+  .pair {
     white-space: nowrap;
   }
   [data-level='WARN'] b {
     color: light-dark(#855305, var(--aside));
   }
+  /* A stack trace has its own indentation. */
   [data-level='ERROR'] {
+    padding-inline-start: 1ch;
+    text-indent: -1ch;
     color: var(--held-ink);
   }
   .legend {
