@@ -1,188 +1,131 @@
-// The dock, which stays in view: the result, the decisions or the running redrive, and on a narrow screen the choice of pane.
+// The dock, which stays in view: the result, the forward button, and the decisions or the controls of the running redrive.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Progress } from '../../core/types/incident.ts';
 import { type Announcement, answerLine } from '../../ui/answer.ts';
 import { controlBar, type LabAction } from '../../ui/control-bar.ts';
-import { describeProgress } from './announcement.ts';
 import type { Autoplay } from './autoplay.ts';
-import type { DialogName, DrillContext, Pane } from './context.ts';
-import { gateName } from './gates.ts';
+import type { DrillContext } from './context.ts';
+import { taskForward } from './task-line.ts';
 
 export const actionDockStyles = css`
   .drill-dock {
-    grid-template-columns: min(13rem, 36%) minmax(0, 1fr) auto;
+    grid-template: 'forward result buttons' / 13rem minmax(0, 1fr) 25rem;
     gap: 0.3rem 0.5rem;
     align-items: end;
     container-type: normal;
+    contain: layout;
   }
   .drill-dock .control-bar {
     display: grid;
+    grid-area: forward;
     gap: 0;
   }
   .drill-dock .banner {
-    min-height: 44px;
-    padding-block: 0.1rem;
-    font-size: 0.9rem;
+    grid-area: result;
+    min-height: 3.4em;
+    padding-block: 0;
+    font-size: clamp(0.8rem, 1.5cqi, 0.9rem);
   }
   .drill-dock .buttons {
-    flex-wrap: nowrap;
+    display: grid;
+    grid-area: buttons;
+    grid-template: 46px / repeat(4, minmax(0, 1fr));
+    gap: 0.3rem;
+    align-items: stretch;
   }
   .drill-dock button {
-    font-size: 0.95rem;
+    padding: 0 0.2rem;
+    font-size: clamp(0.75rem, 3.9cqi, 0.92rem);
     font-weight: 600;
+    line-height: 1.3;
   }
-  .drill-dock [aria-disabled='true'] {
+  .drill-dock :is([aria-disabled='true'], small) {
     font-weight: 400;
   }
+  .drill-dock small {
+    display: block;
+  }
+  /* When the redrive ends, a late press lands on a button that only opens a dialog. */
+  .drill-dock [data-action='stop'] {
+    color: var(--held-ink);
+    background: var(--held-soft);
+    border-color: var(--held);
+  }
   .progress {
-    display: flex;
-    grid-column: 1 / -1;
-    gap: 0 0.75rem;
-    align-items: center;
+    grid-column: span 2;
     margin: 0;
-    font-size: 0.9rem;
+    font-size: clamp(0.65rem, 3.3cqi, 0.82rem);
+    align-content: center;
+    contain: strict;
   }
-  .progress progress {
-    flex: 0 0 8rem;
-    accent-color: var(--focus);
+  .progress span {
+    display: block;
+    white-space: nowrap;
   }
-  .panes,
-  .drill-dock .deadline {
+  [data-action='switch-pane'] {
     display: none;
+    grid-area: pane;
+    color: var(--hand);
   }
   @container (width < 860px) {
-    .drill-dock :is(.banner, .progress) {
-      font-size: 0.82rem;
+    .drill-dock {
+      grid-template: 'result result result' 'forward pane buttons' / minmax(0, 3fr) minmax(0, 2fr) minmax(21rem, 5fr);
     }
-    .drill-dock .panes {
-      display: flex;
-      grid-column: 2 / -1;
-      gap: 0.25rem;
-    }
-    .drill-dock .banner {
-      grid-column: 1 / 3;
-    }
-    .drill-dock .control-bar {
-      grid-column: 1;
-    }
-    .drill-dock :is(.control-bar, .panes) {
-      order: 1;
-    }
-    .drill-dock .panes button {
-      flex: 1 1 auto;
-      padding-inline: 0.25rem;
-      font-size: clamp(0.65rem, 3.6cqi, 0.95rem);
-      white-space: nowrap;
-      background: var(--page);
-      border-color: transparent;
-    }
-    .drill-dock .panes [aria-pressed='true'] {
-      color: var(--hand);
-      background: color-mix(in srgb, var(--hand) 12%, var(--card));
-      border-block-end: 3px solid var(--hand);
-    }
-    .drill-dock:not([data-pane='gates']) .decisions {
-      display: none;
+    [data-action='switch-pane'] {
+      display: block;
     }
   }
-  @container (width < 560px) {
-    .drill-dock :is(.deadline, .banner, .buttons) {
-      grid-column: 1 / -1;
-    }
-    .drill-dock .buttons button {
-      flex: 1 1 auto;
-      padding-inline: 0.4rem;
-    }
-    .progress progress {
-      flex-basis: 3rem;
-      width: 3rem;
-    }
-    .drill-dock .deadline {
-      display: block;
-      font-size: 0.8rem;
-      font-weight: 600;
-      color: var(--held-ink);
+  @container (width < 600px) {
+    .drill-dock {
+      grid-template: 'result result' 'buttons buttons' 'forward pane' / minmax(0, 3fr) minmax(0, 2fr);
     }
   }
 `;
 
-const PANES: Pane[] = ['groups', 'evidence', 'gates'];
-
-/** Why the selection cannot be redriven; undefined if it can. */
-function redriveObstacle(context: DrillContext): string | undefined {
-  const { screen, words } = context;
-  if (screen.selection?.eligible) return undefined;
-  const refusing = screen.selection?.gates.filter(({ refused }) => refused > 0) ?? [];
-  return words.redrive.blocked(refusing.map(({ gate }) => gateName(gate, context)).join(', '));
-}
-
-function decisions(context: DrillContext): TemplateResult {
-  const { screen, words, openDialog, explain } = context;
-  const unavailable = screen.selection?.quarantined ? undefined : words.refusals.nothing_selected;
-  const decision = (name: DialogName, label: string, obstacle: string | undefined) =>
-    html`<button
-      data-action=${name}
-      aria-haspopup="dialog"
-      aria-disabled=${Boolean(obstacle)}
-      title=${obstacle ?? nothing}
-      @click=${() => (obstacle ? explain(obstacle) : openDialog(name))}
-    >${label}</button>`;
+function decisions({ screen: { selection }, words, act, openDialog, explain }: DrillContext): TemplateResult {
+  const isEnabled = Boolean(selection?.quarantined);
+  const ifEnabled = (run: () => void) => () => (isEnabled ? run() : explain(words.refusals.nothing_selected));
+  const decision = (name: 'redrive' | 'hold' | 'archive') =>
+    html`<button data-action=${name} aria-haspopup="dialog" aria-disabled=${!isEnabled} @click=${ifEnabled(() => openDialog(name))}>${words[name].open}</button>`;
+  const { groups = [], lookup_operations = 0, lookup_minutes = 0 } = selection ?? {};
   return html`<div class="buttons decisions" role="group" aria-label=${words.table.decision}>
-    ${decision('redrive', words.redrive.open, unavailable ?? redriveObstacle(context))}
-    ${decision('hold', words.hold.open, unavailable)}${decision('archive', words.archive.open, unavailable)}
+    <button data-action="look-up" title=${words.lookUp.note} aria-disabled=${!isEnabled} @click=${ifEnabled(() => act({ type: 'look_up', groups }))}>
+      ${words.lookUp.label} <small>${isEnabled ? words.lookUp.cost(lookup_operations, lookup_minutes) : nothing}</small>
+    </button>
+    ${decision('redrive')}${decision('hold')}${decision('archive')}
   </div>`;
 }
 
-/** What the learner can do during a redrive, the forward button first. */
-function playback({ failed }: Progress, autoplay: Autoplay, { text, words, act }: DrillContext): LabAction[] {
-  const tick = () => {
-    autoplay.pause();
-    act({ type: 'tick' });
-  };
-  const nextMinute = { name: 'next-minute', label: words.progress.nextMinute, run: tick };
-  const stop = { name: 'stop', label: words.progress.stop, run: () => act({ type: 'stop' }) };
+/** The progress is announced only while paused, because a minute is shorter than its sentence. */
+function playback({ sent, total, failed, latency_ms }: Progress, autoplay: Autoplay, context: DrillContext): TemplateResult {
   const { isPlaying } = autoplay;
-  const play = {
-    name: 'play',
-    label: isPlaying ? text.actions.pause : words.progress.resume,
-    run: isPlaying ? autoplay.pause : autoplay.play,
-  };
-  return failed ? [stop, play] : [nextMinute, play, stop];
-}
-
-const playbackButtons = (actions: LabAction[], { words }: DrillContext): TemplateResult =>
-  html`<div class="buttons playback" role="group" aria-label=${words.progress.title}>
-    ${actions.map(({ name, label, run }) => html`<button data-action=${name} @click=${run}>${label}</button>`)}
+  const words = context.words.progress;
+  return html`<div class="buttons playback" role="group" aria-label=${words.title}>
+    <p class="progress" aria-live=${isPlaying ? 'off' : 'polite'}>
+      <span>${words.sent(sent, total, failed)}</span> <span>${latency_ms === null ? nothing : words.latency(latency_ms)}</span>
+    </p>
+    <button data-action="play" @click=${() => (isPlaying ? autoplay.pause() : autoplay.play())}>${isPlaying ? context.text.actions.pause : words.resume}</button>
+    <button data-action="stop" @click=${() => context.act({ type: 'stop' })}>${words.stop}</button>
   </div>`;
-
-/** It is announced only while paused, because a minute is shorter than its sentence. */
-const progressLine = (progress: Progress, autoplay: Autoplay, context: DrillContext): TemplateResult =>
-  html`<p class="progress" aria-live=${autoplay.isPlaying ? 'off' : 'polite'}>
-    <progress aria-label=${context.words.progress.title} max=${progress.total} value=${progress.sent}></progress>${describeProgress(progress, context)}
-  </p>`;
-
-export interface Dock {
-  result: Announcement;
-  /** A new count announces the result again. */
-  count: number;
-  autoplay: Autoplay;
-  /** The forward button while no redrive is running. */
-  task: LabAction;
 }
 
-export function actionDock({ result, count, autoplay, task }: Dock, context: DrillContext): TemplateResult {
-  const { screen, pane, text, words, goTo } = context;
-  const { deadline } = screen;
+/** A new `count` announces the result again. */
+export function actionDock(result: Announcement, count: number, autoplay: Autoplay, context: DrillContext): TemplateResult {
+  const { screen, pane, text, words, act, goTo } = context;
   const running = screen.progress?.is_running ? screen.progress : undefined;
-  const [forward, ...others] = running ? playback(running, autoplay, context) : [task];
-  return html`<div class="dock drill-dock" data-pane=${pane}>
-    ${deadline ? html`<span class="deadline">${words.deadline(deadline.messages, deadline.minutes)}</span>` : nothing}
-    ${running ? progressLine(running, autoplay, context) : nothing}
-    ${controlBar({ forward }, text)}
+  const otherPane = pane === 'groups' ? 'evidence' : 'groups';
+  const nextMinute: LabAction = {
+    name: 'next-minute',
+    label: words.progress.nextMinute,
+    run: () => {
+      autoplay.pause();
+      act({ type: 'tick' });
+    },
+  };
+  return html`<div class="dock drill-dock">
+    ${controlBar({ forward: running ? nextMinute : taskForward(context) }, text)}
+    <button data-action="switch-pane" @click=${() => goTo(otherPane)}>${words.panes[otherPane]}</button>
     ${answerLine(result, count, text.answer.title)}
-    ${running ? playbackButtons(others, context) : decisions(context)}
-    <div class="panes" role="group" aria-label=${words.panes.title}>
-      ${PANES.map((name) => html`<button data-pane=${name} aria-pressed=${name === pane} @click=${() => goTo(name)}>${words.panes[name]}</button>`)}
-    </div>
+    ${running ? playback(running, autoplay, context) : decisions(context)}
   </div>`;
 }

@@ -1,5 +1,6 @@
-// What the result line says about the latest action, and how a redrive is going.
-import type { Action, Entry, Progress, Refusal } from '../../core/types/incident.ts';
+// What the result line says about the latest action.
+import type { Action, Entry } from '../../core/types/drill.ts';
+import type { Refusal } from '../../core/types/incident.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { DrillContext } from './context.ts';
 import { describeEvent } from './debrief/timeline.ts';
@@ -11,20 +12,16 @@ export type Outcome =
   | { type: 'refused'; refusal: Refusal }
   | { type: 'acted'; action: Action; entries: Entry[] };
 
-export function describeProgress(progress: Progress, { words: { progress: words, join } }: DrillContext): string {
-  const { types, sent, total, rate, succeeded, failed, latency_ms } = progress;
-  const latency = latency_ms === null ? [] : [words.latency(latency_ms)];
-  return join([words.sent(types.join(', '), sent, total, rate), words.results(succeeded, failed), ...latency]);
-}
+/** The dialog has just shown these, so only the timeline lists them. */
+const STATEMENTS: Entry['event']['type'][] = ['approved', 'stated_safe_to_repeat', 'recovery_chosen'];
+const DEPLOYS: Action['type'][] = ['roll_back', 'undo_rollback', 'deploy_fix'];
 
 function describeAction(action: Action, entries: Entry[], context: DrillContext): string[] {
   const { screen, language, words } = context;
   const { result } = words;
-  const sentences = entries.map(({ event }) => describeEvent(event, language));
-  if (action.type === 'state_effect') sentences.push(result.effect[action.effect]);
-  if (action.type === 'state_remediation') sentences.push(action.is_fixed ? result.fixed : result.notFixed);
+  const sentences = entries.filter(({ event }) => !STATEMENTS.includes(event.type)).map(({ event }) => describeEvent(event, language));
   if (action.type === 'wait') sentences.unshift(result.waited(screen.durations.wait));
-  if (action.type === 'roll_back' || action.type === 'deploy_fix') sentences.push(result.newFailures(screen.new_failures_per_minute));
+  if (DEPLOYS.includes(action.type)) sentences.push(result.newFailures(screen.new_failures_per_minute));
   if (action.type === 'request_report' || action.type === 'read_database') sentences.push(result.regrouped);
   const isDecision = entries.some(({ event }) => ['redrive_ended', 'held', 'archived'].includes(event.type));
   const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
@@ -34,17 +31,18 @@ function describeAction(action: Action, entries: Entry[], context: DrillContext)
 
 export function announcement(outcome: Outcome, isPlaying: boolean, context: DrillContext): Announcement {
   const { screen, words } = context;
-  const { progress, clock: code } = screen;
-  if (outcome.type === 'explained') return { code, words: outcome.reason, tone: 'held' };
-  if (outcome.type === 'refused') return { code, words: words.refusals[outcome.refusal], tone: 'held' };
+  const { progress } = screen;
+  if (outcome.type === 'explained') return { code: '', words: outcome.reason, tone: 'held' };
+  if (outcome.type === 'refused') return { code: '', words: words.refusals[outcome.refusal], tone: 'held' };
   if (outcome.type === 'opened') {
-    const state = screen.timeline.length > 1 ? words.result.resumed(screen.undecided) : words.result.alert(screen.new_failures_per_minute);
-    return { code, words: screen.is_practice ? words.join([state, words.result.practice]) : state, tone: '' };
+    const state =
+      screen.timeline.length > 1 ? words.result.resumed(screen.undecided) : words.result.alert(screen.counts.quarantined, screen.queue);
+    return { code: '', words: screen.is_practice ? words.join([state, words.result.practice]) : state, tone: '' };
   }
   const sentences = describeAction(outcome.action, outcome.entries, context);
   const hasEnded = outcome.entries.some(({ event }) => event.type === 'redrive_ended');
   const hasFailures = Boolean(progress?.failed) && (hasEnded || (progress?.is_running && !isPlaying));
   if (progress?.is_running && !isPlaying) sentences.push(hasFailures ? words.progress.failing(progress.failed) : words.progress.paused);
   if (progress?.is_running && sentences.length === 0) sentences.push(words.progress.playing);
-  return { code, words: words.join(sentences), tone: hasFailures ? 'held' : hasEnded ? 'good' : '' };
+  return { code: '', words: words.join(sentences), tone: hasFailures ? 'held' : '' };
 }

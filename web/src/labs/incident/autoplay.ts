@@ -1,8 +1,10 @@
 // Plays a running redrive, one minute at a time, and pauses it at its first failure.
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
-import type { Progress } from '../../core/types/incident.ts';
+import type { Screen } from '../../core/types/drill.ts';
 
-const MINUTE_MS = 1200;
+const MINUTE_MS = 2000;
+/** A minute with a new post in the channel lasts long enough to read it and press Stop. */
+const READING_MS = 8000;
 
 export class Autoplay implements ReactiveController {
   readonly #host: ReactiveControllerHost;
@@ -23,9 +25,9 @@ export class Autoplay implements ReactiveController {
     this.pause();
   }
 
-  readonly play = (): void => {
+  readonly play = (delay: number = MINUTE_MS): void => {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(this.#tick, MINUTE_MS);
+    this.#timer = setTimeout(this.#tick, delay);
     this.#host.requestUpdate();
   };
 
@@ -35,11 +37,11 @@ export class Autoplay implements ReactiveController {
     this.#host.requestUpdate();
   };
 
-  /** Call it after each action, with the redrive's progress before and after. */
-  follow(before: Progress | null, after: Progress | null): void {
-    const hasStarted = !before?.is_running;
-    const hasFirstFailure = !hasStarted && !before?.failed && Boolean(after?.failed);
-    if (!after?.is_running || hasFirstFailure) this.pause();
-    else if (hasStarted || this.isPlaying) this.play();
+  /** Call it after each action, with the screen before and after. */
+  follow(before: Screen, { progress, channel }: Screen): void {
+    const hasStarted = !before.progress?.is_running;
+    const hasFirstFailure = !hasStarted && !before.progress?.failed && Boolean(progress?.failed);
+    if (!progress?.is_running || hasFirstFailure) this.pause();
+    else if (hasStarted || this.isPlaying) this.play(channel.length > before.channel.length ? READING_MS : MINUTE_MS);
   }
 }

@@ -1,29 +1,36 @@
 // What every part of the drill's page receives: the screen, the text, and what the learner can do.
-import type { Action, Query, Screen } from '../../core/types/incident.ts';
+import type { Action, Screen } from '../../core/types/drill.ts';
+import type { GroupKey, Query } from '../../core/types/incident.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { IncidentWords } from './words.en.ts';
 
 /** A narrow screen shows one pane at a time. */
-export type Pane = 'groups' | 'evidence' | 'gates';
+export type Pane = 'groups' | 'evidence';
 
 export type Tab = 'message' | 'logs' | 'deploys' | 'database' | 'provider';
 
 export type DialogName = 'redrive' | 'hold' | 'archive' | 'redrive_all' | 'close';
 
+/** A full drill has about 300 messages, more ways to group them, and its task only on request. */
+export const isFullDrill = ({ drill }: Screen): boolean => drill === 'payments-v2' || drill === 'payments' || drill === 'agent';
+
 export interface DrillContext {
+  /** Its selection is what a decision applies to: the checked groups, or else the open one. */
   screen: Screen;
+  /** Its one group is the open one, whose evidence is shown. */
   query: Query;
+  checked: GroupKey[];
   pane: Pane;
   tab: Tab;
   language: Language;
   text: Text;
   words: IncidentWords;
   act(action: Action): void;
-  look(change: Partial<Query>): void;
+  look(change: Partial<Query>, checked?: GroupKey[]): void;
   /** Opens an address, as {@link resolveAddress} reads it. */
   open(address: string): void;
-  /** Shows a pane, and moves the focus to it. */
+  /** Shows a pane. On a narrow screen, the focus moves to it. */
   goTo(pane: Pane, tab?: Tab): void;
   openDialog(name: DialogName): void;
   /** Says why a control is unavailable. */

@@ -2,10 +2,6 @@
 import type { LitElement, ReactiveController } from 'lit';
 import type { Pane } from './context.ts';
 
-/** Points out a pane where all of them are already in view. */
-const HIGHLIGHT = [{ boxShadow: '0 0 0 4px var(--focus)' }, { boxShadow: '0 0 0 4px transparent' }];
-const HIGHLIGHT_MS = 1500;
-
 export class DrillFocus implements ReactiveController {
   readonly #host: LitElement;
   #focused: Element | null | undefined;
@@ -25,22 +21,17 @@ export class DrillFocus implements ReactiveController {
     const pending = this.#pending;
     this.#pending = undefined;
     if (pending) pending();
-    else if (this.#focused && !this.#isKept(this.#focused)) this.#recover();
+    else if (this.#focused && !this.#focused.isConnected) this.#recover();
   }
 
+  /** Where both panes are in view, nothing moves. */
   showPane(pane: Pane): void {
     this.#afterUpdate(() => {
-      const element = this.#find(`.workspace .${pane}`);
-      const isNarrow = Boolean(this.#find('.panes'));
-      // The evidence element focuses its own next control, once it shows the new tab.
-      const evidence = element?.querySelector<LitElement>('dlq-incident-evidence');
-      if (evidence) void evidence.updateComplete.then(() => evidence.focus({ preventScroll: true }));
-      else element?.focus({ preventScroll: true });
-      // With one pane at a time, the task, the pane and the dock fill the screen.
-      if (isNarrow && !this.#find('.compact')) this.#find('.task')?.scrollIntoView({ block: 'start' });
-      if (!isNarrow || pane === 'groups') element?.scrollIntoView({ block: 'nearest' });
-      if (!isNarrow) element?.animate(HIGHLIGHT, HIGHLIGHT_MS);
-      if (pane === 'gates') this.#find('.decisions [data-action=redrive][aria-disabled=false]')?.animate(HIGHLIGHT, HIGHLIGHT_MS);
+      if (!this.#find('[data-action=switch-pane]')) return;
+      const target = this.#find(pane === 'groups' ? '.group.open button' : '.evidence');
+      target?.focus({ preventScroll: true });
+      this.#find('.task')?.scrollIntoView({ block: 'start' });
+      if (pane === 'groups') target?.scrollIntoView({ block: 'nearest' });
     });
   }
 
@@ -72,13 +63,9 @@ export class DrillFocus implements ReactiveController {
     this.#host.requestUpdate();
   }
 
-  /** Only a decision's button is checked for visibility, since that forces a layout. */
-  #isKept(element: Element): boolean {
-    return element.isConnected && (!element.closest('.decisions, .no-gates') || element.checkVisibility());
-  }
-
+  /** Not to the forward button: a key press that was meant for Stop must not send the rest. */
   #recover(): void {
-    (this.#find('.playback button') ?? this.#find('.group input:checked') ?? this.#find('.dock button'))?.focus({ preventScroll: true });
+    this.#find('[data-action=stop], [data-action=redrive]')?.focus({ preventScroll: true });
   }
 
   /** The first visible match. */

@@ -1,14 +1,14 @@
-// Below the workspace: the timeline, the rules of a pass, and the broker console's redrive.
-import { css, html, nothing, type TemplateResult } from 'lit';
+// Below the table: the actions that concern the whole incident, the timeline, and the rules of a pass.
+import { css, html, type TemplateResult } from 'lit';
 import type { DrillContext } from './context.ts';
 import { describeEvent } from './debrief/timeline.ts';
 
 export const footerStyles = css`
   .drill-footer {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
     gap: 0.75rem 2rem;
-    font-size: 0.9rem;
+    font-size: 0.85rem;
   }
   .drill-footer :is(ol, ul) {
     margin: 0.25rem 0;
@@ -23,31 +23,29 @@ export const footerStyles = css`
     color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
   }
-  .no-gates {
-    margin: 0;
+  .incident-actions {
     font-size: 0.85rem;
-    color: var(--ink-soft);
-  }
-  .no-gates button {
-    padding: 0;
-    text-align: start;
-    background: none;
-    border: 0;
   }
 `;
 
-export function redriveAllButton({ screen, words, openDialog, explain }: DrillContext): TemplateResult {
+export function incidentActions({ screen, words, act, openDialog, explain }: DrillContext): TemplateResult {
   const isRunning = Boolean(screen.progress?.is_running);
-  const press = () => (isRunning ? explain(words.refusals.redrive_running) : openDialog('redrive_all'));
-  return html`<p class="no-gates">
-    <button data-action="redrive-all" aria-haspopup="dialog" aria-disabled=${isRunning} @click=${press}><u>${words.redriveAll.title}</u> ${words.redriveAll.aside}</button>
-  </p>`;
+  const redriveAll = () => (isRunning ? explain(words.refusals.redrive_running) : openDialog('redrive_all'));
+  return html`<div class="buttons incident-actions">
+    <button data-action="wait" @click=${() => act({ type: 'wait' })}>${words.wait(screen.durations.wait)}</button>
+    <button data-action="close-incident" aria-haspopup="dialog" @click=${() => openDialog('close')}>${words.close.title}</button>
+    <button data-action="redrive-all" aria-haspopup="dialog" aria-disabled=${isRunning} @click=${redriveAll}>${words.redriveAll.title}</button>
+  </div>`;
 }
 
 export function drillFooter({ screen, language, words }: DrillContext): TemplateResult {
+  const { stop_within, may_be_unwanted } = screen.brief;
+  const items = [stop_within && words.stopLimit(stop_within), ...words.rules.items, may_be_unwanted && words.rules.stillWanted].filter(
+    Boolean,
+  );
   const rules = html`<div>
     <h3>${words.rules.title}</h3>
-    <ul>${words.rules.items.map((rule) => html`<li>${rule}</li>`)}</ul>
+    <ul>${items.map((rule) => html`<li>${rule}</li>`)}</ul>
     <p class="note">${words.invented}</p>
   </div>`;
   return html`<section class="card drill-footer" aria-label=${words.timeline}>
@@ -55,6 +53,6 @@ export function drillFooter({ screen, language, words }: DrillContext): Template
       <h3>${words.timeline}</h3>
       <ol>${screen.timeline.map(({ time, event }) => html`<li><time>${time}</time> ${describeEvent(event, language)}</li>`)}</ol>
     </div>
-    ${screen.debrief ? nothing : rules}
+    ${rules}
   </section>`;
 }

@@ -11,7 +11,13 @@ export interface Column {
 /** The optional columns that at least one group has. */
 export function columns({ screen, words: { table } }: DrillContext): Column[] {
   const all: [keyof Group, Column][] = [
-    ['provider', { title: table.provider, value: (group) => group.provider_text || (group.provider ? table.noRow : table.notAsked) }],
+    [
+      'provider',
+      {
+        title: screen.brief.can_resume ? table.lastWrite : table.provider,
+        value: (group) => group.provider_text || (group.provider ? table.noRow : table.notAsked),
+      },
+    ],
     ['database', { title: table.database, value: (group) => group.database_text }],
     ['segment', { title: screen.segment_field, value: (group) => group.segment ?? '' }],
     ['is_repeat', { title: table.operation, value: (group) => (group.is_repeat ? table.repeated : table.firstSeen) }],
@@ -27,19 +33,8 @@ export function decision({ has_failed_again, undecided, queued, on_hold, hold_re
   return [...decided, undecided > 0 && table.undecided(undecided)].filter(Boolean).join(', ');
 }
 
+/** A group, for where its row is out of sight. */
 export function describeGroup(group: Group, context: DrillContext): string {
-  const { screen, words } = context;
   const evidence = columns(context).map(({ title, value }) => `${title}: ${value(group)}`);
-  return [screen.types[group.kind], group.error, ...evidence, words.messages(group.messages), decision(group, words)].join(', ');
-}
-
-/** The selection, for where the table is out of sight. */
-export function describeSelection(context: DrillContext): string {
-  const { screen, query, words } = context;
-  const selected = screen.groups.filter(({ key }) => query.groups.includes(key));
-  const [group] = selected;
-  if (!group) return '';
-  if (selected.length > 1) return words.table.groups(selected.length);
-  const evidence = columns(context).map(({ title, value }) => `${title}: ${value(group)}`);
-  return [screen.types[group.kind], group.error, ...evidence].join(' · ');
+  return [context.screen.types[group.kind], group.error, ...evidence].join(' · ');
 }

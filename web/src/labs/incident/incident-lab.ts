@@ -1,7 +1,8 @@
 // The incident drill: the learner is on call, and decides what to do with a full DLQ.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { type Action, drills, type Entry, type Screen } from '../../core/types/incident.ts';
+import { type Action, drills, type Entry, type Screen } from '../../core/types/drill.ts';
+import { drills as version1Drills } from '../../core/types/incident.ts';
 import { controlBar } from '../../ui/control-bar.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
@@ -14,23 +15,19 @@ import { Autoplay } from './autoplay.ts';
 import type { DialogName, DrillContext, Pane, Tab } from './context.ts';
 import './debrief/debrief.ts';
 import './diagram/diagram.ts';
-import { type Choices, decisionDialog } from './dialogs.ts';
+import type { Choices } from './dialog-parts.ts';
+import { decisionDialog } from './dialogs.ts';
 import { DrillFocus } from './focus.ts';
-import { drillFooter } from './footer.ts';
-import { drillChoice, drillHeading } from './heading.ts';
+import { drillHeading } from './heading.ts';
 import { storageKey } from './manifest.json';
 import { Session } from './session.ts';
+import { channel } from './status.ts';
 import { incidentStyles } from './styles.ts';
-import { taskForward, taskLine } from './task-line.ts';
 import { incidentWords } from './words.en.ts';
 import { workspace } from './workspace.ts';
 
-/** The guided drill has no tight rate limit. In the others, the learner has to choose a rate. */
-const GUIDED_RATE = 20;
-
-/** Whether a redrive has just ended without a failure, and the rest of its group can follow. */
-const isCleanCanary = (entries: Entry[], { selection }: Screen): boolean =>
-  Boolean(selection?.eligible) && entries.some(({ event }) => event.type === 'redrive_ended' && !event.failed);
+/** The actions that move messages, which the learner then watches. */
+const MOVES: Action['type'][] = ['redrive', 'send_rest', 'redrive_all', 'hold', 'archive', 'tick', 'wait', 'stop'];
 
 @customElement('dlq-lab-incident')
 export class IncidentLabElement extends LabShell {
@@ -48,7 +45,7 @@ export class IncidentLabElement extends LabShell {
   @state() private dialog: DialogName | undefined;
   @state() private choices: Choices = {};
   @state() private isHintShown = false;
-  @state() private isMultiple = false;
+  @state() private isWatching = false;
   @state() private outcome: Outcome = { type: 'opened' };
 
   #announcements = 0;
@@ -82,8 +79,13 @@ export class IncidentLabElement extends LabShell {
   }
 
   protected override menu(): Menu {
-    const titles = incidentWords[this.language].drills;
-    const entries = drills.map((id) => ({ id, title: titles[id], status: this.#completion.progress?.solved.has(id) ? '✓' : undefined }));
+    const words = incidentWords[this.language];
+    const entries = [...drills, ...version1Drills].map((id, index) => ({
+      id,
+      title: words.drills[id],
+      group: index < drills.length ? undefined : words.morePractice,
+      status: this.#completion.progress?.solved.has(id) ? '✓' : undefined,
+    }));
     return { kind: 'scenario', entries, current: this.#session.view?.screen.drill, open: (drill) => this.#open(drill) };
   }
 
@@ -100,8 +102,8 @@ export class IncidentLabElement extends LabShell {
     this.pane = 'groups';
     this.tab = 'message';
     this.dialog = undefined;
-    this.choices = { rate: screen.drill === 'first-incident' ? GUIDED_RATE : undefined };
-    this.isMultiple = false;
+    this.choices = {};
+    this.isWatching = false;
     this.#announce({ type: 'opened' });
     const isUntouched = screen.timeline.length === 1 && screen.elapsed === 0;
     this.setLink(isUntouched ? variantName(screen) : screen.link);
@@ -114,32 +116,39 @@ export class IncidentLabElement extends LabShell {
 
   #act(action: Action): void {
     const session = this.#session;
-    const before = session.view?.screen.progress ?? null;
+    const before = session.view?.screen;
     const entries = session.act(action);
-    if (!session.view) return;
+    if (!before || !session.view) return;
     const { screen, refusal, code } = session.view;
     if (refusal) {
       this.#announce({ type: 'refused', refusal });
       return;
     }
-    this.#autoplay.follow(before, screen.progress);
-    // A minute that plays by itself is announced only if something happened.
-    if (action.type === 'tick' && this.#autoplay.isPlaying && entries.length === 0) this.requestUpdate();
-    else this.#announce({ type: 'acted', action, entries });
+    this.#autoplay.follow(before, screen);
+    this.outcome = { type: 'acted', action, entries };
+    // The same words are not announced again after an uneventful minute.
+    if (action.type !== 'tick' || entries.length > 0) this.#announcements += 1;
     if (screen.debrief) this.#focus.showDebrief();
-    else if (['redrive', 'redrive_all', 'hold', 'archive'].includes(action.type)) this.pane = 'groups';
-    else if (isCleanCanary(entries, screen)) this.pane = 'gates';
+    else this.#showResult(action, entries, screen);
     this.setLink(screen.link);
     tell.step(this, { answer: action.type, link: screen.link ?? '' });
     if (code) this.#completion.pass(screen.drill, code);
   }
 
+  /** Shows the table after a decision, and a failed message after a redrive that had one. */
+  #showResult(action: Action, entries: Entry[], { groups }: Screen): void {
+    this.isWatching = MOVES.includes(action.type);
+    if ('groups' in action || action.type === 'send_rest') this.pane = 'groups';
+    const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
+    const failed = hasFailed && groups.findLast((group) => group.has_failed_again);
+    if (!failed) return;
+    this.#session.look({ groups: [failed.key], position: 0 });
+    this.tab = 'message';
+  }
+
   #openDialog(name: DialogName): void {
-    const { rate, order = 'random' } = this.choices;
     this.#autoplay.pause();
-    const { selection, progress } = this.#session.view?.screen ?? {};
-    // A fix after a failed redrive is untested too.
-    this.choices = { rate, order, isCanary: !selection?.was_sampled || Boolean(progress?.failed) };
+    this.choices = { rate: this.choices.rate };
     this.dialog = name;
     this.#focus.showDialog();
   }
@@ -151,17 +160,20 @@ export class IncidentLabElement extends LabShell {
       pane,
       tab,
       query: this.#session.query,
+      checked: this.#session.checked,
       language,
       text,
       words: incidentWords[language],
       act: (action) => this.#act(action),
-      look: (change) => {
-        this.#session.look(change);
+      look: (change, checked) => {
+        this.#session.look(change, checked);
+        this.isWatching = false;
         this.requestUpdate();
       },
       open: (address) => this.#open(address),
       goTo: (pane, tab) => {
         this.pane = pane;
+        this.isWatching = false;
         this.tab = tab ?? this.tab;
         this.#focus.showPane(pane);
       },
@@ -177,13 +189,10 @@ export class IncidentLabElement extends LabShell {
     const result = announcement(this.outcome, autoplay.isPlaying, context);
     const choose = (change: Choices) => (this.choices = { ...choices, ...change });
     const onClose = () => (this.dialog = undefined);
-    const setMultiple = (isMultiple: boolean) => {
-      this.isMultiple = isMultiple;
-      if (!isMultiple) context.look({ groups: context.query.groups.slice(0, 1) });
-    };
-    return html`<div class="briefing">${drillChoice(this.picker(), context)}${taskLine(context, hint)}</div>
-      ${workspace(context, { isMultiple: this.isMultiple, setMultiple, setTab: (tab) => (this.tab = tab), isCompact: this.compact })}
-      ${actionDock({ result, count: this.#announcements, autoplay, task: taskForward(context, hint) }, context)}
+    const { evidence, run } = this.#session;
+    const isWatching = this.isWatching || Boolean(context.screen.progress?.is_running);
+    return html`${workspace(context, { evidence, run, hint, isWatching, isCompact: this.compact, setTab: (tab) => (this.tab = tab) })}
+      ${actionDock(result, this.#announcements, autoplay, context)}
       ${name ? decisionDialog({ name, choices, choose, onClose }, context) : nothing}`;
   }
 
@@ -199,11 +208,7 @@ export class IncidentLabElement extends LabShell {
       onward.run();
       this.#focus.showStart();
     };
-    return html`<div class="ending scrolls">
-        <div class="column final">
-          <div class="card"><dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram></div>
-          ${drillChoice(this.picker(), context)}
-        </div>
+    return html`<div class="column scrolls">
         <dlq-incident-debrief
           .view=${view}
           .language=${language}
@@ -211,7 +216,9 @@ export class IncidentLabElement extends LabShell {
           .way=${this.way}
           @incident-open=${({ detail }: CustomEvent<{ link: string }>) => open(detail.link)}
           @incident-new-variant=${() => open(this.#session.newVariant())}
-        ></dlq-incident-debrief>
+        >
+          <dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram>${channel(context)}
+        </dlq-incident-debrief>
       </div>
       <div class="dock">${controlBar({ forward: { ...onward, run: goOn } }, this.text)}</div>`;
   }
@@ -223,8 +230,8 @@ export class IncidentLabElement extends LabShell {
     // A SCORM package has no page that a link could open.
     const share = this.learner === undefined ? this.share : undefined;
     return html`<div class="drill ${this.compact ? 'compact' : ''} ${screen.debrief ? 'closed' : ''}">
-        ${drillHeading(context, share)}${screen.debrief ? this.#debrief(context) : this.#controls(context)}
-      </div>
-      ${this.compact ? nothing : drillFooter(context)}`;
+      ${drillHeading(context, this.picker(), share)}
+      ${screen.debrief ? this.#debrief(context) : this.#controls(context)}
+    </div>`;
   }
 }

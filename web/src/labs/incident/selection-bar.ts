@@ -1,26 +1,32 @@
-// On a narrow screen, names the selected group above its evidence or gates, and steps to the other groups.
+// On a narrow screen, stands in for the open group's row above its evidence, and steps to the other groups.
 import { css, html, nothing } from 'lit';
 import { icon } from '../../ui/icon.ts';
 import type { DrillContext } from './context.ts';
-import { describeSelection } from './group-text.ts';
+import { groupCheckbox } from './group-table.ts';
+import { describeGroup } from './group-text.ts';
 
 export const selectionBarStyles = css`
   .selection-bar {
     display: none;
-    gap: 0.4rem;
-    align-items: center;
-    font-size: 0.85rem;
+    grid-template-columns: 44px 1fr 44px 44px;
+    align-items: start;
+    font-size: 0.8rem;
     background: color-mix(in srgb, var(--hand) 12%, var(--card));
     border-radius: 10px;
   }
   .selection-bar p {
-    flex: 1;
+    min-height: 3lh;
     margin: 0.2rem 0;
+    align-content: center;
     overflow-wrap: anywhere;
+  }
+  .selection-bar .check {
+    height: 4rem;
   }
   .selection-bar button {
     display: grid;
     place-items: center;
+    height: 4rem;
     padding: 0;
     color: var(--hand);
     background: none;
@@ -30,16 +36,20 @@ export const selectionBarStyles = css`
 
 export function selectionBar(context: DrillContext): unknown {
   const { screen, query, words, look } = context;
-  const { groups, selection } = screen;
-  if (!selection) return nothing;
+  const { groups } = screen;
   const index = groups.findIndex(({ key }) => query.groups.includes(key));
+  const group = groups[index];
+  if (!group) return nothing;
   const step = (by: number) => () => {
     const next = groups.at((index + by) % groups.length);
     if (next) look({ groups: [next.key], position: 0 });
   };
   return html`<div class="selection-bar">
-    <button aria-label=${words.table.previous} @click=${step(-1)}>${icon('M15 5l-7 7 7 7')}</button>
-    <p aria-live="polite"><b>${words.messages(selection.messages)}</b> · ${describeSelection(context)}</p>
-    <button aria-label=${words.table.next} @click=${step(1)}>${icon('M9 5l7 7-7 7')}</button>
+    <span class="select">${groupCheckbox(group, context)}</span>
+    <p aria-live=${screen.progress?.is_running ? 'off' : 'polite'}>
+      <b>${words.table.position(index + 1, groups.length)}</b> ${describeGroup(group, context)}
+    </p>
+    <button aria-label=${words.table.previous} @click=${step(-1)}>${icon('M5 15l7-7 7 7')}</button>
+    <button aria-label=${words.table.next} @click=${step(1)}>${icon('M5 9l7 7 7-7')}</button>
   </div>`;
 }

@@ -1,18 +1,22 @@
-// The open run and what the learner is looking at. Each method makes one call to the core.
+// The open run and what the learner is looking at.
 
 import { isRefused, type Refused } from '../../core/refused.ts';
-import type { Action, DrillView, Entry, Query } from '../../core/types/incident.ts';
+import type { Action, DrillView, Entry, Screen } from '../../core/types/drill.ts';
+import type { GroupKey, Query } from '../../core/types/incident.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { resolveAddress } from './address.ts';
 import { Attempts } from './attempts.ts';
-import { IncidentEngine, type IncidentRun } from './client.ts';
+import { type DrillRun, IncidentEngine } from './client.ts';
 
 const INITIAL_QUERY: Query = { split: { provider: true, database: true, segment: false, repeat: false }, groups: [], position: 0 };
 
 export class Session {
-  run: IncidentRun | undefined;
+  run: DrillRun | undefined;
   view: DrillView | undefined;
+  /** The screen with only the open group selected. */
+  evidence: Screen | undefined;
   query = INITIAL_QUERY;
+  checked: GroupKey[] = [];
   #attempts = new Attempts(undefined);
   readonly #core: CoreClient<IncidentEngine>;
 
@@ -29,11 +33,11 @@ export class Session {
   /** Returns the error of an address that cannot be opened, and then keeps the current run. */
   open(address: string): Refused | undefined {
     const link = resolveAddress(address, this.#attempts);
-    const run = this.#core.ask((engine) => engine.open(link, this.#attempts.isPractice(link)));
+    const run = this.#core.ask((engine) => engine.openDrill(link, this.#attempts.isPractice(link)));
     if (!run || isRefused(run)) return run;
     this.run?.free();
     this.run = run;
-    this.look(INITIAL_QUERY);
+    this.look(INITIAL_QUERY, []);
     if (this.view) this.#attempts.save(this.view.screen);
     return undefined;
   }
@@ -44,8 +48,9 @@ export class Session {
   }
 
   /** Changes the grouping, the selection or the open message. No time passes. */
-  look(change: Partial<Query>): void {
-    this.#show({ ...this.query, ...change }, (run, query) => run.screen(query));
+  look(change: Partial<Query>, checked: GroupKey[] = this.checked): void {
+    const query = { ...this.query, ...change };
+    this.#show(query, checked, (run) => run.screen(query));
   }
 
   /** Does an action, and returns the timeline entries that it added. */
@@ -53,18 +58,28 @@ export class Session {
     const known = this.view?.screen.timeline.length;
     // A group on hold stays in the table, so ask the core for the next one without a decision.
     const query = action.type === 'hold' ? { ...this.query, groups: [] } : this.query;
-    this.#show(query, (run) => run.act(action, query));
+    this.#show(query, 'groups' in action ? [] : this.checked, (run) => run.act(action, query));
     if (!this.view || this.view.refusal) return [];
     this.#attempts.save(this.view.screen);
     return this.view.screen.timeline.slice(known);
   }
 
-  #show(query: Query, call: (run: IncidentRun, query: Query) => DrillView): void {
-    const { run } = this;
-    const view = run && this.#core.ask(() => call(run, query));
-    if (!view || isRefused(view)) return;
+  #show(query: Query, checked: GroupKey[], call: (run: DrillRun) => DrillView): void {
+    const view = this.#ask(call);
+    if (!view) return;
     const { groups = [], position = 0 } = view.screen.selection ?? {};
-    this.view = view;
+    this.evidence = view.screen;
     this.query = { ...query, groups, position };
+    this.checked = view.screen.groups.map(({ key }) => key).filter((key) => checked.includes(key));
+    // A screen has one selection, so checking other groups than the open one takes a second read.
+    const hasOthers = this.checked.some((key) => !groups.includes(key));
+    const selected = hasOthers ? this.#ask((run) => run.screen({ split: query.split, groups: this.checked })) : undefined;
+    this.view = { ...view, screen: (selected ?? view).screen };
+  }
+
+  #ask(call: (run: DrillRun) => DrillView): DrillView | undefined {
+    const { run } = this;
+    const view = run && this.#core.ask(() => call(run));
+    return !view || isRefused(view) ? undefined : view;
   }
 }

@@ -4,12 +4,13 @@ import { dialogStyles } from '../../ui/dialog.ts';
 import { segmentStyles } from '../../ui/segments.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { actionDockStyles } from './action-dock.ts';
-import { decisionDialogStyles } from './dialogs.ts';
+import { decisionDialogStyles } from './dialog-parts.ts';
 import { footerStyles } from './footer.ts';
 import { gateStyles } from './gates.ts';
-import { groupTableStyles } from './group-table.ts';
+import { groupTableStyles } from './group-table-styles.ts';
 import { drillHeadingStyles } from './heading.ts';
 import { selectionBarStyles } from './selection-bar.ts';
+import { statusStyles } from './status.ts';
 import { taskStyles } from './task-line.ts';
 import { termStyles } from './terms.ts';
 
@@ -22,24 +23,29 @@ const layout = css`
     gap: 0.5rem;
     align-content: start;
   }
-  .briefing {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.4rem 0.75rem;
-    align-items: center;
-  }
   .workspace {
+    --status-height: 2.4rem;
     display: grid;
     grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
     gap: 0.5rem 0.75rem;
     align-items: start;
   }
-  .workspace .card,
-  .final .card {
+  .workspace[data-channel] {
+    --status-height: 8.4rem;
+  }
+  .workspace .card {
     padding: 0.5rem 0.75rem;
   }
   .workspace .card.groups {
-    padding-block-end: 0;
+    padding: 0 0.25rem 0.25rem;
+  }
+  .below {
+    contain: layout;
+  }
+  .stage,
+  .status {
+    top: 0;
+    z-index: 1;
   }
   [tabindex='-1'] {
     outline: none;
@@ -54,56 +60,82 @@ const layout = css`
     background: var(--strong);
     border-color: var(--strong);
   }
-  .task {
-    scroll-margin-block-start: 0.4rem;
-  }
-  .ending {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.5rem 0.75rem;
-    align-items: start;
-  }
   .compact .scrolls {
-    max-height: 24rem;
+    max-height: 26rem;
     overflow-y: auto;
   }
   .compact.closed .scrolls {
     max-height: 32rem;
   }
   @container (width >= 860px) {
-    /* The evidence and the gates stay beside a long table. */
-    .detail,
-    .final {
+    .overview {
+      align-self: stretch;
+    }
+    .detail {
       position: sticky;
-      top: 0.5rem;
+      top: 0;
     }
-    .ending {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 2fr);
-    }
-    .briefing .drill-choice {
-      order: 1;
-      margin-inline-start: auto;
+    @media (height >= 520px) {
+      :is(.drill:not(.compact), [data-watching]) .stage {
+        position: sticky;
+        & ~ * {
+          --sticky-top: 25cqi;
+        }
+      }
     }
   }
   @container (width < 860px) {
-    .drill-choice {
-      flex: 1 1 100%;
-    }
     .workspace {
-      grid-template-columns: minmax(0, 1fr);
+      --sticky-top: var(--status-height);
+      display: flex;
+      flex-direction: column;
+      align-items: stretch;
     }
-    /* Tall enough that the dock stays at the bottom of a phone, whichever pane is shown. */
-    .drill:not(.compact) .workspace {
-      min-height: min(100svh - 12rem, 40rem);
+    .workspace[data-channel] {
+      --status-height: 6.3rem;
+    }
+    .overview,
+    .detail {
+      display: contents;
+    }
+    :is(.overview, .detail) > * {
+      flex: none;
+    }
+    .status {
+      order: -3;
+    }
+    .stage {
+      top: var(--status-height);
+      order: -2;
+    }
+    .task {
+      order: -1;
+      scroll-margin-block-start: calc(var(--sticky-top) + 0.25rem);
+    }
+    .below {
+      order: 1;
     }
     .selection-bar {
-      display: flex;
+      display: grid;
     }
-    .workspace[data-pane='groups'] .detail,
-    .workspace:not([data-pane='groups']) .overview,
-    .workspace[data-pane='gates'] .evidence,
-    .workspace[data-pane='evidence'] :is(.gates, .no-gates) {
+    [data-pane='groups'] .evidence,
+    [data-pane='evidence'] .groups {
       display: none;
+    }
+    @media (height >= 520px) {
+      .status,
+      [data-watching] .stage {
+        position: sticky;
+      }
+    }
+    /* A tablet has room for the diagram at all times. */
+    @media (width >= 640px) and (height >= 900px) {
+      .drill:not(.compact) .workspace {
+        --sticky-top: calc(var(--status-height) + 39cqi);
+        & .stage {
+          position: sticky;
+        }
+      }
     }
   }
 `;
@@ -113,6 +145,7 @@ export const incidentStyles: CSSResult[] = [
   dialogStyles,
   segmentStyles,
   drillHeadingStyles,
+  statusStyles,
   taskStyles,
   termStyles,
   groupTableStyles,

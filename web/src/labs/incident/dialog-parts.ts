@@ -1,0 +1,121 @@
+// What the decision dialogs share: their state, their styles, and a question with its answers.
+import { css, html, type TemplateResult } from 'lit';
+import type { Action, Claim } from '../../core/types/drill.ts';
+import type { ArchiveReason, HoldCause, Order } from '../../core/types/incident.ts';
+import type { DialogName } from './context.ts';
+
+export const decisionDialogStyles = css`
+  dialog.decide {
+    width: 42rem;
+    max-width: calc(100vw - 1rem);
+    padding: 0.8rem 0.9rem 0;
+    font-size: 0.9rem;
+    scroll-padding-block-end: 7rem;
+  }
+  .decide p {
+    margin: 0.3rem 0;
+    font-size: inherit;
+  }
+  .decide .selection {
+    margin: 0.2rem 0;
+    padding: 0;
+    font-size: 0.8rem;
+    list-style: none;
+  }
+  .decide fieldset {
+    min-width: 0;
+    margin: 0.5rem 0 0;
+    padding: 0;
+    border: 0;
+  }
+  .decide legend {
+    padding: 0;
+    font-weight: 600;
+  }
+  .decide .answers {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(15rem, 1fr));
+    gap: 0.1rem 0.75rem;
+  }
+  .decide .pace {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.75rem;
+  }
+  .decide input[type] {
+    accent-color: var(--hand);
+    scroll-margin: 0;
+  }
+  .decide small {
+    display: block;
+    font-size: 0.8rem;
+    color: var(--ink-soft);
+  }
+  .decide .confirmation {
+    position: sticky;
+    bottom: 0;
+    margin-block-start: 0.4rem;
+    padding-block-end: 0.8rem;
+    background: var(--card);
+    border-block-start: 1px solid var(--line);
+  }
+  /* Room for its longest text, so that an answer moves nothing. */
+  .decide #missing {
+    min-height: 2lh;
+    margin: 0;
+    font-size: 0.8rem;
+    align-content: center;
+  }
+  .decide .buttons {
+    flex-wrap: nowrap;
+    margin: 0;
+  }
+  .decide [data-action='confirm'] {
+    flex: 1;
+    padding-inline: 0.3rem;
+    font-weight: 600;
+  }
+`;
+
+/** What the learner has chosen in a dialog so far. */
+export interface Choices {
+  effect?: Claim | 'unknown' | 'happened';
+  recovery?: 'restart' | 'resume';
+  isCanary?: boolean;
+  order?: Order;
+  rate?: number | undefined;
+  hold?: HoldCause;
+  archive?: ArchiveReason[];
+}
+
+export interface DialogState {
+  name: DialogName;
+  choices: Choices;
+  choose(change: Choices): void;
+  onClose(): void;
+}
+
+export interface DialogContent {
+  title: string;
+  body: unknown;
+  confirm: string;
+  /** The action, or a sentence that says what prevents it. */
+  action: Action | string;
+  /** Replaces that sentence once the action is possible. */
+  note?: string;
+}
+
+/** Each answer is a label and an explanation. None is chosen at first. */
+export function question<Answer extends string>(
+  type: 'radio' | 'checkbox',
+  legend: string,
+  answers: Partial<Record<Answer, readonly string[]>>,
+  choose: (answer: Answer, isChecked: boolean) => void,
+): TemplateResult {
+  const option = (answer: Answer) =>
+    html`<label class="check">
+      <input type=${type} name=${legend} value=${answer} @change=${({ target }: Event) => choose(answer, (target as HTMLInputElement).checked)} />
+      <span>${answers[answer]?.[0]}<small>${answers[answer]?.[1]}</small></span>
+    </label>`;
+  return html`<fieldset><legend>${legend}</legend><div class="answers">${(Object.keys(answers) as Answer[]).map(option)}</div></fieldset>`;
+}
