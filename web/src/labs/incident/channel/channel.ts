@@ -6,7 +6,6 @@ import { keyed } from 'lit/directives/keyed.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Post, Screen } from '../../../core/types/drill.ts';
 import type { Language } from '../../../ui/text/language.ts';
-import { harmMarker } from '../diagram/marker.ts';
 import { describePost } from './post.ts';
 import { styles } from './styles.ts';
 import { channelTexts } from './words.en.ts';
@@ -14,7 +13,7 @@ import { channelTexts } from './words.en.ts';
 function postLine({ time, topic }: Post, queue: string, language: Language): TemplateResult {
   const [role, text] = describePost(topic, queue, language);
   const isComplaint = topic.type === 'complaint';
-  return html`<p class="post ${isComplaint ? 'complaint' : ''}" data-type=${topic.type}>${isComplaint ? harmMarker : nothing} ${time} <b>${role}:</b> ${text}</p>`;
+  return html`<p class="post ${isComplaint ? 'complaint' : ''}" data-type=${topic.type}><b>${`${time} ${role}: `}</b>${text}</p>`;
 }
 
 const continues = (before: Screen, after: Screen): boolean =>

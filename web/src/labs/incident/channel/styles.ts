@@ -41,13 +41,10 @@ export const styles = css`
   .post.complaint {
     color: var(--held-ink);
     background: var(--held-soft);
-    border-inline-start-color: var(--held);
+    border-inline-start: 4px double var(--held);
   }
   .post.complaint:first-child {
     color: var(--card);
     background: var(--held);
-  }
-  svg {
-    vertical-align: -2px;
   }
 `;

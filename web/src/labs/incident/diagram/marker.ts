@@ -28,5 +28,5 @@ export function harmShape(r: number): string {
   return `${typeShape(0, r)}m${Math.round(r)} -${width}l${half.join(' ')} ${half.map((step) => -step).join(' ')}z`;
 }
 
-/** A decorative marker to put before a sentence about harm. */
+/** A decorative marker to put before the legend's text. */
 export const harmMarker: TemplateResult = html`<svg viewBox="0 0 120 120" width="14" height="14" aria-hidden="true"><path d="M60 60${harmShape(60)}" fill="currentColor" fill-rule="evenodd" /></svg>`;
