@@ -37,12 +37,6 @@ export class IncidentEvidenceElement extends LitElement {
     new FocusReturn(this, '[role=tabpanel]');
   }
 
-  /** Focuses the open tab's main button, or else its content. */
-  override focus(options?: FocusOptions): void {
-    const find = (selector: string) => this.renderRoot.querySelector<HTMLElement>(selector);
-    (find('.primary') ?? find('[role=tabpanel]'))?.focus(options);
-  }
-
   #emit(type: string, detail: unknown): void {
     this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
   }
