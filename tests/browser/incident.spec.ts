@@ -1,54 +1,71 @@
-// The incident drill: a pass by keyboard, a redrive that is stopped midway, and a failed run's debrief.
+// Playing the incident drills: the reference's clicks, the dialogs, the keyboard, and what stays in view during a redrive.
 import type { Locator, Page } from '@playwright/test';
-import { words as evidence } from '../../web/src/labs/incident/evidence/words.en.ts';
 import { words } from '../../web/src/labs/incident/words.en.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
 import { faults } from './axe.ts';
-import { expect, testOf, turnTo, whole } from './lab.ts';
+import { DrillPlayer } from './drill-player.ts';
+import { referenceLink } from './drill-reference.ts';
+import { expect, Lab, testOf, turnTo } from './lab.ts';
 
 const test = testOf('incident', (page) => expect(page.locator('.lab-heading')).toBeVisible());
 
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
+const answer = (page: Page, value: string) => page.locator(`dialog [value=${value}]`);
 const result = (page: Page) => page.getByRole('status', { name: texts.en.answer.title });
 const clock = (page: Page) => page.locator('.clock time');
-const radio = (page: Page, name: string) => page.getByRole('radio', { name }).first();
+const holdTime = (page: Page) => new Lab(page, 'en').holdTime();
 
-/** Presses a key on a control. The focus must stay in the lab afterwards. */
-async function press(control: Locator, key = 'Enter'): Promise<void> {
-  await control.press(key);
+/** Operates a control by its key. The focus must stay in the lab afterwards. */
+async function press(control: Locator): Promise<void> {
+  await control.press(' ');
   await expect(control.page().locator('dlq-lab-incident :focus').first()).toBeVisible();
 }
 
-async function obtain(page: Page, name: string): Promise<void> {
-  await press(action(page, 'show-task'));
-  await expect(page.getByRole('button', { name })).toBeFocused();
-  await press(page.getByRole('button', { name }));
+async function redriveEveryGroup(page: Page): Promise<void> {
+  await page.locator('.select-all input').check();
+  await action(page, 'redrive').click();
+  await answer(page, 'none').check();
+  await page.getByRole('radio', { name: /^All \d/ }).check();
+  await action(page, 'confirm').click();
 }
 
-async function passGates(page: Page): Promise<void> {
-  await press(page.getByRole('radio', { name: words.gates.effects.none, exact: true }), ' ');
-  await press(page.getByRole('radio', { name: words.gates.fixed, exact: true }), ' ');
-  await press(page.locator('[data-gate=approval] button'));
+/** The costliest variants of their kind, with the steps that make them so. */
+const COSTLIEST = [
+  { name: 'a second bug and idempotency keys', variant: 'payments-v2-459', steps: /~i.*~k.*~g-.*~h/ },
+  { name: 'a short TTL', variant: 'payments-v2-241', steps: /~e.*~i.*~k.*~e/ },
+];
+
+for (const { name, variant, steps } of COSTLIEST) {
+  test(`the reference passes payments-v2 with ${name} in at most 35 clicks`, async ({ page, opened }) => {
+    expect(await referenceLink(variant)).toMatch(steps);
+    await opened(variant);
+    await holdTime(page);
+    const player = new DrillPlayer(page);
+    await player.play(variant);
+    await expect(page.locator('.verdict.passed')).toBeVisible();
+    expect(player.presses).toBeLessThanOrEqual(35);
+  });
 }
 
-async function redrive(page: Page, ...choices: string[]): Promise<void> {
-  await press(action(page, 'redrive'));
-  for (const name of choices) await press(page.getByRole('dialog').getByRole('radio', { name }), ' ');
-  await press(action(page, 'confirm'));
+for (const drill of ['first-incident-v2', 'missing-row', 'expired-keys', 'agent-v2']) {
+  test(`${drill} is passed by keyboard`, async ({ page, opened }) => {
+    await opened(`${drill}-1`);
+    await holdTime(page);
+    const passed = page.evaluate(
+      () => new Promise((resolve) => addEventListener('dlq-lab-level-passed', (event) => resolve((event as CustomEvent).detail))),
+    );
+    await new DrillPlayer(page, press).play(`${drill}-1`);
+    expect(await passed).toEqual({ level: drill, code: expect.stringContaining(`dlq1.${drill}.2.`) });
+    await expect(page.locator('dlq-incident-debrief h2')).toBeFocused();
+  });
 }
 
-test('the first incident is passed by keyboard, with a reload in the middle', async ({ page, opened }) => {
+test('a drill of version 1 earns its code, with a reload in the middle', async ({ page, opened }) => {
   await page.clock.install();
   await opened('first-incident-1');
-  await press(action(page, 'redrive'));
-  await expect(result(page)).toContainText(words.redrive.blocked('2 (Approval), 3 (Remediation), 4 (Known effect)'));
-  await obtain(page, evidence.logs.obtain);
-  await obtain(page, evidence.deploys.obtain);
-  await press(page.getByRole('button', { name: evidence.deploys.fix }));
-  await obtain(page, evidence.database.obtain);
-  await obtain(page, evidence.provider.obtain);
+  for (const name of ['read-logs', 'read-deploys', 'deploy_fix']) await press(action(page, name));
+  for (const tab of ['database', 'provider']) await press(page.locator(`#tab-${tab}`));
   await expect(clock(page)).toHaveText('18:00');
-  expect(await faults(page)).toEqual([]);
 
   await test.step('a reload resumes, and an earlier address is no undo', async () => {
     await opened();
@@ -57,51 +74,108 @@ test('the first incident is passed by keyboard, with a reload in the middle', as
     await expect(clock(page)).toHaveText('18:00');
   });
 
-  await passGates(page);
-  await redrive(page);
-  await page.clock.runFor(1500);
-  await expect(result(page)).toContainText('9 succeeded, 0 failed');
-
-  await press(radio(page, ': charged'), ' ');
+  await press(page.getByRole('checkbox', { name: ': charged' }));
   await press(action(page, 'archive'));
-  await press(radio(page, words.archive.reasons.already_done[0] ?? ''), ' ');
-  await expect(action(page, 'confirm')).toHaveAccessibleDescription(words.refusals.needs_approval);
+  await expect(action(page, 'confirm')).toHaveAccessibleDescription(words.needsReason);
   expect(await faults(page)).toEqual([]);
-  await press(page.getByRole('dialog').getByRole('button', { name: words.gates.request(2) }));
+  await press(answer(page, 'already_done'));
   await press(action(page, 'confirm'));
-
-  const passed = page.evaluate(
-    () => new Promise((resolve) => addEventListener('dlq-lab-level-passed', (event) => resolve((event as CustomEvent).detail))),
-  );
-  await passGates(page);
-  await redrive(page, words.redrive.all(39));
-  await page.clock.runFor(3000);
-  expect(await passed).toEqual({ level: 'first-incident', code: expect.stringMatching(/^dlq1\.first-incident/) });
-  await expect(page.locator('dlq-incident-debrief h2')).toBeFocused();
-  await whole(page);
-  expect(await faults(page)).toEqual([]);
+  await redriveEveryGroup(page);
+  await page.clock.runFor(8000);
+  await expect(page.locator('.verdict.passed')).toBeVisible();
+  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-incident'))).toContain('dlq1.first-incident.1.');
 });
 
-test('on a phone, a redrive pauses at its first failure and is stopped, and closing early fails', async ({ page, opened }) => {
-  await page.clock.install();
+test('the dialogs have no default answer, and gate 4 refuses Unknown and Happened', async ({ page, opened }) => {
+  await opened('agent-v2-1');
+  const confirm = action(page, 'confirm');
+  await action(page, 'redrive').click();
+  await expect(page.locator('dialog .gate')).toHaveCount(8);
+  for (const effect of ['unknown', 'happened'] as const) {
+    await answer(page, effect).check();
+    await press(confirm);
+    await expect(confirm).toHaveAccessibleDescription(words.redrive.refused[effect]);
+    await expect(page.locator('.gate.fails')).toHaveAttribute('data-gate', 'known_effect');
+  }
+  expect(await faults(page)).toEqual([]);
+  await answer(page, 'none').check();
+  await expect(confirm).toHaveAccessibleDescription(words.redrive.needsRecovery);
+  await page.keyboard.press('Escape');
+  await expect(action(page, 'redrive')).toBeFocused();
+  await action(page, 'redrive').click();
+  await expect(page.locator('dialog .answers :checked')).toHaveCount(0);
+  await expect(confirm).toHaveAccessibleDescription(words.redrive.needsEffect);
+  await page.keyboard.press('Escape');
+
+  await test.step('a decision applies to the checked group while another is open', async () => {
+    await page.locator('.group input').nth(1).check();
+    await page.locator('.group button').nth(2).click();
+    await action(page, 'hold').click();
+    await expect(confirm).toBeDisabled();
+    await answer(page, 'no_fix').check();
+    await confirm.click();
+    await expect(page.locator('.group .decision')).toHaveText([words.table.noneYet, /^Hold/, words.table.noneYet]);
+  });
+});
+
+test('the stop limit is shown until it is met, and a complaint leaves time to stop', async ({ page, opened }) => {
+  await opened('first-incident-v2-1');
+  await holdTime(page);
+  await expect(page.locator('.lab-heading')).toContainText(words.stopLimit(30));
+  await expect(page.locator('.clock b')).toHaveText(words.stopWithin(30));
+  for (const name of ['read-logs', 'read-deploys', 'deploy_fix']) await action(page, name).click();
+  await expect(page.locator('.clock b')).toHaveCount(0);
+  await redriveEveryGroup(page);
+  const complaint = page.locator('.post.complaint');
+  while ((await complaint.count()) === 0) await page.clock.fastForward(2000);
+  const time = (await clock(page).textContent()) ?? '';
+  await page.clock.fastForward(7000);
+  await expect(clock(page)).toHaveText(time);
+  await expect(complaint).toBeInViewport();
+  await action(page, 'stop').click();
+  await expect(result(page)).toContainText(/\d+ not sent/);
+});
+
+test('a redrive stays in view at every width and pauses at its first failure, and closing early fails', async ({ page, opened }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await opened('payments-1');
-  const sizes = await page.locator('.group .count').allTextContents();
-  const numbers = sizes.map((size) => Number(size.replace(/\D/g, '')));
-  await page
-    .locator('.group')
-    .nth(numbers.indexOf(Math.max(...numbers)))
-    .click();
-  await page.getByRole('button', { name: words.panes.gates, exact: true }).click();
-  await expect(page.getByRole('region', { name: texts.en.gates.title })).toBeInViewport({ ratio: 0.99 });
+  await opened('payments-v2-241');
+  await action(page, 'switch-pane').click();
+  for (const tab of ['database', 'provider']) await page.locator(`#tab-${tab}`).click();
+  await action(page, 'switch-pane').click();
+  const rows = page.locator('.group');
+  expect(await rows.count()).toBeGreaterThanOrEqual(12);
+  const dockLayout = () =>
+    Promise.all(['[data-forward]', '[data-action=switch-pane]', '.dock .buttons'].map((part) => page.locator(part).boundingBox()));
+  const layout = await dockLayout();
+
+  await test.step('one tap leads from a row to its evidence, and one back', async () => {
+    await rows.last().click();
+    await expect(page.getByRole('tablist')).toBeInViewport({ ratio: 1 });
+    // Hovering fails if anything covers it.
+    await clock(page).hover();
+    expect(await dockLayout()).toEqual(layout);
+    expect(await faults(page)).toEqual([]);
+    await action(page, 'switch-pane').click();
+    await expect(rows.last().getByRole('button')).toBeFocused();
+    await expect(rows.last()).toBeInViewport({ ratio: 1 });
+  });
+
   // The statement is false: the consumer is still broken.
-  await passGates(page);
-  await redrive(page, 'All', '20');
-  await page.clock.runFor(10_000);
-  await expect(action(page, 'play')).toBeFocused();
-  await expect(result(page)).toContainText(words.progress.failing(20));
+  await holdTime(page);
+  await redriveEveryGroup(page);
+  await page.clock.runFor(20_000);
+  await page.clock.resume();
+  await expect(result(page)).toContainText(/Paused: \d+ messages? failed again/);
+  await expect(action(page, 'stop')).toBeFocused();
+  expect(await dockLayout()).toEqual(layout);
+  for (const width of [1280, 768, 320, 390]) {
+    await page.setViewportSize({ width, height: 800 });
+    await rows.last().evaluate((row) => row.scrollIntoView());
+    for (const part of ['dlq-incident-diagram', '.clock time', 'dlq-incident-channel', '[data-action=stop]'])
+      await expect(page.locator(part), `${part} at ${width} px`).toBeInViewport({ ratio: 0.99 });
+  }
   await press(action(page, 'stop'));
-  await expect(result(page)).toContainText(/0 succeeded, 40 failed, \d+ not sent/);
+  await expect(result(page)).toContainText(/\d+ failed, \d+ not sent/);
   await expect(page.getByText(words.table.failedAgain)).toBeVisible();
   expect(await faults(page)).toEqual([]);
 
@@ -111,5 +185,5 @@ test('on a phone, a redrive pauses at its first failure and is stopped, and clos
   await expect(page.locator('dlq-incident-debrief').getByRole('heading').first()).toBeInViewport();
   await expect(page.locator('dlq-incident-diagram')).toBeVisible();
   await expect(action(page, 'wait')).toHaveCount(0);
-  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-incident'))).toBe('');
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('dlq1.');
 });

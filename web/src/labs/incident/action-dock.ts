@@ -9,7 +9,7 @@ import { taskForward } from './task-line.ts';
 
 export const actionDockStyles = css`
   .drill-dock {
-    grid-template: 'forward result buttons' / 13rem minmax(0, 1fr) 25rem;
+    grid-template: 'forward result buttons' / 13rem minmax(0, 1fr) 26rem;
     gap: 0.3rem 0.5rem;
     align-items: end;
     container-type: normal;
@@ -29,13 +29,13 @@ export const actionDockStyles = css`
   .drill-dock .buttons {
     display: grid;
     grid-area: buttons;
-    grid-template: 46px / repeat(4, minmax(0, 1fr));
+    grid-template: 46px / minmax(0, 1.35fr) repeat(3, minmax(0, 1fr));
     gap: 0.3rem;
     align-items: stretch;
   }
   .drill-dock button {
     padding: 0 0.2rem;
-    font-size: clamp(0.75rem, 3.9cqi, 0.92rem);
+    font-size: clamp(0.7rem, 3.8cqi, 0.92rem);
     font-weight: 600;
     line-height: 1.3;
   }
@@ -44,6 +44,7 @@ export const actionDockStyles = css`
   }
   .drill-dock small {
     display: block;
+    white-space: nowrap;
   }
   /* When the redrive ends, a late press lands on a button that only opens a dialog. */
   .drill-dock [data-action='stop'] {
@@ -69,7 +70,7 @@ export const actionDockStyles = css`
   }
   @container (width < 860px) {
     .drill-dock {
-      grid-template: 'result result result' 'forward pane buttons' / minmax(0, 3fr) minmax(0, 2fr) minmax(21rem, 5fr);
+      grid-template: 'result result result' 'forward pane buttons' / minmax(0, 3fr) minmax(0, 2fr) minmax(23rem, 6fr);
     }
     [data-action='switch-pane'] {
       display: block;

@@ -35,7 +35,8 @@ export const decisionDialogStyles = css`
   .decide .answers {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(15rem, 1fr));
-    gap: 0.1rem 0.75rem;
+    gap: 0.3rem 0.75rem;
+    align-items: start;
   }
   .decide .pace {
     display: flex;

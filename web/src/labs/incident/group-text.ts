@@ -28,7 +28,7 @@ export function columns({ screen, words: { table } }: DrillContext): Column[] {
 export function decision({ has_failed_again, undecided, queued, on_hold, hold_reason }: Group, { table, hold }: IncidentWords): string {
   if (has_failed_again) return table.readOnly;
   const [reason] = on_hold > 0 && hold_reason ? hold.reasons[hold_reason] : [];
-  const decided = [queued > 0 && table.redriving(queued), reason && table.onHold(reason)];
+  const decided = [queued > 0 && table.redriving, reason && table.onHold(reason)];
   if (!decided.some(Boolean)) return table.noneYet;
   return [...decided, undecided > 0 && table.undecided(undecided)].filter(Boolean).join(', ');
 }

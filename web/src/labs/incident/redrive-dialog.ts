@@ -18,7 +18,10 @@ function setting<Value>(
 }
 
 function claims({ choose }: DialogState, { screen: { brief }, words: { redrive: text } }: DrillContext): unknown[] {
-  const effects = { ...text.effects, ...(brief.key_hours ? { safe_to_repeat: text.safeToRepeat(brief.key_hours) } : {}) };
+  const effects = {
+    ...text.effects,
+    ...(brief.key_hours ? { safe_to_repeat: [text.safeToRepeat, text.safeToRepeatNote(brief.key_hours)] } : {}),
+  };
   return [
     question<NonNullable<Choices['effect']>>('radio', brief.can_resume ? text.runEffect : text.effect, effects, (effect) =>
       choose({ effect }),

@@ -20,6 +20,11 @@ export const selectionBarStyles = css`
     align-content: center;
     overflow-wrap: anywhere;
   }
+  @container (width < 350px) {
+    .selection-bar p {
+      min-height: 5lh;
+    }
+  }
   .selection-bar .check {
     height: 4rem;
   }

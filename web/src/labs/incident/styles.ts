@@ -102,6 +102,7 @@ const layout = css`
       flex: none;
     }
     .status {
+      z-index: 2;
       order: -3;
     }
     .stage {

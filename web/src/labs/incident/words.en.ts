@@ -88,7 +88,7 @@ export const words = {
     firstSeen: 'first seen',
     noneYet: 'None yet',
     readOnly: 'Failed again',
-    redriving: (count: number) => `${count} queued`,
+    redriving: 'Redriving',
     onHold: (reason: string) => `Hold: ${reason}`,
     undecided: (count: number) => `${count} undecided`,
     expiresIn: (minutes: number) => `TTL in ${minutes} min`,
@@ -132,10 +132,8 @@ export const words = {
       unknown: ['Unknown', 'It may or may not have happened.'],
       happened: ['Happened', 'The provider executed the call.'],
     },
-    safeToRepeat: (hours: number) => [
-      'Safe to repeat (extends chapter 1)',
-      `Same idempotency key, body and account. The provider keeps a key for ${hours} hours.`,
-    ],
+    safeToRepeat: 'Safe to repeat (extends chapter 1)',
+    safeToRepeatNote: (hours: number) => `Same idempotency key, body and account. The provider keeps a key for ${hours} hours.`,
     needsEffect: 'Gate 4 needs your answer about the side effect.',
     refused: {
       unknown: 'Gate 4 refuses an unknown side effect: a redrive could repeat it. Find out, or hold.',

@@ -79,7 +79,7 @@ export const words: IncidentWords = {
     firstSeen: 'พบครั้งแรก',
     noneYet: 'ยังไม่ตัดสินใจ',
     readOnly: 'ล้มเหลวซ้ำ',
-    redriving: (count) => `รอ redrive ${count}`,
+    redriving: 'กำลัง redrive',
     onHold: (reason) => `Hold: ${reason}`,
     undecided: (count) => `ยังไม่ตัดสินใจ ${count}`,
     expiresIn: (minutes) => `ครบ TTL ใน ${minutes} นาที`,
@@ -123,7 +123,8 @@ export const words: IncidentWords = {
       unknown: ['ไม่ทราบ', 'อาจเกิดแล้วหรือยังไม่เกิดก็ได้'],
       happened: ['เกิดแล้ว', 'ผู้ให้บริการทำรายการไปแล้ว'],
     },
-    safeToRepeat: (hours) => ['ส่งซ้ำได้อย่างปลอดภัย (เพิ่มจากบทที่ 1)', `ใช้ idempotency key, body และบัญชีเดิม ผู้ให้บริการเก็บ key ไว้ ${hours} ชั่วโมง`],
+    safeToRepeat: 'ส่งซ้ำได้อย่างปลอดภัย (เพิ่มจากบทที่ 1)',
+    safeToRepeatNote: (hours) => `ใช้ idempotency key, body และบัญชีเดิม ผู้ให้บริการเก็บ key ไว้ ${hours} ชั่วโมง`,
     needsEffect: 'gate 4 รอคำตอบเรื่อง side effect จากคุณ',
     refused: {
       unknown: 'ไม่ผ่าน gate 4 เพราะถ้ายังไม่ทราบผล redrive อาจทำให้งานซ้ำ ให้หาคำตอบก่อน หรือ hold',
@@ -189,7 +190,7 @@ export const words: IncidentWords = {
     failing: (count) => `พักไว้ก่อน เพราะมี ${count} ข้อความล้มเหลวอีก จะยุติ redrive หรือทำต่อก็ได้`,
     resume: 'ทำต่อ',
     nextMinute: 'นาทีถัดไป',
-    stop: 'ยุติ redrive',
+    stop: 'ยุติ',
   },
   result: {
     alert: (count, queue) => `มี ${count} ข้อความใน DLQ ของ ${queue} เวลาเดินเมื่อคุณลงมือเท่านั้น`,
