@@ -30,8 +30,10 @@ export class DrillFocus implements ReactiveController {
       if (!this.#find('[data-action=switch-pane]')) return;
       const target = this.#find(pane === 'groups' ? '.group.open button' : '.evidence');
       target?.focus({ preventScroll: true });
-      this.#find('.task')?.scrollIntoView({ block: 'start' });
-      if (pane === 'groups') target?.scrollIntoView({ block: 'nearest' });
+      // A compact lab scrolls inside itself, and leaves the host page where it is.
+      const isCompact = Boolean(this.#find('.compact'));
+      if (!isCompact) this.#find('.task')?.scrollIntoView({ block: 'start' });
+      if (isCompact || pane === 'groups') target?.scrollIntoView({ block: 'nearest' });
     });
   }
 

@@ -1,8 +1,8 @@
 // The incident drill: the learner is on call, and decides what to do with a full DLQ.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { type Action, drills, type Entry, type Screen } from '../../core/types/drill.ts';
-import { drills as version1Drills } from '../../core/types/incident.ts';
+import type { LabId } from '../../core/manifest.ts';
+import type { Action, Entry, Screen } from '../../core/types/drill.ts';
 import { controlBar } from '../../ui/control-bar.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
@@ -19,8 +19,8 @@ import type { Choices } from './dialog-parts.ts';
 import { decisionDialog } from './dialogs.ts';
 import { DrillFocus } from './focus.ts';
 import { drillHeading } from './heading.ts';
-import { storageKey } from './manifest.json';
 import { Session } from './session.ts';
+import { type DrillSet, loadProgress, setOf, version1, version2 } from './sets.ts';
 import { channel } from './status.ts';
 import { incidentStyles } from './styles.ts';
 import { incidentWords } from './words.en.ts';
@@ -48,8 +48,11 @@ export class IncidentLabElement extends LabShell {
   @state() private isWatching = false;
   @state() private outcome: Outcome = { type: 'opened' };
 
+  /** The only set that a host page gets. The site's page has both. */
+  protected readonly ownSet: DrillSet = version1;
+
   #announcements = 0;
-  readonly #completion = new SetProgress(this);
+  readonly #completion = new Map<DrillSet, SetProgress>();
   readonly #focus = new DrillFocus(this);
   readonly #autoplay = new Autoplay(this, () => this.#act({ type: 'tick' }));
   readonly #session: Session = new Session((error) =>
@@ -57,7 +60,14 @@ export class IncidentLabElement extends LabShell {
   );
 
   protected async boot(): Promise<void> {
-    await this.#completion.load(storageKey, drills.length, await this.#session.load(this.learner));
+    const sets = this.way ? [version2, version1] : [this.ownSet];
+    const drills = sets.flatMap((set) => set.drills);
+    const engine = await this.#session.load(this.learner, drills);
+    for (const set of sets) {
+      const progress = new SetProgress(this);
+      this.#completion.set(set, progress);
+      await loadProgress(progress, set, engine);
+    }
     const address = this.start.link || this.level;
     const error = this.#session.open(address);
     // A broken address, or a broken stored run, still leaves a drill to play.
@@ -69,7 +79,7 @@ export class IncidentLabElement extends LabShell {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (!this.#session.view) return;
     if (changed.has('start') || changed.has('level')) this.#open(changed.has('start') ? this.start.link : this.level);
-    if (changed.has('solved')) void this.#completion.takeHostCodes();
+    if (changed.has('solved')) for (const progress of this.#completion.values()) void progress.takeHostCodes();
   }
 
   /** A colleague gets the same incident, without the learner's steps. */
@@ -78,14 +88,21 @@ export class IncidentLabElement extends LabShell {
     return screen ? variantName(screen) : '';
   }
 
+  protected override labToShare(): LabId {
+    const screen = this.#session.view?.screen;
+    return (screen ? setOf(screen.drill) : this.ownSet).id;
+  }
+
   protected override menu(): Menu {
     const words = incidentWords[this.language];
-    const entries = [...drills, ...version1Drills].map((id, index) => ({
-      id,
-      title: words.drills[id],
-      group: index < drills.length ? undefined : words.morePractice,
-      status: this.#completion.progress?.solved.has(id) ? '✓' : undefined,
-    }));
+    const entries = [...this.#completion].flatMap(([{ drills }, { progress }], index) =>
+      drills.map((id) => ({
+        id,
+        title: words.drills[id],
+        group: index === 0 ? undefined : words.morePractice,
+        status: progress?.solved.has(id) ? '✓' : undefined,
+      })),
+    );
     return { kind: 'scenario', entries, current: this.#session.view?.screen.drill, open: (drill) => this.#open(drill) };
   }
 
@@ -132,7 +149,7 @@ export class IncidentLabElement extends LabShell {
     else this.#showResult(action, entries, screen);
     this.setLink(screen.link);
     tell.step(this, { answer: action.type, link: screen.link ?? '' });
-    if (code) this.#completion.pass(screen.drill, code);
+    if (code) this.#completion.get(setOf(screen.drill))?.pass(screen.drill, code);
   }
 
   /** Shows the table after a decision, and a failed message after a redrive that had one. */
@@ -229,7 +246,7 @@ export class IncidentLabElement extends LabShell {
     const context = this.#context(screen);
     // A SCORM package has no page that a link could open.
     const share = this.learner === undefined ? this.share : undefined;
-    return html`<div class="drill ${this.compact ? 'compact' : ''} ${screen.debrief ? 'closed' : ''}">
+    return html`<div class="drill ${this.compact ? 'compact' : ''}">
       ${drillHeading(context, this.picker(), share)}
       ${screen.debrief ? this.#debrief(context) : this.#controls(context)}
     </div>`;

@@ -61,11 +61,8 @@ const layout = css`
     border-color: var(--strong);
   }
   .compact .scrolls {
-    max-height: 26rem;
-    overflow-y: auto;
-  }
-  .compact.closed .scrolls {
     max-height: 32rem;
+    overflow-y: auto;
   }
   @container (width >= 860px) {
     .overview {
@@ -112,6 +109,9 @@ const layout = css`
     .task {
       order: -1;
       scroll-margin-block-start: calc(var(--sticky-top) + 0.25rem);
+    }
+    .workspace .evidence {
+      scroll-margin-block: var(--sticky-top) 0;
     }
     .below {
       order: 1;
