@@ -3,7 +3,8 @@
 // The page imports `folders` too. A browser has no folders: it gets them as they were when the page was built.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
-import { drills } from '../src/core/types/incident.ts';
+import { drills } from '../src/core/types/drill.ts';
+import { drills as version1Drills } from '../src/core/types/incident.ts';
 import { type LabName, order } from '../src/site/structure.ts';
 import { folderOf, locatedManifests, manifests, source } from './manifests.ts';
 
@@ -34,7 +35,8 @@ export function pageOf(lab: LabName, language: string): Page {
 const files = (): string[] => readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((file) => /[\\/]page\.\w+\.json$/.test(file));
 
 export function exerciseNames(set: LabName): string[] {
-  if (set === 'incident') return [...drills];
+  if (set === 'incident') return [...version1Drills];
+  if (set === 'incident-v2') return [...drills];
   const folder = locatedManifests().find(({ id }) => id === set)?.exerciseFolder;
   const names = folder ? readdirSync(`${source}/${folderOf(set)}/${folder}`).sort() : [];
   return names.flatMap((file) => /^\d+-(.+)\.json$/.exec(file)?.[1] ?? []);

@@ -15,7 +15,7 @@ interface LabOutline {
 type Outline = Record<Language, Partial<Record<LabName, LabOutline>>>;
 
 function stories(lab: LabName, language: Language): Record<string, { title: string }> {
-  if (lab === 'incident')
+  if (lab === 'incident' || lab === 'incident-v2')
     return Object.fromEntries(Object.entries(navigationTexts[language].drills).map(([name, title]) => [name, { title }]));
   const file = new URL(`../src/${folderOf(lab)}/stories.${language}.json`, import.meta.url);
   return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { html } from 'lit';
 import type { Plugin } from 'vite';
-import { pageFile } from '../src/core/manifest.ts';
+import { pageFile, pageLab } from '../src/core/manifest.ts';
 import { FRAME_SCRIPT_HASH } from '../src/labs/code/sandbox/policy.ts';
 import { type Addresses, type LabName, lessonPage, names } from '../src/site/registry.ts';
 import { onSite } from '../src/entries/pages/addresses.ts';
@@ -37,7 +37,7 @@ const read = (web: string, file: string) => readFileSync(`${web}/${file}`, 'utf8
 /** The pages of the site: the build's input, the plugin that writes them, and each by its path. `web` is the folder they seem to stand in. */
 export function pages(web: string): { input: string[]; plugin: Plugin; page(path: string): string | undefined } {
   const byPath = new Map<string, () => Page>([
-    ...names.map((name) => [`${web}/${pageFile(name)}`, () => labPage(web, name)] as const),
+    ...names.filter((name) => pageLab(name) === name).map((name) => [`${web}/${pageFile(name)}`, () => labPage(web, name)] as const),
     ...overviews.map((name) => [`${web}/${name}.html`, () => overviewPage(web, name)] as const),
     ...languages.map((language) => [`${web}/${lessonPage(language)}`, () => pageOfLesson(web, language)] as const),
   ]);

@@ -32,5 +32,8 @@ export interface Manifest {
 /** Whether this build offers a lab. */
 export const hasLab = (id: LabId): boolean => form?.labs.includes(id) ?? true;
 
+/** The lab whose page shows this one: both sets of drills have one page. */
+export const pageLab = (id: LabId): LabId => (id === 'incident-v2' ? 'incident' : id);
+
 /** The file name of a lab's page on the site. */
-export const pageFile = (id: LabId): string => `${id === 'lifecycle' ? 'index' : id}.html`;
+export const pageFile = (id: LabId): string => `${id === 'lifecycle' ? 'index' : pageLab(id)}.html`;

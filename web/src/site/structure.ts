@@ -2,7 +2,7 @@
 
 /** Practice, the gradebook and the SCORM packages list the exercise sets in this order. */
 export const chapters = {
-  dlq: ['lifecycle', 'levels', 'cases', 'code', 'incident', 'check', 'walls', 'walls-levels'],
+  dlq: ['lifecycle', 'levels', 'cases', 'code', 'incident-v2', 'incident', 'check', 'walls', 'walls-levels'],
   idempotency: ['refund', 'delivery', 'crash-levels', 'pattern-exercises'],
   streams: ['flow', 'flow-levels', 'periodic', 'timers', 'clocks', 'workflow', 'schedule-levels'],
 } as const;

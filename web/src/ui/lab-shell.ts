@@ -132,6 +132,12 @@ export abstract class LabShell extends LitElement {
     return this.#link;
   }
 
+  /** The lab that opens that link. The delivery lab opens the patterns' links. */
+  protected labToShare(): LabId {
+    const name = this.localName.replace('dlq-lab-', '');
+    return name === 'patterns' ? 'delivery' : name;
+  }
+
   /** Says what is on screen but not in the link. */
   protected omitted(): string {
     return '';
@@ -208,11 +214,8 @@ export abstract class LabShell extends LitElement {
     if (phase === 'failed') return nothing;
     const content = phase === 'loading' ? undefined : this.content();
     if (content === undefined) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
-    // The delivery lab opens the patterns' links.
-    const name = this.localName.replace('dlq-lab-', '');
-    const lab = name === 'patterns' ? 'delivery' : name;
     const dialog = () =>
-      html`<dlq-share .lab=${lab} .kind=${this.kind} .link=${this.#sharedLink} .omitted=${this.omitted()} .language=${this.language} .way=${this.way} @close=${this.#closeShare}></dlq-share>`;
+      html`<dlq-share .lab=${this.labToShare()} .kind=${this.kind} .link=${this.#sharedLink} .omitted=${this.omitted()} .language=${this.language} .way=${this.way} @close=${this.#closeShare}></dlq-share>`;
     return html`<div class="lab" aria-busy=${phase !== 'ready'}>
         ${linkError ? html`<p class="problem" role="alert">${text.errors.of[linkError.code](linkError.detail)}</p>` : nothing}
         ${content}

@@ -3,7 +3,7 @@
 use super::{BrokenHandIn, Doubt, Gradebook, excerpt};
 use crate::Verdict;
 use crate::finder::{Found, Kind};
-use incident::Drill;
+use incident::v2::DrillId;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -203,7 +203,7 @@ type Cell<'a> = (Mark, BTreeSet<&'a str>);
 type Key<'a> = (bool, &'a str);
 
 fn is_drill(exercise: &str) -> bool {
-    Drill::ALL.iter().any(|drill| drill.name() == exercise)
+    DrillId::all().any(|drill| drill.name() == exercise)
 }
 
 fn part(code: &str, index: usize) -> &str {

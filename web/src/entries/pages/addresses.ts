@@ -2,7 +2,7 @@
 //
 // On other people's pages the element has no such links. Language and theme are also passed in the address, since
 // storage may be blocked.
-import { pageFile } from '../../core/manifest.ts';
+import { pageFile, pageLab } from '../../core/manifest.ts';
 import { type Addresses, lessonPage } from '../../site/registry.ts';
 import { isOverview } from '../../site/structure.ts';
 
@@ -14,7 +14,7 @@ export const onSite: Addresses = (page, language, chosen) => {
 
 /** The one file is told which to show. */
 export const inFile: Addresses = (page, language, chosen) => {
-  const told = new URLSearchParams({ lab: page });
+  const told = new URLSearchParams({ lab: pageLab(page) });
   if (page === 'lesson') told.set('lang', language);
   for (const [name, value] of chosen) told.set(name, value);
   return `?${told}`;

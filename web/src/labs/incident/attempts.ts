@@ -3,7 +3,7 @@
 // The stored text is a query string. `last` is a drill, `run.DRILL` a link, and `first.VARIANT` is `open:LINK` or `ended:LINK`.
 import { fieldOf } from '../../core/links.ts';
 import { storageKeys } from '../../core/storage.ts';
-import type { Drill, Screen } from '../../core/types/incident.ts';
+import type { DrillId, Screen } from '../../core/types/drill.ts';
 import { type Changes, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
 
 const FIRST = 'first.';
@@ -18,7 +18,7 @@ interface FirstAttempt {
   hasEnded: boolean;
 }
 
-/** Splits a name, or a link `1.incident.STEPS.POSITION.OPTIONS.VARIANT`. The core validates it later. */
+/** Splits a name, or a link `VERSION.incident.STEPS.POSITION.OPTIONS.VARIANT`. The core validates it later. */
 function parse(link: string): { variant: string; steps: string; isReplay: boolean } {
   if (!link.includes('.')) return { variant: link, steps: '', isReplay: false };
   const isReplay = Boolean(fieldOf(link, 'position') || fieldOf(link, 'options'));
@@ -40,10 +40,12 @@ export class Attempts {
     this.#key = storageKeys.drills(learner);
   }
 
-  /** The link to the current run of a drill, or of the drill that was played last. */
-  loadRun(drill?: Drill): string | null {
+  /** The link to the current run of whichever of these drills was played last. */
+  loadRun(drills: readonly DrillId[]): string | null {
     const stored = keptTexts(this.#key);
-    return stored.get(`run.${drill ?? stored.get('last')}`) || null;
+    const oldestFirst = [...stored.keys(), `run.${stored.get('last')}`];
+    const field = oldestFirst.findLast((name) => drills.some((drill) => name === `run.${drill}`));
+    return (field && stored.get(field)) || null;
   }
 
   /** The link that resumes the unfinished first attempt at a variant, such as `payments-7`. */
@@ -74,7 +76,7 @@ export class Attempts {
   }
 
   /** The name of a random variant that was not played here. `pick` can move a number on to a more suitable one. */
-  newVariant(drill: Drill, pick = (number: number) => number): string {
+  newVariant(drill: DrillId, pick = (number: number) => number): string {
     let number = pick(1 + Math.floor(Math.random() * MAX_VARIANT));
     while (this.#first(`${drill}-${number}`)) number = pick(number + 1);
     return `${drill}-${number}`;

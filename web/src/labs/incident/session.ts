@@ -1,9 +1,10 @@
 // The open run and what the learner is looking at.
 
 import { isRefused, type Refused } from '../../core/refused.ts';
-import type { Action, DrillView, Entry, Screen } from '../../core/types/drill.ts';
+import type { Action, DrillId, DrillView, Entry, Screen } from '../../core/types/drill.ts';
 import type { GroupKey, Query } from '../../core/types/incident.ts';
 import { CoreClient } from '../../ui/core-client.ts';
+import { brokenLink } from '../../ui/lab-shell.ts';
 import { resolveAddress } from './address.ts';
 import { Attempts } from './attempts.ts';
 import { type DrillRun, IncidentEngine } from './client.ts';
@@ -18,13 +19,16 @@ export class Session {
   query = INITIAL_QUERY;
   checked: GroupKey[] = [];
   #attempts = new Attempts(undefined);
+  /** The drills that can be opened; the first is the default. */
+  #drills: readonly DrillId[] = [];
   readonly #core: CoreClient<IncidentEngine>;
 
   constructor(onCrash: (error: unknown) => void) {
     this.#core = new CoreClient(onCrash);
   }
 
-  async load(learner: string | undefined): Promise<IncidentEngine> {
+  async load(learner: string | undefined, drills: readonly DrillId[]): Promise<IncidentEngine> {
+    this.#drills = drills;
     this.#attempts = new Attempts(learner);
     this.#core.engine = await IncidentEngine.load();
     return this.#core.engine;
@@ -32,8 +36,13 @@ export class Session {
 
   /** Returns the error of an address that cannot be opened, and then keeps the current run. */
   open(address: string): Refused | undefined {
-    const link = resolveAddress(address, this.#attempts);
-    const run = this.#core.ask((engine) => engine.openDrill(link, this.#attempts.isPractice(link)));
+    const link = resolveAddress(address, this.#drills, this.#attempts);
+    const run = this.#core.ask((engine) => {
+      const opened = engine.openDrill(link, this.#attempts.isPractice(link));
+      if (this.#drills.includes(opened.screen().screen.drill)) return opened;
+      opened.free();
+      throw brokenLink();
+    });
     if (!run || isRefused(run)) return run;
     this.run?.free();
     this.run = run;
@@ -44,7 +53,8 @@ export class Session {
 
   /** The name of an unplayed variant of the open drill with other complications, or of the first drill if none is open. */
   newVariant(): string {
-    return this.#attempts.newVariant(this.view?.screen.drill ?? 'first-incident', (seed) => this.run?.contrastingVariant(seed) ?? seed);
+    const drill = this.view?.screen.drill ?? this.#drills[0];
+    return drill ? this.#attempts.newVariant(drill, (seed) => this.run?.contrastingVariant(seed) ?? seed) : '';
   }
 
   /** Changes the grouping, the selection or the open message. No time passes. */
