@@ -4,6 +4,7 @@ import type { CronOptions } from '../../tools/cron/cron-options.ts';
 import type { CrontabOptions, CrontabResult } from './read-crontab.ts';
 import type { DeadLetters } from './dead-letters.ts';
 import type { ConfigAnalysis, ConfigFixes, ConfigOptions, FixedFile } from './config.ts';
+import type { DrillRun } from './drill.ts';
 import type { FlowEngine } from './flow-session.ts';
 import type { IncidentRun } from '../../labs/incident/client.ts';
 import type { PeriodicEngine } from '../../labs/periodic/periodic-client.ts';
@@ -88,10 +89,16 @@ export const periodic = async (): Promise<PeriodicEngine> => (await import('../.
 
 export const flow = async (): Promise<FlowEngine> => (await import('./flow-session.ts')).FlowEngine.load();
 
+export type { DrillAction, DrillEvent, DrillQuery, DrillRun, DrillView } from './drill.ts';
+
+/** Starts a variant of any drill, such as `payments-v2-7`, or replays a link. Rejects anything else with {@link Refused}. */
+export const drill = async (variantOrLink: string): Promise<DrillRun> =>
+  (await (await import('../../labs/incident/client.ts')).IncidentEngine.load()).openDrill(variantOrLink);
+
 export type { Action as IncidentAction, DrillView as IncidentView, Query as IncidentQuery } from '../../core/types/incident.ts';
 export type { IncidentRun };
 
-/** Starts a drill's variant, such as `payments-7`, or replays a link. Rejects anything else with {@link Refused}. */
+/** Plays only `first-incident`, `payments` and `agent`, with the actions and types of version 1. Prefer {@link drill}. */
 export const incident = async (variantOrLink: string): Promise<IncidentRun> =>
   (await (await import('../../labs/incident/client.ts')).IncidentEngine.load()).open(variantOrLink);
 
