@@ -12,6 +12,7 @@ const otherLayouts = [
   'lifecycle#story',
   'lifecycle#story4',
   'incident#payments-7',
+  'incident-v2#payments-v2-7',
   'levels#two-gates',
   'flow-levels#two-questions',
   'schedule-levels#a-claim-that-holds',

@@ -1,10 +1,10 @@
 // The reference answers of the path's stops, in order, each with the time that the course allows a learner for it.
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { words as schedule } from '../../web/src/exercises/schedule/words.en.ts';
 import { words as patterns } from '../../web/src/labs/patterns/words.en.ts';
 import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
 import { solutionOf } from './code-driver.ts';
+import { referenceLink } from './drill-reference.ts';
 import { turnTo, whole } from './lab.ts';
 import { solveLessonExercise } from './lesson.ts';
 
@@ -14,7 +14,7 @@ interface Answer {
   give(page: Page): Promise<void>;
 }
 
-const SECONDS = { decision: 30, run: 60, design: 180, code: 300, guidedDrill: 300, drill: 900 };
+const SECONDS = { decision: 30, run: 60, design: 180, code: 300, shortDrill: 300, drill: 900 };
 
 const press = (page: Page, action: string): Promise<void> => page.locator(`[data-action=${action}]`).click();
 
@@ -30,11 +30,7 @@ const handler = (task: string): Answer => ({
   },
 });
 
-function savedRun(drill: string, seconds: number): Answer {
-  const links = readFileSync(new URL('../released/other-links.tsv', import.meta.url), 'utf8');
-  const [link = ''] = new RegExp(`^\\S+\\.${drill}-\\d+(?=\\tpassed true)`, 'm').exec(links) ?? [];
-  return { seconds, give: (page) => turnTo(page, link) };
-}
+const drill = (variant: string, seconds: number): Answer => ({ seconds, give: async (page) => turnTo(page, await referenceLink(variant)) });
 
 async function enter(page: Page, field: string, value: string): Promise<void> {
   await page.locator(field).fill(value);
@@ -73,13 +69,15 @@ async function designWorkflow(page: Page): Promise<void> {
 export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['hold', 'unchecked', 'hold', 'hold', 'hold'].map(decision),
   lesson: lessonExercises.map(() => ({ seconds: SECONDS.run, give: solveLessonExercise })),
-  incident: [savedRun('first-incident', SECONDS.guidedDrill)],
+  'first-incident-v2': [drill('first-incident-v2-7', SECONDS.shortDrill)],
+  'missing-row': [drill('missing-row-7', SECONDS.shortDrill)],
   handlers: [handler('idempotency-key')],
   inbox: [handler('inbox')],
   'pattern-exercises': [{ seconds: SECONDS.run, give: crashRelay }, design(fixRelay)],
-  agent: [savedRun('agent', SECONDS.drill)],
+  'expired-keys': [drill('expired-keys-7', SECONDS.shortDrill)],
+  'agent-v2': [drill('agent-v2-7', SECONDS.shortDrill)],
   'flow-levels': [design(limitRedrive)],
   'drain-in-an-hour': [design(drainBacklog)],
   'schedule-levels': [design(designWorkflow)],
-  payments: [savedRun('payments', SECONDS.drill)],
+  'payments-v2': [drill('payments-v2-7', SECONDS.drill)],
 };

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { type LabName, names } from '../../web/src/site/registry.ts';
-import { pageFile } from '../../web/src/core/manifest.ts';
+import { pageFile, pageLab } from '../../web/src/core/manifest.ts';
 import { courseLabs } from '../../web/src/site/structure.ts';
 import { isExerciseSet } from '../../web/src/site/registry.ts';
 import { headerTexts } from '../../web/src/site/text/header.ts';
@@ -58,7 +58,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
       await page.locator('[data-verdict=failed]').waitFor();
     },
   })),
-  incident: ['first-incident-1', '1.incident.l~d~b~p..p.payments-7', '1.incident.l~x~w2~c..p.agent-3'].map((at) => ({ at })),
+  incident: ['first-incident-1', '2.incident.l~d~b~p..p.payments-v2-7', '2.incident.l~x~c..p.agent-v2-3'].map((at) => ({ at })),
   delivery: ['1.delivery.s4...dlq-row-with-offset', '2.delivery.a~b~a~b...one-transaction', '1.patterns.s8~x...upsert'].map((at) => ({ at })),
   'crash-levels': ['poison-gone', 'two-crashes', 'safe-dlq'].map((at) => ({ at })),
   bench: [
@@ -206,7 +206,7 @@ test.beforeAll(async ({ browser }) => {
 
 test.afterAll(() => page.close());
 
-for (const name of names) {
+for (const name of names.filter((lab) => pageLab(lab) === lab)) {
   const some = moments[name] ?? [{}];
   test(`${name}: at every width, in both languages and themes`, async () => {
     test.slow();

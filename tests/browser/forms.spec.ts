@@ -114,6 +114,6 @@ test('verifyCodes accepts the released code of every exercise in Node.js', () =>
 test('the site: each page says where the others are, from any folder', async ({ page }) => {
   await page.goto(`./${lessonPage('th')}`);
   const hrefs = await page.getByRole('navigation').getByRole('link').evaluateAll((links) => links.map((link) => link.getAttribute('href') ?? ''));
-  expect(hrefs).toEqual(expect.arrayContaining(['./learn.html?lang=th', './incident.html?lang=th#first-incident']));
+  expect(hrefs).toEqual(expect.arrayContaining(['./learn.html?lang=th', './incident.html?lang=th#first-incident-v2']));
   expect(hrefs.every((href) => href.startsWith('./'))).toBe(true);
 });

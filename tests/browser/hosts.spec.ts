@@ -18,7 +18,7 @@ const mkdocs = process.env['MKDOCS'];
 /** Set ALL_SLIDES to put every lab on a slide. */
 const SLIDES = process.env['ALL_SLIDES']
   ? ['lifecycle', ...order.filter((lab) => lab !== 'lifecycle')]
-  : ['lifecycle', 'delivery', 'walls', 'flow', 'settings', 'code', 'levels', 'incident'];
+  : ['lifecycle', 'delivery', 'walls', 'flow', 'settings', 'code', 'levels', 'incident-v2'];
 
 /** A static host with the element in `lab/`. The page may raise no error, and request nothing from another origin. */
 const test = base.extend<{ host: { folder: string; url: string } }>({
@@ -171,7 +171,7 @@ test('in MkDocs Material a lab keeps its keys and its styles, and is restored af
 function writeDeck(folder: string): void {
   const reveal = (file: string) => readFileSync(`${root}node_modules/reveal.js/dist/${file}`, 'utf8');
   const slides = SLIDES.map((lab, index) => {
-    const start = lab === 'incident' ? 'start="payments-7"' : '';
+    const start = lab.startsWith('incident') ? `start="${lab.replace('incident', 'payments')}-7"` : '';
     return `<section>${index % 2 ? '<h3>Heading</h3>' : ''}<dlq-lab lab="${lab}" ${start} bare compact></dlq-lab></section>`;
   });
   writeFileSync(`${folder}/reveal.js`, reveal('reveal.js'));

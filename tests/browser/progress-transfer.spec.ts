@@ -25,10 +25,10 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
   const sent = [FIRST, SECOND, CASE, CUSTOM, THIRD.slice(0, -1), 'dlqs1.ack-order.py.seen', 'dlqs1.no-such-task.js.own'];
   await page.goto(`./practice.html?lang=en#${progressFragment(sent)}`);
   await expect(card.getByText(words.offer(7))).toBeFocused();
-  await expect(page.getByText('1 of 74 solved')).toBeVisible();
+  await expect(page.getByText('1 of 79 solved')).toBeVisible();
   await button(words.add).click();
   await expect(status).toContainText(`${words.result(2, 2, 2)} ${words.pending(1)}`);
-  await expect(page.getByText('3 of 74 solved')).toBeVisible();
+  await expect(page.getByText('3 of 79 solved')).toBeVisible();
   await expect(page).toHaveURL(/practice\.html\?lang=en$/);
 
   await page.evaluate(() => Object.assign(navigator.clipboard, { writeText: () => Promise.reject(new Error()) }));
@@ -63,7 +63,7 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
     .fill(`D${released['levels']?.[3]?.slice(1, 20)}\n> ${released['levels']?.[3]?.slice(20)} dlqs1.ack-order.js.own`);
   await button(words.add).click();
   await expect(status).toHaveText(`${words.unsaved(2)} ${words.result(0, 0, 0)}`);
-  await expect(page.getByText('4 of 74 solved')).toBeVisible();
+  await expect(page.getByText('4 of 79 solved')).toBeVisible();
 });
 
 test('hand-ins from one computer name their students, and the teacher settles what is in doubt', async ({ page }) => {
@@ -74,7 +74,7 @@ test('hand-ins from one computer name their students, and the teacher settles wh
   await openHandIn(page);
   await page.getByRole('link', { name: 'Hand in with your name' }).click();
   await page.getByRole('alert').getByRole('button', { name: overview.retry }).click();
-  await expect(page.getByText('1 of 74 solved')).toBeVisible();
+  await expect(page.getByText('1 of 79 solved')).toBeVisible();
 
   const handIn = async (shown: string, name: string, id: string) => {
     await page.reload();

@@ -11,6 +11,7 @@ import { words as navigation } from '../../web/src/site/text/navigation.en.ts';
 import { words as overview } from '../../web/src/site/text/overview.en.ts';
 import released from '../released/level-codes.json' with { type: 'json' };
 import { faults } from './axe.ts';
+import { referenceCode } from './drill-reference.ts';
 import { forward } from './exercise.ts';
 import { gradeClass } from './gradebook.ts';
 import { expect, listen, speak, test, turnTo, whole } from './lab.ts';
@@ -91,8 +92,9 @@ test('every position of an earlier release resumes on the path, which counts onl
     }, entries);
   await page.goto('./learn.html');
   await whole(page);
-  const kept = 'lesson incident dlq-recap refund delivery pattern-exercises handlers idempotency-recap flow flow-levels periodic timers clocks workflow schedule-levels streams-recap payments agent end';
-  const moved = { levels: 'lesson', cases: 'incident', code: 'incident', 'crash-levels': 'handlers', tour: 'lifecycle' };
+  const kept = 'lesson dlq-recap refund delivery pattern-exercises handlers idempotency-recap flow flow-levels periodic timers clocks workflow schedule-levels streams-recap end';
+  const first = 'first-incident-v2';
+  const moved = { levels: 'lesson', cases: first, code: first, incident: first, agent: 'expired-keys', payments: 'payments-v2', 'crash-levels': 'handlers', tour: 'lifecycle' };
   for (const [last, stop] of [...kept.split(' ').map((id) => [id, id]), ...Object.entries(moved)]) {
     await store({ 'dlq-lab-course-v1': `page.${last}=1&last=${last}` });
     await expect(resume(page)).toHaveText(`Continue: ${navigation.stops[stop as StopId]}`);
@@ -100,8 +102,25 @@ test('every position of an earlier release resumes on the path, which counts onl
   await expect(resume(page)).toHaveAttribute('href', './#story-continue');
   // Codes and visits, but no position.
   await store({ 'dlq-lab-course-v1': 'page.refund=1&page.check=1&page.handlers=1', 'dlq-lab-levels': released.levels.join('\n') });
-  await expect(resume(page)).toHaveAttribute('href', './incident.html#first-incident');
+  await expect(resume(page)).toHaveAttribute('href', './incident.html#first-incident-v2');
   await expect(page.locator('.path .done a')).toHaveText([navigation.stops.lesson, navigation.stops.refund]);
+});
+
+test('passes of the earlier drills count under More practice, and finish no stop', async ({ page }) => {
+  const earlier = await Promise.all(['first-incident-1', 'payments-7', 'agent-3'].map(referenceCode));
+  await page.goto('./tools.html');
+  await page.evaluate((entries) => void Object.assign(localStorage, entries), {
+    'dlq-lab-course-v1': 'page.incident=1&page.agent=1&page.payments=1&last=agent',
+    'dlq-lab-incident': earlier.join('\n'),
+    'dlq-lab-incident-v2': await referenceCode('expired-keys-7'),
+  });
+  await link(page, 'Learn').click();
+  await expect(page.locator('.optional li', { hasText: overview.drills.earlier.name })).toContainText('3 of 3 solved');
+  await expect(page.locator('.path .done a')).toHaveText([navigation.stops['expired-keys']]);
+  await expect(resume(page)).toHaveAttribute('href', './incident.html#agent-v2');
+  await link(page, overview.drills.earlier.name).click();
+  await expect(page.locator('select.picker')).toHaveValue('first-incident');
+  await expect(page.locator('nav.pager')).toContainText(navigation.backToCourse);
 });
 
 test('the dock is pinned, with room below the page, only on a teaching page in a browser that can pin it', async ({ page }) => {
@@ -192,17 +211,18 @@ test('a case of the main lab opens without a request, and Back returns to the sa
 
 test('Practice counts only codes that verify, continues at the first unsolved exercise, and follows other tabs', async ({ page, context }) => {
   await page.goto('./practice.html');
-  const sizes = { drills: 3, levels: 13, 'walls-levels': 3, 'crash-levels': 12, 'pattern-exercises': 4, 'flow-levels': 9, 'schedule-levels': 8, code: 1, handlers: 6 };
+  const sizes = { drills: 5, incident: 3, levels: 13, 'walls-levels': 3, 'crash-levels': 12, 'pattern-exercises': 4, 'flow-levels': 9, 'schedule-levels': 8, code: 1, handlers: 6 };
   for (const [id, size] of Object.entries(sizes)) await expect(page.locator(`#${id}`).getByRole('listitem')).toHaveCount(size);
-  await expect(page.getByText('0 of 74 solved')).toBeVisible();
+  await expect(page.getByText('0 of 79 solved')).toBeVisible();
   const other = await context.newPage();
   await other.goto('./tools.html');
   const codes = released.levels.map((code) => code.replace('way-back.1.s1-2', 'way-back.1.s1'));
   await other.evaluate((codes) => localStorage.setItem('dlq-lab-levels', codes), codes.join('\n'));
-  await expect(page.getByText('12 of 74 solved')).toBeVisible();
+  await expect(page.getByText('12 of 79 solved')).toBeVisible();
   await expect(page.locator('a[href$="#hold-is-right"]')).toHaveAccessibleName(/^Solved/);
   await other.evaluate((code) => localStorage.setItem('dlq-lab-incident', code), DRILL_CODE);
-  await expect(page.locator('#drills')).toContainText('1 of 3 solved');
+  await expect(page.locator('#incident')).toContainText('1 of 3 solved');
+  await expect(page.locator('#drills .done')).toHaveCount(0);
   await expect(page.locator('a[href$="#payments"]')).toHaveAccessibleName(/^Solved/);
   await page.getByRole('link', { name: /^Continue/ }).click();
   await expect(page).toHaveURL(/levels\.html#way-back$/);
@@ -214,7 +234,7 @@ test('Teach grades a class in every exercise set, exports it as text, and writes
   await whole(page);
   await gradeClass(page, DRILL_CODE);
   heard.isLoaded = true;
-  await expect(page.getByRole('textbox', { name: overview.drills.ownLink })).toHaveValue(/incident\.html#payments$/);
+  await expect(page.getByRole('textbox', { name: overview.drills.ownLink })).toHaveValue(/incident\.html#payments-v2$/);
   await page.getByRole('combobox', { name: overview.drills.drill, exact: true }).selectOption('agent');
   await page.getByRole('textbox', { name: overview.drills.variant }).fill('01x2');
   await expect(page.getByRole('textbox', { name: overview.drills.sameLink })).toHaveValue(/incident\.html#agent-12$/);
@@ -224,8 +244,10 @@ test('Teach grades a class in every exercise set, exports it as text, and writes
   }
   await expect(link(page, 'Download SCORM 1.2')).toHaveAttribute('href', './dlq-lab-scorm-levels-1.2.zip');
   await page.getByRole('combobox', { name: 'SCORM version' }).selectOption('2004');
-  await page.locator('#scorm').getByRole('combobox', { name: 'Exercise set' }).selectOption('code');
-  await expect(link(page, 'Download SCORM 2004')).toHaveAttribute('href', './dlq-lab-scorm-code-2004.zip');
+  for (const set of ['code', 'incident', 'incident-v2']) {
+    await page.locator('#scorm').getByRole('combobox', { name: 'Exercise set' }).selectOption(set);
+    await expect(link(page, 'Download SCORM 2004')).toHaveAttribute('href', `./dlq-lab-scorm-${set}-2004.zip`);
+  }
   await page.locator('#scorm').getByRole('combobox', { name: 'Exercise set' }).selectOption({ label: 'Five sets in one package' });
   await expect(link(page, 'Download SCORM 2004')).toHaveAttribute('href', './dlq-lab-scorm-2004.zip');
   await expect(link(page, 'Download the whole course')).toHaveAttribute('href', './dlq-lab-course.html');

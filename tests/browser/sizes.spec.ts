@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { expect, type Page, type Request, test } from '@playwright/test';
 import { locatedManifests } from '../../web/build/manifests.ts';
+import { pageLab } from '../../web/src/core/manifest.ts';
 import { PYTHON_FILES } from '../../web/src/labs/code/sandbox/python-files.ts';
 import type { LabName } from '../../web/src/site/registry.ts';
 import { tools } from '../../web/src/site/structure.ts';
@@ -52,7 +53,7 @@ const filesIn = (folder: string): string[] =>
 const sum = (sizes: Iterable<number>): number => [...sizes].reduce((all, size) => all + size, 0);
 
 /** A finished drill, which also loads whatever only the debrief needs. */
-const DEBRIEF = '1.incident.l~c..p.payments-7';
+const DEBRIEF = '2.incident.l~c..p.payments-v2-7';
 
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
@@ -69,6 +70,7 @@ test('the first load of the main lab is at most 115 KB, a visit to a teaching pa
   expect(sum(first.values())).toBeLessThanOrEqual(115_000);
   const ofPages = ([file]: [string, number]) => !file.endsWith('.html');
   for (const { id, wasm } of locatedManifests().slice(1)) {
+    if (pageLab(id) !== id) continue;
     const name = id as LabName;
     const visit = await loaded(page, `./${name}.html?lang=en${name === 'incident' ? `#${DEBRIEF}` : ''}`, name);
     const own = [...visit].filter((file) => ofPages(file) && !all.has(file[0]));

@@ -1,11 +1,11 @@
 // Names the exercise of a completion code, as the CSV of codes does.
 import { outline } from '../../build/outline.ts';
 import { drillVariantOf } from '../core/links.ts';
-import { drills } from '../core/types/incident.ts';
 import type { Titled } from '../ui/csv.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf } from './course.ts';
 import { namesIn } from './lab-names.ts';
+import { navigationTexts } from './text/navigation.ts';
 import { overviewTexts } from './text/overview.ts';
 
 /** An unknown exercise keeps its name. */
@@ -20,7 +20,7 @@ export function codeTitles(site: SiteContext): Titled {
   );
   return (name, code) => {
     const title = titles.get(name) ?? name;
-    const variant = drills.some((drill) => drill === name) && drillVariantOf(code);
+    const variant = Object.hasOwn(navigationTexts[language].drills, name) && drillVariantOf(code);
     return variant ? `${title} (${overviewTexts[language].drills.variantOf(variant)})` : title;
   };
 }

@@ -19,7 +19,7 @@ import { recordPosition, recordVisit } from './visits.ts';
 class OverviewPage implements TeachActions {
   readonly #main: HTMLElement;
   readonly #page: Overview;
-  readonly #teach: TeachState = { codes: '', lab: 'lifecycle', kind: 'frame', drill: 'payments', variant: '' };
+  readonly #teach: TeachState = { codes: '', lab: 'lifecycle', kind: 'frame', drill: 'payments-v2', variant: '' };
   readonly #transfer = new TransferPanel({
     redraw: () => this.show(),
     refresh: () => this.#refresh(),

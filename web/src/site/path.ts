@@ -25,7 +25,8 @@ export const path: Record<PartId, Stop[]> = {
   dlq: [
     { id: 'lifecycle', page: 'lifecycle', minutes: 14 },
     { id: 'lesson', page: 'lesson', minutes: 14 },
-    { id: 'incident', page: 'incident', entries: ['first-incident'], minutes: 9 },
+    { id: 'first-incident-v2', page: 'incident', entries: ['first-incident-v2'], minutes: 9 },
+    { id: 'missing-row', page: 'incident', entries: ['missing-row'], minutes: 8 },
     { id: 'dlq-recap', page: 'learn', entries: ['dlq-recap'], minutes: 3 },
   ],
   idempotency: [
@@ -38,7 +39,8 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'pattern-exercises', page: 'pattern-exercises', entries: ['outbox-relay'], minutes: 6 },
     { id: 'upsert', page: 'delivery', entries: ['upsert'], needs: 'pattern-exercises', minutes: 3 },
     { id: 'exactly-once', page: 'delivery', entries: ['exactly-once'], needs: 'pattern-exercises', minutes: 2 },
-    { id: 'agent', page: 'incident', entries: ['agent'], minutes: 18 },
+    { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 8 },
+    { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
     { id: 'idempotency-recap', page: 'learn', entries: ['idempotency-recap'], minutes: 3 },
   ],
   streams: [
@@ -59,7 +61,7 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'streams-recap', page: 'learn', entries: ['streams-recap'], minutes: 3 },
   ],
   project: [
-    { id: 'payments', page: 'incident', entries: ['payments'], minutes: 18 },
+    { id: 'payments-v2', page: 'incident', entries: ['payments-v2'], minutes: 18 },
     { id: 'end', page: 'learn', entries: ['end'], minutes: 2 },
   ],
 };
@@ -83,11 +85,14 @@ export const furtherTopics: Record<ChapterId, Place[]> = {
   ],
 };
 
-/** Where a stored position resumes if its page has left the path. */
+/** Where a stored position resumes if it has left the path. */
 export const formerStops = new Map<string, StopId>([
   ['tour', 'lifecycle'],
   ['levels', 'lesson'],
-  ['cases', 'incident'],
-  ['code', 'incident'],
+  ['cases', 'first-incident-v2'],
+  ['code', 'first-incident-v2'],
+  ['incident', 'first-incident-v2'],
   ['crash-levels', 'handlers'],
+  ['agent', 'expired-keys'],
+  ['payments', 'payments-v2'],
 ]);

@@ -5,6 +5,7 @@ import { type Completion, countSolved, exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf, type Part, partsOf } from './course.ts';
 import { icons } from './icons.ts';
+import { namesIn } from './lab-names.ts';
 import { allTasksOf, type PracticeSet, practiceSetsOf, statusBadge, type Task, tasksOf } from './progress.ts';
 import { ungraded } from './structure.ts';
 import { overviewTexts } from './text/overview.ts';
@@ -37,9 +38,9 @@ export function practicePage(site: SiteContext, completion: Completion | undefin
       </a></li>`;
     });
   const drills = html`<section class="site-card" id="drills">
-    <div class="card-title"><h2>${words.drills.title}</h2>${statusBadge(site, 'incident', completion)}</div>
+    <div class="card-title"><h2>${namesIn(site.language)['incident-v2']}</h2>${statusBadge(site, 'incident-v2', completion)}</div>
     <p class="note">${words.drills.lead}</p>
-    <ol class="exercises">${itemsOf(tasksOf(site, 'incident', completion))}</ol>
+    <ol class="exercises">${itemsOf(tasksOf(site, 'incident-v2', completion))}</ol>
   </section>`;
   const card = ({ id, name, description }: PracticeSet) => {
     const tasks = tasksOf(site, id, completion);
@@ -60,6 +61,6 @@ export function practicePage(site: SiteContext, completion: Completion | undefin
   return html`<div class="summary">${completion ? summary : nothing}${progressMeter(site, completion)}</div>
     ${ungraded.some((lab) => site.labs.includes(lab)) ? html`<p class="note">${words.ungraded}</p>` : nothing}
     ${transfer}
-    ${site.labs.includes('incident') ? drills : nothing}
+    ${site.labs.includes('incident-v2') ? drills : nothing}
     ${partsOf(site).map(chapter)}`;
 }

@@ -11,7 +11,7 @@ import { type CourseStop, coursePath, type Link } from './course.ts';
 import { namesIn } from './lab-names.ts';
 import { lessonExercises, type Stop } from './path.ts';
 import { isPractice } from './registry.ts';
-import { type ChapterId, chapters, type LabName } from './structure.ts';
+import { type ChapterId, chapters, type LabName, type PageName } from './structure.ts';
 import { overviewTexts } from './text/overview.ts';
 import { isCaseAnswered, lastPosition, wasVisited } from './visits.ts';
 
@@ -35,15 +35,16 @@ export interface Task {
 
 const isCoding = (set: string): set is 'code' | 'handlers' => set === 'code' || set === 'handlers';
 
-/** The drills span the course, so they are in no chapter's list. */
+/** The path's drills span the course, so they are in no chapter's list. */
 export function practiceSetsOf({ labs, language, href }: SiteContext, chapter: ChapterId): PracticeSet[] {
-  const ids: PracticeSet['id'][] = chapters[chapter].filter((lab) => labs.includes(lab) && isPractice(lab) && lab !== 'incident');
+  const ids: PracticeSet['id'][] = chapters[chapter].filter((lab) => labs.includes(lab) && isPractice(lab) && lab !== 'incident-v2');
   if (chapter === 'idempotency' && labs.includes('code')) ids.push('handlers');
-  return ids.map((id) =>
-    isCoding(id)
-      ? { id, ...overviewTexts[language].coding[id], href: `${href('code')}#${id === 'code' ? 'state-machine' : 'ack-order'}` }
-      : { id, name: namesIn(language)[id], description: outline[language][id]?.description ?? '', href: href(id) },
-  );
+  const { coding, drills } = overviewTexts[language];
+  return ids.map((id) => {
+    if (isCoding(id)) return { id, ...coding[id], href: `${href('code')}#${id === 'code' ? 'state-machine' : 'ack-order'}` };
+    if (id === 'incident') return { id, ...drills.earlier, href: `${href(id)}#first-incident` };
+    return { id, name: namesIn(language)[id], description: outline[language][id]?.description ?? '', href: href(id) };
+  });
 }
 
 /** The exercises or cases of a set; none for a lab or a text. */
@@ -80,9 +81,12 @@ export function statusBadge(site: SiteContext, id: PracticeSet['id'], completion
   return html`${badge(words.solvedOf(solved, tasks.length))} ${done > solved ? badge(words.reviewedCount(done - solved)) : nothing}`;
 }
 
+/** The set of a stop's tasks, where that is not its page. */
+const taskSets: Partial<Record<PageName, PracticeSet['id']>> = { lesson: 'levels', code: 'handlers', incident: 'incident-v2' };
+
 function tasksAt(site: SiteContext, { page, entries }: Stop, completion: Completion | undefined): Task[] {
-  const [set, names] = page === 'lesson' ? ['levels', lessonExercises] : [page === 'code' ? 'handlers' : page, entries];
-  return allTasksOf(site, set, completion).filter(({ name }) => names?.includes(name));
+  const names = page === 'lesson' ? lessonExercises : entries;
+  return allTasksOf(site, taskSets[page] ?? page, completion).filter(({ name }) => names?.includes(name));
 }
 
 /** Undefined for a stop that asks for no answer. */

@@ -3,7 +3,8 @@ import { html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { outline } from '../../build/outline.ts';
 import { form } from '../core/form.ts';
-import { type Drill, drills } from '../core/types/incident.ts';
+import { type DrillId, drills } from '../core/types/drill.ts';
+import { drills as earlierDrills } from '../core/types/incident.ts';
 import type { Row } from '../core/types/levels.ts';
 import type { Course } from '../teach/gradebook/sets.ts';
 import '../teach/code-grading/grading-element.ts';
@@ -30,7 +31,7 @@ export interface TeachState {
   lab: LabName;
   kind: (typeof EMBED_KINDS)[number];
   copied?: Copied;
-  drill: Drill;
+  drill: DrillId;
   /** The digits of the class's variant; empty gives each student their own. */
   variant: string;
   copiedLink?: Copied;
@@ -78,15 +79,16 @@ const grading = (site: SiteContext): TemplateResult =>
 function drillLink({ language, href }: SiteContext, { drill, variant, copiedLink }: TeachState, { update }: TeachActions): TemplateResult {
   const { drills: words, embed } = overviewTexts[language];
   const link = new URL(`${href('incident')}#${drill}${variant && `-${variant}`}`, location.href).href;
-  const chooseDrill = ({ target }: Event) => update({ drill: (target as HTMLSelectElement).value as Drill, copiedLink: undefined });
+  const chooseDrill = ({ target }: Event) => update({ drill: (target as HTMLSelectElement).value as DrillId, copiedLink: undefined });
   const typeVariant = ({ target }: Event) =>
     update({ variant: (target as HTMLInputElement).value.replace(/\D/g, '').replace(/^0+(?=\d)/, ''), copiedLink: undefined });
+  const option = (id: DrillId) => html`<option value=${id} ?selected=${id === drill}>${navigationTexts[language].drills[id]}</option>`;
   return html`<section class="site-card" id="drill">
     <h2>${words.assign}</h2>
     <p>${words.assignLead}</p>
     <div class="buttons">
       <label class="field"><span>${words.drill}</span>
-        <select @change=${chooseDrill}>${drills.map((it) => html`<option value=${it} ?selected=${it === drill}>${navigationTexts[language].drills[it]}</option>`)}</select>
+        <select @change=${chooseDrill}>${drills.map(option)}<optgroup label=${words.earlier.name}>${earlierDrills.map(option)}</optgroup></select>
       </label>
       <label class="field"><span>${words.variant}</span>
         <input type="text" inputmode="numeric" maxlength="6" autocomplete="off" .value=${live(variant)} @input=${typeVariant} />
@@ -107,7 +109,8 @@ function embedding({ language, labs }: SiteContext, { lab, kind, copied }: Teach
   const select = (field: 'lab' | 'kind', options: TemplateResult[]) => html`<label class="field"><span>${words[field]}</span>
     <select @change=${(event: Event) => update({ [field]: (event.target as HTMLSelectElement).value, copied: undefined })}>${options}</select>
   </label>`;
-  const labOptions = labs.map((it) => html`<option value=${it}>${namesIn(language)[it]}</option>`);
+  const names = { ...namesIn(language), incident: overviewTexts[language].drills.earlier.name };
+  const labOptions = labs.map((it) => html`<option value=${it}>${names[it]}</option>`);
   const kindOptions = EMBED_KINDS.map((it) => html`<option value=${it}>${words.kinds[it]}</option>`);
   return html`<section class="site-card" id="embed">
     <h2>${words.title}</h2>

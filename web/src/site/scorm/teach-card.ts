@@ -4,6 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import type { Language } from '../../ui/text/language.ts';
 import type { SiteContext } from '../context.ts';
 import { namesIn } from '../lab-names.ts';
+import { overviewTexts } from '../text/overview.ts';
 import { type PackagedSet, packagedSets, packageFile, type ScormVersion, scormSets, scormVersions } from './sets.ts';
 import { scormWords } from './texts.ts';
 
@@ -25,7 +26,7 @@ export class ScormDownloadElement extends LitElement {
   protected override render(): TemplateResult {
     const { chosenSet, version } = this;
     const { card, selfReportedTitle } = scormWords[this.language];
-    const names = namesIn(this.language);
+    const names = { ...namesIn(this.language), incident: overviewTexts[this.language].drills.earlier.name };
     const title = (set: PackagedSet) => (set === 'code' ? selfReportedTitle(names[set]) : names[set]);
     const note = chosenSet ? (chosenSet === 'code' ? card.codeNote : '') : card.combinedNote(scormSets.map(title));
     return html`<div class="buttons">

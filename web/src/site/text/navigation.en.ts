@@ -1,5 +1,11 @@
 // The names of the course’s parts and stops, and the footer’s text, in English.
-const drills = { 'first-incident': 'Your first incident', payments: 'Payments incident', agent: 'AI agent incident' };
+const incidents = {
+  'first-incident-v2': 'Your first alert',
+  'missing-row': 'The provider’s report',
+  'expired-keys': 'A day of timeouts',
+  'agent-v2': 'Interrupted agent runs',
+  'payments-v2': 'The payments outage',
+};
 
 export const words = {
   course: 'Course',
@@ -28,11 +34,11 @@ export const words = {
     },
     project: { label: 'Final project', title: 'On call', summary: 'Apply all three chapters, then review your own system' },
   },
-  drills,
+  drills: { ...incidents, 'first-incident': 'Your first incident', payments: 'Payments incident', agent: 'AI agent incident' },
   stops: {
     lifecycle: 'Six dead letters',
     lesson: 'Hold or redrive (lesson)',
-    incident: drills['first-incident'],
+    ...incidents,
     'dlq-recap': 'Chapter 1 recap',
     refund: 'The double refund',
     delivery: 'A consumer crashes',
@@ -43,7 +49,6 @@ export const words = {
     'pattern-exercises': 'Fix an outbox relay',
     upsert: 'Upsert and version guard',
     'exactly-once': 'What exactly-once covers',
-    agent: drills.agent,
     'idempotency-recap': 'Chapter 2 recap',
     flow: 'Poison messages',
     'retry-storm': 'Retry storms',
@@ -60,7 +65,6 @@ export const words = {
     workflow: 'Durable execution',
     'schedule-levels': 'Design a safe workflow',
     'streams-recap': 'Chapter 3 recap',
-    payments: drills.payments,
     end: 'Production checklist',
     rebalance: 'Rebalancing',
     reordering: 'Out-of-order messages',

@@ -1,7 +1,13 @@
 // The navigation text, in Thai.
 import type { words as en } from './navigation.en.ts';
 
-const drills = { 'first-incident': 'Incident แรกของคุณ', payments: 'Incident ระบบชำระเงิน', agent: 'Incident ของ AI agent' };
+const incidents = {
+  'first-incident-v2': 'Alert แรกของคุณ',
+  'missing-row': 'รายงานของผู้ให้บริการ',
+  'expired-keys': 'Timeout ตลอดวัน',
+  'agent-v2': 'Run ของ agent ที่ค้างกลางทาง',
+  'payments-v2': 'ระบบชำระเงินล่ม',
+};
 
 export const words: typeof en = {
   course: 'ลำดับบทเรียน',
@@ -30,11 +36,11 @@ export const words: typeof en = {
     },
     project: { label: 'โปรเจกต์จบคอร์ส', title: 'อยู่เวร on-call', summary: 'นำทั้งสามบทมาใช้ แล้วทบทวนระบบของคุณเอง' },
   },
-  drills,
+  drills: { ...incidents, 'first-incident': 'Incident แรกของคุณ', payments: 'Incident ระบบชำระเงิน', agent: 'Incident ของ AI agent' },
   stops: {
     lifecycle: 'Dead letter หกกรณี',
     lesson: 'Hold หรือ redrive (บทอ่าน)',
-    incident: drills['first-incident'],
+    ...incidents,
     'dlq-recap': 'สรุปบทที่ 1',
     refund: 'คืนเงินซ้ำสองครั้ง',
     delivery: 'เมื่อ consumer crash',
@@ -45,7 +51,6 @@ export const words: typeof en = {
     'pattern-exercises': 'แก้ relay ของ outbox',
     upsert: 'Upsert และ version guard',
     'exactly-once': 'ขอบเขตของ exactly-once',
-    agent: drills.agent,
     'idempotency-recap': 'สรุปบทที่ 2',
     flow: 'Poison message',
     'retry-storm': 'Retry storm',
@@ -62,7 +67,6 @@ export const words: typeof en = {
     workflow: 'Durable execution',
     'schedule-levels': 'ออกแบบ workflow ให้ปลอดภัย',
     'streams-recap': 'สรุปบทที่ 3',
-    payments: drills.payments,
     end: 'Checklist ก่อนขึ้น production',
     rebalance: 'Rebalance',
     reordering: 'ข้อความมาผิดลำดับ',

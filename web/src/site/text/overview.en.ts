@@ -44,8 +44,8 @@ export const words = {
     crontab: 'Which jobs run at the same time?',
   },
   drills: {
-    title: 'Incident drills',
     lead: 'You are on call, and the side effects are hidden until the debrief.',
+    earlier: { name: 'Earlier incident drills', description: 'Three more incidents, with no time limit for stopping the failures.' },
     assign: 'Assign an incident drill',
     assignLead:
       'A variant is one generated incident. Enter any number to give the whole class the same one and discuss it afterwards. Leave it empty to give each student a random one, so that one student’s decisions do not fit another’s incident.',

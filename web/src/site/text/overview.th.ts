@@ -42,8 +42,8 @@ export const words: typeof en = {
     crontab: 'งานใดรันพร้อมกันบ้าง',
   },
   drills: {
-    title: 'ซ้อมรับมือ incident',
     lead: 'คุณอยู่เวร on-call และจะรู้ว่า side effect ใดเกิดขึ้นจริงก็ตอนสรุปผล',
+    earlier: { name: 'ซ้อมรับมือ incident ชุดเดิม', description: 'อีกสาม incident ที่ไม่จำกัดเวลาในการหยุดความล้มเหลว' },
     assign: 'มอบหมายการซ้อมรับมือ incident',
     assignLead:
       'แต่ละ variant คือ incident หนึ่งแบบที่ระบบสร้างขึ้น ใส่เลขใดก็ได้เพื่อให้ทั้งชั้นได้ incident เดียวกันแล้วอภิปรายร่วมกัน หรือเว้นว่างเพื่อสุ่มให้แต่ละคน คำตอบของคนหนึ่งจึงใช้กับ incident ของอีกคนไม่ได้',
