@@ -5,3 +5,4 @@ mod random;
 mod invariants;
 mod secrecy;
 mod archives;
+mod v2;

@@ -2,7 +2,8 @@
 
 use super::random::{Random, variants};
 use crate::scenario::Status;
-use crate::{Action, ArchiveReason, Basis, Drill, Effect, FindingKind, GroupKey, Run, Split, Variant};
+use crate::v2::{Basis, FindingKind};
+use crate::{Action, ArchiveReason, Drill, Effect, GroupKey, Run, Split, Variant};
 
 const REASONS: [ArchiveReason; 4] =
     [ArchiveReason::AlreadyDone, ArchiveReason::Superseded, ArchiveReason::Copy, ArchiveReason::Expired];
@@ -38,13 +39,14 @@ fn a_label_changes_no_result_and_a_guess_cites_the_missing_evidence() {
         for _ in 0..random.below(30) {
             let _ = run.act(random.action(&run));
         }
-        let groups = random.query(&run).groups;
+        let groups = random.query(run.console()).groups;
         let ends = REASONS.map(|reason| archive_and_close(&run, &groups, reason));
         for end in &ends {
             assert_eq!(end.result(), ends[0].result(), "{:?}", end.link());
-            for mark in end.world.final_marks() {
-                let is_wanted = end.world.scenario.messages[mark.operation].hidden.status == Status::Pending;
-                let (basis, has_run) = (mark.cause.basis, end.world.effects(mark.operation) > 0);
+            for mark in end.inner.world.final_marks() {
+                let is_wanted =
+                    end.inner.world.scenario.messages[mark.operation].hidden.status == Status::Pending;
+                let (basis, has_run) = (mark.cause.basis, end.inner.world.effects(mark.operation) > 0);
                 let (count, is_right) = match mark.kind {
                     FindingKind::Lost => (&mut lost, is_wanted && !has_run),
                     FindingKind::UnsupportedArchive if is_wanted => {

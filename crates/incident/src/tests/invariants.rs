@@ -3,7 +3,8 @@
 use super::random::{Random, variants};
 use crate::action::count;
 use crate::scenario::{ALERT, Status};
-use crate::{Action, FindingKind, Place, Query, Run, Screen, Variant};
+use crate::v2::FindingKind;
+use crate::{Action, Place, Query, Run, Screen, Variant};
 use std::collections::BTreeSet;
 
 /// Plays random actions to the end, and reports each accepted one with the runs before and after it.
@@ -26,7 +27,7 @@ fn every_message_is_in_exactly_one_place() {
     for variant in variants(60) {
         let mut random = Random(0);
         play(variant, |before, run| {
-            let screen = run.screen(&random.query(run));
+            let screen = run.screen(&random.query(run.console()));
             let ids: BTreeSet<u32> = screen.dots.iter().map(|dot| dot.id).collect();
             assert_eq!(ids.len(), screen.dots.len());
             let dots = |place| count(screen.dots.iter().filter(|dot| dot.place == place).count());
@@ -45,7 +46,8 @@ fn every_message_is_in_exactly_one_place() {
             let in_flight = screen.progress.map_or(0, |job| job.sent - job.succeeded - job.failed);
             assert_eq!(redriven, in_flight);
 
-            for (id, (was, is)) in (0..).zip(before.world.records.iter().zip(&run.world.records)) {
+            for (id, (was, is)) in (0..).zip(before.inner.world.records.iter().zip(&run.inner.world.records))
+            {
                 assert!(was.place == Place::Unsent || ids.contains(&id), "{variant}: {id} vanished");
                 assert!(was.place == is.place || !matches!(was.place, Succeeded | Held | Archived));
             }
@@ -55,7 +57,7 @@ fn every_message_is_in_exactly_one_place() {
 
 /// Counts an operation's side effects from where its messages went, without the model's own counters.
 fn new_effects(run: &Run, operation: usize) -> usize {
-    let (world, scenario) = (&run.world, &run.world.scenario);
+    let (world, scenario) = (&run.inner.world, &run.inner.world.scenario);
     let has_run = |message: &usize| match (world.records[*message].place, world.records[*message].failure) {
         (Place::Succeeded, _) => true,
         (_, Some(FindingKind::RateLimit)) => scenario.messages[*message].hidden.executes_when_throttled,
@@ -69,17 +71,18 @@ fn new_effects(run: &Run, operation: usize) -> usize {
 
 #[test]
 fn every_harm_and_missed_recovery_has_exactly_one_entry() {
-    use FindingKind as Kind;
+    use crate::FindingKind as Kind;
     let mut seen = BTreeSet::new();
     for variant in variants(450) {
         // The minute at which each message left QUARANTINED for the archive.
         let mut archived_at = [None; 500];
         let run = play(variant, |_, run| {
-            for (at, record) in archived_at.iter_mut().zip(&run.world.records) {
-                *at = at.or((record.place == Place::Archived).then_some(run.world.now));
+            for (at, record) in archived_at.iter_mut().zip(&run.inner.world.records) {
+                *at = at.or((record.place == Place::Archived).then_some(run.inner.world.now));
             }
         });
-        let (world, scenario, debrief) = (&run.world, &run.world.scenario, run.debrief().unwrap());
+        let (world, scenario, debrief) =
+            (&run.inner.world, &run.inner.world.scenario, run.debrief().unwrap());
         let mut entries: Vec<(&String, Kind)> = Vec::new();
         for finding in &debrief.findings {
             assert_eq!(finding.operations, count(finding.operation_ids.len()));

@@ -1,7 +1,8 @@
 //! Random actions and queries, weighted so that runs get past the gates.
 
 use crate::{
-    Action, ArchiveReason, Drill, Effect, GroupKey, HoldCause, Order, Query, RATES, Run, Split, Variant,
+    Action, ArchiveReason, Console, Drill, Effect, GroupKey, HoldCause, Order, Query, RATES, Run, Split,
+    Variant,
 };
 use machine::rng::{below, mix, upper};
 
@@ -21,10 +22,10 @@ impl Random {
         choices[self.below(crate::action::count(choices.len())) as usize]
     }
 
-    pub(super) fn query(&mut self, run: &Run) -> Query {
+    pub(super) fn query(&mut self, console: Console) -> Query {
         let [provider, database, segment, repeat] = [(); 4].map(|()| self.below(2) == 0);
         let split = Split { provider, database, segment, repeat };
-        let mut keys: Vec<GroupKey> = run.console().groups(split).iter().map(|group| group.key).collect();
+        let mut keys: Vec<GroupKey> = console.groups(split).iter().map(|group| group.key).collect();
         keys.push(GroupKey::ALL);
         let groups = (0..=self.below(2)).map(|_| self.pick(&keys)).collect();
         Query { split, groups, position: self.below(40) }
@@ -33,7 +34,7 @@ impl Random {
     pub(super) fn action(&mut self, run: &Run) -> Action {
         use ArchiveReason::{AlreadyDone, Copy, Expired, Superseded};
         use HoldCause::{MissingEvidence, NeedsOwner, NoFix};
-        let some = self.query(run).groups;
+        let some = self.query(run.console()).groups;
         let most = if self.below(3) == 0 { some.clone() } else { vec![GroupKey::ALL] };
         match self.below(50) {
             0..=2 => Action::ReadLogs,

@@ -1,12 +1,13 @@
 //! Every generated scenario has its complications, and no label predicts an answer.
 
 use crate::generate::scenario;
-use crate::scenario::{ALERT, Complication, Failure, Message, READ_TIMEOUT, Scenario, Status};
-use crate::variant::{Drill, Variant};
+use crate::scenario::{ALERT, Failure, Message, READ_TIMEOUT, Scenario, Status};
+use crate::v2::Complication;
+use crate::{Drill, Variant};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn scenarios(drill: Drill) -> impl Iterator<Item = Scenario> {
-    (1..=1_000).map(move |seed| scenario(Variant::new(drill, seed)))
+    (1..=1_000).map(move |seed| scenario(Variant::new(drill, seed).to_v2()))
 }
 
 /// The complications that a scenario's facts show, in the design's order.

@@ -14,16 +14,16 @@ fn assert_hidden(
     let mut compared = 0;
     for variant in variants(45) {
         let mut random = Random(variant.seed.into());
-        let mut scenario = crate::generate::scenario(variant);
+        let mut scenario = crate::generate::scenario(variant.to_v2());
         let changed = change(&mut scenario, &mut random);
         let mut twins = [Run::new(variant), Run::new(variant)];
-        twins[1].world = World::new(scenario);
+        twins[1].inner.world = World::new(scenario);
         let screens = |twins: &[Run; 2], query: &Query| {
             twins.each_ref().map(|run| Screen { debrief: None, ..run.screen(query) })
         };
         // Opens the changed message while it is in the DLQ.
         let on_changed = |run: &Run| {
-            let all = run.world.matching(&[GroupKey::ALL]);
+            let all = run.inner.world.matching(&[GroupKey::ALL]);
             let position = all.iter().position(|message| *message == changed).unwrap_or_default();
             run.console().selection(&[GroupKey::ALL], crate::action::count(position))
         };
@@ -35,10 +35,10 @@ fn assert_hidden(
         assert!(on_changed(&informed[0]) != on_changed(&informed[1]), "{variant}");
 
         for _ in 0..40 {
-            let [one, other] = screens(&twins, &random.query(&twins[0]));
+            let [one, other] = screens(&twins, &random.query(twins[0].console()));
             assert!(one == other && on_changed(&twins[0]) == on_changed(&twins[1]), "{:?}", one.link);
             let action = random.action(&twins[0]);
-            if twins[0].world.is_closed {
+            if twins[0].inner.world.is_closed {
                 break;
             } else if !is_evidence(&action) {
                 assert_eq!(twins[0].act(action.clone()), twins[1].act(action));
@@ -109,7 +109,7 @@ fn only_the_logs_or_the_provider_show_whether_an_exception_came_after_the_call()
 fn a_report_does_not_show_what_happened_after_its_cutoff() {
     let mut compared = 0;
     for variant in variants(60) {
-        let mut scenario = crate::generate::scenario(variant);
+        let mut scenario = crate::generate::scenario(variant.to_v2());
         let cutoff = scenario.report_cutoff;
         let is_late = |failed_at, cohort: usize| failed_at > cutoff && cohort == 1;
         for message in
@@ -119,7 +119,7 @@ fn a_report_does_not_show_what_happened_after_its_cutoff() {
             compared += 1;
         }
         let mut twins = [Run::new(variant), Run::new(variant)];
-        twins[1].world = World::new(scenario);
+        twins[1].inner.world = World::new(scenario);
         for action in [Action::ReadLogs, Action::ReadDatabase, Action::RequestReport] {
             for run in &mut twins {
                 run.act(action.clone()).unwrap();
