@@ -143,7 +143,7 @@ for (const [index, name] of names.entries()) {
     const link = shared.url.split('#')[1] ?? '';
     // A lab that is playing may have moved on since.
     // A drill shares its variant, which it reported before the first action.
-    expect((await reported(page, 'link')).slice(name === 'incident' ? 0 : earlier)).toContainEqual({ type: 'link', link });
+    expect((await reported(page, 'link')).slice(name.startsWith('incident') ? 0 : earlier)).toContainEqual({ type: 'link', link });
     if (isTool) expect(shared.text).toContain(toolsTexts[language].share[link ? 'withInput' : 'withoutInput']);
     else expect(link).not.toBe('');
     expect(shared.url).toBe(`${host}/embed.html?lab=${name}&lang=${language}${link && `#${link}`}`);

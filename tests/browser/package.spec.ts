@@ -117,6 +117,20 @@ test('in Node the example of docs/library.md writes the plan of an incident', ()
   expect(Object.keys(contents(`${project}/plan/bodies`))).toHaveLength(170);
 });
 
+test('in Node drill() plays both versions, and incident() refuses version 2', () => {
+  writeFileSync(`${project}/versions.js`, `import { drill, incident, verifyCodes } from 'dlq-lab/engine';
+    for (const variant of ['payments-7', 'payments-v2-7']) {
+      const { debrief } = (await drill(variant)).act({ type: 'close' }).screen;
+      const { link } = debrief.comparisons.find(({ strategy }) => strategy === 'reference');
+      const [row] = await verifyCodes((await drill(link.replace('..p.', '...'))).screen().code);
+      const opened = await Promise.all([variant, link].map((it) => incident(it).then(() => 'opened', (error) => error.name)));
+      console.log(link[0], row.level, row.verdict, ...opened);
+    }
+    await drill('payments-v2').catch((error) => console.log(error.name));
+    try { (await drill('agent-v2-1')).act({ type: 'redrive' }); } catch (error) { console.log(error.code); }`);
+  expect(printed('versions.js')).toEqual(['1 payments right opened opened', '2 payments-v2 right DlqLabError DlqLabError', 'DlqLabError', 'bad_argument']);
+});
+
 test('in Node the example of docs/library.md plays a drill, and the reference’s code verifies', () => {
   const [, example] = /```js drill\n(.*?)```/s.exec(contract) ?? [];
   writeFileSync(`${project}/drill.js`, `${example}
@@ -211,7 +225,7 @@ test('its types hold for who uses it, in JSX too, and stop who errs', () => {
   writeFileSync(
     `${project}/use.ts`,
     `import type { Theme } from 'dlq-lab';
-    import { check, crashPoints, incident, Lifecycle, readCrontab, readDeadLetters, type Report } from 'dlq-lab/engine';
+    import { check, crashPoints, drill as openDrill, incident, Lifecycle, readCrontab, readDeadLetters, type Report } from 'dlq-lab/engine';
     const theme: Theme = 'dark';
     const lab = document.querySelector('dlq-lab')!;
     lab.addEventListener('dlq-lab-step', ({ detail }) => detail.link.length);
@@ -228,6 +242,13 @@ test('its types hold for who uses it, in JSX too, and stop who errs', () => {
     console.log(drill.act({ type: 'hold', groups: ['1'], reason: 'no_fix' }).screen.counts.held.toFixed());
     // @ts-expect-error
     drill.act({ type: 'hold' });
+    // @ts-expect-error
+    console.log(drill.screen().screen.drill === 'missing-row');
+    const run = await openDrill('missing-row-7');
+    const { screen } = run.act({ type: 'send_rest' });
+    console.log(screen.drill === 'later', screen.channel[0]?.topic.type === 'later', screen.debrief?.findings[0]?.kind === 'later', screen.elapsed.toFixed());
+    // @ts-expect-error
+    run.act({ type: 'redrive', groups: [] });
     // @ts-expect-error
     letters.decide({ policy: { ttl: 60 } });
     // @ts-expect-error

@@ -35,7 +35,7 @@ test('the preferences, progress, drafts and tour answers of cd438bb8 are restore
   await expect(page.locator('html')).toHaveAttribute('lang', 'th');
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
   await page.goto('./practice.html?lang=en');
-  await expect(page.getByText(/\b6 of 74\b/)).toBeVisible();
+  await expect(page.getByText(/\b6 of 79\b/)).toBeVisible();
   await page.goto('./code.html?lang=en#ack-order');
   await expect(page.getByText('// draft ทดสอบ & 1')).toBeVisible();
   await page.goto('./levels.html?lang=en#hold-note');

@@ -7,6 +7,7 @@ import { packagedSets } from '../../web/src/site/scorm/sets.ts';
 import { scormWords } from '../../web/src/site/scorm/texts.ts';
 import released from '../released/level-codes.json' with { type: 'json' };
 import { checkInPage, solutionOf } from './code-driver.ts';
+import { referenceCode } from './drill-reference.ts';
 import { expect, test } from './elsewhere.ts';
 import { completionCodes, solveFirstContact } from './exercise.ts';
 import { recordIn, serveCourse, versions } from './lms.ts';
@@ -28,13 +29,12 @@ const UNKNOWN = ['dlq2.first-contact.of-a-later-version', 'dlq1.custom-email-1a2
 
 for (const scorm of versions) {
   test(`SCORM ${scorm.version}: each set's package scores without parameters, and keeps unknown codes`, async ({ page, elsewhere }) => {
+    const own: Record<string, string[]> = { ...stored, 'incident-v2': [await referenceCode('missing-row-1')] };
+    const otherSets: Record<string, string> = { levels: 'incident', incident: 'incident-v2', 'incident-v2': 'incident' };
+    expect([folders.incident.levels, folders['incident-v2'].levels]).toEqual([3, 5]);
     for (const set of packagedSets) {
       const launch = await serveCourse(page, elsewhere, scorm, set);
-      const lines = [
-        ...stored[set as keyof typeof stored].slice(0, 1),
-        ...(set === 'levels' ? stored.incident : completionCodes.slice(0, 1)),
-        ...UNKNOWN,
-      ];
+      const lines = [...(own[set] ?? []).slice(0, 1), ...(own[otherSets[set] ?? ''] ?? completionCodes.slice(0, 1)), ...UNKNOWN];
       const sco = await launch('learner-a', lines.join('\n'));
       if (set === 'cases') {
         await sco.locator('dlq-lab').evaluate((lab) => lab.setAttribute('start', 'consumer-upgrade'));

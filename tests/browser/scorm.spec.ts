@@ -98,7 +98,7 @@ test('the manifests list the five released sets, each under a stable identifier,
 });
 
 test('the package of a set has one item, titled in Thai and English, and only that set’s files', () => {
-  expect(packagedSets).toHaveLength(9);
+  expect(packagedSets).toHaveLength(10);
   for (const set of packagedSets) {
     for (const version of scormVersions) {
       const names: string[] = [];

@@ -1,7 +1,7 @@
 //! The completion codes of the incident drills.
 
-use incident::{Drill, Run, Strategy, Variant};
-use levels::drills::{completion_code, verify};
+use incident::{Drill, Run, Strategy, Variant, v2};
+use levels::drills::{self, completion_code, verify};
 use levels::{Code, Submission, Verdict};
 
 const PAYMENTS: u32 = 7;
@@ -24,6 +24,25 @@ fn a_pass_gives_a_short_code_that_names_its_variant_and_verifies() {
         let row = verify(&format!("Malee, {code}")).remove(0);
         assert_eq!((row.name.as_str(), row.level.as_str()), ("Malee", drill.name()));
         assert_eq!((row.verdict, row.used), (Verdict::Right, Some(run.console().elapsed())), "{code}");
+    }
+}
+
+#[test]
+fn a_version_2_code_counts_only_for_its_own_drill_and_version() {
+    for (drill, seed) in v2::DRILLS.iter().flat_map(|drill| (0..3).map(move |seed| (*drill, seed))) {
+        let variant = v2::Variant::new(drill, seed);
+        let mut run = v2::Run::play(variant, Strategy::Reference);
+        let text = drills::code(&run).unwrap();
+        let row = verify(&text).remove(0);
+        assert_eq!((row.level.as_str(), row.verdict), (drill.name(), Verdict::Right), "{text}");
+        let mut code = Code::read(&text).unwrap();
+        assert_eq!(verdict(&Code { version: 1, ..code.clone() }.write()), Verdict::OtherVersion);
+        let renamed = Code { level: "payments".to_owned(), version: 1, ..code.clone() };
+        assert_eq!(verdict(&renamed.write()), Verdict::Wrong, "{text}");
+        code.submission.steps = v2::Run::play(variant, Strategy::RedriveEverything).steps().unwrap();
+        assert_eq!(verdict(&code.write()), Verdict::Wrong, "{text}");
+        run.mark_as_practice();
+        assert_eq!(drills::code(&run), None);
     }
 }
 
@@ -69,7 +88,7 @@ fn a_code_with_a_valid_checksum_still_has_to_pass() {
 fn no_exercise_of_another_set_has_the_name_of_a_drill() {
     for folder in ["", "crash", "flow", "patterns", "schedule", "walls"] {
         for (name, _) in crate::level_files::all::<serde_json::Value>(folder) {
-            assert_eq!(Drill::parse(&name), None, "in web/levels/{folder}");
+            assert_eq!(v2::DrillId::parse(&name), None, "in web/levels/{folder}");
         }
     }
 }
