@@ -33,6 +33,8 @@ test('the forward button leads through each section and exercise, and the exerci
   await forward(page).click();
   await expect(current).toHaveText('Hold vs. HELD');
   for (const name of lessonExercises) {
+    // The section before this one only links to its exercise.
+    if (name === 'hold-note') await forward(page).click();
     await forward(page).click();
     await expect(current).toBeFocused();
     await forward(page).click();

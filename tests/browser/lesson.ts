@@ -17,11 +17,6 @@ const answers: Record<string, (lab: Locator) => Promise<void>> = {
     await lab.getByRole('slider').fill('12');
     await press(lab, 'consume');
   },
-  'changed-later': async (lab) => {
-    await lab.locator('[data-gate=body] [type=radio]').last().press('Space');
-    await press(lab, 'consume');
-    await predict(lab, 'HELD:body_changed');
-  },
   'hold-note': async (lab) => {
     await lab.locator('.note-form select').selectOption('unknown_effect');
     for (const index of [2, 3]) await lab.locator('.note-form input').nth(index).check();
