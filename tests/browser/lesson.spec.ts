@@ -51,6 +51,7 @@ test('the forward button leads through each section and exercise, and the exerci
     await expect(brokerLink).toBeVisible();
     await expect(page.locator('article a[href^="https://docs.aws.amazon.com/"]')).toHaveCount(3);
     await expect(page.locator('article a[href^="https://www.rabbitmq.com/"]')).toHaveCount(2);
+    await page.getByText('Common questions').click();
     await expect(page.getByRole('link', { name: 'transactional outbox' })).toHaveAttribute(
       'href',
       /delivery\.html.*#1\.patterns\.{4}outbox$/,
