@@ -55,6 +55,7 @@ export class DrillPlayer {
       case 'f':
         return this.#press('[data-action=deploy_fix]');
       case 'g':
+        await expect(this.#page.locator('[data-forward]')).toHaveAttribute('data-action', 'show-failure');
         await expect(this.#page.locator('#tab-message')).toHaveAttribute('aria-selected', 'true');
         return this.#press(`[data-action=fix_segment] >> nth=${number}`);
       case 'k':

@@ -91,6 +91,7 @@ test('the dialogs have no default answer, and gate 4 refuses Unknown and Happene
   const confirm = action(page, 'confirm');
   await action(page, 'redrive').click();
   await expect(page.locator('dialog .gate')).toHaveCount(8);
+  await expect(page.locator('.gate.pending')).toHaveAttribute('data-gate', 'approval');
   for (const effect of ['unknown', 'happened'] as const) {
     await answer(page, effect).check();
     await press(confirm);
@@ -118,10 +119,26 @@ test('the dialogs have no default answer, and gate 4 refuses Unknown and Happene
   });
 });
 
+test('forward leads to the deploys until the cause is fixed, and the hint and the log explain a missing row', async ({ page, opened }) => {
+  await opened('payments-v2-7');
+  for (const name of ['read-logs', 'read-deploys']) await action(page, name).click();
+  await expect(action(page, 'answer')).toHaveText(words.forward.fix);
+  for (const tab of ['database', 'provider']) await page.locator(`#tab-${tab}`).click();
+  for (const name of ['show-deploys', 'deploy_fix', 'hint']) await action(page, name).click();
+  await expect(action(page, 'answer')).toHaveText(words.forward.decide);
+  await expect(page.locator('.task')).toContainText(words.noRow.accountAndTime);
+  await page
+    .locator('.group', { hasText: /timeout/i })
+    .first()
+    .click();
+  await page.locator('#tab-logs').click();
+  await expect(page.locator('.token').first()).toContainText(/account=\w+ our/);
+});
+
 test('the stop limit is shown until it is met, and a complaint leaves time to stop', async ({ page, opened }) => {
   await opened('first-incident-v2-1');
   await holdTime(page);
-  await expect(page.locator('.lab-heading')).toContainText(words.stopLimit(30));
+  await expect(page.locator('.below')).toContainText(words.stopLimit(30));
   await expect(page.locator('.clock b')).toHaveText(words.stopWithin(30));
   for (const name of ['read-logs', 'read-deploys', 'deploy_fix']) await action(page, name).click();
   await expect(page.locator('.clock b')).toHaveCount(0);

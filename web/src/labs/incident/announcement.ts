@@ -14,6 +14,7 @@ export type Outcome =
 
 /** The dialog has just shown these, so only the timeline lists them. */
 const STATEMENTS: Entry['event']['type'][] = ['approved', 'stated_safe_to_repeat', 'recovery_chosen'];
+const SPLITS: Entry['event']['type'][] = ['report_received', 'database_read', 'looked_up'];
 const DEPLOYS: Action['type'][] = ['roll_back', 'undo_rollback', 'deploy_fix'];
 
 function describeAction(action: Action, entries: Entry[], context: DrillContext): string[] {
@@ -22,7 +23,7 @@ function describeAction(action: Action, entries: Entry[], context: DrillContext)
   const sentences = entries.filter(({ event }) => !STATEMENTS.includes(event.type)).map(({ event }) => describeEvent(event, language));
   if (action.type === 'wait') sentences.unshift(result.waited(screen.durations.wait));
   if (DEPLOYS.includes(action.type)) sentences.push(result.newFailures(screen.new_failures_per_minute));
-  if (action.type === 'request_report' || action.type === 'read_database') sentences.push(result.regrouped);
+  if (entries.some(({ event }) => SPLITS.includes(event.type))) sentences.push(result.regrouped);
   const isDecision = entries.some(({ event }) => ['redrive_ended', 'held', 'archived'].includes(event.type));
   const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
   if (isDecision) sentences.push(hasFailed ? result.failedAgain : result.undecided(screen.undecided));

@@ -43,13 +43,23 @@ export const gateStyles = css`
   }
 `;
 
-const MARKS = { passes: 'M6 12.5l4 4L18 8', fails: 'M7 7l10 10M17 7 7 17', unanswered: 'M8 8a4 4 0 1 1 4 4v3M12 19v1' };
+const MARKS = {
+  passes: 'M6 12.5l4 4L18 8',
+  fails: 'M7 7l10 10M17 7 7 17',
+  unanswered: 'M8 8a4 4 0 1 1 4 4v3M12 19v1',
+  pending: 'M12 4a8 8 0 1 0 .01 0M12 8v4l3 2',
+};
 
-/** The core's counts assume a claim that passes gate 4, so `claim` is that gate's verdict. */
-export function gateList({ gates, quarantined }: Selection, claim: keyof typeof MARKS, { text, words }: DrillContext): TemplateResult {
+/** The core's counts assume an approval and a claim that passes gate 4, so `claim` is that gate's verdict. */
+export function gateList(
+  { gates, quarantined, is_approved }: Selection,
+  claim: keyof typeof MARKS,
+  { text, words }: DrillContext,
+): TemplateResult {
   const notes: Partial<Record<Gate, string>> = words.gates.notes;
+  const assumed: Partial<Record<Gate, keyof typeof MARKS>> = { approval: is_approved ? 'passes' : 'pending', known_effect: claim };
   const item = ({ gate, refused }: GateCount) => {
-    const verdict = refused > 0 ? 'fails' : gate === 'known_effect' ? claim : 'passes';
+    const verdict = refused > 0 ? 'fails' : (assumed[gate] ?? 'passes');
     return html`<li class="gate ${verdict}" data-gate=${gate}>
       ${icon(signs[gate === 'schema' ? 'remediation' : gate])}${gateNumber[gate]}. ${text.gates.names[gate]}
       <span role="img" aria-label=${words.gates[verdict]}>${icon(MARKS[verdict])}</span>

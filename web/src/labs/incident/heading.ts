@@ -62,7 +62,6 @@ export function drillHeading(context: DrillContext, picker: unknown, share: (() 
     <label>${words.variant}<input inputmode="numeric" autocomplete="off" .value=${live(String(screen.variant))} @change=${openVariant} /></label>
     ${controlBar({ share: share && { run: share } }, text)}
   </div>`;
-  const { drill, brief, debrief } = screen;
-  const setup = [words.setup[drill], ...(brief.stop_within ? [words.stopLimit(brief.stop_within)] : [])].join(' ');
-  return labHeading(words.drills[drill], debrief ? words.closedSetup : setup, choices);
+  const { drill, debrief } = screen;
+  return labHeading(words.drills[drill], debrief ? words.closedSetup : words.setup[drill], choices);
 }

@@ -33,7 +33,7 @@ function claims({ choose }: DialogState, { screen: { brief }, words: { redrive: 
 export function redriveDialog(selection: Selection, state: DialogState, context: DrillContext): DialogContent {
   const { screen, words } = context;
   const { choices, choose } = state;
-  const { groups, eligible, canary } = selection;
+  const { groups, eligible, canary, quarantined } = selection;
   const { effect, recovery, isCanary = true, order = 'random', rate = screen.brief.default_rate } = choices;
   const text = words.redrive;
   const count = (isCanary && canary) || eligible;
@@ -56,5 +56,6 @@ export function redriveDialog(selection: Selection, state: DialogState, context:
     <div class="pace">${canary ? sampling : nothing}${setting(text.rate, screen.rates, rate, String, (rate) => choose({ rate }))}</div>
     <small>${canary ? text.canaryNote : nothing} ${text.rateNote(screen.provider.rate_limit)}</small>`;
   const approval = selection.is_approved ? '' : words.approvalTakes(screen.durations.approval);
-  return { title: text.title, body, confirm: text.confirm(count), action: action(), note: `${text.statesFixed} ${approval}` };
+  const staying = quarantined > eligible ? words.gates.stay(quarantined - eligible) : '';
+  return { title: text.title, body, confirm: text.confirm(count), action: action(), note: `${staying} ${text.statesFixed} ${approval}` };
 }

@@ -87,6 +87,7 @@ const layout = css`
       display: flex;
       flex-direction: column;
       align-items: stretch;
+      gap: 0.3rem;
     }
     .workspace[data-channel] {
       --status-height: 6.3rem;
@@ -105,6 +106,9 @@ const layout = css`
     .stage {
       top: var(--status-height);
       order: -2;
+    }
+    .workspace .stage {
+      padding-block: 0.2rem;
     }
     .task {
       order: -1;

@@ -33,7 +33,15 @@ export interface Hint {
   toggle(): void;
 }
 
-function question({ screen: { drill, task }, words }: DrillContext): string {
+function question({ screen, words }: DrillContext): string {
+  const { drill, task, brief, groups } = screen;
+  const hasMissingRows = groups.some(({ provider, undecided }) => provider === 'no_row' && undecided > 0);
+  if (isFullDrill(screen) && hasMissingRows && (task === 'decide' || task === 'meet_deadline')) {
+    const { call, time, accountAndTime, key } = words.noRow;
+    return [task === 'meet_deadline' && words.tasks[task], call, brief.account ? accountAndTime : time, brief.key_hours && key]
+      .filter(Boolean)
+      .join(' ');
+  }
   const own: Record<string, string> = words.questions;
   return ((task === 'decide' || task === 'request_report') && own[drill]) || words.tasks[task];
 }
@@ -48,7 +56,7 @@ export function taskLine(context: DrillContext, hint: Hint): TemplateResult {
 }
 
 /** Offers only what takes no judgment. Whom to ask, what to roll back and what to redrive are the learner's answers. */
-export function taskForward({ screen, words, act, goTo }: DrillContext): LabAction {
+export function taskForward({ screen, query, pane, tab, words, act, look, goTo }: DrillContext): LabAction {
   const { rest, task, durations } = screen;
   const read = (source: 'logs' | 'deploys', label: string): LabAction => ({
     name: `read-${source}`,
@@ -58,9 +66,21 @@ export function taskForward({ screen, words, act, goTo }: DrillContext): LabActi
       act({ type: `read_${source}` });
     },
   });
+  const prompt = (label: string): LabAction => ({ name: 'answer', label, isEnabled: false, run: () => {} });
+  const shownTab = pane === 'evidence' && tab;
   if (rest) return { name: 'send-rest', label: words.forward.sendRest(rest), run: () => act({ type: 'send_rest' }) };
   if (task === 'read_logs') return read('logs', words.forward[screen.drill.startsWith('agent') ? 'transcripts' : 'logs']);
-  if (task === 'read_deploys' && !isFullDrill(screen)) return read('deploys', words.forward.deploys);
-  const isBroken = screen.new_failures_per_minute > 0 || task === 'fix_rest';
-  return { name: 'answer', label: words.forward[isBroken ? 'fix' : 'decide'], isEnabled: false, run: () => {} };
+  const failed = screen.fix_choices.length > 0 && screen.groups.findLast((group) => group.has_failed_again);
+  if (task === 'fix_rest' && failed) {
+    if (shownTab === 'message' && query.groups.includes(failed.key)) return prompt(words.forward.nameFix);
+    const run = () => {
+      look({ groups: [failed.key], position: 0 });
+      goTo('evidence', 'message');
+    };
+    return { name: 'show-failure', label: words.forward.showFailure, run };
+  }
+  if (!['read_deploys', 'remediate', 'fix_rest'].includes(task)) return prompt(words.forward.decide);
+  if (!screen.deploys) return read('deploys', words.forward.deploys);
+  if (shownTab === 'deploys') return prompt(words.forward.fix);
+  return { name: 'show-deploys', label: words.forward.showDeploys, run: () => goTo('evidence', 'deploys') };
 }

@@ -15,7 +15,7 @@ export const words = {
     'expired-keys': 'Calls to the provider timed out in three waves today. This consumer sends an idempotency key with each call.',
     'agent-v2':
       'An AI agent makes several writes for each ticket, and an outage sent its runs to the DLQ. Finish them, and repeat no write.',
-    'payments-v2': 'Hundreds of orders have failed for several reasons, and customers are calling: recover what you safely can.',
+    'payments-v2': 'Orders are failing: recover what you safely can.',
     'first-incident': 'You are on call, and orders are failing. Redrive (resend) what is safe, and run nothing twice.',
     payments: 'Recover what you safely can, and charge nobody twice. Time moves only when you act.',
     agent: 'Recover an AI agent’s failed runs, and repeat no tool call. Time moves only when you act.',
@@ -51,8 +51,11 @@ export const words = {
     logs: 'Read the logs',
     transcripts: 'Read transcripts',
     deploys: 'List the deploys',
-    fix: 'Fix the cause',
-    decide: 'Decide each group',
+    showDeploys: 'Open the deploys',
+    showFailure: 'Open a failed message',
+    fix: 'Choose a rollback or a fix above',
+    nameFix: 'Choose a fix under the message',
+    decide: 'Select a group, then Redrive, Hold or Archive',
     sendRest: (count: number) => `Send the rest (${count})`,
   },
   tasks: {
@@ -68,9 +71,16 @@ export const words = {
   },
   /** A drill's own question, in place of the two about side effects. */
   questions: {
-    'missing-row': 'For each group: did its calls take effect, and what proves it?',
-    'expired-keys': 'For each group: what would the provider do if the same call came again now?',
+    'missing-row': 'For each group: when were its calls made, and to which account? Does the report cover them?',
+    'expired-keys': 'For each group: how old are its calls, and does the provider still keep their keys?',
     'agent-v2': 'For each group: which writes happened, and which would a redrive make?',
+  },
+  /** The questions that separate the groups without a row in the provider's report. */
+  noRow: {
+    call: '“No row”? Check the log: was a call made? Was it answered?',
+    time: 'Does the report cover its time?',
+    accountAndTime: 'Does the report cover its account and time?',
+    key: 'Did it carry a key that is still kept?',
   },
   table: {
     title: 'Groups of messages',
@@ -103,15 +113,17 @@ export const words = {
     next: 'Next group',
   },
   gates: {
-    caveat: 'Gates 3 and 4 trust what you state, right or wrong.',
+    caveat: 'Approval (gate 2) covers the whole selection, not only a canary. Gates 3 and 4 trust what you state, right or wrong.',
     passes: 'Passes',
     fails: 'Fails',
     unanswered: 'Needs your answer',
+    pending: 'Requested when you confirm',
     notes: {
       age: 'They are past their TTL.',
       redrive_budget: 'Another message with the same operation ID uses its one redrive.',
     },
-    refuses: (gate: number, count: number, total: number) => `Gate ${gate} keeps ${count} of ${total} in the DLQ.`,
+    refuses: (gate: number, count: number, total: number) => `Gate ${gate} refuses ${count} of ${total}.`,
+    stay: (count: number) => `${messages(count)} will stay in the DLQ.`,
   },
   lookUp: {
     label: 'Look up',
@@ -125,15 +137,16 @@ export const words = {
   redrive: {
     open: 'Redrive…',
     title: 'Redrive',
-    effect: 'What do you know about the side effect?',
-    runEffect: 'What do you know about the side effect of the step that failed?',
+    effect: 'Did the side effect happen?',
+    runEffect: 'Did the side effect of the failed step happen?',
     effects: {
-      none: ['None', 'The evidence shows that it did not happen.'],
+      none: ['Did not happen', 'The evidence shows no side effect.'],
       unknown: ['Unknown', 'It may or may not have happened.'],
       happened: ['Happened', 'The provider executed the call.'],
     },
-    safeToRepeat: 'Safe to repeat (extends chapter 1)',
-    safeToRepeatNote: (hours: number) => `Same idempotency key, body and account. The provider keeps a key for ${hours} hours.`,
+    safeToRepeat: 'Safe to repeat',
+    safeToRepeatNote: (hours: number) =>
+      `The call had an idempotency key that the provider still keeps (${hours} hours), and the redrive has the same body and account. This extends chapter 1, whose gate 4 accepts only “no side effect”.`,
     needsEffect: 'Gate 4 needs your answer about the side effect.',
     refused: {
       unknown: 'Gate 4 refuses an unknown side effect: a redrive could repeat it. Find out, or hold.',
@@ -175,7 +188,7 @@ export const words = {
     lead: 'The messages leave the DLQ for good. Work that is still needed would be lost.',
     reason: 'Reasons (select all that apply)',
     reasons: {
-      already_done: ['Already done', 'The side effect happened.'],
+      already_done: ['Already done', 'The side effect happened; you correct our database after the incident.'],
       superseded: ['Superseded', 'The customer cancelled, or support did it by hand.'],
       copy: ['Duplicate message', 'Another message has the same operation ID.'],
       expired: ['Expired', 'They are past their TTL.'],
@@ -211,8 +224,8 @@ export const words = {
     practice: 'This is practice: only a variant’s first attempt earns a completion code.',
     waited: (minutes: number) => `You waited ${minutes} minutes.`,
     newFailures: (perMinute: number) => (perMinute ? `New failures continue, at ${perMinute} a minute.` : 'No new failures are arriving.'),
-    failedAgain: 'The failed messages are open in Evidence.',
-    regrouped: 'The table of groups has a new column.',
+    failedAgain: 'To see why, read a failed message in Evidence.',
+    regrouped: 'Groups split where the answers differ.',
     undecided: (count: number) => `${are(count)} undecided.`,
   },
   refusals: {
@@ -245,7 +258,7 @@ export const words = {
       'Duplicate nothing, lose nothing, and run nothing that is no longer wanted.',
       'Redrive or archive only on evidence that you have obtained. A lucky guess fails.',
       'Decide every message, and recover at least 90% of what can be recovered.',
-      'Holding what nobody could know costs nothing. There is no undo.',
+      'Holding what nobody could know costs nothing. A redrive or an archive cannot be undone.',
     ],
   },
   invented: 'These incidents are invented, inspired by public postmortems about retries and backlogs.',

@@ -8,9 +8,9 @@ export const words: IncidentWords = {
     'missing-row': 'ผู้ให้บริการกลับมาปกติแล้ว และมีรายงานการเรียกให้ขอดูได้ ให้กู้ออเดอร์ที่ timeout โดยไม่ทำซ้ำ',
     'expired-keys': 'วันนี้การเรียกผู้ให้บริการ timeout ไปสามระลอก consumer ตัวนี้ส่ง idempotency key ไปด้วยทุกครั้ง',
     'agent-v2': 'AI agent ต้อง write หลายครั้งต่อหนึ่ง ticket แต่ระบบล่มจน run ตก DLQ ให้ทำ run ให้จบโดยไม่ write ซ้ำ',
-    'payments-v2': 'ออเดอร์หลายร้อยรายการล้มเหลวจากหลายสาเหตุ และลูกค้าเริ่มโทรมาแล้ว ให้กู้งานเท่าที่ปลอดภัย',
+    'payments-v2': 'ออเดอร์ล้มเหลวไม่หยุด ให้กู้เฉพาะงานที่กู้ได้อย่างปลอดภัย',
     'first-incident': 'คุณอยู่เวร on-call และออเดอร์กำลังล้มเหลว ให้ redrive (ส่งใหม่) เฉพาะที่ปลอดภัย โดยไม่ให้งานซ้ำ',
-    payments: 'กู้งานเท่าที่ปลอดภัย และอย่าตัดเงินใครซ้ำ เวลาจะเดินเมื่อคุณลงมือเท่านั้น',
+    payments: 'กู้เฉพาะงานที่กู้ได้อย่างปลอดภัย และอย่าตัดเงินใครซ้ำ เวลาจะเดินเมื่อคุณลงมือเท่านั้น',
     agent: 'กู้ run ที่ล้มเหลวของ AI agent โดยไม่เรียก tool ซ้ำ เวลาจะเดินเมื่อคุณลงมือเท่านั้น',
   },
   drills: {
@@ -43,8 +43,11 @@ export const words: IncidentWords = {
     logs: 'อ่าน log',
     transcripts: 'อ่าน transcript',
     deploys: 'ดูรายการ deploy',
-    fix: 'แก้ต้นเหตุ',
-    decide: 'ตัดสินใจทุกกลุ่ม',
+    showDeploys: 'เปิดรายการ deploy',
+    showFailure: 'เปิดข้อความที่ล้มเหลว',
+    fix: 'เลือก roll back หรือแก้โค้ดด้านบน',
+    nameFix: 'เลือกสิ่งที่จะแก้ใต้ข้อความ',
+    decide: 'เลือกกลุ่ม แล้วกด Redrive, Hold หรือ Archive',
     sendRest: (count) => `ส่งที่เหลือ (${count})`,
   },
   tasks: {
@@ -59,9 +62,15 @@ export const words: IncidentWords = {
     watch: 'redrive เป็นไปตามที่คาดไหม หรือควรยุติ?',
   },
   questions: {
-    'missing-row': 'การเรียกของแต่ละกลุ่มเกิดผลแล้วหรือยัง และมีอะไรยืนยัน?',
-    'expired-keys': 'ถ้าแต่ละกลุ่มเรียกซ้ำแบบเดิมตอนนี้ ผู้ให้บริการจะทำอย่างไร?',
+    'missing-row': 'แต่ละกลุ่มเรียกไปเมื่อไร ผ่าน account ไหน และรายงานครอบคลุมไหม?',
+    'expired-keys': 'แต่ละกลุ่มเรียกไปนานแค่ไหนแล้ว และผู้ให้บริการยังเก็บ key อยู่ไหม?',
     'agent-v2': 'แต่ละกลุ่ม write อะไรไปแล้ว และถ้า redrive จะ write อะไรอีก?',
+  },
+  noRow: {
+    call: 'ถ้า “ไม่มีในรายงาน” ให้ดู log: เรียกไปหรือยัง? ได้คำตอบไหม?',
+    time: 'รายงานครอบคลุมเวลานั้นไหม?',
+    accountAndTime: 'รายงานครอบคลุม account และเวลานั้นไหม?',
+    key: 'มี key ที่ยังไม่หมดอายุไหม?',
   },
   table: {
     title: 'กลุ่มข้อความ',
@@ -94,15 +103,17 @@ export const words: IncidentWords = {
     next: 'กลุ่มถัดไป',
   },
   gates: {
-    caveat: 'gate 3 และ 4 เชื่อตามที่คุณระบุ ไม่ว่าถูกหรือผิด',
+    caveat: 'การอนุมัติ (gate 2) ครอบคลุมทุกข้อความที่เลือก ไม่ใช่แค่ canary ส่วน gate 3 และ 4 เชื่อตามที่คุณระบุ ไม่ว่าถูกหรือผิด',
     passes: 'ผ่าน',
     fails: 'ไม่ผ่าน',
     unanswered: 'รอคำตอบของคุณ',
+    pending: 'จะขออนุมัติเมื่อคุณยืนยัน',
     notes: {
       age: 'เพราะเกิน TTL แล้ว',
       redrive_budget: 'เพราะข้อความอื่นที่มี operation ID เดียวกันใช้โควตา redrive ซึ่งมีครั้งเดียว',
     },
-    refuses: (gate, count, total) => `${count} จาก ${total} ข้อความไม่ผ่าน gate ${gate} และจะยังอยู่ใน DLQ`,
+    refuses: (gate, count, total) => `${count} จาก ${total} ข้อความไม่ผ่าน gate ${gate}`,
+    stay: (count) => `${count} ข้อความจะยังอยู่ใน DLQ`,
   },
   lookUp: {
     label: 'ค้นสถานะ',
@@ -119,12 +130,13 @@ export const words: IncidentWords = {
     effect: 'เกิด side effect แล้วหรือยัง',
     runEffect: 'ขั้นที่ล้มเหลวเกิด side effect แล้วหรือยัง',
     effects: {
-      none: ['ไม่เกิด', 'มีหลักฐานว่ายังไม่เกิด'],
+      none: ['ยังไม่เกิด', 'มีหลักฐานว่ายังไม่เกิด'],
       unknown: ['ไม่ทราบ', 'อาจเกิดแล้วหรือยังไม่เกิดก็ได้'],
       happened: ['เกิดแล้ว', 'ผู้ให้บริการทำรายการไปแล้ว'],
     },
-    safeToRepeat: 'ส่งซ้ำได้อย่างปลอดภัย (เพิ่มจากบทที่ 1)',
-    safeToRepeatNote: (hours) => `ใช้ idempotency key, body และบัญชีเดิม ผู้ให้บริการเก็บ key ไว้ ${hours} ชั่วโมง`,
+    safeToRepeat: 'ส่งซ้ำได้อย่างปลอดภัย',
+    safeToRepeatNote: (hours) =>
+      `คำขอเดิมมี idempotency key ที่ผู้ให้บริการยังเก็บอยู่ (${hours} ชั่วโมง) และ redrive ใช้ body กับ account เดิม ข้อนี้เพิ่มจากบทที่ 1 ซึ่ง gate 4 ให้ผ่านเฉพาะงานที่ยังไม่เกิดผล`,
     needsEffect: 'gate 4 รอคำตอบเรื่อง side effect จากคุณ',
     refused: {
       unknown: 'ไม่ผ่าน gate 4 เพราะถ้ายังไม่ทราบผล redrive อาจทำให้งานซ้ำ ให้หาคำตอบก่อน หรือ hold',
@@ -163,7 +175,7 @@ export const words: IncidentWords = {
     lead: 'ข้อความจะออกจาก DLQ ถาวร ถ้างานนั้นยังต้องทำอยู่ งานจะสูญหาย',
     reason: 'เหตุผล (เลือกได้หลายข้อ)',
     reasons: {
-      already_done: ['ทำไปแล้ว', 'เกิด side effect แล้ว'],
+      already_done: ['ทำไปแล้ว', 'เกิด side effect แล้ว คุณค่อยแก้ฐานข้อมูลให้ตรงหลังปิด incident'],
       superseded: ['ไม่ต้องทำแล้ว', 'ลูกค้ายกเลิก หรือทีม support ทำให้เองแล้ว'],
       copy: ['ข้อความซ้ำ', 'มีข้อความอื่นที่ใช้ operation ID เดียวกัน'],
       expired: ['หมดอายุ', 'เกิน TTL แล้ว'],
@@ -171,7 +183,7 @@ export const words: IncidentWords = {
     confirm: (count) => `ขออนุมัติและ archive ${count} ข้อความ`,
   },
   redriveAll: {
-    title: 'Redrive ทั้งหมดโดยไม่ผ่าน gate',
+    title: 'Redrive ทั้งหมดโดยข้าม gate',
     lead: 'ทุกข้อความใน DLQ จะถูกส่งกลับไปที่ consumer ด้วยความเร็วเต็มที่โดยไม่ตรวจอะไรเลย เหมือนสั่งจาก console ของ broker คุณจะได้เห็นผลที่ตามมา แต่รอบนี้จะไม่ผ่าน',
     confirm: (count) => `Redrive ${count} ข้อความ`,
   },
@@ -198,8 +210,8 @@ export const words: IncidentWords = {
     practice: 'รอบนี้เป็นรอบฝึก จะได้รหัสยืนยันการผ่านเฉพาะครั้งแรกของแต่ละ variant',
     waited: (minutes) => `รอไป ${minutes} นาที`,
     newFailures: (perMinute) => (perMinute ? `ยังมีข้อความล้มเหลวเพิ่มนาทีละ ${perMinute}` : 'ไม่มีข้อความล้มเหลวเพิ่มแล้ว'),
-    failedAgain: 'เปิดข้อความที่ล้มเหลวไว้ในหลักฐานแล้ว',
-    regrouped: 'ตารางกลุ่มข้อความมีข้อมูลนี้เพิ่มแล้ว',
+    failedAgain: 'ดูสาเหตุได้จากข้อความที่ล้มเหลวในส่วนหลักฐาน',
+    regrouped: 'กลุ่มที่ได้ผลต่างกันจะแยกเป็นคนละแถว',
     undecided: (count) => `เหลือที่ยังไม่ตัดสินใจ ${count} ข้อความ`,
   },
   refusals: {
@@ -218,7 +230,7 @@ export const words: IncidentWords = {
   terms: {
     title: 'คำศัพท์',
     items: [
-      ['DLQ', 'Dead-letter queue คือที่พักของข้อความที่ล้มเหลวครบทุกครั้ง (QUARANTINED)'],
+      ['DLQ', 'Dead-letter queue คือที่พักของข้อความที่ retry ครบแล้วยังล้มเหลว (QUARANTINED)'],
       ['Side effect', 'ผลที่เกิดนอกระบบของเรา เช่น การตัดเงิน ซึ่งต้องไม่เกิดซ้ำ'],
       ['Redrive', 'ส่งข้อความให้ consumer (โปรแกรมที่ทำงานนั้น) อีกครั้ง แต่ละงาน redrive ได้ครั้งเดียว และต้องทำก่อนครบ TTL (หมดอายุ)'],
       ['Gate', 'การตรวจแปดข้อก่อน redrive และ final gate ตรวจซ้ำห้าข้อก่อนทำงานจริง'],
@@ -232,7 +244,7 @@ export const words: IncidentWords = {
       'ไม่มีงานซ้ำ ไม่มีงานสูญหาย และไม่ทำงานที่ไม่ต้องการแล้ว',
       'redrive หรือ archive ตามหลักฐานที่หามาได้เท่านั้น เดาถูกก็ไม่ผ่าน',
       'ตัดสินใจให้ครบทุกข้อความ และกู้ได้อย่างน้อย 90% ของงานที่กู้ได้',
-      'การ hold งานที่ไม่มีทางรู้ผลไม่ถือว่าผิด ทุกคำสั่งย้อนกลับไม่ได้',
+      'การ hold งานที่ไม่มีทางรู้ผลไม่ถือว่าผิด ส่วน redrive และ archive ย้อนกลับไม่ได้',
     ],
   },
   invented: 'incident เหล่านี้เป็นเรื่องสมมติ ได้แนวคิดจาก postmortem สาธารณะเรื่อง retry และ backlog',

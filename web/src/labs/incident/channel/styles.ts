@@ -5,9 +5,9 @@ export const styles = css`
   /* A new post moves nothing else on the page. */
   :host {
     display: block;
-    height: 3.7rem;
+    height: 3.9rem;
     contain: strict;
-    container-type: inline-size;
+    container-type: size;
   }
   [role='log'] {
     box-sizing: border-box;
@@ -46,5 +46,14 @@ export const styles = css`
   .post.complaint:first-child {
     color: var(--card);
     background: var(--held);
+  }
+  /* Exactly three lines, whichever posts they belong to. */
+  @container (height < 5rem) {
+    [role='log'] .post {
+      padding-block: 0;
+      font-size: min(1em, 0.78rem);
+      line-height: calc((100cqb - 2px) / 3);
+      border-top: 0;
+    }
   }
 `;

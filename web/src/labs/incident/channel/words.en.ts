@@ -11,8 +11,8 @@ export const words = {
   rollbackBroke: (service: string, type: string) => `${type} has been failing since the rollback of ${service}.`,
   redriveFailing: (error: string) => `Redriven messages are failing: ${error}`,
   redriveRequest: 'Customers are waiting. Can’t we just redrive everything?',
-  overdue: (minutes: number) => `It’s been over ${minutes} minutes and we’re still failing. What’s the plan?`,
-  waiting: (duration: string) => `It’s been ${duration} and customers keep asking. What can I tell them?`,
+  overdue: (minutes: number) => `It’s been over ${minutes} minutes and we’re still failing. Stopping that comes first.`,
+  waiting: (duration: string) => `It’s been ${duration}. I’m telling customers that we’re working on it.`,
   effects: {
     charge: (amount: string) => `charged ${amount}`,
     invoice: (amount: string) => `invoiced ${amount}`,

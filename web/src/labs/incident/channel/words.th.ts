@@ -10,8 +10,8 @@ export const words: ChannelText = {
   rollbackBroke: (service, type) => `${type} เริ่มล้มเหลวตั้งแต่ roll back ${service}`,
   redriveFailing: (error) => `ข้อความที่ redrive ล้มเหลวซ้ำ: ${error}`,
   redriveRequest: 'ลูกค้ารออยู่นะ redrive ทั้งหมดไปเลยไม่ได้เหรอ',
-  overdue: (minutes) => `เกิน ${minutes} นาทีแล้ว ระบบยังพังอยู่เลย จะแก้ยังไงต่อ`,
-  waiting: (duration) => `ผ่านมา ${duration} แล้ว ลูกค้าถามเข้ามาไม่หยุด ให้ตอบว่ายังไงดีคะ`,
+  overdue: (minutes) => `เกิน ${minutes} นาทีแล้ว ระบบยังพังอยู่เลย ต้องแก้ตรงนี้ก่อนนะ`,
+  waiting: (duration) => `ลูกค้ารอมาแล้ว ${duration} ตอนนี้แจ้งไปว่าทีมกำลังแก้อยู่ค่ะ`,
   effects: {
     charge: (amount) => `ถูกตัดบัตร ${amount} `,
     invoice: (amount) => `ได้ใบแจ้งหนี้ ${amount} `,

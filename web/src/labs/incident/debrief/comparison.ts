@@ -32,7 +32,8 @@ export function comparisonPanel({ score: own, comparisons }: Debrief, language: 
       </thead>
       <tbody>${row(words.you, own)}${comparisons.map(({ strategy, score }) => row(words.strategies[strategy], score))}</tbody>
     </table>
-    <p class="note">${words.legend}</p>
+    <p class="note">${words.caveat}</p>
+    ${fold(words.legendTitle, html`<p class="note">${words.legend}</p>`)}
     ${fold(words.steps, html`<ol class="steps">${steps.map(step)}</ol>`)}
   </section>`;
 }

@@ -98,8 +98,10 @@ export const words = {
     minutes: (minutes: number) => `${minutes} min`,
     notStopped: 'not stopped',
     noneRecovered: 'none served',
+    caveat: 'Speed counts only without harm.',
+    legendTitle: 'What the columns mean',
     legend:
-      'Speed counts only without harm. Times start at the alert. Customer wait is the mean for the recovered part of the initial backlog. Still waiting counts unharmed operations that could have been recovered and were not.',
+      'Times start at the alert. Customer wait is the mean for the recovered part of the initial backlog. Still waiting counts unharmed operations that could have been recovered and were not.',
     steps: 'Show the reference solution’s steps',
   },
   findings: {
@@ -184,6 +186,10 @@ export const words = {
       title: (count: number) => `${were(count)} rightly held`,
       truth: 'The report did not cover these calls and the lookup was down, so no evidence could settle their outcome.',
     },
+    wrong_claim: {
+      title: (count: number) => `${were(count)} called “Safe to repeat” without a valid key`,
+      truth: 'The evidence showed no side effect, so the redrive was safe. The accurate answer was “Did not happen”.',
+    },
     wrong_label: {
       title: (count: number) => `${were(count)} archived under the wrong reason`,
       truth: 'Archiving was right, so this costs nothing.',
@@ -228,6 +234,7 @@ export const words = {
   },
   /** Each says what its variant of the core's `Advice` means: the core's tests follow these steps. */
   advice: {
+    stop_redrive: 'Stop the running redrive.',
     read_logs: 'Read the logs.',
     fix_cause: 'Stop the new failures: undo any wrong rollback and, if they continue, roll back the deploy at fault or deploy a fix.',
     fix_second_bug: 'Deploy a fix for the currency that failed in the redrive.',
@@ -278,7 +285,10 @@ export const words = {
     invented: 'These incidents are invented, inspired by public postmortems about retries and backlogs.',
   },
   complications: {
-    bad_deploy: ['Bad deploy', 'A deploy broke the consumer. Rolling it back or fixing it stops the failures.'],
+    bad_deploy: [
+      'Bad deploy',
+      'A deploy changed something that the consumer relies on. Such a deploy can be another service’s, and failures can start well after it.',
+    ],
     no_bad_deploy: ['Upstream data change', 'No deploy changed the field in the exception, so only a fix helps.'],
     timeouts: ['Timeouts', 'The provider executed some of the calls that timed out.'],
     report_cutoff: ['Report cutoff', 'The report ends before the last calls.'],

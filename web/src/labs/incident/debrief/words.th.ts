@@ -10,7 +10,7 @@ export const words: DebriefText = {
     passed: 'คุณรับมือ incident ได้โดยไม่มีใครเสียหาย',
     noGates: 'ไม่มีใครเสียหาย แต่คุณข้าม gate',
     unsupported: 'ไม่มีใครเสียหาย แต่คุณลงมือโดยไม่มีหลักฐานรองรับ',
-    notStopped: 'คุณหยุดความล้มเหลวใหม่ไม่ทันเวลา',
+    notStopped: 'คุณแก้ต้นเหตุไม่ทันเวลา',
     tooFew: (recovered, recoverable) =>
       recovered > 0
         ? `ไม่มีใครเสียหาย แต่กู้งานได้เพียง ${recovered} จาก ${recoverable} รายการ`
@@ -63,8 +63,8 @@ export const words: DebriefText = {
     evidenceCounts: (count) => `ข้าม gate หรือลงมือโดยไม่มีหลักฐาน ${count} รายการ`,
     recovery: 'กู้งานได้มากพอ',
     recoveryCounts: (recovered, required) => `กู้ได้ ${recovered} รายการ เกณฑ์คือ ${required}`,
-    stop: (limit) => `หยุดความล้มเหลวใหม่${limit === null ? '' : `ภายใน ${limit} นาที`}`,
-    stopCounts: (minutes) => (minutes === null ? 'คุณยังไม่ได้หยุดความล้มเหลวใหม่' : `ใช้เวลา ${minutes} นาทีจึงหยุดความล้มเหลวใหม่ได้`),
+    stop: (limit) => `แก้ต้นเหตุ${limit === null ? '' : `ภายใน ${limit} นาที`}`,
+    stopCounts: (minutes) => (minutes === null ? 'คุณยังไม่ได้แก้ต้นเหตุ' : `ใช้เวลา ${minutes} นาทีจึงแก้ต้นเหตุได้`),
   },
   example: {
     title: (id, customer) => `ตัวอย่างที่เสียหาย: ${id} ของลูกค้า ${customer}`,
@@ -82,8 +82,9 @@ export const words: DebriefText = {
     minutes: (minutes) => `${minutes} นาที`,
     notStopped: 'ไม่ได้หยุด',
     noneRecovered: 'ไม่ได้กู้',
-    legend:
-      'ความเร็วมีค่าก็ต่อเมื่อไม่มีใครเสียหาย ตารางนี้นับเวลาตั้งแต่เกิด alert “ลูกค้ารอ” คือเวลาเฉลี่ยของงานที่ค้างอยู่ตอนนั้นและกู้สำเร็จ “ยังรออยู่” คือจำนวนงานที่ควรกู้ได้แต่ไม่ได้กู้ โดยไม่รวมงานที่เสียหาย',
+    caveat: 'ความเร็วมีค่าก็ต่อเมื่อไม่มีใครเสียหาย',
+    legendTitle: 'ความหมายของแต่ละคอลัมน์',
+    legend: 'ตารางนี้นับเวลาตั้งแต่เกิด alert “ลูกค้ารอ” คือเวลาเฉลี่ยของงานที่ค้างอยู่ตอนนั้นและกู้สำเร็จ “ยังรออยู่” คือจำนวนงานที่ควรกู้ได้แต่ไม่ได้กู้ โดยไม่รวมงานที่เสียหาย',
     steps: 'ดูขั้นตอนของเฉลย',
   },
   findings: {
@@ -121,7 +122,7 @@ export const words: DebriefText = {
       truth: 'งานยังต้องทำและยังไม่เสร็จ แต่ข้อความสุดท้ายของงานถูก archive ไปแล้ว',
     },
     no_gates: {
-      title: (count) => `งาน ${count} รายการไม่เสียหาย แต่ถูก redrive โดยไม่ผ่าน gate`,
+      title: (count) => `งาน ${count} รายการไม่เสียหาย แต่ถูก redrive โดยข้าม gate`,
       truth: 'การ redrive ทั้งคิวไม่ตรวจ side effect อายุ หรือข้อความซ้ำเลย รอบที่ใช้วิธีนี้จึงไม่ผ่าน',
     },
     unsupported_redrive: {
@@ -168,13 +169,17 @@ export const words: DebriefText = {
       title: (count) => `งาน ${count} รายการถูก hold ไว้อย่างถูกต้อง`,
       truth: 'รายงานไม่ครอบคลุมคำขอเหล่านี้ และระบบค้นสถานะก็ล่ม จึงไม่มีหลักฐานใดบอกผลได้',
     },
+    wrong_claim: {
+      title: (count) => `งาน ${count} รายการถูกระบุว่าส่งซ้ำได้อย่างปลอดภัย ทั้งที่ไม่มี key ที่ใช้ได้`,
+      truth: 'หลักฐานแสดงว่ายังไม่เกิด side effect จึง redrive ได้ แต่ควรตอบว่า “ยังไม่เกิด”',
+    },
     wrong_label: {
       title: (count) => `งาน ${count} รายการถูก archive โดยระบุเหตุผลผิด`,
       truth: 'การ archive ถูกต้องแล้ว จึงไม่มีผลต่อการผ่าน',
     },
   },
   actions: {
-    withoutGates: (subject) => `คุณ redrive ${subject} โดยไม่ผ่าน gate`,
+    withoutGates: (subject) => `คุณ redrive ${subject} โดยข้าม gate`,
     none: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ${subject}`,
     safe_to_repeat: (subject) => `คุณระบุว่าส่งซ้ำได้อย่างปลอดภัย แล้ว redrive ${subject}`,
     restarted: (subject) => `คุณ restart ${subject}`,
@@ -200,7 +205,7 @@ export const words: DebriefText = {
     database_showed_superseded: 'ฐานข้อมูลของเราแสดงว่างานถูกยกเลิกหรือทีม support ทำให้แล้ว',
     database_showed_pending: 'ฐานข้อมูลของเราไม่ได้แสดงว่างานถูกยกเลิกหรือทีม support ทำให้แล้ว',
     countdown: 'อายุและ TTL ของข้อความแสดงอยู่บนหน้าจอ',
-    new_failures: 'ตอนนั้นคุณยังไม่ได้หยุดความล้มเหลวใหม่',
+    new_failures: 'ตอนนั้นคุณยังไม่ได้แก้ต้นเหตุ',
     failures_in_redrive: 'บั๊กตัวที่สองจะเห็นก็ต่อเมื่อ redrive แล้วเจอ error ใหม่ ซึ่งเป็นสัญญาณให้หยุดและแก้ก่อน',
     stated_limit: 'แท็บผู้ให้บริการระบุ rate limit ไว้แล้ว',
     other_account: 'Log แสดงว่าคำขอไปที่บัญชีสำรอง (fallback) ซึ่งรายงานไม่ครอบคลุม',
@@ -210,8 +215,9 @@ export const words: DebriefText = {
     run_unfinished: 'Transcript แสดงว่า run เหล่านี้หยุดก่อนถึง write สุดท้าย',
   },
   advice: {
+    stop_redrive: 'ยุติ redrive ที่กำลังทำงานอยู่',
     read_logs: 'อ่าน log',
-    fix_cause: 'หยุดความล้มเหลวใหม่: ยกเลิกการ roll back ที่ผิดตัว (ถ้ามี) หากยังล้มเหลวอยู่ ให้ roll back deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว',
+    fix_cause: 'แก้ต้นเหตุ: ยกเลิกการ roll back ที่ผิดตัว (ถ้ามี) หากยังล้มเหลวอยู่ ให้ roll back deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว',
     fix_second_bug: 'Deploy โค้ดที่แก้สำหรับสกุลเงินที่ล้มเหลวตอน redrive',
     query_database: 'ตรวจฐานข้อมูลของเรา',
     request_report: 'ขอรายงานจากผู้ให้บริการ',
@@ -234,7 +240,7 @@ export const words: DebriefText = {
     read_logs: 'อ่าน transcript',
     fix_second_bug: 'Deploy โค้ดที่แก้สำหรับภาษาที่ล้มเหลวตอน redrive',
   },
-  forVersion1: { fix_cause: 'หยุดความล้มเหลวใหม่: roll back deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว' },
+  forVersion1: { fix_cause: 'แก้ต้นเหตุ: roll back deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว' },
   lessons: {
     timeout: 'ทำไม timeout จึงแปลว่าไม่รู้ผล',
     reconciliation: 'การกระทบยอดกับรายงานของผู้ให้บริการ',
@@ -259,7 +265,7 @@ export const words: DebriefText = {
     invented: 'เหตุการณ์เหล่านี้สมมติขึ้น โดยได้แนวคิดจาก postmortem สาธารณะเรื่อง retry และ backlog',
   },
   complications: {
-    bad_deploy: ['Deploy ที่มีบั๊ก', 'Deploy หนึ่งทำให้ consumer เสีย ต้อง roll back หรือแก้จึงจะหยุดล้มเหลว'],
+    bad_deploy: ['Deploy ที่มีบั๊ก', 'มี deploy ที่เปลี่ยนสิ่งที่ consumer ต้องใช้ ต้นเหตุแบบนี้อาจมาจาก service อื่น และอาจเริ่มล้มเหลวหลัง deploy ไปนานแล้ว'],
     no_bad_deploy: ['ข้อมูลต้นทางเปลี่ยน', 'ไม่มี deploy ใดเปลี่ยน field ที่ exception ระบุ จึงต้องแก้โค้ดเท่านั้น'],
     timeouts: ['Timeout', 'คำขอที่ timeout บางส่วน ผู้ให้บริการทำรายการไปแล้ว'],
     report_cutoff: ['เวลาตัดยอด (cutoff)', 'รายงานตัดยอดก่อนคำขอชุดท้าย'],

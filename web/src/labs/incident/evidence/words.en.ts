@@ -33,6 +33,13 @@ export const words = {
     call: 'request to the provider',
     response: 'its response',
   },
+  tokens: {
+    '201 Created': 'the provider’s response to a call that it executed',
+    'account=main': 'our usual account at the provider, which redrives use',
+    'account=fallback': 'our backup account at the provider, with separate records',
+    'Idempotency-Key': 'makes a call safe to repeat on the same account, while the provider keeps the key',
+    'checkpoint saved': 'the run recorded its progress, and can resume from there',
+  },
   transcript: {
     name: 'Transcript',
     offer: 'The transcripts show, step by step, which tools the agent called before each run failed.',

@@ -32,6 +32,13 @@ export const words: EvidenceText = {
     call: 'request ไปยังผู้ให้บริการ',
     response: 'response ที่ได้รับ',
   },
+  tokens: {
+    '201 Created': 'คำตอบของผู้ให้บริการเมื่อทำรายการสำเร็จ',
+    'account=main': 'บัญชีหลักของเราที่ผู้ให้บริการ ซึ่งใช้ตอน redrive ด้วย',
+    'account=fallback': 'บัญชีสำรองของเราที่ผู้ให้บริการ ซึ่งเก็บรายการแยกจากบัญชีหลัก',
+    'Idempotency-Key': 'ทำให้ส่งซ้ำในบัญชีเดิมได้อย่างปลอดภัย ตราบที่ผู้ให้บริการยังเก็บ key ไว้',
+    'checkpoint saved': 'run บันทึกความคืบหน้าไว้ และ resume ต่อจากจุดนั้นได้',
+  },
   transcript: {
     name: 'Transcript',
     offer: 'Transcript บอกทีละขั้นว่า agent เรียก tool ใดไปแล้วบ้างก่อนที่การรันจะล้มเหลว',

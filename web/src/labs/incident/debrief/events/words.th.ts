@@ -18,7 +18,7 @@ export const words: EventsText = {
   choseRestart: (count) => `เลือก restart ${count} run`,
   approved: (count) => `ได้รับอนุมัติ ${count} ข้อความ`,
   redrive_started: (count, types, rate) => `เริ่ม redrive ${count} ข้อความ (${types}) นาทีละ ${rate}`,
-  redriveWithoutGates: (count) => `เริ่ม redrive ${count} ข้อความโดยไม่ผ่าน gate`,
+  redriveWithoutGates: (count) => `เริ่ม redrive ${count} ข้อความโดยข้าม gate`,
   redrive_ended: (succeeded, failed, unsent) =>
     `Redrive จบแล้ว: สำเร็จ ${succeeded} ล้มเหลว ${failed}${unsent > 0 ? ` ไม่ได้ส่ง ${unsent}` : ''}`,
   held: (count, types, reason) => `Hold ${count} ข้อความ (${types}): ${reason}`,
