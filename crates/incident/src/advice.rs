@@ -16,6 +16,8 @@ const KEY_MARGIN: u32 = 60;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Advice {
+    /// Stop the running redrive.
+    StopRedrive,
     /// Read the logs.
     ReadLogs,
     /// Stop the new failures: undo any wrong rollback, and roll back the deploy at fault or deploy a fix.
@@ -51,7 +53,7 @@ impl World {
         let (scenario, sources, operation) = (&self.scenario, self.sources, self.operation(message));
         let may_be_unwanted = scenario.is_version_1() || scenario.must_rule_out(Complication::Superseded);
         let database = (may_be_unwanted && !sources.database).then_some(Advice::QueryDatabase);
-        let mut steps = Vec::new();
+        let mut steps = Vec::from_iter(self.is_redriving().then_some(Advice::StopRedrive));
         let response = if operation.has_succeeded {
             steps.extend(database);
             Advice::ArchiveDone

@@ -5,7 +5,7 @@ use crate::advice::Advice;
 use crate::basis::Basis;
 use crate::decision::Claim;
 use crate::run::Run;
-use crate::scenario::{Minute, clock};
+use crate::scenario::{Minute, Status, clock};
 use crate::world::World;
 use serde::Serialize;
 
@@ -49,6 +49,8 @@ pub enum FindingKind {
     HeldUnknowable,
     /// The evidence supported archiving it, but for another reason than the one given.
     WrongLabel,
+    /// It was redriven as safe to repeat without a valid key, but the evidence showed that it had no side effect.
+    WrongClaim,
 }
 
 impl FindingKind {
@@ -127,6 +129,15 @@ pub struct Finding {
 }
 
 impl Mark {
+    /// For unwanted work that stays in the DLQ, the evidence is what our database had shown at the time.
+    fn as_of(mut self, past: &World) -> Self {
+        let is_unwanted = past.scenario.messages[self.operation].hidden.status != Status::Pending;
+        if is_unwanted && matches!(self.kind, FindingKind::HeldFinished | FindingKind::Undecided) {
+            self.cause.basis = past.database_basis(self.operation);
+        }
+        self
+    }
+
     /// When the TTL passes it is too late, so that replay starts at the alert.
     fn replay_step(&self) -> usize {
         if self.kind == FindingKind::MissedTtl { 0 } else { self.cause.step }
@@ -141,11 +152,11 @@ impl Run {
         let mut findings: Vec<Finding> = Vec::new();
         let mut past = Run::new(self.variant()).world;
         for (index, step) in self.steps.iter().enumerate() {
-            let due = marks.iter().filter(|mark| mark.replay_step() == index);
+            let due = marks.iter().filter(|mark| mark.replay_step() == index).map(|mark| mark.as_of(&past));
             let keyed: Vec<_> =
                 due.map(|mark| ((mark.kind, mark.cause.basis, past.advice(mark.operation)), mark)).collect();
             for key in distinct(keyed.iter().map(|(key, _)| key)) {
-                let members: Vec<&Mark> = keyed.iter().filter(|it| it.0 == *key).map(|it| it.1).collect();
+                let members: Vec<&Mark> = keyed.iter().filter(|it| it.0 == *key).map(|it| &it.1).collect();
                 let kind = key.0;
                 let position =
                     findings.binary_search_by_key(&kind, |it| it.kind).unwrap_or_else(|position| {

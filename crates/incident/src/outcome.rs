@@ -106,8 +106,14 @@ impl World {
         let tally = self.tally();
         let excused =
             self.marks.iter().filter(|mark| mark.kind == CanaryFailure && self.is_missed(mark.operation));
-        let recoverable =
-            || self.dead_lettered().filter(|operation| self.scenario.is_recoverable(*operation));
+        // In version 2, a lucky recovery does not make up for a missed one.
+        let was_lucky = |it: usize| {
+            !self.scenario.is_version_1() && self.operations[it].executions > 0 && !self.is_harmed(it)
+        };
+        let recoverable = || {
+            self.dead_lettered()
+                .filter(|operation| self.scenario.is_recoverable(*operation) || was_lucky(*operation))
+        };
         let is_early =
             |operation: &usize| self.scenario.messages[*operation].failed_at <= ALERT + TIME_TO_FIX;
         let early = count(recoverable().filter(is_early).count());

@@ -254,6 +254,9 @@ impl World {
                 FindingKind::UnsupportedRedrive,
                 Cause { basis: item.database, ..item.cause },
             );
+        } else if item.claim == Claim::SafeToRepeat && !self.scenario.is_key_kept(item.message, self.now + 1)
+        {
+            self.mark(item.message, FindingKind::WrongClaim, item.cause);
         }
     }
 

@@ -218,7 +218,9 @@ fn dots(console: Console, split: Split, selected: &[GroupKey]) -> Vec<Dots> {
     let published = (0..world.records.len()).filter(|message| world.records[*message].place != Place::Unsent);
     let mut keyed: Vec<_> =
         published.map(|message| (world.key(message).map(|key| key.within(split)), message)).collect();
-    keyed.sort_by_key(|(key, message)| (*key, world.records[*message].sent_at));
+    // Keeping a batch's types together makes fewer runs. The order of version 1 is released.
+    let kind = |message: usize| (!world.scenario.is_version_1()).then(|| world.scenario.cohort(message).kind);
+    keyed.sort_by_cached_key(|(key, message)| (*key, world.records[*message].sent_at, kind(*message)));
     let look = |&(key, message): &(Option<GroupKey>, usize)| Dots {
         ids: Vec::new(),
         kind: count(world.scenario.cohort(message).kind),

@@ -24,6 +24,7 @@ export type Action =
 
 /** A step of advice. It applies to the rows that have the operations once the earlier steps are done. */
 export type Advice =
+  | 'stop_redrive'
   | 'read_logs'
   | 'fix_cause'
   | 'fix_second_bug'
@@ -258,7 +259,8 @@ export type FindingKind =
   | 'canary_failure'
   | 'held_finished'
   | 'held_unknowable'
-  | 'wrong_label';
+  | 'wrong_label'
+  | 'wrong_claim';
 
 /** One harmed operation, with the records that show the harm. */
 export type HarmExample = {
