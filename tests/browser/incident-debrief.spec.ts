@@ -46,7 +46,7 @@ test('the debrief explains a harm, and only a first attempt earns a code', async
   await page.evaluate((value) => localStorage.setItem('dlq-lab-incident-v1', value), stored);
   await opened(graded);
   await expect(page.locator('.picker')).toHaveValue('first-incident');
-  await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
+  await expect(forward(page)).toHaveAttribute('data-action', 'next-entry');
   await openHandIn(page);
   await expect(debrief.getByRole('textbox')).toHaveValue(/^dlq1\.first-incident\./);
 

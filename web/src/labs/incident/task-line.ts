@@ -43,7 +43,8 @@ function question({ screen, words }: DrillContext): string {
       .join(' ');
   }
   const own: Record<string, string> = words.questions;
-  return ((task === 'decide' || task === 'request_report') && own[drill]) || words.tasks[task];
+  if (task === 'request_report') return `${own[drill] ?? words.tasks[task]} ${words.reportOrLookup}`;
+  return (task === 'decide' && own[drill]) || words.tasks[task];
 }
 
 export function taskLine(context: DrillContext, hint: Hint): TemplateResult {

@@ -1,5 +1,5 @@
 // The terms that the drill uses, for a learner who arrives by a link and has not taken the course.
-import { css, html, type TemplateResult } from 'lit';
+import { css, html, nothing, type TemplateResult } from 'lit';
 import type { DrillContext } from './context.ts';
 
 export const termStyles = css`
@@ -10,7 +10,11 @@ export const termStyles = css`
     margin: 0;
     font-size: 0.82rem;
   }
-  .terms dt {
+  .terms summary {
+    line-height: 44px;
+    cursor: pointer;
+  }
+  .terms :is(summary, dt) {
     font-weight: 600;
   }
   .terms dd {
@@ -19,7 +23,13 @@ export const termStyles = css`
   }
 `;
 
-export const termList = ({ words: { terms } }: DrillContext): TemplateResult =>
-  html`<section class="card terms" aria-label=${terms.title}>
-    <dl>${terms.items.map(([term, meaning]) => html`<dt>${term}</dt><dd>${meaning}</dd>`)}</dl>
+/** A drill's own terms are always shown. The common ones start expanded only in a first drill. */
+export function termList({ screen: { drill, brief }, words: { terms } }: DrillContext): TemplateResult {
+  const own = [...(brief.key_hours ? [terms.key] : []), ...(brief.can_resume ? [terms.checkpoint] : [])];
+  const list = (items: readonly (readonly string[])[]) =>
+    html`<dl>${items.map(([term, meaning]) => html`<dt>${term}</dt><dd>${meaning}</dd>`)}</dl>`;
+  return html`<section class="card terms" aria-label=${terms.title}>
+    ${own.length > 0 ? list(own) : nothing}
+    <details ?open=${drill.startsWith('first-incident')}><summary>${terms.title}</summary>${list(terms.items)}</details>
   </section>`;
+}

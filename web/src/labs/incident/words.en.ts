@@ -7,7 +7,7 @@ const messages = (count: number) => counted(count, 'message');
 const are = (count: number) => `${messages(count)} ${count === 1 ? 'is' : 'are'}`;
 
 export const words = {
-  closedSetup: 'The incident is closed. The debrief shows what was really true.',
+  closedSetup: 'The incident is closed.',
   setup: {
     'first-incident-v2': 'You are on call for a shop, and its orders keep failing into the DLQ: recover them, and run none twice.',
     'missing-row':
@@ -17,8 +17,8 @@ export const words = {
       'An AI agent makes several writes for each ticket, and an outage sent its runs to the DLQ. Finish them, and repeat no write.',
     'payments-v2': 'Orders are failing: recover what you safely can.',
     'first-incident': 'You are on call, and orders are failing. Redrive (resend) what is safe, and run nothing twice.',
-    payments: 'Recover what you safely can, and charge nobody twice. Time moves only when you act.',
-    agent: 'Recover an AI agent’s failed runs, and repeat no tool call. Time moves only when you act.',
+    payments: 'Recover what you safely can, and charge nobody twice.',
+    agent: 'Recover an AI agent’s failed runs, and repeat no tool call.',
   },
   drills: {
     'first-incident-v2': 'Your first alert',
@@ -47,6 +47,7 @@ export const words = {
   task: 'Task',
   goal: 'Gather evidence, fix the cause, then redrive, hold or archive every group.',
   hint: 'Hint',
+  reportOrLookup: 'The Provider tab gets one bulk report; Look up asks about each selected ID.',
   forward: {
     logs: 'Read the logs',
     transcripts: 'Read transcripts',
@@ -65,7 +66,7 @@ export const words = {
     fix_rest: 'Some messages failed again. What do they have in common?',
     read_database: 'Is all of this work still wanted?',
     meet_deadline: 'Which group cannot wait, and what do you know about it?',
-    request_report: 'What became of the calls that timed out? Who would know?',
+    request_report: 'What became of the calls that timed out?',
     decide: 'For each group: did its side effect happen, and how do you know?',
     watch: 'Is the redrive doing what you expected, or should you stop it?',
   },
@@ -219,7 +220,7 @@ export const words = {
     stop: 'Stop',
   },
   result: {
-    alert: (count: number, queue: string) => `${are(count)} in the ${queue} DLQ. Time moves only when you act.`,
+    alert: (count: number, queue: string) => `${are(count)} in the ${queue} DLQ. Only actions and redrives take time.`,
     resumed: (count: number) => `The run continues here. ${are(count)} undecided.`,
     practice: 'This is practice: only a variant’s first attempt earns a completion code.',
     waited: (minutes: number) => `You waited ${minutes} minutes.`,
@@ -242,8 +243,10 @@ export const words = {
   },
   terms: {
     title: 'Terms',
+    key: ['Idempotency key', 'An ID sent with a call. While the provider keeps it, a repeat of that call has no further effect.'],
+    checkpoint: ['Checkpoint', 'A saved record of the steps that a run has finished.'],
     items: [
-      ['DLQ', 'The dead-letter queue: messages that failed every attempt wait here (QUARANTINED).'],
+      ['DLQ', 'The dead-letter queue: messages that the consumer gave up on wait here (QUARANTINED).'],
       ['Side effect', 'What a call does outside our system, such as a charge. It must not happen twice.'],
       ['Redrive', 'Send a message to its consumer again: once per operation, before its TTL (expiry).'],
       ['Gates', 'Eight checks before a redrive. Five final gates check again just before the message runs.'],

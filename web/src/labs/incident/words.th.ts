@@ -2,16 +2,16 @@
 import type { IncidentWords } from './words.en.ts';
 
 export const words: IncidentWords = {
-  closedSetup: 'ปิด incident แล้ว สรุปผลจะเฉลยว่าเกิดอะไรขึ้นจริง',
+  closedSetup: 'ปิด incident แล้ว',
   setup: {
     'first-incident-v2': 'คุณอยู่เวร on-call ของร้านค้า และออเดอร์ตก DLQ ไม่หยุด ให้กู้งานโดยไม่ทำซ้ำ',
-    'missing-row': 'ผู้ให้บริการกลับมาปกติแล้ว และมีรายงานการเรียกให้ขอดูได้ ให้กู้ออเดอร์ที่ timeout โดยไม่ทำซ้ำ',
+    'missing-row': 'ผู้ให้บริการกลับมาปกติแล้ว และคุณขอรายงานจากเขาได้ ให้กู้ออเดอร์ที่ timeout โดยไม่ทำซ้ำ',
     'expired-keys': 'วันนี้การเรียกผู้ให้บริการ timeout ไปสามระลอก consumer ตัวนี้ส่ง idempotency key ไปด้วยทุกครั้ง',
     'agent-v2': 'AI agent ต้อง write หลายครั้งต่อหนึ่ง ticket แต่ระบบล่มจน run ตก DLQ ให้ทำ run ให้จบโดยไม่ write ซ้ำ',
     'payments-v2': 'ออเดอร์ล้มเหลวไม่หยุด ให้กู้เฉพาะงานที่กู้ได้อย่างปลอดภัย',
     'first-incident': 'คุณอยู่เวร on-call และออเดอร์กำลังล้มเหลว ให้ redrive (ส่งใหม่) เฉพาะที่ปลอดภัย โดยไม่ให้งานซ้ำ',
-    payments: 'กู้เฉพาะงานที่กู้ได้อย่างปลอดภัย และอย่าตัดเงินใครซ้ำ เวลาจะเดินเมื่อคุณลงมือเท่านั้น',
-    agent: 'กู้ run ที่ล้มเหลวของ AI agent โดยไม่เรียก tool ซ้ำ เวลาจะเดินเมื่อคุณลงมือเท่านั้น',
+    payments: 'กู้เฉพาะงานที่กู้ได้อย่างปลอดภัย และอย่าตัดเงินใครซ้ำ',
+    agent: 'กู้ run ที่ล้มเหลวของ AI agent โดยไม่เรียก tool ซ้ำ',
   },
   drills: {
     'first-incident-v2': 'Alert แรกของคุณ',
@@ -24,8 +24,8 @@ export const words: IncidentWords = {
     agent: 'AI agent',
   },
   morePractice: 'ฝึกเพิ่มเติม',
-  stopLimit: (minutes) => `ต้องหยุดไม่ให้ล้มเหลวเพิ่มภายใน ${minutes} นาทีหลัง alert`,
-  stopWithin: (minutes) => `ต้องหยุดไม่ให้ล้มเหลวเพิ่มใน ${minutes} นาที`,
+  stopLimit: (minutes) => `ต้องหยุด error ใหม่ให้ได้ภายใน ${minutes} นาทีหลัง alert`,
+  stopWithin: (minutes) => `ต้องหยุด error ใหม่ให้ได้ใน ${minutes} นาที`,
   overdue: (limit) => `เกินกำหนด ${limit} นาทีแล้ว ยังล้มเหลวอยู่`,
   variant: 'Variant',
   badVariant: 'หมายเลข variant ต้องเป็นจำนวนเต็ม เช่น 7',
@@ -39,6 +39,7 @@ export const words: IncidentWords = {
   task: 'ภารกิจ',
   goal: 'หาหลักฐาน แก้ต้นเหตุ แล้วเลือก redrive, hold หรือ archive ให้ครบทุกกลุ่ม',
   hint: 'คำใบ้',
+  reportOrLookup: 'แท็บผู้ให้บริการใช้ขอรายงานรวม ส่วนปุ่มค้นสถานะจะถามทีละ ID ที่เลือก',
   forward: {
     logs: 'อ่าน log',
     transcripts: 'อ่าน transcript',
@@ -57,7 +58,7 @@ export const words: IncidentWords = {
     fix_rest: 'บางข้อความล้มเหลวอีก ข้อความเหล่านี้มีอะไรเหมือนกัน?',
     read_database: 'งานทั้งหมดนี้ยังต้องทำอยู่ไหม?',
     meet_deadline: 'กลุ่มไหนรอไม่ได้ และคุณรู้อะไรเกี่ยวกับกลุ่มนั้นแล้ว?',
-    request_report: 'การเรียกที่ timeout ได้ผลอย่างไร และใครจะรู้คำตอบ?',
+    request_report: 'การเรียกที่ timeout ได้ผลอย่างไร?',
     decide: 'แต่ละกลุ่มเกิด side effect แล้วหรือยัง และคุณรู้ได้อย่างไร?',
     watch: 'redrive เป็นไปตามที่คาดไหม หรือควรยุติ?',
   },
@@ -136,14 +137,14 @@ export const words: IncidentWords = {
     },
     safeToRepeat: 'ส่งซ้ำได้อย่างปลอดภัย',
     safeToRepeatNote: (hours) =>
-      `คำขอเดิมมี idempotency key ที่ผู้ให้บริการยังเก็บอยู่ (${hours} ชั่วโมง) และ redrive ใช้ body กับ account เดิม ข้อนี้เพิ่มจากบทที่ 1 ซึ่ง gate 4 ให้ผ่านเฉพาะงานที่ยังไม่เกิดผล`,
+      `request เดิมมี idempotency key ที่ผู้ให้บริการยังเก็บอยู่ (${hours} ชั่วโมง) และ redrive ใช้ body กับ account เดิม ข้อนี้เพิ่มจากบทที่ 1 ซึ่ง gate 4 ให้ผ่านเฉพาะงานที่ยังไม่เกิดผล`,
     needsEffect: 'gate 4 รอคำตอบเรื่อง side effect จากคุณ',
     refused: {
       unknown: 'ไม่ผ่าน gate 4 เพราะถ้ายังไม่ทราบผล redrive อาจทำให้งานซ้ำ ให้หาคำตอบก่อน หรือ hold',
       happened: 'ไม่ผ่าน gate 4 เพราะเกิด side effect แล้ว redrive จะทำให้งานซ้ำ',
     },
     recovery: 'จะให้แต่ละ run เริ่มจากตรงไหน',
-    recoveries: { restart: ['Restart', 'agent เริ่มจาก ticket'], resume: ['Resume', 'agent เริ่มจาก checkpoint ล่าสุด'] },
+    recoveries: { restart: ['Restart', 'agent เริ่มใหม่ตั้งแต่ต้น'], resume: ['Resume', 'agent เริ่มจาก checkpoint ล่าสุด'] },
     needsRecovery: 'เลือก Restart หรือ Resume ก่อน',
     statesFixed: 'คุณยืนยันด้วยว่าแก้ต้นเหตุแล้ว หรือระบบกลับมาปกติแล้ว (gate 3)',
     size: 'จำนวน',
@@ -205,7 +206,7 @@ export const words: IncidentWords = {
     stop: 'ยุติ',
   },
   result: {
-    alert: (count, queue) => `มี ${count} ข้อความใน DLQ ของ ${queue} เวลาเดินเมื่อคุณลงมือเท่านั้น`,
+    alert: (count, queue) => `มี ${count} ข้อความใน DLQ ของ ${queue} เวลาเดินเฉพาะตอนลงมือหรือ redrive`,
     resumed: (count) => `ทำต่อจากจุดนี้ ยังไม่ได้ตัดสินใจ ${count} ข้อความ`,
     practice: 'รอบนี้เป็นรอบฝึก จะได้รหัสยืนยันการผ่านเฉพาะครั้งแรกของแต่ละ variant',
     waited: (minutes) => `รอไป ${minutes} นาที`,
@@ -229,8 +230,10 @@ export const words: IncidentWords = {
   timeline: 'ลำดับเหตุการณ์',
   terms: {
     title: 'คำศัพท์',
+    key: ['Idempotency key', 'ID ที่ส่งไปกับ request ตราบที่ผู้ให้บริการยังเก็บไว้ การส่ง request เดิมอีกครั้งจะไม่เกิดผลซ้ำ'],
+    checkpoint: ['Checkpoint', 'บันทึกว่า run ทำขั้นไหนเสร็จไปแล้วบ้าง'],
     items: [
-      ['DLQ', 'Dead-letter queue คือที่พักของข้อความที่ retry ครบแล้วยังล้มเหลว (QUARANTINED)'],
+      ['DLQ', 'Dead-letter queue คือที่พักของข้อความที่ consumer ทำไม่สำเร็จและเลิก retry แล้ว (QUARANTINED)'],
       ['Side effect', 'ผลที่เกิดนอกระบบของเรา เช่น การตัดเงิน ซึ่งต้องไม่เกิดซ้ำ'],
       ['Redrive', 'ส่งข้อความให้ consumer (โปรแกรมที่ทำงานนั้น) อีกครั้ง แต่ละงาน redrive ได้ครั้งเดียว และต้องทำก่อนครบ TTL (หมดอายุ)'],
       ['Gate', 'การตรวจแปดข้อก่อน redrive และ final gate ตรวจซ้ำห้าข้อก่อนทำงานจริง'],

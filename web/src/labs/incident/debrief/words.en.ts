@@ -307,8 +307,7 @@ export const words = {
   codeNote: (variant: string) =>
     `A teacher can verify this code on the Teach page. It shows that these steps solve ${variant}; it cannot prove who played, or how often.`,
   noCode: {
-    practice:
-      'This was practice: a replay, a repeated variant or a shared run. Pass a new variant on your first attempt to get a completion code.',
+    practice: 'This was practice. Only your first attempt at a variant earns a completion code.',
     tooLong: 'This run has too many steps for a completion code. Pass a new variant in fewer steps to get one.',
   },
   note: {

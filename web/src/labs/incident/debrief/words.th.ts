@@ -34,11 +34,13 @@ export const words: DebriefText = {
     },
     'missing-row': {
       rule: 'ถ้ารายงานไม่ครอบคลุม การไม่พบในรายงานก็พิสูจน์อะไรไม่ได้',
-      reason: 'รายงานกระทบยอด (reconciliation) ฉบับนี้ครอบคลุมบัญชีเดียว และถึงแค่เวลาตัดยอด (cutoff) คำขอหลังจากนั้นหรือของบัญชีอื่นต้องค้นสถานะด้วย ID',
+      reason:
+        'รายงานกระทบยอด (reconciliation) ฉบับนี้ครอบคลุม account เดียว และถึงแค่เวลาตัดยอด (cutoff) request หลังจากนั้นหรือของ account อื่นต้องค้นสถานะด้วย ID',
     },
     'expired-keys': {
       rule: 'idempotency key หมดอายุได้',
-      reason: 'ส่งซ้ำได้อย่างปลอดภัยเฉพาะช่วงที่ผู้ให้บริการยังเก็บ key ไว้ (retention period) พ้นจากนั้นจะนับเป็นคำขอใหม่ คำขอที่เก่ากว่านั้นจึงต้องค้นสถานะด้วย ID ก่อน',
+      reason:
+        'ส่งซ้ำได้อย่างปลอดภัยเฉพาะช่วงที่ผู้ให้บริการยังเก็บ key ไว้ (retention period) พ้นจากนั้นจะนับเป็น request ใหม่ request ที่เก่ากว่านั้นจึงต้องค้นสถานะด้วย ID ก่อน',
     },
     'agent-v2': {
       rule: 'ให้ resume ต่อจาก checkpoint เพราะ restart จะทำ write ที่เสร็จแล้วซ้ำ',
@@ -101,7 +103,7 @@ export const words: DebriefText = {
     guess: 'งานกลุ่มนี้ไม่เสียหาย แต่หลักฐานที่คุณมีตอนนั้นบอกไม่ได้ เดาถูกจึงไม่ผ่านเช่นกัน',
     cutoff: (time) => `(ตัดยอดเวลา ${time})`,
     retention: (hours) => `(${hours} ชั่วโมง)`,
-    needsKey: 'จะส่งซ้ำได้อย่างปลอดภัย ต้องเห็นใน log ว่ามี idempotency key และบัญชีเดียวกันยังเก็บ key นั้นอยู่',
+    needsKey: 'จะส่งซ้ำได้อย่างปลอดภัย ต้องเห็นใน log ว่ามี idempotency key และ account เดียวกันยังเก็บ key นั้นอยู่',
     lateStop: 'ข้อความใหม่จะล้มเหลวต่อไป จนกว่าจะ roll back หรือแก้ต้นเหตุ และยกเลิกการ roll back ที่ผิดตัว (ถ้ามี)',
   },
   kinds: {
@@ -147,7 +149,7 @@ export const words: DebriefText = {
     },
     rate_limit: {
       title: (count) => `งาน ${count} รายการชน rate limit ของผู้ให้บริการ`,
-      truth: 'คำขอส่วนที่เกิน limit เกิด timeout จึงกลายเป็นไม่รู้ว่าเกิด side effect หรือไม่',
+      truth: 'Request ส่วนที่เกิน limit เกิด timeout จึงกลายเป็นไม่รู้ว่าเกิด side effect หรือไม่',
     },
     missed_ttl: {
       title: (count) => `งาน ${count} รายการหมดอายุก่อนจะได้กู้`,
@@ -167,7 +169,7 @@ export const words: DebriefText = {
     },
     held_unknowable: {
       title: (count) => `งาน ${count} รายการถูก hold ไว้อย่างถูกต้อง`,
-      truth: 'รายงานไม่ครอบคลุมคำขอเหล่านี้ และระบบค้นสถานะก็ล่ม จึงไม่มีหลักฐานใดบอกผลได้',
+      truth: 'รายงานไม่ครอบคลุม request เหล่านี้ และระบบค้นสถานะก็ล่ม จึงไม่มีหลักฐานใดบอกผลได้',
     },
     wrong_claim: {
       title: (count) => `งาน ${count} รายการถูกระบุว่าส่งซ้ำได้อย่างปลอดภัย ทั้งที่ไม่มี key ที่ใช้ได้`,
@@ -193,8 +195,8 @@ export const words: DebriefText = {
     logs_unread: 'คุณยังไม่ได้อ่าน log ซึ่งบอกว่าเรียกผู้ให้บริการไปแล้วหรือยัง และเรียกอย่างไร',
     log_showed_no_call: 'Log แสดงว่าล้มเหลวก่อนจะเรียกผู้ให้บริการ',
     log_showed_response: 'Log แสดงว่าผู้ให้บริการตอบว่าสำเร็จก่อนจะเกิด error',
-    timeout: 'คำขอ timeout และคุณยังไม่มีคำตอบจากผู้ให้บริการ timeout ไม่ได้บอกว่าปลายทางทำรายการไปแล้วหรือไม่',
-    after_cutoff: 'รายงานของผู้ให้บริการตัดยอดก่อนคำขอเหล่านี้ การไม่พบในรายงานจึงพิสูจน์อะไรไม่ได้',
+    timeout: 'Request timeout และคุณยังไม่มีคำตอบจากผู้ให้บริการ timeout ไม่ได้บอกว่าปลายทางทำรายการไปแล้วหรือไม่',
+    after_cutoff: 'รายงานของผู้ให้บริการตัดยอดก่อน request เหล่านี้ การไม่พบในรายงานจึงพิสูจน์อะไรไม่ได้',
     report_had_no_row: 'รายงานของผู้ให้บริการครอบคลุมช่วงเวลาของงานเหล่านี้ และไม่พบงานเหล่านี้ในรายงาน',
     provider_showed_executed: 'ผู้ให้บริการแจ้งแล้วว่าทำรายการไปแล้ว',
     provider_showed_not_executed: 'ผู้ให้บริการแจ้งแล้วว่ายังไม่ได้ทำรายการ',
@@ -208,9 +210,9 @@ export const words: DebriefText = {
     new_failures: 'ตอนนั้นคุณยังไม่ได้แก้ต้นเหตุ',
     failures_in_redrive: 'บั๊กตัวที่สองจะเห็นก็ต่อเมื่อ redrive แล้วเจอ error ใหม่ ซึ่งเป็นสัญญาณให้หยุดและแก้ก่อน',
     stated_limit: 'แท็บผู้ให้บริการระบุ rate limit ไว้แล้ว',
-    other_account: 'Log แสดงว่าคำขอไปที่บัญชีสำรอง (fallback) ซึ่งรายงานไม่ครอบคลุม',
-    key_kept: 'คำขอ timeout และผู้ให้บริการยังเก็บ idempotency key อยู่ จึงยืนยันได้ว่าส่งซ้ำได้อย่างปลอดภัย แต่ไม่ได้บอกว่าทำรายการไปแล้วหรือไม่',
-    key_expired: 'คำขอ timeout และเก่าเกินระยะเวลาที่ผู้ให้บริการเก็บ idempotency key',
+    other_account: 'Log แสดงว่า request ไปที่ account สำรอง (fallback) ซึ่งรายงานไม่ครอบคลุม',
+    key_kept: 'Request timeout และผู้ให้บริการยังเก็บ idempotency key อยู่ จึงยืนยันได้ว่าส่งซ้ำได้อย่างปลอดภัย แต่ไม่ได้บอกว่าทำรายการไปแล้วหรือไม่',
+    key_expired: 'Request timeout และเก่าเกินระยะเวลาที่ผู้ให้บริการเก็บ idempotency key',
     checkpoint_had_writes: 'Transcript แสดงว่า checkpoint มี write ที่เสร็จแล้ว ซึ่งการ restart จะทำซ้ำ',
     run_unfinished: 'Transcript แสดงว่า run เหล่านี้หยุดก่อนถึง write สุดท้าย',
   },
@@ -267,23 +269,23 @@ export const words: DebriefText = {
   complications: {
     bad_deploy: ['Deploy ที่มีบั๊ก', 'มี deploy ที่เปลี่ยนสิ่งที่ consumer ต้องใช้ ต้นเหตุแบบนี้อาจมาจาก service อื่น และอาจเริ่มล้มเหลวหลัง deploy ไปนานแล้ว'],
     no_bad_deploy: ['ข้อมูลต้นทางเปลี่ยน', 'ไม่มี deploy ใดเปลี่ยน field ที่ exception ระบุ จึงต้องแก้โค้ดเท่านั้น'],
-    timeouts: ['Timeout', 'คำขอที่ timeout บางส่วน ผู้ให้บริการทำรายการไปแล้ว'],
-    report_cutoff: ['เวลาตัดยอด (cutoff)', 'รายงานตัดยอดก่อนคำขอชุดท้าย'],
-    fallback_account: ['บัญชีสำรอง (fallback)', 'Log แสดงว่าบางคำขอไปที่บัญชีซึ่งรายงานไม่ครอบคลุม'],
-    idempotency_keys: ['Idempotency key', 'บางคำขอมี key ที่ผู้ให้บริการยังเก็บอยู่ตอนเกิด alert'],
-    expired_keys: ['Idempotency key หมดอายุ', 'บางคำขอเก่าเกินระยะเวลาที่ผู้ให้บริการเก็บ key'],
+    timeouts: ['Timeout', 'Request ที่ timeout บางส่วน ผู้ให้บริการทำรายการไปแล้ว'],
+    report_cutoff: ['เวลาตัดยอด (cutoff)', 'รายงานตัดยอดก่อน request ชุดท้าย'],
+    fallback_account: ['Account สำรอง (fallback)', 'Log แสดงว่าบาง request ไปที่ account ซึ่งรายงานไม่ครอบคลุม'],
+    idempotency_keys: ['Idempotency key', 'บาง request มี key ที่ผู้ให้บริการยังเก็บอยู่ตอนเกิด alert'],
+    expired_keys: ['Idempotency key หมดอายุ', 'บาง request เก่าเกินระยะเวลาที่ผู้ให้บริการเก็บ key'],
     partial_runs: ['Run ที่ทำไปบางส่วน', 'บาง run ล้มเหลวหลังจากทำ write และบันทึก checkpoint ไปแล้ว'],
-    failed_after_effect: ['Dual write', 'บางคำขอสำเร็จก่อนเกิด exception แต่ฐานข้อมูลของเราไม่ได้บันทึก'],
+    failed_after_effect: ['Dual write', 'บาง request สำเร็จก่อนเกิด exception แต่ฐานข้อมูลของเราไม่ได้บันทึก'],
     partial_fix: ['บั๊กตัวที่สอง', 'มีหนึ่งสกุลเงินหรือหนึ่งภาษาที่ต้องแก้เพิ่ม ซึ่งจะเห็นก็ต่อเมื่อ redrive'],
     copies: ['ข้อความซ้ำ', 'Producer ส่งบาง operation ID มากกว่าหนึ่งครั้ง'],
     superseded: ['งานที่ไม่ต้องทำแล้ว (superseded)', 'ฐานข้อมูลของเราแสดงว่าบางงานยกเลิกหรือทีม support ทำให้แล้ว ซึ่งไม่มี gate ใดตรวจ'],
     short_ttl: ['ข้อความหมดอายุ', 'มีกลุ่มหนึ่งใกล้พ้น TTL ตอนเกิด alert'],
-    rate_limit: ['Rate limit', 'ผู้ให้บริการกำหนด limit ไว้ต่ำ คำขอส่วนที่เกินจะ timeout'],
+    rate_limit: ['Rate limit', 'ผู้ให้บริการกำหนด limit ไว้ต่ำ request ส่วนที่เกินจะ timeout'],
   },
   newVariant: 'ลอง variant ใหม่',
   codeNote: (variant) => `ผู้สอนตรวจรหัสนี้ได้ที่หน้าสำหรับผู้สอน รหัสยืนยันว่าขั้นตอนเหล่านี้ผ่าน ${variant} แต่พิสูจน์ไม่ได้ว่าใครเล่นหรือเล่นมากี่ครั้ง`,
   noCode: {
-    practice: 'รอบนี้เป็นรอบฝึก (เล่นใหม่ เล่น variant เดิมซ้ำ หรือเปิดจากลิงก์ที่แชร์มา) ถ้าต้องการรหัสยืนยันการผ่าน ต้องผ่าน variant ใหม่ในครั้งแรก',
+    practice: 'รอบนี้เป็นรอบฝึก ถ้าต้องการรหัสยืนยันการผ่าน ต้องผ่าน variant ใหม่ในครั้งแรก',
     tooLong: 'รอบนี้มีขั้นตอนมากเกินกว่าจะเก็บในรหัสยืนยันการผ่าน ลองผ่าน variant ใหม่ด้วยขั้นตอนที่น้อยลง',
   },
   note: {
@@ -302,7 +304,7 @@ export const words: DebriefText = {
     outcomes: { recovered: 'กู้ได้', duplicated: 'ทำซ้ำ', unwanted: 'ทำทั้งที่ไม่ต้องการ', lost: 'สูญหาย', archived: 'Archive', held: 'ค้างใน DLQ' },
     compensate: (count) => `แก้ไขงานที่เสียหาย ${count} รายการ และแจ้งลูกค้า`,
     reconcile: (count) => `แก้ฐานข้อมูลของเราตามบันทึกของผู้ให้บริการ เพราะงานที่ archive ไป ${count} รายการเกิดผลแล้ว`,
-    tellOwners: (count) => `งาน ${count} รายการหมดอายุโดยยังทำไม่เสร็จ ให้แจ้งเจ้าของงานเพื่อส่งคำขอใหม่`,
+    tellOwners: (count) => `งาน ${count} รายการหมดอายุโดยยังทำไม่เสร็จ ให้แจ้งเจ้าของงานเพื่อส่ง request ใหม่`,
     handOver: (count) => `ส่งต่อ ${count} ข้อความที่ยังค้างใน DLQ ให้ผู้รับผิดชอบ`,
     none: 'ไม่มี',
     remainder: (count, group, reason) => `${count} ข้อความ ${group}: ${reason}`,

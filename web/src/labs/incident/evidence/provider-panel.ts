@@ -19,7 +19,8 @@ function facts(context: PanelContext): TemplateResult {
 }
 
 function rows({ screen, words }: PanelContext, { provider_rows, with_provider_row, operations }: Selection): TemplateResult {
-  return html`<p>${words.provider.withRow(with_provider_row, operations)} ${screen.brief.can_resume ? words.provider.lastWrite : nothing}</p>
+  const showing = provider_rows.length < with_provider_row ? words.provider.showing(provider_rows.length) : nothing;
+  return html`<p>${words.provider.withRow(with_provider_row, operations)} ${showing} ${screen.brief.can_resume ? words.provider.lastWrite : nothing}</p>
     ${provider_rows.length > 0 ? block(words.provider.rows, rowTable(provider_rows, words)) : nothing}`;
 }
 

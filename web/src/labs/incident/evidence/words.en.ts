@@ -86,6 +86,7 @@ export const words = {
     lookupScope: 'A lookup searches all accounts, up to now.',
     rows: 'The provider’s rows for this group',
     withRow: (rows: number, operations: number) => `Operations in this group with a row: ${rows} of ${operations}.`,
+    showing: (rows: number) => `Showing ${rows}.`,
     lastWrite: 'A row concerns only the last write in a run’s plan.',
     lookupFailed: 'The lookup failed with 503: the provider’s lookup service is down.',
   },
