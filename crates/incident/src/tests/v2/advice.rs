@@ -2,8 +2,8 @@
 
 use super::learner::{follow, replay};
 use super::random::{play, variants};
-use crate::Place;
 use crate::v2::{Advice, FindingKind};
+use crate::{GroupKey, Place};
 use std::collections::BTreeSet;
 
 #[test]
@@ -14,7 +14,7 @@ fn following_advice_harms_nobody_needs_no_guess_and_decides_its_operations() {
             let (mut run, messages) = replay(&case);
             assert!(run.is_practice() && !run.world.is_closed);
             assert_eq!(crate::scenario::clock(run.world.now), case.replay_time);
-            let start = run.steps.len();
+            let (start, waiting) = (run.steps.len(), run.world.quarantined(&[GroupKey::ALL]));
             for &advice in &case.advice {
                 let before = run.steps.len();
                 follow(&mut run, advice, &messages);
@@ -22,6 +22,7 @@ fn following_advice_harms_nobody_needs_no_guess_and_decides_its_operations() {
             }
             let context = || format!("{:?} from {:?} to {:?}", case.advice, case.replay, run.link());
             let world = &run.world;
+            assert!(!waiting.iter().any(|message| world.records[*message].is_harmed), "{}", context());
             // No advice can foresee a second bug, or stop the clock.
             for mark in world.marks.iter().filter(|mark| mark.cause.step >= start) {
                 use FindingKind::{CanaryFailure, MissedTtl, PartialFix};
@@ -33,7 +34,9 @@ fn following_advice_harms_nobody_needs_no_guess_and_decides_its_operations() {
             }
             for &message in &messages {
                 let record = &world.records[message];
-                let is_spent = world.operation(message).redrives > 0 || world.is_expired(message);
+                let is_too_late =
+                    world.scenario.expires_at(message) <= world.now + crate::action::DURATIONS.approval;
+                let is_spent = world.operation(message).redrives > 0 || is_too_late;
                 assert!(
                     is_spent || record.hold.is_some() || record.place == Place::Archived,
                     "{}",

@@ -112,7 +112,7 @@ fn every_failed_run_has_a_finding_unless_only_its_stop_was_late() {
         );
         seen.extend(findings.iter().map(|finding| finding.kind));
     }
-    assert_eq!(seen.len(), FindingKind::WrongLabel as usize + 1, "the runs must reach every kind: {seen:?}");
+    assert_eq!(seen.len(), FindingKind::WrongClaim as usize + 1, "the runs must reach every kind: {seen:?}");
 }
 
 #[test]

@@ -21,9 +21,9 @@ pub(super) fn rows(run: &Run, messages: &[usize]) -> Vec<GroupKey> {
 
 /// Does an action, unless nothing is left for it to do.
 fn attempt(run: &mut Run, action: Action) {
-    use Refusal::{AlreadyDone, Closed, NoRedrive, NoneEligible, NothingSelected};
+    use Refusal::{AlreadyDone, Closed, NoneEligible, NothingSelected};
     if let Err(refusal) = run.act(action) {
-        let is_moot = matches!(refusal, AlreadyDone | Closed | NoRedrive | NoneEligible | NothingSelected);
+        let is_moot = matches!(refusal, AlreadyDone | Closed | NoneEligible | NothingSelected);
         assert!(is_moot, "{:?}: {refusal:?}", run.link());
     }
 }
@@ -50,6 +50,7 @@ pub(super) fn drain(run: &mut Run) {
 pub(super) fn follow(run: &mut Run, advice: Advice, messages: &[usize]) {
     let (groups, brief) = (rows(run, messages), run.console().brief());
     let action = match advice {
+        Advice::StopRedrive => Action::Stop,
         Advice::ReadLogs => Action::ReadLogs,
         Advice::FixCause => return fix_cause(run),
         Advice::FixSecondBug if brief.version == 1 => Action::DeployFix,
@@ -60,7 +61,6 @@ pub(super) fn follow(run: &mut Run, advice: Advice, messages: &[usize]) {
         Advice::RequestReport => Action::RequestReport,
         Advice::LookUp => Action::LookUp { groups },
         Advice::Redrive | Advice::Resume | Advice::Repeat => {
-            attempt(run, Action::Stop);
             let claim = if advice == Advice::Repeat { Claim::SafeToRepeat } else { Claim::None };
             let (is_resumed, rate) = (advice == Advice::Resume, brief.default_rate);
             for count in [run.world.scenario.rules().canary, u32::MAX] {

@@ -99,6 +99,7 @@ pub(super) fn play(variant: Variant) -> Run {
     for step in (0..=5 + random.below(35)).rev() {
         let action = match step {
             0 => Action::Close,
+            1 if random.below(8) == 0 => Action::RedriveAll,
             _ if is_plausible => random.plausible_action(&run),
             _ => random.any_action(&run),
         };

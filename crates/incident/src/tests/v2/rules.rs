@@ -199,6 +199,15 @@ fn a_wrong_label_earns_only_a_remark() {
 }
 
 #[test]
+fn safe_to_repeat_without_a_key_earns_only_a_remark_if_nothing_was_executed() {
+    for (mut run, messages) in runs(AgentV2, &READS, |it, message| it.cohort(message).recorded_writes == 0) {
+        follow(&mut run, Advice::Repeat, &messages);
+        assert_eq!(findings(&run), [(FindingKind::WrongClaim, Basis::LogShowedNoCall)]);
+        assert!(finish(run).is_passed());
+    }
+}
+
+#[test]
 fn skipping_our_database_is_a_guess_only_where_work_may_be_unwanted() {
     let is_safe = |it: &Scenario, message: usize| {
         it.messages[message].cohort == 0
