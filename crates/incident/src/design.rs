@@ -138,7 +138,15 @@ static PAYMENTS: Design = Design {
     extras: &[
         (&[Complication::NoBadDeploy], 25),
         (&[Complication::Superseded], 60),
-        (&[Complication::PartialFix, Complication::ShortTtl], 70),
+        (
+            &[
+                Complication::PartialFix,
+                Complication::PartialFix,
+                Complication::PartialFix,
+                Complication::ShortTtl,
+            ],
+            100,
+        ),
         (&[Complication::Copies, Complication::RateLimit], 60),
     ],
     new_failures_per_minute: 2,
