@@ -5,6 +5,7 @@ mod winnable;
 mod shortcuts;
 mod mistakes;
 mod rules;
+mod v2;
 
 use incident::{Complication, Drill, FindingKind, Run, Strategy, Variant};
 
