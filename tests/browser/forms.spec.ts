@@ -62,7 +62,7 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   await openFromLearn(navigationTexts.th.stops.lesson);
   await expect(page.getByRole('article')).toHaveCount(1);
   await whole(page);
-  await expect(page.locator('dlq-lab')).toHaveCount(3);
+  await expect(page.locator('dlq-lab')).toHaveCount(2);
   await speak(page, 'en');
   await whole(page);
   await expect(page.locator('.state-diagram .current')).toHaveText(['QUARANTINED', 'HELD']);

@@ -34,7 +34,7 @@ test('the forward button leads through each section and exercise, and the exerci
   await expect(current).toHaveText('Hold vs. HELD');
   for (const name of lessonExercises) {
     // The section before this one only links to its exercise.
-    if (name === 'hold-note') await forward(page).click();
+    await forward(page).click();
     await forward(page).click();
     await expect(current).toBeFocused();
     await forward(page).click();
@@ -51,7 +51,6 @@ test('the forward button leads through each section and exercise, and the exerci
     await expect(brokerLink).toBeVisible();
     await expect(page.locator('article a[href^="https://docs.aws.amazon.com/"]')).toHaveCount(3);
     await expect(page.locator('article a[href^="https://www.rabbitmq.com/"]')).toHaveCount(2);
-    await page.getByText('Common questions').click();
     await expect(page.getByRole('link', { name: 'transactional outbox' })).toHaveAttribute(
       'href',
       /delivery\.html.*#1\.patterns\.{4}outbox$/,

@@ -3,14 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 
 const press = (lab: Locator, action: string): Promise<void> => lab.locator(`[data-action=${action}]`).click();
 
-const predict = (lab: Locator, name: string): Promise<void> => lab.getByRole('button', { name }).first().click();
-
 const answers: Record<string, (lab: Locator) => Promise<void>> = {
-  'schema-three': async (lab) => {
-    await lab.locator('[data-gate=approval] input').press('Space');
-    await press(lab, 'redrive');
-    await predict(lab, 'HELD:unfixed');
-  },
   'last-tick': async (lab) => {
     await lab.getByRole('slider').fill('11');
     await press(lab, 'redrive');

@@ -24,7 +24,7 @@ export interface Stop extends Place {
 export const path: Record<PartId, Stop[]> = {
   dlq: [
     { id: 'lifecycle', page: 'lifecycle', minutes: 14 },
-    { id: 'lesson', page: 'lesson', minutes: 12 },
+    { id: 'lesson', page: 'lesson', minutes: 11 },
     { id: 'first-incident-v2', page: 'incident', entries: ['first-incident-v2'], minutes: 8 },
     { id: 'missing-row', page: 'incident', entries: ['missing-row'], minutes: 8 },
     { id: 'dlq-recap', page: 'learn', entries: ['dlq-recap'], minutes: 3 },
@@ -67,7 +67,7 @@ export const path: Record<PartId, Stop[]> = {
 };
 
 /** The DLQ exercises that are part of the lesson. */
-export const lessonExercises = ['schema-three', 'last-tick', 'hold-note'];
+export const lessonExercises = ['last-tick', 'hold-note'];
 
 /** Listed under Go deeper, with the chapter's labs that have no stop. */
 export const furtherTopics: Record<ChapterId, Place[]> = {
