@@ -60,7 +60,8 @@ pub(crate) fn scenario(variant: Variant, design: &Design) -> Scenario {
         report_cutoff,
         // Otherwise one row would mix calls that the report rules out with calls that it does not cover.
         report_lists_failures: report_cutoff < ALERT || !roles.contains(&Role::Fallback),
-        is_lookup_down: composer.dice.percent(design.lookup_outages),
+        // Each adds a decision, and both together make a run too long.
+        is_lookup_down: composer.dice.percent(design.lookup_outages) && !roles.contains(&Role::FreshKey),
         rate_limit: if composer.has(Complication::RateLimit) { 20 } else { 120 },
         key_hours: design.has_keys.then_some(composer.key_hours),
         messages: sequence(composer.operations),
