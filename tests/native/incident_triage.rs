@@ -2,7 +2,7 @@
 
 use incident::{
     Action, Complication, Console, Drill, ProviderAnswer, Run, Split, Status, Strategy, TriageExport,
-    TriageFileKind, Variant,
+    TriageFileKind, Variant, v2,
 };
 use intake::{Analysis, Input, Join, Ledger, MessageGroup, Options, Reason, Terms, analyze};
 use std::collections::BTreeSet;
@@ -189,4 +189,60 @@ fn the_debriefs_export_has_the_evidence_that_the_learner_skipped() {
             assert_eq!(allowed, outstanding, "{variant}");
         }
     });
+}
+
+/// A few variants of version 2 that have every drill and complication between them.
+fn version_2_variants() -> Vec<v2::Variant> {
+    let (mut chosen, mut seen) = (Vec::new(), BTreeSet::new());
+    for variant in v2::DRILLS.iter().flat_map(|&drill| (0..12).map(move |seed| v2::Variant::new(drill, seed)))
+    {
+        let known = seen.len();
+        let debrief = v2::Run::play(variant, Strategy::HoldEverything).debrief().unwrap();
+        seen.extend(debrief.complications.iter().map(|it| *it as usize));
+        chosen.extend((variant.seed == 0 || seen.len() > known).then_some(variant));
+    }
+    assert_eq!(seen.len(), v2::Complication::PartialRuns as usize + 1, "{seen:?}");
+    chosen
+}
+
+#[test]
+fn triage_of_version_2_allows_no_operation_that_a_brokers_redrive_would_harm() {
+    for variant in version_2_variants() {
+        let mut run = v2::Run::new(variant);
+        for action in [v2::Action::ReadLogs, v2::Action::ReadDatabase, v2::Action::RequestReport] {
+            run.act(action).unwrap();
+        }
+        if run.console().can_deploy_fix() {
+            run.act(v2::Action::DeployFix).unwrap();
+        }
+        // The first lacks the lookups.
+        let exports = [run.export(), run.export_for_review()];
+        // As a broker would, this restarts agent runs.
+        let (groups, rate) = (vec![incident::GroupKey::ALL], run.console().brief().default_rate);
+        let (claim, order) = (v2::Claim::None, incident::Order::Oldest);
+        run.act(v2::Action::Redrive { groups, claim, is_resumed: false, count: u32::MAX, rate, order })
+            .unwrap();
+        while run.console().progress().unwrap().is_running {
+            run.act(v2::Action::Tick).unwrap();
+        }
+        // The last decision may have closed it.
+        let _ = run.act(v2::Action::Close);
+        let findings = run.debrief().unwrap().findings;
+        let operations = |least_serious: v2::FindingKind| -> BTreeSet<&str> {
+            let cases = findings.iter().filter(|it| it.kind <= least_serious).flat_map(|it| &it.cases);
+            cases.flat_map(|case| &case.operation_ids).map(String::as_str).collect()
+        };
+        // Without the lookups, a lucky guess is unsafe too.
+        let forbidden = [v2::FindingKind::UnsupportedRedrive, v2::FindingKind::Lost].map(operations);
+        let mut total = 0;
+        for (export, forbidden) in exports.iter().zip(forbidden) {
+            let analysis = triage(export, true);
+            let allowed = allowed(&analysis);
+            assert!(!forbidden.is_empty(), "{variant}");
+            assert_eq!(allowed.iter().find(|it| forbidden.contains(**it)), None, "{variant}");
+            assert!(allowed.windows(2).all(|pair| pair[0] != pair[1]), "{variant}");
+            total += allowed.len();
+        }
+        assert!(total > 0, "{variant}");
+    }
 }

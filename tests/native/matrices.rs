@@ -6,6 +6,7 @@ use schedule::{clocks, timers, workflow};
 use std::fmt::Write as _;
 
 const INCIDENTS: &str = include_str!("../vectors/incident.txt");
+const INCIDENTS_V2: &str = include_str!("../vectors/incident-v2.txt");
 
 /// A matrix, and the file that it is held against.
 pub struct Matrix {
@@ -18,13 +19,14 @@ pub struct Matrix {
 }
 
 /// Tries every run of the agents, the clocks, the timers and the workflows, and replays the incident drill's links.
-pub fn matrices() -> [Matrix; 5] {
+pub fn matrices() -> [Matrix; 6] {
     [
         Matrix { file: "agents.txt", found: agents(), pinned: include_str!("../vectors/agents.txt") },
         Matrix { file: "clocks.txt", found: clocks(), pinned: include_str!("../vectors/clocks.txt") },
         Matrix { file: "timers.txt", found: timers(), pinned: include_str!("../vectors/timers.txt") },
         Matrix { file: "workflow.txt", found: workflow(), pinned: include_str!("../vectors/workflow.txt") },
         Matrix { file: "incident.txt", found: incidents(INCIDENTS), pinned: INCIDENTS },
+        Matrix { file: "incident-v2.txt", found: incidents_v2(INCIDENTS_V2), pinned: INCIDENTS_V2 },
     ]
 }
 
@@ -166,6 +168,35 @@ fn incidents(pinned: &str) -> String {
             canonical::BodyHash::of(&shown)
         )
         .unwrap();
+    }
+    text
+}
+
+/// Each pinned link of version 2, with its result and a digest of the screen after every step.
+fn incidents_v2(pinned: &str) -> String {
+    use incident::v2::Run;
+    let mut text = String::new();
+    for link in pinned.lines().filter(|line| !line.starts_with(' ')) {
+        let (steps, variant) = link.split_once("...").expect(link);
+        let mut shown = String::new();
+        for end in steps.match_indices('~').map(|(end, _)| end).chain([steps.len()]) {
+            let run = Run::open(&format!("{}...{variant}", &steps[..end])).expect(link);
+            let screen = run.screen(&incident::Query::default());
+            let dots: Vec<_> =
+                screen.dots.iter().map(|dots| (&dots.ids, dots.place, dots.is_harmed)).collect();
+            let open = screen.selection.map(|open| (open.message.message_id, open.message.body, open.log));
+            shown += &serde_json::to_string(&(screen.clock, dots, open, screen.channel)).unwrap();
+        }
+        let debrief = Run::open(link).unwrap().debrief().expect(link);
+        for finding in &debrief.findings {
+            for case in &finding.cases {
+                let entry = (finding.kind, case.basis, &case.time, &case.operation_ids, &case.advice);
+                shown += &serde_json::to_string(&entry).unwrap();
+            }
+        }
+        let result = if debrief.is_passed { "passed" } else { "failed" };
+        let score = serde_json::to_string(&debrief.score).unwrap();
+        writeln!(text, "{link}\n  {result}: {score}\n  {}", canonical::BodyHash::of(&shown)).unwrap();
     }
     text
 }
