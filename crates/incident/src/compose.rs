@@ -123,9 +123,11 @@ impl Composer {
         let oldest_key = ALERT - 60 * self.key_hours;
         let around = |time: Minute| time..=time + 12;
         match role {
+            // The report would tell these from other exceptions without a look at the log.
+            Role::DualWrite if self.report_cutoff < ALERT => self.report_cutoff + 1..=ALERT - 1,
             Role::Exception | Role::DualWrite | Role::Interrupted => self.first_exception_at..=ALERT - 1,
             Role::Reported => *OUTAGE.start()..=self.report_cutoff.min(*OUTAGE.end()),
-            Role::Late => self.report_cutoff - 3..=*OUTAGE.end(),
+            Role::Late => self.report_cutoff + 1..=*OUTAGE.end(),
             Role::Fallback | Role::FreshKey | Role::LastWrite => OUTAGE,
             Role::OldKey => around(oldest_key + self.dice.within(100..=130)),
             Role::ExpiredKey => around(oldest_key - self.dice.within(30..=60)),
@@ -141,7 +143,7 @@ impl Composer {
             Failure::AfterCall => operations,
             Failure::Timeout => self.dice.within(operations.div_ceil(10)..=operations * 9 / 10),
         };
-        let has_unwanted = self.has(Complication::Superseded) && (cohort == 0 || self.dice.percent(15));
+        let has_unwanted = self.has(Complication::Superseded) && cohort == 0;
         let unwanted =
             if has_unwanted { (operations - executed) * self.dice.within(15..=70) / 100 } else { 0 };
         let status = self.dice.pick(&[Status::Cancelled, Status::DoneBySupport]);

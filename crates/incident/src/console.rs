@@ -3,7 +3,7 @@
 use crate::action::{HoldCause, count};
 use crate::evidence::ProviderAnswer;
 use crate::group::{Field, GroupKey, Split};
-use crate::scenario::{Failure, OUTAGE, Status, clock};
+use crate::scenario::{Cohort, Failure, OUTAGE, Status, clock};
 use crate::world::{Place, World};
 use serde::Serialize;
 
@@ -229,11 +229,10 @@ impl Console<'_> {
 
     /// The time of the earliest failure that is not a timeout.
     pub fn first_exception_at(self) -> String {
-        let mut messages = self.0.scenario.messages.iter();
-        messages
-            .find(|message| message.cohort == 0 && self.0.scenario.cohorts[0].failure != Failure::Timeout)
-            .map(|message| clock(message.failed_at))
-            .unwrap_or_default()
+        let scenario = &self.0.scenario;
+        let is_exception = |cohort: &Cohort| cohort.failure != Failure::Timeout && !cohort.is_healthy();
+        let first = scenario.messages.iter().find(|message| is_exception(&scenario.cohorts[message.cohort]));
+        first.map(|message| clock(message.failed_at)).unwrap_or_default()
     }
 
     /// The deploys, newest first, once the learner has read them.

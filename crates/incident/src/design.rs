@@ -50,7 +50,7 @@ pub(crate) enum Role {
     DualWrite,
     /// Timeouts that the report covers.
     Reported,
-    /// Timeouts, most of them after the report's cutoff.
+    /// Timeouts after the report's cutoff.
     Late,
     /// Timeouts on the fallback account.
     Fallback,
@@ -130,11 +130,10 @@ static PAYMENTS: Design = Design {
     groups: &[
         &[Role::Exception],
         &[Role::Exception, Role::DualWrite],
-        &[Role::Reported, Role::Late],
+        &[Role::Reported, Role::Reported, Role::FreshKey, Role::ExpiredKey],
         &[Role::Late, Role::Fallback],
-        &[Role::DualWrite, Role::Fallback, Role::FreshKey, Role::ExpiredKey],
     ],
-    size: 45..=75,
+    size: 60..=90,
     extras: &[
         (&[Complication::NoBadDeploy], 25),
         (&[Complication::Superseded], 60),
@@ -150,7 +149,7 @@ static PAYMENTS: Design = Design {
         (&[Complication::Copies, Complication::RateLimit], 60),
     ],
     new_failures_per_minute: 2,
-    lookup_outages: 8,
+    lookup_outages: 5,
     has_keys: true,
     rules: Rules { stop_within: STOP_WITHIN, ..VERSION_1 },
 };
