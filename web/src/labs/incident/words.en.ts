@@ -214,7 +214,7 @@ export const words = {
     latency: (ms: number) => `Provider latency: ${ms} ms`,
     playing: 'The redrive is running. It pauses at its first failure.',
     paused: 'The redrive is paused, and so is the clock.',
-    failing: (count: number) => `Paused: ${messages(count)} failed again. Stop the redrive, or continue.`,
+    failing: (count: number) => `Paused: ${messages(count)} failed again, and cannot be redriven twice. Stop, or continue?`,
     resume: 'Continue',
     nextMinute: 'Next minute',
     stop: 'Stop',

@@ -160,7 +160,7 @@ export const words = {
     },
     partial_fix: {
       title: (count: number) => `${operations(count)} failed on a second bug`,
-      truth: 'The first fix missed one currency or language. Those messages failed again and used up their redrive budget.',
+      truth: 'The first fix missed some messages. They failed again and used up their redrive budget.',
     },
     rate_limit: {
       title: (count: number) => `${operations(count)} hit the provider’s rate limit`,
@@ -241,7 +241,8 @@ export const words = {
     query_database: 'Query our database.',
     request_report: 'Request the provider’s report.',
     look_up: 'Look up their IDs.',
-    redrive: 'Redrive the groups that show no side effect and are still wanted: a canary first, within the rate limit.',
+    redrive:
+      'Redrive the groups that show no side effect and are still wanted: a canary first, within the rate limit. Stop at the first failure, and fix it.',
     resume:
       'Redrive the groups that show their last write did not happen and are still wanted, choosing Resume: a canary first, within the rate limit.',
     repeat: 'Redrive the groups that are still wanted as “Safe to repeat”: a canary first, within the rate limit.',
@@ -297,7 +298,7 @@ export const words = {
     expired_keys: ['Expired idempotency keys', 'Some calls were older than the provider’s key retention period.'],
     partial_runs: ['Partial runs', 'Some runs failed after writes that their checkpoint recorded.'],
     failed_after_effect: ['Dual write', 'Some calls succeeded before the exception, and our database never recorded them.'],
-    partial_fix: ['Second bug', 'One currency or language needs a further fix, which only a redrive reveals.'],
+    partial_fix: ['Second bug', 'Some messages need a further fix, which only a redrive reveals.'],
     copies: ['Duplicate messages', 'The producer sent some operation IDs more than once.'],
     superseded: ['Superseded work', 'Our database shows some work as cancelled or done by support. No gate checks this.'],
     short_ttl: ['Message expiry', 'One group was close to its TTL at the alert.'],

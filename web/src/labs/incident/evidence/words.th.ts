@@ -35,7 +35,7 @@ export const words: EvidenceText = {
   tokens: {
     '201 Created': 'คำตอบของผู้ให้บริการเมื่อทำรายการสำเร็จ',
     'account=main': 'account หลักของเราที่ผู้ให้บริการ ซึ่งใช้ตอน redrive ด้วย',
-    'account=fallback': 'account สำรองของเราที่ผู้ให้บริการ ซึ่งเก็บรายการแยกจาก account หลัก',
+    'account=fallback': 'คือ account สำรองของเราที่ผู้ให้บริการ ซึ่งเก็บรายการแยกจาก account หลัก',
     'Idempotency-Key': 'ทำให้ส่งซ้ำใน account เดิมได้อย่างปลอดภัย ตราบที่ผู้ให้บริการยังเก็บ key ไว้',
     'checkpoint saved': 'run บันทึกความคืบหน้าไว้ และ resume ต่อจากจุดนั้นได้',
   },
