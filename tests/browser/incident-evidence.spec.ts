@@ -53,7 +53,7 @@ test('a second bug is fixed by naming the currency in the failed message', async
 
 test('a complaint comes into view on a phone without repeating a post, and harm is marked only once closed', async ({ page, opened }) => {
   // Every message is being redriven, including the calls that were executed.
-  const link = (ending: string): string => `2.incident.l~f~a0~m0-1~e0-0~r0-300-20-1~t4${ending}..p.payments-v2-3`;
+  const link = (ending: string): string => `2.incident.l~f~a0~m0-1~e0-0~r0-300-20-1~t4${ending}..p.payments-v2-6`;
   await page.setViewportSize({ width: 390, height: 844 });
   await opened(link(''));
   const [log, newest] = [page.getByRole('log'), page.locator('.post').first()];

@@ -31,8 +31,8 @@ async function redriveEveryGroup(page: Page): Promise<void> {
 
 /** The costliest variants of their kind, with the steps that make them so. */
 const COSTLIEST = [
-  { name: 'a second bug and idempotency keys', variant: 'payments-v2-459', steps: /~i.*~k.*~g-.*~h/ },
-  { name: 'a short TTL', variant: 'payments-v2-241', steps: /~e.*~i.*~k.*~e/ },
+  { name: 'a second bug and idempotency keys', variant: 'payments-v2-43', steps: /~i.*~k.*~s~g-/ },
+  { name: 'a short TTL', variant: 'payments-v2-70', steps: /~e.*~i.*~k.*~e/ },
 ];
 
 for (const { name, variant, steps } of COSTLIEST) {
@@ -155,10 +155,11 @@ test('the stop limit is shown until it is met, and a complaint leaves time to st
 
 test('a redrive stays in view at every width and pauses at its first failure, and closing early fails', async ({ page, opened }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await opened('payments-v2-241');
+  await opened('payments-v2-70');
   await action(page, 'switch-pane').click();
   for (const tab of ['database', 'provider']) await page.locator(`#tab-${tab}`).click();
   await action(page, 'switch-pane').click();
+  await page.getByLabel(words.table.bySegment('currency')).check();
   const rows = page.locator('.group');
   expect(await rows.count()).toBeGreaterThanOrEqual(12);
   const dockLayout = () =>

@@ -104,13 +104,13 @@ test('from action to paint, on a processor slowed four times', async ({ lab }) =
   const rounds = sized(60, 1);
   const times = await paintTimes(lab.button(lab.text.actions.tick), rounds);
   await expect(lab.page.getByRole('slider')).toHaveValue(String(rounds));
-  console.log(`action to paint, CPU slowed 4x: ${spread(times)} ms (budget 16 / 50)`);
+  console.log(`action to paint, CPU slowed 4x: ${spread(times)} ms (budget 33 / 50)`);
 });
 
 test('from action to paint in the incident drill, while 300 messages are redriven', async ({ page }) => {
   // Every message is approved and stated as safe, and a redrive of 10 a minute has started.
   const steps = 'd~l~f~b~p~a0~m0-1~e0-0~r0-300-10-1';
-  await page.goto(`./incident.html?lang=en#2.incident.${steps}..p.payments-v2-3`);
+  await page.goto(`./incident.html?lang=en#2.incident.${steps}..p.payments-v2-6`);
   await whole(page);
   const rounds = sized(25, 2);
   const times = await paintTimes(page.locator('[data-action=next-minute]'), rounds);

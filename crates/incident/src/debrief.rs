@@ -9,7 +9,7 @@ use crate::outcome::{Criteria, Tally};
 use crate::records::Row;
 use crate::reference::Strategy;
 use crate::run::Run;
-use crate::scenario::{ALERT, Status};
+use crate::scenario::{ALERT, LONG_TTL, Status};
 use crate::timeline::Entry;
 use crate::truth::{Remainder, Truth, remainders, truths};
 use crate::world::{Place, World};
@@ -24,7 +24,8 @@ pub struct Score {
     pub elapsed: u32,
     /// The minutes from the alert until nothing was broken any more; none if something still is.
     pub minutes_to_stop: Option<u32>,
-    /// The mean minutes from the alert to recovery, for the operations that were in the DLQ at the alert; none if none was recovered.
+    /// The mean minutes from the alert to recovery, for the recoverable operations of the backlog; none if none was recovered.
+    /// One that was missed counts as 12 hours, unless its failure was excused.
     pub minutes_waited: Option<u32>,
     /// The operations that were duplicated, lost or run when no longer wanted.
     pub harmed: u32,
@@ -155,13 +156,21 @@ impl World {
     }
 
     fn score(&self) -> Score {
-        let is_counted = |it: &usize| self.scenario.messages[*it].failed_at <= ALERT && !self.is_harmed(*it);
+        let is_excused = |it: usize| {
+            self.marks.iter().any(|mark| mark.operation == it && mark.kind == FindingKind::CanaryFailure)
+        };
+        let is_counted = |&it: &usize| {
+            self.scenario.messages[it].failed_at <= ALERT
+                && self.scenario.is_recoverable(it)
+                && !is_excused(it)
+        };
         let wait = |it| Some(self.copies(it).find_map(|copy| self.records[copy].executed_at)? - ALERT);
-        let waits: Vec<u32> = self.dead_lettered().filter(is_counted).filter_map(wait).collect();
+        let waits: Vec<Option<u32>> = self.dead_lettered().filter(is_counted).map(wait).collect();
+        let total: u32 = waits.iter().map(|wait| wait.unwrap_or(LONG_TTL)).sum();
         Score {
             elapsed: self.now - ALERT,
             minutes_to_stop: self.stopped_after(),
-            minutes_waited: waits.iter().sum::<u32>().checked_div(count(waits.len())),
+            minutes_waited: waits.iter().any(Option::is_some).then(|| total / count(waits.len())),
             harmed: self.count_operations(&|it| self.is_harmed(it)),
             still_waiting: self.count_operations(&|it| self.is_missed(it) && !self.is_harmed(it)),
             deduplicated: self.count_operations(&|it| self.operation(it).was_deduplicated()),
