@@ -15,7 +15,7 @@ use crate::truth::{Remainder, Truth, remainders, truths};
 use crate::world::{Place, World};
 use serde::Serialize;
 
-/// How a run went. Apart from the tally, delay improves none of these.
+/// How a run went. Compare runs by the minutes to stop and the minutes waited, which delay never improves.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]

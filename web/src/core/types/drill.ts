@@ -296,7 +296,10 @@ export type Score = {
   elapsed: number;
   /** The minutes from the alert until nothing was broken any more; none if something still is. */
   minutes_to_stop: number | null;
-  /** The mean minutes from the alert to recovery, for the operations that were in the DLQ at the alert; none if none was recovered. */
+  /**
+   * The mean minutes from the alert to recovery, for the recoverable operations of the backlog; none if none was recovered.
+   * One that was missed counts as 12 hours, unless its failure was excused.
+   */
   minutes_waited: number | null;
   /** The operations that were duplicated, lost or run when no longer wanted. */
   harmed: number;

@@ -175,11 +175,12 @@ fn ignoring_the_alert_never_improves_the_score() {
             fix_cause(&mut run);
             let score = finish(run).debrief().unwrap().score;
             let [stop, wait] = [score.minutes_to_stop, score.minutes_waited].map(|it| it.unwrap_or(u32::MAX));
-            [stop, wait, score.elapsed, score.harmed, score.still_waiting]
+            // The elapsed time is no score: an incident can end sooner because work has expired.
+            [wait, stop, score.harmed, score.still_waiting]
         });
         for score in delayed {
             assert!(
-                prompt.iter().zip(&score).all(|(early, late)| early <= late),
+                prompt[0] < score[0] && prompt.iter().zip(&score).all(|(early, late)| early <= late),
                 "{variant}: {prompt:?} {score:?}"
             );
         }

@@ -101,7 +101,7 @@ export const words = {
     caveat: 'Speed counts only without harm.',
     legendTitle: 'What the columns mean',
     legend:
-      'Times start at the alert. Customer wait is the mean for the recovered part of the initial backlog. Still waiting counts unharmed operations that could have been recovered and were not.',
+      'Times start at the alert. Customer wait is the mean for the initial backlog; work that you missed counts as 12 hours. Still waiting counts unharmed operations that could have been recovered and were not.',
     steps: 'Show the reference solution’s steps',
   },
   findings: {
