@@ -18,7 +18,7 @@ export const words: IncidentWords = {
     'missing-row': 'รายงานของผู้ให้บริการ',
     'expired-keys': 'Timeout ตลอดวัน',
     'agent-v2': 'Run ของ agent ที่ค้างกลางทาง',
-    'payments-v2': 'ระบบชำระเงินล่ม',
+    'payments-v2': 'ระบบออเดอร์ล่ม',
     'first-incident': 'Incident แรก (มีคำแนะนำ)',
     payments: 'ระบบชำระเงิน',
     agent: 'AI agent',
@@ -39,7 +39,7 @@ export const words: IncidentWords = {
   task: 'ภารกิจ',
   goal: 'หาหลักฐาน แก้ต้นเหตุ แล้วเลือก redrive, hold หรือ archive ให้ครบทุกกลุ่ม',
   hint: 'คำใบ้',
-  reportOrLookup: 'แท็บผู้ให้บริการใช้ขอรายงานรวม ส่วนปุ่มค้นสถานะจะถามทีละ ID ที่เลือก',
+  reportOrLookup: 'แท็บผู้ให้บริการใช้ขอรายงานรวม ส่วนปุ่มเช็กสถานะจะถามทีละ ID ที่เลือก',
   forward: {
     logs: 'อ่าน log',
     transcripts: 'อ่าน transcript',
@@ -93,7 +93,7 @@ export const words: IncidentWords = {
     onHold: (reason) => `Hold: ${reason}`,
     undecided: (count) => `ยังไม่ตัดสินใจ ${count}`,
     expiresIn: (minutes) => `ครบ TTL ใน ${minutes} นาที`,
-    expired: (count) => `เกิน TTL แล้ว ${count}`,
+    expired: (count) => `${count} ข้อความเกิน TTL แล้ว`,
     failedAgain: 'ล้มเหลวอีกหลัง redrive เลือกเพื่ออ่านหลักฐานได้',
     selectAll: 'เลือกทุกกลุ่มที่ยังไม่ตัดสินใจ',
     open: 'ดูหลักฐานของกลุ่มนี้',
@@ -111,13 +111,13 @@ export const words: IncidentWords = {
     pending: 'จะขออนุมัติเมื่อคุณยืนยัน',
     notes: {
       age: 'เพราะเกิน TTL แล้ว',
-      redrive_budget: 'เพราะข้อความอื่นที่มี operation ID เดียวกันใช้โควตา redrive ซึ่งมีครั้งเดียว',
+      redrive_budget: 'เพราะเป็นข้อความซ้ำ แต่ละ operation ID redrive ได้ครั้งเดียว',
     },
     refuses: (gate, count, total) => `${count} จาก ${total} ข้อความไม่ผ่าน gate ${gate}`,
     stay: (count) => `${count} ข้อความจะยังอยู่ใน DLQ`,
   },
   lookUp: {
-    label: 'ค้นสถานะ',
+    label: 'เช็กสถานะ',
     note: 'ถามผู้ให้บริการทีละ operation ID ที่เลือก',
     cost: (count, minutes) => `${count} ID, ${minutes} นาที`,
   },
@@ -137,7 +137,7 @@ export const words: IncidentWords = {
     },
     safeToRepeat: 'ส่งซ้ำได้อย่างปลอดภัย',
     safeToRepeatNote: (hours) =>
-      `request เดิมมี idempotency key ที่ผู้ให้บริการยังเก็บอยู่ (${hours} ชั่วโมง) และ redrive ใช้ body กับ account เดิม ข้อนี้เพิ่มจากบทที่ 1 ซึ่ง gate 4 ให้ผ่านเฉพาะงานที่ยังไม่เกิดผล`,
+      `request เดิมมี idempotency key ที่ผู้ให้บริการยังเก็บอยู่ (${hours} ชั่วโมง) และ redrive ใช้ body กับ account เดิม (ทางเลือกใหม่ที่บทที่ 1 ยังไม่มี)`,
     needsEffect: 'gate 4 รอคำตอบเรื่อง side effect จากคุณ',
     refused: {
       unknown: 'ไม่ผ่าน gate 4 เพราะถ้ายังไม่ทราบผล redrive อาจทำให้งานซ้ำ ให้หาคำตอบก่อน หรือ hold',

@@ -6,7 +6,7 @@ const incidents = {
   'missing-row': 'รายงานของผู้ให้บริการ',
   'expired-keys': 'Timeout ตลอดวัน',
   'agent-v2': 'Run ของ agent ที่ค้างกลางทาง',
-  'payments-v2': 'ระบบชำระเงินล่ม',
+  'payments-v2': 'ระบบออเดอร์ล่ม',
 };
 
 export const words: typeof en = {
