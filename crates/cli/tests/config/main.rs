@@ -115,7 +115,7 @@ fn the_rule_reference_is_current() {
 
 #[test]
 fn the_readme_shows_real_output() {
-    let readme = fs::read_to_string(checkout("README.md")).unwrap();
+    let readme = fs::read_to_string(checkout("docs/config.md")).unwrap();
     let sample = readme.split_once("$ dlq-lab config ").unwrap().1.split_once("```").unwrap().0;
     let (line, output) = sample.split_once('\n').unwrap();
     assert_eq!(Run::new(&checkout(""), line).text, output);
