@@ -214,7 +214,8 @@ export const words = {
     latency: (ms: number) => `Provider latency: ${ms} ms`,
     playing: 'The redrive is running. It pauses at its first failure.',
     paused: 'The redrive is paused, and so is the clock.',
-    failing: (count: number) => `Paused: ${messages(count)} failed again, and cannot be redriven twice. Stop, or continue?`,
+    failing: (count: number) =>
+      `Paused: ${messages(count)} failed again, and cannot be redriven twice. Stop holds back only unsent messages.`,
     resume: 'Continue',
     nextMinute: 'Next minute',
     stop: 'Stop',

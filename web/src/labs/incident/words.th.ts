@@ -200,7 +200,7 @@ export const words: IncidentWords = {
     latency: (ms) => `latency ผู้ให้บริการ ${ms} ms`,
     playing: 'กำลัง redrive และจะพักเองทันทีที่มีข้อความล้มเหลว',
     paused: 'พัก redrive อยู่ เวลาก็หยุดเดินด้วย',
-    failing: (count) => `พักไว้ก่อน เพราะมี ${count} ข้อความล้มเหลวอีก และ redrive ซ้ำไม่ได้แล้ว จะหยุดหรือทำต่อ?`,
+    failing: (count) => `พักไว้ก่อน เพราะมี ${count} ข้อความล้มเหลวอีก และ redrive ซ้ำไม่ได้แล้ว กดหยุดเพื่อกันข้อความที่ยังไม่ได้ส่ง`,
     resume: 'ทำต่อ',
     nextMinute: 'นาทีถัดไป',
     stop: 'หยุด',
