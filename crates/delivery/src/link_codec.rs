@@ -3,6 +3,9 @@
 //! `s` a step, `x` a crash, `r0` the first message again, `d0` it redriven, `f` the keys forgotten, `o` the second overtakes,
 //! `w` the model has other words. The
 //! rules are the strategy's name, and after `_` its steps as letters where they are not its own.
+//!
+//! That is version 1, which the refund page also uses. Version 2 is written only for two workers, whose steps are `a` and
+//! `b`: `2.delivery.a~b~a2...apply-then-record`.
 
 use crate::delivery::{Action, Delivery};
 use crate::strategy::{Step, Strategy, strategies};

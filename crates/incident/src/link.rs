@@ -1,6 +1,26 @@
 //! A variant as a [`Machine`], and how a link writes its steps.
 //!
-//! A link is `VERSION.incident.STEPS..OPTIONS.VARIANT`. Its version is its drill's, and the option `p` marks a practice run.
+//! A drill opens by name (`payments-v2`), by variant (`payments-v2-7`), or at a run:
+//! `VERSION.incident.STEPS..OPTIONS.VARIANT`, such as `2.incident.l~d...payments-v2-7`. The only option is `p`, a practice
+//! run that earns no code. The version is the drill's, and also covers how its variants are generated: 1 for
+//! `first-incident`, `payments` and `agent`, and 2 for the others.
+//!
+//! | Step | Action |
+//! |---|---|
+//! | `l`, `d`, `b`, `p` | Read the logs, the deploys or our database; request the provider's report |
+//! | `u-N`, `f` | Roll back deploy `N` (from 0); deploy a fix |
+//! | `kGROUPS`, `aGROUPS` | Look up the operations; request approval |
+//! | `eGROUPS-N`, `mGROUPS-N` | State the side effect (0 none, 1 unknown, 2 happened); state the remediation (0 or 1) |
+//! | `rGROUPS-COUNT-RATE-N` | Redrive, oldest first (0) or at random (1) |
+//! | `x`, `s` | Redrive everything without gates; stop |
+//! | `hGROUPS-N` | Hold: 0 missing evidence, 1 no fix, 2 expired, 3 needs the owner |
+//! | `zGROUPS-N` | Archive: 0 already done, 1 superseded, 2 copy, 3 expired |
+//! | `t`, `w`, `c` | Let one minute pass; wait five; close the incident. `t3` is three times `t`. |
+//! | `n-N`, `g-N` | Version 2: undo the rollback of deploy `N`; fix the second bug for currency `N` |
+//! | `iGROUPS`, `oGROUPS-N` | Version 2: claim Safe to repeat; restart (0) or resume (1) agent runs |
+//!
+//! `GROUPS` is a list of filters joined by `_`. A filter has one digit each for state, type, last error, the provider's
+//! answer, our database's status, segment and repeated operation ID. 0 matches any value, and trailing zeros are omitted.
 
 use crate::action::{Action, ArchiveReason, Effect, HoldCause, Order, Refusal, Step};
 use crate::group::GroupKey;

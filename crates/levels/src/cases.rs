@@ -1,6 +1,8 @@
 //! The triage cases as exercises: a code records a correct first answer.
 //!
 //! Answers are graded by a key, so that verifying a code does not need the triage analysis.
+//!
+//! A code is `dlq1.CASE.VERSION.r..CHECKSUM` for a redrive, or `dlq1.CASE.VERSION.h.GATE.CHECKSUM` for a hold at gate 1 to 8.
 
 use crate::code::{Code, Graded};
 use crate::level::Submission;

@@ -5,6 +5,9 @@
 //!
 //! Of a decision note the code holds only the evidence that the learner named, not what was typed. A code exists only if
 //! the rest of the note matched the record.
+//!
+//! `VERSION` is the exercise's own. For an author's exercise, `LEVEL` is `custom-NAME-DIGEST`, with a digest of 12
+//! hexadecimal digits. `drills.rs` and `cases.rs` define the codes of incident drills and triage cases.
 
 use crate::level::Submission;
 use base64ct::{Base64UrlUnpadded, Encoding as _};

@@ -1,16 +1,48 @@
 //! How a link writes the lifecycle's actions and rules.
 //!
-//! An action is a letter and, for some, a value: `n11` sets the clock, `t3` ticks three times, `s1-2` sets what the
-//! consumer supports, `b…` is a body in base64url. Rules are separated by `~`: gates that are off (`r58` before a
-//! redrive, `f2` before a consume), variants (`va`) and bounds (`p3-1-12`: receives, redrives, time to live).
+//! The form is `VERSION.lifecycle.STEPS.POSITION.OPTIONS.RULES.START.NAME`. Empty fields at the end are omitted, except
+//! `STEPS`. `TEXT` is UTF-8 in unpadded base64url.
 //!
-//! A link brings its own message where that is not the course's: operation id (`i…`), body (`b…`), what the consumer supports (`s…`)
-//! and the tick of creation (`n…`). Such links have version 2. The option `a` stands for the refund of an agent, which is so well known.
+//! | Field | Value | Meaning |
+//! |---|---|---|
+//! | `STEPS`, joined by `~` | `o`, `c` | Receive once; run a receive cycle |
+//! | | `d`, `k` | Redrive; consume |
+//! | | `t`, `t3`, `n11` | Advance the clock by one tick, or by three; set it to 11 |
+//! | | `s1-2` | The consumer supports schemas 1 and 2. `s` alone means none. |
+//! | | `a`, `w` | Approve; withdraw the approval |
+//! | | `f`, `g` | Mark the cause as fixed; as not fixed |
+//! | | `u`, `v` | The side effect is unknown; it is ruled out |
+//! | | `iTEXT`, `j` | Change the operation ID; restore it |
+//! | | `bTEXT`, `x`, `y` | Replace the body; change one byte of it; restore it |
+//! | | `eTEXT`, `h` | Offer a candidate body; withdraw it |
+//! | | `qrea`, `qret`, `qqua`, `qhel`, `qred`, `qsuc` | Place the message in READY, RETRY, QUARANTINED, HELD, REDRIVEN or SUCCEEDED |
+//! | `OPTIONS` | `a` | The message is an agent's tool call |
+//! | | `p` | Predict first |
+//! | | `h`, `s` | Hide the diagram; hide the forecast |
+//! | | `o` | The operator holds the message |
+//! | | `e` | The side effect already happened; use it with the step `u` |
+//! | `RULES`, joined by `~` | `p3-1-12` | Receive budget (1 to 255), redrive budget (0 to 255) and TTL |
+//! | | `r58`, `f2` | Redrive gates 5 and 8 are off; the second final gate (5, Age) is off |
+//! | | `va`, `vt`, `vb`, `vq` | A rule variant that the course forbids: a redrive resets the age, resets the total receives or replaces the body with the candidate; a failed consume returns to the DLQ. `vat` combines two. |
+//! | `START`, joined by `~` | `iTEXT`, `bTEXT` | The original operation ID and body |
+//! | | `s1-2`, `n5` | The schemas that the consumer supports at first; the tick at which the message is created |
+//! | `NAME` | `TEXT` | The name of the side effect: 1 to 60 Unicode characters, not only spaces, without control characters, line separators or bidirectional overrides |
 //!
-//! A link of version 4 ends with the name of the side effect, in base64url. It is the session's [label](machine::Session::label).
+//! `START` lists only what differs from the built-in message. The same letters in `STEPS` tamper with the message, so the
+//! Identity or Body gate refuses it. A step that changes nothing makes the link invalid.
 //!
-//! Rules are part of a link so that the lab can play what the check found under them. The lab then says that these are
-//! not the course's rules.
+//! `4.lifecycle.c...p5-2-30.iZW1haWwtNDE.RW1haWwgc2VudA` is the message `email-41` in the DLQ after five receives, with two
+//! redrives, TTL 30 and the side effect "Email sent".
+//!
+//! Rules are part of a link so that the lab can replay what the model checker found under them. The lab then says that they
+//! are not the course's rules.
+//!
+//! A link is written with the lowest version that can hold it:
+//!
+//! - Version 1 has actions on a built-in message.
+//! - Version 2 adds `START`. **Its operation ID and body are readable in the link.**
+//! - Version 3 adds the options `o` and `e`, which an older page would drop silently.
+//! - Version 4 adds `NAME`, the session's [label](machine::Session::label).
 
 use crate::action::{Action, Fixture};
 use crate::body::Body;

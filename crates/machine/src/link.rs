@@ -14,6 +14,9 @@
 //!
 //! A link opens the same moment for ever. A machine whose rules change raises its version, and still reads the links of each
 //! older version by the rules of that version ([`Linked::VERSION`]).
+//!
+//! A link of a newer version is refused, as is one of more than 8,000 characters or 2,000 steps. A page may append a view
+//! suffix, `/v1~…`, which the core ignores.
 
 use crate::Machine;
 use std::fmt::{Debug, Write as _};

@@ -1,4 +1,7 @@
 //! Runs of a design: replaying one, searching all of them, and writing one into a link.
+//!
+//! A link has version 1 and opens in the delivery lab. Its rules are a pattern, alone or with a choice for each setting:
+//! `1.patterns.s4~r...rebalance_after-batch_plain-handler`.
 
 use crate::design::Design;
 use crate::model::{Event, Fault, Guarantee, Model, Operation};

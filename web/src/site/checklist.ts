@@ -1,4 +1,6 @@
 // The production checklist: the learner's stored answers, a lab to review for each item, and the Markdown export.
+//
+// The answers are stored as a query string, without a version.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { storageKeys } from '../core/storage.ts';

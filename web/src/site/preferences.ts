@@ -1,4 +1,6 @@
 // The stored language and theme. Format version 1 is a query string: `v=1&lang=th&theme=dark`.
+//
+// Only the site header writes it. The URL overrides it, and it overrides the browser's settings.
 import { localStore, storageKeys } from '../core/storage.ts';
 
 const VERSION = '1';

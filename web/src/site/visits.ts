@@ -1,4 +1,6 @@
 // Where the learner has been in the course. Format version 1 is a query string: `last=STOP&page.STOP=1&case.NAME=1`.
+//
+// Only earlier releases wrote `case.NAME`. A position that has left the path resumes at the stop that replaced it.
 import { storageKeys } from '../core/storage.ts';
 import { keepTexts, keptTexts } from '../ui/kept-texts.ts';
 import { formerStops, type StopId } from './path.ts';

@@ -1,4 +1,8 @@
 // The optional suffix of a link, `/v1~NAME~NAME123`: what the page shows of the run that the core's part of the link names.
+//
+// A field is a lowercase name, with up to nine digits if it is a number; each lab lists its own in `viewFields`. The suffix
+// is written only where the link alone would show something else. An unknown or repeated field is refused as `link_broken`,
+// and a later version as `link_newer`. Only the lab that wrote a suffix reads it; the library and the CLI ignore it.
 import type { ReactiveController } from 'lit';
 import type { Refused } from '../core/refused.ts';
 import { brokenLink, type LabShell } from './lab-shell.ts';

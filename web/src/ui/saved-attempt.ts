@@ -1,4 +1,6 @@
 // The current attempt at an exercise, kept for this tab so that a reload restores it.
+//
+// Format version 1 is a query string with `exercise`, `steps`, `design`, `reason` and `isChecked`.
 import { sessionStore, storageKeys } from '../core/storage.ts';
 
 export interface SavedAttempt {

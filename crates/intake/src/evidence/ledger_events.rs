@@ -1,6 +1,18 @@
 //! Parses the ledger that `redrive.py` writes: a version header, then one JSON event per line.
 //!
 //! No order of the events hides a send or an open intent, because a spreadsheet may have sorted them.
+//!
+//! Every event has `event`, `operation_id`, `redrive` and `at`. Further keys identify the copy that was sent:
+//!
+//! | Event | Key | Meaning |
+//! |---|---|---|
+//! | `intent` | `message_id`, `fingerprint`, `copies` | The message in the DLQ, and how many there had that fingerprint |
+//! | | `entry` | The plan's hash and the message's number in it |
+//! | | `sha256` | The hash of the bytes to send |
+//! | | `origin`, `destination` | The source queue, which may be `null`, and the queue sent to. They differ after a reroute. |
+//! | | `redrive_id` | The copy's `x-dlq-lab-redrive-id`. If absent, it is the SHA-256 of Python's `json.dumps([queue, fingerprint, redrive])`, with the header's `queue`. |
+//! | | `connection` | The name of the RabbitMQ connection that sends it |
+//! | `sent` | `sent_id` | The copy's SQS `MessageId` |
 
 use crate::evidence::ledger::Entry;
 use crate::read::body::hexadecimal;

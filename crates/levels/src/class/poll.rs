@@ -2,6 +2,23 @@
 //!
 //! A link of version 2 is `PAGE2.FEEDBACK.NOTE.ACTION.LINK.ID`. The ID comes last, so that a truncated link is refused
 //! and no link ends in a dot, which chats drop. A link of version 1 is `PAGE1.ACTION.LINK`.
+//!
+//! `PAGE` is `ask` for the question, `count` for the teacher's page or, in version 2, `reveal` for the explanation. In
+//! version 1, the student predicts in the lab and sees the outcome at once.
+//!
+//! | Field | Value |
+//! |---|---|
+//! | `FEEDBACK` | `w` withholds the outcome; `s` shows it after the student answers |
+//! | `NOTE` | The teacher's sentence: at most 200 characters, as UTF-8 in base64url without padding. It may be empty. |
+//! | `ACTION` | `receive_once`, `receive_cycle`, `redrive` or `consume` |
+//! | `LINK` | A lifecycle link of any version. Another lab's link reports `link_other_lab`. |
+//! | `ID` | Four characters from `a-z` and `2-9`, without `l` and `o`. In `count2`, `new` generates one. |
+//!
+//! `class.html#count2.w..redrive.1.lifecycle.c.new` starts a poll on redriving the course's message straight from the DLQ.
+//!
+//! An answer code of version 2 is `dlqa2.`, the poll's ID, and six characters derived from the ID, `ACTION.LINK` and the
+//! prediction. One of version 1 is `dlqa1.` and seven characters derived from the question and the prediction, so it counts
+//! in every poll on that question.
 
 use super::{ALPHABET, Question, Tally, checksum, tally};
 use crate::answer_code;

@@ -1,4 +1,4 @@
-//! The rules' documentation as Markdown, for `--explain` and `docs/rules.md`.
+//! The rules' documentation as Markdown, for `--explain` and `docs/reference/rules.md`.
 
 use super::messages::{MESSAGES, id, localize};
 use crate::Language;

@@ -1,4 +1,6 @@
 // Chooses the language of a SCORM package, and remembers the learner's choice.
+//
+// Format version 1 is `lang=th` or `lang=en`.
 import { storageKeys } from '../../core/storage.ts';
 import { keepTexts, keptTexts } from '../../ui/kept-texts.ts';
 import type { Language } from '../../ui/text/language.ts';

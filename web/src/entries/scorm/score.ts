@@ -2,6 +2,8 @@
 //
 // Open edX's player answers every read of a score or a status with an empty string. There, the score is also noted in the location
 // element as `dlqg1.SCORE`, so that a later session knows what it must not lower.
+//
+// `SCORE` is from 0 to 100. Without that note, the next solved exercise sets the score from the stored codes.
 import type { Outbox } from './outbox.ts';
 import type { Runtime } from './runtime.ts';
 

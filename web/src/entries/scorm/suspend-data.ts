@@ -2,6 +2,8 @@
 //
 // A receipt, `dlqr1.SET.EXERCISE`, replaces a verified code that does not fit, so that the exercise still scores after a relaunch.
 // Any line that the lab has not accepted is written back unchanged: it may belong to another set or to a later version.
+//
+// The lab's own lines come first, the shortest first. `versions.ts` has the size limits.
 
 export const SUSPEND_DATA = 'cmi.suspend_data';
 

@@ -1,4 +1,7 @@
 // The stored draft of a hold note: its reason and its missing evidence.
+//
+// It is a query string. Under a course platform, a draft without a learner ID is kept but not shown, since it may be another
+// learner's.
 import { storageKeys } from '../../core/storage.ts';
 import { hasFailedWrite, keepInMemory, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
 import type { Level } from './levels-client.ts';

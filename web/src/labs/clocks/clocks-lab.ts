@@ -71,6 +71,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     if (this.screen !== before) this.isLed = opensStepwise(link);
   }
 
+  /** `overview` or `steps` is the view; `server` is the one whose clock was changed last, from 0. */
   protected override readonly viewFields = { overview: 'flag', steps: 'flag', server: 'number' } as const;
 
   protected override linkView(): View {

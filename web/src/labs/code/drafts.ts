@@ -1,4 +1,7 @@
 // The learner's language, and their code for each task and language. If storage is blocked or full, they last until the page closes.
+//
+// Format version 1 is a query string: `TASK=SOURCE` for JavaScript, `TASK.python=SOURCE`, and the chosen `language`. Until
+// the next edit, a second value holds the code that Reset, a file or shared code replaced.
 import { storageKeys } from '../../core/storage.ts';
 import { hasFailedWrite, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
 import type { CodeLanguage } from './code-language.ts';

@@ -1,4 +1,9 @@
 // The link to a task: its name, `1.code.TASK.SOURCE` for JavaScript, or `2.code.TASK.LANGUAGE[.SOURCE]`. The source is DEFLATE in base64url.
+//
+// `LANGUAGE` is `python` or `javascript`. A link without `SOURCE` opens the learner's draft, by default in the language that
+// they chose last. Share writes version 2 only for Python, and omits `SOURCE` for an unedited starter. A link alone does not
+// download the Python runtime. `SOURCE` is up to 64 KiB of UTF-8, as raw DEFLATE in unpadded base64url. Anyone with the link
+// can read the code. It opens read-only, runs only on Check, and changes no draft.
 import { deflateSync, inflateSync, strToU8 } from 'fflate';
 import { type CodeLanguage, codeLanguageIds } from './code-language.ts';
 import { isTask, type TaskName } from './tasks.ts';

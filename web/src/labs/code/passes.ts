@@ -1,6 +1,9 @@
 // Stored coding passes. No code can replay them, so they are self-reported and stay apart from the solved totals.
 // Format version 1 is a query string: `TASK.LANGUAGE=own|after-solution&TASK.solution=viewed`.
 // Outside the browser a pass is the token `dlqs1.TASK.py|js.own|seen`. It proves nothing, so it has no checksum.
+//
+// A pass is `after-solution`, or `seen` in a token, if the solution was viewed first. A pass of read-only shared code is not
+// stored.
 import { storageKeys } from '../../core/storage.ts';
 import { hasFailedWrite, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
 import { type CodeLanguage, codeLanguageIds, codeLanguages } from './code-language.ts';

@@ -1,4 +1,4 @@
-// What a flow link's suffix can say about the page. Times are milliseconds from the start of the run.
+// What a flow link's suffix can say about the page. Times are milliseconds from the start of the run. Any suffix opens paused.
 import type { View } from '../../ui/link-view.ts';
 import type { Span } from './flow-answers.ts';
 
@@ -11,6 +11,7 @@ export const viewFields = {
   /** The time range of the "before the fix" curve. */
   beforefrom: 'number',
   beforeuntil: 'number',
+  /** The full run is shown. */
   whole: 'flag',
   /** The fix is shown as a second run from the start. */
   rerun: 'flag',

@@ -1,6 +1,7 @@
 // What this browser remembers of the drills: the current run of each, and the first attempt at each variant.
 //
 // The stored text is a query string. `last` is a drill, `run.DRILL` a link, and `first.VARIANT` is `open:LINK` or `ended:LINK`.
+// An attempt has ended after its debrief. The last 100 variants are kept, and drills of both versions share this format.
 import { fieldOf } from '../../core/links.ts';
 import { storageKeys } from '../../core/storage.ts';
 import type { DrillId, Screen } from '../../core/types/drill.ts';

@@ -1,4 +1,8 @@
 // The decision note in the lab's words: what the core knows of a HOLD or a redrive.
+//
+// The JSON note has version 2: the evidence at the decision, plus `effect` (`none`, `unknown` or `happened`), `decided_by` and `link`.
+// After a Hold, `decision` is `QUARANTINED`. The body, and a link that reveals it, are included only on request. `effect_name` is
+// present if the scenario names its side effect. Older notes have no `version`.
 import type { HoldReason, NoteView, SideEffect, StateName, View } from '../../core/view.ts';
 import type { Remarks, Written } from '../../ui/note.ts';
 import type { ToolsText } from '../../ui/text/tools.ts';

@@ -83,6 +83,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     if (this.screen !== before && !this.allowed) this.stage = stages.find((stage) => stage.link === this.screen?.link);
   }
 
+  /** `manual`: manual mode, in a run that is also a walkthrough stage. */
   protected override readonly viewFields = { manual: 'flag' } as const;
 
   /** Manual steps can reach the same run as a stage of the walkthrough. */

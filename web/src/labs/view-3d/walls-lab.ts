@@ -38,7 +38,10 @@ const TONES: Record<WallsScreen['ending'], Announcement['tone']> = { open: '', h
 /** At consume, `unfixed` has only one cause. */
 const isRolledBack = ({ hold }: WallsScreen): boolean => hold?.at === 'consume' && hold.reason === 'unfixed';
 
-/** A link's suffix: the step of the guided example or free play, and the two overlays. */
+/**
+ * A link's suffix: the step of the guided example (0 to 4) or free play, and the two overlays. `reachable` shows where the message
+ * can still succeed; `many` shows 10,000 messages, which needs WebGL2 and the full layout.
+ */
 const viewFields = { guided: 'number', free: 'flag', reachable: 'flag', many: 'flag' } as const;
 
 /** A reload at the start of the guided example stays in it. */

@@ -1,4 +1,7 @@
 // A learner's work as text: the progress link and the progress file. The core finds the codes in both.
+//
+// Both have completion codes and coding passes; `dlq-lab-progress.txt` has one per line. Import reads UTF-8 or UTF-16 up to
+// 1 MiB. It ignores surrounding text, percent-encoding, and white space or `>` quoting inside a code.
 
 const LINK_VERSION = '1';
 

@@ -1,4 +1,6 @@
 // The name and student ID of a hand-in. They are remembered, and always shown, because computers are shared.
+//
+// Format version 1 is a query string with `name` and `id`.
 import { html, type TemplateResult } from 'lit';
 import { storageKeys } from '../../core/storage.ts';
 import { keepTexts, keptTexts } from '../../ui/kept-texts.ts';

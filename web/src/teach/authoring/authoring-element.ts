@@ -1,4 +1,6 @@
 // The Teach page's card on the teacher's own exercises: the editor, its preview and link, and the saved list.
+//
+// The editor's draft is stored in format version 1, the query string `json=TEXT`.
 import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';

@@ -1,4 +1,7 @@
 // The teacher's own exercises, kept in this browser for the gradebook. An edit that changes the grading adds an entry.
+//
+// Format version 1 is a query string. Each `ID.VERSION` has two values: the JSON, and when it was first saved, in Unix
+// milliseconds.
 import { storageKeys } from '../../core/storage.ts';
 import type { CustomExercise } from '../../exercises/dlq/custom/load.ts';
 import { hasFailedWrite, keepTexts, keptTexts } from '../../ui/kept-texts.ts';

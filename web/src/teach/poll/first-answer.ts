@@ -1,4 +1,6 @@
 // A student's first answer to each poll, kept in this browser for a day.
+//
+// It is stored as a query string of `ANSWER_CODE=TIME`, in Unix milliseconds.
 import { storageKeys } from '../../core/storage.ts';
 import { keepTexts, keptTexts } from '../../ui/kept-texts.ts';
 import type { PollChoice, PollView } from './class-client.ts';

@@ -1,4 +1,31 @@
-//! The contents of `plan.json`, as docs/formats.md defines them.
+//! The contents of `plan.json`, the input of `redrive.py`. Unknown keys are ignored, and times are RFC 3339.
+//!
+//! The version is 2 if an entry has `independent_queues` or `idempotent_consumer`, so that an older script refuses the plan,
+//! and otherwise 1.
+//!
+//! | Key | Meaning |
+//! |---|---|
+//! | `messages`, `held` | The messages to redrive, and all others. In `held`, everything but `number` and `cause` may be `null`. |
+//! | `broker` | `sqs` or `rabbitmq`; `null` if the script cannot redrive the message |
+//! | `message_id` | The SQS `MessageId` or the AMQP `message_id` property, or `null` |
+//! | `sha256`, `body` | The hash of the body exactly as the broker delivers it, including any envelope, and the file with those bytes |
+//! | `operation_id` | For a message without one, under `idempotent-consumer`: that of the attempt that it came back from, or else `message:` and its broker ID, fingerprint or number |
+//! | `source` | The source queue's ARN or name; `null` if the export names none, or two that differ |
+//! | `fingerprint` | From the script's RabbitMQ export, or `null` |
+//! | `fifo_group` | The message group, only for an SQS FIFO queue |
+//! | `cause` | In `held`: the CSV report's `cause`, `not_selected`, or `no_source` if `dlq-lab redrive` got no queue for it |
+//! | `unanswered` | In `held`: whether an answer could release it. If absent, that is assumed of the causes `unanswered`, `awaiting_approval` and `effect_unknown`. |
+//! | `size`, `origin` | In `messages`, for the dry run: the body's length, and `origin` from the script's export |
+//! | `destination` | In `messages`: the queue that was named in `dlq-lab redrive` |
+//! | `independent_queues`, `idempotent_consumer` | In `messages`: `true` if the first is stated, or the message passed by the second; otherwise absent |
+//! | `deadline` | When the decision to redrive expires |
+//! | `redrives` | The operation's redrive count that the decision assumed |
+//!
+//! `source` is the `origin.queue` of the script's export. In another RabbitMQ export, it is the queue on which `x-death`
+//! and the headers of MassTransit, NServiceBus, Rebus and Spring agree; the script checks it against the live message.
+//!
+//! On SQS and RabbitMQ, `broker` is also `null` for wrapped messages, for a framework's SQS address that cannot be
+//! resolved, and when the operation ID is the FIFO deduplication ID, which a redrive replaces.
 
 use intake::message::Body;
 use intake::{Broker, Detail, Route};

@@ -1,6 +1,10 @@
 // The link that contains an author's exercise: `1.exercise.` and its JSON, as gzip in base64url.
 //
 // Code links are raw DEFLATE. gzip adds a CRC-32, which the browser checks, so a changed character cannot give another exercise.
+//
+// The JSON is up to 64 KiB of UTF-8, and the base64url is unpadded. Anyone with the link can read the solution. A link that
+// is cut, fails gzip's CRC-32 or has more than 8,000 characters reports `link_broken`, and a later version `link_newer`.
+// Neither opens an exercise.
 
 const VERSION = 1;
 const PREFIX = `${VERSION}.exercise.`;

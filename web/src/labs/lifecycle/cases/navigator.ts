@@ -1,4 +1,9 @@
 // Which case, challenge or example is open, and what follows it. It loads after the first screen.
+//
+// The anchor `story` opens the main lab's first case, `story1` to `story8` the case of that gate, and `story9` that of the
+// final gates. The other cases are `story-no-effect`, `story-near-expiry` and `story-same-hash`, and the challenges
+// `story-refused`, `story-expires-in-flight` and `story-transient`. `story-recap` opens the recap, `story-continue` the
+// first unanswered case of the six, and an unknown anchor the first case.
 import type { CSSResult } from 'lit';
 import { isTourLink } from '../../../core/links.ts';
 import type { Challenge, Move } from '../../../core/view.ts';

@@ -1,4 +1,8 @@
 // The cases' stored progress: the open case for this tab, and the first choice in each case for this browser.
+//
+// The choices are a query string, `version=1&CASE=hold&…&complete=true`. The position has no version. In `sessionStorage` it
+// is the open case's anchor, or a number from an older release; in `localStorage` it is `seen`, once the cases were finished
+// or left.
 import { localStore, sessionStore, storageKeys } from '../../../core/storage.ts';
 
 export type Choice = 'hold' | 'redrive';
