@@ -290,7 +290,7 @@ export type Post = {
   topic: Topic;
 };
 
-/** How a run went. Apart from the tally, delay improves none of these. */
+/** How a run went. Compare runs by the minutes to stop and the minutes waited, which delay never improves. */
 export type Score = {
   /** The minutes from the alert to the close. */
   elapsed: number;
