@@ -102,16 +102,17 @@ test("the element's example: its moment, its colours, its events, and the text i
     const names = (of: string) => declared[of]!.map(({ name }) => name).sort();
     expect(names('attributes')).toEqual([...attributes].sort());
     const types = readFileSync(`${dist}/package/dlq-lab.d.ts`, 'utf8');
+    const reference = read('docs/reference/element.md');
     for (const attribute of attributes) {
-      expect(contract).toContain(`| \`${attribute}\` |`);
+      expect(reference).toContain(`| \`${attribute}\` |`);
       expect(types).toContain(`  ${attribute}: `);
     }
     for (const event of names('events')) {
-      expect(contract).toContain(`\`${event}\``);
+      expect(reference).toContain(`\`${event}\``);
       expect(types).toContain(`'${event}': `);
     }
     for (const property of names('cssProperties')) {
-      expect(contract).toContain(`\`${property}\``);
+      expect(reference).toContain(`\`${property}\``);
       expect(readFileSync(`${dist}/dlq-lab.js`, 'utf8')).toMatch(new RegExp(`${property}\\b`));
     }
   });

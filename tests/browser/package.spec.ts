@@ -1,6 +1,6 @@
 // The package as its user takes it: packed, put into an empty project, and used in a program, through a bundler and from a script tag.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,6 +10,7 @@ import ts from 'typescript';
 import { dist, expect, leadToSuccess, test } from './elsewhere.ts';
 import { archive, expectPackageToRun, files as contents } from './installed-package.ts';
 import { Lab } from './lab.ts';
+import { brokenLinks } from './markdown-links.ts';
 import { toolsTexts } from './words.ts';
 
 const contract = readFileSync(new URL('../../docs/library.md', import.meta.url), 'utf8');
@@ -32,7 +33,7 @@ test('what is packed is what belongs', () => {
   const paths = Object.keys(packed);
   const built = contents(`${dist}/package`);
   expect(Object.keys({ ...built, ...packed }).filter((path) => packed[path] !== built[path])).toEqual([]);
-  const docs = readdirSync(new URL('../../docs', import.meta.url)).map((name) => `docs/${name}`);
+  const docs = Object.keys(contents(fileURLToPath(new URL('../../docs', import.meta.url)))).map((name) => `docs/${name}`);
   expect(paths.filter((path) => !/^(engine\/|labs\/.*\.js$)/.test(path)).sort()).toEqual(
     [...docs, 'EMBEDDING.md', 'LICENSE-APACHE', 'LICENSE-MIT', 'README.md', 'custom-elements.json', 'dlq-lab.d.ts', 'dlq-lab.js', 'engine.js', 'package.json', 'react.d.ts', 'terminal.js', 'vue.d.ts'].sort(),
   );
@@ -44,14 +45,15 @@ test('what is packed is what belongs', () => {
   }
 });
 
-test('every link and image in the packed docs leads to a packed file', () => {
+test('every link and image in the packed docs leads to a packed file and heading', () => {
   const targets: string[] = [];
   for (const [path, markdown] of Object.entries(packed).filter(([path]) => path.endsWith('.md'))) {
     for (const [, href = ''] of marked(markdown, { async: false }).matchAll(/<\w[^>]* (?:href|src)="(?!\w+:)([^"#]+)/g)) targets.push(posix.join(posix.dirname(path), href));
   }
-  expect(targets).toEqual(expect.arrayContaining(['EMBEDDING.md', 'docs/library.md', 'LICENSE-MIT']));
+  expect(targets).toEqual(expect.arrayContaining(['EMBEDDING.md', 'docs/library.md', 'docs/reference/cli.md', 'LICENSE-MIT']));
   expect(targets.filter((path) => !(path in packed))).toEqual([]);
-  expect(packed['docs/formats.md']).toContain('(`tests/released/README.md` in the repository)');
+  expect(brokenLinks(Object.keys(packed).filter((path) => path.endsWith('.md')), (path) => packed[path])).toEqual([]);
+  expect(packed['docs/README.md']).toContain('(`CONTRIBUTING.md` in the repository)');
 });
 
 test('an uncaught refusal prints a short error', () => {
@@ -100,6 +102,12 @@ test('in Node the example of docs/library.md leads a message, and checks every r
   expect(stderr).toBe('');
   expect(status).toBe(0);
   expect(stdout.trim().split('\n')).toEqual(['QUARANTINED 1.lifecycle.c', '3.lifecycle.c..o', '3360 states: done', 'REDRIVEN SUCCEEDED', 'DlqLabError string']);
+});
+
+test('in Node the example of docs/library.md writes the link of a scenario', () => {
+  const [, example = ''] = /```js scenario\n(.*?)```/s.exec(contract) ?? [];
+  writeFileSync(`${project}/scenario.js`, example);
+  expect(printed('scenario.js')).toEqual([/\/\/ (4\.\S+)/.exec(example)?.[1]]);
 });
 
 test('in Node the example of docs/library.md decides on dead letters, and a code is replayed', () => {

@@ -7,7 +7,8 @@ import { marked } from 'marked';
 export function writeDocs(root: string, folder: string): void {
   cpSync(`${root}/web/package/README.md`, `${folder}/README.md`);
   for (const name of ['EMBEDDING.md', 'docs']) cpSync(`${root}/${name}`, `${folder}/${name}`, { recursive: true });
-  const pages = ['README.md', 'EMBEDDING.md', ...readdirSync(`${folder}/docs`).map((name) => `docs/${name}`)];
+  const docs = readdirSync(`${folder}/docs`, { recursive: true, encoding: 'utf8' });
+  const pages = ['README.md', 'EMBEDDING.md', ...docs.map((name) => `docs/${name.replaceAll('\\', '/')}`)];
   for (const page of pages.filter((name) => name.endsWith('.md'))) {
     const sourceFolder = page === 'README.md' ? 'web/package' : posix.dirname(page);
     let markdown = readFileSync(`${folder}/${page}`, 'utf8');
@@ -15,7 +16,9 @@ export function writeDocs(root: string, folder: string): void {
       if ((token.type !== 'link' && token.type !== 'image') || /^(#|\w+:)/.test(token.href)) return;
       const path = token.href.replace(/#.*/, '');
       const target = posix.join(sourceFolder, path);
-      const replacement = existsSync(`${folder}/${target}`)
+      // The package's README is not the repository's.
+      const isPacked = target !== 'README.md' && existsSync(`${folder}/${target}`);
+      const replacement = isPacked
         ? token.raw.replace(`](${path}`, `](${posix.relative(posix.dirname(page), target)}`)
         : `${token.text} (\`${target}\` in the repository)`;
       markdown = markdown.replaceAll(token.raw, () => replacement);

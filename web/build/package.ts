@@ -4,7 +4,7 @@
 // its package.json is that of both.
 //
 // The element's types are written by hand, because those of its class name a library that is inside the module. A test
-// compares attributes, events and properties of class, manifest, types and EMBEDDING.md.
+// compares attributes, events and properties of class, manifest, types and docs/reference/element.md.
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import ts from 'typescript';
@@ -20,13 +20,18 @@ export function writePackage(root: string, folder: string): void {
   writeDeclarations(root, folder);
 }
 
+/** A file of `web/package`, with every language filled in. */
+export function readTemplate(root: string, file: string): string {
+  const each = languages.map((language) => `'${language}'`).join(' | ');
+  return readFileSync(`${root}/web/package/${file}`, 'utf8').replaceAll("'th' | 'en'", each);
+}
+
 /** Writes the package's type declarations and the element's manifest into `folder`. */
 export function writeDeclarations(root: string, folder: string): void {
-  const each = languages.map((language) => `'${language}'`).join(' | ');
   const labs = locatedManifests().map(({ id }) => `'${id}'`);
   for (const file of ['dlq-lab.d.ts', 'react.d.ts', 'vue.d.ts', 'custom-elements.json']) {
-    const template = readFileSync(`${root}/web/package/${file}`, 'utf8');
-    writeFileSync(`${folder}/${file}`, template.replaceAll("'th' | 'en'", each).replaceAll("'{{labs}}'", labs.join(' | ')));
+    const template = readTemplate(root, file);
+    writeFileSync(`${folder}/${file}`, template.replaceAll("'{{labs}}'", labs.join(' | ')));
   }
   writeTypes(root, `${folder}/engine`);
 }

@@ -1,4 +1,4 @@
-// The element as a page uses it; its attributes, events and properties are documented in EMBEDDING.md.
+// The element as a page uses it; its attributes, events and properties are documented in docs/reference/element.md.
 
 /** The element <dlq-lab>. */
 export declare class DlqLab extends HTMLElement {
@@ -8,7 +8,7 @@ export declare class DlqLab extends HTMLElement {
   /** A link to begin at, without the `#`; given again, it is opened again. */
   start: string;
   level: string;
-  /** Your own exercise, as an object or as JSON; see docs/authoring.md. While it is set, it is shown in place of `lab`. */
+  /** Your own exercise, as an object or as JSON; see EMBEDDING.md. While it is set, it is shown in place of `lab`. */
   exercise: string | object | null | undefined;
   /** Completion codes that the page has kept, one a line. */
   solved: string;
@@ -23,9 +23,9 @@ export declare class DlqLab extends HTMLElement {
   /** Resumes the main lab's cases, unless they were finished or left, or `start` names a state. */
   story: boolean;
   bare: boolean;
-  /** The language it speaks: its own, the page's, or the browser's. */
+  /** The language in use: that of `lang`, the page or the browser. */
   readonly language: 'th' | 'en';
-  /** Ends when the lab within is drawn. */
+  /** Resolves when the lab has rendered. */
   readonly updateComplete: Promise<boolean>;
 }
 

@@ -1,4 +1,4 @@
-// Browser storage and its keys, whose values docs/formats.md describes. Storage may be blocked or full, so nothing here throws.
+// Browser storage and its keys. Storage may be blocked or full, so nothing here throws.
 
 /** Learners of a course platform can share a browser, so each has a key of their own. */
 const perLearner =
@@ -6,25 +6,42 @@ const perLearner =
   (learner: string | undefined): string =>
     learner === undefined ? key : `${key}:${encode(learner)}`;
 
-/** Every key, except each exercise set's own. Released data depends on the spelling. */
+/** Every key, except each exercise set's own. Released data depends on the spelling. The comments go into docs/reference/element.md. */
 export const storageKeys = {
+  /** In `sessionStorage`: the current attempt at an idempotency, messaging pattern or scheduler exercise. */
   attempt: perLearner('dlq-lab-attempt-v1', String),
+  /** The first answer to each triage case. */
   caseAnswers: perLearner('dlq-lab-case-answers-v1'),
+  /** The production checklist. */
   checklist: 'dlq-lab-checklist',
+  /** Code drafts and the chosen programming language. */
   codeDrafts: perLearner('dlq-lab-code-v1'),
+  /** Self-reported coding passes, and which solutions were viewed. */
   codePasses: perLearner('dlq-lab-code-passes-v1'),
+  /** The position in the course, and the visited stops. */
   course: 'dlq-lab-course-v1',
+  /** The completion code of an author's exercise. */
   customExercise: (exercise: string) => `dlq-lab-exercise-v1:${exercise}`,
+  /** Each drill's current run, and the first attempt at the last 100 variants. */
   drills: perLearner('dlq-lab-incident-v1'),
+  /** The draft in the Teach page's exercise editor. */
   exerciseDraft: 'dlq-lab-exercise-draft-v1',
+  /** The name and student ID of the last hand-in. */
   handIn: 'dlq-lab-hand-in-v1',
+  /** The language that a SCORM learner chose. */
   learnerPreferences: (learner: string) => `dlq-lab-learner-v1:${learner}:preferences`,
+  /** A draft decision note. */
   note: (exercise: string, learner: string | undefined) =>
     learner === undefined ? `dlq-lab-note-${exercise}` : `dlq-lab-learner-v1:${learner}:note-${exercise}`,
+  /** The teacher's own exercises. */
   ownExercises: 'dlq-lab-own-exercises-v1',
+  /** A student's first answer to each poll. An entry expires after 24 hours. */
   poll: 'dlq-lab-poll',
+  /** The site's language and theme. The URL overrides them, and they override the browser's settings. */
   preferences: 'dlq-lab-preferences',
+  /** The first answer to each case of the lifecycle lab. */
   tourAnswers: 'dlq-lab-tour',
+  /** Whether the lifecycle lab's cases were finished or left. In `sessionStorage`: the open case. */
   tourPosition: 'dlq-lab-story',
 } as const;
 

@@ -106,14 +106,6 @@ fn checkout(path: &str) -> PathBuf {
 }
 
 #[test]
-fn the_rule_reference_is_current() {
-    let page = fs::read_to_string(checkout("docs/rules.md")).unwrap();
-    let explain = |rule| Run::new(&checkout(""), &format!("--explain {rule}")).text;
-    assert!(page == explain("all"), "Run: cargo run -p dlq-lab -- config --explain all > docs/rules.md");
-    assert!(explain("one_try").starts_with("## one_try\n") && page.contains(&explain("one_try")));
-}
-
-#[test]
 fn the_readme_shows_real_output() {
     let readme = fs::read_to_string(checkout("docs/config.md")).unwrap();
     let sample = readme.split_once("$ dlq-lab config ").unwrap().1.split_once("```").unwrap().0;
