@@ -205,3 +205,15 @@ test('a redrive stays in view at every width and pauses at its first failure, an
   await expect(action(page, 'wait')).toHaveCount(0);
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('dlq1.');
 });
+
+test('a decision in a released drill emits the released step events', async ({ page, opened }) => {
+  await opened('1.incident.l~f..p.payments-7');
+  await holdTime(page);
+  const answers = await page.locator('dlq-lab').evaluateHandle((lab) => {
+    const heard: unknown[] = [];
+    lab.addEventListener('dlq-lab-step', (event) => heard.push((event as CustomEvent).detail.answer));
+    return heard;
+  });
+  await redriveEveryGroup(page);
+  await expect.poll(() => answers.jsonValue()).toEqual(['request_approval', 'state_remediation', 'state_effect', 'redrive']);
+});

@@ -29,6 +29,13 @@ import { workspace } from './workspace.ts';
 /** The actions that move messages, which the learner then watches. */
 const MOVES: Action['type'][] = ['redrive', 'send_rest', 'redrive_all', 'hold', 'archive', 'tick', 'wait', 'stop'];
 
+/** Hosts of version 1 get a step event for each part of a decision. */
+const VERSION_1_STEPS: Partial<Record<Action['type'], string[]>> = {
+  redrive: ['request_approval', 'state_remediation', 'state_effect', 'redrive'],
+  send_rest: ['redrive'],
+  archive: ['request_approval', 'archive'],
+};
+
 @customElement('dlq-lab-incident')
 export class IncidentLabElement extends LabShell {
   static override styles = incidentStyles;
@@ -148,7 +155,8 @@ export class IncidentLabElement extends LabShell {
     if (screen.debrief) this.#focus.showDebrief();
     else this.#showResult(action, entries, screen);
     this.setLink(screen.link);
-    tell.step(this, { answer: action.type, link: screen.link ?? '' });
+    const answers = (screen.brief.version === 1 && VERSION_1_STEPS[action.type]) || [action.type];
+    for (const answer of answers) tell.step(this, { answer, link: screen.link ?? '' });
     if (code) this.#completion.get(setOf(screen.drill))?.pass(screen.drill, code);
   }
 

@@ -93,7 +93,7 @@ fn each_short_incident_defeats_a_shortcut_that_passes_the_one_before() {
     let shortcuts: [(&str, Play); 3] = [
         ("no row means safe", |player| follow(player, no_row_means_safe)),
         ("an idempotency key means safe to repeat", |player| {
-            Reader(&[Habit::TrustsAnyIdempotencyKey]).play(player)
+            Reader(&[Habit::TrustsAnyIdempotencyKey]).play(player);
         }),
         ("judge by the failed call and restart", |player| Reader(&[Habit::RestartsRuns]).play(player)),
     ];
