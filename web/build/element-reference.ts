@@ -144,6 +144,7 @@ ${table(['CSS property', 'Description'], styleRows(cssProperties))}
 ## Storage keys
 
 The element and the site use these keys, in \`localStorage\` unless noted. \`LEARNER\` is a SCORM learner's ID.
+Progress, drafts and the checklist are merged across tabs; within one field, the last write wins.
 
 ${table(['Key', 'Contents'], storageRows(readFileSync(`${root}/web/src/core/storage.ts`, 'utf8')))}
 `;
