@@ -67,7 +67,7 @@ fn only_our_database_shows_whether_an_operation_is_wanted() {
 #[test]
 fn only_the_logs_show_keys_and_checkpoints() {
     let strip = |it: &mut Scenario| {
-        it.cohorts.iter_mut().for_each(|it| (it.has_key, it.recorded_writes) = (false, 0))
+        it.cohorts.iter_mut().for_each(|it| (it.has_key, it.recorded_writes) = (false, 0));
     };
     assert_hidden(strip, |it| *it == Action::ReadLogs);
 }
