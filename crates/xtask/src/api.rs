@@ -1,4 +1,4 @@
-//! Runs the compatibility guard in `tests/compatibility`; see `docs/compatibility.md`.
+//! Runs the compatibility guard in `tests/compatibility`; see `CONTRIBUTING.md`.
 
 use crate::failure::Outcome;
 use crate::process::{cargo, npm_tool, program, run};
@@ -27,7 +27,7 @@ pub(crate) fn check() -> Outcome {
 /// Records this checkout's interfaces as a new release.
 pub(crate) fn record(release: &str) -> Outcome {
     prepare()?;
-    let next = "Fix the error above; see docs/compatibility.md.";
+    let next = "Fix the error above; see CONTRIBUTING.md.";
     run(&mut program("node", &[GUARD, "record", release]), next)?;
     let mut test = cargo(&["test", "--quiet", "--package", "dlq-lab", "--test", "released"]);
     run(test.env("DLQ_LAB_RECORD_RELEASE", release), next)
