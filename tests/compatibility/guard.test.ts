@@ -15,6 +15,10 @@ type Case = [released: string, current: string, expected?: string];
 const RUST: Case[] = [
   ['pub fn f(_: u8) {}', 'pub fn f(_: u16) {}', 'fn (u8)'],
   ['pub fn f() {}', 'fn f() {}', 'removed'],
+  ['pub fn f() {}', 'pub(crate) fn f() {}', 'removed'],
+  ['pub mod m { pub fn f() {} }', 'mod m { pub fn f() {} }', 'removed'],
+  ['pub use base::New;', 'use base::New;', 'removed'],
+  ['pub struct S; impl S { pub fn f() {} pub fn g() {} }', 'pub struct S; impl S { fn f() {} pub fn g() {} }', 'fn f'],
   ['pub const fn f() {}', 'pub fn f() {}', 'const fn'],
   ['pub fn f<T>(_: T) {}', 'pub fn f<T: Copy>(_: T) {}', 'fn <T0>'],
   ['pub const A: [u8; 1] = [0];', 'pub const A: [u8; 2] = [0; 2];', '[u8; 1]'],
@@ -43,6 +47,8 @@ const RUST: Case[] = [
   ['pub trait T { fn f(&self); }', 'pub trait T { fn f(&self) {} fn g(&self) {} }'],
   ['pub struct S; impl S { pub fn new() -> S { S } } pub fn f(_: S) {}', 'pub use base::New as S; pub fn f(_: base::New) {}'],
   ['mod m { pub struct CASE; } pub fn f(_: m::CASE) {}', 'pub struct CASE; pub fn f(_: CASE) {}'],
+  ['pub struct S; struct P; trait T {} impl T for S {} impl From<P> for S { fn from(_: P) -> S { S } } fn f() {}', 'pub struct S;'],
+  ['#[derive(Clone)] struct CASE;', ''],
   ['pub fn moved() {}', 'pub use base::all::*;'],
   ['pub fn f() {}', 'mod compat { pub fn f() {} } pub use compat::*;'],
 ];
@@ -85,7 +91,7 @@ test('Rust: breaks fail; additions and moves behind re-exports pass', (context) 
   const run = (tool: string, name: string, input: string, flags: string[]) =>
     execFileSync(tool, ['-', '--edition=2024', '--crate-type=lib', `--crate-name=${name}`, `--out-dir=${cwd}`, ...flags], { env, input });
   const document = (name: string, source: string): Crate => {
-    run('rustdoc', name, source, [...RUSTDOC_FLAGS, '--cap-lints=allow', `--extern=base=${cwd}/libbase.rmeta`]);
+    run('rustdoc', name, source, [...RUSTDOC_FLAGS, '--document-private-items', '--cap-lints=allow', `--extern=base=${cwd}/libbase.rmeta`]);
     return readCrate(join(cwd, `${name}.json`));
   };
   const version = (side: 0 | 1) =>

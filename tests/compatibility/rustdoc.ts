@@ -1,4 +1,4 @@
-// Builds rustdoc JSON for the library crates, and types the parts of that format which the guard reads.
+// Builds and lints the workspace's rustdoc JSON, and types the parts of that format which the guard reads.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { target as targetDirectory } from '../../web/build/target.ts';
@@ -61,6 +61,8 @@ export interface Item {
   crate_id: number;
   name: string | null;
   attrs: unknown[];
+  /** `default` is inherited, as by variants, impls and the members of traits. */
+  visibility: 'public' | 'default' | 'crate' | { restricted: unknown };
   inner: {
     module?: { items: number[] };
     use?: { name: string; id: number | null; is_glob: boolean; source: string };
@@ -89,6 +91,31 @@ export interface Crate {
 
 export const RUSTDOC_FLAGS = ['-Zunstable-options', '--output-format', 'json', '--document-hidden-items'];
 
+/** The items that a type, path or import names, at any depth. */
+function namedIds(node: unknown): number[] {
+  if (typeof node !== 'object' || node === null) return [];
+  return Object.entries(node).flatMap(([key, value]) => (key === 'id' ? value : namedIds(value)));
+}
+
+/** Undoes `--document-private-items`: removes private items, and impls that name an item without a public path. */
+function removePrivateItems({ index, root }: Crate): void {
+  const items = Object.values(index);
+  const privateIds = new Set(items.filter(({ visibility }) => visibility !== 'public' && visibility !== 'default').map(({ id }) => id));
+  const exported = new Set([root]);
+  for (const id of exported) {
+    const { module, use } = index[id]?.inner ?? {};
+    if (module) module.items = module.items.filter((child) => !privateIds.has(child));
+    for (const child of module?.items ?? namedIds(use)) exported.add(child);
+  }
+  const unexported = new Set(items.filter(({ id, crate_id }) => crate_id === 0 && !exported.has(id)).map(({ id }) => id));
+  for (const { id, inner } of items) {
+    // A private module stays, because a glob can re-export its items.
+    const isPrivate = privateIds.has(id) && !inner.module;
+    if (isPrivate || namedIds([inner.impl?.for, inner.impl?.trait]).some((named) => unexported.has(named))) delete index[id];
+  }
+}
+
+/** Reads a crate's public items. */
 export function readCrate(file: string, features: string[] = []): Crate {
   const crate: Crate = { ...JSON.parse(readFileSync(file, 'utf8')), features };
   if (crate.format_version !== FORMAT) {
@@ -96,6 +123,7 @@ export function readCrate(file: string, features: string[] = []): Crate {
       `${file} has rustdoc JSON format ${crate.format_version}, not ${FORMAT}. Use Rust 1.95, or update tests/compatibility/rustdoc.ts.`,
     );
   }
+  removePrivateItems(crate);
   return crate;
 }
 
@@ -105,9 +133,8 @@ interface Package {
   dependencies: { name: string; kind: string | null }[];
 }
 
-/** Documents `dlq-lab` and every workspace crate that it depends on, directly or not. */
+/** Fails on any rustdoc warning, also on private items. Returns `dlq-lab` and the workspace crates that it depends on, directly or not. */
 export function documentWorkspace(root: string): Crate[] {
-  // Also fails on a public item's link to a private one.
   const env = { ...process.env, RUSTC_BOOTSTRAP: '1', RUSTDOCFLAGS: [...RUSTDOC_FLAGS, '--deny=warnings'].join(' ') };
   const cargo = (...args: string[]) =>
     execFileSync('cargo', args, { cwd: root, env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
@@ -120,8 +147,7 @@ export function documentWorkspace(root: string): Crate[] {
   }
   // Build scripts rerun when RUSTC_BOOTSTRAP changes, which would invalidate every other build in a shared target directory.
   const target = `${targetDirectory}/api`;
-  // With `bindings`, the dependencies have the same features as when `cargo xtask check` lints the private items' docs.
-  const selected = [...libraries, { name: 'bindings' }].map(({ name }) => `--package=${name}`);
-  cargo('doc', '--quiet', '--lib', '--no-deps', '--no-default-features', '--target-dir', target, ...selected);
+  const selected = ['--workspace', '--exclude=glue', '--exclude=wasm-tests', '--no-default-features'];
+  cargo('doc', '--quiet', '--no-deps', '--document-private-items', '--target-dir', target, ...selected);
   return [...libraries].map(({ name, features }) => readCrate(`${target}/doc/${name.replaceAll('-', '_')}.json`, Object.keys(features)));
 }
