@@ -1,4 +1,4 @@
-# Runs every check and test on pushes and pull requests: the steps of .ci/run, as parallel jobs.
+# Runs every check and test on pushes and pull requests: the stages of `cargo xtask ci`, as parallel jobs.
 name: CI
 on:
   push:
@@ -13,37 +13,31 @@ env:
   CARGO_INCREMENTAL: 0
 jobs:
   xtask:
-    name: ${{ matrix.name }}
+    name: ${{ matrix.stages }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - name: check
-            run: cargo xtask check
-          - name: test
-            run: cargo xtask setup && cargo xtask test
-          - name: comparisons
-            run: cargo xtask setup && cargo xtask test --rest comparisons
-          - name: shipped
-            run: cargo xtask setup && cargo xtask test --rest shipped && cargo xtask bench --smoke
+        # Stages that need the same build share a job.
+        stages: [lint, native journey, judges databases, brokers, api types wasm bench, page manual, site code tools, hosts browsers]
     steps:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/toolchain
         with:
-          cache-key: ${{ matrix.name }}
+          cache-key: ${{ matrix.stages }}
       # `cargo xtask setup` installs RabbitMQ with it.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
           micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
       - run: echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
-      - run: ${{ matrix.run }}
+      - run: cargo xtask setup
+      - run: cargo xtask ci ${{ matrix.stages }}
       # Has the trace of each page test that was retried.
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-results-${{ matrix.name }}
+          name: test-results-${{ matrix.stages }}
           path: test-results
           if-no-files-found: ignore

@@ -1,6 +1,6 @@
 // What the browser benchmarks share: the workload size, and the native report that they compare with.
 
-/** Selects the size of a workload: `cargo xtask bench --smoke` runs each benchmark once at a tiny size. */
+/** Selects the size of a workload: `cargo xtask ci bench` runs each benchmark once at a tiny size. */
 export const sized = <Size>(full: Size, smoke: Size): Size => (process.env['DLQ_LAB_BENCH_SIZE'] === 'smoke' ? smoke : full);
 
 /** The numbers that a pattern captures. No match is an error, so that a changed text cannot turn a ratio into NaN. */

@@ -19,9 +19,8 @@ const element = (scriptSources: string, attributes = '') =>
     'content-security-policy': `default-src 'none'; img-src data:; script-src 'self' 'wasm-unsafe-eval' ${scriptSources}; worker-src blob:; require-trusted-types-for 'script'; trusted-types lit-html dlq-lab`,
   });
 
-test('only pages that can show the lab allow its sandbox, by the documented hash', () => {
+test('only pages that can show the lab allow its sandbox, by its hash', () => {
   expect(FRAME_SCRIPT_HASH).toBe(`'sha256-${createHash('sha256').update(FRAME_SCRIPT).digest('base64')}'`);
-  expect(readFileSync(new URL('../../EMBEDDING.md', import.meta.url), 'utf8')).toContain(FRAME_SCRIPT_HASH);
   const policyOf = (file: string) => /Content-Security-Policy"\s+content="([^"]*)/.exec(readFileSync(`${dist}/${file}`, 'utf8'))?.[1];
   const allowing = (source: string) => readdirSync(dist).filter((file) => file.endsWith('.html') && policyOf(file)?.includes(source));
   expect(allowing(FRAME_SCRIPT_HASH)).toEqual(['code.html', 'dlq-lab-course.html', 'embed.html', 'teach.html']);

@@ -1,6 +1,6 @@
 // Builds web/example-course outside the checkout, from the packed archive, and works through it in three browsers.
 import { execFile } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -194,10 +194,4 @@ test('the example course works in WebKit', async () => {
   } finally {
     await close();
   }
-});
-
-test('the embedding guide quotes the example course exactly', () => {
-  const quotes = [...readFileSync(`${root}EMBEDDING.md`, 'utf8').matchAll(/```\w+ (docs\/\S+)\n(.*?)```/gs)];
-  expect(quotes).not.toHaveLength(0);
-  for (const [, file, code] of quotes) expect(readFileSync(`${source}/${file}`, 'utf8')).toContain(code);
 });

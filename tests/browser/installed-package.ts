@@ -8,7 +8,7 @@ import { type Elsewhere, expect, page as hostPage, leadToSuccess } from './elsew
 
 const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { version: string };
 
-/** What `npm pack` made of the built package; `cargo xtask test --all` runs it before the page tests. */
+/** What `npm pack` made of the built package; `cargo xtask ci` runs it before the page tests. */
 export const archive = `${target}/pack/dlq-lab-${version}.tgz`;
 
 /** The contents of every file in a folder, by relative path. */

@@ -21,8 +21,10 @@ export default defineConfig({
   reporter: [['list', { printSteps: false }]],
   // Far beyond what a slow machine needs: a test waits for what a user would see, and only a fault uses all of it.
   timeout: 240_000,
-  expect: { timeout: 60_000 },
+  // A single wait that fails costs seconds. One that needs longer, such as for Python to start, says so.
+  expect: { timeout: 20_000 },
   use: {
+    actionTimeout: 20_000,
     ...devices['Desktop Chrome'],
     baseURL: `http://127.0.0.1:${port}/`,
     locale: 'en-US',

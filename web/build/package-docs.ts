@@ -1,11 +1,13 @@
 // Writes the npm package's README and manual. Links to files that are not packed become plain references to the repository.
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { marked } from 'marked';
 
 /** Copies the documentation from the checkout `root` into the package's `folder`. */
 export function writeDocs(root: string, folder: string): void {
   cpSync(`${root}/web/package/README.md`, `${folder}/README.md`);
+  // The folder is kept between builds, and a page may have been deleted since.
+  rmSync(`${folder}/docs`, { recursive: true, force: true });
   for (const name of ['EMBEDDING.md', 'docs']) cpSync(`${root}/${name}`, `${folder}/${name}`, { recursive: true });
   const docs = readdirSync(`${folder}/docs`, { recursive: true, encoding: 'utf8' });
   const pages = ['README.md', 'EMBEDDING.md', ...docs.map((name) => `docs/${name.replaceAll('\\', '/')}`)];

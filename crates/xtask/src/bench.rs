@@ -2,7 +2,7 @@
 
 use crate::failure::Outcome;
 use crate::process::{cargo, output, run};
-use crate::{build, parts, playwright, test};
+use crate::{build, playwright, say, test};
 use std::process::Command;
 
 const BENCHES: [&str; 4] = ["--bench=speed", "--bench=config", "--bench=triage_csv", "--bench=check_code"];
@@ -17,24 +17,31 @@ pub(crate) fn bench() -> Outcome {
         "--package=dlq-lab",
         "--features=conformance/speed",
     ];
+    build::site()?;
     run_all(cargo(&native).args(BENCHES), "full")
 }
 
-/// Runs every benchmark once at a tiny size. It reuses what `test` compiled, so the times mean nothing. Stateright is left out: it
-/// enables features of serde, and every crate would be compiled again.
+/// Runs every benchmark once at a tiny size. It reuses what the tests compiled, so the times mean nothing.
 pub(crate) fn smoke() -> Outcome {
-    let mut native = test::native(&["--features=conformance/databases"]);
-    run_all(native.args(BENCHES).args(["--", "--smoke"]), "smoke")
+    run_all(&mut as_tests(&["--", "--smoke"]), "smoke")
+}
+
+pub(crate) fn compile_smoke() -> Outcome {
+    run(&mut as_tests(&["--no-run"]), test::COMPILE)
+}
+
+/// Stateright is left out: it enables features of serde, and every crate would be compiled again.
+fn as_tests(arguments: &[&str]) -> Command {
+    test::native(&[&["--features=conformance/databases"], &BENCHES[..], arguments].concat())
 }
 
 /// The browser benchmarks compare their results and speeds with the report of the native ones (`tests/browser/benchmark.ts`).
 fn run_all(native: &mut Command, size: &str) -> Outcome {
     let next = "Read what it printed above.";
-    parts::begin("native benchmarks");
+    say("native benchmarks");
     let report = output(native, next)?;
     print!("{report}");
-    build::site()?;
-    parts::begin("browser benchmarks");
+    say("browser benchmarks");
     let workers = if size == "smoke" { "100%" } else { "1" };
     let mut browser = playwright::command(&playwright::chromium()?, "bench")?;
     browser.args(["--workers", workers]);

@@ -1,10 +1,9 @@
 //! The brokers that the redrive script is tested against: moto for SQS, and `RabbitMQ` 4.
 
 use crate::failure::Outcome;
-use crate::process::{find, is_ci, program, run};
-use crate::stamp::Stamp;
+use crate::process::{is_ci, run};
 use crate::test::READ;
-use crate::{python, root, say, target};
+use crate::{conda, python, root, target};
 use std::path::PathBuf;
 
 const RABBITMQ_PACKAGE: &str = "rabbitmq-server=4.2.5";
@@ -13,23 +12,14 @@ const RABBITMQ_VARIABLE: &str = "DLQ_LAB_RABBITMQ";
 
 /// Installs it into the target directory, unless another is named or micromamba is missing.
 pub(crate) fn install_rabbitmq() -> Outcome {
-    if std::env::var_os(RABBITMQ_VARIABLE).is_some() || find("micromamba").is_none() {
+    if std::env::var_os(RABBITMQ_VARIABLE).is_some() {
         return Ok(());
     }
-    let prefix = target().join(RABBITMQ_PREFIX);
-    // A conda environment has its absolute path built in, so a moved one is installed again.
-    let stamp = Stamp::of("rabbitmq", &[])?.made_with(&[RABBITMQ_PACKAGE, &prefix.to_string_lossy()]);
-    if stamp.is_fresh(&prefix) {
-        return Ok(());
-    }
-    say("installing RabbitMQ from conda-forge");
-    let create = ["create", "--yes", "--quiet", "--override-channels", "-c", "conda-forge", RABBITMQ_PACKAGE];
-    run(
-        program("micromamba", &create).arg("--prefix").arg(prefix),
+    conda::install(
+        RABBITMQ_PREFIX,
+        RABBITMQ_PACKAGE,
         "Check that conda-forge is reachable, or set DLQ_LAB_RABBITMQ to a conda environment that has RabbitMQ 4.",
-    )?;
-    stamp.remember();
-    Ok(())
+    )
 }
 
 /// The conda environment that has `RabbitMQ`.
@@ -41,6 +31,9 @@ pub(crate) fn rabbitmq() -> Option<PathBuf> {
 
 /// pytest for tests/redrive, which starts the brokers on loopback and runs the CLI's debug build.
 pub(crate) fn test() -> Outcome {
+    if !python::is_installed() {
+        return Ok(());
+    }
     python::install()?;
     let mut command = python::module(&["pytest", "--quiet", "tests/redrive"]);
     // No client may find the developer's own AWS account.

@@ -3,14 +3,17 @@
 use crate::failure::{Failure, Outcome};
 use crate::process::{npm, npm_tool, run};
 use crate::stamp::Stamp;
-use crate::{modules, parts, root, target, test};
+use crate::{changes, modules, root, say, target, test};
 use std::path::{Path, PathBuf};
 
 /// What the stamp of the whole site is called.
 const PAGE: &str = "page";
 
-/// The name of the stamp of the single-file forms and the package.
-const FORMS: &str = "forms-and-package";
+/// The name of the stamp of the single-file forms.
+const FORMS: &str = "forms";
+
+/// The name of the stamp of the npm package, which alone contains the manual.
+const PACKAGE: &str = "package";
 
 /// The environment variables that `web/build` reads.
 const VARIABLES: [&str; 2] = ["CARGO_TARGET_DIR", "DLQ_LAB_SITE"];
@@ -33,14 +36,13 @@ fn page() -> Outcome<PathBuf> {
     // Tests import the modules. Outside the checkout, nothing else tells Node.js that they are ES modules.
     let manifest = target().join("bindings/package.json");
     std::fs::write(&manifest, r#"{"type":"module"}"#).map_err(|error| Failure::io(&manifest, &error))?;
-    parts::begin("page");
     let site = root().join("dist");
+    forms()?;
     let stamp = stamp_of_sources(PAGE)?;
     // The build writes its table of sizes last.
     if stamp.is_fresh(&site.join("sizes.md")) {
         return Ok(site);
     }
-    forms()?;
     // The last, since it takes the others to itself.
     run(&mut npm_tool("vite", &["build"]), VITE)?;
     stamp.remember();
@@ -50,7 +52,7 @@ fn page() -> Outcome<PathBuf> {
 /// The npm package alone, into dist/package/.
 pub(crate) fn package() -> Outcome {
     modules::all()?;
-    parts::begin("package");
+    say("package");
     forms()
 }
 
@@ -82,24 +84,30 @@ pub(crate) fn npm_archive(folder: &Path) -> Outcome {
 /// The cache key of a Vite build.
 fn stamp_of_sources(name: &str) -> Outcome<Stamp> {
     let tests = ["tests/browser/", "tests/native/", "tests/wasm/"];
-    Stamp::of_checkout(name, |file| !tests.iter().any(|tests| file.starts_with(tests)), &modules::built()?)
-        .map(with_environment)
+    let reads = |file: &str| {
+        !tests.iter().any(|tests| file.starts_with(tests)) && (name == PACKAGE || !changes::is_guide(file))
+    };
+    Stamp::of_checkout(name, reads, &modules::built()?).map(with_environment)
 }
 
 /// Builds the single-file forms, and then the engine, which completes the package.
 fn forms() -> Outcome {
-    let stamp = stamp_of_sources(FORMS)?;
-    let products = [target().join("forms"), root().join("dist")];
-    if products.iter().all(|folder| stamp.is_fresh(&folder.join("package/package.json"))) {
-        return Ok(());
+    let product = target().join("forms/package/package.json");
+    let forms = stamp_of_sources(FORMS)?;
+    if !forms.is_fresh(&product) {
+        // Both later builds use its files.
+        for name in [FORMS, PACKAGE, PAGE] {
+            Stamp::forget(name);
+        }
+        run(&mut npm_tool("vite", &["build", "--mode", "forms"]), VITE)?;
+        forms.remember();
     }
-    Stamp::forget(FORMS);
-    // The package's lies in the site's folder.
-    Stamp::forget(PAGE);
-    for mode in ["forms", "engine"] {
-        run(&mut npm_tool("vite", &["build", "--mode", mode]), VITE)?;
+    let package = stamp_of_sources(PACKAGE)?;
+    if !package.is_fresh(&root().join("dist/package/package.json")) {
+        Stamp::forget(PACKAGE);
+        run(&mut npm_tool("vite", &["build", "--mode", "engine"]), VITE)?;
+        package.remember();
     }
-    stamp.remember();
     Ok(())
 }
 

@@ -1,22 +1,22 @@
-//! What can be seen without running the lab: formatting, lints, tidy rules, types, released interfaces.
+//! The static checks: formatting, lints, tidy rules and types.
 
 use crate::failure::Outcome;
 use crate::process::{cargo, npm_tool, run};
-use crate::setup::{self, WASM};
-use crate::{api, concurrently, in_turn, modules, parts, python, say, target, tidy, types};
+use crate::setup::WASM;
+use crate::{in_turn, python, say, tidy, types};
 
-/// Runs them all; the first that fails ends it.
-pub(crate) fn check() -> Outcome {
-    setup::wasm_target()?;
-    in_turn(&[
-        format,
-        || concurrently(&lints, &|| in_turn(&[setup::npm_packages, biome, python::check, tidy::tidy])),
-        || concurrently(&|| in_turn(&[page, api::check, documentation]), &types::compare),
-    ])
+/// The quickest come first, and the first failure ends it.
+pub(crate) fn lint() -> Outcome {
+    in_turn(&[format, biome, tidy::tidy, python::check, clippy])
+}
+
+/// Checks the TypeScript against the modules that ship, and its generated types against the Rust types.
+pub(crate) fn types() -> Outcome {
+    run(&mut npm_tool("tsc", &["--noEmit"]), "Fix what tsc reports above.")?;
+    types::compare()
 }
 
 fn format() -> Outcome {
-    parts::begin("formatting");
     run(&mut cargo(&["fmt", "--all", "--check"]), "Run `cargo fmt --all`.")
 }
 
@@ -33,8 +33,8 @@ fn biome() -> Outcome {
 }
 
 /// Lints everything natively, and as wasm only the crates with wasm-only code: a second target checks each dependency again.
-fn lints() -> Outcome {
-    parts::begin("lints");
+fn clippy() -> Outcome {
+    say("Clippy");
     let features = "--features=conformance/speed,bindings/types";
     let wasm = [
         "--package=bindings",
@@ -49,30 +49,4 @@ fn lints() -> Outcome {
         run(clippy.args(selection).args(["--", "--deny", "warnings"]), "Fix what Clippy reports above.")?;
     }
     Ok(())
-}
-
-/// Rustdoc's lints on private items too. It reuses what the API guard compiled, in the same directory and environment, and
-/// writes JSON because HTML takes longer.
-fn documentation() -> Outcome {
-    parts::begin("documentation");
-    let mut rustdoc = cargo(&[
-        "doc",
-        "--quiet",
-        "--workspace",
-        "--no-deps",
-        "--no-default-features",
-        "--document-private-items",
-    ]);
-    rustdoc.args(["--exclude=glue", "--exclude=wasm-tests", "--target-dir"]).arg(target().join("api"));
-    rustdoc
-        .env("RUSTC_BOOTSTRAP", "1")
-        .env("RUSTDOCFLAGS", "-Zunstable-options --output-format=json --deny=warnings");
-    run(&mut rustdoc, "Fix what rustdoc reports above.")
-}
-
-fn page() -> Outcome {
-    parts::begin("types of the page");
-    // The page's types include those of the glue.
-    modules::every()?;
-    run(&mut npm_tool("tsc", &["--noEmit"]), "Mend what tsc names above.")
 }

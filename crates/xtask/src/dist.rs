@@ -3,7 +3,7 @@
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, output, program, run};
 use crate::test::COMPILE;
-use crate::{build, parts, root, target};
+use crate::{build, root, say, target};
 use sha2::{Digest, Sha256};
 use std::fmt::Write as _;
 use std::fs;
@@ -34,7 +34,7 @@ pub(crate) fn cli() -> Outcome {
 }
 
 fn finish_with_cli(release: &Path) -> Outcome {
-    parts::begin("CLI");
+    say("CLI");
     run(&mut cargo(&["build", "--quiet", "--locked", "--profile=dist", "--package=dlq-lab"]), COMPILE)?;
     let host = output(&mut program("rustc", &["--print", "host-tuple"]), "Install Rust: https://rustup.rs")?;
     let name = format!("dlq-lab-{VERSION}-{}", host.trim());

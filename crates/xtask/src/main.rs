@@ -2,7 +2,7 @@
 
 mod failure;
 mod process;
-mod parts;
+mod remarks;
 mod stamp;
 mod setup;
 mod system_packages;
@@ -10,7 +10,9 @@ mod prerequisites;
 mod browsers;
 mod playwright;
 mod python;
+mod conda;
 mod brokers;
+mod wasm_opt;
 mod modules;
 mod build;
 mod serve;
@@ -26,6 +28,10 @@ mod test;
 mod dist;
 mod bench;
 mod commands;
+mod stages;
+mod specs;
+mod changes;
+mod ci;
 
 use failure::{Failure, Outcome};
 use std::num::NonZero;
@@ -40,27 +46,24 @@ usage: cargo xtask COMMAND
   serve                 set up and serve the lab on a free local port; a change is seen at once
   preview               build what ships, and serve that
   test                  the native tests, the course's vectors in wasm, and a journey through the main lab
-  test --all            every test; `setup` installs what they need
-  test --rest           only what --all adds
-  test --rest PART      only `comparisons`, with other programs and brokers, or `shipped`, the wasm and page tests
   test --page NAME      only the tests of the page whose file or title has NAME
-  test --redrive        only the tests of the redrive script
   test --soak N         the tests of the page N times, with every core kept busy
-  setup                 list, then install, the browsers, brokers and other programs for `test --all`
-  check                 formatting, lints, tidy rules, types, released interfaces
+  ci [STAGE...]         these stages of CI, or all of them; `setup` installs what they need
+  ci --rest             every stage that `test` leaves out
+  ci --changed [BASE]   the stages that the changes since BASE (default HEAD) can affect
+  setup                 list, then install, the browsers, brokers and other programs for `ci`
+  check                 the stages lint, types and api
   check --python        only Ruff and mypy
-  api                   only compare the Rust API and the package's types with every recorded release
-  api --record RELEASE  record this checkout's interfaces in tests/released/api/RELEASE
+  api                   the stage api: compare the Rust API, the package's types and the CLI with every release
+  api --record RELEASE  record this checkout's interfaces in tests/released/api
   types                 write the page's types from the Rust types
   build                 the static site, into dist/
   build MODULE          one module of the core alone, for who works on its lab
-  precompile            only compile the wasm modules that ship, so that a later build reuses them
   package               the npm package alone, into dist/package/
   dist                  the files of a release with their checksums, into dist/release/
   dist --cli            only this platform's CLI
   conformance FILE...   compare files of vectors with the core
   bench                 measure, as ratios within one run
-  bench --smoke         run each benchmark once at a tiny size, checking results and not times
   fuzz MINUTES [TARGET] fuzz letters, triage-new, crontabs, config, or one config format such as terraform
   commands              run the commands that the page prints for dead letters, and record what arrives
   map                   print what each file is, folder by folder
@@ -73,40 +76,29 @@ fn main() -> ExitCode {
     let outcome = match (command.as_deref(), rest.as_slice()) {
         (Some("serve"), []) => serve::serve(),
         (Some("preview"), []) => serve::preview(),
-        (Some("test"), []) => test::quick(),
-        (Some("test"), [all]) if all == "--all" || all == "--again" => in_turn(&[test::quick, test::rest]),
-        (Some("test"), [rest]) if rest == "--rest" => test::rest(),
-        (Some("test"), [rest, part]) if rest == "--rest" && part == "comparisons" => {
-            test::with_prerequisites(test::comparisons)
-        }
-        (Some("test"), [rest, part]) if rest == "--rest" && part == "shipped" => {
-            test::with_prerequisites(test::shipped)
-        }
+        (Some("test"), []) => ci::run(&stages::QUICK),
         (Some("test"), [page, name]) if page == "--page" => playwright::named(name),
         (Some("test"), [soak, rounds]) if soak == "--soak" => playwright::soak(rounds),
-        (Some("test"), [redrive]) if redrive == "--redrive" => test::redrive(),
+        (Some("ci"), arguments) => ci::command(arguments),
         (Some("setup"), []) => prerequisites::install(),
         (Some("dist"), []) => dist::all(),
         (Some("dist"), [cli]) if cli == "--cli" => dist::cli(),
-        (Some("check"), []) => check::check(),
+        (Some("check"), []) => ci::run(&stages::CHECKS),
         (Some("check"), [python]) if python == "--python" => python::check(),
-        (Some("api"), []) => api::prepare().and_then(|()| api::check()),
+        (Some("api"), []) => ci::run(&["api"]),
         (Some("api"), [record, release]) if record == "--record" => api::record(release),
         (Some("types"), []) => types::write(),
         (Some("build"), []) => build::site().map(|_| ()),
         (Some("build"), [module]) => modules::one(module),
-        (Some("precompile"), []) => modules::precompile(),
         (Some("package"), []) => build::package(),
         (Some("conformance"), files) if !files.is_empty() => conformance::conformance(files),
         (Some("bench"), []) => bench::bench(),
-        (Some("bench"), [smoke]) if smoke == "--smoke" => bench::smoke(),
         (Some("fuzz"), [minutes, reader @ ..]) if reader.len() < 2 => bench::fuzz(minutes, reader),
         (Some("commands"), []) => commands::commands(),
         (Some("map"), []) => folder_map::print(),
         _ => Err(Failure::new("no such command", USAGE)),
     };
-    parts::report();
-    parts::print_remarks();
+    remarks::print();
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {

@@ -1,13 +1,14 @@
 //! The modules of the core: Rust compiled to wasm, with its glue.
 
 use crate::failure::{Failure, Outcome};
-use crate::process::{cargo, find, is_ci, npm_tool, program, run};
+use crate::process::{cargo, program, run};
 use crate::setup::{self, WASM};
 use crate::stamp::Stamp;
-use crate::{concurrently, on_every_core, parts, root, say, target};
+use crate::{concurrently, on_every_core, root, say, target, wasm_opt};
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Modules that one Cargo command builds.
 #[derive(PartialEq)]
@@ -66,17 +67,24 @@ const FORMER_NAMES: [(&str, &str); 6] = [
 pub(crate) fn all() -> Outcome {
     setup::wasm_target()?;
     setup::npm_packages()?;
-    parts::begin("core");
-    concurrently(&precompile, &glue_program)?;
+    say("compiling the WebAssembly modules");
+    concurrently(&compile_all, &glue_program)?;
     let mut names = names()?;
     // The largest first, so that no core works alone at the end.
     names.sort_by_key(|name| Reverse(compiled(SHIPPED, name).metadata().map_or(0, |it| it.len())));
-    on_every_core(&names, |name| finish(name))
+    on_every_core(&names, |name| finish(name))?;
+    names.iter().try_for_each(|name| declare(name, &target().join(format!("bindings/{name}.d.ts"))))
 }
 
-/// Only Cargo's part of [`all`]. It writes nothing outside its profile's folders, so any other command can run concurrently.
-pub(crate) fn precompile() -> Outcome {
-    setup::wasm_target()?;
+/// Copies a module's declarations into the checkout: tsconfig.json cannot name a target directory, which may be anywhere.
+fn declare(name: &str, declarations: &Path) -> Outcome {
+    let folder = root().join("web/bindings");
+    let copied = std::fs::create_dir_all(&folder)
+        .and_then(|()| std::fs::copy(declarations, folder.join(format!("{name}.d.ts"))));
+    copied.map(drop).map_err(|error| Failure::io(&folder, &error))
+}
+
+fn compile_all() -> Outcome {
     let names = names()?;
     [&TOOLS, &LABS, &FAST]
         .into_iter()
@@ -116,12 +124,10 @@ pub(crate) fn first() -> Outcome {
     unoptimised(FIRST, &["--no-default-features"])
 }
 
-/// The module with every class: for the development server, and for the page's types.
+/// The module with every class, for the development server. An editor gets the other modules' types from it too.
 pub(crate) fn every() -> Outcome {
     unoptimised(EVERY, &[])?;
-    // tsconfig.json cannot name a path in a target directory that may be anywhere.
-    let (from, to) = (target().join("serve/every.d.ts"), root().join("web/bindings.d.ts"));
-    std::fs::copy(from, &to).map(drop).map_err(|error| Failure::io(&to, &error))
+    names()?.iter().try_for_each(|name| declare(name, &target().join("serve/every.d.ts")))
 }
 
 /// A module without optimisation, into target/serve/.
@@ -216,31 +222,14 @@ fn finish(name: &str) -> Outcome {
     let memory = ["--low-memory-unused", "--zero-filled-memory", &wasm, "-o", &wasm];
     // The CLI's module is the largest, and no page downloads it.
     if name != "command" {
-        run(&mut wasm_opt(&[group(name).wasm_opt, &memory].concat()), "Run `npm ci` and the command again.")?;
+        run(
+            &mut wasm_opt::command(&[group(name).wasm_opt, &memory].concat()),
+            "Run `npm ci` and the command again.",
+        )?;
     }
     put_in_place(&draft, &folder)?;
     stamp.remember();
     Ok(())
-}
-
-/// Binaryen's optimiser: a native one is several times as fast as that of the npm package, and one of the same version writes
-/// the same bytes.
-fn wasm_opt(arguments: &[&str]) -> Command {
-    let version = |mut command: Command| {
-        let output = command.arg("--version").output().ok()?;
-        String::from_utf8(output.stdout).ok()?.split_whitespace().nth(2).map(str::to_owned)
-    };
-    // It is wasm itself and runs for seconds: V8's fast compiler alone takes two thirds of the time that both of its take.
-    let packaged =
-        program("node", &[&["--liftoff-only", "node_modules/binaryen/bin/wasm-opt"], arguments].concat());
-    let native = find("wasm-opt").filter(|native| {
-        version(Command::new(native)).is_some_and(|own| Some(own) == version(npm_tool("wasm-opt", &[])))
-    });
-    native.map_or(packaged, |native| {
-        let mut command = Command::new(native);
-        command.args(arguments);
-        command
-    })
 }
 
 /// Where cargo puts a module.
@@ -248,11 +237,22 @@ fn compiled(profile: &str, name: &str) -> PathBuf {
     target().join(WASM).join(profile).join(format!("examples/{name}.wasm"))
 }
 
-/// Compiles the program that writes the glue.
+/// Whether this process has compiled the glue program with the test runner.
+static HAS_TEST_RUNNER: AtomicBool = AtomicBool::new(false);
+
+/// Compiles the program that writes the glue. Both variants have one path, so this never replaces the larger one.
 pub(crate) fn glue_program() -> Outcome {
-    // Both variants have one path. In CI, a build without the test runner could replace the one that a concurrent test is starting.
-    let features = is_ci().then_some("--features=runner");
-    run(cargo(&["build", "--quiet", "--package", "glue"]).args(features), COMPILER)
+    if HAS_TEST_RUNNER.load(Ordering::SeqCst) {
+        return Ok(());
+    }
+    run(&mut cargo(&["build", "--quiet", "--package", "glue"]), COMPILER)
+}
+
+/// Compiles the variant that also runs wasm tests, which takes twice as long.
+pub(crate) fn glue_with_test_runner() -> Outcome {
+    run(&mut cargo(&["build", "--quiet", "--package", "glue", "--features=runner"]), COMPILER)?;
+    HAS_TEST_RUNNER.store(true, Ordering::SeqCst);
+    Ok(())
 }
 
 fn glue(module: &Path, name: &str, folder: &Path) -> Outcome {
@@ -288,4 +288,22 @@ fn put_in_place(draft: &Path, folder: &Path) -> Outcome {
             "Is target/ writable, and is there space?",
         )
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{EVERY, names, root};
+
+    /// CI does not link that module, and the development server has no other.
+    #[test]
+    fn the_development_module_has_every_class() {
+        let source = |name: &str| {
+            std::fs::read_to_string(root().join(format!("crates/bindings/modules/{name}.rs"))).unwrap()
+        };
+        let every = source(EVERY);
+        let all: String = names().unwrap().iter().map(|name| source(name)).collect();
+        let classes: Vec<_> = all.lines().filter(|line| line.starts_with("#[path")).collect();
+        assert!(classes.len() > 30);
+        assert_eq!(classes.into_iter().filter(|class| !every.contains(class)).collect::<Vec<_>>(), [""; 0]);
+    }
 }

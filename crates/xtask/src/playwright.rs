@@ -5,7 +5,7 @@ use crate::failure::{Failure, Outcome};
 use crate::process::{is_ci, npm_tool, run};
 use crate::serve::free_port;
 use crate::test::READ;
-use crate::{build, python, say};
+use crate::{build, python, say, specs};
 use std::hint;
 use std::num::NonZero;
 use std::process::Command;
@@ -42,6 +42,15 @@ pub(crate) fn command(chromium: &Chromium, project: &str) -> Outcome<Command> {
         command.env_remove("CI");
     }
     Ok(command)
+}
+
+/// Runs one stage's page tests on the built site. A missing Chromium has already been reported, or has failed the run in CI.
+pub(crate) fn stage(name: &str) -> Outcome {
+    let files = specs::of_stage(name)?;
+    Chromium::find().map_or(Ok(()), |chromium| {
+        // Playwright empties its output folder, which has the traces of an earlier stage.
+        run(command(&chromium, "page")?.arg(format!("--output=test-results/{name}")).args(files), READ)
+    })
 }
 
 /// Builds the site, and runs the page tests whose file or title has this name.

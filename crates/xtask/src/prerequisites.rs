@@ -1,9 +1,9 @@
-//! The programs that `cargo xtask test --all` needs, and `cargo xtask setup`, which installs them.
+//! The programs that `cargo xtask ci` needs, and `cargo xtask setup`, which installs them.
 
 use crate::browsers::{self, Chromium};
 use crate::failure::{Failure, Outcome};
 use crate::process::{find, is_ci, program};
-use crate::{brokers, python, say, setup, system_packages};
+use crate::{brokers, python, say, setup, system_packages, wasm_opt};
 use std::path::{Path, PathBuf};
 
 /// A program that is optional on a developer's machine and required in CI.
@@ -45,7 +45,7 @@ pub(crate) fn install() -> Outcome {
     say("setup installs what is missing of the following");
     println!("  with rustup: the WebAssembly target\n  into node_modules: the locked npm packages");
     println!(
-        "  into the target directory: the pinned Python packages, and RabbitMQ if micromamba is on the PATH"
+        "  into the target directory: the pinned Python packages, and RabbitMQ and Binaryen if micromamba is on the PATH"
     );
     if can_install {
         let shell = find(browsers::SHELL).is_none().then_some(browsers::SHELL);
@@ -65,6 +65,7 @@ pub(crate) fn install() -> Outcome {
     Chromium::find_or_install();
     python::install()?;
     brokers::install_rabbitmq()?;
+    wasm_opt::install();
     print!("{}", skipped()?);
     Ok(())
 }

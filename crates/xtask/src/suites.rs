@@ -9,8 +9,11 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Instant;
 
-/// Name filters for the slow comparisons. [`quick`] skips exactly the tests that [`slow`] runs.
-const SLOW_TESTS: [&str; 3] = ["judges::", "mutants::", "the_cli_keeps_the_contract_of_every_release"];
+/// Name filters for the slow comparisons, which [`slow`] runs.
+const SLOW_TESTS: [&str; 2] = ["judges::", "mutants::"];
+
+/// The name filter of [`released_cli`]. [`quick`] skips exactly this and the slow comparisons.
+const RELEASED_CLI: &str = "the_cli_keeps_the_contract_of_every_release";
 
 /// These start first, so that no core works alone at the end.
 const LONGEST_SUITES: [&str; 6] =
@@ -27,13 +30,33 @@ enum Suite {
 /// Every native test but the slow comparisons.
 pub(crate) fn quick() -> Outcome {
     let suites: Vec<_> = [Suite::Doctests].into_iter().chain(programs()?).collect();
-    let skips = SLOW_TESTS.map(|filter| ["--skip", filter]).concat();
+    let skips: Vec<_> = SLOW_TESTS.iter().chain([&RELEASED_CLI]).flat_map(|it| ["--skip", it]).collect();
     on_every_core(&suites, |suite| suite.run(&skips))
 }
 
 /// Only the slow comparisons.
 pub(crate) fn slow() -> Outcome {
     on_every_core(&programs()?, |suite| suite.run(&SLOW_TESTS))
+}
+
+/// Runs the commands that the releases recorded.
+pub(crate) fn released_cli() -> Outcome {
+    named(&["cli/released"], &[RELEASED_CLI])
+}
+
+/// The native suites that read the manual.
+pub(crate) fn manual() -> Outcome {
+    named(&["cli/config", "cli/reference"], &[])
+}
+
+fn named(names: &[&str], filters: &[&str]) -> Outcome {
+    let programs = programs()?;
+    names.iter().try_for_each(|name| {
+        let suite = programs.iter().find(|suite| suite.command(&[]).0 == *name);
+        let missing =
+            || Failure::new(format!("there is no suite {name}"), "Update crates/xtask/src/suites.rs.");
+        suite.ok_or_else(missing)?.run(filters)
+    })
 }
 
 impl Suite {

@@ -10,8 +10,9 @@ use std::path::Path;
 /// Where the page has them.
 const FOLDER: &str = "web/src/core/types";
 
-/// The crates that the development server's profile still optimizes. Writing types runs none of their logic.
-const OPTIMIZED: [&str; 3] = ["levels", "lifecycle", "machine"];
+/// The `types` feature compiles these crates again. Writing types runs none of their logic, so optimizing them would waste time.
+const OPTIMIZED: [&str; 8] =
+    ["codecheck", "crontab", "flow", "incident", "levels", "lifecycle", "machine", "schedule"];
 
 /// Writes them anew.
 pub(crate) fn write() -> Outcome {
@@ -51,11 +52,10 @@ fn fresh() -> Outcome<BTreeMap<String, String>> {
             "--no-default-features",
             "--features",
             "types",
-            "--profile=unoptimized",
             "--example",
             "types",
         ])
-        .args(OPTIMIZED.map(|name| format!("--config=profile.unoptimized.package.{name}.opt-level=0")))
+        .args(OPTIMIZED.map(|name| format!("--config=profile.dev.package.{name}.opt-level=0")))
         .arg("--")
         .arg(&folder),
         "Mend what the compiler names above.",

@@ -71,7 +71,7 @@ enum Outcome {
 }
 
 #[test]
-#[cfg_attr(not(feature = "systemd-oracle"), ignore = "needs systemd-analyze: run `cargo xtask test --all`")]
+#[cfg_attr(not(feature = "systemd-oracle"), ignore = "needs systemd-analyze: run `cargo xtask ci judges`")]
 fn seeded_expressions_agree_with_systemd_analyze() {
     let (mut generator, mut expressions) = (Generator(SEED << 32), BTreeSet::new());
     while expressions.len() < EXPRESSIONS {

@@ -1,0 +1,124 @@
+//! Which stages of CI a change can affect.
+
+use crate::failure::Outcome;
+use crate::process::{output, program};
+use crate::{specs, stages};
+
+const PAGE_SOURCE: &str = "lint types site manual";
+const TOOL_CRATE: &str = "lint native api types tools site manual bench";
+
+/// The first matching prefix decides, and each of its lists applies. A path without a rule selects every stage.
+const RULES: [(&str, &[&str]); 17] = [
+    ("crates/intake/", &[TOOL_CRATE, "brokers"]),
+    ("crates/settings/", &[TOOL_CRATE]),
+    // The periodic jobs' lab reads its schedules with it.
+    ("crates/crontab/", &[TOOL_CRATE, "judges page wasm"]),
+    ("crates/redrive/", &["lint native api brokers tools site manual"]),
+    ("tests/redrive/", &["lint brokers"]),
+    ("tests/databases/", &["lint databases"]),
+    ("tests/compatibility/", &["lint api"]),
+    ("tests/wasm/", &["lint journey wasm"]),
+    ("web/src/tools/", &[PAGE_SOURCE, "tools"]),
+    ("web/src/labs/code/", &[PAGE_SOURCE, "code page browsers"]),
+    // Native tests read files of these two, and most other labs and every host use them.
+    ("web/src/labs/lifecycle/", &[]),
+    ("web/src/exercises/dlq/", &[]),
+    // The single files contain these three.
+    ("web/src/labs/delivery/", &[PAGE_SOURCE, "page hosts browsers"]),
+    ("web/src/labs/model-checker/", &[PAGE_SOURCE, "page hosts browsers bench"]),
+    ("web/src/exercises/crash/", &[PAGE_SOURCE, "page hosts browsers"]),
+    ("web/src/labs/", &[PAGE_SOURCE, "page"]),
+    ("web/src/exercises/", &[PAGE_SOURCE, "page"]),
+];
+
+/// Whether this is a page of the manual.
+pub(crate) fn is_guide(path: &str) -> bool {
+    path.ends_with(".md") && (path.starts_with("docs/") || !path.contains('/'))
+}
+
+/// The files that differ from the merge base with `base`, including uncommitted and untracked ones.
+pub(crate) fn paths(base: &str) -> Outcome<Vec<String>> {
+    let git =
+        |arguments: &[&str]| output(&mut program("git", arguments), "Name a commit or a branch as the base.");
+    // Without rename detection, a moved file counts in both places.
+    let changed =
+        git(&["diff", "-z", "--name-only", "--no-renames", "--merge-base", "--end-of-options", base, "--"])?;
+    let untracked = git(&["ls-files", "-z", "--others", "--exclude-standard"])?;
+    Ok((changed + &untracked).split_terminator('\0').map(str::to_owned).collect())
+}
+
+pub(crate) fn stages(paths: &[String]) -> Vec<&'static str> {
+    let is_selected =
+        |name: &&str| paths.iter().any(|path| affected(path).is_none_or(|stages| stages.contains(name)));
+    stages::names().filter(is_selected).collect()
+}
+
+/// `None` stands for every stage.
+fn affected(path: &str) -> Option<Vec<&'static str>> {
+    if is_guide(path) {
+        return Some(vec!["manual"]);
+    }
+    if let Some(file) = path.strip_prefix("tests/browser/").filter(|file| file.ends_with(".spec.ts")) {
+        return Some(vec!["lint", "types", "manual", specs::stage_of(file)]);
+    }
+    // Registries, packages and the lock file depend on these.
+    if path.ends_with("/manifest.json") || path.ends_with("/Cargo.toml") {
+        return None;
+    }
+    let (_, lists) = RULES.iter().find(|(prefix, _)| path.starts_with(prefix))?;
+    (!lists.is_empty()).then(|| lists.iter().flat_map(|list| list.split(' ')).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{RULES, stages};
+    use crate::root;
+    use crate::stages::names;
+
+    fn selected(paths: &[&str]) -> String {
+        stages(&paths.iter().map(ToString::to_string).collect::<Vec<_>>()).join(" ")
+    }
+
+    #[test]
+    fn a_core_crate_shared_ui_or_an_unknown_path_selects_every_stage() {
+        let all = names().collect::<Vec<_>>().join(" ");
+        for path in [
+            "crates/machine/src/link.rs",
+            "crates/lifecycle/src/gates.rs",
+            "web/src/ui/lab.ts",
+            "web/src/labs/flow/manifest.json",
+            "tests/browser/lab.ts",
+            "new-folder/file.md",
+            "rust-toolchain.toml",
+        ] {
+            assert_eq!(selected(&[path]), all, "{path}");
+        }
+    }
+
+    #[test]
+    fn the_redrive_script_selects_the_brokers_and_what_contains_it() {
+        assert_eq!(selected(&["crates/redrive/redrive/run.py"]), "lint native api brokers site tools manual");
+    }
+
+    #[test]
+    fn a_guide_selects_the_tests_of_the_manual() {
+        assert_eq!(selected(&["docs/config.md", "README.md"]), "manual");
+    }
+
+    #[test]
+    fn several_paths_select_the_union_of_their_stages() {
+        let paths = ["tests/redrive/conftest.py", "tests/browser/webkit.spec.ts"];
+        assert_eq!(selected(&paths), "lint types brokers browsers manual");
+        assert_eq!(selected(&[]), "");
+    }
+
+    #[test]
+    fn every_rule_names_an_existing_folder_and_existing_stages() {
+        for (prefix, lists) in RULES {
+            assert!(root().join(prefix).is_dir(), "{prefix}");
+            for name in lists.iter().flat_map(|list| list.split(' ')) {
+                assert!(names().any(|known| known == name), "{name}");
+            }
+        }
+    }
+}

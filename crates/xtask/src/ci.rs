@@ -1,0 +1,197 @@
+//! `cargo xtask ci`: runs stages after the builds that they need, and reports how long each took.
+
+use crate::failure::{Failure, Outcome};
+use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
+use crate::{changes, concurrently, on_every_core, prerequisites, remarks, say, setup};
+use std::fmt::Write as _;
+use std::sync::{Mutex, OnceLock};
+use std::time::{Duration, Instant};
+
+/// Runs the stages that the arguments select; without any, all of them.
+pub(crate) fn command(arguments: &[String]) -> Outcome {
+    let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
+    let selected = match arguments.as_slice() {
+        [] => stages::names().collect(),
+        ["--rest"] => stages::names().filter(|name| !QUICK.contains(name)).collect(),
+        ["--changed"] => changed("HEAD")?,
+        ["--changed", base] => changed(base)?,
+        names => names.to_vec(),
+    };
+    run(&selected)
+}
+
+fn changed(base: &str) -> Outcome<Vec<&'static str>> {
+    let paths = changes::paths(base)?;
+    let selected = changes::stages(&paths);
+    let skipped: Vec<_> = stages::names().filter(|name| !selected.contains(name)).collect();
+    let skipped = if skipped.is_empty() { "none".to_owned() } else { skipped.join(", ") };
+    let line = format!("files that differ from {base}: {}. Skipped stages: {skipped}", paths.len());
+    say(&line);
+    remarks::add(line);
+    Ok(selected)
+}
+
+/// Runs these stages. A failure stops only what depends on it, so that one run reports every failure.
+pub(crate) fn run(names: &[&str]) -> Outcome {
+    let selected = select(names)?;
+    setup::wasm_target()?;
+    setup::npm_packages()?;
+    if names.iter().any(|name| !QUICK.contains(name) && !CHECKS.contains(name)) {
+        prerequisites::skipped()?.lines().map(str::to_owned).for_each(remarks::add);
+    }
+    let run = Run::new(Build::run);
+    run.stages(&selected)?;
+    run.report()
+}
+
+fn select(names: &[&str]) -> Outcome<Vec<&'static Stage>> {
+    if let Some(unknown) = names.iter().find(|name| !stages::names().any(|known| known == **name)) {
+        let known = stages::names().collect::<Vec<_>>().join(", ");
+        return Err(Failure::new(format!("`{unknown}` is not a stage"), format!("Choose from: {known}.")));
+    }
+    Ok(stages::ALL.iter().filter(|stage| names.contains(&stage.name)).collect())
+}
+
+/// A build or a stage that has ended. Its duration leaves out the builds that it waited for.
+struct Finished {
+    name: String,
+    start: Duration,
+    duration: Duration,
+    outcome: Outcome,
+}
+
+struct Run {
+    start: Instant,
+    build: fn(Build) -> Outcome,
+    /// Whether each of [`Build::ALL`] succeeded.
+    built: [OnceLock<bool>; Build::ALL.len()],
+    finished: Mutex<Vec<Finished>>,
+}
+
+enum Job<'a> {
+    Build(Build),
+    Stage(&'a Stage),
+}
+
+impl Run {
+    fn new(build: fn(Build) -> Outcome) -> Self {
+        Run { start: Instant::now(), build, built: Default::default(), finished: Mutex::default() }
+    }
+
+    fn stages(&self, selected: &[&Stage]) -> Outcome {
+        let lane = |lane: Lane| selected.iter().copied().filter(move |stage| stage.lane == lane);
+        let needed: Vec<Build> = selected.iter().flat_map(|stage| stage.needs).copied().collect();
+        let is_needed = |build: &Build| needed.iter().any(|it| it == build || it.needs().contains(build));
+        let builds = Build::ALL.into_iter().filter(is_needed).map(Job::Build);
+        let mut jobs: Vec<Job> = builds.chain(lane(Lane::Compiler).map(Job::Stage)).collect();
+        // The modules take longest, so the other cores do everything else first.
+        jobs.sort_by_key(|job| match job {
+            Job::Build(build) => matches!(build, Build::Site | Build::WasmTests),
+            Job::Stage(stage) => stage.needs.contains(&Build::Modules),
+        });
+        on_every_core(&jobs, |job| {
+            match job {
+                Job::Build(build) => _ = self.ensure(*build),
+                Job::Stage(stage) => self.stage(stage),
+            }
+            Ok(())
+        })?;
+        let in_turn = |each: Lane| {
+            lane(each).for_each(|stage| self.stage(stage));
+            Ok(())
+        };
+        concurrently(&|| in_turn(Lane::Browser), &|| in_turn(Lane::Servers))
+    }
+
+    /// Builds it, or waits for the thread that does. Returns whether it succeeded.
+    fn ensure(&self, build: Build) -> bool {
+        let name = format!("build {build:?}").to_lowercase();
+        *self.built[build as usize].get_or_init(|| self.time(name, build.needs(), || (self.build)(build)))
+    }
+
+    fn stage(&self, stage: &Stage) {
+        self.time(stage.name.to_owned(), stage.needs, stage.run);
+    }
+
+    fn time(&self, name: String, needs: &[Build], work: impl FnOnce() -> Outcome) -> bool {
+        let is_ready = needs.iter().all(|build| self.ensure(*build));
+        let start = Instant::now();
+        let outcome = if is_ready {
+            say(&name);
+            work()
+        } else {
+            Err(Failure::new("not run, because a build that it needs failed", "Fix that build first."))
+        };
+        let is_ok = outcome.is_ok();
+        if let Ok(mut finished) = self.finished.lock() {
+            finished.push(Finished { name, start: start - self.start, duration: start.elapsed(), outcome });
+        }
+        is_ok
+    }
+
+    fn report(self) -> Outcome {
+        let mut finished = self.finished.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner);
+        finished.sort_by_key(|it| it.start);
+        let mut table = format!("{:<20}{:>8}{:>10}\n", "stage", "start", "duration");
+        let mut failed = Vec::new();
+        for Finished { name, start, duration, outcome } in &finished {
+            let result = if outcome.is_ok() { "ok" } else { "FAILED" };
+            let _ =
+                writeln!(table, "{name:<20}{:>6} s{:>8} s  {result}", start.as_secs(), duration.as_secs());
+            if let Err(failure) = outcome {
+                eprintln!("{name}\n{failure}");
+                failed.push(name.as_str());
+            }
+        }
+        println!("{table}{:<28}{:>8} s", "total", self.start.elapsed().as_secs());
+        if failed.is_empty() {
+            return Ok(());
+        }
+        Err(Failure::new(
+            failed.join(", "),
+            "Fix the errors above, then rerun a stage with `cargo xtask ci STAGE`.",
+        ))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Build, Failure, Lane, Run, Stage, select};
+
+    fn passing(name: &'static str, needs: &'static [Build], lane: Lane) -> Stage {
+        Stage { name, needs, lane, run: || Ok(()) }
+    }
+
+    fn results(run: &Run, stages: &[Stage]) -> Vec<(String, bool)> {
+        run.stages(&stages.iter().collect::<Vec<_>>()).unwrap();
+        run.finished.lock().unwrap().iter().map(|it| (it.name.clone(), it.outcome.is_ok())).collect()
+    }
+
+    #[test]
+    fn a_stage_builds_only_what_it_needs_and_each_build_runs_once() {
+        let stages = ["a", "b"].map(|name| passing(name, &[Build::Site], Lane::Browser));
+        let names: Vec<_> = results(&Run::new(|_| Ok(())), &stages).into_iter().map(|it| it.0).collect();
+        assert_eq!(names, ["build modules", "build site", "a", "b"]);
+    }
+
+    #[test]
+    fn browser_stages_start_after_every_compiler_stage() {
+        let stages =
+            [passing("browser", &[], Lane::Browser), passing("rustc", &[Build::Native], Lane::Compiler)];
+        assert_eq!(results(&Run::new(|_| Ok(())), &stages).last().unwrap().0, "browser");
+    }
+
+    #[test]
+    fn a_failed_build_fails_the_run_and_only_the_stages_that_need_it() {
+        let run = Run::new(|_| Err(Failure::new("broken", "")));
+        let stages = [passing("a", &[Build::Native], Lane::Browser), passing("b", &[], Lane::Browser)];
+        let expected = [("build native", false), ("a", false), ("b", true)];
+        assert_eq!(results(&run, &stages), expected.map(|(name, is_ok)| (name.to_owned(), is_ok)));
+        assert!(run.report().is_err());
+    }
+
+    #[test]
+    fn an_unknown_stage_is_refused() {
+        assert!(select(&["lint", "lnit"]).err().unwrap().to_string().contains("`lnit` is not a stage"));
+    }
+}

@@ -1,0 +1,21 @@
+//! Installs programs from conda-forge into the target directory.
+
+use crate::failure::Outcome;
+use crate::process::{find, program, run};
+use crate::stamp::Stamp;
+use crate::{say, target};
+
+/// Installs a package into the folder `name`. Without micromamba it does nothing.
+pub(crate) fn install(name: &str, package: &str, next: &str) -> Outcome {
+    let prefix = target().join(name);
+    // A conda environment has its absolute path built in, so a moved one is installed again.
+    let stamp = Stamp::of(name, &[])?.made_with(&[package, &prefix.to_string_lossy()]);
+    if stamp.is_fresh(&prefix) || find("micromamba").is_none() {
+        return Ok(());
+    }
+    say(&format!("installing {package} from conda-forge"));
+    let create = ["create", "--yes", "--quiet", "--override-channels", "-c", "conda-forge", package];
+    run(program("micromamba", &create).arg("--prefix").arg(prefix), next)?;
+    stamp.remember();
+    Ok(())
+}

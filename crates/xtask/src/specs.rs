@@ -1,0 +1,61 @@
+//! Divides the page tests in `tests/browser` among the stages of CI.
+
+use crate::failure::Outcome;
+use crate::files::files;
+
+/// File name prefixes by stage. The first match decides, and all other files belong to `page`.
+const PREFIXES: [(&str, &str); 6] = [
+    // These read the manual.
+    ("manual", "manual reference embedding custom-exercise package.spec"),
+    ("code", "code parity-code check-command"),
+    ("tools", "bench brokers crontab settings parity- package-triage node-host agent-runs"),
+    ("browsers", "firefox webkit"),
+    (
+        "hosts",
+        "blocked clean-urls deployments example-course form git-address guest host-theme hosts offline \
+         scorm",
+    ),
+    ("site", "accessibility compact embedded-labs every-lab hostile released site sizes texts"),
+];
+
+pub(crate) fn stage_of(file: &str) -> &'static str {
+    let matches = |prefixes: &str| prefixes.split(' ').any(|prefix| file.starts_with(prefix));
+    PREFIXES.iter().find(|(_, prefixes)| matches(prefixes)).map_or("page", |(stage, _)| stage)
+}
+
+/// The paths of a stage's files.
+pub(crate) fn of_stage(stage: &str) -> Outcome<Vec<String>> {
+    let belongs = |path: &String| {
+        path.ends_with(".spec.ts")
+            && path.strip_prefix("tests/browser/").is_some_and(|it| stage_of(it) == stage)
+    };
+    Ok(files()?.into_iter().filter(belongs).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{PREFIXES, of_stage};
+    use crate::files::files;
+    use crate::stages::names;
+
+    #[test]
+    fn every_spec_file_belongs_to_exactly_one_stage() {
+        let mut assigned: Vec<_> = names().flat_map(|stage| of_stage(stage).unwrap()).collect();
+        assigned.sort();
+        let all: Vec<_> = files().unwrap().into_iter().filter(|path| path.ends_with(".spec.ts")).collect();
+        assert_eq!(assigned, all);
+    }
+
+    #[test]
+    fn every_prefix_matches_a_file_of_its_stage() {
+        for (stage, prefixes) in PREFIXES {
+            let paths = of_stage(stage).unwrap();
+            for prefix in prefixes.split(' ') {
+                assert!(
+                    paths.iter().any(|it| it.starts_with(&format!("tests/browser/{prefix}"))),
+                    "{prefix}"
+                );
+            }
+        }
+    }
+}

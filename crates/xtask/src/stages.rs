@@ -1,0 +1,114 @@
+//! The stages of CI, and the builds that they share.
+
+use crate::failure::Outcome;
+use crate::{api, bench, brokers, build, check, modules, playwright, test};
+
+/// Something that stages need. It is built at most once per command.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum Build {
+    /// The WebAssembly modules that ship.
+    Modules,
+    /// The native test programs, and the CLI's debug build.
+    Native,
+    /// The course's vectors and the main lab's module, unoptimized.
+    Development,
+    Benchmarks,
+    /// `dist/` and the npm archive.
+    Site,
+    WasmTests,
+}
+
+impl Build {
+    pub(crate) const ALL: [Build; 6] =
+        [Build::Modules, Build::Native, Build::Development, Build::Benchmarks, Build::Site, Build::WasmTests];
+
+    pub(crate) fn needs(self) -> &'static [Build] {
+        match self {
+            Build::Site => &[Build::Modules],
+            _ => &[],
+        }
+    }
+
+    pub(crate) fn run(self) -> Outcome {
+        match self {
+            Build::Modules => modules::glue_with_test_runner().and_then(|()| modules::all()),
+            Build::Native => build::cli_for_tests(),
+            Build::Development => test::compile_journey(),
+            Build::Benchmarks => bench::compile_smoke(),
+            Build::Site => build::site_and_archive(),
+            Build::WasmTests => test::compile_wasm(),
+        }
+    }
+}
+
+/// When a stage runs. A compiler beside a browser makes page tests slow and flaky, so all compiling comes first.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum Lane {
+    /// With the builds, one on each core.
+    Compiler,
+    /// After them, one at a time.
+    Browser,
+    /// Beside the browser stages, because it mostly waits for servers.
+    Servers,
+}
+
+pub(crate) struct Stage {
+    pub(crate) name: &'static str,
+    pub(crate) needs: &'static [Build],
+    pub(crate) lane: Lane,
+    pub(crate) run: fn() -> Outcome,
+}
+
+const fn stage(name: &'static str, needs: &'static [Build], lane: Lane, run: fn() -> Outcome) -> Stage {
+    Stage { name, needs, lane, run }
+}
+
+/// The stages of `cargo xtask test`.
+pub(crate) const QUICK: [&str; 2] = ["native", "journey"];
+
+/// The stages of `cargo xtask check`.
+pub(crate) const CHECKS: [&str; 3] = ["lint", "types", "api"];
+
+const SITE: &[Build] = &[Build::Native, Build::Site];
+
+/// Every stage. CONTRIBUTING.md says what each covers.
+pub(crate) const ALL: [Stage; 17] = [
+    stage("lint", &[], Lane::Compiler, check::lint),
+    stage("native", &[Build::Native], Lane::Compiler, test::native_suites),
+    stage("judges", &[Build::Native], Lane::Compiler, test::judges),
+    stage("databases", &[Build::Native], Lane::Compiler, test::databases),
+    stage("api", &[Build::Native, Build::Modules], Lane::Compiler, api::check),
+    stage("types", &[Build::Modules], Lane::Compiler, check::types),
+    stage("brokers", &[Build::Native], Lane::Servers, brokers::test),
+    stage("journey", &[Build::Development], Lane::Browser, test::journey),
+    stage("site", SITE, Lane::Browser, || playwright::stage("site")),
+    stage("page", SITE, Lane::Browser, || playwright::stage("page")),
+    stage("code", SITE, Lane::Browser, || playwright::stage("code")),
+    stage("tools", SITE, Lane::Browser, || playwright::stage("tools")),
+    stage("hosts", SITE, Lane::Browser, || playwright::stage("hosts")),
+    stage("browsers", SITE, Lane::Browser, || playwright::stage("browsers")),
+    stage("manual", SITE, Lane::Browser, test::manual),
+    stage("wasm", &[Build::WasmTests], Lane::Browser, test::wasm),
+    stage("bench", &[Build::Benchmarks, Build::Site], Lane::Browser, bench::smoke),
+];
+
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
+    ALL.iter().map(|stage| stage.name)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::names;
+    use crate::root;
+
+    #[test]
+    fn the_github_jobs_run_every_stage_once() {
+        let workflow = std::fs::read_to_string(root().join(".github/workflows/ci.yml")).unwrap();
+        let list = workflow.split_once("stages: [").unwrap().1.split_once(']').unwrap().0;
+        let mut listed: Vec<_> = list.split([',', ' ', '\n']).filter(|name| !name.is_empty()).collect();
+        let mut all: Vec<_> = names().collect();
+        listed.sort_unstable();
+        all.sort_unstable();
+        assert_eq!(listed, all);
+    }
+}
