@@ -1,5 +1,6 @@
 //! What a claim visits in a real table, read from the plan that ran, and what it takes back.
 
+use crate::limit::{MAX_STEPS, until};
 use crate::postgres::Postgres;
 use crate::timers_database::Database as _;
 use schedule::timers::{Backlog, Index};
@@ -35,17 +36,19 @@ fn claim(postgres: &mut Postgres, index: Index, select: &str) -> Option<String> 
 pub(crate) fn visited(postgres: &mut Postgres, index: Index, backlog: Backlog) -> Vec<u32> {
     let select = fill(postgres, index, backlog);
     let (mut out, mut visited) = (Vec::new(), Vec::new());
-    loop {
+    until("every timer is claimed", MAX_STEPS, || {
         // Who polls has marked its last batch.
         if out.len() >= backlog.workers as usize {
             let last: String = out.remove(0);
             postgres.look(&format!("UPDATE timers SET status = 'DONE' WHERE timer_id = ANY({last});"));
         }
         let plan = postgres.look(&format!("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) {select}"));
-        let Some(claimed) = claim(postgres, index, &select) else { return visited };
+        let Some(claimed) = claim(postgres, index, &select) else { return Some(()) };
         visited.push(rows_of_scan(&plan));
         out.push(claimed);
-    }
+        None
+    });
+    visited
 }
 
 /// The rows that an index scan gave, and those that its condition turned away.

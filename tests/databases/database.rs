@@ -1,6 +1,7 @@
 //! The transaction model beside a real database: each strategy runs as a process of its own on `SQLite`, is killed before each of its
 //! steps, started again, and comes to what the model comes to.
 
+use crate::limit::{MAX_STEPS, until};
 use delivery::{Action, Bracket, Delivery, Effect, Key, State, Step, Strategy, Verdict, strategies};
 use machine::Machine as _;
 use rusqlite::{Connection, OptionalExtension as _, params};
@@ -224,11 +225,15 @@ fn outcome_of_model(strategy: &Strategy, dies_before: Option<usize>) -> Outcome 
     let mut is_dead = false;
     let is_over =
         |state: &State| lab.next_step(state).is_none() || lab.ledger(state).verdict == Verdict::Stuck;
-    while !is_over(&state) {
+    until(&format!("the model of {} ends", strategy.name), MAX_STEPS, || {
+        if is_over(&state) {
+            return Some(());
+        }
         let dies = !is_dead && state.volatile.hand > 0 && dies_before == Some(usize::from(state.volatile.at));
         is_dead |= dies;
         state = lab.apply(&state, if dies { &Action::Crash } else { &Action::Step }).state;
-    }
+        None
+    });
     let kept = &state.durable;
     let messages = (0..strategy.messages.len()).map(|at| (kept.effects[at], kept.dead_letters[at])).collect();
     (messages, lab.ledger(&state).balance)

@@ -1,6 +1,7 @@
 //! The transaction and timer models compared with real databases.
 
 mod claim_cost;
+mod limit;
 mod postgres;
 mod sqlite;
 mod database;

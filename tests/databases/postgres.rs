@@ -1,6 +1,7 @@
 //! A private `PostgreSQL` of the machine's own programs, in a temporary folder on a socket of its own: started, asked by a `psql` for each
 //! worker, stopped and deleted.
 
+use crate::limit::{MAX_POLLS, until};
 use crate::timers_database::Database;
 use schedule::timers::WORKERS;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -85,8 +86,10 @@ impl Server {
             &["-D", path, "-U", "lab", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"],
         )?;
         // Nothing outlives this test, so nothing has to reach the disk; and no query here is worth being compiled.
-        let options =
-            format!("-k '{path}' -p 5432 -c listen_addresses= -c fsync=off -c autovacuum=off -c jit=off");
+        // Without `lock_timeout`, a lock that is never released would block `Client::answer` forever.
+        let options = format!(
+            "-k '{path}' -p 5432 -c listen_addresses= -c fsync=off -c autovacuum=off -c jit=off -c lock_timeout=60s"
+        );
         let log = format!("{path}/log");
         server.run("pg_ctl", &["start", "-w", "-t", "600", "-D", path, "-l", &log, "-o", &options])?;
         Ok(server)
@@ -248,12 +251,12 @@ impl Database for Postgres {
              FROM pg_stat_activity WHERE pid = {};",
             self.workers[worker].backend
         );
-        loop {
+        until(&format!("`{query}` waits or is answered"), MAX_POLLS, || {
             match self.own.ask(&state)[0].as_str() {
-                "" => {}
-                state => return state == "waits",
+                "" => None,
+                state => Some(state == "waits"),
             }
-        }
+        })
     }
 
     fn answer(&mut self, worker: usize) -> Vec<String> {
@@ -266,6 +269,6 @@ impl Database for Postgres {
         // A server that is waiting for a lock does not look whether anybody still wants it.
         self.own.ask(&format!("SELECT pg_terminate_backend({backend});"));
         let gone = format!("SELECT count(*) FROM pg_stat_activity WHERE pid = {backend};");
-        while self.own.ask(&gone) != ["0"] {}
+        until("the terminated backend exits", MAX_POLLS, || (self.own.ask(&gone) == ["0"]).then_some(()));
     }
 }

@@ -4,6 +4,7 @@
 //! The consumers interpret that code and know nothing of the model: the server decides what waits and what is a duplicate.
 //! The broker and the payment provider are in memory.
 
+use crate::limit::{MAX_POLLS, MAX_STEPS, until};
 use crate::postgres::{Client, Server};
 use delivery::{
     Bracket, Delivery, State, Strategy, Verdict, WorkerStatus, matrix_strategies, overlap, overlap_runs,
@@ -28,6 +29,9 @@ const RESET: &str = "
 
 /// Attempts before a message is dead-lettered.
 const MAX_ATTEMPTS: u8 = 2;
+
+/// The most interleavings of one strategy.
+const MAX_INTERLEAVINGS: usize = 5_000;
 
 /// Orders that a learner can build: payment before the ID, a check in a transaction, steps after the commit or the ack,
 /// repeated steps, and a version check in a transaction.
@@ -82,13 +86,10 @@ impl Database {
     /// The statement's row count, or none if it waits for a lock. One of the two happens, however slow the machine is.
     fn row_count(&mut self, worker: usize, tag: &str) -> Option<u32> {
         let progress = format!("EXECUTE progress({}, '{tag}');", self.connections[worker].backend);
-        loop {
-            match self.monitor.ask(&progress)[0].as_str() {
-                "blocked" => return None,
-                "done" => return Some(self.connections[worker].answer().last().unwrap().parse().unwrap()),
-                _ => {}
-            }
-        }
+        let state = until(&format!("statement {tag} is blocked or done"), MAX_POLLS, || {
+            self.monitor.ask(&progress).pop().filter(|state| !state.is_empty())
+        });
+        (state == "done").then(|| self.connections[worker].answer().last().unwrap().parse().unwrap())
     }
 }
 
@@ -164,6 +165,11 @@ impl Trial<'_> {
 
     /// Starts the worker's next step. It completes now, or when the other worker releases its lock.
     fn step(&mut self, worker: usize) {
+        assert!(
+            self.steps.len() < MAX_STEPS,
+            "gave up after {MAX_STEPS} steps, waiting until the consumers of {} finish",
+            strategy_text(&self.program.strategy)
+        );
         let Consumer { message, todo, .. } = &self.consumers[worker];
         let Some(code) = todo.last().cloned() else { return self.receive(worker) };
         let (message, line) = (*message, code.lines().next().unwrap());
@@ -339,6 +345,11 @@ fn explore(database: &mut Database, program: &Program) -> Vec<Observed> {
         let mut choices = Vec::new();
         while let Some(observed) = interleave(database, program, attempts, &mut choices) {
             all.push(observed);
+            assert!(
+                all.len() < MAX_INTERLEAVINGS,
+                "gave up after {MAX_INTERLEAVINGS} interleavings of {}",
+                strategy_text(&program.strategy)
+            );
             let Some(last) = choices.iter().rposition(|&worker| worker == 0) else { break };
             choices.truncate(last);
             choices.push(1);

@@ -1,5 +1,6 @@
 //! The upsert pattern compared with `PostgreSQL`: a consumer runs the SQL that the page shows, and must end as the model does.
 
+use crate::limit::{MAX_STEPS, until};
 use crate::postgres::{Client, Server};
 use patterns::{Action, Cost, Design, Fault, Lab, Operation, Screen, StoreKind};
 
@@ -55,7 +56,7 @@ impl Consumer<'_> {
     }
 
     fn process(&mut self, version: u8) {
-        while !self.deliver(version) {}
+        until("the message is acknowledged", MAX_STEPS, || self.deliver(version).then_some(()));
     }
 
     fn numbers(&mut self, query: &str) -> Vec<u8> {
