@@ -8,4 +8,5 @@ mod cases;
 mod incident_triage;
 mod released;
 mod released_171afe9c;
+mod released_49357560;
 mod vectors;

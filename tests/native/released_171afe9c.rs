@@ -1,13 +1,13 @@
 //! The drill runs, codes, polls and exercise file of release 171afe9c open with the same facts.
 
 use crate::level_files::all;
-use incident::Run;
+use incident::{Run, Tally};
 use levels::cases::AnswerKey;
 use levels::class::{Poll, PollPage};
 use levels::custom::CustomExercise;
 use levels::patterns::PatternExercise;
 use levels::{Graded, Row, Verdict, answer_code, drills, roster};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
@@ -18,12 +18,34 @@ macro_rules! sample {
 }
 
 #[derive(Deserialize)]
-struct DrillRun {
-    link: String,
+pub(crate) struct DrillRun {
+    pub(crate) link: String,
     elapsed: u32,
     passed: bool,
     tally: Map<String, Value>,
     code: Option<String>,
+}
+
+impl DrillRun {
+    /// Compares the recorded result with that of a replay, which gave `code`.
+    pub(crate) fn assert_same(&self, elapsed: u32, passed: bool, tally: Tally, code: Option<&str>) {
+        let link = &self.link;
+        assert_eq!((elapsed, passed), (self.elapsed, self.passed), "{link}");
+        assert_fields(tally, &self.tally, link);
+        assert_eq!(code.is_some(), self.code.is_some(), "{link}");
+        if let Some(code) = &self.code {
+            let rows: Vec<_> = drills::verify(code).iter().map(|row| (row.verdict, row.used)).collect();
+            assert_eq!(rows, [(Verdict::Right, Some(elapsed))], "{code}");
+        }
+    }
+}
+
+/// Each recorded field has the same value. `current` may have more fields.
+pub(crate) fn assert_fields(current: impl Serialize, recorded: &Map<String, Value>, link: &str) {
+    let current = serde_json::to_value(current).unwrap();
+    for (name, value) in recorded {
+        assert_eq!(current.get(name), Some(value), "{link}: {name}");
+    }
 }
 
 #[test]
@@ -31,19 +53,11 @@ fn drill_runs_end_the_same_and_their_codes_count() {
     let runs: Vec<DrillRun> =
         sample!("drill-runs.jsonl").lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     assert_eq!(runs.len(), 36);
-    for DrillRun { link, elapsed, passed, tally, code } in runs {
-        let run = Run::open(&link).expect(&link);
-        let (criteria, current) = run.result().expect(&link);
-        assert_eq!((run.console().elapsed(), criteria.are_met()), (elapsed, passed), "{link}");
-        let current = serde_json::to_value(current).unwrap();
-        for (name, count) in tally {
-            assert_eq!(current[&name], count, "{link}: {name}");
-        }
-        assert_eq!(drills::completion_code(&run).is_some(), code.is_some(), "{link}");
-        if let Some(code) = code {
-            let rows: Vec<_> = drills::verify(&code).iter().map(|row| (row.verdict, row.used)).collect();
-            assert_eq!(rows, [(Verdict::Right, Some(elapsed))], "{code}");
-        }
+    for recorded in runs {
+        let run = Run::open(&recorded.link).expect(&recorded.link);
+        let (criteria, tally) = run.result().expect(&recorded.link);
+        let code = drills::completion_code(&run);
+        recorded.assert_same(run.console().elapsed(), criteria.are_met(), tally, code.as_deref());
     }
 }
 
