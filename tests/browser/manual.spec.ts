@@ -67,7 +67,7 @@ test('the README’s snippet embeds a working lab', async ({ page, elsewhere }) 
   await expect(page.getByRole('button', { name: 'Receive', exact: true })).toBeEnabled();
 });
 
-/** Saves a block that names a file, and runs any other. A `console` block's other lines must be in the output. */
+/** Saves a block that names a file, and runs any other. A `console` block's other lines, except `…`, must be lines of the output. */
 function runSample(info: string, text: string, cwd: string): void {
   const file = /\bfile=(\S+)/.exec(info)?.[1];
   if (file) {
@@ -82,7 +82,8 @@ function runSample(info: string, text: string, cwd: string): void {
   const env = { ...process.env, LC_ALL: 'C.UTF-8', PATH: `${target}/debug${delimiter}${process.env['PATH']}` };
   const { status, stdout, stderr } = spawnSync('bash', ['-eo', 'pipefail', '-c', script.join('\n')], { cwd, env, encoding: 'utf8' });
   expect(status, `${text}\n${stderr}`).toBe(Number(/\bexit=(\d+)/.exec(info)?.[1] ?? 0));
-  for (const line of lines.filter((line) => !isCommand(line))) expect(stdout + stderr).toContain(line);
+  const output = `${stdout}\n${stderr}`.split('\n');
+  for (const line of lines.filter((line) => !isCommand(line) && line !== '…')) expect(output, text).toContain(line);
 }
 
 for (const page of pages.filter((name) => name !== 'README.md')) {
@@ -98,3 +99,9 @@ for (const page of pages.filter((name) => name !== 'README.md')) {
     }
   });
 }
+
+test('a sample fails if its output differs from the stated result', () => {
+  const run = (result: string) => () => runSample('console', `$ echo 170 held\n…\n${result}`, tmpdir());
+  expect(run('170 held')).not.toThrow();
+  expect(run('70 held')).toThrow();
+});
