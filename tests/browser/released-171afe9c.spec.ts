@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { words as patterns } from '../../web/src/exercises/patterns/words.en.ts';
 import { words as editing } from '../../web/src/labs/code/editing/words.en.ts';
-import { words as code } from '../../web/src/labs/code/words.en.ts';
 import { words as cases } from '../../web/src/labs/triage-cases/words.en.ts';
 import type { PackagedSet } from '../../web/src/site/scorm/sets.ts';
 import { words as transfer } from '../../web/src/site/transfer/words.en.ts';
@@ -11,8 +10,9 @@ import { words as gradebook } from '../../web/src/teach/gradebook/words.en.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
 import { expect, test } from './elsewhere.ts';
 import { codeField } from './exercise.ts';
-import { Lab, whole } from './lab.ts';
+import { Lab, turnTo } from './lab.ts';
 import { recordIn, serveCourse, versions } from './lms.ts';
+import { expectRestored, open, recordReports, reported, valuesOf } from './released-links.ts';
 import { classTexts, levelsTexts } from './words.ts';
 
 type Areas = Record<'localStorage' | 'sessionStorage', Record<string, string>>;
@@ -30,12 +30,6 @@ const entries = linesOf(fixture('dlq-lab-progress.txt'));
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first();
 
-async function open(page: Page, address: string): Promise<void> {
-  await page.goto('about:blank');
-  await page.goto(address);
-  await whole(page);
-}
-
 const restore = (page: Page, { localStorage: local, sessionStorage: session }: Areas) =>
   page.evaluate(([local, session]) => void [Object.assign(localStorage, local), Object.assign(sessionStorage, session)], [local, session]);
 
@@ -46,26 +40,41 @@ async function download(control: Locator): Promise<string> {
 
 test('each view suffix of 171afe9c shows what it did, and Share keeps it', async ({ page }) => {
   expect(links.views).toHaveLength(16);
+  await recordReports(page);
   for (const { link, shows } of links.views) {
+    const [, fragment = ''] = link.split('#');
     await open(page, link);
     await expect(page.locator('.dock .banner').first(), link).toContainText(shows);
+    await expect.poll(() => reported(page), link).toEqual({ link: fragment, errors: [] });
     await button(page, texts.en.actions.share).click();
     const shared = async () => (await page.locator('.share input').first().inputValue()).split('#')[1];
-    await expect.poll(shared, link).toBe(link.split('#')[1]);
+    await expect.poll(shared, link).toBe(fragment);
+    // The lab reports the view that it shows, so the same run without the suffix fails the check.
+    const [run = ''] = fragment.split('/');
+    await turnTo(page, run);
+    await expect.poll(async () => (await reported(page)).link, `${link} without its suffix`).not.toBe(fragment);
   }
 });
 
 test('the code links of 171afe9c open in Python', async ({ page }) => {
-  await open(page, links.code);
-  await expect(page.locator('.cm-content')).toContainText('# draft ทดสอบ & 2');
-  await expect(page.locator('.cm-content')).toContainText('tx.insert(refund_id, True)');
-  await open(page, links.starter);
-  await expect(page.locator('.picker option:checked')).toContainText(code.tasks.inbox.title);
-  await expect(page.getByRole('radio', { name: 'Python' })).toBeChecked();
+  const editor = page.locator('.cm-content');
+  const lines = ['# draft ทดสอบ & 2', 'tx.insert(refund_id, True)'];
+  const linesInEditor = async () => {
+    const source = (await editor.allTextContents()).join();
+    return lines.filter((line) => source.includes(line));
+  };
+  await expectRestored(page, links.code, linesInEditor, lines);
+  // Otherwise the page could resume the task and language of the first link.
+  await page.evaluate(() => localStorage.clear());
+  const choices = async () => ({
+    task: await valuesOf(page.locator('select.picker')),
+    isPython: (await page.getByRole('radio', { name: 'Python', checked: true, includeHidden: true }).count()) > 0,
+  });
+  await expectRestored(page, links.starter, choices, { task: ['inbox'], isPython: true });
 });
 
 test('the progress link and file of 171afe9c are imported', async ({ page }) => {
-  await open(page, links.progress);
+  await expectRestored(page, links.progress, () => button(page, transfer.add).count(), 1);
   await button(page, transfer.add).click();
   await expect(page.getByText(/\b4 of \d+ solved/)).toBeVisible();
   expect(linesOf(await download(button(page, transfer.download))).sort()).toEqual(entries.toSorted());
@@ -93,8 +102,8 @@ test('the browser storage of 171afe9c is restored', async ({ page }) => {
   await open(page, 'code.html#inbox');
   await expect(page.locator('.cm-content')).toContainText('# draft ทดสอบ & 2');
   await expect(page.locator('.picker option:checked')).toContainText(editing.passes['after-solution']);
-  await open(page, poll.ask);
-  await expect(page.getByRole('group', { name: classTexts.en.code }).locator('.code')).toHaveText(pollCode);
+  const answerCode = page.getByRole('group', { name: classTexts.en.code }).locator('.code');
+  await expectRestored(page, poll.ask, async () => (await answerCode.allTextContents()).map((code) => code.trim()), [pollCode]);
 
   await open(page, 'pattern-exercises.html#outbox-relay');
   await expect(page.getByRole('status', { name: levelsTexts.en.state })).toHaveText(patterns.nowFix);
@@ -155,7 +164,9 @@ test('the submissions of 171afe9c give the same grades', async ({ page }) => {
 
 test('the link in a decision note of 171afe9c gives the same note', async ({ page }) => {
   const { link, ...facts } = JSON.parse(fixture('decision-note.json')) as { link: string };
-  await open(page, `index.html${new URL(link).hash}`);
+  const { hash } = new URL(link);
+  await recordReports(page);
+  await expectRestored(page, `index.html${hash}`, async () => `#${(await reported(page)).link}`, hash);
   const lab = new Lab(page, 'en');
   const note = await lab.panel('note');
   expect(JSON.parse(await download(note.getByRole('button', { name: lab.text.note.json })))).toMatchObject(facts);

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, test } from './lab.ts';
+import { expectRestored, open, recordReports, reported, valuesOf } from './released-links.ts';
 
 const fixture = (name: string): string => readFileSync(new URL(`../released/cd438bb8/${name}`, import.meta.url), 'utf8');
 
@@ -10,18 +11,33 @@ const storage = JSON.parse(fixture('storage.json')) as Record<'localStorage' | '
 
 async function isShown(page: Page, text: string): Promise<boolean> {
   if (await page.getByText(text).count()) return true;
-  const values = await page.locator('input, textarea').evaluateAll((fields) => fields.map((it) => (it as HTMLInputElement).value));
-  return values.some((value) => value.includes(text));
+  return (await valuesOf(page.locator('input, textarea'))).some((value) => value.includes(text));
 }
 
-test('each Share link of cd438bb8 shows what it did', async ({ page }) => {
+test('each Share link of cd438bb8 restores its state', async ({ page }) => {
   test.slow();
-  expect(links).toHaveLength(22);
-  for (const { link, shows } of links) {
-    await page.goto('about:blank');
-    await page.goto(link);
+  const withState = links.filter(({ link }) => link.includes('#'));
+  expect(withState).toHaveLength(20);
+  await recordReports(page);
+  // A set opens at its first unsolved exercise. With the linked ones solved, only a link opens them.
+  const progress = Object.entries(storage.localStorage).filter(([key]) => key.endsWith('-levels'));
+  await page.addInitScript((entries) => void Object.assign(localStorage, Object.fromEntries(entries)), progress);
+  for (const { link, shows } of withState) {
+    const [, fragment = ''] = link.split('#');
+    // A fragment without a dot names a case or an exercise.
+    const state = async () => (fragment.includes('.') ? (await reported(page)).link : (await valuesOf(page.locator('select.picker')))[0]);
     // That release showed the same prices in dollars.
-    await expect.poll(() => isShown(page, shows.replace('$', '฿')), { message: link }).toBe(true);
+    const read = async () => ({ state: await state(), isShown: await isShown(page, shows.replace('$', '฿')) });
+    await expectRestored(page, link, read, { state: fragment, isShown: true });
+  }
+});
+
+test('each Share link of cd438bb8 without a state opens its tool', async ({ page }) => {
+  const withoutState = links.filter(({ link }) => !link.includes('#'));
+  expect(withoutState).toHaveLength(2);
+  for (const { link, shows } of withoutState) {
+    await open(page, link);
+    await expect.poll(() => isShown(page, shows), link).toBe(true);
   }
 });
 

@@ -7,6 +7,7 @@ import { gates } from '../../web/src/ui/gates.ts';
 import { en } from '../../web/src/ui/text/en.ts';
 import { codeField, expectSolved } from './exercise.ts';
 import { expect, test, testOf, turnTo, whole } from './lab.ts';
+import { expectRestored, recordReports, reported } from './released-links.ts';
 import { classTexts, levelsTexts, periodicTexts } from './words.ts';
 
 const progress = JSON.parse(readFileSync(fileURLToPath(new URL('../released/progress.json', import.meta.url)), 'utf8')) as Record<string, string>;
@@ -29,20 +30,38 @@ test('levels that were solved in an earlier release are solved still', async ({ 
   }
 });
 
-testOf('delivery')('a link from before the first release says that it is old, and not only that it is damaged', async ({ page, opened }) => {
-  await opened('1.delivery.s11~d0~s3~r0...dlq-then-offset');
+// The link has no mark of its age, so it gets the error of a damaged link, whose sentence names both causes.
+testOf('delivery')('a link from before the first release is rejected', async ({ page, opened }) => {
+  const link = '1.delivery.s11~d0~s3~r0...dlq-then-offset';
+  await recordReports(page);
+  await opened(link);
+  expect((await reported(page)).errors).toEqual([{ code: 'link_broken', link }]);
   await expect(page.getByRole('alert')).toContainText(en.errors.of.link_broken({}));
+  await expect(page.getByRole('alert')).toContainText('earlier version');
+  // Its actions cause the error: the same strategy opens without them.
+  const withoutActions = '1.delivery....dlq-then-offset';
+  await turnTo(page, withoutActions);
+  await expect.poll(async () => (await reported(page)).link).toBe(withoutActions);
+  await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
 testOf('periodic')('a link of the periodic jobs looks at the part of the day that it was made for', async ({ page, opened }) => {
   const words = periodicTexts.en;
+  const slider = page.getByRole('slider', { name: words.move });
+  await recordReports(page);
+  await opened();
+  // Without a state, the lab reports neither of the links below.
+  expect((await reported(page)).link).toBe('1.periodic.');
   // Ten minutes from 11:58 on, in which 12:03 is marked.
-  await opened('1.periodic.p43210-0-120..abbqcmem.lead-lost~1~d60');
-  await expect(page.getByRole('slider', { name: words.move })).toHaveAttribute('aria-valuetext', /^11:58/);
+  const marked = '1.periodic.p43210-0-120..abbqcmem.lead-lost~1~d60';
+  await opened(marked);
+  expect((await reported(page)).link).toBe(marked);
+  await expect(slider).toHaveAttribute('aria-valuetext', /^11:58/);
   await expect(page.getByRole('status', { name: words.happened })).toContainText(words.effects.again);
   // Two hours from midnight on, and nothing is marked.
   await turnTo(page, '1.periodic...daaa');
-  await expect(page.getByRole('slider', { name: words.move })).toHaveAttribute('aria-valuetext', /^00:00/);
+  await expect(slider).toHaveAttribute('aria-valuetext', /^00:00/);
+  expect((await reported(page)).link).toBe('1.periodic...daaa');
 });
 
 const fixture = (name: string): string => readFileSync(new URL(`../released/${name}`, import.meta.url), 'utf8');
@@ -85,31 +104,28 @@ test.describe('the story', () => {
   }
 
   test('opens at the gate that its link names', async ({ page }) => {
+    await recordReports(page);
+    const read = async () => ({ link: (await reported(page)).link, name: await page.locator('[data-case]').getAttribute('data-case') });
     for (const [address, gate] of pageLinks('index.html')) {
-      await page.goto('about:blank');
-      await page.goto(address);
-      await expect(page.locator('[data-case]')).toHaveAttribute('data-case', address.endsWith('#story') ? 'dead_letter' : String(gates[Number(gate)]));
+      const [, link = ''] = address.split('#');
+      await expectRestored(page, address, read, { link, name: link === 'story' ? 'dead_letter' : String(gates[Number(gate)]) });
     }
   });
 });
 
 test('class links open the count and its question', async ({ page }) => {
-  for (const [address, question] of pageLinks('class.html')) {
-    await page.goto('about:blank');
-    await page.goto(address);
-    const link = new URL(await page.getByRole('textbox', { name: classTexts.en.link }).inputValue());
-    expect(link.hash).toBe(`#${question}`);
-  }
+  const read = async () => new URL(await page.getByRole('textbox', { name: classTexts.en.link }).inputValue()).hash;
+  for (const [address, question] of pageLinks('class.html')) await expectRestored(page, address, read, `#${question}`);
 });
 
 // The native tests check every link of these two pages; here one link shows that the page passes it to the core.
 test('the config checker and the 3D view open their links', async ({ page }) => {
   for (const [address, facts] of pageLinks('settings.html').slice(0, 1)) {
-    await page.goto(address);
-    await expect(page.locator('textarea').first()).toHaveValue(new RegExp(facts.replaceAll('; ', '\\b.*'), 's'));
+    const settings = new RegExp(facts.replaceAll('; ', '\\b.*'), 's');
+    await expectRestored(page, address, async () => settings.test(await page.locator('textarea').first().inputValue()), true);
   }
   for (const [address, facts] of pageLinks('walls.html').slice(-1)) {
-    await page.goto(address);
-    await expect(page.locator('dlq-lab-walls .picture')).toContainText(facts.split(' ')[2] as string);
+    const reason = page.locator('dlq-lab-walls .picture').filter({ hasText: facts.split(' ')[2] as string });
+    await expectRestored(page, address, () => reason.count(), 1);
   }
 });
