@@ -3,9 +3,7 @@ import type { Verdict } from '../../core/types/levels.ts';
 import { counted } from './counted.ts';
 
 export const words = {
-  title: 'Exercises',
   level: (number: number, title: string) => `${number}. ${title}`,
-  solved: 'solved',
   solvedOf: (solved: number, all: number) => `${solved} of ${all} solved`,
   allSolved: 'You have finished this set.',
   kept: 'Progress is saved in this browser.',

@@ -2,9 +2,7 @@
 import type { LevelsText } from './levels.ts';
 
 export const words: LevelsText = {
-  title: 'แบบฝึกหัด',
   level: (number: number, title: string) => `${number}. ${title}`,
-  solved: 'ผ่านแล้ว',
   solvedOf: (solved: number, all: number) => `ผ่านแล้ว ${solved} จาก ${all} ข้อ`,
   allSolved: 'คุณทำชุดนี้ครบทุกข้อแล้ว',
   kept: 'ความคืบหน้าบันทึกไว้ในเบราว์เซอร์นี้',

@@ -7,7 +7,7 @@ const duration = (minutes: number): string =>
 
 export const words = {
   title: 'Evidence',
-  tabs: { message: 'Message', logs: 'Logs', deploys: 'Deploys', database: 'Database', provider: 'Provider' },
+  tabs: { message: 'Message', deploys: 'Deploys', database: 'Database', provider: 'Provider' },
   unread: 'not read yet',
   nothingSelected: 'No message is left in the DLQ.',
   duration,

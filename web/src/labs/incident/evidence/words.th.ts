@@ -6,7 +6,7 @@ const duration = (minutes: number): string =>
 
 export const words: EvidenceText = {
   title: 'หลักฐาน',
-  tabs: { message: 'ข้อความ', logs: 'Log', deploys: 'Deploy', database: 'ฐานข้อมูล', provider: 'ผู้ให้บริการ' },
+  tabs: { message: 'ข้อความ', deploys: 'Deploy', database: 'ฐานข้อมูล', provider: 'ผู้ให้บริการ' },
   unread: 'ยังไม่ได้อ่าน',
   nothingSelected: 'ไม่มีข้อความเหลือใน DLQ แล้ว',
   duration,
