@@ -1,8 +1,11 @@
 // The reference answers of the path's stops, in order, each with the time that the course allows a learner for it.
 import type { Page } from '@playwright/test';
-import { words as schedule } from '../../web/src/exercises/schedule/words.en.ts';
-import { words as patterns } from '../../web/src/labs/patterns/words.en.ts';
+import { words as scheduleEn } from '../../web/src/exercises/schedule/words.en.ts';
+import { words as scheduleTh } from '../../web/src/exercises/schedule/words.th.ts';
+import { words as patternsEn } from '../../web/src/labs/patterns/words.en.ts';
+import { words as patternsTh } from '../../web/src/labs/patterns/words.th.ts';
 import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
+import type { Language } from '../../web/src/ui/text/language.ts';
 import { solutionOf } from './code-driver.ts';
 import { referenceLink } from './drill-reference.ts';
 import { turnTo, whole } from './lab.ts';
@@ -11,7 +14,7 @@ import { solveLessonExercise } from './lesson.ts';
 interface Answer {
   /** Thinking, and the answer's own clicks and typing. */
   seconds: number;
-  give(page: Page): Promise<void>;
+  give(page: Page, language: Language): Promise<void>;
 }
 
 const SECONDS = { decision: 30, run: 60, design: 180, code: 300, shortDrill: 300, drill: 900 };
@@ -42,7 +45,8 @@ async function crashRelay(page: Page): Promise<void> {
   for (const action of ['step', 'step', 'step', 'crash']) await press(page, action);
 }
 
-async function fixRelay(page: Page): Promise<void> {
+async function fixRelay(page: Page, language: Language): Promise<void> {
+  const patterns = { en: patternsEn, th: patternsTh }[language];
   for (const choice of ['relay-publishes-first', 'stable-id', 'dedup'] as const) {
     const label = patterns.choices[choice];
     await page.locator('select', { hasText: label }).selectOption({ label });
@@ -60,15 +64,15 @@ async function drainBacklog(page: Page): Promise<void> {
   await enter(page, '.turns input', '4');
 }
 
-async function designWorkflow(page: Page): Promise<void> {
-  const { claim, update, keys, recovery } = schedule.parts;
+async function designWorkflow(page: Page, language: Language): Promise<void> {
+  const { claim, update, keys, recovery } = { en: scheduleEn, th: scheduleTh }[language].parts;
   for (const name of [claim.options.lease, update.options.conditional, keys.options.keys, recovery.options.reconcile])
     await page.getByRole('radio', { name }).check();
 }
 
 export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['hold', 'unchecked', 'hold', 'hold', 'hold'].map(decision),
-  lesson: lessonExercises.map(() => ({ seconds: SECONDS.run, give: solveLessonExercise })),
+  lesson: lessonExercises.map(() => ({ seconds: SECONDS.run, give: (page: Page) => solveLessonExercise(page) })),
   'first-incident-v2': [drill('first-incident-v2-7', SECONDS.shortDrill)],
   'missing-row': [drill('missing-row-7', SECONDS.shortDrill)],
   handlers: [handler('idempotency-key')],

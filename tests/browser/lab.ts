@@ -52,11 +52,20 @@ export const replace = (field: Locator, text: string) =>
     area.dispatchEvent(new InputEvent('input', { bubbles: true, composed: true, inputType: 'insertFromPaste' }));
   }, text);
 
-/** Turns an open page to another language by its own list, whichever it speaks now. */
+/** Switches an open page to a language: by the site's button, or by the embedded element's list. */
 export async function speak(page: Page, language: Language): Promise<void> {
   const names = Object.values(texts).map(({ chrome }) => chrome.languages);
-  await page.getByRole('combobox', { name: new RegExp(names.join('|')) }).selectOption(language);
+  const [list, button] = [page.getByRole('combobox', { name: new RegExp(names.join('|')) }), page.locator(`.site-header button[lang=${language}]`)];
+  if (await list.isVisible()) await list.selectOption(language);
+  else if ((await page.locator('html').getAttribute('lang')) !== language) await button.click();
   await expect(page.locator('html')).toHaveAttribute('lang', language);
+}
+
+/** Opens every closed Experiment disclosure. */
+export async function openExperiment(page: Page | Frame): Promise<void> {
+  const closed = page.locator('details.experiment:not([open]) > summary');
+  while ((await closed.count()) > 0) await closed.first().click();
+  await whole(page);
 }
 
 /** Those that ask a learner for something that none before them does. */
@@ -153,7 +162,7 @@ export class Lab {
 
   /** A button of the control bar, in any scenario. */
   move(name: Move | 'hold' | 'unchecked' | 'work' | 'note' | 'next' | 'rewind' | 'undo' | 'reset' | 'share' | 'play' | 'pause' | 'step'): Locator {
-    return this.page.getByRole('group', { name: this.text.actions.title }).locator(`[data-action=${name}]`);
+    return this.page.locator(`:is(.control-bar, .stop-bar) [data-action=${name}]`);
   }
 
   /** A gate's row in the list that is shown. With `panel`, only in that list. */

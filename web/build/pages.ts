@@ -1,5 +1,5 @@
 // Writes the pages of the site from one template: one for each lab of the table and each overview, and the lesson in each language.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { html } from 'lit';
 import type { Plugin } from 'vite';
 import { pageFile, pageLab } from '../src/core/manifest.ts';
@@ -8,14 +8,14 @@ import { type Addresses, type LabName, lessonPage, names } from '../src/site/reg
 import { onSite } from '../src/entries/pages/addresses.ts';
 import type { SiteContext } from '../src/site/context.ts';
 import { stopAt } from '../src/site/course.ts';
-import { footer } from '../src/site/footer.ts';
 import { header } from '../src/site/header.ts';
-import { type Overview, overviews, type PageName } from '../src/site/structure.ts';
+import { pager } from '../src/site/pager.ts';
+import { courseLabs, type Overview, overviews, type PageName } from '../src/site/structure.ts';
 import { headerTexts } from '../src/site/text/header.ts';
 import { type Language, languages, texts } from '../src/ui/text/language.ts';
 import { overviewTexts } from '../src/site/text/overview.ts';
 import { readLesson } from './lesson.ts';
-import { elementsOf, folderOf } from './manifests.ts';
+import { elementsOf } from './manifests.ts';
 import { pageWords } from './words.ts';
 import { escaped, written } from './written.ts';
 
@@ -118,12 +118,11 @@ function labPage(web: string, name: LabName): Page {
 export function labMain(web: string, name: LabName, addresses: Addresses): string {
   // What the page is about, at once; after a while, what it waits for.
   const waiting = inEachLanguage('description') + inEachLanguage('notStarted');
-  const own = `src/${folderOf(name)}/page.html`;
-  const lab = existsSync(`${web}/${own}`) ? read(web, own) : `<dlq-lab lab="${name}" addressed>{{waiting}}</dlq-lab>`;
+  const lab = `<noscript>${withoutScripts(addresses)}</noscript>\n<dlq-lab lab="${name}" addressed>${waiting}</dlq-lab>`;
+  const isStop = courseLabs.includes(name);
   const main = read(web, 'lab.html')
     .replace('{{page}}', name)
-    .replace('{{missing}}', () => withoutScripts(addresses))
-    .replace('{{lab}}', () => lab.replace('{{waiting}}', waiting));
+    .replace('{{main}}', () => (isStop ? `<main class="stop"><div class="picture">${lab}</div><dlq-panel></dlq-panel></main>` : `<main>${lab}</main>`));
   return withWords(main, (language) => pageWords[language].labs[name]);
 }
 
@@ -150,8 +149,8 @@ export function lessonMain(web: string, language: Language, addresses: Addresses
     .map((other) => html`<a href=${to('lesson', other)} lang=${other} hreflang=${other}>${texts[other].language}</a>`);
   const main = read(web, 'course.html')
     .replace('{{lang}}', language)
-    .replace('{{header}}', () => written(header(site, html`<div class="choices">${twins}</div>`)))
-    .replace('{{footer}}', () => written(footer(site, stopAt(site))))
+    .replace('{{header}}', () => written(header(site, { language: twins })))
+    .replace('{{pager}}', () => written(pager(site, stopAt(site))))
     .replace('{{article}}', () => readLesson(web, language, addresses));
   return withWords(main, () => ({}));
 }

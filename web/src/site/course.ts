@@ -48,10 +48,6 @@ export const stopAt = (site: SiteContext, entry = ''): CourseStop | undefined =>
 export const partOf = (site: SiteContext, stop: Stop): Part | undefined =>
   partsOf(site).find(({ stops }) => stops.some(({ id }) => id === stop.id));
 
-/** Such as "Chapter 2, step 1 of 6". */
-export const positionIn = ({ language }: SiteContext, { label, stops }: Part, stop: Stop): string =>
-  navigationTexts[language].position(label, stops.findIndex(({ id }) => id === stop.id) + 1, stops.length);
-
 /** Off the path, the next stop is the learner's position. */
 export function neighborsOf(site: SiteContext, stop: Stop | undefined): Record<'previous' | 'next', CourseStop | undefined> {
   const stops = coursePath(site);

@@ -1,17 +1,15 @@
-// The forward button of the pages that have no lab to draw it: the lesson, the recaps and the checklist.
-import { html, nothing, render } from 'lit';
+// The forward button of the stops that have no lab to offer it: the lesson, the recaps and the checklist.
 import type { LabAction } from '../ui/control-bar.ts';
 import type { NextPage } from '../ui/lab.ts';
+import { languageFor, texts } from '../ui/text/language.ts';
+import { stopWindow } from './stop-window.ts';
 
 let own: LabAction | undefined;
 let onward: LabAction | undefined;
 
 function draw(): void {
-  const slot = document.querySelector<HTMLElement>('.forward-slot');
-  const action = own ?? onward;
-  const button = ({ name, label, run, isEnabled = true }: LabAction) =>
-    html`<div class="forward-bar"><button data-forward data-action=${name} aria-disabled=${!isEnabled} @click=${() => isEnabled && run()}>${label}</button></div>`;
-  if (slot) render(action ? button(action) : nothing, slot);
+  const text = texts[languageFor([document.documentElement.lang])];
+  stopWindow.dock.offer(draw, { result: undefined, count: 0, controls: { forward: own ?? onward }, text });
 }
 
 /** The page's own next action. Without one, the button leads to the next stop. */

@@ -1,22 +1,31 @@
-// The header of every page: the site's name, its sections, and a place for the language and theme controls.
+// The header of every page that is not a stop: the site's name, its sections, and the language and theme controls.
 import { html, type TemplateResult } from 'lit';
 import type { SiteContext } from './context.ts';
 import { sectionOf } from './registry.ts';
 import { isOverview, overviews, type Section, tools } from './structure.ts';
 import { headerTexts } from './text/header.ts';
 
-/** `caption` replaces the tagline. */
-export function header({ current, language, labs, href }: SiteContext, controls: unknown, caption?: string): TemplateResult {
+/** The controls for both. */
+export interface Preferences {
+  language: unknown;
+  theme?: unknown;
+}
+
+export function sectionLinks({ current, language, labs, href }: SiteContext, marked: Section = sectionOf(current)): TemplateResult {
   const words = headerTexts[language];
   const hasTools = tools.some((tool) => labs.includes(tool));
   const sections: Section[] = ['lifecycle', ...overviews.filter((it) => it !== 'tools' || hasTools)];
   const link = (section: Section) =>
-    html`<a href=${href(section)} aria-current=${section === current ? 'page' : String(section === sectionOf(current))}>${words.sections[section]}</a>`;
-  const home = html`<a href=${href('lifecycle')}>DLQ Lab</a>`;
+    html`<a href=${href(section)} aria-current=${section === current ? 'page' : String(section === marked)}>${words.sections[section]}</a>`;
+  return html`<nav class="sections" aria-label=${words.navigation}>${sections.map(link)}</nav>`;
+}
+
+export function header(site: SiteContext, { language, theme }: Preferences): TemplateResult {
+  const home = html`<a href=${site.href('lifecycle')}>DLQ Lab</a>`;
   // A lab's title is an h2, because labs are also embedded in other pages.
-  const hasOwnTitle = current === 'lesson' || isOverview(current);
+  const hasOwnTitle = site.current === 'lesson' || isOverview(site.current);
   return html`${hasOwnTitle ? html`<div class="brand">${home}</div>` : html`<h1 class="brand">${home}</h1>`}
-    <nav aria-label=${words.navigation}>${sections.map(link)}</nav>
-    <p class="tagline">${caption ?? words.tagline}</p>
-    ${controls}`;
+    ${sectionLinks(site)}
+    <p class="tagline">${headerTexts[site.language].tagline}</p>
+    <div class="choices">${language}${theme}</div>`;
 }

@@ -5,7 +5,6 @@ import { checklist, downloadAction } from './checklist.ts';
 import type { Completion } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { coursePath, type Part, partOf, partsOf, stopAt } from './course.ts';
-import { footer } from './footer.ts';
 import { termList } from './glossary.ts';
 import { optionalLists, stopList } from './page-list.ts';
 import type { Stop } from './path.ts';
@@ -14,6 +13,7 @@ import { recap, revealAction } from './recap.ts';
 import { storyboard } from './storyboard.ts';
 import { tools } from './structure.ts';
 import { courseTexts } from './text/course.ts';
+import { navigationTexts } from './text/navigation.ts';
 import { overviewTexts } from './text/overview.ts';
 
 interface LearnView {
@@ -47,7 +47,7 @@ export function learnPage(site: SiteContext, completion: Completion | undefined)
     ${id === 'project' ? nothing : optionalLists(site, id, completion)}
   </section>`;
   return html`<div class="summary">
-      <a class="button primary" href=${target?.href ?? nothing}>${resume ? `${words.continue}: ${resume.name}` : words.start}</a>
+      <a class="button primary" href=${target?.href ?? nothing}>${resume ? `${navigationTexts[site.language].continue}: ${resume.name}` : words.start}</a>
       <a class="button" href="${site.href('learn')}#glossary">${words.glossary.title}</a>
       ${pathMeter(site, completion)}
     </div>
@@ -74,14 +74,13 @@ export function learnView(
   const part = stop && partOf(site, stop);
   if (!part) return undefined;
   if (part.id !== 'project') {
-    const content = html`${recap(site, part.id, completion, redraw)}${footer(site, stop)}`;
+    const content = recap(site, part.id, completion, redraw);
     return { title: stop.name, lead: part.title, content, action: revealAction };
   }
   const content = html`${checklist(site, redraw)}
     <div class="summary">
       ${tools.some((tool) => labs.includes(tool)) ? html`<a class="button" href=${href('tools')}>${overviewTexts[language].apply}</a>` : nothing}
       ${pathMeter(site, completion)}
-    </div>
-    ${footer(site, stop)}`;
+    </div>`;
   return { title: stop.name, lead: courseTexts[language].checklist.lead, content, action: downloadAction };
 }

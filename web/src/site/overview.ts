@@ -6,8 +6,11 @@ import type { SiteContext } from './context.ts';
 import { exerciseSetsOf, nextPageOf, stopAt } from './course.ts';
 import { onForward, setForward, setNextPage } from './forward-bar.ts';
 import { learnPage, learnView } from './learn.ts';
+import { positionOf } from './pager.ts';
 import type { Stop } from './path.ts';
 import { practicePage } from './practice.ts';
+import type { Position } from './stop-bar.ts';
+import { stopWindow } from './stop-window.ts';
 import { isOverview, type Overview, order } from './structure.ts';
 import { loadGradebook, type TeachActions, type TeachState, teachPage } from './teach.ts';
 import { headerTexts } from './text/header.ts';
@@ -16,9 +19,12 @@ import { toolsPage } from './toolbox.ts';
 import { TransferPanel } from './transfer/panel.ts';
 import { recordPosition, recordVisit } from './visits.ts';
 
+type OnStop = (position: Position | undefined) => void;
+
 class OverviewPage implements TeachActions {
   readonly #main: HTMLElement;
   readonly #page: Overview;
+  readonly #onStop: OnStop;
   readonly #teach: TeachState = { codes: '', lab: 'lifecycle', kind: 'frame', drill: 'payments-v2', variant: '' };
   readonly #transfer = new TransferPanel({
     redraw: () => this.show(),
@@ -28,7 +34,8 @@ class OverviewPage implements TeachActions {
   #completion: Completion | undefined;
   #error = '';
 
-  constructor(main: HTMLElement, page: Overview, site: SiteContext) {
+  constructor(main: HTMLElement, page: Overview, site: SiteContext, onStop: OnStop) {
+    this.#onStop = onStop;
     this.#main = main;
     this.#page = page;
     this.#site = site;
@@ -67,9 +74,9 @@ class OverviewPage implements TeachActions {
     this.#recordPosition();
     this.show();
     const chapter = document.getElementById(location.hash.slice(1));
-    (chapter ?? this.#main).querySelector<HTMLElement>('h1, h2')?.focus({ preventScroll: true });
+    (chapter ?? document).querySelector<HTMLElement>('h1, h2')?.focus({ preventScroll: true });
     if (chapter) chapter.scrollIntoView();
-    else scrollTo(0, 0);
+    else stopWindow.showStart();
   };
 
   /** The recaps and the checklist are stops of the course. */
@@ -112,26 +119,30 @@ class OverviewPage implements TeachActions {
     };
     const view = this.#page === 'learn' ? learnView(site, location.hash.slice(1), this.#completion, () => this.show()) : undefined;
     const retry = this.#page === 'teach' ? nothing : html`<button @click=${this.#refresh}>${words.retry}</button>`;
+    const body = html`<p class="lead">${view?.lead ?? (site.labs.length < order.length ? words.singleFile : words.leads[this.#page])}</p>
+      ${this.#error ? html`<p class="site-card" role="alert">${words.verifierFailed} <code>${this.#error}</code> ${retry}</p>` : nothing}
+      ${view?.content ?? content[this.#page]()}`;
+    const stop = this.#stop;
+    this.#main.className = stop ? 'stop' : 'overview';
     render(
-      html`<h1 tabindex="-1">${view?.title ?? headerTexts[site.language].sections[this.#page]}</h1>
-        <p class="lead">${view?.lead ?? (site.labs.length < order.length ? words.singleFile : words.leads[this.#page])}</p>
-        ${this.#error ? html`<p class="site-card" role="alert">${words.verifierFailed} <code>${this.#error}</code> ${retry}</p>` : nothing}
-        ${view?.content ?? content[this.#page]()}
-        <div class="forward-slot"></div>`,
+      stop
+        ? html`<div class="picture"><div class="overview">${body}</div></div><dlq-panel></dlq-panel>`
+        : html`<h1 tabindex="-1">${view?.title ?? headerTexts[site.language].sections[this.#page]}</h1>${body}`,
       this.#main,
     );
     if (this.#page !== 'learn') return;
-    setNextPage(this.#stop && nextPageOf(site, this.#stop));
+    this.#onStop(stop && positionOf(site, stop));
+    setNextPage(stop && nextPageOf(site, stop));
     setForward(view?.action?.(site, () => this.show()));
   }
 }
 
 /** Returns the function that renders the current page, if it is an overview. */
-export function overviewRenderer(): (site: SiteContext) => void {
+export function overviewRenderer(): (site: SiteContext, onStop: OnStop) => void {
   let page: OverviewPage | undefined;
-  return (site) => {
+  return (site, onStop) => {
     const main = document.querySelector('main');
     if (page) page.show(site);
-    else if (main && isOverview(site.current)) page = new OverviewPage(main, site.current, site);
+    else if (main && isOverview(site.current)) page = new OverviewPage(main, site.current, site, onStop);
   };
 }

@@ -11,6 +11,10 @@ export const controlBarStyles = css`
     gap: 0.4rem;
     align-items: end;
   }
+  .control-bar:not(:has(button)),
+  .control-bar .standard:not(:has(button)) {
+    display: none;
+  }
   .control-bar .own {
     flex: 1;
     flex-wrap: wrap;
@@ -36,9 +40,6 @@ export const controlBarStyles = css`
   .control-bar [aria-disabled='true'] {
     font-weight: 400;
     border: 1.5px solid var(--line);
-  }
-  .control-bar [data-forward][aria-disabled='true'] {
-    border: 1.5px dashed var(--idle);
   }
   @container (width < 690px) {
     .control-bar .standard {
@@ -95,8 +96,10 @@ export interface LabAction extends Control {
 
 /** A lab leaves out what it does not have. */
 export interface Controls {
-  /** Does the next useful thing. It is disabled only while an answer is due, and its label then asks for that. */
+  /** Does the next useful thing. It is disabled only while the lab is busy, never as an instruction. */
   forward?: LabAction | undefined;
+  /** While an answer is due there is no forward button, and this sentence asks for the answer. */
+  due?: string | undefined;
   actions?: LabAction[];
   play?: (Control & { isPlaying: boolean }) | undefined;
   step?: Control | undefined;
@@ -128,9 +131,15 @@ const button = (
     @click=${() => isEnabled && run()}
   >${sign}${label}</button>`;
 
-export function controlBar({ forward, actions = [], play, step, undo, reset, share }: Controls, text: Text): TemplateResult {
-  const standard = (name: keyof typeof icons, control: Control | undefined) =>
-    control ? button({ ...control, name, label: text.actions[name] }, icon(icons[name])) : nothing;
+const withIcon = (name: keyof typeof icons, control: Control | undefined, text: Text): unknown =>
+  control ? button({ ...control, name, label: text.actions[name] }, icon(icons[name])) : nothing;
+
+/** Undo, Reset and Share, which the site shows in its bar. */
+export const standardButtons = (controls: Controls, text: Text): unknown[] =>
+  (['undo', 'reset', 'share'] as const).map((name) => withIcon(name, controls[name], text));
+
+export function controlBar(controls: Controls, text: Text): TemplateResult {
+  const { forward, actions = [], play, step } = controls;
   const own = repeat(
     actions,
     ({ name }) => name,
@@ -138,7 +147,7 @@ export function controlBar({ forward, actions = [], play, step, undo, reset, sha
   );
   return html`<div class="control-bar" role="group" aria-label=${text.actions.title}>
     ${forward ? button(forward, nothing, true) : nothing}
-    <div class="own">${own}${standard(play?.isPlaying ? 'pause' : 'play', play)}${standard('step', step)}</div>
-    <div class="standard">${standard('undo', undo)}${standard('reset', reset)}${standard('share', share)}</div>
+    <div class="own">${own}${withIcon(play?.isPlaying ? 'pause' : 'play', play, text)}${withIcon('step', step, text)}</div>
+    <div class="standard">${standardButtons(controls, text)}</div>
   </div>`;
 }

@@ -1,14 +1,13 @@
-// The result area above the control bar. Both stay in view while the rest of the lab scrolls.
-import { css, html, nothing, type TemplateResult } from 'lit';
+// The dock: a lab's task or result, and its controls. The site shows it in the panel, and a host page in place.
+import { type CSSResult, css, html, nothing, type TemplateResult } from 'lit';
+import { AsyncDirective, type ChildPart, directive } from 'lit/async-directive.js';
 import { type Announcement, answerLine } from './answer.ts';
 import { type Controls, controlBar } from './control-bar.ts';
+import { hostsOf, type StopLayout } from './stop-layout.ts';
 import type { Text } from './text/en.ts';
 
 export const dockStyles = css`
   .dock {
-    position: sticky;
-    bottom: var(--bar, 0px);
-    z-index: 2;
     display: grid;
     gap: 0.5rem;
     padding: 0.5rem 0.75rem;
@@ -16,44 +15,36 @@ export const dockStyles = css`
     background: var(--card);
     border: 1px solid var(--line);
     border-radius: 14px;
-    box-shadow: 0 0 0 0.4rem var(--page);
   }
   /* Room for two lines, so that the buttons do not move. */
-  .dock .banner {
-    min-height: calc(3.2em + 0.6rem);
-    padding: 0.3rem 0.7rem;
+  .dock .messages {
+    min-height: 3.2em;
     font-size: clamp(0.85rem, 2.2cqi, 0.95rem);
     line-height: 1.6;
     overflow-wrap: anywhere;
     align-content: center;
   }
+  .dock .messages > * {
+    min-height: 0;
+    margin: 0;
+    padding: 0;
+    background: none;
+    border: 0;
+  }
+  .dock .messages > :is(.held, .good) {
+    padding-inline-start: 0.5rem;
+    background: none;
+    border-inline-start: 4px solid var(--held);
+  }
+  .dock .messages > .good {
+    border-color: var(--pass);
+  }
   .dock .banner code {
     margin-inline-end: 0.2rem;
     font-size: 0.95em;
   }
-  /* The dock must not cover what has the focus. */
-  :is(input, select, button, summary):not(.dock *) {
-    scroll-margin-block: var(--sticky-top, 0) calc(11rem + var(--bar, 0px));
-  }
-  /* These are in view even within the page's scroll padding, so focusing one must not scroll. */
-  .dock button {
-    scroll-margin-block: var(--dock-clearance, 0) calc(-1 * var(--dock-clearance, 0px));
-  }
-  .dock:not(:has(.control-bar)) {
-    position: static;
-  }
-  /* The site pins it to the window, so that the forward button has one place on every page. */
-  .dock:has([data-forward]) {
-    position: var(--dock-position, sticky);
-    inset-inline: var(--dock-inset, auto);
-    bottom: var(--dock-bottom, var(--bar, 0px));
-    z-index: 3;
-  }
-  @media (height < 520px), print {
-    .dock,
-    .dock:has([data-forward]) {
-      position: static;
-    }
+  .dock .due {
+    font-weight: 700;
   }
   :host([dense]) .dock {
     gap: 0.25rem;
@@ -72,6 +63,98 @@ export const denseDockStyles = css`
   }
 `;
 
-/** A new `count` makes screen readers announce the result again, even in the same words. */
-export const dock = (result: Announcement | undefined, count: number, controls: Controls | undefined, text: Text): TemplateResult =>
-  html`<div class="dock">${answerLine(result, count, text.answer.title)}${controls ? controlBar(controls, text) : nothing}</div>`;
+/** What only some labs have. */
+export interface DockOptions {
+  /** Paragraphs after the result, such as the task or an exercise's feedback. */
+  messages?: unknown;
+  /** Above the buttons, such as a question's options. */
+  inputs?: unknown;
+  /** For those two. In place, they get the styles of the lab that renders the dock. */
+  styles?: CSSResult | undefined;
+  /** Keyboard shortcuts, while the focus is in the dock or on Undo, Reset or Share. */
+  onKey?: ((event: KeyboardEvent) => void) | undefined;
+}
+
+export interface Dock extends DockOptions {
+  result: Announcement | undefined;
+  /** A new value makes screen readers announce the result again, even in the same words. */
+  count: number;
+  controls: Controls | undefined;
+  text: Text;
+}
+
+export function dockTemplate({ result, count, controls, text, messages, inputs, onKey }: Dock, setup: unknown = nothing): TemplateResult {
+  const due = controls?.due ? html`<p class="due">${controls.due}</p>` : nothing;
+  return html`<div class="dock" @keydown=${onKey}>
+    <div class="messages">${setup}${answerLine(result, count, text.answer.title)}${messages}${due}</div>
+    ${inputs}${controls ? controlBar(controls, text) : nothing}
+  </div>`;
+}
+
+/** Receives a dock from the element that would otherwise render it. The latest offer holds. */
+export class DockSlot {
+  dock: Dock | undefined;
+  onChange: (() => void) | undefined;
+  #owner: object | undefined;
+
+  offer(owner: object, dock: Dock): void {
+    this.#owner = owner;
+    this.dock = dock;
+    this.onChange?.();
+  }
+
+  withdraw(owner: object): void {
+    if (owner !== this.#owner) return;
+    this.dock = undefined;
+    this.onChange?.();
+  }
+}
+
+/** An element that takes the docks of the labs inside it, or keeps them in place with the attribute `inline-dock`. */
+interface DockHost extends Element {
+  layout?: StopLayout;
+  nestedDock?: DockSlot;
+}
+
+function slotFor(element: object | undefined): DockSlot | undefined {
+  for (const host of hostsOf(element) as DockHost[]) {
+    const slot = (host === element ? undefined : host.nestedDock) ?? host.layout?.dock;
+    if (slot || host.hasAttribute('inline-dock')) return slot;
+  }
+  return undefined;
+}
+
+class DockDirective extends AsyncDirective {
+  #slot: DockSlot | undefined;
+  #show: () => unknown = () => nothing;
+
+  render(_compose: () => Dock, _nested?: DockSlot): unknown {
+    return this.#show();
+  }
+
+  override update({ options }: ChildPart, [compose, nested]: [() => Dock, DockSlot?]): unknown {
+    this.#show = () => {
+      this.#slot = slotFor(options?.host);
+      if (!this.#slot) return dockTemplate(compose());
+      if (this.isConnected) this.#slot.offer(this, compose());
+      return nothing;
+    };
+    // Updating the whole host here would update the lab inside it again, without end.
+    if (nested) nested.onChange = () => queueMicrotask(() => this.isConnected && this.setValue(this.#show()));
+    return this.#show();
+  }
+
+  protected override disconnected(): void {
+    this.#slot?.withdraw(this);
+  }
+
+  protected override reconnected(): void {
+    this.setValue(this.#show());
+  }
+}
+
+/** A dock that includes the one in `nested`, the host's `nestedDock`. `compose` runs again whenever that changes. */
+export const composedDock = directive(DockDirective);
+
+export const dock = (result: Dock['result'], count: number, controls: Dock['controls'], text: Text, options?: DockOptions): unknown =>
+  composedDock(() => ({ result, count, controls, text, ...options }));

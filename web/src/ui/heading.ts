@@ -1,5 +1,7 @@
 // A lab's heading: the title that names its concept, one sentence of setup, and choices for the whole lab.
-import { css, html, nothing, type TemplateResult } from 'lit';
+import { css, html, nothing } from 'lit';
+import { type ChildPart, Directive, directive } from 'lit/directive.js';
+import type { StopLayout } from './stop-layout.ts';
 
 export const headingStyles = css`
   .lab-heading {
@@ -25,5 +27,18 @@ export const headingStyles = css`
   }
 `;
 
-export const labHeading = (title: string, setup: string, choices: unknown = nothing): TemplateResult =>
-  html`<div class="lab-heading"><hgroup><h2>${title}</h2><p>${setup}</p></hgroup>${choices}</div>`;
+class LabHeading extends Directive {
+  render(title: string, setup: string, choices: unknown = nothing): unknown {
+    return html`<div class="lab-heading"><hgroup><h2>${title}</h2><p>${setup}</p></hgroup>${choices}</div>`;
+  }
+
+  override update({ options }: ChildPart, [title, setup, choices = nothing]: [string, string, unknown?]): unknown {
+    const layout = (options?.host as { layout?: StopLayout } | undefined)?.layout;
+    if (!layout) return this.render(title, setup, choices);
+    layout.setHeading(title, setup);
+    return html`<h2 class="unseen">${title}</h2>${choices === nothing ? nothing : html`<div class="lab-heading">${choices}</div>`}`;
+  }
+}
+
+/** On the site, the bar has the title and the panel has the setup, so only the choices stay in the picture. */
+export const labHeading = directive(LabHeading);

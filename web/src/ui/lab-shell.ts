@@ -7,6 +7,7 @@ import type { Refused } from '../core/refused.ts';
 import type { LabAction } from './control-bar.ts';
 import { type NextPage, tell } from './lab.ts';
 import { type Menu, picker } from './picker.ts';
+import { layoutOf, type StopLayout } from './stop-layout.ts';
 import type { Text } from './text/en.ts';
 import type { Language } from './text/language.ts';
 
@@ -31,6 +32,9 @@ export abstract class LabShell extends LitElement {
   /** Returns the address of another lab; undefined where there are no other pages. */
   @property({ attribute: false }) way: ((lab: LabId) => string) | undefined;
   @property({ attribute: false }) nextPage: NextPage | undefined;
+
+  /** The site's window. Undefined in a host page, in the lesson and inside another lab. */
+  layout: StopLayout | undefined;
 
   /** The menu's current entry, as last rendered. A change emits `dlq-lab-entry`, which does not leave the element. */
   entry: string | undefined;
@@ -63,8 +67,9 @@ export abstract class LabShell extends LitElement {
     return undefined;
   }
 
+  /** On the site, the bar has the picker. */
   protected picker(): TemplateResult | typeof nothing {
-    const menu = this.menu();
+    const menu = this.layout ? undefined : this.menu();
     return menu && menu.entries.length > 1 ? picker(menu, this.text) : nothing;
   }
 
@@ -89,7 +94,7 @@ export abstract class LabShell extends LitElement {
   }
 
   /** Makes the following steps the learner's. */
-  protected readonly noteInput = (): void => {
+  readonly noteInput = (): void => {
     this.#isUntouched = false;
   };
 
@@ -155,7 +160,9 @@ export abstract class LabShell extends LitElement {
 
   override focus(options?: FocusOptions): void {
     const find = (selector: string) => this.renderRoot.querySelector<HTMLElement>(selector);
-    (find('.control-bar .primary') ?? find('.control-bar [aria-disabled=false]'))?.focus(options);
+    const button = find('.control-bar .primary') ?? find('.control-bar [aria-disabled=false]');
+    if (button) button.focus(options);
+    else layoutOf(this)?.focusPanel();
   }
 
   override connectedCallback(): void {
@@ -203,7 +210,9 @@ export abstract class LabShell extends LitElement {
     super.update(changed);
     if (focused && (!focused.isConnected || (focused.ariaDisabled === 'true' && !focused.checkVisibility())))
       this.focus({ preventScroll: true });
-    const entry = this.phase === 'shown' || this.phase === 'ready' ? this.menu()?.current : undefined;
+    const menu = this.phase === 'shown' || this.phase === 'ready' ? this.menu() : undefined;
+    this.layout?.setMenu(menu);
+    const entry = menu?.current;
     if (entry === this.entry) return;
     this.entry = entry;
     this.dispatchEvent(new Event('dlq-lab-entry'));

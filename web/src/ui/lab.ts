@@ -1,6 +1,7 @@
 // What a lab's element receives from the element around it, and the events that it sends.
 import type { LitElement } from 'lit';
 import type { LabId, Manifest } from '../core/manifest.ts';
+import type { StopLayout } from './stop-layout.ts';
 import type { Text } from './text/en.ts';
 import type { Language } from './text/language.ts';
 
@@ -34,6 +35,8 @@ export interface LabElement extends LitElement {
   /** The page around the lab has the forward button. */
   isNested?: boolean;
   nextPage?: NextPage | undefined;
+  layout?: StopLayout | undefined;
+  noteInput(): void;
   /** The ID of the case, scenario, topic or exercise on screen. */
   readonly entry?: string | undefined;
 }

@@ -5,6 +5,7 @@ import { base } from './base.ts';
 import { controlBarStyles } from './control-bar.ts';
 import { controlStyles } from './controls.ts';
 import { dockStyles } from './dock.ts';
+import { experimentStyles } from './experiment.ts';
 import { headingStyles } from './heading.ts';
 import { pickerStyles } from './picker.ts';
 import { takeawayStyles } from './takeaway.ts';
@@ -17,5 +18,6 @@ export const shellStyles: CSSResult[] = [
   pickerStyles,
   controlBarStyles,
   dockStyles,
+  experimentStyles,
   takeawayStyles,
 ];

@@ -147,7 +147,7 @@ export abstract class SteppedElement<Engine extends SteppedEngine<Screen>, Scree
   };
 
   /** The result area and the control bar. Undo and Share are the same in every such lab; `controls` has the rest. */
-  protected dock(screen: Screen, controls: Controls): TemplateResult {
+  protected dock(screen: Screen, controls: Controls): unknown {
     const undo = { run: this.#travel.back, isEnabled: screen.moments.some(({ place }) => place === 'behind') };
     const share = this.allowed ? undefined : { run: this.share };
     return dock(this.told(this.#last, screen), this.said, { undo, share, ...controls }, this.text);

@@ -3,10 +3,12 @@ import { css, html, type TemplateResult } from 'lit';
 import type { Text } from './text/en.ts';
 
 export const takeawayStyles = css`
-  .card.takeaway {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
-    gap: 0.75rem 2rem;
+  .takeaway summary {
+    min-height: 44px;
+    font-weight: 600;
+    color: var(--focus);
+    cursor: pointer;
+    align-content: center;
   }
   .takeaway :is(p, dl) {
     margin: 0.25rem 0 0;
@@ -60,8 +62,8 @@ const systemName = (system: string, source: Source | undefined): unknown =>
 export const takeaway = ({ summary, systems }: Takeaway, text: Text, sources: Sources): TemplateResult =>
   html`<section class="card takeaway">
     <div><h3>${text.takeaway.title}</h3><p>${summary}</p></div>
-    <div>
-      <h3>${text.takeaway.systems}</h3>
+    <details>
+      <summary>${text.takeaway.systems}</summary>
       <dl>${Object.entries(systems).map(([system, mechanism]) => html`<dt>${systemName(system, sources[system])}</dt><dd>${mechanism}</dd>`)}</dl>
-    </div>
+    </details>
   </section>`;

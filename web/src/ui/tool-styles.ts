@@ -1,9 +1,21 @@
-// The compact layout that the tools share: one column, with the input collapsed.
+// What the tools share: a dock that stays in view, and a compact layout of one column with the input collapsed.
 import { css } from 'lit';
 import { foldStyles } from './fold.ts';
 
 export const compactToolStyles = css`
   ${foldStyles}
+  @media screen and (height >= 520px) {
+    .dock:has(.control-bar) {
+      position: sticky;
+      bottom: var(--bar, 0px);
+      z-index: 2;
+      box-shadow: 0 0 0 0.4rem var(--page);
+    }
+    /* The dock must not cover what has the focus. */
+    :is(input, select, button, summary):not(.dock *) {
+      scroll-margin-block-end: calc(11rem + var(--bar, 0px));
+    }
+  }
   .compact {
     display: flex;
     flex-wrap: wrap;

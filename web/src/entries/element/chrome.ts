@@ -12,11 +12,6 @@ export const chromeStyles = css`
     line-height: 1.65;
     letter-spacing: normal;
   }
-  /* Only the page's own lab pins its dock to the window; a preview inside it does not. */
-  :host(:not([addressed])) {
-    --dock-position: initial;
-    --dock-inset: initial;
-  }
   header {
     display: flex;
     justify-content: space-between;

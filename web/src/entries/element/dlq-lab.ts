@@ -10,6 +10,7 @@ import { type Fault, type LabElement, type NextPage, tell } from '../../ui/lab.t
 import { type Addresses, type LabName, manifests, names } from '../../site/registry.ts';
 import { choices, type Theme } from '../../ui/choices.ts';
 import type { PageName } from '../../site/structure.ts';
+import type { StopLayout } from '../../ui/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { type Language, languageFor, texts } from '../../ui/text/language.ts';
 import { tokens } from '../../ui/tokens.ts';
@@ -101,6 +102,9 @@ export class DlqLab extends LitElement {
   /** Called when `entry` changes, so that the site can find its stop of the course. */
   onEntry: (() => void) | undefined;
 
+  /** The site's window, for the lab that fills it. The site sets it before the lab loads. */
+  layout: StopLayout | undefined;
+
   @state() private isComplete = false;
 
   #exerciseSnapshot: unknown = '';
@@ -147,6 +151,11 @@ export class DlqLab extends LitElement {
   /** The focus goes to what can be done in the lab. */
   override focus(): void {
     this.within?.focus();
+  }
+
+  /** The site's bar or panel was operated, so the following steps are the learner's. */
+  noteInput(): void {
+    this.within?.noteInput();
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -198,7 +207,7 @@ export class DlqLab extends LitElement {
   /** A fresh lab; `kept` is what one that crashed has left. */
   #place(tag: string, link: string, kept?: unknown): void {
     const { language, level, solved, learner, predict, compact, subject, python } = this;
-    const given: Partial<LabElement> = { kind: this.#known && manifests[this.#known].kind, text: texts[language], language, level, exercise: this.exercise || undefined, solved, learner, compact, subject, python, way: this.#way, predicting: predict, start: { link }, kept, story: this.story, isNested: this.isNested };
+    const given: Partial<LabElement> = { kind: this.#known && manifests[this.#known].kind, text: texts[language], language, level, exercise: this.exercise || undefined, solved, learner, compact, subject, python, way: this.#way, predicting: predict, start: { link }, kept, story: this.story, isNested: this.isNested, layout: this.layout };
     const lab = Object.assign(document.createElement(tag) as LabElement, given);
     lab.addEventListener('dlq-lab-step', () => {
       this.trouble = undefined;
@@ -222,7 +231,7 @@ export class DlqLab extends LitElement {
     this.within = lab;
   }
 
-  /** Loads the page's footer. The lab stays usable if that fails. */
+  /** Loads the course's navigation. The lab stays usable if that fails. */
   async #complete(): Promise<void> {
     await Promise.allSettled([this.beforeReady?.()]);
     this.isComplete = true;

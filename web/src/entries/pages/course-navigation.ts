@@ -1,17 +1,17 @@
 // Connects a teaching page to the course after its first screen: finds its stop, sets where it leads, and records the visit.
-import { render } from 'lit';
 import type { SiteContext } from '../../site/context.ts';
-import { nextPageOf, partOf, positionIn, stopAt } from '../../site/course.ts';
-import footerStyles from '../../site/footer.css?inline';
-import { footer } from '../../site/footer.ts';
+import { coursePath, nextPageOf, stopAt } from '../../site/course.ts';
 import { onForward, setNextPage } from '../../site/forward-bar.ts';
+import { positionOf } from '../../site/pager.ts';
 import type { Stop } from '../../site/path.ts';
 import { isExerciseSet } from '../../site/registry.ts';
-import { recordPosition, recordVisit } from '../../site/visits.ts';
+import type { Position } from '../../site/stop-bar.ts';
+import { stopWindow } from '../../site/stop-window.ts';
+import { navigationTexts } from '../../site/text/navigation.ts';
+import { lastPosition, recordPosition, recordVisit } from '../../site/visits.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 
 export class CourseNavigation {
-  readonly #bottom: HTMLElement;
   readonly #lab: DlqLab | null;
   readonly #openingLink: string;
   /** The lab's last entry. A run that the learner has changed may have none, and is still at the same stop. */
@@ -20,21 +20,16 @@ export class CourseNavigation {
   /** A page that was opened off the path, or as a whole exercise set, keeps its own order even through an entry that is a stop. */
   #isBrowsing: boolean | undefined;
 
-  constructor(bottom: HTMLElement, lab: DlqLab | null, openingLink: string, redraw: () => void) {
-    this.#bottom = bottom;
+  constructor(lab: DlqLab | null, openingLink: string, redraw: () => void) {
     this.#lab = lab;
     this.#openingLink = openingLink;
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(footerStyles);
-    document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
-    bottom.replaceChildren();
     onForward('next-page', () => this.#stop && recordVisit(this.#stop.id));
     if (!lab) return;
     lab.onEntry = redraw;
-    onForward('next-entry', () => scrollTo(0, 0));
+    onForward('next-entry', () => stopWindow.showStart());
     const rejoinPath = (): void => {
       this.#isBrowsing = false;
-      scrollTo(0, 0);
+      stopWindow.showStart();
       redraw();
     };
     addEventListener('hashchange', rejoinPath);
@@ -42,15 +37,16 @@ export class CourseNavigation {
     onForward('next-page', () => lab.nextPage && new URL(lab.nextPage.href, location.href).href === location.href && rejoinPath());
   }
 
-  /** Returns the header's line about the position. The main lab keeps the site's tagline. */
-  show(site: SiteContext): string | undefined {
+  show(site: SiteContext): Position {
     const stop = this.#locate(site);
     const next = nextPageOf(site, stop, this.#entry);
     if (this.#lab) this.#lab.nextPage = next;
     else setNextPage(next);
-    render(footer(site, stop), this.#bottom);
-    const part = stop && partOf(site, stop);
-    return part && stop.id !== 'lifecycle' ? `${positionIn(site, part, stop)} · ${part.title}` : undefined;
+    if (site.current === 'lifecycle' && !this.#openingLink) {
+      const last = coursePath(site).find(({ id }) => id === lastPosition() && id !== 'lifecycle');
+      stopWindow.setResume(last && { href: last.href, name: `${navigationTexts[site.language].continue}: ${last.name}` });
+    }
+    return positionOf(site, stop);
   }
 
   #locate(site: SiteContext): Stop | undefined {

@@ -1,29 +1,33 @@
-// Renders a page's header and footer, and applies the chosen language and theme to the document and its labs.
-import { render } from 'lit';
+// Renders a page's header or bar, and applies the chosen language and theme to the document and its labs.
+import { html, render } from 'lit';
 import { track } from '../../core/pending-work.ts';
 import type { SiteContext } from '../../site/context.ts';
 import { header } from '../../site/header.ts';
 import { preferred, storePreference } from '../../site/preferences.ts';
 import { type Addresses, names } from '../../site/registry.ts';
-import { courseLabs, type PageName } from '../../site/structure.ts';
-import { choices, themes } from '../../ui/choices.ts';
-import { type Language, languageFor, languages } from '../../ui/text/language.ts';
+import { type Position, startSheets, stopBar } from '../../site/stop-bar.ts';
+import { stopWindow } from '../../site/stop-window.ts';
+import type { PageName } from '../../site/structure.ts';
+import { themeChoice, themes } from '../../ui/choices.ts';
+import { type Language, languageFor, languages, texts } from '../../ui/text/language.ts';
 import type { DlqLab, Theme } from '../element/dlq-lab.ts';
 import type { CourseNavigation } from './course-navigation.ts';
 import { speak } from './language.ts';
-import { pinDock } from './pin-dock.ts';
 
-export function startNavigation(addresses: Addresses, renderContent?: (site: SiteContext) => void): void {
+/** Renders an overview page. It passes its position to `onStop` whenever it draws; only some views of Learn have one. */
+export type RenderContent = (site: SiteContext, onStop: (position: Position | undefined) => void) => void;
+
+export function startNavigation(addresses: Addresses, renderContent?: RenderContent): void {
   const top = document.querySelector<HTMLElement>('.site-header');
-  const bottom = document.querySelector<HTMLElement>('.site-footer');
   if (!top) return;
   const page = top.dataset['page'] as PageName;
-  const mainLab = document.querySelector<DlqLab>('main > dlq-lab');
+  const mainLab = document.querySelector<DlqLab>('.stop > .picture > dlq-lab');
   const openingLink = location.hash.slice(1);
   // The lesson has one page per language.
   let chosenLanguage = page === 'lesson' ? languageFor([top.lang]) : preferred('lang', languages);
   let theme = preferred('theme', themes) ?? 'auto';
   let course: CourseNavigation | undefined;
+  let position: Position | undefined;
 
   const context = (language: Language | undefined): SiteContext => {
     const query = new URLSearchParams({ ...(language && { lang: language }), ...(theme !== 'auto' && { theme }) });
@@ -46,25 +50,45 @@ export function startNavigation(addresses: Addresses, renderContent?: (site: Sit
     theme = chosen;
     update();
   };
+  const drawHeader = (): void => {
+    const site = context(chosenLanguage);
+    const switchTo = (other: Language) =>
+      html`<button class="language" lang=${other} @click=${() => setLanguage(other)}>${texts[other].language}</button>`;
+    const preferences = {
+      language: languages.filter((other) => other !== site.language).map(switchTo),
+      theme: themeChoice(site.language, theme, setTheme),
+    };
+    const { title, menu, dock } = stopWindow;
+    const isStop = top.classList.toggle('stop-bar', document.querySelector('main.stop') !== null);
+    render(isStop ? stopBar(site, { ...preferences, position, title, menu, dock: dock.dock }) : header(site, preferences), top);
+  };
   const update = (): void => {
     const site = context(chosenLanguage);
     speak(site.language);
     document.documentElement.style.colorScheme = theme === 'auto' ? '' : theme;
     for (const lab of document.querySelectorAll('dlq-lab')) Object.assign(lab, { addresses, theme, lang: chosenLanguage ?? '' });
-    render(header(site, choices(site.language, theme, setLanguage, setTheme), course?.show(site)), top);
-    renderContent?.(site);
+    position = course?.show(site);
+    drawHeader();
+    renderContent?.(site, (shown) => {
+      position = shown;
+      drawHeader();
+    });
   };
-  const showFooter = async (): Promise<void> => {
+  const joinCourse = async (): Promise<void> => {
     const loaded = await import('./course-navigation.ts');
-    if (bottom) course ??= new loaded.CourseNavigation(bottom, mainLab, openingLink, update);
+    course ??= new loaded.CourseNavigation(mainLab, openingLink, update);
     update();
   };
 
   top.replaceChildren();
-  if (mainLab && courseLabs.some((lab) => lab === page)) {
-    pinDock();
-    mainLab.beforeReady = showFooter;
+  startSheets(top);
+  stopWindow.onChange = drawHeader;
+  stopWindow.start();
+  if (mainLab) {
+    mainLab.layout = stopWindow;
+    mainLab.beforeReady = joinCourse;
+    stopWindow.onInput = () => mainLab.noteInput();
   }
   update();
-  if (page === 'lesson') void track(showFooter());
+  if (page === 'lesson') void track(joinCourse());
 }

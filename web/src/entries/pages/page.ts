@@ -2,15 +2,14 @@
 import '../element/dlq-lab.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 import type { Addresses } from '../../site/registry.ts';
-import type { SiteContext } from '../../site/context.ts';
 import { writeFragment } from '../element/fragment.ts';
-import { startNavigation } from './navigation.ts';
+import { type RenderContent, startNavigation } from './navigation.ts';
 
 /** The lab whose present moment the address names. */
 const addressed = () => document.querySelector<DlqLab>('dlq-lab[addressed]');
 
 /** Opens what the address names, and follows what is chosen; `addresses` tells where the other pages are. */
-export function begin(addresses: Addresses, renderContent?: (site: SiteContext) => void): void {
+export function begin(addresses: Addresses, renderContent?: RenderContent): void {
   startNavigation(addresses, renderContent);
   takeSolved();
   open(location);

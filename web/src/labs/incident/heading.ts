@@ -1,5 +1,5 @@
 // The drill's heading: its title and setup, and the choice of drill and variant.
-import { css, html, type TemplateResult } from 'lit';
+import { css, html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { controlBar } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
@@ -50,7 +50,7 @@ export const drillHeadingStyles = css`
   }
 `;
 
-export function drillHeading(context: DrillContext, picker: unknown, share: (() => void) | undefined): TemplateResult {
+export function drillHeading(context: DrillContext, picker: unknown, share: (() => void) | undefined): unknown {
   const { screen, text, words, open, explain } = context;
   const openVariant = ({ target }: Event) => {
     const number = (target as HTMLInputElement).value.trim();

@@ -78,7 +78,7 @@ export class RefundLabElement extends LabShell {
     return { name: 'next', label, run: () => this.#go(step) };
   }
 
-  #dock({ balance, expected_balance: owed }: Ledger, words: RefundText): TemplateResult {
+  #dock({ balance, expected_balance: owed }: Ledger, words: RefundText): unknown {
     const { variant, moment } = this.step;
     const earlier = previous(this.step);
     const tone = balance > owed ? 'held' : moment === 'retried' ? 'good' : '';

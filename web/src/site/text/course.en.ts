@@ -2,7 +2,6 @@
 export const words = {
   contents: 'All chapters',
   start: 'Start chapter 1',
-  continue: 'Continue',
   outcomes: { failure: 'The failure', fix: 'The fix' },
   progress: (done: number, total: number, minutes: number) => `${done} of ${total} steps done, ${minutes} min left`,
   selfCheck: 'Answer from memory',

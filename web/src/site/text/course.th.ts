@@ -4,7 +4,6 @@ import type { words as en } from './course.en.ts';
 export const words: typeof en = {
   contents: 'สารบัญ',
   start: 'เริ่มบทที่ 1',
-  continue: 'เรียนต่อ',
   outcomes: { failure: 'ปัญหา', fix: 'วิธีแก้' },
   progress: (done, total, minutes) => `เรียนแล้ว ${done} จาก ${total} ตอน เหลือ ${minutes} นาที`,
   selfCheck: 'ลองตอบเองก่อนดูเฉลย',

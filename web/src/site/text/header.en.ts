@@ -2,5 +2,8 @@
 export const words = {
   navigation: 'Site',
   sections: { lifecycle: 'Lab', learn: 'Learn', practice: 'Practice', tools: 'Tools', teach: 'Teach' },
+  menu: 'Menu',
+  more: 'Undo, Reset and Share',
+  counter: (stop: number, stops: number) => `Stop ${stop} of ${stops}`,
   tagline: 'A course, exercises and tools for reliable queues',
 };

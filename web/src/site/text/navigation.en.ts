@@ -1,4 +1,4 @@
-// The names of the course’s parts and stops, and the footer’s text, in English.
+// The names of the course’s parts and stops, and of the links between them, in English.
 const incidents = {
   'first-incident-v2': 'Your first alert',
   'missing-row': 'The provider’s report',
@@ -15,7 +15,7 @@ export const words = {
   morePractice: 'More practice',
   deeper: 'Go deeper',
   backToCourse: 'Back to the course',
-  position: (part: string, stop: number, stops: number) => `${part}, step ${stop} of ${stops}`,
+  continue: 'Continue',
   parts: {
     dlq: {
       label: 'Chapter 1',

@@ -17,7 +17,7 @@ export const words: typeof en = {
   morePractice: 'ฝึกเพิ่มเติม',
   deeper: 'เจาะลึก',
   backToCourse: 'กลับไปเรียนต่อ',
-  position: (part, stop, stops) => `${part} ตอนที่ ${stop} จาก ${stops}`,
+  continue: 'เรียนต่อ',
   parts: {
     dlq: {
       label: 'บทที่ 1',

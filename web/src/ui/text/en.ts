@@ -85,6 +85,7 @@ export const en = {
   },
   picker: { kinds: { case: 'Case', scenario: 'Scenario', topic: 'Topic', exercise: 'Exercise' }, custom: 'Your own run' },
   direction: (from: string, to: string) => `${from} to ${to}`,
+  experiment: 'Experiment',
   takeaway: { title: 'Takeaway', systems: 'In real systems' },
   answer: {
     title: 'Result',

@@ -67,6 +67,7 @@ export const th: Text = {
   },
   picker: { kinds: { case: 'กรณี', scenario: 'สถานการณ์', topic: 'หัวข้อ', exercise: 'แบบฝึกหัด' }, custom: 'การทดลองของคุณ' },
   direction: (from, to) => `จาก ${from} ถึง ${to}`,
+  experiment: 'ทดลองเอง',
   takeaway: { title: 'สรุป', systems: 'ในระบบจริง' },
   answer: {
     title: 'ผลลัพธ์',

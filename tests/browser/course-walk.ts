@@ -1,0 +1,57 @@
+// Takes a learner through one stop with the forward button and the reference answers, and counts the effort.
+import type { Page } from '@playwright/test';
+import type { Stop } from '../../web/src/site/path.ts';
+import type { Language } from '../../web/src/ui/text/language.ts';
+import { referenceAnswers } from './course-answers.ts';
+import { expect, whole } from './lab.ts';
+
+/** Thinking about a recap's question before its answer is shown. */
+const SECONDS_PER_RECALL = 15;
+const MAX_CLICKS = 40;
+
+export interface Effort {
+  words: number;
+  clicks: number;
+  answerSeconds: number;
+}
+
+/** Runs in the page: all the text of a page to read, or what a lab has in view. Numbers do not make a sentence a new one. */
+function visibleTexts(): string[] {
+  const isLab = document.querySelector('.picture > dlq-lab') !== null;
+  const textsOf = (element: Element, view: DOMRect): string[] => {
+    const { top, bottom, width } = element.getBoundingClientRect();
+    // Text for screen readers is one pixel wide.
+    if (width === 1) return [];
+    const isRead = element.checkVisibility({ visibilityProperty: true }) && (!isLab || (bottom > view.top && top < view.bottom));
+    return [...element.childNodes, ...(element.shadowRoot?.childNodes ?? [])].flatMap((node) => {
+      if (node instanceof Element) return textsOf(node, view);
+      return isRead && node instanceof Text ? [node.data.replace(/\d/g, '').trim()] : [];
+    });
+  };
+  return [...document.querySelectorAll('main > *')].flatMap((part) => textsOf(part, part.getBoundingClientRect()));
+}
+
+/** Ends by leaving the stop. `inspect` sees the first screen, and the screen after every press or answer. */
+export async function walkStop(page: Page, stop: Stop, language: Language, inspect: (isFirst: boolean) => Promise<void>): Promise<Effort> {
+  const forward = page.locator('[data-forward]');
+  const answers = [...(referenceAnswers[stop.id] ?? [])];
+  const effort = { words: 0, clicks: 0, answerSeconds: answers.reduce((sum, { seconds }) => sum + seconds, 0) };
+  const seen = new Set<string>();
+  for (let action: string | undefined = ''; action !== 'next-page'; ) {
+    await whole(page);
+    await expect(forward.or(page.locator('dlq-panel .due')).first()).toBeVisible();
+    await inspect(action === '');
+    [action] = await forward.evaluateAll((buttons) => buttons.map((button) => button.dataset['action']));
+    for (const text of await page.evaluate(visibleTexts)) seen.add(text);
+    if (!action || (action === 'check' && answers.length > 0)) {
+      expect(answers, 'an answer is due').not.toEqual([]);
+      await answers.shift()?.give(page, language);
+      continue;
+    }
+    if (action === 'reveal') effort.answerSeconds += SECONDS_PER_RECALL;
+    expect(++effort.clicks).toBeLessThan(MAX_CLICKS);
+    await forward.click();
+  }
+  expect(answers, 'every answer was asked for').toEqual([]);
+  return { ...effort, words: [...seen].join(' ').match(/\S*\p{L}\S*/gu)?.length ?? 0 };
+}

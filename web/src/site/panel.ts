@@ -1,0 +1,90 @@
+// The panel of a stop: the setup, the task or the result, and then the options or the forward button.
+import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import { answerStyles } from '../ui/answer.ts';
+import { base } from '../ui/base.ts';
+import { controlBarStyles } from '../ui/control-bar.ts';
+import { controlStyles } from '../ui/controls.ts';
+import { type Dock, dockStyles, dockTemplate } from '../ui/dock.ts';
+import { tokens } from '../ui/tokens.ts';
+import type { Link } from './course.ts';
+
+const own = css`
+  :host {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1240px);
+    justify-content: center;
+    container-type: normal;
+    background: var(--card);
+    box-shadow: 0 0 0 1px var(--line);
+    outline: none;
+  }
+  .dock {
+    display: flex;
+    flex-direction: column;
+    gap: 0.4rem;
+    padding: 0.4rem var(--gutter) 0.5rem;
+    border: 0;
+  }
+  .dock .messages {
+    flex: 1 1 auto;
+    min-height: 0;
+    overflow-y: auto;
+    font-size: 1rem;
+    align-content: start;
+  }
+  .resume {
+    display: block;
+    min-height: 44px;
+    font-weight: 600;
+    color: var(--focus);
+    align-content: center;
+  }
+`;
+
+/** In order of preference. */
+const FOCUS_TARGETS = ['[data-forward]', '.primary', 'button:not([aria-disabled=true])'];
+
+@customElement('dlq-panel')
+export class Panel extends LitElement {
+  static override styles = [tokens, base, controlStyles, answerStyles, controlBarStyles, dockStyles, own];
+
+  @property({ attribute: false }) dock: Dock | undefined;
+  @property({ attribute: false }) setup = '';
+  /** Where a returning learner left off. */
+  @property({ attribute: false }) resume: Link | undefined;
+
+  /** Focuses the first visible match, or else the usual next button. Without any, the panel keeps the focus until one appears. */
+  focusOn(selector?: string): void {
+    const find = (query: string) => [...this.renderRoot.querySelectorAll<HTMLElement>(query)].find((it) => it.checkVisibility());
+    const target = [...(selector ? [selector] : []), ...FOCUS_TARGETS].map(find).find(Boolean);
+    this.tabIndex = -1;
+    (target ?? this).focus({ preventScroll: true });
+    // A negative tabindex on the host would take its buttons out of the tab order.
+    if (target) this.removeAttribute('tabindex');
+  }
+
+  /** Keeps the focus in the panel when the button that had it is used up. */
+  protected override update(changed: PropertyValues): void {
+    const root = this.renderRoot as ShadowRoot;
+    const hadFocus = document.activeElement === this;
+    const sheet = this.dock?.styles?.styleSheet;
+    if (sheet && !root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets.push(sheet);
+    super.update(changed);
+    const focused = root.activeElement;
+    const isLost = !focused || (focused.ariaDisabled === 'true' && !focused.checkVisibility());
+    if (hadFocus && isLost) this.focusOn();
+    else if (!hadFocus) this.removeAttribute('tabindex');
+  }
+
+  protected override render(): unknown {
+    const { dock, setup, resume } = this;
+    if (!dock) return nothing;
+    const opening = [
+      setup ? html`<p class="setup">${setup}</p>` : nothing,
+      resume ? html`<a class="resume" href=${resume.href}>${resume.name}</a>` : nothing,
+    ];
+    const controls = dock.controls && { ...dock.controls, undo: undefined, reset: undefined, share: undefined };
+    return dockTemplate({ ...dock, controls }, opening);
+  }
+}

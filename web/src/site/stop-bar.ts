@@ -1,0 +1,75 @@
+// The bar of a stop: the site's menu, the title that opens the picker, the counter, Undo, Reset and Share, and the language.
+import { html, nothing, type TemplateResult } from 'lit';
+import { standardButtons } from '../ui/control-bar.ts';
+import type { Dock } from '../ui/dock.ts';
+import { icon } from '../ui/icon.ts';
+import { type Menu, picker } from '../ui/picker.ts';
+import { texts } from '../ui/text/language.ts';
+import type { SiteContext } from './context.ts';
+import { type Preferences, sectionLinks } from './header.ts';
+import { headerTexts } from './text/header.ts';
+
+/** What the course knows about the page. */
+export interface Position {
+  /** Undefined off the path. */
+  stop: { title: string; number: number; total: number } | undefined;
+  /** The previous and the next stop, or the way back to the path. */
+  links: TemplateResult;
+}
+
+interface BarView extends Preferences {
+  /** Undefined until the course has loaded. */
+  position: Position | undefined;
+  title: string;
+  menu: Menu | undefined;
+  dock: Dock | undefined;
+}
+
+const ICONS = { menu: 'M4 6h16M4 12h16M4 18h16', more: 'M4 12h1M11.5 12h1M19 12h1', open: 'm7 10 5 5 5-5' };
+
+/** Opens the sheet that follows it. */
+const toggle = (name: 'menu' | 'more', label: string): TemplateResult =>
+  html`<button class="toggle" data-action=${name} aria-label=${label} aria-expanded="false">${icon(ICONS[name])}</button>`;
+
+/** A sheet closes on Escape, on any other press, and when the focus leaves it. */
+export function startSheets(bar: HTMLElement): void {
+  const open = () => bar.querySelector<HTMLElement>('.toggle[aria-expanded=true]');
+  const close = (): void => {
+    const button = open();
+    if (button?.nextElementSibling?.matches(':focus-within')) button.focus();
+    button?.setAttribute('aria-expanded', 'false');
+  };
+  addEventListener('click', ({ target }) => {
+    if (!(target instanceof Element) || target.matches('.sheet select')) return;
+    const pressed = target.closest('.stop-bar .toggle[aria-expanded=false]');
+    close();
+    pressed?.setAttribute('aria-expanded', 'true');
+  });
+  addEventListener('focusin', ({ target }) => open()?.parentElement?.contains(target as Node) || close());
+  bar.addEventListener('keydown', ({ key }) => key === 'Escape' && close());
+}
+
+export function stopBar(site: SiteContext, { position, title, menu, dock, language, theme }: BarView): TemplateResult {
+  const [words, text] = [headerTexts[site.language], texts[site.language]];
+  const stop = position?.stop;
+  const isHome = site.current === 'lifecycle';
+  const sections = sectionLinks(site, stop && !isHome ? 'learn' : undefined);
+  const name = stop?.title ?? (position && title ? title : 'DLQ Lab');
+  const { undo, reset, share } = dock?.controls ?? {};
+  const standard = html`${toggle('more', words.more)}
+    <div class="sheet standard" role="group" aria-label=${words.more} @keydown=${dock?.onKey}>${standardButtons({ undo, reset, share }, text)}</div>`;
+  const counter =
+    stop &&
+    html`<span class="counter" role="img" aria-label=${words.counter(stop.number, stop.total)}>${stop.number} / ${stop.total}</span>
+      <progress aria-hidden="true" max=${stop.total} value=${stop.number}></progress>`;
+  return html`<div class="site-menu">${toggle('menu', words.menu)}<div class="sheet">${sections}${position?.links}${theme}</div></div>
+    <a class="brand" href=${site.href('lifecycle')}>DLQ Lab</a>
+    ${isHome ? sections : nothing}
+    <div class="title">
+      ${site.current === 'lesson' ? html`<p>${name}</p>` : html`<h1 tabindex="-1">${name}</h1>`}
+      ${menu && menu.entries.length > 1 ? [icon(ICONS.open), picker(menu, text)] : nothing}
+    </div>
+    ${counter}
+    <div class="run-menu">${undo || reset || share ? standard : nothing}</div>
+    ${language}`;
+}

@@ -1,0 +1,115 @@
+// The window of a stop: passes what a lab or the lesson offers to the bar and the panel, and scrolls the picture to what changed.
+import './panel.ts';
+import { DockSlot } from '../ui/dock.ts';
+import type { Menu } from '../ui/picker.ts';
+import type { StopLayout } from '../ui/stop-layout.ts';
+import type { Link } from './course.ts';
+import type { Panel } from './panel.ts';
+
+/** The part of a stop that scrolls. */
+export const pictureElement = (): HTMLElement | null => document.querySelector('.stop > .picture');
+
+const panelElement = (): Panel | null => document.querySelector('dlq-panel');
+
+const isIn = (event: Event, selector: string): boolean => event.composedPath().some((it) => it instanceof Element && it.matches(selector));
+
+class StopWindow implements StopLayout {
+  readonly dock = new DockSlot();
+  title = '';
+  menu: Menu | undefined;
+  /** Draws the bar. */
+  onChange: (() => void) | undefined;
+  /** Called before a press in the bar or the panel takes effect. */
+  onInput: (() => void) | undefined;
+
+  #setup = '';
+  #resume: Link | undefined;
+  #hasActed = false;
+  #isScheduled = false;
+  readonly #followed = new Set<Element>();
+  /** False once the learner scrolls or works in the picture, until their next press outside it. */
+  #isFollowing = true;
+  #frame = 0;
+
+  start(): void {
+    this.dock.onChange = () => this.#schedule();
+    for (const type of ['pointerdown', 'click', 'keydown', 'keyup', 'wheel', 'change']) {
+      addEventListener(type, (event) => this.#observe(event), { capture: true, passive: true });
+    }
+  }
+
+  setHeading(title: string, setup: string): void {
+    if (setup !== this.#setup) this.#hasActed = false;
+    this.title = title;
+    this.#setup = setup;
+    this.#schedule();
+  }
+
+  setMenu(menu: Menu | undefined): void {
+    this.menu = menu;
+    this.#schedule();
+  }
+
+  /** Offers the way back to the learner's position, until they act here. */
+  setResume(link: Link | undefined): void {
+    this.#resume = link;
+    this.#schedule();
+  }
+
+  follow(element: Element, isFollowed: boolean): void {
+    if (isFollowed) this.#followed.add(element);
+    else this.#followed.delete(element);
+    if (isFollowed) this.#scroll();
+  }
+
+  focusPanel(selector?: string): void {
+    this.#draw();
+    const panel = panelElement();
+    void panel?.updateComplete.then(() => panel.focusOn(selector));
+  }
+
+  /** For a new stop or entry on the same page. */
+  showStart(): void {
+    this.#isFollowing = true;
+    pictureElement()?.scrollTo(0, 0);
+    scrollTo(0, 0);
+  }
+
+  #observe(event: Event): void {
+    const isOutside = isIn(event, 'dlq-panel, .stop-bar .standard, .stop-bar .picker');
+    if (isOutside) this.onInput?.();
+    if (isOutside && event.type !== 'wheel') this.#isFollowing = true;
+    else if (isIn(event, '.stop > .picture')) this.#isFollowing = false;
+    // Not on pointerdown: the setup must not collapse between press and release.
+    const isAction = event.type === 'change' || (event.type === 'click' && isIn(event, 'button, [role=button]'));
+    if (!isAction) return;
+    if (isIn(event, 'main')) this.#hasActed = true;
+    if (isIn(event, '[data-action=reset]')) this.#hasActed = false;
+  }
+
+  #schedule(): void {
+    if (!this.#isScheduled) queueMicrotask(() => this.#isScheduled && this.#draw());
+    this.#isScheduled = true;
+  }
+
+  #draw(): void {
+    this.#isScheduled = false;
+    const opening = this.#hasActed ? { setup: '', resume: undefined } : { setup: this.#setup, resume: this.#resume };
+    Object.assign(panelElement() ?? {}, { dock: this.dock.dock, ...opening });
+    this.onChange?.();
+    this.#scroll();
+  }
+
+  /** In the next frame, when the panel has its new height and the layout is needed anyway. */
+  #scroll(): void {
+    this.#frame ||= requestAnimationFrame(() => {
+      this.#frame = 0;
+      const picture = pictureElement();
+      for (const element of this.#followed) if (!element.isConnected) this.#followed.delete(element);
+      if (!this.#isFollowing || this.#followed.size === 0 || !picture || picture.scrollHeight <= picture.clientHeight) return;
+      for (const element of this.#followed) element.scrollIntoView({ block: 'nearest' });
+    });
+  }
+}
+
+export const stopWindow = new StopWindow();

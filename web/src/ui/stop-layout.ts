@@ -1,0 +1,50 @@
+// How a lab fills the site's window: it draws the picture itself, and hands its title, menu and dock to the bar and the panel.
+//
+// In a host page there is no layout, and the same calls render in place.
+import { noChange } from 'lit';
+import { AsyncDirective, directive, type ElementPart } from 'lit/async-directive.js';
+import type { DockSlot } from './dock.ts';
+import type { Menu } from './picker.ts';
+
+export interface StopLayout {
+  readonly dock: DockSlot;
+  /** The panel shows the setup until the learner acts. The bar shows the title only off the course's path. */
+  setHeading(title: string, setup: string): void;
+  setMenu(menu: Menu | undefined): void;
+  /** Adds an element to those that the picture scrolls to, or removes it. */
+  follow(element: Element, isFollowed: boolean): void;
+  /** Focuses the first match in the panel; without one, the forward button or the next best. */
+  focusPanel(selector?: string): void;
+}
+
+/** The element and the shadow hosts around it, innermost first, within its own `<dlq-lab>`. */
+export function hostsOf(element: object | undefined): Element[] {
+  if (!(element instanceof Element) || element.localName === 'dlq-lab') return [];
+  return [element, ...hostsOf((element.getRootNode() as ShadowRoot).host)];
+}
+
+/** The layout of the lab that an element is part of. */
+export const layoutOf = (element: object | undefined): StopLayout | undefined =>
+  (hostsOf(element).at(-1) as { layout?: StopLayout } | undefined)?.layout;
+
+class KeepInView extends AsyncDirective {
+  #follow: ((isFollowed: boolean) => void) | undefined;
+
+  render(_isChanged = true): typeof noChange {
+    return noChange;
+  }
+
+  override update({ element, options }: ElementPart, [isChanged = true]: [boolean?]): typeof noChange {
+    element.toggleAttribute('data-in-view', isChanged);
+    this.#follow = (isFollowed) => layoutOf(options?.host)?.follow(element, isFollowed);
+    this.#follow(isChanged);
+    return noChange;
+  }
+
+  protected override disconnected(): void {
+    this.#follow?.(false);
+  }
+}
+
+/** Marks the part of the picture that the last press changed: `<g ${keepInView(isLatest)}>`. All marked parts must fit together. */
+export const keepInView = directive(KeepInView);
