@@ -1,5 +1,6 @@
 // A sequence diagram. It is an ordered list of HTML text, so that Thai wraps and a screen reader hears what the arrows show.
 import { html, nothing, type TemplateResult } from 'lit';
+import { keepInView } from './stop-layout.ts';
 import type { Text } from './text/en.ts';
 
 export type SequenceTone = 'good' | 'bad' | undefined;
@@ -52,7 +53,10 @@ export interface Sequence<Actor extends string = string> {
 /** The most space outside the first and the last lifeline, as a percentage of the width. */
 const MAX_MARGIN = 14;
 
-export function sequenceDiagram<Actor extends string>({ title, actors, rows, outcome }: Sequence<Actor>, text: Text): TemplateResult {
+/** With `isCurrent`, the picture scrolls to its latest step and its outcome. */
+export function sequenceDiagram<Actor extends string>({ title, actors, rows, outcome }: Sequence<Actor>, text: Text, isCurrent = false): TemplateResult {
+  const steps = rows.flatMap((row) => ('steps' in row ? row.steps : [row]));
+  const latest = isCurrent ? steps.findLast(({ isPending }) => !isPending) : undefined;
   const margin = Math.min(MAX_MARGIN, 50 / actors.length);
   const indexOf = (actor: Actor) => actors.findIndex(({ id }) => id === actor);
   const nameOf = (actor: Actor) => actors[indexOf(actor)]?.name ?? '';
@@ -61,8 +65,9 @@ export function sequenceDiagram<Actor extends string>({ title, actors, rows, out
   const box = (actor: Actor, other: Actor, content: SequenceBox | undefined) =>
     content &&
     html`<div class="seq-box" data-side=${indexOf(actor) > indexOf(other) ? 'right' : 'left'} data-tone=${content.tone ?? nothing} .style=${span(actor)}>${content.caption} <b>${content.value}</b></div>`;
-  const step = ({ from, to, label, line, tone, stored, detail, fromBox, toBox, isPending }: SequenceStep<Actor>) =>
-    html`<li class=${to ? 'seq-arrow' : 'seq-note'} data-tone=${tone ?? nothing} ?data-pending=${isPending} .style=${span(from, to ?? from)}>
+  const step = (row: SequenceStep<Actor>) => {
+    const { from, to, label, line, tone, stored, detail, fromBox, toBox, isPending } = row;
+    return html`<li ${keepInView(row === latest)} class=${to ? 'seq-arrow' : 'seq-note'} data-tone=${tone ?? nothing} ?data-pending=${isPending} .style=${span(from, to ?? from)}>
       <span class="unseen">${to ? text.direction(nameOf(from), nameOf(to)) : nameOf(from)}:</span>
       ${box(from, to ?? from, fromBox)}
       ${label ? html`<div class="seq-label"><div>${label}</div></div>` : nothing}
@@ -71,6 +76,7 @@ export function sequenceDiagram<Actor extends string>({ title, actors, rows, out
       ${stored ? html`<div class="seq-stored">${stored}</div>` : nothing}
       ${detail ? html`<div class="seq-detail"><div>${detail}</div></div>` : nothing}
     </li>`;
+  };
   const transaction = ({ label, covers, tone, steps }: SequenceTransaction<Actor>) =>
     html`<li class="seq-transaction" data-tone=${tone ?? nothing} .style=${span(...covers)}>
       <div class="seq-label"><div>${label}</div></div>
@@ -80,10 +86,10 @@ export function sequenceDiagram<Actor extends string>({ title, actors, rows, out
     <div class="seq-actors" aria-hidden="true">${actors.map(({ name }) => html`<b>${name}</b>`)}</div>
     <div class="seq-lifelines">${actors.map(() => html`<span></span>`)}</div>
     <ol role="list" aria-label=${title}>${rows.map((row) => ('steps' in row ? transaction(row) : step(row)))}</ol>
-    ${outcome ? html`<div class="seq-outcome" data-tone=${outcome.tone ?? nothing}>${outcome.label}</div>` : nothing}
+    ${outcome ? html`<div class="seq-outcome" ${keepInView(isCurrent)} data-tone=${outcome.tone ?? nothing}>${outcome.label}</div>` : nothing}
   </div>`;
 }
 
 /** One of the runs that a `.runs` element compares. */
 export const sequenceCard = <Actor extends string>(sequence: Sequence<Actor>, isCurrent: boolean, text: Text): TemplateResult =>
-  html`<section class="card run ${isCurrent ? 'current' : ''}" aria-label=${sequence.title}><h3>${sequence.title}</h3>${sequenceDiagram(sequence, text)}</section>`;
+  html`<section class="card run ${isCurrent ? 'current' : ''}" aria-label=${sequence.title}><h3>${sequence.title}</h3>${sequenceDiagram(sequence, text, isCurrent)}</section>`;

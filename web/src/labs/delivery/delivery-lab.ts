@@ -19,6 +19,7 @@ import type { Announcement } from '../../ui/answer.ts';
 import type { Menu } from '../../ui/picker.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
+import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { brokenLink, LabShell } from '../../ui/lab-shell.ts';
 import { readView, ViewLink } from '../../ui/link-view.ts';
@@ -486,14 +487,14 @@ export class DeliveryLabElement extends LabShell {
   /** The takeaway and the other strategies. */
   #reference(): TemplateResult {
     const words = this.#words;
-    return html`${takeaway(words.takeaway, this.text, this.#isAgent ? agentSources : consumerSources)}
-      <div class="buttons">
+    const tools = html`<div class="buttons">
         <button @click=${this.#stepThrough}>${words.stepThrough}</button>
         <button @click=${this.#build}>${words.edit}</button>
         ${this.#workers.view ? nothing : html`<button @click=${this.#takeAway}>${words.take}</button>`}
         <span role="status">${toldCopied(this.copied, words.copied, words.notCopied)}</span>
       </div>
       ${this.#rows.length > 0 ? [matrixPanel(this.#rows, (row, at) => this.#choose(row, at), this.#play, words), this.#isAgent ? this.#checks() : nothing] : nothing}`;
+    return html`${takeaway(words.takeaway, this.text, this.#isAgent ? agentSources : consumerSources)}${experiment(tools, this.text)}`;
   }
 
   /** An agent's run, in the second before it refunds twice. */
@@ -546,6 +547,7 @@ export class DeliveryLabElement extends LabShell {
   #stepDock(view: DeliveryView): Docked {
     const { text } = this;
     const words = this.#words;
+    const { question } = this.#predicting;
     const crash = { name: 'crash', label: text.actions.crash, run: () => this.#act('x') };
     const result = told(this.last, view.ledger.verdict, this.#predicting.said, text, words);
     // In an exercise the failure is the goal, so only its feedback panel is coloured.
@@ -554,7 +556,8 @@ export class DeliveryLabElement extends LabShell {
     return {
       result: this.#film.isPlaying ? { code: '', words: words.playing, tone: '' } : result,
       controls: {
-        forward: this.limits ? undefined : this.#stepForward(view),
+        forward: this.limits || question ? undefined : this.#stepForward(view),
+        due: question && !this.limits ? words.askEnd : undefined,
         actions: this.limits?.moves.includes('x') === false ? [] : [crash],
         play: this.limits && { run: () => this.#runOn(), isPlaying: false },
         step: { run: () => this.#act('s'), isPrimary: this.limits !== undefined && view.next !== null },
@@ -567,7 +570,6 @@ export class DeliveryLabElement extends LabShell {
   #stepForward({ next, ledger }: DeliveryView): LabAction {
     const words = this.#words;
     const run = () => this.#runOn();
-    if (this.#predicting.question) return { name: 'answer', label: words.askEnd, isEnabled: false, run };
     return next !== null && ledger.verdict === 'running' ? { name: 'finish', label: words.finish, run } : this.#onward;
   }
 
@@ -709,7 +711,7 @@ export class DeliveryLabElement extends LabShell {
       meaning: words.verdict[prospect.verdict],
       choose: () => {
         this.#predicting.choose(prospect, () => this.#runToEnd());
-        this.renderRoot.querySelector<HTMLElement>('[data-forward], [data-action=play]')?.focus();
+        void this.updateComplete.then(() => this.focus());
       },
     }));
     return questionPanel(words.askEnd, words.askEndLead, options, () => this.#predicting.cancel(), this.text);

@@ -4,6 +4,7 @@ import type { Column, Item, RunView, Scene } from '../../core/types/delivery.ts'
 import { type Arranging, dragStep, stepButton } from './moved-steps.ts';
 import { withSteps } from './own-panel.ts';
 import { bolt, key, letter, tick } from '../../ui/signs.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { DeliveryText } from './words.en.ts';
 import { answerCode, isRun, money, titleOf } from './wording.ts';
 
@@ -70,7 +71,7 @@ export function lane({ run, scene, isOver, arranging }: Laned, words: DeliveryTe
         <span class="ids">${storedOf(scene, isAgent, words)} ${scene.has_skipped ? picture.skipped : nothing}</span>
       </div>
     </div>
-    <div class="box account">
+    <div class="box account" ${keepInView()}>
       <span class="caption">${letters.some(({ is_poison: isPoison }) => isPoison) ? picture.dlqAndAccount : picture.account}</span>
       <span class="items">${itemsOf(scene, isAgent, words)}</span>
       <span class="sum">${money(scene.balance)}</span>

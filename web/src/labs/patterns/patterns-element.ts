@@ -7,6 +7,7 @@ import type { Screen } from '../../core/types/patterns.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { dock } from '../../ui/dock.ts';
+import { experiment } from '../../ui/experiment.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
 import { sequenceCard } from '../../ui/sequence.ts';
@@ -151,26 +152,18 @@ export class PatternsElement extends LabShell {
     if (!run) return undefined;
     const words = patternsTexts[language];
     const screen = endOf(run);
-    const isWhole = !exercise && !this.compact;
     return html`<div class="simulation">
         ${this.#guided ? this.#lesson(run, this.#guided, words) : this.#exercise(run, words)}
         ${dock(result(screen, exercise, isStepping, words), this.resultCount, this.#controls(screen, words), this.text)}
       </div>
-      ${isWhole || exercise ? storageCost(screen.cost, language, words) : nothing} ${isWhole ? this.#reference(screen, words) : nothing}`;
+      ${exercise ? storageCost(screen.cost, language, words) : this.#reference(screen, words)}`;
   }
 
   #lesson(run: Run, guided: GuidedRuns, words: PatternsText): TemplateResult {
     const screen = endOf(run);
     const stage = this.isStepping ? undefined : screen.guide?.stage;
     const isAnimated = !this.isStepping && run.length > 1;
-    return html`<div class="runs ${isAnimated ? 'animated' : ''}">${keyed(screen.link, comparison(run, stage, guided, words, this.text))}</div>
-      <details class="card" ?open=${!this.compact}>
-        <summary>${words.changeDesign}</summary>
-        <div class="editor">
-          ${this.#design(screen, words)}
-          <div class="side">${program(screen, words)} <button @click=${() => this.#reveal(screen.start, true)}>${words.stepThrough}</button></div>
-        </div>
-      </details>`;
+    return html`<div class="runs ${isAnimated ? 'animated' : ''}">${keyed(screen.link, comparison(run, stage, guided, words, this.text))}</div>`;
   }
 
   #exercise(run: Run, words: PatternsText): TemplateResult {
@@ -191,9 +184,17 @@ export class PatternsElement extends LabShell {
     </div>`;
   }
 
-  #reference({ pattern }: Screen, words: PatternsText): TemplateResult {
-    return html`${takeaway(words.patterns[pattern].takeaway, this.text, sources[pattern])}
+  #reference(screen: Screen, words: PatternsText): unknown {
+    const { pattern, cost, start } = screen;
+    const { language, text } = this;
+    const editor = html`<section class="card editor" aria-label=${words.changeDesign}>
+      ${this.#design(screen, words)}
+      <div class="side">${program(screen, words)} <button @click=${() => this.#reveal(start, true)}>${words.stepThrough}</button></div>
+    </section>`;
+    if (this.compact) return experiment(editor, text);
+    const details = html`${editor} ${storageCost(cost, language, words)}
       <p class="note">${words.limits} ${words.patterns[pattern].limits}</p>
-      ${pattern === 'upsert' ? html`<dlq-handler-listing .language=${this.language}></dlq-handler-listing>` : nothing}`;
+      ${pattern === 'upsert' ? html`<dlq-handler-listing .language=${language}></dlq-handler-listing>` : nothing}`;
+    return [takeaway(words.patterns[pattern].takeaway, text, sources[pattern]), experiment(details, text)];
   }
 }

@@ -4,6 +4,7 @@ import { customElement, state } from 'lit/decorators.js';
 import type { Ledger } from '../../core/types/delivery.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
+import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink, LabShell } from '../../ui/lab-shell.ts';
@@ -66,7 +67,7 @@ export class RefundLabElement extends LabShell {
         <div class="runs">${runs.map(diagram)}</div>
         ${this.#dock(ledger, words)}
       </div>
-      ${compact ? nothing : html`${takeaway(words.takeaway, this.text, sources)} ${this.#question(words)}`}`;
+      ${compact ? nothing : html`${takeaway(words.takeaway, this.text, sources)} ${experiment(this.#question(words), this.text)}`}`;
   }
 
   #forward(words: RefundText): LabAction {

@@ -1,6 +1,7 @@
 // The picture of two workers: the state that they share, and a table of who ran which step in which order.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { OverlapView, StepCode, TracedStep } from '../../../core/types/delivery.ts';
+import { keepInView } from '../../../ui/stop-layout.ts';
 import { brokerMessages, itemsOf, storedOf } from '../lane.ts';
 import { isRun, money } from '../wording.ts';
 import type { DeliveryText } from '../words.en.ts';
@@ -14,7 +15,7 @@ function sharedState({ name, shared }: OverlapView, words: DeliveryText): Templa
   const { picture } = words;
   const isAgent = isRun(name);
   const hasPoison = shared.letters.some((message) => message.is_poison);
-  return html`<dl>
+  return html`<dl ${keepInView()}>
     <div><dt>${picture.broker}</dt><dd>${brokerMessages(shared, words)}</dd></div>
     <div><dt>${picture.disk.short}</dt><dd><span class="ids">${storedOf(shared, isAgent, words)}</span></dd></div>
     <div class="balance">
@@ -46,7 +47,7 @@ export function picture(view: OverlapView, step: (worker: number) => void, own: 
   };
   return html`<div class="card workers ${shared.verdict}">
     ${sharedState(view, words)}
-    <table aria-label=${own.table}>
+    <table ${keepInView()} aria-label=${own.table}>
       <thead><tr><th scope="col">${own.code}</th>${headers}</tr></thead>
       <tbody>${view.steps.map(row)}</tbody>
     </table>
