@@ -32,7 +32,12 @@ function visibleTexts(): string[] {
 }
 
 /** Ends by leaving the stop. `inspect` sees the first screen, and the screen after every press or answer. */
-export async function walkStop(page: Page, stop: Stop, language: Language, inspect: (isFirst: boolean) => Promise<void>): Promise<Effort> {
+export async function walkStop(
+  page: Page,
+  stop: Stop,
+  language: Language,
+  inspect: (isUnchanged: boolean) => Promise<void>,
+): Promise<Effort> {
   const forward = page.locator('[data-forward]');
   const answers = [...(referenceAnswers[stop.id] ?? [])];
   const effort = { words: 0, clicks: 0, answerSeconds: answers.reduce((sum, { seconds }) => sum + seconds, 0) };
@@ -40,7 +45,8 @@ export async function walkStop(page: Page, stop: Stop, language: Language, inspe
   for (let action: string | undefined = ''; action !== 'next-page'; ) {
     await whole(page);
     await expect(forward.or(page.locator('dlq-panel .due')).first()).toBeVisible();
-    await inspect(action === '');
+    // A download changes nothing on the page.
+    await inspect(action === '' || action === 'download');
     [action] = await forward.evaluateAll((buttons) => buttons.map((button) => button.dataset['action']));
     for (const text of await page.evaluate(visibleTexts)) seen.add(text);
     if (!action || (action === 'check' && answers.length > 0)) {

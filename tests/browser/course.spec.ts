@@ -55,7 +55,7 @@ for (const [language, window] of [
           await expect(page.locator('.stop-bar .counter')).toHaveText(`${index + 1} / ${stops.length}`);
           await expect(page.locator('.stop-bar .title > :first-child')).toHaveText(navigationTexts[language].stops[stop.id]);
           expect(page.url()).toContain(stop.page === 'lesson' ? lessonPage(language) : pageFile(stop.page));
-          rows.push({ ...stop, ...(await walkStop(page, stop, language, (isFirst) => expectStopFits(page, isFirst))) });
+          rows.push({ ...stop, ...(await walkStop(page, stop, language, (isUnchanged) => expectStopFits(page, isUnchanged))) });
         });
       }
       await expect(page).toHaveURL(/practice\.html/);

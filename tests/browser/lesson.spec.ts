@@ -5,7 +5,7 @@ import { lessonPage } from '../../web/src/site/registry.ts';
 import { type Language, languages } from '../../web/src/ui/text/language.ts';
 import { faults } from './axe.ts';
 import { expectSolved, forward } from './exercise.ts';
-import { expect, listen, test, whole } from './lab.ts';
+import { expect, listen, speak, test, whole } from './lab.ts';
 import { solveLessonExercise } from './lesson.ts';
 import { briefTexts } from './words.ts';
 
@@ -39,7 +39,8 @@ test('the forward button leads through each section and exercise, and the exerci
     await expect(current).toBeFocused();
     await forward(page).click();
     await expect(current).toHaveAttribute('level', name);
-    await expect(forward(page)).toBeDisabled();
+    await expect(page.locator('dlq-panel .due')).toBeVisible();
+    await expect(page.locator('[data-action=next-section]')).toHaveCount(0);
     await solveLessonExercise(page);
   }
   await forward(page).click();
@@ -87,8 +88,7 @@ test('a reader can scroll past the exercises, and a released anchor opens its st
   expect(await faults(page)).toEqual([]);
   await lab.locator('[data-action=redrive]').click();
   await expect(page).toHaveURL(/~n11~d$/);
-  await page.getByRole('combobox').first().selectOption('en');
-  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+  await speak(page, 'en');
   await whole(page);
   await page.getByText('Common questions').click();
   await page.getByRole('link', { name: 'in the lab', exact: true }).click();

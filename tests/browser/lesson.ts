@@ -1,7 +1,7 @@
 // The reference answers to the lesson's exercises.
 import { expect, type Locator, type Page } from '@playwright/test';
 
-const press = (lab: Locator, action: string): Promise<void> => lab.locator(`[data-action=${action}]`).click();
+const press = (lab: Locator, action: string): Promise<void> => lab.page().locator(`dlq-panel [data-action=${action}]`).click();
 
 const answers: Record<string, (lab: Locator) => Promise<void>> = {
   'last-tick': async (lab) => {
@@ -22,5 +22,5 @@ export async function solveLessonExercise(page: Page): Promise<void> {
   const name = (await page.locator('dlq-lab[aria-current]').getAttribute('level')) ?? '';
   const lab = page.locator(`dlq-lab[level=${name}]`);
   await answers[name]?.(lab);
-  await expect(lab.locator('.hand-in input')).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
+  await expect.poll(() => page.evaluate(() => localStorage.getItem('dlq-lab-levels'))).toContain(`dlq1.${name}.`);
 }

@@ -15,6 +15,7 @@ import { referenceCode } from './drill-reference.ts';
 import { forward } from './exercise.ts';
 import { gradeClass } from './gradebook.ts';
 import { expect, listen, speak, test, turnTo, whole } from './lab.ts';
+import { windows } from './stop-window.ts';
 
 test.use({ isNew: true });
 
@@ -22,6 +23,7 @@ const DRILL_CODE =
   'dlq1.payments.1.d~u-0~l~b~p~a0~m-1~e11431-0~r-20-20-1~t~r-22-20-1~t2~e12231-0~r-20-20-1~t~r-7-20-1~t~e12511-0~r-20-20-1~t~r-20-20-1~t~z12513-1~z12521-0~k12531~h-0~e14331-0~r-20-20-1~t~r-96-20-1~t5~z14332-1.7.yflyNQo';
 
 const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
+const openMenu = (page: Page) => page.locator('[data-action=menu]').click();
 const resume = (page: Page) => page.locator('.summary .primary');
 
 test('Learn lists the path with its minutes, and links to every lab that is not on it', async ({ page }) => {
@@ -48,16 +50,21 @@ test('Learn lists the path with its minutes, and links to every lab that is not 
 test('a stop on the same page opens at its top, and Back, Previous and a reload keep the position', async ({ page }) => {
   const expectStop = (entry: string) => expect(page.locator('select.picker')).toHaveValue(entry);
   await page.goto('./delivery.html#upsert');
+  await whole(page);
+  await page.locator('.takeaway').scrollIntoViewIfNeeded();
+  await openMenu(page);
   await page.locator('.pager [rel=next]').click();
   await expectStop('exactly-once');
-  expect(await page.evaluate(() => scrollY)).toBe(0);
+  await expect(page.locator('.run.current h3')).toBeInViewport();
   await page.goBack();
   await expectStop('upsert');
   await page.goForward();
   await expectStop('exactly-once');
   await page.reload();
+  await openMenu(page);
   await page.locator('.pager [rel=prev]').click();
   await expectStop('upsert');
+  await openMenu(page);
   await link(page, 'Learn').click();
   await expect(resume(page)).toHaveAttribute('href', './delivery.html#upsert');
   // Skipping finishes nothing.
@@ -67,12 +74,13 @@ test('a stop on the same page opens at its top, and Back, Previous and a reload 
 test('Continue follows the learner, but not to the home page, a glossary link or optional practice', async ({ page }) => {
   const visit = async (address: string) => {
     await page.goto(address);
-    await expect(page.locator('nav.pager')).toBeVisible();
+    await expect(page.locator('nav.pager')).toBeAttached();
   };
   for (const address of ['./refund.html', './', './delivery.html#1.delivery.s3...at-least-once', './pattern-exercises.html', './cases.html']) await visit(address);
   await expect(page.locator('nav.pager')).toHaveText(`${navigation.backToCourse} ${navigation.stops.refund}`);
   await page.locator('[data-action=redrive]').click();
   await expect(page.locator('.lesson')).toBeVisible();
+  await openMenu(page);
   await link(page, 'Learn').click();
   await expect(resume(page)).toHaveAttribute('href', './refund.html');
   await expect(page.locator('#dlq .badge')).toHaveText(['0 of 8 solved', '1 reviewed']);
@@ -123,21 +131,42 @@ test('passes of the earlier drills count under More practice, and finish no stop
   await expect(page.locator('nav.pager')).toContainText(navigation.backToCourse);
 });
 
-test('the dock is pinned, with room below the page, only on a teaching page in a browser that can pin it', async ({ page }) => {
-  await page.goto('./refund.html');
-  await expect(page.locator('.dock')).toHaveCSS('position', 'fixed');
-  await page.goto('./crontab.html');
+test('the home page offers Continue only to a returning learner', async ({ page }) => {
+  const offer = page.getByRole('link', { name: /^Continue/ });
+  for (const address of ['./', './refund.html']) {
+    await page.goto(address);
+    await whole(page);
+    await expect(offer).toHaveCount(0);
+  }
+  await page.goto('./');
+  await expect(offer).toHaveText(`Continue: ${navigation.stops.refund}`);
+  await offer.click();
+  await expect(page).toHaveURL(/refund\.html/);
+});
+
+test('on a phone, Undo is behind one button, whose sheet closes after a press and on Escape', async ({ page }) => {
+  await page.setViewportSize(windows.phone);
+  await page.goto('./');
   await whole(page);
-  await expect(page.locator('html')).toHaveCSS('padding-bottom', '0px');
-  // Older browsers give every size container layout containment.
-  await page.addInitScript(() => {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync('[style*=container-type] { contain: layout }');
-    document.adoptedStyleSheets = [sheet];
-  });
-  await page.goto('./refund.html');
-  await expect(page.locator('.dock')).toHaveCSS('position', 'sticky');
-  await expect(page.locator('html')).toHaveCSS('padding-bottom', '0px');
+  const [more, undo] = [page.locator('[data-action=more]'), page.locator('[data-action=undo]')];
+  await forward(page).click();
+  await expect(page.locator('.state.current')).toHaveText('RETRY');
+  await expect(undo).toBeHidden();
+  await more.click();
+  await undo.click();
+  await expect(page.locator('.state.current')).toHaveText('READY');
+  await expect(undo).toBeHidden();
+  await more.press('Enter');
+  await undo.press('Escape');
+  await expect(undo).toBeHidden();
+  await expect(more).toBeFocused();
+});
+
+test('below 340 px of height a stop scrolls as a whole', async ({ page }) => {
+  await page.setViewportSize({ width: 640, height: 300 });
+  await page.goto('./');
+  await forward(page).click();
+  expect(await page.evaluate(() => scrollY)).toBeGreaterThan(0);
 });
 
 test('the checklist follows other tabs, survives a reload, and is copied and downloaded as Markdown', async ({ page, context }) => {
@@ -267,6 +296,7 @@ test('Teach reports a verifier that cannot load, and keeps the input', async ({ 
 test('language and theme chosen in the lesson are remembered, and only a valid address overrides them', async ({ page }) => {
   const root = page.locator('html');
   await page.goto('./course.en.html');
+  await openMenu(page);
   await page.getByRole('combobox', { name: texts.en.chrome.theme }).selectOption('dark');
   await speak(page, 'th');
   await expect(page).toHaveURL(/course\.html/);
@@ -301,7 +331,7 @@ test('the overview pages are accessible and fit 320 px', async ({ page }) => {
     for (const language of ['en', 'th'] as const) {
       await speak(page, language);
       await page.emulateMedia({ colorScheme: language === 'en' ? 'dark' : 'light' });
-      expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(320);
+      expect(await page.evaluate(() => (document.querySelector('.picture') ?? document.documentElement).scrollWidth), name).toBe(320);
       expect(await faults(page), name).toEqual([]);
     }
   }

@@ -45,7 +45,7 @@ function layoutFaults(needsChange: boolean): string[] {
 }
 
 /** The picture scrolls a frame later, so this polls. Sideways it is too low to promise a whole change. */
-export async function expectStopFits(page: Page, isFirstScreen = false, timeout = 5_000): Promise<void> {
-  const needsChange = !isFirstScreen && (page.viewportSize()?.height ?? 0) >= 520;
+export async function expectStopFits(page: Page, isUnchanged = false, timeout = 5_000): Promise<void> {
+  const needsChange = !isUnchanged && (page.viewportSize()?.height ?? 0) >= 520;
   await expect.poll(() => page.evaluate(layoutFaults, needsChange), { intervals: [20, 50, 100], timeout }).toEqual([]);
 }

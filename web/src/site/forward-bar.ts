@@ -1,20 +1,29 @@
 // The forward button of the stops that have no lab to offer it: the lesson, the recaps and the checklist.
 import type { LabAction } from '../ui/control-bar.ts';
+import type { Dock } from '../ui/dock.ts';
 import type { NextPage } from '../ui/lab.ts';
 import { languageFor, texts } from '../ui/text/language.ts';
 import { stopWindow } from './stop-window.ts';
 
 let own: LabAction | undefined;
 let onward: LabAction | undefined;
+let exercise: Dock | undefined;
+let task: string | undefined;
 
 function draw(): void {
   const text = texts[languageFor([document.documentElement.lang])];
-  stopWindow.dock.offer(draw, { result: undefined, count: 0, controls: { forward: own ?? onward }, text });
+  const given = exercise?.controls;
+  const isAsked = given?.forward || given?.due;
+  const controls = task ? { ...given, due: isAsked ? given.due : task } : { ...given, forward: own ?? onward, due: undefined };
+  stopWindow.dock.offer(draw, { result: undefined, count: 0, text, ...exercise, controls });
 }
 
-/** The page's own next action. Without one, the button leads to the next stop. */
-export function setForward(action: LabAction | undefined): void {
-  own = action;
+/**
+ * The page's own next action. Without one, the button leads to the next stop.
+ * `dock` is that of the exercise that the reader is at, and `due` asks for its solution in place of the button.
+ */
+export function setForward(action: LabAction | undefined, dock?: Dock, due?: string): void {
+  [own, exercise, task] = [action, dock, due];
   draw();
 }
 

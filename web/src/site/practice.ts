@@ -60,7 +60,7 @@ export function practicePage(site: SiteContext, completion: Completion | undefin
   const summary = next ? html`<a class="button primary" href=${next.href}>${verb}: ${next.title}</a>` : html`<b>${finished}</b>`;
   return html`<div class="summary">${completion ? summary : nothing}${progressMeter(site, completion)}</div>
     ${ungraded.some((lab) => site.labs.includes(lab)) ? html`<p class="note">${words.ungraded}</p>` : nothing}
-    ${transfer}
     ${site.labs.includes('incident-v2') ? drills : nothing}
-    ${partsOf(site).map(chapter)}`;
+    ${partsOf(site).map(chapter)}
+    ${transfer}`;
 }

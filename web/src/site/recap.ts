@@ -5,6 +5,7 @@ import type { LabAction } from '../ui/control-bar.ts';
 import type { Completion } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { optionalLists } from './page-list.ts';
+import { stopWindow } from './stop-window.ts';
 import { storyboard } from './storyboard.ts';
 import type { ChapterId } from './structure.ts';
 import { courseTexts } from './text/course.ts';
@@ -38,7 +39,7 @@ export function revealAction({ language }: SiteContext, redraw: () => void): Lab
   if (!question) return undefined;
   const run = () => {
     question.open = true;
-    (questions[index + 1] ?? document.querySelector('.optional'))?.scrollIntoView({ block: 'nearest' });
+    for (const [at, each] of questions.entries()) stopWindow.follow(each, at === index || at === index + 1);
     redraw();
   };
   return { name: 'reveal', label: courseTexts[language].reveal(index + 1), run };

@@ -11,6 +11,14 @@ export const pictureElement = (): HTMLElement | null => document.querySelector('
 
 const panelElement = (): Panel | null => document.querySelector('dlq-panel');
 
+const SCROLL_KEYS = /^(Arrow(Up|Down)|Page(Up|Down)|Home|End| )$/;
+
+function focusPicture(): void {
+  const picture = pictureElement();
+  picture?.setAttribute('tabindex', '-1');
+  picture?.focus();
+}
+
 const isIn = (event: Event, selector: string): boolean => event.composedPath().some((it) => it instanceof Element && it.matches(selector));
 
 class StopWindow implements StopLayout {
@@ -57,6 +65,7 @@ class StopWindow implements StopLayout {
   }
 
   follow(element: Element, isFollowed: boolean): void {
+    element.toggleAttribute('data-in-view', isFollowed);
     if (isFollowed) this.#followed.add(element);
     else this.#followed.delete(element);
     if (isFollowed) this.#scroll();
@@ -76,6 +85,8 @@ class StopWindow implements StopLayout {
   }
 
   #observe(event: Event): void {
+    // The keys that scroll a page scroll only the element that has the focus.
+    if (event instanceof KeyboardEvent && event.target === document.body && SCROLL_KEYS.test(event.key)) focusPicture();
     const isOutside = isIn(event, 'dlq-panel, .stop-bar .standard, .stop-bar .picker');
     if (isOutside) this.onInput?.();
     if (isOutside && event.type !== 'wheel') this.#isFollowing = true;

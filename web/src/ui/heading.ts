@@ -34,7 +34,7 @@ class LabHeading extends Directive {
 
   override update({ options }: ChildPart, [title, setup, choices = nothing]: [string, string, unknown?]): unknown {
     const layout = (options?.host as { layout?: StopLayout } | undefined)?.layout;
-    if (!layout) return this.render(title, setup, choices);
+    if (!layout?.setHeading) return this.render(title, setup, choices);
     layout.setHeading(title, setup);
     return html`<h2 class="unseen">${title}</h2>${choices === nothing ? nothing : html`<div class="lab-heading">${choices}</div>`}`;
   }

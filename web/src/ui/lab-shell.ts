@@ -33,7 +33,7 @@ export abstract class LabShell extends LitElement {
   @property({ attribute: false }) way: ((lab: LabId) => string) | undefined;
   @property({ attribute: false }) nextPage: NextPage | undefined;
 
-  /** The site's window. Undefined in a host page, in the lesson and inside another lab. */
+  /** The site's window. Undefined in a host page and inside another lab. */
   layout: StopLayout | undefined;
 
   /** The menu's current entry, as last rendered. A change emits `dlq-lab-entry`, which does not leave the element. */
@@ -211,7 +211,7 @@ export abstract class LabShell extends LitElement {
     if (focused && (!focused.isConnected || (focused.ariaDisabled === 'true' && !focused.checkVisibility())))
       this.focus({ preventScroll: true });
     const menu = this.phase === 'shown' || this.phase === 'ready' ? this.menu() : undefined;
-    this.layout?.setMenu(menu);
+    this.layout?.setMenu?.(menu);
     const entry = menu?.current;
     if (entry === this.entry) return;
     this.entry = entry;

@@ -54,7 +54,11 @@ export interface Sequence<Actor extends string = string> {
 const MAX_MARGIN = 14;
 
 /** With `isCurrent`, the picture scrolls to its latest step and its outcome. */
-export function sequenceDiagram<Actor extends string>({ title, actors, rows, outcome }: Sequence<Actor>, text: Text, isCurrent = false): TemplateResult {
+export function sequenceDiagram<Actor extends string>(
+  { title, actors, rows, outcome }: Sequence<Actor>,
+  text: Text,
+  isCurrent = false,
+): TemplateResult {
   const steps = rows.flatMap((row) => ('steps' in row ? row.steps : [row]));
   const latest = isCurrent ? steps.findLast(({ isPending }) => !isPending) : undefined;
   const margin = Math.min(MAX_MARGIN, 50 / actors.length);

@@ -8,9 +8,12 @@ import type { Menu } from './picker.ts';
 
 export interface StopLayout {
   readonly dock: DockSlot;
-  /** The panel shows the setup until the learner acts. The bar shows the title only off the course's path. */
-  setHeading(title: string, setup: string): void;
-  setMenu(menu: Menu | undefined): void;
+  /**
+   * The panel shows the setup until the learner acts. The bar shows the title only off the course's path.
+   * An exercise inside the lesson keeps both in place.
+   */
+  setHeading?(title: string, setup: string): void;
+  setMenu?(menu: Menu | undefined): void;
   /** Adds an element to those that the picture scrolls to, or removes it. */
   follow(element: Element, isFollowed: boolean): void;
   /** Focuses the first match in the panel; without one, the forward button or the next best. */
@@ -35,7 +38,6 @@ class KeepInView extends AsyncDirective {
   }
 
   override update({ element, options }: ElementPart, [isChanged = true]: [boolean?]): typeof noChange {
-    element.toggleAttribute('data-in-view', isChanged);
     this.#follow = (isFollowed) => layoutOf(options?.host)?.follow(element, isFollowed);
     this.#follow(isChanged);
     return noChange;

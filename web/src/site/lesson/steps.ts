@@ -1,23 +1,28 @@
 // Leads the forward button through the lesson's sections and exercises, from wherever the reader has scrolled to.
 import { exerciseOf } from '../../core/links.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
+import type { StopLayout } from '../../ui/stop-layout.ts';
 import { languageFor, texts } from '../../ui/text/language.ts';
 import { setForward } from '../forward-bar.ts';
+import { pictureElement, stopWindow } from '../stop-window.ts';
+import { ExerciseLayout } from './exercise-layout.ts';
 import { lessonTexts } from './texts.ts';
 
 /** A step stays the current one while it overlaps this band, in fractions of the window's height. */
-const READING_BAND = { top: 0.1, bottom: 0.6 };
+const READING_BAND = { top: 0.15, bottom: 0.55 };
+
+/** A heading, or an exercise's `<dlq-lab>`. */
+type Step = HTMLElement & { layout?: StopLayout; noteInput?(): void };
 
 export function startSteps(article: HTMLElement): void {
   const language = languageFor([article.closest('[lang]')?.getAttribute('lang')]);
   const words = lessonTexts[language];
-  const steps = [...article.querySelectorAll<HTMLElement>('h1, h2, dlq-lab[level]')];
+  const steps = [...article.querySelectorAll<Step>('h1, h2, dlq-lab[level]')];
+  const layouts = steps.map((step) => (step.hasAttribute('level') ? new ExerciseLayout() : undefined));
   const solved = new Set<string>();
   let current = 0;
 
-  const action = (): LabAction | undefined => {
-    const exercise = steps[current]?.getAttribute('level');
-    if (exercise && !solved.has(exercise)) return { name: 'answer', label: words.answer, isEnabled: false, run: () => {} };
+  const onward = (): LabAction | undefined => {
     const next = steps[current + 1];
     if (!next) return undefined;
     const isExercise = next.hasAttribute('level');
@@ -29,27 +34,49 @@ export function startSteps(article: HTMLElement): void {
     };
     return { name: 'next-section', label: isExercise ? words.exercise : texts[language].actions.next(next.textContent), run };
   };
+  const draw = (): void => {
+    const exercise = steps[current]?.getAttribute('level');
+    setForward(onward(), layouts[current]?.dock.dock, exercise && !solved.has(exercise) ? words.answer : undefined);
+  };
+  const mark = (isCurrent: boolean): void => {
+    const [step, layout] = [steps[current], layouts[current]];
+    if (step) step.ariaCurrent = isCurrent ? 'step' : null;
+    if (layout) layout.setCurrent(isCurrent);
+    else if (step && current > 0) stopWindow.follow(step, isCurrent);
+  };
   const select = (index: number): void => {
-    steps[current]?.removeAttribute('aria-current');
+    mark(false);
     current = index;
-    steps[current]?.setAttribute('aria-current', 'step');
-    setForward(action());
+    mark(true);
+    draw();
   };
   const stepAt = (fraction: number): number =>
     steps.findLastIndex((step, index) => index === 0 || step.getBoundingClientRect().top <= innerHeight * fraction);
-
-  addEventListener('scroll', () => {
-    const isAtEnd = scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
+  const stepInBand = ({ scrollTop, clientHeight, scrollHeight }: Element): number => {
+    const first = stepAt(READING_BAND.top);
+    if (scrollTop + clientHeight < scrollHeight - 1) return Math.min(Math.max(current, first), stepAt(READING_BAND.bottom));
     // The last section cannot scroll up into the band, so there the focus decides.
-    if (!isAtEnd) select(Math.min(Math.max(current, stepAt(READING_BAND.top)), stepAt(READING_BAND.bottom)));
-    else if (current < stepAt(READING_BAND.top) || steps[current] !== document.activeElement) select(steps.length - 1);
-  });
+    return current < first || steps[current] !== document.activeElement ? steps.length - 1 : current;
+  };
+
+  // A very low window scrolls as a whole.
+  for (const scroller of [pictureElement(), document]) {
+    scroller?.addEventListener('scroll', () => {
+      const index = stepInBand(scroller instanceof Element ? scroller : document.documentElement);
+      if (index !== current) select(index);
+    });
+  }
+  stopWindow.onInput = () => steps[current]?.noteInput?.();
   for (const [index, step] of steps.entries()) {
-    // Not on focus: the current exercise pins its dock, which must not move between press and release.
-    for (const type of ['click', 'keydown', 'input']) step.addEventListener(type, () => select(index));
+    const layout = layouts[index];
+    if (!layout) continue;
+    step.layout = layout;
+    layout.dock.onChange = draw;
+    // Not on focus: the panel's height must not change between press and release.
+    for (const type of ['click', 'keyup', 'input']) step.addEventListener(type, () => select(index));
     step.addEventListener('dlq-lab-progress', (event) => {
       for (const code of (event as CustomEvent<{ codes: string[] }>).detail.codes) solved.add(exerciseOf(code));
-      select(current);
+      draw();
     });
   }
   select(stepAt(READING_BAND.top));

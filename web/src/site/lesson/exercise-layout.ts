@@ -1,0 +1,25 @@
+// The layout of an exercise inside the lesson: it has the panel, and moves the picture, only while the reader is at it.
+import { DockSlot } from '../../ui/dock.ts';
+import type { StopLayout } from '../../ui/stop-layout.ts';
+import { stopWindow } from '../stop-window.ts';
+
+export class ExerciseLayout implements StopLayout {
+  readonly dock = new DockSlot();
+  readonly #followed = new Set<Element>();
+  #isCurrent = false;
+
+  setCurrent(isCurrent: boolean): void {
+    this.#isCurrent = isCurrent;
+    for (const element of this.#followed) stopWindow.follow(element, isCurrent);
+  }
+
+  follow(element: Element, isFollowed: boolean): void {
+    if (isFollowed) this.#followed.add(element);
+    else this.#followed.delete(element);
+    stopWindow.follow(element, isFollowed && this.#isCurrent);
+  }
+
+  focusPanel(selector?: string): void {
+    stopWindow.focusPanel(selector);
+  }
+}
