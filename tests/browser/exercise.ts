@@ -12,7 +12,7 @@ export const forward = (place: Place): Locator => place.locator('[data-forward]'
 
 export const check = (place: Place): Promise<void> => place.locator('[data-action=check]').press('Enter');
 
-export const feedback = (place: Place): Locator => place.locator('.frame > .dock .feedback');
+export const feedback = (place: Place): Locator => place.locator('.dock .feedback');
 
 export const pick = (place: Place, id: string): Promise<string[]> => place.locator('select.picker').selectOption(id);
 

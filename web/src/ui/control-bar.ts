@@ -54,8 +54,11 @@ export const controlBarStyles = css`
     }
   }
   @container (width < 560px) {
-    .control-bar:has([data-forward]) {
+    .control-bar:has([data-forward], [data-action='hint']) {
       flex-wrap: wrap;
+    }
+    .control-bar:has([data-action='hint']) > .own:first-child {
+      flex-basis: auto;
     }
     .control-bar [data-forward] {
       flex: 1 1 0;
@@ -103,6 +106,8 @@ export interface Controls {
   actions?: LabAction[];
   play?: (Control & { isPlaying: boolean }) | undefined;
   step?: Control | undefined;
+  /** An exercise's Hint and Skip. They look like Undo and Reset, but stay in the site's panel. */
+  help?: (LabAction & { icon: string })[];
   undo?: Control | undefined;
   reset?: Control | undefined;
   share?: Control | undefined;
@@ -139,7 +144,7 @@ export const standardButtons = (controls: Controls, text: Text): unknown[] =>
   (['undo', 'reset', 'share'] as const).map((name) => withIcon(name, controls[name], text));
 
 export function controlBar(controls: Controls, text: Text): TemplateResult {
-  const { forward, actions = [], play, step } = controls;
+  const { forward, actions = [], play, step, help = [] } = controls;
   const own = repeat(
     actions,
     ({ name }) => name,
@@ -148,6 +153,6 @@ export function controlBar(controls: Controls, text: Text): TemplateResult {
   return html`<div class="control-bar" role="group" aria-label=${text.actions.title}>
     ${forward ? button(forward, nothing, true) : nothing}
     <div class="own">${own}${withIcon(play?.isPlaying ? 'pause' : 'play', play, text)}${withIcon('step', step, text)}</div>
-    <div class="standard">${standardButtons(controls, text)}</div>
+    <div class="standard">${help.map((it) => button(it, icon(it.icon)))}${standardButtons(controls, text)}</div>
   </div>`;
 }

@@ -1,8 +1,8 @@
-// The parts of the exercise frame: the brief with its hints, the goals, the feedback, and where progress is stored.
+// The parts of the exercise frame: the hints, the goals, the feedback, and where progress is stored.
 import { html, nothing, type TemplateResult } from 'lit';
-import { button } from './controls.ts';
 import { icon } from './icon.ts';
 import type { Progress } from './progress.ts';
+import { keepInView } from './stop-layout.ts';
 import type { LevelsText, Story } from './text/levels.ts';
 
 export const storageNote = (progress: Progress | undefined, forget: () => void, words: LevelsText): TemplateResult =>
@@ -10,37 +10,26 @@ export const storageNote = (progress: Progress | undefined, forget: () => void, 
     ? html`<p class="note">${words.savedOnPlatform}</p>`
     : html`<p class="note">${progress?.kept ? words.kept : nothing}</p><button @click=${forget}>${words.forget}</button>`;
 
+/** Then Practice does not have the codes either. */
+export const isUnsaved = (progress: Progress | undefined): boolean => Boolean(progress && !progress.isOnPlatform && !progress.kept);
+
 /** Warns that progress or a draft could not be written to browser storage. */
 export function storageWarning(
   progress: Progress | undefined,
   isDraftUnsaved: boolean,
   words: LevelsText,
 ): TemplateResult | typeof nothing {
-  const isProgressUnsaved = progress && !progress.isOnPlatform && !progress.kept;
+  const isProgressUnsaved = isUnsaved(progress);
   if (!isProgressUnsaved && !isDraftUnsaved) return nothing;
   return html`<p class="problem unsaved" role="alert">${isProgressUnsaved ? words.notKept : nothing} ${isDraftUnsaved ? words.draftNotKept : nothing}</p>`;
 }
 
-interface BriefActions {
-  hint(): void;
-  picker: unknown;
-  skip: (() => void) | undefined;
-}
+export const helpIcons = { hint: 'M9 17h6M10 21h4M9 17v-3a6 6 0 1 1 6 0v3', skip: 'm6 6 6 6-6 6M13 6l6 6-6 6' };
 
-/** The title and the setup of an exercise, with its first `hints` hints. */
-export function brief(title: string, story: Story, hints: number, on: BriefActions, words: LevelsText): TemplateResult {
-  const count = story.hints.length;
-  const lang = story.lang ?? nothing;
-  return html`<section class="brief" aria-label=${story.title}>
-    <h2 tabindex="-1" lang=${lang}>${title}</h2>
-    <div class="buttons">
-      ${on.picker}
-      ${count > 0 ? button(words.hint(Math.min(hints + 1, count), count), hints < count, on.hint) : nothing}
-      ${on.skip ? html`<button data-action="skip" @click=${on.skip}>${words.skip}</button>` : nothing}
-    </div>
-    <p class="story" lang=${lang}>${story.story}</p>
-    <div role="status">${hints > 0 ? html`<ol class="hints" lang=${lang}>${story.hints.slice(0, hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}</div>
-  </section>`;
+/** The first `count` hints. `isNew` brings them into view. */
+export function hintList({ hints, lang }: Story, count: number, isNew: boolean): TemplateResult {
+  const items = hints.slice(0, count).map((hint) => html`<li>${hint}</li>`);
+  return html`<div role="status">${count > 0 ? html`<ol class="hints" lang=${lang ?? nothing} ${keepInView(isNew)}>${items}</ol>` : nothing}</div>`;
 }
 
 const goalIcons = { met: 'M4 12.5l5 5L20 7', open: 'M12 5a7 7 0 1 0 0 14 7 7 0 1 0 0-14' };
@@ -54,7 +43,7 @@ export function goalList(goals: string[], met: boolean[], { lang }: Story, words
 }
 
 export interface Feedback {
-  /** `quiet` adds nothing to the goals, so a narrow screen only announces it. */
+  /** `quiet` adds nothing to the goals, so it is only announced. */
   tone: 'good' | 'held' | 'quiet' | '';
   text: string;
   /** Set when the text is an author's. */
@@ -63,7 +52,7 @@ export interface Feedback {
 
 export function feedbackLine({ tone, text, lang }: Feedback, words: LevelsText): TemplateResult {
   const label = tone === 'good' ? words.passed : tone === 'held' && words.wrongWay;
-  return html`<div class="banner feedback ${tone}" role="status" aria-label=${words.state}>
+  return html`<div class="banner feedback ${tone === 'quiet' ? 'unseen' : tone}" role="status" aria-label=${words.state}>
     ${label ? html`<b>${label}</b>` : nothing} <span lang=${lang ?? nothing}>${text}</span>
   </div>`;
 }

@@ -1,14 +1,15 @@
 // The frame of every exercise set: the current exercise, its goals and feedback, hints, progress and completion codes.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
-import { ref } from 'lit/directives/ref.js';
 import type { Named } from '../core/level-files.ts';
 import type { Grade, GradeView, Row } from '../core/types/levels.ts';
-import { controlBar, type LabAction } from './control-bar.ts';
+import type { Control, Controls, LabAction } from './control-bar.ts';
+import { composedDock, type Dock, DockSlot } from './dock.ts';
 import { HandIn } from './hand-in.ts';
+import { labHeading } from './heading.ts';
 import { type Fault, tell } from './lab.ts';
 import { LabShell } from './lab-shell.ts';
-import { brief, type Feedback, feedbackLine, goalList, storageNote, storageWarning } from './level.ts';
+import { type Feedback, feedbackLine, goalList, helpIcons, hintList, isUnsaved, storageNote, storageWarning } from './level.ts';
 import type { Menu } from './picker.ts';
 import { SetProgress } from './set-progress.ts';
 import type { Language } from './text/language.ts';
@@ -37,7 +38,7 @@ export interface Standing {
   goals: string[];
   /** Grades the learner's answer. Undefined while there is none, and where every step is graded. */
   check?: (() => void) | undefined;
-  /** The label of the forward button while an answer is due. */
+  /** What to do now, where the first open goal does not say it. */
   due?: string | undefined;
   /** Buttons beside the forward button. */
   actions?: LabAction[] | undefined;
@@ -73,6 +74,15 @@ function feedback({ grade, refusal, judging, check, isUntried }: Standing, story
   return { tone: check ? '' : 'quiet', text: words.goalsMet(grade.goals.filter((met) => met).length, grade.goals.length) };
 }
 
+/** Empty while the feedback says what to do, or there is nothing left. */
+function dueOf({ grade, goals, check, due, judging, isUntried }: Standing, words: LevelsText): string {
+  if (judging || grade?.passed) return '';
+  if (due !== undefined) return due;
+  if (check && (!grade || isUntried)) return words.adjust;
+  const open = goals.find((_, index) => !grade?.goals[index]);
+  return open ? words.due(open) : '';
+}
+
 export abstract class LevelsElement<Level extends { par: number }> extends LabShell {
   /** The level's name; the first one that is not solved when it is none. */
   @property({ attribute: false }) level = '';
@@ -84,20 +94,18 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   /** One exercise in a page that has its own forward button. */
   @property({ attribute: false }) isNested = false;
 
+  /** The dock of the lab inside, which becomes part of the exercise's. */
+  readonly nestedDock = new DockSlot();
+
   /** Counts the labs that were begun: each level, and each new try, has its own. */
   @state() protected machine = 0;
   @state() private present: Named<Level> | undefined;
   @state() private hints = 0;
+  @state() private isHintNew = false;
 
   #levels: Levels<Level> | undefined;
   readonly #set = new SetProgress(this);
   readonly #handIn = new HandIn(this);
-  /** The lab's own dock sticks above the frame's, whose height depends on the feedback. */
-  readonly #dockObserver = new ResizeObserver(([entry]) =>
-    // In Firefox this can resize the lab, which must not happen while sizes are being reported.
-    requestAnimationFrame(() => this.style.setProperty('--frame-dock-height', `${entry?.borderBoxSize[0]?.blockSize ?? 0}px`)),
-  );
-  readonly #observeDock = (dock: Element | undefined): void => (dock ? this.#dockObserver.observe(dock) : this.#dockObserver.disconnect());
   // These events do not bubble: they are heard on their way to the lab within.
   readonly #failed = { capture: true, handleEvent: ({ detail }: CustomEvent<Fault>) => tell.failed(this, detail.error) };
   readonly #crashed = { capture: true, handleEvent: ({ detail }: CustomEvent<Fault>) => this.startOver(detail) };
@@ -114,7 +122,9 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   protected abstract within(chosen: Named<Level>): TemplateResult;
 
   override focus(options?: FocusOptions): void {
-    this.renderRoot.querySelector<HTMLElement>('.brief h2')?.focus(options);
+    const heading = this.renderRoot.querySelector<HTMLElement>('.brief h2');
+    heading?.setAttribute('tabindex', '-1');
+    heading?.focus(options);
   }
 
   protected async boot(): Promise<void> {
@@ -196,26 +206,71 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     return { ...action, run };
   }
 
-  #dock(present: Named<Level>, standing: Standing, result: Feedback): TemplateResult {
-    const { text, isNested } = this;
+  readonly #showHint = (): void => {
+    this.hints += 1;
+    this.isHintNew = true;
+    // After the next press, the picture follows the lab again.
+    addEventListener('click', () => (this.isHintNew = false), { capture: true, once: true });
+  };
+
+  #help(story: Story, onward: LabAction): NonNullable<Controls['help']> {
     const words = levelsTexts[this.language];
-    const { grade, actions = [], due = words.due } = standing;
-    const isPassed = grade?.passed && !standing.judging;
-    const check = standing.check && !isPassed ? { name: 'check', label: text.actions.check, run: standing.check } : undefined;
-    const answer = { name: 'answer', label: due, isEnabled: false, run: () => {} };
-    const controls = {
-      forward: isNested ? undefined : (check ?? (isPassed ? this.#onward(present) : answer)),
-      actions: isNested && check ? [check, ...actions] : actions,
-      reset: standing.hasOwnReset ? undefined : { run: () => this.again(present) },
+    const count = story.hints.length;
+    const hint = { name: 'hint', label: words.hint(Math.min(this.hints + 1, count), count), icon: helpIcons.hint, run: this.#showHint };
+    const skip = { name: 'skip', label: words.skip, icon: helpIcons.skip, run: onward.run };
+    const canSkip = !this.compact && !this.isNested && onward.name !== 'again';
+    return [...(count > 0 ? [hint] : []), ...(canSkip ? [skip] : [])];
+  }
+
+  #controls(present: Named<Level>, standing: Standing, story: Story, lab: Controls): Controls {
+    const isPassed = standing.grade?.passed && !standing.judging;
+    const onward = this.#onward(present);
+    const check = standing.check && !isPassed ? { name: 'check', label: this.text.actions.check, run: standing.check } : undefined;
+    // Check or Next is the only highlighted button.
+    const plain = <Button extends Control>(button: Button): Button => (check || isPassed ? { ...button, isPrimary: false } : button);
+    const actions = [...(lab.forward ? [{ ...lab.forward, isPrimary: true }] : []), ...(lab.actions ?? []), ...(standing.actions ?? [])];
+    return {
+      forward: this.isNested ? undefined : isPassed ? onward : check,
+      due: lab.due ?? dueOf(standing, levelsTexts[this.language]),
+      actions: [...(this.isNested && check ? [{ ...check, isPrimary: true }] : []), ...actions.map(plain)],
+      play: lab.play && plain(lab.play),
+      step: lab.step && plain(lab.step),
+      help: isPassed ? [] : this.#help(story, onward),
+      undo: lab.undo,
+      reset: (standing.hasOwnReset ? lab.reset : undefined) ?? { run: () => this.again(present) },
       // A course platform's package has no page that a link could open.
       share: this.learner === undefined && this.menu() ? { run: this.share } : undefined,
     };
-    return html`<div class="dock" ${ref(this.#observeDock)}>${feedbackLine(result, words)}${controlBar(controls, text)}</div>`;
+  }
+
+  /** The lab's dock, with the exercise's feedback and controls. */
+  #dock(present: Named<Level>, standing: Standing, story: Story, result: Feedback): Dock {
+    const lab = this.nestedDock.dock;
+    if (!this.layout) this.#prepareInPlace(lab);
+    return {
+      ...lab,
+      result: lab?.result,
+      count: lab?.count ?? 0,
+      text: this.text,
+      messages: [lab?.messages, feedbackLine(result, levelsTexts[this.language])],
+      controls: this.#controls(present, standing, story, lab?.controls ?? {}),
+    };
+  }
+
+  /** Does what the site's panel does: adopts the lab's styles, and keeps the focus when the button that has it is used up. */
+  #prepareInPlace(lab: Dock | undefined): void {
+    const root = this.renderRoot as ShadowRoot;
+    const sheet = lab?.styles?.styleSheet;
+    if (sheet && !root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets.push(sheet);
+    const focused = root.activeElement?.closest('.dock button');
+    if (focused) queueMicrotask(() => focused.checkVisibility() || super.focus({ preventScroll: true }));
   }
 
   #codes({ name, level }: Named<Level>, { grade, score }: Standing, total: number): unknown {
     const words = levelsTexts[this.language];
     const { progress } = this.#set;
+    // On the course's path, Practice has the codes.
+    if ((this.isNested || this.nextPage?.isOnPath) && !isUnsaved(progress)) return nothing;
     const steps = grade?.passed ? (score ?? words.used(grade.used, Math.min(grade.used, level.par))) : '';
     const view = { code: grade?.code ?? progress?.solved.get(name), note: `${steps} ${words.codeLead}`, way: this.way };
     if (this.compact) return this.#handIn.render(view, words);
@@ -224,28 +279,30 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   }
 
   protected content(): TemplateResult | undefined {
-    const { present, language, compact } = this;
+    const { present, language, compact, layout } = this;
     const levels = this.#levels;
     const story = levels?.stories[language][present?.name ?? ''];
     if (!levels || !present || !story) return undefined;
     const words = levelsTexts[language];
     const entries = this.menu()?.entries;
-    const title = entries?.find(({ id }) => id === present.name)?.title ?? story.title;
     const standing = this.standing(present);
     const result = feedback(standing, story, words);
     if (result.tone === 'good' && entries?.every(({ id }) => this.#isSolved(id))) result.text += ` ${words.allSolved}`;
-    const onward = this.#onward(present);
-    const actions = {
-      picker: compact ? nothing : this.picker(),
-      hint: () => (this.hints += 1),
-      skip: compact || onward.name === 'again' ? undefined : onward.run,
-    };
+    // Without a panel, the hints are beside their button.
+    const hints = hintList(story, this.hints, this.isHintNew);
+    // The panel would drop the story after the first action, so it is in the picture.
+    const isTitleInBar = layout?.setHeading !== undefined;
     return html`<div class="frame ${compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
-        ${brief(title, story, this.hints, actions, words)}
+        <section class="brief" aria-label=${story.title} lang=${story.lang ?? nothing}>
+          ${labHeading(story.title, isTitleInBar ? '' : story.story, compact ? nothing : this.picker())}
+          ${isTitleInBar ? html`<p>${story.story}</p>` : nothing}
+        </section>
         ${storageWarning(this.#set.progress, standing.isDraftUnsaved ?? false, words)}
         ${goalList(standing.goals, standing.grade?.goals ?? [], story, words)}
+        ${layout ? hints : nothing}
         <div class="played">${this.within(present)}</div>
-        ${this.#dock(present, standing, result)}
+        ${layout ? nothing : hints}
+        ${composedDock(() => this.#dock(present, standing, story, result), this.nestedDock)}
       </div>
       ${this.#codes(present, standing, levels.all.length)}`;
   }

@@ -18,7 +18,6 @@ const own = css`
   }
   .choosing select {
     text-overflow: ellipsis;
-    scroll-margin-block: 11rem;
   }
 `;
 

@@ -98,7 +98,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
   }
 
   protected standing({ name, level }: NamedLevel): Standing {
-    const { grade, note, draft, isChecked } = this.attempt;
+    const { grade, note, draft, trace, isChecked } = this.attempt;
     const words = levelsTexts[this.language];
     const outside = grade?.outside ?? 'not_replayed';
     const canCheck = level.kind === 'rules' || (note && draft.reason && draft.evidence.length > 0);
@@ -108,7 +108,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
       grade: grade && isNoteOnly(name) ? { ...grade, goals: grade.goals.map(() => grade.passed) } : grade,
       goals: this.#story(name)?.goals ?? [],
       check: canCheck ? () => this.#try((attempt) => attempt.check()) : undefined,
-      due: note ? words.completeNote : undefined,
+      due: note ? (canCheck ? '' : words.completeNote) : trace?.question && words.trace,
       judging: missed && `${words.wrongWay} ${missed === 'reason' ? words.wrongReason : words.wrongEvidence}`,
       score: this.#custom && grade && customWords[this.language].used(grade.used, level.par),
       isDraftUnsaved: draft.isUnsaved,

@@ -5,10 +5,6 @@ import { controlStyles } from '../../ui/controls.ts';
 import { levelStyles } from '../../ui/level-styles.ts';
 
 const own = css`
-  /* Check is the main control, so the lab's dock does not stick over its form. */
-  dlq-lab-flow {
-    --bar: auto;
-  }
   .grid {
     display: grid;
     gap: 0.6rem 1rem;

@@ -95,7 +95,6 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
       judging: progress === 'fix' ? words.nowFix : undefined,
       isUntried: !isChecked,
       check: progress === 'reproduce' ? undefined : () => this.#check(name),
-      due: words.reproduces,
       refusal: levelsTexts[this.language].notAllowed,
     };
   }

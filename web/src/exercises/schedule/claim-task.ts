@@ -4,6 +4,7 @@ import type { ScreenView, TimersView } from '../../core/types/timers.ts';
 import { laneStyles, lanesPicture } from '../../labs/timers/lanes.ts';
 import { changedStatements, plain, sqlText } from '../../labs/timers/sql-text.ts';
 import type { TimersText } from '../../labs/timers/words.en.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 
 export const claimStyles = css`
   ${laneStyles}
@@ -25,7 +26,7 @@ export const claimStyles = css`
   }
   .claim pre {
     margin: 0;
-    font: clamp(0.72rem, 1.5cqi, 0.82rem) / 1.35 var(--mono);
+    font: clamp(0.75rem, 1.5cqi, 0.82rem) / 1.35 var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
@@ -80,5 +81,5 @@ export function claimFailure(screen: ScreenView | null, title: string, words: Ti
   const timers = [view.rows.findIndex(({ verdict }) => verdict === view.verdict)];
   const workers = [0, 1].filter((number) => scenes.some(({ worker }) => worker === number));
   const pictured = { scenes, timers, workers, at: scenes.length - 1, due: view.rows.map((row) => row.due_at), minutes: 2 };
-  return html`<section class="card failure" aria-label=${title}><h3>${title}</h3>${lanesPicture(pictured, words)}</section>`;
+  return html`<section class="card failure" aria-label=${title} ${keepInView()}><h3>${title}</h3>${lanesPicture(pictured, words)}</section>`;
 }

@@ -35,10 +35,6 @@ const layout = css`
     font-size: 0.85rem;
   }
   @container (width < 560px) {
-    /* Check is the main control here, so the lab's dock does not stick over its picture. */
-    :is(.builder, .counterexamples) ~ * {
-      --bar: auto;
-    }
     .buttons.counterexamples {
       display: grid;
       grid-auto-flow: column;

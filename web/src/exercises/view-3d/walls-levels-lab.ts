@@ -79,7 +79,7 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
       hasOwnReset: level.kind === 'lead',
       goals: level.goal.map((goal) => goalWords(goal, level, words)),
       check: this.said ? () => this.#judge(name, { steps: '', said: this.said }) : undefined,
-      due: level.kind === 'lead' ? undefined : words.due[level.kind],
+      due: level.kind === 'lead' ? undefined : this.said ? '' : words.due[level.kind],
       refusal: grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
       isUntried: grade?.used === 0,
     };
