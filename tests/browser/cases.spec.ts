@@ -7,7 +7,7 @@ import type { CaseName, CaseStory } from '../../web/src/labs/triage-cases/texts.
 import { words } from '../../web/src/labs/triage-cases/words.en.ts';
 import { type Language, texts } from '../../web/src/ui/text/language.ts';
 import { codeField, forward, openHandIn, pick } from './exercise.ts';
-import { expect, speak, testOf } from './lab.ts';
+import { expect, speak, testOf, whole } from './lab.ts';
 
 const test = testOf('cases');
 
@@ -57,7 +57,7 @@ test('always holding for one gate earns three codes, each case fails at most one
   await opened();
   const why = reasons('en');
   for (const [name, hold] of Object.entries(expected)) {
-    await expect(forward(page)).toBeDisabled();
+    await expect(forward(page)).toHaveCount(0);
     await action(page, 'hold').press('Enter');
     await page.locator('[data-answer=known_effect]').press('Enter');
     await expect(page.locator('.lesson p')).toHaveText(stories('en')[name as CaseName].takeaway);
@@ -79,6 +79,15 @@ test('always holding for one gate earns three codes, each case fails at most one
   await expect(page.locator('.picker :checked')).toContainText(words.reviewed);
   await expect(codeField(page)).toHaveCount(0);
   await expect(page.getByText('3 of 22 solved')).toBeVisible();
+});
+
+test('a double click on Next does not answer the next case', async ({ page, opened }) => {
+  await opened();
+  await action(page, 'redrive').click();
+  await forward(page).click();
+  await action(page, 'redrive').dispatchEvent('click', { detail: 2 });
+  await whole(page);
+  await expect(page.locator('.banner')).toHaveText(`${words.prompt} ${words.stakes.open}`);
 });
 
 test('a case opens from Practice, hides its verdict until the choice, and reports the step and the code', async ({ page }) => {

@@ -4,11 +4,13 @@ import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import type { CrashLevel } from '../../web/src/exercises/crash/crash-levels-view.ts';
 import type { CrashStory } from '../../web/src/exercises/crash/texts.ts';
+import { words as crashWords } from '../../web/src/exercises/crash/words.en.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { en } from '../../web/src/ui/text/en.ts';
 import { th } from '../../web/src/ui/text/th.ts';
-import { codeField, feedback, forward, openHandIn } from './exercise.ts';
+import { codeField, due, feedback, forward, openHandIn } from './exercise.ts';
 import { expect, firsts, testOf, turnTo } from './lab.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 import { deliveryTexts, levelsTexts, storiesOf } from './words.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
@@ -99,7 +101,7 @@ test.describe('by keyboard in Thai', () => {
       await expect(code).toHaveCount(0);
       await (level.kind === 'run' ? run(page, 'th', level) : mend(page, 'th', level));
       await expect(page.getByRole('status', { name: levelsTexts.th.state }), name).toContainText(stories.th[name]?.done ?? '');
-      for (const part of ['.frame > .dock', '.stage', '.played .dock']) await expect(page.locator(part), name).toBeInViewport({ ratio: 0.99 });
+      for (const part of ['.dock', '.stage']) await expect(page.locator(part), name).toBeInViewport({ ratio: 0.99 });
       await expect(code).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
     }
   });
@@ -110,7 +112,8 @@ test('a wrong way is told why and played, going back leads out of it, and a solv
   const words = deliveryTexts.en;
   const state = page.getByRole('status', { name: levelsTexts.en.state });
   await test.step('a consumer that is not right shows the shortest run to each bad end', async () => {
-    await expect(forward(page)).toBeDisabled();
+    await expect(forward(page)).toHaveCount(0);
+    await expect(due(page)).toHaveText(crashWords.noReason);
     await page.locator('.choosing select').last().selectOption({ index: 1 });
     await page.locator('[data-action=check]').click();
     await expect(state).toContainText(stories.en['outside-call']?.wrong['doubled'] ?? '');
@@ -145,19 +148,17 @@ test('a wrong way is told why and played, going back leads out of it, and a solv
   await expect(page.getByText(levelsTexts.en.solvedOf(1, 12))).toBeVisible();
 });
 
-test('on a phone, Skip moves on, the lab’s controls stay above the dock, and solving does not scroll', async ({ page, opened }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test('on a phone, Skip moves on, and the lab’s controls and the feedback share the panel', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
   await opened('second-time');
-  await expect(forward(page)).toBeDisabled();
+  await expect(forward(page)).toHaveCount(0);
   await page.locator('[data-action=skip]').click();
   await expect(page.locator('.picker')).toHaveValue('poison-gone');
   await turnTo(page, 'second-time');
-  const scrolled = await page.evaluate(() => scrollY);
   await run(page, 'en', levels[0]?.level as CrashLevel);
   await expect(feedback(page)).toContainText(levelsTexts.en.passed);
-  expect(await page.evaluate(() => scrollY)).toBe(scrolled);
-  const edge = (selector: string, side: 'top' | 'bottom') => page.locator(selector).evaluate((it, side) => it.getBoundingClientRect()[side], side);
-  await expect.poll(() => edge('.played .dock', 'bottom')).toBeLessThanOrEqual(await edge('.frame > .dock', 'top'));
+  await expect(page.locator('.dock')).toHaveCount(1);
+  await expectStopFits(page);
   await expect(codeField(page)).toBeHidden();
   await openHandIn(page);
   await expect(codeField(page)).toBeVisible();

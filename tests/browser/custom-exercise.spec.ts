@@ -87,7 +87,7 @@ test('the documented exercise runs in an element, keeps its own progress, and ca
   const other = { ...file, goal: [file.goal[0], { count: { redrives: 1 } }], text: { th: { ...story, title: markup } } };
   await set(lab, { exercise: other, solved: [code, ...completionCodes].join('\n') });
   await expect(title).toHaveText(markup);
-  await expect(title).toHaveAttribute('lang', 'th');
+  await expect(lab.locator('.brief')).toHaveAttribute('lang', 'th');
   await expect(handIn(lab)).toContainText(levelsTexts.en.solvedOf(0, 1));
 
   // An equal object, as a framework passes on each render, keeps the attempt.

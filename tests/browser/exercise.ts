@@ -1,6 +1,6 @@
 // Drives the exercise frame, and solves the lifecycle exercises that tests of stored progress need.
 import { readFileSync } from 'node:fs';
-import type { Locator } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expect, type Place } from './elsewhere.ts';
 
 const released = readFileSync(new URL('../released/level-codes.json', import.meta.url), 'utf8');
@@ -14,6 +14,12 @@ export const check = (place: Place): Promise<void> => place.locator('[data-actio
 
 export const feedback = (place: Place): Locator => place.locator('.dock .feedback');
 
+/** The sentence that says what to do now. */
+export const due = (place: Place): Locator => place.locator('.dock .due');
+
+/** The result of the lab inside the exercise. */
+export const labResult = (place: Place): Locator => place.locator('.dock .banner:not(.feedback)');
+
 export const pick = (place: Place, id: string): Promise<string[]> => place.locator('select.picker').selectOption(id);
 
 export const handIn = (place: Place): Locator => place.locator('.hand-in summary');
@@ -22,6 +28,9 @@ export const openHandIn = (place: Place): Promise<void> => handIn(place).press('
 
 /** It exists once there is a code, and is hidden until Hand in is opened. */
 export const codeField = (place: Place): Locator => place.locator('.hand-in input');
+
+/** Everything in browser storage. On the course's path an exercise stores its code without showing it. */
+export const stored = (page: Page): Promise<string> => page.evaluate(() => Object.values({ ...localStorage }).join('\n'));
 
 export async function expectSolved(place: Place, count: number): Promise<void> {
   await expect(handIn(place)).toBeVisible();

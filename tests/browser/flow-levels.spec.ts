@@ -8,8 +8,9 @@ import { fromDuration, toDuration } from '../../web/src/labs/flow/duration.ts';
 import { toPercent } from '../../web/src/labs/flow/percent.ts';
 import type { FlowStory } from '../../web/src/exercises/flow/texts.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
-import { check, codeField, forward } from './exercise.ts';
+import { check, codeField, forward, handIn, labResult, stored } from './exercise.ts';
 import { expect, firsts, testOf, turnTo, whole } from './lab.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 import { flowTexts, levelsTexts, storiesOf } from './words.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
@@ -105,11 +106,10 @@ test.describe('by keyboard in Thai', () => {
       await turnTo(page, name);
       await expect(page.getByRole('heading', { level: 2, name: stories.th[name]?.title ?? '' }).first()).toBeVisible();
       await begun(page, 'th', name);
-      const code = codeField(page);
-      await expect(code).toHaveCount(0);
+      expect(await stored(page)).not.toContain(`dlq1.${name}.`);
       await solve(page, 'th', name, level);
       await expect(state(page, 'th'), name).toContainText(stories.th[name]?.done ?? '');
-      await expect(code).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
+      expect(await stored(page)).toContain(`dlq1.${name}.`);
     }
   });
 });
@@ -165,7 +165,7 @@ test('a lone dead letter is seen only with a threshold of 0 and a human response
 });
 
 test.describe('on a phone in Thai', () => {
-  test.use({ language: 'th', viewport: { width: 390, height: 844 } });
+  test.use({ language: 'th', viewport: windows.phone });
 
   test('no prefilled action solves an exercise, and a calculated rate does at any selected time', async ({ page, opened }) => {
     const words = flowTexts.th;
@@ -182,7 +182,7 @@ test.describe('on a phone in Thai', () => {
         if (deed === 'redrive_all') await expect(state(page, 'th')).toContainText(stories.th[name]?.wrong['all-at-once'] ?? '');
         else await expect(page.getByRole('alert')).toContainText(words.refusals.not_a_turn);
       }
-      await expect(codeField(page)).toHaveCount(0);
+      expect(await stored(page)).not.toContain('dlq1.');
     }
 
     await turnTo(page, 'ten-thousand-letters');
@@ -190,17 +190,15 @@ test.describe('on a phone in Thai', () => {
     await whole(page);
     await expect(page.getByRole('slider', { name: words.time })).toHaveValue('0');
     await check(page);
-    await expect(page.locator('.played .dock [role=status]')).toContainText(words.stage.inDlq('0'));
+    await expect(labResult(page)).toContainText(words.stage.inDlq('0'));
     // With motion the bar also has Play.
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.getByRole('slider', { name: words.time }).fill('500');
-    await page.evaluate(() => scrollTo(0, 0));
-    const [chart, dock, bar] = await Promise.all(['.event-chart', '.frame > .dock', '.played .control-bar'].map((part) => page.locator(part).boundingBox()));
-    expect((chart?.y ?? 0) + (chart?.height ?? 0), 'the chart is above the dock').toBeLessThanOrEqual(dock?.y ?? 0);
-    expect(bar?.height, 'the actions are in one row').toBeLessThan(60);
+    await expectStopFits(page, true);
     await take(page, 'th', 'r0-800');
     await check(page);
     await expect(state(page, 'th')).toContainText(stories.th['ten-thousand-letters']?.done ?? '');
+    await expect(handIn(page), 'on the path, Practice has the code').toHaveCount(0);
   });
 });
 

@@ -4,8 +4,9 @@ import { fileURLToPath } from 'node:url';
 import type { Locator } from '@playwright/test';
 import type { Level } from '../../web/src/exercises/dlq/levels-client.ts';
 import type { Story } from '../../web/src/ui/text/levels.ts';
-import { check, codeField, completionCodes, expectSolved, feedback, forward, noteEvidence, noteReason, openHandIn } from './exercise.ts';
+import { check, codeField, completionCodes, due, expectSolved, feedback, forward, noteEvidence, noteReason, openHandIn } from './exercise.ts';
 import { expect, firsts, Lab, test as base, whole } from './lab.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
 import { levelsTexts, storiesOf } from './words.ts';
 
@@ -173,7 +174,8 @@ test('what was done outlives a reload', async ({ page, level }) => {
   await test.step('a note has its facts filled in, is graded only by Check, and keeps its draft', async () => {
     await level('hold-note');
     await expect(page.locator('.note-form dl')).toContainText(/video-review-17.*29ccf525a210.*14 ticks \(TTL 12\)/);
-    await expect(forward(page)).toBeDisabled();
+    await expect(forward(page)).toHaveCount(0);
+    await expect(due(page)).toHaveText(levelsTexts.en.completeNote);
     await noteReason(page).selectOption('expired');
     await noteEvidence(page).nth(2).check();
     await check(page);
@@ -214,17 +216,39 @@ test('goals, feedback and Next stay in view with the actions, and the hold exerc
   await expect(state).toContainText(words.passed);
   await expect(codeField(page)).toHaveValue(/^dlq1\.hold-is-right\.2\.u~hold\./);
   const parts = [state, forward(page), lab.move('hold')];
-  for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
+  for (const viewport of [windows.laptop, windows.phone]) {
     await page.setViewportSize(viewport);
-    await page.evaluate(() => scrollTo(0, 0));
-    await expect(page.getByRole('list', { name: words.goals })).toBeInViewport({ ratio: 0.99 });
-    for (const scroll of [() => page.evaluate(() => scrollTo(0, 0)), () => lab.gate('known_effect').scrollIntoViewIfNeeded()]) {
-      await scroll();
-      for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
+    for (const target of [page.getByRole('list', { name: words.goals }), lab.gate('known_effect')]) {
+      await target.scrollIntoViewIfNeeded();
+      for (const part of [target, ...parts]) await expect(part).toBeInViewport({ ratio: 0.99 });
     }
   }
   await forward(page).click();
   await expect(page.getByRole('heading', { name: stories.en['hold-note']?.title ?? '' })).toBeFocused();
+});
+
+test('the panel names the open goal, and a hint comes into view when it is asked for', async ({ page, level }) => {
+  await page.setViewportSize(windows.phone);
+  const lab = await level('hold-is-right');
+  const story = stories.en['hold-is-right'];
+  await expect(due(page)).toHaveText(levelsTexts.en.due(story?.goals[0] ?? ''));
+  for (const hint of story?.hints ?? []) {
+    await lab.gate('body').scrollIntoViewIfNeeded();
+    await page.locator('[data-action=hint]').click();
+    await expect(page.getByText(hint)).toBeInViewport({ ratio: 0.99 });
+  }
+  await expect(page.getByText(story?.story ?? '')).toBeVisible();
+  await expectStopFits(page, true);
+});
+
+test('an embedded exercise has one dock, which keeps the focus when a button is used up', async ({ page, level }) => {
+  const lab = await level('last-tick');
+  await page.evaluate(() => document.body.replaceChildren(Object.assign(document.createElement('dlq-lab'), { lab: 'levels', level: 'last-tick' })));
+  await whole(page);
+  for (const one of ['n12', 'd']) await step(lab, one);
+  await expect(page.locator('.dock')).toHaveCount(1);
+  await expect(feedback(page)).toContainText(levelsTexts.en.wrongWay);
+  await expect(lab.move('rewind')).toBeFocused();
 });
 
 test('an author’s note exercise asks for the note once its message is held', async ({ page, level }) => {

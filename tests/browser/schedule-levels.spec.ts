@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import type { ScheduleLevel } from '../../web/src/exercises/schedule/schedule-levels-view.ts';
 import { words } from '../../web/src/exercises/schedule/words.en.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
-import { check, codeField } from './exercise.ts';
+import { check, codeField, labResult, stored } from './exercise.ts';
 import { expect, firsts, test, turnTo } from './lab.ts';
 import { clocksTexts, levelsTexts, storiesOf, timersTexts, workflowTexts } from './words.ts';
 
@@ -37,7 +37,7 @@ async function assemble(page: Page): Promise<void> {
   await check(page);
   await expect(state(page)).toContainText(stories[FINALE]?.wrong['timeout'] ?? FINALE);
   await page.locator('.counterexamples button').click();
-  await expect(page.locator('.played .dock .banner')).toHaveText(workflowTexts.en.timeout.results.wronglyCanceled);
+  await expect(labResult(page)).toHaveText(workflowTexts.en.timeout.results.wronglyCanceled);
   await page.getByRole('radio', { name: recovery.options.reconcile }).check();
 }
 
@@ -46,7 +46,7 @@ const keptBack: Record<string, (page: Page) => Promise<void>> = {
   'never-rings': async (page) => {
     await expect(page.getByText(timers.worker(2))).toHaveCount(0);
     for (const name of [timers.move.poll(), actions.crash]) await page.locator('.dock').getByRole('button', { name }).click();
-    await expect(page.locator('.played .dock')).toContainText(timers.afterCrash.PENDING(1));
+    await expect(labResult(page)).toContainText(timers.afterCrash.PENDING(1));
     await expect(page.getByText(timers.crashedBefore(timers.worker(1)))).toContainText('Claim');
     await button(page, actions.reset).click();
     for (const name of [timers.move.poll(), timers.move.claim(), actions.crash]) {
@@ -81,7 +81,7 @@ test('each kind of level is solved, a wrong choice is shown a run that speaks ag
       await check(page);
       await expect(state(page)).toContainText(levelsTexts.en.wrongWay);
       await page.locator('.counterexamples button').first().click();
-      await expect(page.locator('.played .dock .banner')).toHaveClass(/held/);
+      await expect(labResult(page)).toHaveClass(/held/);
       await button(page, actions.reset).click();
       await expect(button(page, actions.undo)).toBeDisabled();
     }
@@ -93,7 +93,7 @@ test('each kind of level is solved, a wrong choice is shown a run that speaks ag
     await expect(state(page), name).toContainText(stories[name]?.done ?? '');
     await expect(page.locator('.feedback')).toBeInViewport({ ratio: 0.99 });
     await expect(button(page, actions.reset)).toHaveCount(1);
-    await expect(codeField(page)).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
+    expect(await stored(page)).toContain(`dlq1.${name}.`);
   }
 });
 

@@ -1,7 +1,7 @@
 // The levels of the three walls: each is solved as a learner would, and a wrong way is explained.
 import type { Page } from '@playwright/test';
 import { en } from '../../web/src/ui/text/en.ts';
-import { check, codeField, forward } from './exercise.ts';
+import { check, codeField, due, forward } from './exercise.ts';
 import { expect, testOf, turnTo } from './lab.ts';
 import { storiesOf, wallsLevelsTexts, wallsTexts } from './words.ts';
 
@@ -48,13 +48,12 @@ test('one wall says yes and the next one no; from then on a learner is led from 
     await turnTo(page, 'where-to');
     for (const viewport of [{ width: 390, height: 844 }, { width: 1280, height: 800 }]) {
       await page.setViewportSize(viewport);
-      await page.evaluate(() => scrollTo(0, 0));
       await expect(page.getByRole('grid')).toBeInViewport({ ratio: 0.99 });
       const [grid, dock] = [await page.getByRole('grid').boundingBox(), await page.locator('.dock').first().boundingBox()];
       expect((grid?.y ?? Infinity) + (grid?.height ?? 0)).toBeLessThanOrEqual(dock?.y ?? 0);
     }
-    await expect(forward(page)).toBeDisabled();
-    await expect(forward(page)).toHaveText(wallsLevelsTexts.en.due.paint);
+    await expect(forward(page)).toHaveCount(0);
+    await expect(due(page)).toHaveText(wallsLevelsTexts.en.due.paint);
     const row = (age: string) => press(page, walls.mark(`${walls.age} ${age}`));
     for (const age of ['4–7', '8–11', '12+']) await row(age);
     await check(page);

@@ -15,6 +15,7 @@ import { brokenLink } from '../../ui/lab-shell.ts';
 import { storageWarning } from '../../ui/level.ts';
 import type { Menu } from '../../ui/picker.ts';
 import { SetProgress } from '../../ui/set-progress.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import { languages } from '../../ui/text/language.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import { ToolShell } from '../../ui/tool-shell.ts';
@@ -26,7 +27,7 @@ import { type CaseAnswer, CaseGrader } from './grader.ts';
 import { storageKey } from './manifest.json';
 import { evidencePanel, exportPanel, gateQuestion, gatesPanel } from './panels.ts';
 import { type CaseStatus, type GradedAnswer, prompt, result } from './result.ts';
-import { styles } from './styles.ts';
+import { questionStyles, styles } from './styles.ts';
 import { stories } from './texts.ts';
 import { type CasesText, casesTexts } from './words.en.ts';
 
@@ -79,6 +80,7 @@ export class CasesLabElement extends ToolShell {
   }
 
   protected override async boot(): Promise<void> {
+    if (this.layout) document.querySelector('dlq-panel')?.addEventListener('click', ignoreSecondClick, { capture: true });
     this.#grader = await CaseGrader.load();
     await this.#completion.load(storageKey, cases.length, this.#grader);
     const open = cases.find((it) => this.#statusOf(it) === 'open');
@@ -113,11 +115,17 @@ export class CasesLabElement extends ToolShell {
   }
 
   override focus(options?: FocusOptions): void {
-    (this.#find('.control-bar .primary') ?? this.#find('.case h3'))?.focus(options);
+    if (this.answers.has(this.current)) this.#focusDock('[data-forward]');
+    else this.#find('.case h3')?.focus(options);
   }
 
   #find(selector: string): HTMLElement | null {
     return this.renderRoot.querySelector(selector);
+  }
+
+  #focusDock(selector: string): void {
+    if (this.layout) this.layout.focusPanel(selector);
+    else this.#find(selector)?.focus();
   }
 
   #open(triageCase: TriageCase): void {
@@ -136,10 +144,7 @@ export class CasesLabElement extends ToolShell {
     this.isAskingGate = true;
     this.setLink(this.current.name);
     await this.updateComplete;
-    this.#find('.which-gate h4')?.focus({ preventScroll: true });
-    const [question, covered] = [this.#find('.which-gate'), this.#find('.dock')?.getBoundingClientRect().top ?? 0];
-    const box = question?.getBoundingClientRect();
-    if (box && (box.top < 0 || box.bottom > covered)) question?.scrollIntoView({ block: 'nearest' });
+    this.#focusDock('.which-gate h4');
   }
 
   async #answer(given: CaseAnswer): Promise<void> {
@@ -179,7 +184,7 @@ export class CasesLabElement extends ToolShell {
 
   #result(answer: GradedAnswer | undefined): Announcement {
     const status = this.#statusOf(this.current);
-    return answer ? result(answer, status, this.#ending(), this.text, this.language) : prompt(status, this.language);
+    return answer ? result(answer, status, this.#ending(), this.text, this.language) : prompt(status, this.isAskingGate, this.language);
   }
 
   /** Without a next page, it leads to each unanswered case in turn. */
@@ -199,13 +204,12 @@ export class CasesLabElement extends ToolShell {
   #controls(): Controls {
     const { text, answers, current } = this;
     const isAnswered = answers.has(current);
-    const due = this.#words.due[this.isAskingGate ? 'gate' : 'decision'];
     const decisions = [
       { name: 'hold', label: text.actions.hold, run: () => void this.#askGate() },
       { name: 'redrive', label: text.moves.redrive, run: () => void this.#answer('redrive') },
     ];
     return {
-      forward: isAnswered ? this.#onward() : { name: 'answer', label: due, isEnabled: false, run: () => {} },
+      forward: isAnswered ? this.#onward() : undefined,
       actions: isAnswered ? [] : decisions,
       reset: { isEnabled: answers.size > 0, run: () => this.#reset() },
       // A course platform's package has no page that a link could open.
@@ -237,8 +241,9 @@ export class CasesLabElement extends ToolShell {
     const setWords = levelsTexts[language];
     const count = compact ? undefined : setWords.solvedOf(progress?.solved.size ?? 0, cases.length);
     const ending = answer
-      ? html`<div class="lesson"><h4>${text.takeaway.title}</h4><p>${story.takeaway}</p></div>`
+      ? html`<div class="lesson" ${keepInView()}><h4>${text.takeaway.title}</h4><p>${story.takeaway}</p></div>`
       : html`<p class="note">${words.assumptions}</p>`;
+    const inputs = this.isAskingGate ? gateQuestion((gate) => void this.#answer(gate), text, words) : nothing;
     return html`${compact ? this.picker() : labHeading(words.heading, words.setup(CORE_CASES), this.picker())}
       ${storageWarning(progress, false, setWords)}
       <div class=${compact ? 'compact' : 'panels'}>
@@ -246,13 +251,12 @@ export class CasesLabElement extends ToolShell {
           <h3 tabindex="-1">${story.title}</h3>
           <p>${story.story}</p>
           ${evidencePanel(current, story, words)} ${ending}
-          ${this.isAskingGate ? gateQuestion((gate) => void this.#answer(gate), text, words) : nothing}
         </section>
         ${this.collapsible(words.export(current.system), keyed(current, exportPanel(current, words)))}
         ${this.collapsible(text.gates.title, gatesPanel(answer?.gates[language], text, words))}
       </div>
-      ${dock(this.#result(answer), this.answers.size, this.#controls(), text)}
-      ${this.#handIn.render({ code: progress?.solved.get(current.name), note: words.codeNote, count, way }, setWords)}
-      ${way && !compact ? html`<a class="triage" href=${way('bench')}>${words.triage}</a>` : nothing}`;
+      ${dock(this.#result(answer), this.answers.size, this.#controls(), text, { inputs, styles: questionStyles })}
+      ${way && !compact ? html`<a class="triage" href=${way('bench')}>${words.triage}</a>` : nothing}
+      ${this.#handIn.render({ code: progress?.solved.get(current.name), note: words.codeNote, count, way }, setWords)}`;
   }
 }

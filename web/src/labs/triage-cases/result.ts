@@ -16,9 +16,9 @@ export interface GradedAnswer extends CaseVerdict {
   wasOpen: boolean;
 }
 
-export function prompt(status: CaseStatus, language: Language): Announcement {
+export function prompt(status: CaseStatus, isAskingGate: boolean, language: Language): Announcement {
   const words = casesTexts[language];
-  return { code: '', words: `${words.prompt} ${words.stakes[status]}`, tone: '' };
+  return { code: '', words: isAskingGate ? words.stakes[status] : `${words.prompt} ${words.stakes[status]}`, tone: '' };
 }
 
 export function result(answer: GradedAnswer, status: CaseStatus, ending: string, text: Text, language: Language): Announcement {

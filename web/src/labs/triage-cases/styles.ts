@@ -4,6 +4,32 @@ import { handInStyles } from '../../ui/hand-in.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { compactToolStyles } from '../../ui/tool-styles.ts';
 
+/** The question after Hold, which is part of the dock. */
+export const questionStyles = css`
+  .which-gate {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(max(6.5rem, 22%), 1fr));
+    gap: 0.3rem;
+  }
+  .which-gate h4 {
+    grid-column: 1 / -1;
+    margin: 0;
+    outline: none;
+  }
+  .which-gate button {
+    display: flex;
+    gap: 0.3rem;
+    align-items: center;
+    padding: 0 0.3rem;
+    font-size: 0.8rem;
+    line-height: 1.4;
+    text-align: start;
+  }
+  .which-gate svg {
+    flex: none;
+  }
+`;
+
 const caseStyles = css`
   .panels {
     display: flex;
@@ -32,39 +58,11 @@ const caseStyles = css`
   .case ul {
     padding-inline-start: 1.2rem;
   }
-  .case h3,
-  .which-gate,
-  pre {
-    scroll-margin-block: 5rem calc(11rem + var(--bar, 0px));
-  }
   .lesson {
     padding: 0.5rem 0.75rem;
     background: var(--page);
     border-inline-start: 4px solid var(--strong);
     border-radius: 8px;
-  }
-  .which-gate {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(max(7.5rem, 22%), 1fr));
-    gap: 0.3rem;
-    padding: 0.5rem;
-    border: 2px solid var(--strong);
-    border-radius: 10px;
-  }
-  .which-gate h4 {
-    grid-column: 1 / -1;
-    outline: none;
-  }
-  .which-gate button {
-    display: flex;
-    gap: 0.35rem;
-    align-items: center;
-    padding: 0.1rem 0.4rem;
-    font-size: 0.85rem;
-    text-align: start;
-  }
-  .which-gate svg {
-    flex: none;
   }
   pre {
     padding: 0.5rem;
@@ -124,4 +122,4 @@ const caseStyles = css`
   }
 `;
 
-export const styles = [...shellStyles, compactToolStyles, handInStyles, caseStyles];
+export const styles = [...shellStyles, compactToolStyles, handInStyles, questionStyles, caseStyles];

@@ -36,7 +36,6 @@ export const words = {
   hold: (gate: string, explanation: string) => `The ${gate} gate holds this message. ${explanation}`,
   redrive: 'All eight gates pass, so this message can be redriven.',
   finished: (correct: number, total: number) => `You have finished, with ${correct} of ${total} correct.`,
-  due: { decision: 'Decide to continue', gate: 'Select the gate' },
   triage: 'Triage your own dead letters',
 };
 

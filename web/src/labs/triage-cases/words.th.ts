@@ -35,6 +35,5 @@ export const words: CasesText = {
   hold: (gate, explanation) => `ต้อง hold เพราะไม่ผ่าน gate “${gate}” ${explanation}`,
   redrive: 'ข้อความนี้ผ่านครบ 8 gate จึง redrive ได้',
   finished: (correct, total) => `ทำครบแล้ว ตอบถูก ${correct} จาก ${total} ข้อ`,
-  due: { decision: 'ตัดสินใจเพื่อไปต่อ', gate: 'เลือก gate ก่อน' },
   triage: 'คัดแยก dead letter ของคุณเอง',
 };
