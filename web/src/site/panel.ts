@@ -11,12 +11,13 @@ import type { Link } from './course.ts';
 
 const own = css`
   :host {
+    position: relative;
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1240px);
     justify-content: center;
     container-type: normal;
     background: var(--card);
-    box-shadow: 0 0 0 1px var(--line);
+    box-shadow: 0 0 0 1px var(--idle), 0 0 12px rgb(0 0 0 / 0.18);
     outline: none;
   }
   .dock {

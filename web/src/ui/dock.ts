@@ -30,6 +30,7 @@ export const dockStyles = css`
     padding: 0;
     background: none;
     border: 0;
+    border-radius: 0;
   }
   .dock .messages > :is(.held, .good) {
     padding-inline-start: 0.5rem;

@@ -464,8 +464,7 @@ export class DeliveryLabElement extends LabShell {
   #delivery(view: DeliveryView): TemplateResult {
     const words = this.#words;
     const workers = this.#workers;
-    return html`${workers.view ? workers.render(workers.view, words, { run: this.share }, this.#onward) : this.#simulation(view)}
-      ${this.#isWhole ? this.#reference() : nothing}
+    return html`${workers.view ? workers.render(workers.view, words, { run: this.share }, this.#onward, this.#reference) : [this.#simulation(view), this.#reference(undefined)]}
       ${this.isStepping && !this.compact && !workers.view
         ? html`<details class="more" ?open=${this.isMoreOpen} @toggle=${(event: Event) => (this.isMoreOpen = (event.target as HTMLDetailsElement).open)}>
             <summary>${words.more}</summary>
@@ -485,9 +484,11 @@ export class DeliveryLabElement extends LabShell {
   }
 
   /** The takeaway and the other strategies. */
-  #reference(): TemplateResult {
+  readonly #reference = (settings: unknown): unknown => {
+    if (!this.#isWhole) return settings && experiment(settings, this.text);
     const words = this.#words;
-    const tools = html`<div class="buttons">
+    const tools = html`${settings}
+      <div class="buttons">
         <button @click=${this.#stepThrough}>${words.stepThrough}</button>
         <button @click=${this.#build}>${words.edit}</button>
         ${this.#workers.view ? nothing : html`<button @click=${this.#takeAway}>${words.take}</button>`}
@@ -495,7 +496,7 @@ export class DeliveryLabElement extends LabShell {
       </div>
       ${this.#rows.length > 0 ? [matrixPanel(this.#rows, (row, at) => this.#choose(row, at), this.#play, words), this.#isAgent ? this.#checks() : nothing] : nothing}`;
     return html`${takeaway(words.takeaway, this.text, this.#isAgent ? agentSources : consumerSources)}${experiment(tools, this.text)}`;
-  }
+  };
 
   /** An agent's run, in the second before it refunds twice. */
   readonly #enter = (): void => {

@@ -41,18 +41,8 @@ const own = css`
   .runs:has(.run + .run) .sequence {
     min-height: clamp(20rem, 36cqi, 27rem);
   }
-  .run h3 {
-    scroll-margin-block-start: 15rem;
-  }
-  details.card,
   .card.side {
     padding-block: 0.3rem;
-  }
-  summary {
-    align-content: center;
-    min-height: 44px;
-    font-weight: 700;
-    cursor: pointer;
   }
   .editor {
     display: grid;

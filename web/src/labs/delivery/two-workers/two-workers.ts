@@ -102,17 +102,19 @@ export class TwoWorkers {
     };
   }
 
-  render(view: OverlapView, words: DeliveryText, share: Control, onward: LabAction): TemplateResult {
+  /** `below` renders what follows the picture, with this mode's settings. */
+  render(view: OverlapView, words: DeliveryText, share: Control, onward: LabAction, below: (settings: unknown) => unknown): TemplateResult {
     const { schema } = view;
     const named = rowNames(words).filter((name) => isRun(name) === isRun(view.name));
     const offered = [...new Set([...named, view.strategy])];
-    return html`<div class="simulation">
-        ${picture(view, this.#step, this.words, words)}
-        <div class="buttons top">
-          ${strategyChoice(view.strategy, offered, (strategy) => this.open(bothReceived(strategy)), words)}
-        </div>
-        ${dock(this.#result(view, words), this.#announcements, { ...this.#controls(view, onward), share }, this.#host.text)}
+    const settings = html`<div class="buttons top">
+        ${strategyChoice(view.strategy, offered, (strategy) => this.open(bothReceived(strategy)), words)}
       </div>
       <p class="note assumes">${this.words.assumes} ${schema ? html`<code>${schema}</code>` : nothing}</p>`;
+    return html`<div class="simulation">
+        ${picture(view, this.#step, this.words, words)}
+        ${dock(this.#result(view, words), this.#announcements, { ...this.#controls(view, onward), share }, this.#host.text)}
+      </div>
+      ${below(settings)}`;
   }
 }
