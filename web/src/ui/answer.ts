@@ -53,13 +53,15 @@ export interface Announcement {
   code: string;
   words: string;
   tone: '' | 'held' | 'good';
+  /** Not announced, because it changes with every frame. */
+  isSilent?: boolean;
   /** What is said to the prediction, so that both are one announcement. */
   graded?: { right: boolean; words: string };
 }
 
 /** The line under the picture; it is empty while the picture still tells what happened. A new `count` is read out even in equal words. */
 export function answerLine(told: Announcement | undefined, count: number, title: string): TemplateResult {
-  return html`<div class="banner ${told?.tone ?? ''}" role="status" aria-live="polite" aria-label=${title}>${keyed(count, answerWords(told))}</div>`;
+  return html`<div class="banner ${told?.tone ?? ''}" role="status" aria-live=${told?.isSilent ? 'off' : 'polite'} aria-label=${title}>${keyed(count, answerWords(told))}</div>`;
 }
 
 export function answerWords(told: Announcement | undefined): TemplateResult {
