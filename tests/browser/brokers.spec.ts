@@ -2,7 +2,7 @@
 import { lessons as lessonsEn } from '../../web/src/labs/flow/lessons/words.en.ts';
 import { lessons as lessonsTh } from '../../web/src/labs/flow/lessons/words.th.ts';
 import { type Language, languages, texts } from '../../web/src/ui/text/language.ts';
-import { expect, speak, testOf } from './lab.ts';
+import { expect, openExperiment, speak, testOf } from './lab.ts';
 import { benchTexts, deliveryTexts, flowTexts } from './words.ts';
 
 const crash = testOf('delivery');
@@ -26,7 +26,7 @@ crash('who counts failed tries is told: a nack on RabbitMQ 4.3 and a consumer gr
 
 queues('nobody buys partitions for a share group, or waits for a FIFO queue to keep the age of a dead letter', async ({ page, opened }) => {
   await opened('1.flow....idle-consumers');
-  await page.locator('details.more > summary').click();
+  await openExperiment(page);
   for (const language of languages) {
     await speak(page, language);
     const { model } = flowTexts[language];

@@ -1,8 +1,9 @@
 // The clocks: a clock is skewed until the newer write is lost, the same writes under other policies, and the matrix plays what it says.
 import type { Page } from '@playwright/test';
 import { en } from '../../web/src/ui/text/en.ts';
-import { expect, moving, testOf, turnTo } from './lab.ts';
+import { expect, moving, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectShared } from './shared-link.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 import { clocksTexts } from './words.ts';
 
 const test = testOf('clocks');
@@ -12,7 +13,7 @@ const words = clocksTexts.en;
 const told = (page: Page) => page.getByRole('status');
 
 /** A step in the history has the name of the button that made it. */
-const control = (page: Page, name: string) => page.locator('.control-bar, .moves').getByRole('button', { name, exact: true });
+const control = (page: Page, name: string) => page.locator('.control-bar, .moves, .stop-bar').getByRole('button', { name, exact: true });
 
 const press = (page: Page, name: string) => control(page, name).click();
 
@@ -33,12 +34,11 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   const slider = page.getByRole('slider', { name: words.slider });
   const scene = page.getByRole('region', { name: words.scene });
   const rows = scene.locator('.stored, .baseline');
-  for (const [width, height] of [[1280, 800], [390, 844]] as const) {
-    await page.setViewportSize({ width, height });
-    for (const part of [page.getByRole('heading', { name: words.title }), scene, told(page), beside(page, 'vector-clock'), forward(page)]) {
-      await expect(part).toBeInViewport({ ratio: 1 });
-    }
+  for (const size of Object.values(windows)) {
+    await page.setViewportSize(size);
+    await expectStopFits(page);
   }
+  for (const part of [scene, beside(page, 'vector-clock')]) await expect(part).toBeInViewport({ ratio: 0.99 });
   await slider.press('ArrowLeft');
   // An equal timestamp still wins.
   await expect(told(page)).toHaveText(words.would.stay('฿20'));
@@ -62,7 +62,9 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   await expect(rows).toHaveText([/฿10 timestamp 12:00:11\.0/]);
   await expect(scene.locator('.blocked')).toHaveText(['฿20 discarded']);
   await press(page, words.fix);
+  await page.setViewportSize(windows.phone);
   await expect(page.getByText(words.tradeOff['version-compare-and-set'], { exact: true })).toBeVisible();
+  await page.setViewportSize(windows.laptop);
   await expect(rows).toHaveText([/฿20 version 2/, 'Before: last write wins kept ฿10 and lost an update.']);
   await expect(scene.locator('.entered')).toHaveText(['฿10 replaced', '฿20 stored']);
   await expect(told(page)).toContainText(words.fixed('฿20'));
@@ -96,7 +98,7 @@ test.describe('with motion', () => {
     await expect(told(page)).toContainText(words.lost('฿20', false));
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await turnTo(page, '2.clocks.t2~w0~a0~r1~t~o1-2~w1~a1/v1~steps');
-    await unfold(page, words.toClock);
+    await openExperiment(page);
     await expect(page.getByRole('region', { name: words.picture })).toContainText(words.gone);
     await unfold(page, words.whatItRuns);
     // The same writes are kept by whoever does not ask a wall clock.
@@ -138,7 +140,7 @@ test.describe('with motion', () => {
 
 test('a link opens its moment, a cell of the matrix plays a run to what it says, and a stopwatch by the wall clock goes backwards', async ({ page, opened }) => {
   await opened('1.clocks.w2~a2~b0~w0...newest-timestamp-wins_3');
-  await unfold(page, words.toClock);
+  await openExperiment(page);
   await expect(page.getByRole('checkbox', { name: words.third })).toBeChecked();
   await expect(told(page)).toContainText(words.told.sent('Server A', '฿20', words.stamp.wall_clock('12:00:08.5')));
   await page.getByRole('button', { name: en.actions.undo }).click();

@@ -82,7 +82,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
   flow: [
     {
       reach: async (page) => {
-        await page.getByText(flowTexts.en.more, { exact: true }).click();
+        await page.locator('details.experiment > summary').click();
         await choose(page, texts.en.picker.kinds.scenario, 'redrive');
         await whole(page);
         const { settings, asTable, scenario } = flowTexts.en;

@@ -2,8 +2,9 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { type Scene, scenes } from '../../web/src/core/types/flow.ts';
-import { expect, moving, speak, testOf, turnTo, whole } from './lab.ts';
+import { expect, moving, openExperiment, speak, testOf, turnTo, whole } from './lab.ts';
 import { expectShared } from './shared-link.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 import { flowTexts } from './words.ts';
 import { scaleOf } from '../../web/src/labs/flow/lanes.ts';
 import { lessons } from '../../web/src/labs/flow/lessons/words.en.ts';
@@ -27,10 +28,12 @@ const result = (page: Page) => page.locator('.dock [role=status]');
 
 const forward = (page: Page) => page.locator('[data-forward]');
 
+const title = (page: Page) => page.locator('h2.unseen');
+
 /** Selects a scenario in the picker, and waits until it is drawn. */
 async function choose(page: Page, scene: Scene): Promise<void> {
   await page.locator('select.picker').selectOption(scene);
-  await expect(page.getByRole('heading', { name: lessons[scene].title, exact: true })).toBeInViewport();
+  await expect(title(page)).toHaveText(lessons[scene].title);
 }
 
 /** The waiting messages of a world. */
@@ -43,14 +46,18 @@ const waiting = (page: Page, world: string) =>
 
 const [jammed = '', flowing = ''] = lessons.poison.worlds;
 
-test('both worlds, the result, its buttons and the chart are in the first view on a desk and on a phone', async ({ page, opened }) => {
+test('the fixed system and the result are in view in every window, and on a laptop so are the other systems and the chart', async ({ page, opened }) => {
   await opened();
   await forward(page).click();
-  for (const [width, height, language] of [[1280, 800, 'en'], [390, 844, 'en'], [390, 844, 'th']] as const) {
-    await page.setViewportSize({ width, height });
+  await expect(page.locator('.world')).toHaveCount(3);
+  for (const language of ['th', 'en'] as const) {
     await speak(page, language);
     await expect(result(page)).toContainText('poison message');
-    for (const part of ['.world.wrong', '.world.good >> nth=0', '.world.summary', '.dock', '.event-chart']) await expect(page.locator(part), `${part} ${width} ${language}`).toBeInViewport({ ratio: 0.98 });
+    for (const size of Object.values(windows)) {
+      await page.setViewportSize(size);
+      await expectStopFits(page);
+    }
+    for (const part of ['.world.wrong', '.world.good >> nth=0', '.world.summary', '.event-chart']) await expect(page.locator(part), `${part} ${language}`).toBeInViewport({ ratio: 0.98 });
   }
 });
 
@@ -62,9 +69,11 @@ test.describe('with motion', () => {
     await expect(slider(page)).not.toHaveValue('0');
     await expect(forward(page)).toHaveText(words.stage.skipToFailure);
     await expect(forward(page)).toBeEnabled();
+    await expect(result(page)).toHaveAttribute('aria-live', 'off');
+    await openExperiment(page);
     await press(page, actions.pause);
+    await expect(result(page)).toHaveAttribute('aria-live', 'polite');
     // From here on four times as fast.
-    await page.locator('details.more > summary').click();
     await page.getByRole('combobox', { name: words.speed }).selectOption('4');
     await press(page, actions.play);
     await expect(result(page)).toContainText(/behind 3 poison messages/);
@@ -87,6 +96,7 @@ test('a worker is killed and the service breaks where they are drawn, in the wor
   await test.step('without motion the end is drawn at once, and a press goes on in steps', async () => {
     await expect(slider(page)).toHaveValue('1000');
     await expect(result(page)).toContainText(/behind 3 poison messages/);
+    await openExperiment(page);
     await press(page, actions.step);
     await expect(slider(page)).toHaveValue('0');
     await press(page, actions.step);
@@ -127,7 +137,7 @@ test('each scene has its picture from the core, is mended where it plays, and is
     await press(page, actions.share);
     await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/flow\.html.*#1\.flow\.\.\.\.poison~1/);
     await page.keyboard.press('Escape');
-    await page.locator('details.more > summary').click();
+    await openExperiment(page);
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, words.stage.csv)]);
     expect(file.suggestedFilename()).toBe('dlq-lab-poison-waiting.csv');
     const lines = readFileSync(await file.path(), 'utf8').trim().split('\r\n');
@@ -181,11 +191,11 @@ test('each scene has its picture from the core, is mended where it plays, and is
     await page.locator('.dock .primary').click();
     await expect(result(page)).toContainText(/3\d,\d{3} before the fix/);
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('heading', { name: lessons['lag-in-time'].title, exact: true })).toBeHidden();
+    await expect(title(page)).not.toHaveText(lessons['lag-in-time'].title);
     // Off the course's path, the picker's order applies.
     await choose(page, 'lag-alert');
     await forward(page).click();
-    await expect(page.getByRole('heading', { name: lessons.drain.title })).toBeVisible();
+    await expect(title(page)).toHaveText(lessons.drain.title);
   });
 });
 
@@ -199,14 +209,14 @@ const mechanisms: Partial<Record<Scene, [RegExp, RegExp]>> = {
 };
 
 test('each scenario opens by its ID on the failure, which stays beside the fix, and ends with its takeaway', async ({ page, opened }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(windows.phone);
   await opened('redrive');
   await expect(page.locator('.picker option')).toHaveCount(scenes.length);
   await expect(page.locator('.picker')).toHaveValue('redrive');
   for (const scene of outline.flatMap(([, listed]) => listed)) {
-    const { title, worlds, fix, conclusion } = lessons[scene];
+    const { worlds, fix, conclusion } = lessons[scene];
     await turnTo(page, scene);
-    await expect(page.locator('.lab-heading h2')).toHaveText(title);
+    await expect(title(page)).toHaveText(lessons[scene].title);
     if (fix) {
       await expect(page.locator('.world h3')).toHaveText(worlds.slice(0, -1));
       await expect(forward(page)).toHaveText(fix);
@@ -219,8 +229,7 @@ test('each scenario opens by its ID on the failure, which stays beside the fix, 
     await expect(page.locator('.mechanism')).toHaveText(mechanisms[scene] ?? []);
     await expect(page.locator('.picker')).toHaveValue(scene);
     await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
-    const [fixed, dock] = await Promise.all(['.world:not(.summary)', '.dock'].map((part) => page.locator(part).last().boundingBox()));
-    expect.soft((fixed?.y ?? 0) + (fixed?.height ?? 0), `${scene} is above the dock`).toBeLessThanOrEqual(dock?.y ?? 0);
+    await expectStopFits(page);
   }
 });
 

@@ -9,24 +9,24 @@ import { lessons as lessonsTh } from '../../web/src/labs/flow/lessons/words.th.t
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { en } from '../../web/src/ui/text/en.ts';
 import { th } from '../../web/src/ui/text/th.ts';
-import { expect, firsts, testOf, turnTo, whole } from './lab.ts';
+import { expect, firsts, openExperiment, testOf, turnTo, whole } from './lab.ts';
 import { flowTexts } from './words.ts';
 
 const test = testOf('flow', (page) => ran(page));
 
 const words = flowTexts.en;
 
-/** Opens what is folded below the picture, and waits until a run has ended. */
+/** Opens Experiment, and waits until a run has ended. */
 async function ran(page: Page): Promise<void> {
-  const more = page.locator('details.more');
-  if ((await more.getAttribute('open')) === null) await more.locator('summary').first().click();
+  await expect(page.locator('details.experiment')).toBeVisible();
+  await openExperiment(page);
   await expect(page.locator('dlq-lab-chart')).toBeVisible();
   await whole(page);
 }
 
 async function choose(page: Page, scene: Scene): Promise<void> {
   await page.getByRole('combobox', { name: en.picker.kinds.scenario, exact: true }).selectOption(scene);
-  await expect(page.locator('.lab-heading h2')).toContainText(lessons[scene].title);
+  await expect(page.locator('h2.unseen')).toContainText(lessons[scene].title);
 }
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -306,7 +306,7 @@ test.describe('in Thai', () => {
     const scene = await tabTo('combobox', th.picker.kinds.scenario, 'Shift+Tab');
     for (const next of ['retry-storm', 'run-book', 'redrive'] as const) {
       await page.keyboard.press('ArrowDown');
-      await expect(page.getByRole('heading', { name: lessonsTh[next].title })).toBeVisible();
+      await expect(page.getByRole('heading', { name: lessonsTh[next].title, level: 2 })).toBeVisible();
     }
     await expect(scene).toHaveValue('redrive');
     await ran(page);

@@ -5,7 +5,8 @@ import type { Locator, Page } from '@playwright/test';
 import { type Scene, scenes } from '../../web/src/core/types/periodic.ts';
 import { lettersOf } from '../../web/src/labs/periodic/sight.ts';
 import { en } from '../../web/src/ui/text/en.ts';
-import { expect, testOf, turnTo } from './lab.ts';
+import { expect, openExperiment, testOf, turnTo } from './lab.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 import { periodicTexts } from './words.ts';
 
 const test = testOf('periodic');
@@ -16,9 +17,6 @@ const happened = (page: Page) => page.getByRole('status', { name: words.happened
 
 /** What the first view says. */
 const came = (page: Page) => page.getByRole('status', { name: en.answer.title, exact: true });
-
-/** The whole day is folded below the first view. */
-const unfoldDay = (page: Page) => page.getByText(words.rest, { exact: true }).click();
 
 /** The pictures of the whole day's worlds. */
 const pictures = (page: Page) => page.getByRole('region', { name: words.day, exact: true }).getByRole('img');
@@ -39,17 +37,16 @@ async function enter(field: Locator, value: string): Promise<void> {
   await field.press('Enter');
 }
 
-const screens = { phone: { width: 390, height: 844 }, desk: { width: 1280, height: 800 } };
-
 test('the forward button shows six failures and their fixes, with the picture and the result in view', async ({ page, opened }) => {
   const picture = page.getByRole('region', { name: words.stage, exact: true });
   const rows = picture.getByRole('img');
   const next = page.locator('[data-forward]');
   const said = (text: string) => expect(came(page)).toContainText(text);
   const inView = async (shown = rows) => {
-    for (const part of [page.locator('.lab-heading h2'), shown, came(page), page.getByRole('group', { name: en.actions.title })]) await expect(part).toBeInViewport({ ratio: 1 });
+    await expectStopFits(page);
+    await expect(shown).toBeInViewport({ ratio: 0.99 });
   };
-  await page.setViewportSize(screens.desk);
+  await page.setViewportSize(windows.laptop);
   await opened();
   await inView();
   await expect(rows.locator('.run.doubled')).toHaveCount(12);
@@ -76,7 +73,7 @@ test('the forward button shows six failures and their fixes, with the picture an
     await press(page, en.actions.reset);
     await said('576');
   });
-  await page.setViewportSize(screens.phone);
+  await page.setViewportSize(windows.phone);
   const load = page.getByRole('region', { name: words.load.title });
   const results: Record<Scene, string[]> = {
     'every-replica': ['576', 'leader election'],
@@ -92,7 +89,7 @@ test('the forward button shows six failures and their fixes, with the picture an
       if (step > 0) await next.click();
       await said(result);
       if (result === 'are rejected') await expect(picture.locator('.totals b').first()).toHaveText('0');
-      await inView(scene === 'on-the-hour' ? load : rows);
+      await inView(scene === 'on-the-hour' ? load.getByRole('img').last() : rows);
     }
     await expect(next).toHaveAttribute('data-action', /^next-/);
   }
@@ -116,7 +113,7 @@ test('every scene has its days, each with its picture; by keyboard alone one com
     });
   });
   await opened();
-  await unfoldDay(page);
+  await openExperiment(page);
   await test.step('the days are those that there are natively, and none is wider than a screen', async () => {
     const vectors = JSON.parse(readFileSync(fileURLToPath(new URL('../vectors/periodic.json', import.meta.url)), 'utf8')) as { link: string; digest: string }[];
     const widths = [768, 320];
@@ -127,7 +124,7 @@ test('every scene has its days, each with its picture; by keyboard alone one com
       expect(expected.length, scene).toBeGreaterThan(1);
       await expect.poll(() => page.evaluate(() => (window as unknown as { days: unknown }).days), scene).toEqual(expected);
       await expect(pictures(page)).toHaveCount(expected.length);
-      await expect(page.getByText(words.scenes[scene].setup, { exact: true })).toBeVisible();
+      await expect(page.locator('dlq-panel').getByText(words.scenes[scene].setup, { exact: true })).toBeVisible();
       // Each scene begins at the width at which the one before ended.
       for (const width of widths.reverse()) {
         await page.setViewportSize({ width, height: 800 });

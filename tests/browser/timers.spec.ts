@@ -3,17 +3,18 @@ import type { Page } from '@playwright/test';
 import type { VariantName } from '../../web/src/core/types/timers.ts';
 import { stages } from '../../web/src/labs/timers/walkthrough.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
-import { expect, moving, pressOneOfEach, testOf, turnTo } from './lab.ts';
+import { expect, moving, openExperiment, pressOneOfEach, testOf, turnTo } from './lab.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 import { timersTexts } from './words.ts';
 
-const test = testOf('timers', (page, language) => expect(page.getByRole('region', { name: timersTexts[language].bulk.title })).toBeVisible());
+const test = testOf('timers', (page) => expect(page.locator('dlq-lab-timers-bulk')).toBeAttached());
 
 const words = timersTexts.en;
 const { actions } = texts.en;
 
 const told = (page: Page) => page.getByRole('status', { name: texts.en.answer.title });
 
-const press = (page: Page, name: string) => page.locator('.main').getByRole('button', { name, exact: true }).click();
+const press = (page: Page, name: string) => page.locator('.main, dlq-panel').getByRole('button', { name, exact: true }).click();
 
 const choose = (page: Page, variant: VariantName) => page.getByRole('combobox', { name: words.variant }).selectOption(variant);
 
@@ -35,10 +36,11 @@ test.describe('with motion', () => {
       await expect(told(page)).toHaveText(words.stages[stage].result);
       await expect(picture.getByRole('cell').last()).toContainText(words.short[verdict]);
       await expect(picture.getByRole('img', { name: event })).toBeVisible();
-      for (const [width, height] of [[390, 844], [1280, 800]] as const) {
-        await page.setViewportSize({ width, height });
-        for (const part of [page.getByRole('heading', { name: words.title }), picture, page.locator('.dock')]) await expect(part).toBeInViewport({ ratio: 0.99 });
+      for (const size of Object.values(windows)) {
+        await page.setViewportSize(size);
+        await expectStopFits(page);
       }
+      await expect(picture).toBeInViewport({ ratio: 0.99 });
     };
     await opened();
     await shows('claimed', 'open', `12:00 ${words.legend.claimed}`);
@@ -96,8 +98,9 @@ test.describe('with motion', () => {
 
 test('by keyboard: the chapter’s query leaves a timer silent when its worker dies, and the mended one rings it; the matrix plays each end', async ({ page, opened }) => {
   await opened();
+  await openExperiment(page);
   const one = words.worker(1);
-  const enter = (name: string) => page.locator('.main').getByRole('button', { name, exact: true }).press('Enter');
+  const enter = (name: string) => page.locator('.main, dlq-panel').getByRole('button', { name, exact: true }).press('Enter');
   const claimAndDie = async () => {
     // The next fair thing is the same button each time: what it does changes, and the focus stays.
     await enter(actions.step);
@@ -142,6 +145,7 @@ test('by keyboard: the chapter’s query leaves a timer silent when its worker d
 
 test('what a claim costs follows the backlog, and timers ring by the million in the page', async ({ page, opened }) => {
   await opened();
+  await openExperiment(page);
   await test.step('what is no number is said to be none', async () => {
     const { cost } = words;
     const panel = page.getByRole('region', { name: cost.title });

@@ -2,8 +2,9 @@
 import type { Page } from '@playwright/test';
 import type { VariantName } from '../../web/src/core/types/workflow.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
-import { expect, moving, testOf, turnTo } from './lab.ts';
+import { expect, moving, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectShared } from './shared-link.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 import { workflowTexts } from './words.ts';
 
 const test = testOf('workflow');
@@ -30,12 +31,12 @@ test('one press pays twice, and what helps is the next press, all of it in one v
   await opened();
   const verdict = happened(page);
   const expectSeen = async (next: string) => {
-    for (const [width, height] of [[1280, 800], [390, 844]] as const) {
-      await page.setViewportSize({ width, height });
-      for (const part of [page.getByRole('heading', { name: words.title }), page.getByRole('table'), verdict, page.getByRole('button', { name: next, exact: true })]) {
-        await expect(part).toBeInViewport({ ratio: 1 });
-      }
+    await expect(forward(page)).toHaveText(next);
+    for (const size of Object.values(windows)) {
+      await page.setViewportSize(size);
+      await expectStopFits(page);
     }
+    await expect(page.getByRole('table')).toBeInViewport({ ratio: 0.99 });
   };
   await expect(verdict).toContainText(words.seen.before);
   await expect(coins(page)).toHaveCount(1);
@@ -57,13 +58,9 @@ test('one press pays twice, and what helps is the next press, all of it in one v
     const expectResult = async (result: keyof typeof timeout.results, recorded: keyof typeof timeout.recorded, payouts: number) => {
       await expect(verdict).toHaveText(timeout.results[result]);
       await expect(picture.locator('.records span')).toHaveText([timeout.recorded[recorded], timeout.payouts[payouts] ?? '']);
-      for (const part of [page.getByRole('heading', { name: timeout.title }), picture, verdict]) await expect(part).toBeInViewport({ ratio: 1 });
+      await expectStopFits(page);
     };
-    // `check()` would first scroll by the control's scroll margin, which a pointer does not.
-    const select = async (name: string) => {
-      const { x = 0, y = 0, width = 0, height = 0 } = (await page.getByRole('radio', { name }).boundingBox()) ?? {};
-      await page.mouse.click(x + width / 2, y + height / 2);
-    };
+    const select = (name: string) => page.getByRole('radio', { name }).check();
     await forward(page).click();
     await expectResult('unknown', 'unknown', 1);
     await press(page, timeout.forward.compensate);
@@ -86,10 +83,10 @@ test('one press pays twice, and what helps is the next press, all of it in one v
     await expectResult('foundUnpaid', 'undone', 0);
     await turnTo(page, '2.workflow.f');
     await expectResult('rejected', 'undone', 0);
-    await page.setViewportSize({ width: 1280, height: 800 });
     await page.locator('select.picker').selectOption('crash');
   });
   await test.step('by keyboard from the start to a loan that is paid twice', async () => {
+    await openExperiment(page);
     await unfold(page, words.whereElse);
     await unfold(page, words.lead);
     await choose(page, 'status-after');
@@ -156,6 +153,7 @@ test.describe('with motion', () => {
 
 test('a death between paying and writing pays twice under a status column, and once where the key is known', async ({ page, opened }) => {
   await opened();
+  await openExperiment(page);
   await unfold(page, words.whereElse);
   await unfold(page, words.lead);
   const die = async (variant: VariantName) => {

@@ -59,6 +59,11 @@ export abstract class SteppedElement<Engine extends SteppedEngine<Screen>, Scree
   /** A moment of the line: what led there, and what that came to. */
   protected abstract moment(action: string, answer: AnswerOf<Screen>): Pick<Moment, 'step' | 'code' | 'tone'>;
 
+  /** Whether the picture scrolls to the latest step. An exercise opens on its task instead. */
+  protected get followsSteps(): boolean {
+    return !this.allowed || !this.isUntouched;
+  }
+
   get #link(): string {
     return this.screen?.link ?? '';
   }

@@ -6,11 +6,13 @@ import { beforeAccident, ClocksEngine, concurrentWrites, fresh, LAST_WRITE_WINS,
 import type { Answer, ClocksView, Duration, Fate, Policy, Row, ScreenView, TrialView } from '../../core/types/clocks.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { checkbox } from '../../ui/controls.ts';
+import { experiment } from '../../ui/experiment.ts';
 import { fold } from '../../ui/fold.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
 import type { View } from '../../ui/link-view.ts';
 import type { Menu } from '../../ui/picker.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
 import { type ClocksText, clocksTexts } from './words.en.ts';
@@ -118,19 +120,22 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     const actions = this.#isStepwise ? this.#serverActions(view) : [];
     const forward = allowed ? undefined : this.#forward(screen);
     const third = allowed ? nothing : checkbox(words.third, view.writers.length > 2, (on) => this.#begin(on ? 3 : 2));
+    const isStageOnly = allowed !== undefined || this.compact;
+    const faults = () => [movesPanel(view, (action) => this.act(action), words), third, this.history(screen)];
     const stage = html`<div class="stage ${allowed ? 'exercise' : ''}">
       ${this.#figure(screen)} ${this.dock(screen, { forward, actions, reset: { run: () => this.#reset(view) } })}
-      ${this.#isStepwise ? folded(words.toClock, [movesPanel(view, (action) => this.act(action), words), third, this.history(screen)]) : nothing}
+      ${this.#isStepwise && isStageOnly ? folded(words.toClock, faults()) : nothing}
     </div>`;
-    if (allowed || this.compact) return stage;
-    return html`${labHeading(words.title, words.setup, this.picker())} ${stage}
-      ${takeaway(words.takeaway, this.text, sources)}
-      <div>${words.logicalClocks.map((sentence) => html`<p class="note">${sentence}</p>`)}</div>
-      ${queuesPanel(words.queues)}
+    if (isStageOnly) return stage;
+    const more = html`${this.#isStepwise ? html`<h3>${words.toClock}</h3>${faults()}` : nothing}
       <div>
         ${folded(words.whatItRuns, policiesPanel(beside, view, (policy) => this.#under(policy), words))}
         ${this.rows.length > 0 ? folded(words.everyClock, [matrixPanel(this.rows, this.play, words), durationsPanel(this.durations, this.play, words)]) : nothing}
       </div>`;
+    return html`${labHeading(words.title, words.setup, this.picker())} ${stage}
+      ${takeaway(words.takeaway, this.text, sources)} ${experiment(more, this.text)}
+      <div>${words.logicalClocks.map((sentence) => html`<p class="note">${sentence}</p>`)}</div>
+      ${queuesPanel(words.queues)}`;
   }
 
   #figure(screen: ScreenView): TemplateResult {
@@ -140,7 +145,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     // Results appear only after the write, so that the learner can predict them.
     const fates = this.#pending(screen) || link === beforeAccident ? [] : outcomes;
     return html`<div class="figure">
-      ${this.#isStepwise ? picturePanel(path, view, words) : this.#overview(screen)}
+      ${this.#isStepwise ? picturePanel(path, view, this.followsSteps, words) : this.#overview(screen)}
       ${this.allowed?.length === 1 ? nothing : besidePanel(beside, fates, view.policy, !this.allowed, (policy) => this.#under(policy), words)}
     </div>`;
   }
@@ -149,7 +154,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     const words = this.#words;
     const writes = latestWrites(screen, this.#pending(screen) && this.turned);
     return html`<section class="card scene" aria-label=${words.scene}>
-      ${rulers(screen, writes, words)} ${storedRows(screen, writes, words)}
+      <div ${keepInView()}>${rulers(screen, writes, words)} ${storedRows(screen, writes, words)}</div>
       ${this.#scenario === 'skew' ? this.#skewSlider(screen.view) : nothing}
     </section>`;
   }

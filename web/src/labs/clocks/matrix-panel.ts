@@ -26,7 +26,7 @@ export const ownMatrixStyles = css`
     margin: 0;
   }
   .matrix .heads {
-    font-size: 0.72rem;
+    font-size: 0.75rem;
     line-height: 1.3;
     text-align: center;
     align-items: end;
@@ -38,7 +38,7 @@ export const ownMatrixStyles = css`
     place-content: center;
     text-align: center;
     padding: 0.15rem;
-    font-size: 0.74rem;
+    font-size: 0.75rem;
     line-height: 1.25;
     min-width: 0;
   }

@@ -1,6 +1,7 @@
 // The picture: lanes of writers and the store, with true time going down, and at its foot what each clock shows now.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import type { ClocksView, Fate, PathStepView, WriterView } from '../../core/types/clocks.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { ClocksText } from './words.en.ts';
 import { linesOf, ROWS, rowsOf, STORE } from './lanes.ts';
 import { eventWords, isLost, letterOf, measuredWords, priceOf, shortTime, signs, skewWords, stampWords, stepWords, writeOf, writerOf } from './wording.ts';
@@ -211,14 +212,14 @@ export const pictureStyles = css`
 
 const mark = (write: number, fate: Fate, words: ClocksText): TemplateResult => html`<b class="mark ${isLost(fate) ? 'lost' : fate}">${priceOf(write, words)}</b>`;
 
-export function picturePanel(path: PathStepView[], view: ClocksView, words: ClocksText): TemplateResult {
+export function picturePanel(path: PathStepView[], view: ClocksView, isFollowed: boolean, words: ClocksText): TemplateResult {
   const { rows, earlier } = rowsOf(path);
   const { writers, writes, record } = view;
   const lost = writes.flatMap(({ fate }, write) => (isLost(fate) ? [write] : []));
   const [first] = writes;
   const stampKind = first ? (Object.keys(first.stamp)[0] as keyof ClocksText['stampIs']) : undefined;
   return html`<section class="card picture" aria-label=${words.picture}>
-    <div class="lanes ${writers.length > 2 ? 'three' : ''}">
+    <div class="lanes ${writers.length > 2 ? 'three' : ''}" ${keepInView(isFollowed)}>
       <div class="across heads" aria-hidden="true">
         <span class="note">${words.trueTime}</span>
         ${writers.map((_, writer) => html`<span>${words.writer(letterOf(writer))}</span>`)}

@@ -11,12 +11,14 @@ import { NotLoaded } from '../../core/remote.ts';
 import { isRefused, type Refused } from '../../core/refused.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
+import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink, LabShell } from '../../ui/lab-shell.ts';
 import { readView, ViewLink, withView } from '../../ui/link-view.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
 import type { Menu } from '../../ui/picker.ts';
+import { layoutOf } from '../../ui/stop-layout.ts';
 import { type FlowText, flowTexts } from './words.en.ts';
 import { alertPanel, firstThresholds, thresholdText, type Thresholds, type Watched } from './alert-panel.ts';
 import { type Chart, chartsPanel, tellingMoment } from './charts-panel.ts';
@@ -96,7 +98,7 @@ export class FlowLabElement extends LabShell {
   @state() private isTracking = false;
   /** How much was done to workers and service in the picture, and can be taken back there. */
   @state() private acted = 0;
-  /** What is folded lies open. */
+  /** Experiment is open. On the site, that also adds Play and Step to the panel, where they stay in reach of the picture. */
   @state() private isOpen = false;
   @state() private next: NextIntervention = formOf('workers', false);
   @state() private refusal: InterventionRefusal | null = null;
@@ -436,18 +438,16 @@ export class FlowLabElement extends LabShell {
     const lessons = this.compact ? undefined : this.#lessons;
     // The title belongs to the scenario on screen, which follows the picker once its run is ready.
     const { scene, is_shipped } = shown ?? view;
+    const panels = this.isOpen
+      ? html`<div class=${`panels ${runs.length === view.worlds.length ? 'shown' : ''}`}>${this.#panels(view, runs, this.#named(view), units)}</div>`
+      : nothing;
     return html`<div class=${`flow ${this.limits ? 'limited' : ''}`} aria-busy=${isBusy}>
       ${lessons ? labHeading(lessons[scene].title, is_shipped ? lessons[scene].setup : words.customized, this.picker()) : nothing}
       ${this.refusal && !this.limits && !this.isOpen ? html`<p class="problem" role="alert">${words.refusals[this.refusal]}</p>` : nothing}
       ${shown ? this.#stage(shown, view) : nothing} ${this.#messages > SLOW && !isDone ? this.#running(words, units) : nothing}
       ${!shown && !this.limits && this.#messages > SLOW ? dock(undefined, 0, { forward: this.onward(this.#reset), reset: { run: this.#reset } }, this.text) : nothing}
       ${lessons && (shown || !isBusy) ? html`${this.#course?.lessonEnding(scene, lessons, this.text)}${this.#checklist()}` : nothing}
-      ${this.compact && !this.limits
-        ? nothing
-        : html`<details class="more" @toggle=${(event: Event) => this.#open((event.target as HTMLDetailsElement).open)}>
-            <summary class="button">${this.limits ? words.figures : words.more}</summary>
-            ${this.isOpen ? html`<div class=${`panels ${runs.length === view.worlds.length ? 'shown' : ''}`}>${this.#panels(view, runs, this.#named(view), units)}</div>` : nothing}
-          </details>`}
+      ${this.compact && !this.limits ? nothing : experiment(panels, this.text, { isOpen: this.isOpen, onToggle: (isOpen) => this.#open(isOpen) })}
     </div>`;
   }
 
@@ -467,7 +467,7 @@ export class FlowLabElement extends LabShell {
 
   protected override menu(): Menu | undefined {
     const entries = this.#lessons && this.#course?.menuEntries(this.#lessons, this.#words);
-    return entries && { kind: 'scenario', entries, current: this.view?.scene, open: this.#choose };
+    return entries && { kind: 'scenario', entries, current: this.view?.scene, open: (scene) => void this.#do({ begin: scene }) };
   }
 
   /** A second press while the next scenario is computed must not skip it. */
@@ -500,11 +500,6 @@ export class FlowLabElement extends LabShell {
     const settings = [...this.drafts].map(([parameter, { text, number }]) => this.#do({ set: [parameter, number], typed: text }));
     await Promise.all(this.limits?.deeds.size ? [...settings, this.#take()] : settings);
   }
-
-  readonly #choose = (scene: string): void => {
-    void this.#do({ begin: scene });
-    this.renderRoot.querySelector('.lab-heading')?.scrollIntoView({ block: 'nearest' });
-  };
 
   #open(isOpen: boolean): void {
     if (isOpen === this.isOpen) return;
@@ -549,6 +544,7 @@ export class FlowLabElement extends LabShell {
       .restored=${this.restored}
       .canUndo=${this.acted > 0}
       .speed=${this.speed}
+      .hasPlayback=${this.isOpen || !layoutOf(this)}
       .on=${on}
     >${limits ? html`<div class="card moves">${this.#settings(latest, words, units)} ${this.#interventions(latest, words, units)}</div>` : nothing}</dlq-lab-flow-stage>`;
   }

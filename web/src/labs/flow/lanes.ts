@@ -63,7 +63,7 @@ export const laneStyles = css`
     font-variant-numeric: tabular-nums;
   }
   .lanes .partition {
-    font-size: 0.7rem;
+    font-size: 0.75rem;
     font-weight: 400;
     text-anchor: start;
     stroke: none;

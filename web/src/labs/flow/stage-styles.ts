@@ -40,25 +40,6 @@ const own = css`
   .exercise .most {
     display: none;
   }
-  /* A second row of actions would cover the chart. Dragging the chart does the work of Step. */
-  @container (width < 460px) {
-    .control-bar .own {
-      flex-wrap: nowrap;
-    }
-    .control-bar .own :is([data-action='play'], [data-action='pause']) {
-      flex: none;
-      gap: 0;
-      font-size: 0;
-    }
-    .control-bar .own :is([data-action='play'], [data-action='pause']) svg {
-      display: block;
-      width: 20px;
-      height: 20px;
-    }
-    .own :is([data-action='play'], [data-action='pause']) + [data-action='step'] {
-      display: none;
-    }
-  }
   /* The forward button stops playback, and the chart selects a time. */
   @container (width < 560px) {
     .control-bar [data-forward] + .own {

@@ -7,6 +7,7 @@ import { download } from '../../ui/download.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
+import { keepInView, layoutOf } from '../../ui/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { csvOf } from './csv.ts';
@@ -112,6 +113,8 @@ export class FlowStageElement extends LitElement {
   @property({ attribute: false }) restored: StageView | undefined;
   @property({ attribute: false }) canUndo = false;
   @property({ attribute: false }) speed = 1;
+  /** Shows Play and Step. */
+  @property({ attribute: false }) hasPlayback = true;
   @property({ attribute: false }) on!: StageCallbacks;
 
   @state() private at = 0;
@@ -147,7 +150,9 @@ export class FlowStageElement extends LitElement {
   }
 
   override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('.control-bar button')?.focus();
+    const button = this.renderRoot.querySelector<HTMLElement>('.control-bar button');
+    if (button) button.focus();
+    else layoutOf(this)?.focusPanel();
   }
 
   /** Hands over what the chart shows, as CSV. */
@@ -196,8 +201,6 @@ export class FlowStageElement extends LitElement {
 
   protected override updated(changed: PropertyValues<this>): void {
     if (changed.has('tracks') || changed.has('isWhole') || (changed as PropertyValues).has('isRerun')) this.#measure();
-    // The result changes with every frame, so it is announced only when playback stops.
-    this.renderRoot.querySelector('.banner')?.setAttribute('aria-live', this.isPlaying ? 'off' : 'polite');
     this.on.show({ at: this.#selectedTime, rerun: this.isRerun });
   }
 
@@ -399,6 +402,8 @@ export class FlowStageElement extends LitElement {
     const legend = this.isAlone ? [words.stage.original, words.stage.changed] : this.#broken ? [words.stage.beforeFix, words.stage.afterFix] : isRerun ? this.#names() : titles;
     const result = this.#result(first, good);
     const isAlone = frames.length === 1;
+    const before = this.#baseline(this.#curves[0] ?? first);
+    const latest = this.isAlone ? undefined : panels.findLast(({ isSummary }) => !isSummary);
     return html`
       <div class=${`picture ${this.isAlone ? 'exercise' : ''}`}>
       <slot></slot>
@@ -408,10 +413,10 @@ export class FlowStageElement extends LitElement {
           // A world alone is judged by itself, where its number says so.
           const isGood = isAlone || one.capacity !== null ? one.isCalm(at) : one === good || (this.#isMended && one.isCalm(at));
           const kind = isGood && !one.isBroken(at) ? 'good' : isAlone && one.view.calm === null ? '' : 'wrong';
-          return this.#world(panel, kind, { travel, scale }, words, units);
+          return this.#world(panel, kind, panel === latest, { travel, scale }, words, units);
         })}
       </div>
-      <div class="card chart">
+      <div class="card chart" ${keepInView(this.isAlone && before !== undefined)}>
         <header>
           <p>
             <b>${this.#showsDlq ? words.stage.dlqDepth : [...new Set(frames.map(({ gauge }) => words.stage.axes[gauge]))].join(' / ')}</b>
@@ -425,7 +430,7 @@ export class FlowStageElement extends LitElement {
           {
             frames: this.#curves,
             hidesHealthy,
-            before: this.#baseline(this.#curves[0] ?? first),
+            before,
             span,
             at,
             done: view.worlds[view.compared[0]?.[0] ?? 0]?.turns ?? [],
@@ -439,7 +444,7 @@ export class FlowStageElement extends LitElement {
         )}
       </div>
       </div>
-      ${dock(result, 0, this.#controls(), this.text)}
+      ${dock({ ...result, isSilent: this.isPlaying }, 0, this.#controls(), this.text)}
     `;
   }
 
@@ -448,8 +453,8 @@ export class FlowStageElement extends LitElement {
     const canUndo = this.isRerun || this.canUndo || this.mendedAt !== undefined;
     return {
       forward: this.isAlone ? undefined : this.#forward(),
-      play: isStill() ? undefined : { run: () => this.#press(), isPlaying: this.isPlaying },
-      step: { run: () => this.#step() },
+      play: isStill() || !this.hasPlayback ? undefined : { run: () => this.#press(), isPlaying: this.isPlaying },
+      step: this.hasPlayback ? { run: () => this.#step() } : undefined,
       undo: undo && { run: () => (this.isRerun ? this.#restore({ at: undefined, rerun: false }) : undo()), isEnabled: canUndo },
       reset: { run: reset },
       share: share && { run: share },
@@ -463,14 +468,14 @@ export class FlowStageElement extends LitElement {
     return this.#isFixDue ? { name: 'fix', label: this.lesson?.fix ?? '', run: () => this.#mend() } : this.on.onward;
   }
 
-  #world(panel: Panel, kind: string, layout: { travel: number; scale: Scale }, words: FlowText, units: Units): TemplateResult {
+  #world(panel: Panel, kind: string, isLatest: boolean, layout: { travel: number; scale: Scale }, words: FlowText, units: Units): TemplateResult {
     const { frames, title, isSummary } = panel;
     const { at } = this;
     const picture = () =>
       frames.mechanism && !this.isAlone
         ? html`<dlq-lab-flow-mechanism .language=${this.language} .picture=${{ frames, failing: this.#frames[0], at, units }}></dlq-lab-flow-mechanism>`
         : this.#lanes(panel, layout, words, units);
-    return html`<section class=${`card world ${kind} ${isSummary ? 'summary' : ''}`} aria-label=${title}>
+    return html`<section class=${`card world ${kind} ${isSummary ? 'summary' : ''}`} aria-label=${title} ${keepInView(isLatest)}>
       <header>
         <h3>${title}</h3>
         <p class="count">${words.stage.gauge(frames.gauge, frames.value(at), units)}</p>

@@ -9,7 +9,6 @@ const own = css`
   .panels {
     display: grid;
     gap: 1rem;
-    margin-block-start: 0.75rem;
     grid-template-columns: minmax(0, 1fr);
   }
   .flow {
@@ -175,9 +174,6 @@ const own = css`
     .figures th {
       overflow-wrap: anywhere;
     }
-  }
-  summary.button {
-    display: inline-flex;
   }
   ol {
     margin: 0;

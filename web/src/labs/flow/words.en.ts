@@ -130,7 +130,6 @@ export const words = {
   csvColumns,
   customized: 'This scenario has custom settings. Reset undoes your changes.',
   checklist: 'Review your own system with the production checklist',
-  more: 'Settings and metrics',
   run: 'Run',
   stop: 'Stop',
   hold: 'Pause run',

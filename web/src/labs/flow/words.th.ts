@@ -114,7 +114,6 @@ export const words: FlowText = {
   csvColumns,
   customized: 'สถานการณ์นี้ถูกปรับค่าแล้ว กด “เริ่มใหม่” เพื่อยกเลิกสิ่งที่คุณเปลี่ยน',
   checklist: 'ตรวจระบบของคุณด้วย checklist ก่อนขึ้น production',
-  more: 'การตั้งค่าและ metric',
   run: 'เริ่มจำลอง',
   stop: 'หยุด',
   hold: 'พักการจำลอง',

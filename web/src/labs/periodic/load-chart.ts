@@ -1,6 +1,7 @@
 // The database's load around the day's peak: each job's run, and below it how many run at once.
 import { css, html, svg, type TemplateResult } from 'lit';
 import type { Day, Run } from '../../core/types/periodic.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { PeriodicText } from './words.en.ts';
 
 export const loadStyles = css`
@@ -57,7 +58,7 @@ function busiestHour({ runs, counts }: Day): Run[] {
   return runs.filter(({ slot }) => slot === peak?.slot).map((run) => ({ ...run, from: run.from % HOUR, until: run.until % HOUR }));
 }
 
-function chart(day: Day, scale: number, title: string, words: PeriodicText['load']): TemplateResult {
+function chart(day: Day, scale: number, title: string, isLatest: boolean, words: PeriodicText['load']): TemplateResult {
   const runs = busiestHour(day);
   const peak = day.counts.most_at_once;
   const changes = [...new Set(runs.flatMap(({ from, until }) => [from, until]))].sort((a, b) => a - b);
@@ -69,7 +70,7 @@ function chart(day: Day, scale: number, title: string, words: PeriodicText['load
     return svg`<rect x=${width(time - START)} width=${width((changes[index + 1] ?? time) - time)} y=${y(count)} height=${percent(count / scale)} />`;
   };
   const caption = `${title}: ${words.peak(peak)}`;
-  return html`<div class="load" role="img" aria-label=${caption}>
+  return html`<div class="load" role="img" aria-label=${caption} ${keepInView(isLatest)}>
     <p>${caption}</p>
     <span>${words.jobs(runs.length)}</span>
     <svg>${runs.map(bar)}</svg>
@@ -87,7 +88,7 @@ function chart(day: Day, scale: number, title: string, words: PeriodicText['load
 export function loadCharts(days: Day[], words: PeriodicText['load']): TemplateResult {
   const scale = Math.max(...days.map(({ counts }) => counts.most_at_once));
   return html`<section class="card loads" aria-label=${words.title}>
-      ${days.map((day, index) => chart(day, scale, index === 0 ? words.before : words.after, words))}
+      ${days.map((day, index) => chart(day, scale, index === 0 ? words.before : words.after, index === days.length - 1, words))}
     </section>
     <p class="note">${words.axes}</p>`;
 }

@@ -9,6 +9,7 @@ import { tell } from '../../ui/lab.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
+import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
@@ -276,11 +277,9 @@ export class PeriodicLabElement extends LabShell {
     </div>`;
     if (this.compact) return main;
     const title = view.scene === 'on-the-hour' ? words.load.heading : words.title;
+    const rest = this.isWhole ? this.#rest(view, replicas, sight, words, units) : nothing;
     return html`${labHeading(title, words.scenes[view.scene].setup, this.picker())} ${main} ${takeaway(words.takeaway, text, sources)}
-      <details class="more rest" ?open=${this.isWhole} @toggle=${(event: Event) => (this.isWhole = (event.target as HTMLDetailsElement).open)}>
-        <summary>${words.rest}</summary>
-        ${this.isWhole ? this.#rest(view, replicas, sight, words, units) : nothing}
-      </details>`;
+      ${experiment(rest, text, { isOpen: this.isWhole, onToggle: (isOpen) => (this.isWhole = isOpen) })}`;
   }
 
   /** The step of the scenario's lesson; undefined after other changes. */
@@ -333,8 +332,7 @@ export class PeriodicLabElement extends LabShell {
     const names = view.worlds.map(({ name }) => (name === null ? words.here : words.twins[name]));
     const badges = names.map((_, place) => String.fromCharCode('A'.charCodeAt(0) + place));
     const setting = { view, parameters: this.parameters, drafts: this.drafts, set: (code: Parameter | 'seed', typed: string) => this.#set(code, typed) };
-    return html`<div class="lab">
-      ${picturePanel(
+    return html`${picturePanel(
         view,
         { replicas, sight, at: this.at, badges, names, told: this.#told(view, words, units), said: this.said, troubles: this.#troubles },
         this.#looking,
@@ -353,8 +351,7 @@ export class PeriodicLabElement extends LabShell {
         ${figuresPanel(view, badges, names, words, units)}
       </div>
       ${wordsPanel(view, { badges, names, sight }, words, units)}
-      ${settingsPanel(setting, words, units)}
-    </div>`;
+      ${settingsPanel(setting, words, units)}`;
   }
 
   protected override menu(): Menu {

@@ -1,6 +1,7 @@
 // The first view: a part of the day with its replicas, which are stopped where they are drawn, and the four switches on it.
 import { css, html, type TemplateResult } from 'lit';
 import type { Parameter, PeriodicView } from '../../core/types/periodic.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import { axis, type Lane, lanesPicture, patterns } from './lanes.ts';
 import { valueOf } from './lessons.ts';
 import { legend } from './picture-panel.ts';
@@ -42,6 +43,11 @@ export const stageStyles = css`
   .card.stage {
     gap: 0.4rem;
     padding-block: 0.75rem;
+  }
+  .result {
+    display: grid;
+    gap: inherit;
+    grid-template-columns: inherit;
   }
   .totals {
     display: grid;
@@ -200,11 +206,14 @@ export function stage(staged: Staged, handling: Handling, words: PeriodicText, u
     ${words.replica(replica + 1)}
   </div>`;
   return html`<section class="card stage" aria-label=${words.stage}>
-    ${patterns} ${switches(view, handling.set, words)}
-    ${lanesPicture(own, { replicas, sight, at: isWithin(marked, sight) ? marked : undefined, says, choose: (at, replica) => handling.stop(replica, Math.round(at / STEP) * STEP), stage: { hand } }, words)}
-    ${axis(sight, words.time)} ${legend([own], words)}
-    <ul class="totals">${total('effects_again', counts.effects_again > 0)} ${total('missed', counts.missed > 0)} ${total('most_at_once', false)}</ul>
+    ${patterns}
+    <div class="result" ${keepInView()}>
+      ${lanesPicture(own, { replicas, sight, at: isWithin(marked, sight) ? marked : undefined, says, choose: (at, replica) => handling.stop(replica, Math.round(at / STEP) * STEP), stage: { hand } }, words)}
+      ${axis(sight, words.time)} ${legend([own], words)}
+      <ul class="totals">${total('effects_again', counts.effects_again > 0)} ${total('missed', counts.missed > 0)} ${total('most_at_once', false)}</ul>
+    </div>
     <p class="note">${words.hint(clock(marked))}</p>
+    ${switches(view, handling.set, words)}
   </section>`;
 }
 

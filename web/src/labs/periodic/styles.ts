@@ -1,7 +1,6 @@
 // How the periodic jobs look: the styles of their parts, and what is their own.
 import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
-import { foldStyles } from '../../ui/fold.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { loadStyles } from './load-chart.ts';
 import { stageStyles } from './stage.ts';
@@ -209,4 +208,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, cardStyles, foldStyles, wholeDayStyles, lanes, own, stageStyles, loadStyles];
+export const styles = [shellStyles, cardStyles, wholeDayStyles, lanes, own, stageStyles, loadStyles];

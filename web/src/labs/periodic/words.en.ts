@@ -92,7 +92,6 @@ export const words = {
   switches: { coordination: 'Leader election', jitter: 'Jitter', overrun: 'Overrun policy', idempotent: 'Idempotent job' },
   /** What becomes of a slot when the run before is not over, on its switch. */
   rules: { skip: 'Skip', queue: 'Queue', overlap: 'Overlap' },
-  rest: 'Compare fixes over 24 hours, inject faults and change settings',
   scenes: {
     'every-replica': { name: 'Duplicate runs', setup: 'A cron job should send one email every 5 minutes, but the service runs on three replicas.' },
     'lead-lost': { name: 'Paused leader', setup: 'The leader starts the 12:00 run, then freezes for 2 minutes, as in a long GC pause.' },

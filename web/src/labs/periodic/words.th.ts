@@ -78,7 +78,6 @@ export const words: PeriodicText = {
   hint: (time) => `กดบนแถวเพื่อจำลอง crash หรือกดชื่อ replica ให้ crash ตอน ${time}`,
   switches: { coordination: 'Leader election', jitter: 'Jitter', overrun: 'Overrun policy', idempotent: 'Idempotent job' },
   rules: { skip: 'ข้าม', queue: 'เข้าคิว', overlap: 'รันซ้อน' },
-  rest: 'เปรียบเทียบวิธีแก้ตลอด 24 ชั่วโมง จำลองเหตุขัดข้อง และปรับการตั้งค่า',
   scenes: {
     'every-replica': { name: 'Job รันซ้ำ', setup: 'Cron job ควรส่งอีเมลหนึ่งฉบับทุก 5 นาที แต่ service นี้รันอยู่สาม replica' },
     'lead-lost': { name: 'Leader ค้าง', setup: 'Leader เริ่มรันรอบ 12:00 แล้วค้างไป 2 นาที เช่น เมื่อเกิด GC pause นาน ๆ' },

@@ -1,6 +1,7 @@
 // The picture: a line of time for each timer and each worker, with what happened on it, who has a timer in hand, and how long it is leased.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import type { Scene } from '../../core/types/timers.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { TimersText } from './words.en.ts';
 import { clock, timerOf } from './wording.ts';
 
@@ -281,7 +282,7 @@ function workerLane(worker: number, { scenes, at }: Pictured, begins: number[], 
   return { name: words.worker(worker + 1), marks, stretches };
 }
 
-export function lanesPicture(pictured: Pictured, words: TimersText): TemplateResult {
+export function lanesPicture(pictured: Pictured, isFollowed: boolean, words: TimersText): TemplateResult {
   const { scenes, at, timers, workers } = pictured;
   const scene = scenes[at] as Scene;
   const { now } = scene;
@@ -306,7 +307,7 @@ export function lanesPicture(pictured: Pictured, words: TimersText): TemplateRes
     </div>`;
   const minutes = Array.from({ length: last + 1 - first }, (_, minute) => first + minute);
   const kinds = new Set<string>([...ofTimers, ...ofWorkers].flatMap(({ marks, stretches }) => [...marks.map(({ shape }) => shape), ...stretches.map(({ band }) => band)]));
-  return html`<div class="chart"><div class="lanes">
+  return html`<div class="chart" ${keepInView(isFollowed)}><div class="lanes">
       <span>${words.clock}<span class="unseen"> ${clock(now)}</span></span>
       <svg class="axis" aria-hidden="true">
         ${column}${minutes.map((at) => svg`<text class=${at === now ? 'is-now' : at % 2 === 1 ? 'odd' : Math.abs(at - now) === 1 ? 'near' : ''} x=${across(at + 0.5)} y="15">${clock(at)}</text>`)}

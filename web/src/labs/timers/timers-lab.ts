@@ -9,11 +9,13 @@ import type { Answer, ScreenView, TimersView, VariantRow } from '../../core/type
 import type { Announcement } from '../../ui/answer.ts';
 import type { Moment } from '../../ui/timeline.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
+import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import type { View } from '../../ui/link-view.ts';
 import type { Omissions } from '../../ui/omitted/omitted.ts';
 import type { Menu } from '../../ui/picker.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { lanesPicture } from './lanes.ts';
 import { matrixPanel } from './matrix-panel.ts';
@@ -166,18 +168,16 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const panels = () => html`${matrixPanel(rows, view.name, this.play, words)}
       <dlq-lab-timers-cost .language=${language} .visits=${this.#visits}></dlq-lab-timers-cost>
       <dlq-lab-timers-bulk .language=${language} .bytesFor=${this.#bytesFor}></dlq-lab-timers-bulk>`;
-    return html`${labHeading(words.title, words.setup, this.picker())} ${main} ${stage ? nothing : this.history(screen)}
-      ${takeaway(words.takeaway, this.text, sources)} ${schemaPanel(view, words)} ${rows.length > 0 ? panels() : nothing}`;
+    return html`${labHeading(words.title, words.setup, this.picker())} ${main} ${takeaway(words.takeaway, this.text, sources)}
+      ${experiment([stage ? nothing : this.history(screen), schemaPanel(view, words), rows.length > 0 ? panels() : nothing], this.text)}`;
   }
 
   #walkthrough(stage: Stage, { scenes, view }: ScreenView): TemplateResult {
     const words = this.#words;
     const at = this.#playback.scene?.at ?? scenes.length - 1;
     const pictured = { scenes, at, due: view.rows.map((row) => row.due_at), timers: [0], workers: stage.workers };
-    return html`<div class="top">
-        <h3>${words.stages[stage.name].title} <span class="note">${stages.indexOf(stage) + 1}/${stages.length}</span></h3>
-      </div>
-      ${lanesPicture(pictured, words)} ${rowsTable(view, pictured, false, words)}
+    return html`<div class="top" ${keepInView()}><h3>${words.stages[stage.name].title}</h3></div>
+      ${lanesPicture(pictured, true, words)} ${rowsTable(view, pictured, false, words)}
       ${stageQuery(stage.query, view, this.#sql(stage.fixes), words)}`;
   }
 
@@ -211,7 +211,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const advice = allowed ? undefined : { fixed: this.#sql(view.mended_by), apply: (name: string) => this.#switchTo(startOf(name)) };
     return html`${allowed ? nothing : this.#choice(view)}
       <div class="state">
-        ${lanesPicture(pictured, words)}
+        ${lanesPicture(pictured, this.followsSteps, words)}
         ${singleWorker ? nothing : workerList(view, (worker) => this.#workerActions(view, worker), words)}
         ${rowsTable(view, pictured, true, words)}
       </div>

@@ -1,6 +1,7 @@
 // The picture: the loan's steps, and beside each what a worker has in hand, what is stored, and what happened outside.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Event as HistoryEvent, Place, SceneView, Task, Which, WorkerView, WorkflowView } from '../../core/types/workflow.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { WorkflowText } from './words.en.ts';
 import { type Playing, playhead } from './playhead.ts';
 import { stepNumber } from './wording.ts';
@@ -234,7 +235,7 @@ export const pictureStyles = css`
     }
     .coins {
       gap: 0.15rem 0.25rem;
-      font-size: 0.72rem;
+      font-size: 0.75rem;
     }
     .coin {
       width: 1rem;
@@ -271,9 +272,12 @@ interface Shown {
   isUndone: boolean;
   /** What claims a row: a mark in its status, or a lease beside it. */
   isMarked: boolean;
+  /** Whether the picture scrolls to a row. */
+  isFollowed(row: Task | 'done' | 'undone'): boolean;
 }
 
-export function picturePanel({ process, needs, lines }: WorkflowView, playing: Playing, words: WorkflowText): TemplateResult {
+/** `followed`: the row to keep in view, which is the current step's or that of the last crash. */
+export function picturePanel({ process, needs, lines }: WorkflowView, playing: Playing, followed: 'step' | 'crash' | undefined, words: WorkflowText): TemplateResult {
   const { scenes, at } = playing;
   const scene = scenes[at] as SceneView;
   const past = scenes.slice(0, at + 1);
@@ -283,7 +287,9 @@ export function picturePanel({ process, needs, lines }: WorkflowView, playing: P
   const isRow = 'row' in scene.stored;
   // What undoes the loan is shown once it is needed.
   const isUndone = typeof scene.place === 'string' ? scene.place === 'undone' : process.undo.some(({ task }) => isHere(scene.place, task));
-  const shown = { scene, dead, deduplicated, saved, lines, isUndone, isMarked: needs.includes('mark') };
+  const crashed = followed === 'crash' ? dead.at(-1)?.task : undefined;
+  const isFollowed: Shown['isFollowed'] = (row) => followed !== undefined && (crashed ? row === crashed : isHere(scene.place, row));
+  const shown = { scene, dead, deduplicated, saved, lines, isUndone, isMarked: needs.includes('mark'), isFollowed };
   const heading = (lane: keyof WorkflowText['columns'], name: string) => html`<th class=${lane} scope="col" role="columnheader">${name} <small>${words.columns[lane]}</small></th>`;
   return html`<section class="card picture" aria-label=${words.picture}>
     <table role="table" aria-label=${words.picture}>
@@ -315,7 +321,7 @@ function stepRow(task: Task, kind: string, shown: Shown, words: WorkflowText): T
   const hand = scene.workers.flatMap((worker, at) => (worker?.task === task ? [inHand(worker, isCrowded ? at + 1 : 0, words)] : []));
   const account = scene.outside.find((it) => it.task === task);
   const isToCome = account && scene.verdict === 'running' && (!shown.isUndone || here);
-  return html`<tr class="${kind} ${here ? 'here' : ''}" role="row" data-spot=${task} aria-current=${here ? 'step' : nothing}>
+  return html`<tr class="${kind} ${here ? 'here' : ''}" role="row" data-spot=${task} aria-current=${here ? 'step' : nothing} ${keepInView(shown.isFollowed(task))}>
     <th scope="row" role="rowheader"><span class="station"><span class="number">${stepNumber(task)}</span>${words.task[task]}</span></th>
     <td class="call" role="cell">${shown.lines.find((line) => line.task === task)?.code}</td>
     <td class="hand" role="cell">${dead.some((worker) => worker.task === task) ? html`<span class="chip dead">✕ ${words.dead}</span>` : nothing} ${hand}</td>
@@ -327,7 +333,7 @@ function stepRow(task: Task, kind: string, shown: Shown, words: WorkflowText): T
 
 function endRow(end: 'done' | 'undone', shown: Shown, words: WorkflowText): TemplateResult {
   const here = isHere(shown.scene.place, end);
-  return html`<tr class="end ${here ? 'here' : ''}" role="row" data-spot=${end} aria-current=${here ? 'step' : nothing}>
+  return html`<tr class="end ${here ? 'here' : ''}" role="row" data-spot=${end} aria-current=${here ? 'step' : nothing} ${keepInView(shown.isFollowed(end))}>
     <th scope="row" role="rowheader"><span class="station"><span class="number">${end === 'done' ? '✓' : '←'}</span>${words.ends[end]}</span></th>
     <td class="call" role="cell"></td>
     <td class="hand" role="cell"></td>

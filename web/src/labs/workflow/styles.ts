@@ -24,15 +24,6 @@ const own = css`
   .exercise {
     --row: 2rem;
   }
-  .options {
-    display: flex;
-    gap: 0.5rem 1rem;
-    min-width: 0;
-  }
-  .options select.picker {
-    flex: none;
-    width: auto;
-  }
   .design {
     display: flex;
     gap: 0.5rem;
@@ -50,17 +41,6 @@ const own = css`
   }
   /* In an exercise, disabled buttons stay, so that Step does not move. */
   @container (width < 560px) {
-    .options {
-      gap: 0.4rem;
-    }
-    .design select {
-      padding-inline: 0.3rem;
-      font-size: 0.8rem;
-    }
-    .design span {
-      position: absolute;
-      clip-path: inset(50%);
-    }
     .exercise .control-bar {
       flex-wrap: wrap;
     }

@@ -6,6 +6,7 @@ import type { Refused } from '../../core/refused.ts';
 import { beforeAccident, type Compared, fresh, type WorkflowEngine } from './workflow-client.ts';
 import type { Answer, SceneView, ScreenView, TimeoutRow, TimeoutScreen, TimeoutView, VariantName, Verdict } from '../../core/types/workflow.ts';
 import type { Announcement } from '../../ui/answer.ts';
+import { experiment } from '../../ui/experiment.ts';
 import { fold } from '../../ui/fold.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
@@ -51,6 +52,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   @state() private isSeen = false;
   /** Led step by step, as a link shows it. */
   @state() private isLed = false;
+  @state() private isExperimentOpen = false;
 
   readonly #film = new Playback<{ at: number; pause: number }>(this);
   readonly #resized = new ResizeObserver(() => this.#place());
@@ -107,6 +109,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
 
   protected override open(link: string): void {
     this.isLed = !this.allowed && !this.compact && link !== beforeAccident && !isTimeoutLink(link);
+    this.isExperimentOpen ||= this.isLed;
     super.open(link);
   }
 
@@ -121,6 +124,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     if (!summary || !this.#crash) return;
     this.isSeen = true;
     this.isLed = false;
+    this.isExperimentOpen = false;
   }
 
   protected override menu(): Menu {
@@ -205,16 +209,18 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const stage = isCrash ? this.#crashStage(screen) : this.#timeoutStage(screen);
     const side = ({ view }: ScreenView) => html`<div class="side">${codePanel(view, words)} ${needsPanel(view, this.rows, words)}</div>`;
     const code = isCrash ? fold(words.whatItTakes, side(screen)) : nothing;
-    if (allowed) return html`<div>${stage} ${code}</div>`;
+    const manual = isCrash ? this.#manual(screen) : nothing;
+    if (allowed) return html`<div>${stage} ${manual} ${code}</div>`;
     if (this.compact) return stage;
     const design = isCrash ? screen.view.name : screen.view.design;
     const choose = (name: VariantName) =>
       isCrash ? this.show((engine) => engine.open(fresh(name))) : this.open(timeoutLink({ ...screen.view, design: name }));
-    const choices = html`<div class="options">${this.picker()} ${designSelect(design, choose, words)}</div>`;
     const { title, setup } = isCrash ? words : words.timeout;
     const comparison = () => comparePanel(this.rows, this.timeoutRows, design, { run: this.play, death: this.#playDeath }, words);
-    return html`${labHeading(title, setup, choices)} ${stage} ${takeaway(words.takeaway, this.text, sources)}
-      <div>${this.rows.length > 0 ? fold(words.whereElse, comparison()) : nothing} ${code}</div>`;
+    const more = html`${designSelect(design, choose, words)}
+      <div>${manual} ${this.rows.length > 0 ? fold(words.whereElse, comparison()) : nothing} ${code}</div>`;
+    return html`${labHeading(title, setup, this.picker())} ${stage} ${takeaway(words.takeaway, this.text, sources)}
+      ${experiment(more, this.text, { isOpen: this.isExperimentOpen, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) })}`;
   }
 
   #timeoutStage(screen: TimeoutScreen): TemplateResult {
@@ -224,7 +230,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const forward = allowed ? undefined : (nextRecovery(screen.view, change, words) ?? this.onward(() => this.open(atTimeout)));
     const reset = { run: () => this.reopenStart() || this.open(allowed ? this.start.link : atTimeout) };
     return html`<div class="stage">
-      ${timeoutPicture(screen.view, allowed ? [] : this.brokenTimeouts, allowed ? undefined : timeoutChoices(screen.view, change, words), words.timeout, this.text)}
+      ${timeoutPicture(screen.view, this.followsSteps, allowed ? [] : this.brokenTimeouts, allowed ? undefined : timeoutChoices(screen.view, change, words), words.timeout, this.text)}
       ${this.dock(screen, { forward, reset })}
     </div>`;
   }
@@ -241,9 +247,9 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
       go: this.#go,
       pull: this.#pull,
     };
+    const followed = this.isSeen && !this.#film.isPlaying ? 'crash' : 'step';
     return html`<div class="stage ${allowed ? 'exercise' : ''}">
-      ${picturePanel(view, playing, words)} ${this.dock(screen, this.#controls(screen))}
-      ${this.compact && !allowed ? nothing : this.#manual(screen)}
+      ${picturePanel(view, playing, this.followsSteps ? followed : undefined, words)} ${this.dock(screen, this.#controls(screen))}
     </div>`;
   }
 

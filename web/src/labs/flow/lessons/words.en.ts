@@ -106,7 +106,7 @@ export const lessons: Lessons = {
     worlds: ['Stalled consumers', 'Healthy consumers'],
     conclusion: 'Alert on the oldest message’s age, not on queue depth.',
     summary:
-      'An alert on queue depth above 1,000 misses this stall, yet fires during a harmless burst. Alert on the age of the oldest message instead. You can test both thresholds under “Settings and metrics”.',
+      'An alert on queue depth above 1,000 misses this stall, yet fires during a harmless burst. Alert on the age of the oldest message instead. You can test both thresholds under “Experiment”.',
     systems: {
       SQS: 'ApproximateAgeOfOldestMessage. On a standard queue it skips messages received three or more times, so also alert on the DLQ.',
       RabbitMQ:

@@ -2,6 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { TimeoutEvent, TimeoutView } from '../../../core/types/workflow.ts';
 import { type Sequence, type SequenceStep, sequenceCard, sequenceDiagram } from '../../../ui/sequence.ts';
+import { keepInView } from '../../../ui/stop-layout.ts';
 import type { Text } from '../../../ui/text/en.ts';
 import { tones } from '../wording.ts';
 import type { WorkflowText } from '../words.en.ts';
@@ -23,7 +24,8 @@ export const timeoutStyles = css`
     gap: 0.4rem 2rem;
     padding: 0.5rem clamp(0.5rem, 2cqi, 1.5rem);
   }
-  .timeout .sequence {
+  .timeout .calls {
+    display: grid;
     flex: 1 1 22rem;
     min-height: clamp(17rem, 34cqi, 25rem);
   }
@@ -116,6 +118,7 @@ function sequenceOf(view: TimeoutView, title: string, words: Words): Sequence<'w
 /** A fix is shown beside the one of `brokenRuns` that it corrects. */
 export function timeoutPicture(
   view: TimeoutView,
+  isFollowed: boolean,
   brokenRuns: TimeoutView[],
   choices: TemplateResult | undefined,
   words: Words,
@@ -125,6 +128,9 @@ export function timeoutPicture(
   const broken = view.verdict === 'done_once' && brokenRuns.find(({ fault, recovery }) => fault === view.fault && recovery === mistake);
   return html`<div class="runs timeout-runs">
     ${broken ? sequenceCard(sequenceOf(broken, words.withoutFix, words), false, text) : nothing}
-    <section class="card timeout" aria-label=${words.picture}>${sequenceDiagram(sequenceOf(view, words.picture, words), text)} ${choices ?? nothing}</section>
+    <section class="card timeout" aria-label=${words.picture}>
+      <div class="calls" ${keepInView(isFollowed)}>${sequenceDiagram(sequenceOf(view, words.picture, words), text)}</div>
+      ${choices ?? nothing}
+    </section>
   </div>`;
 }
