@@ -65,7 +65,7 @@ export class Panel extends LitElement {
     if (target) this.removeAttribute('tabindex');
   }
 
-  /** Keeps the focus in the panel when the button that had it is used up. */
+  /** Keeps the focus in the panel when the button that had it is used up. A lab can name the successor with `data-refocus`. */
   protected override update(changed: PropertyValues): void {
     const root = this.renderRoot as ShadowRoot;
     const hadFocus = document.activeElement === this;
@@ -74,7 +74,7 @@ export class Panel extends LitElement {
     super.update(changed);
     const focused = root.activeElement;
     const isLost = !focused || (focused.ariaDisabled === 'true' && !focused.checkVisibility());
-    if (hadFocus && isLost) this.focusOn();
+    if (hadFocus && isLost) this.focusOn('[data-refocus]');
     else if (!hadFocus) this.removeAttribute('tabindex');
   }
 
