@@ -3,7 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { th } from '../../web/src/ui/text/th.ts';
 import { faults } from './axe.ts';
-import { expect, testOf, turnTo } from './lab.ts';
+import { expect, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectShared } from './shared-link.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
 import { agentTexts, deliveryTexts } from './words.ts';
@@ -32,6 +32,7 @@ test.describe('in Thai', () => {
     await expect(lane('approved-by-arguments')).toContainText('200.00');
     await expect(told).toContainText(seen.hash);
     // In both themes, with all that can be looked up.
+    await openExperiment(page);
     await page.getByText(otherWays(15)).click();
     await page.locator('.checks').getByText(checks).click();
     for (const colorScheme of ['light', 'dark'] as const) {
@@ -60,6 +61,7 @@ test('the crash points lead to a run and back, and its questions are taken along
   await expect(page.getByRole('heading', { name: agent.said.title })).toBeVisible();
   await expect(page).toHaveURL(/#1\.delivery\.s2\.\.\.run-again$/);
   await test.step('it has its own matrix, and an order of it the steps of a run', async () => {
+    await openExperiment(page);
     await page.getByText(words.otherWays(15)).click();
     await expect(page.locator('.matrix .row')).toHaveCount(15);
     const mislabelled = await new AxeBuilder({ page }).setLegacyMode().withRules('label-content-name-mismatch').analyze();
@@ -81,6 +83,7 @@ test('the crash points lead to a run and back, and its questions are taken along
   });
   await turnTo(page, start);
   const questions = page.locator('.checks');
+  await openExperiment(page);
   await questions.getByText(agent.checks).click();
   await questions.getByRole('button', { name: agent.copyChecks }).click();
   await expect(questions.getByRole('status')).toHaveText(words.copied);

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { en as text } from '../../web/src/ui/text/en.ts';
 import { faults } from './axe.ts';
 import { words as workers } from '../../web/src/labs/delivery/two-workers/words.en.ts';
-import { expect, firsts, moving, testOf, turnTo } from './lab.ts';
+import { expect, firsts, moving, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectShared } from './shared-link.ts';
 import { deliveryTexts } from './words.ts';
 
@@ -43,6 +43,7 @@ test.describe('with motion', () => {
     await expect(never).toContainText(words.ending.never_paid);
     await expect(never).toContainText('0.00');
     await expect(result(page)).toContainText(words.beside['paid_twice never_paid'] as string);
+    await openExperiment(page);
     await press(page, words.take);
     await expect(page.getByText(words.copied)).toBeVisible();
     const lines = (await page.evaluate(() => navigator.clipboard.readText())).split('\n');
@@ -82,12 +83,12 @@ test.describe('with motion', () => {
 
 test('picture, bolt and result are the first view on a desk and on a phone, and axe finds nothing in what follows', async ({ page, opened }) => {
   const expectWhole = async () => {
-    for (const part of [page.locator('.lab-heading'), page.locator('.stage'), result(page), button(page, text.actions.crash)]) {
+    for (const part of [page.locator('.stop-bar .title'), page.locator('.stage'), result(page), button(page, text.actions.crash)]) {
       await expect(part).toBeInViewport({ ratio: 1 });
     }
   };
   await opened();
-  for (const [width, height] of [[1280, 800], [390, 844]] as const) {
+  for (const [width, height] of [[1366, 657], [390, 664]] as const) {
     await page.setViewportSize({ width, height });
     await expectWhole();
     await press(page, text.actions.crash);
@@ -105,6 +106,7 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
   }
   await press(page, text.actions.crash);
   await press(page, words.mend);
+  await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();
   for (const moment of [words.mend, words.edit, 'two-workers']) {
     if (moment === words.edit) await press(page, moment);
@@ -144,6 +146,7 @@ test('the bolt is dragged, called or moved by keys, and the matrix and an order 
   });
   const way = (name: keyof typeof words.strategies) => page.locator('.matrix .row').filter({ hasText: words.strategies[name] });
   await test.step('the matrix plays what is pressed, and what cannot happen is no tick', async () => {
+    await openExperiment(page);
     await page.getByText(words.otherWays(23)).click();
     await expect(page.locator('.matrix .row')).toHaveCount(23);
     await way('offset-then-dlq').locator('.held').first().click();
@@ -164,6 +167,7 @@ test('the bolt is dragged, called or moved by keys, and the matrix and an order 
   });
   await way('apply-then-record').getByRole('button', { name: words.overlap }).click();
   await test.step('two workers are interleaved by hand from the counterexample', () => interleavesWorkers(page));
+  await openExperiment(page);
   await press(page, words.edit);
   await test.step('every crash of an order of one’s own is tried at once', () => arrangesSteps(page));
 });
@@ -290,6 +294,7 @@ test('the end of a run is asked for before it is run, and each bad end is played
   await question.getByRole('button', { name: words.verdict.exact }).click();
   await expect(result(page)).toContainText(text.predict.right);
   await expect(page.getByText(text.predict.tally(1, 1))).toBeVisible();
+  await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();
   const matrix = page.locator('.matrix');
   await expect(matrix.locator('.row')).toHaveCount(23);

@@ -5,7 +5,7 @@ import { words as workers } from '../../web/src/labs/delivery/two-workers/words.
 import { words } from '../../web/src/labs/patterns/words.en.ts';
 import { faults } from './axe.ts';
 import { codeField } from './exercise.ts';
-import { expect, speak, testOf, turnTo } from './lab.ts';
+import { expect, openExperiment, speak, testOf, turnTo } from './lab.ts';
 
 const control = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 
@@ -34,7 +34,7 @@ testOf('delivery')(
     for (const pattern of Object.keys(outcomes) as (keyof typeof outcomes)[]) {
       const { title, stages } = words.patterns[pattern];
       await turnTo(page, pattern);
-      await expect(page.getByRole('heading', { name: title, exact: true })).toBeVisible();
+      await expect(page.getByRole('heading', { name: title, exact: true, level: 2 })).toBeVisible();
       for (const [index, stage] of stages.entries()) {
         await expect(forward).toBeFocused();
         await forward.press('Enter');
@@ -53,10 +53,11 @@ testOf('delivery')(
       } else await expect(page.locator('.current .seq-transaction').first()).toBeVisible();
       await expect(picker).toHaveValue(pattern);
       await expect(forward).toHaveAttribute('data-action', /^next-/);
-      await expect(page.getByRole('button', { name: words.canFail })).toHaveCount(0);
+      await expect(page.getByRole('button', { name: words.canFail, includeHidden: true })).toHaveCount(0);
       await expect(page.locator('.takeaway dt:not(:has(a))')).toHaveCount(0);
     }
 
+    await openExperiment(page);
     await page.getByLabel(words.settings['offset-commit'], { exact: true }).selectOption({ label: words.choices['before-batch'] });
     await page.getByRole('button', { name: words.canFail }).click();
     await expect(outcome).toContainText(words.diagram.harms.lost(3));
