@@ -2,12 +2,14 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { words as editing } from '../../web/src/labs/code/editing/words.en.ts';
+import { words as thaiEditing } from '../../web/src/labs/code/editing/words.th.ts';
 import { words } from '../../web/src/labs/code/words.en.ts';
 import { words as thai } from '../../web/src/labs/code/words.th.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
 import { solutionOf } from './code-driver.ts';
 import { forward, pick } from './exercise.ts';
 import { expect, speak, testOf, turnTo } from './lab.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 
 const test = testOf('code', (page) => expect(editor(page)).toBeVisible());
 
@@ -34,7 +36,8 @@ test('the state machine: a broken invariant, then a difference, then a pass', as
   await check(page, 'failed');
   await expect(verdict(page)).not.toContainText(words.changes.since);
   await expect(verdict(page)).toContainText(editing.gates.summary(1, 15));
-  for (const part of ['.task', '.editor', '.dock', '.diagram']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  for (const part of ['.finding', '.dock', '.diagram']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.editor')).toBeInViewport();
   await page.locator('.invariants li', { hasText: words.messages.invariants.success_is_intact }).getByRole('button').click();
   await expect(page.locator('.finding')).toBeFocused();
   // It plays to the end by itself, and shows what the learner's code did beside what the course does.
@@ -102,7 +105,8 @@ test('from the chapter, each handler fails as its task says and passes with the 
     await page.getByText(words.solution).press('Enter');
     await write(page, await page.locator('.panel pre').innerText());
     await check(page, 'passed');
-    await expect(verdict(page)).toContainText(words.tasks[task].takeaway);
+    await expect(page.locator('.lesson')).toContainText(words.tasks[task].takeaway);
+    await expect(page.locator('.lesson')).toBeInViewport({ ratio: 0.99 });
     await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
     await expect(page.locator('.bounds + p')).toHaveText(words.handler.teachingTool);
   }
@@ -112,6 +116,49 @@ test('from the chapter, each handler fails as its task says and passes with the 
   await page.goto('./practice.html?lang=en');
   await expect(page.locator('#handlers small')).toHaveText(violations.map(() => 'Passed after viewing the solution'));
   await expect(page.locator('#handlers .done')).toHaveCount(0);
+});
+
+test.describe('on a Thai phone', () => {
+  test.use({ language: 'th', viewport: windows.phone, hasTouch: true, isMobile: true });
+
+  test('the panel leads from the failing run to the hint, the code and the next stop', async ({ page, opened }) => {
+    const expectInView = async (selector: string) => {
+      await expect(page.locator(selector)).toBeInViewport({ ratio: 0.99 });
+      await expectStopFits(page, true);
+    };
+    await opened('idempotency-key');
+    await expectInView('.task');
+    await forward(page).tap();
+    await expectInView('.failing-run > .changed');
+    await expectInView('.sequence li:last-child');
+    await expect(forward(page)).toHaveText(thaiEditing.edit);
+    await action(page, 'hint').tap();
+    await expectInView('.hint-panel');
+    await forward(page).tap();
+    await expectInView('.editor');
+    await expect(forward(page)).toHaveText(thaiEditing.checkAgain);
+    await write(page, solutionOf('idempotency-key'));
+    await forward(page).tap();
+    await expectInView('.lesson');
+    await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
+    await expect(action(page, 'download')).toBeHidden();
+  });
+});
+
+test('the editor grows with its code', async ({ page, opened }) => {
+  await opened('state-machine');
+  expect((await page.locator('.editor').boundingBox())?.height).toBeGreaterThan(page.viewportSize()?.height ?? Infinity);
+  expect(await page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollHeight - scroller.clientHeight)).toBeLessThanOrEqual(1);
+});
+
+test('after a failed check, the forward button returns to the first TODO', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
+  await opened('state-machine');
+  await check(page, 'failed');
+  await expect(page.locator('.finding')).toBeInViewport({ ratio: 0.99 });
+  await forward(page).press('Enter');
+  await expect(editor(page)).toBeFocused();
+  await expect(page.locator('.cm-line', { hasText: 'TODO: operation_id_changed' })).toBeInViewport({ ratio: 0.99 });
 });
 
 test('pasted Python is checked as Python, counts as a pass, and leaves the JavaScript draft', async ({ page }) => {
@@ -137,6 +184,7 @@ test('pasted Python is checked as Python, counts as a pass, and leaves the JavaS
   await check(page, 'passed');
   await expect.poll(() => passes).toEqual([{ task: 'inbox', language: 'python' }]);
   await expect(page.locator('.picker option:checked')).toContainText(`(${editing.passes.own})`);
+  await page.getByText(editing.handIn, { exact: true }).click();
   const [download] = await Promise.all([page.waitForEvent('download'), action(page, 'download').click()]);
   expect(download.suggestedFilename()).toBe('inbox.py');
   expect(readFileSync(await download.path(), 'utf8')).toBe(`# dlq-lab task: inbox\n${source}`);
@@ -169,13 +217,16 @@ test('by keyboard: an error marks its line, Tab leaves the editor, and Cancel re
   }
   await expect(verdict(page)).toContainText('<i>text</i>');
   await page.keyboard.press('Tab');
+  await expect(page.getByRole('radio', { name: words.panels.result })).toBeFocused();
+  await page.keyboard.press('Tab');
   await expect(action(page, 'check')).toBeFocused();
   // Within one task, so that the check cannot finish first.
   await action(page, 'check').evaluate(async (button: HTMLElement) => {
     const root = button.getRootNode() as ShadowRoot;
     button.click();
-    await Reflect.get(root.host, 'updateComplete');
-    const cancel = root.querySelector<HTMLElement>('progress ~ * [data-action=cancel]');
+    const find = () => root.querySelector<HTMLElement>('progress ~ * [data-action=cancel]');
+    for (let microtask = 0; microtask < 100 && !find(); microtask++) await Promise.resolve();
+    const cancel = find();
     cancel?.focus();
     cancel?.click();
   });

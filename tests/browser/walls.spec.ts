@@ -2,10 +2,11 @@
 import type { Page } from '@playwright/test';
 import { en as text } from '../../web/src/ui/text/en.ts';
 import { faults } from './axe.ts';
-import { expect, moving, testOf, turnTo } from './lab.ts';
+import { expect, moving, openExperiment, testOf, turnTo } from './lab.ts';
 import { words as omitted } from '../../web/src/ui/omitted/words.en.ts';
 import { expectShared } from './shared-link.ts';
 import { loseContext } from './lost-context.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 import { wallsTexts } from './words.ts';
 
 const test = testOf('walls');
@@ -49,11 +50,44 @@ async function next(page: Page, act: keyof typeof words.acts): Promise<void> {
   await press(page, words.next[act]);
 }
 
+for (const [name, viewport] of Object.entries(windows)) {
+  test.describe(`in the ${name} window`, () => {
+    test.use({ language: 'th', viewport });
+
+    test('it opens with all three walls in frame and labelled', async ({ page, opened }) => {
+      await opened();
+      await expectStopFits(page, true);
+      await expect(page.locator('canvas')).toBeInViewport({ ratio: 0.99 });
+      const names = page.locator('.words .name');
+      await expect(names).toHaveText(Object.values(wallsTexts.th.walls).map((wall, index) => wallsTexts.th.wall(index + 1, wall)));
+      for (const label of await names.all()) {
+        await expect(label).toBeVisible();
+        await expect(label).toBeInViewport({ ratio: 0.99 });
+      }
+      const boxes = await names.or(page.locator('.sign')).evaluateAll((all) => all.map((label) => label.getBoundingClientRect().toJSON() as DOMRect));
+      const overlapping = boxes.filter((a) => boxes.some((b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom));
+      expect(overlapping).toEqual([]);
+      // Nothing is drawn at the left edge, beside the first wall.
+      const edge = await colours(page, [0.3, 0.4, 0.5].map((y) => [0.005, y]));
+      expect(new Set(edge.map(String)).size).toBe(1);
+    });
+
+    test('every step of the guided example fits', async ({ page, opened }) => {
+      await opened();
+      for (const act of ['passed', 'moved', 'slipped', 'fixed', 'held'] as const) {
+        await press(page, wallsTexts.th.next[act]);
+        await expect(page.locator('dlq-panel')).not.toContainText(wallsTexts.th.acts[act][0] ?? '');
+        await expectStopFits(page);
+      }
+    });
+  });
+}
+
 test.describe('with motion', () => {
   test.use(moving);
 
   test('the primary button leads through the TOCTOU race and then its fix', async ({ page, opened }) => {
-    const screens = [{ width: 390, height: 844 }, { width: 1280, height: 800 }] as const;
+    const screens = [windows.phone, windows.laptop] as const;
     const canvas = page.locator('canvas');
     await page.setViewportSize(screens[0]);
     await opened();
@@ -133,6 +167,7 @@ test('one’s own letter: alone or as one of ten thousand, through walls whose g
     expect((await axis.boundingBox())?.x).toBeGreaterThan(message);
   });
   await test.step('ten thousand letters fly as one band, with the numbers of the flow lab', async () => {
+    await openExperiment(page);
     await press(page, words.many);
     await expect(told(page)).toContainText('9,515');
     await expect(canvas).toBeInViewport({ ratio: 0.99 });
@@ -201,6 +236,7 @@ test('without WebGL there are the tables, a map of the way, and a sentence that 
     await press(page, words.replay);
     await expect(told(page)).toContainText(said('passed'));
   });
+  await openExperiment(page);
   await press(page, words.lives);
   expect(await faults(page)).toEqual([]);
   await test.step('a link of the main lab keeps its state, rules, scenario and decisions on the way back', async () => {

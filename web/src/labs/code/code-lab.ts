@@ -3,16 +3,18 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { CodeReport } from '../../core/types/code.ts';
+import type { LabAction } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink } from '../../ui/lab-shell.ts';
 import type { Menu } from '../../ui/picker.ts';
 import { segments } from '../../ui/segments.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import { ToolShell } from '../../ui/tool-shell.ts';
 import { type Changes, changesBetween } from './changes.ts';
 import { CodeClient } from './code-client.ts';
 import { type CodeLanguage, codeLanguages } from './code-language.ts';
-import { dock } from './dock.ts';
+import { verdictDock } from './dock.ts';
 import { choices, notices, taskMenu, type View } from './editing/controls.ts';
 import { passNote } from './editing/pass-note.ts';
 import { type EditingWords, editingWords } from './editing/words.en.ts';
@@ -39,6 +41,8 @@ interface Check {
   source: string;
   /** From 0 to 1. */
   progress: number;
+  /** A learner who checks with the shortcut stays in the editor. */
+  isFromEditor: boolean;
   /** Undefined while it runs. */
   outcome?: CheckOutcome;
   /** How it differs from the failing report before it. */
@@ -63,6 +67,8 @@ export class CodeLabElement extends ToolShell {
   @state() private check: Check | undefined;
   @state() private panel: (typeof PANELS)[number] = 'instructions';
   @state() private selectedRun = 0;
+  /** Whether the site's window shows the result or the hint, and not the code. */
+  @state() private isReading = false;
 
   #client!: CodeClient;
   #loader!: PythonLoader;
@@ -74,9 +80,14 @@ export class CodeLabElement extends ToolShell {
     learner: () => this.learner,
     recognize: (fileName, source) => this.#client.recognize(fileName, source),
     onOpen: (link) => this.#onOpen(link),
-    onChange: () => this.requestUpdate(),
-    onSubmit: () => void this.#runCheck(),
+    onChange: () => this.#onEdit(),
+    onSubmit: () => void this.#runCheck(true),
   });
+
+  #onEdit(): void {
+    this.isReading = false;
+    this.requestUpdate();
+  }
 
   get #passes(): Passes {
     return this.#platformPasses ?? new Passes();
@@ -109,6 +120,7 @@ export class CodeLabElement extends ToolShell {
 
   override focus(): void {
     this.renderRoot.querySelector<HTMLElement>('[data-forward]')?.focus({ preventScroll: true });
+    this.layout?.focusPanel();
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -162,18 +174,19 @@ export class CodeLabElement extends ToolShell {
       : this.#client.checkHandler(task, check.source, ({ done, total }) => advance(done / total), { language });
   }
 
-  async #runCheck(): Promise<void> {
+  async #runCheck(isFromEditor = false): Promise<void> {
     const workspace = this.#workspace;
     if (workspace.pendingPaste) {
       this.check = undefined;
       await workspace.pendingPaste;
     }
     const { task, language, editor } = workspace;
-    const check: Check = { source: editor.source, progress: 0 };
+    const check: Check = { source: editor.source, progress: 0, isFromEditor };
     this.check = check;
     try {
       const outcome = await this.#search(check, task, language);
-      if (outcome && isSyntaxError(outcome) && this.check === check && (await workspace.correctLanguage())) return await this.#runCheck();
+      if (outcome && isSyntaxError(outcome) && this.check === check && (await workspace.correctLanguage()))
+        return await this.#runCheck(isFromEditor);
       if (this.check !== check) return;
       if (outcome) await this.#finish(check, outcome);
       else this.check = undefined;
@@ -197,6 +210,7 @@ export class CodeLabElement extends ToolShell {
     this.selectedRun = 0;
     if (outcome.kind === 'report') this.panel = 'result';
     if (check.source === editor.source) editor.mark(line);
+    this.isReading = check.source === editor.source && !check.isFromEditor && (kind === 'failed' || kind === 'passed');
     if (kind === 'passed' && shared === undefined) {
       check.submission = { task, language, source: check.source, kind: this.#passes.record(task, language) };
       tell.codePassed(this, { task, language, ...(check.submission.kind === 'after-solution' && { solutionViewed: true }) });
@@ -204,7 +218,7 @@ export class CodeLabElement extends ToolShell {
     }
     this.requestUpdate();
     await this.updateComplete;
-    if (kind === 'failed') this.#revealResult();
+    if (kind === 'failed' && this.isReading && !this.layout && !this.compact) this.#revealResult();
   }
 
   #compareWithLastFailure(outcome: CheckOutcome): Changes | undefined {
@@ -216,10 +230,10 @@ export class CodeLabElement extends ToolShell {
     return earlier && changesBetween(earlier, report);
   }
 
-  /** In one column the failing run starts below the screen. A learner who is typing stays in the editor. */
+  /** In a narrow host page the failing run starts below the screen. */
   #revealResult(): void {
     const top = this.renderRoot.querySelector('.panel')?.getBoundingClientRect().top ?? 0;
-    if (this.compact || top < innerHeight / 2 || this.#workspace.editor.element.matches(':focus-within')) return;
+    if (top < innerHeight / 2) return;
     const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'auto' : 'smooth';
     this.renderRoot.querySelector('.side')?.scrollIntoView({ behavior });
   }
@@ -241,22 +255,43 @@ export class CodeLabElement extends ToolShell {
     return gates ? { ...verdict, detail: `${gates} ${verdict.detail}` } : verdict;
   }
 
-  #dock(verdict: Verdict): TemplateResult {
+  readonly #returnToCode = (): void => {
+    const { editor } = this.#workspace;
+    this.isReading = false;
+    editor.showCursor();
+    // A phone's keyboard would cover the code before the learner has chosen a line.
+    if (!matchMedia('(pointer: coarse)').matches) editor.focus();
+  };
+
+  #shortcut(panel: 'result' | 'hint'): LabAction {
+    const run = () => {
+      this.panel = panel;
+      this.isReading = true;
+      void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.panel')?.focus({ preventScroll: true }));
+    };
+    return { name: panel, label: codeWords[this.language].panels[panel], run };
+  }
+
+  #dock(verdict: Verdict): unknown {
     const workspace = this.#workspace;
-    const { task, editor, starter, shared } = workspace;
+    const { editor, starter, shared } = workspace;
     const onward = this.onward(() => void this.#runCheck());
     const goOn = () => {
       onward.run();
       void this.#focusOn('.task');
     };
-    return dock({
+    // In a host page the dock is between the code and the tabs, so it needs no way to either.
+    const isGuiding = this.layout !== undefined && verdict.kind === 'failed';
+    const elsewhere = (['result', 'hint'] as const).filter((panel) => !this.isReading || panel !== this.panel);
+    return verdictDock({
       language: this.language,
       verdict,
       isStale: verdict.title !== undefined && this.check?.source !== editor.source,
       progress: this.check?.progress ?? 0,
       python: workspace.language === 'python' ? this.#loader : undefined,
-      takeaway: codeWords[this.language].tasks[task].takeaway,
       onward: { ...onward, run: goOn },
+      edit: isGuiding && this.isReading ? this.#returnToCode : undefined,
+      shortcuts: isGuiding ? elsewhere.map((panel) => this.#shortcut(panel)) : [],
       check: () => void this.#runCheck(),
       stop: this.#stop,
       controls: {
@@ -291,17 +326,25 @@ export class CodeLabElement extends ToolShell {
     };
     const labAddress = this.compact ? undefined : this.way?.('lifecycle');
     const codeLanguage = this.#workspace.language;
-    const context = { language: this.language, codeLanguage, words, selected: this.selectedRun, select, labAddress };
-    return html`${kind === 'passed' ? passNote(this.check?.submission, this.#passWords) : nothing}
-      ${isLifecycleReport(report) ? lifecycleResult(report, context, this.check?.changes) : handlerResult(report, context)}`;
+    const { language, isReading } = this;
+    const context = { language, codeLanguage, words, selected: this.selectedRun, select, labAddress, isInView: isReading };
+    const details = isLifecycleReport(report) ? lifecycleResult(report, context, this.check?.changes) : handlerResult(report, context);
+    if (kind !== 'passed') return details;
+    return html`<div class="lesson" ${keepInView(isReading)}>
+        <h3>${this.text.takeaway.title}</h3>
+        <p>${withCode(words.tasks[this.#workspace.task].takeaway)}</p>
+      </div>
+      ${details} ${passNote(this.check?.submission, this.#passWords)}`;
   }
 
   #hint(words: CodeWords): TemplateResult {
     const { task, language } = this.#workspace;
     // The event does not bubble.
     const onToggle = { capture: true, handleEvent: () => this.#passes.recordSolutionViewed(task) };
-    return html`<div class="hint-panel" @toggle=${onToggle}>${hint(task, words, language)}</div>
-      ${solutionOf(task, language) && !this.#passes.best(task) ? html`<p class="note">${this.#passWords.solutionWarning}</p>` : nothing}`;
+    return html`<div class="hint-panel" ${keepInView(this.isReading)} @toggle=${onToggle}>
+      ${hint(task, words, language)}
+      ${solutionOf(task, language) && !this.#passes.best(task) ? html`<p class="note">${this.#passWords.solutionWarning}</p>` : nothing}
+    </div>`;
   }
 
   #side(verdict: Verdict, words: CodeWords): TemplateResult {
@@ -319,26 +362,26 @@ export class CodeLabElement extends ToolShell {
       result: () => this.#result(verdict, words),
       hint: () => this.#hint(words),
     }[panel]();
-    const region = html`<section class="panel" tabindex="0" aria-label=${words.panels[panel]} aria-busy=${verdict.kind === 'running'}>${content}</section>`;
+    const region = html`<section class="panel" tabindex=${this.layout ? -1 : 0} aria-label=${words.panels[panel]} aria-busy=${verdict.kind === 'running'}>${content}</section>`;
     // The key resets the scroll position and closes the solution.
     return html`<div class="card side">${segments('radio', words.panels.label, tabs)}${keyed(`${task} ${language} ${panel}`, region)}</div>`;
   }
 
   protected content(): TemplateResult {
-    const { compact } = this;
+    const { compact, layout } = this;
     const workspace = this.#workspace;
     const { task, language, editor, drafts } = workspace;
     const words = codeWords[this.language];
     const editing = editingWords[this.language];
     const verdict = this.#verdict(words);
     const controls = choices(this.picker(), this.#view);
-    return html`${compact ? html`<h2 class="unseen">${words.title}</h2>${controls}` : labHeading(words.title, editing.setup, controls)}
-      <div class="workspace ${compact ? 'compact' : ''}">
+    return html`${compact ? html`<h2 class="unseen">${words.title}</h2>${controls}` : labHeading(words.title, editing.setup, layout ? nothing : controls)}
+      <div class="workspace ${layout ? 'growing' : 'bounded'} ${compact ? 'compact' : ''}">
         <div class="work">
           <p class="task" tabindex="-1">${withCode(words.tasks[task].task)}</p>
-          ${notices(this.#view)}
+          ${layout ? controls : nothing} ${notices(this.#view)}
           <span id="editor-label" hidden>${editing.editor(codeLanguages[language].name)}</span>
-          <div class="editor">${editor.element}</div>
+          <div class="editor" ${keepInView(!this.isReading)} @focusin=${this.#onEdit}>${editor.element}</div>
           <p id="editor-help" class="note">${editing.keys[language]}</p>
           ${drafts.isUnsaved ? html`<p class="problem" role="alert">${words.unsaved}</p>` : nothing}
           ${this.#dock(verdict)}

@@ -1,6 +1,7 @@
 // The dock: the verdict or Python's loading state, the progress bar and the controls.
-import { html, nothing, type TemplateResult } from 'lit';
-import { type Controls, controlBar, type LabAction } from '../../ui/control-bar.ts';
+import { css, html, nothing } from 'lit';
+import type { Controls, LabAction } from '../../ui/control-bar.ts';
+import { dock } from '../../ui/dock.ts';
 import { type Language, texts } from '../../ui/text/language.ts';
 import { editingWords } from './editing/words.en.ts';
 import type { PythonLoader } from './python/loader.ts';
@@ -8,6 +9,25 @@ import { loaderWords } from './python/words.en.ts';
 import { withCode } from './texts.ts';
 import type { Verdict } from './verdict.ts';
 import { codeWords } from './words.en.ts';
+
+export const verdictStyles = css`
+  .dock:has(.verdict) {
+    position: relative;
+  }
+  .dock > progress {
+    position: absolute;
+    inset: 0 0.75rem auto;
+    width: calc(100% - 1.5rem);
+    height: 0.5rem;
+    accent-color: var(--strong);
+  }
+  .dock:has(.verdict) .control-bar .own {
+    flex: none;
+    order: 0;
+  }
+`;
+
+const TONES: Partial<Record<Verdict['kind'], string>> = { passed: 'good', failed: 'held', could_not_check: 'held' };
 
 interface DockView {
   language: Language;
@@ -18,9 +38,11 @@ interface DockView {
   progress: number;
   /** Set while the editor's language is Python. */
   python: PythonLoader | undefined;
-  /** Shown after a pass, until the code changes. */
-  takeaway: string;
   onward: LabAction;
+  /** Set while the learner reads about a failure, away from the code. */
+  edit: (() => void) | undefined;
+  /** They lead to the failing run and the hint. */
+  shortcuts: LabAction[];
   check(): void;
   stop(): void;
   controls: Controls;
@@ -28,7 +50,9 @@ interface DockView {
 
 const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
 
-export function dock({ language, verdict, isStale, progress, python, takeaway, onward, check, stop, controls }: DockView): TemplateResult {
+export function verdictDock(view: DockView): unknown {
+  const { language, verdict, isStale, progress, python, onward, edit, shortcuts, check, stop, controls } = view;
+  const editing = editingWords[language];
   const words = codeWords[language];
   const loader = loaderWords[language];
   const isRunning = verdict.kind === 'running';
@@ -44,19 +68,20 @@ export function dock({ language, verdict, isStale, progress, python, takeaway, o
     aria-label=${state ? loader.states[state] : words.verdict.running}
     value=${(download ? download.loaded / download.total : progress) || nothing}
   ></progress>`;
-  const isPassed = verdict.kind === 'passed' && !isStale;
-  const forward = isPassed
-    ? onward
-    : { name: 'check', label: state === 'failed' ? loader.retry : texts[language].actions.check, run: check };
-  const actions = isRunning ? [{ name: 'cancel', label: editingWords[language].stop, run: stop }] : [];
-  return html`<div class="dock">
-    <p
-      class="verdict ${isStale ? 'stale' : ''}"
-      role="status"
-      data-verdict=${isMissing ? 'could_not_check' : verdict.kind}
-      data-python=${python?.state ?? nothing}
-    >${status} ${isPassed ? html`<b>${texts[language].takeaway.title}:</b> ${withCode(takeaway)}` : nothing}</p>
-    ${!isMissing && (isRunning || state) ? bar : nothing}
-    ${controlBar({ ...controls, forward, actions }, texts[language])}
-  </div>`;
+  const isFailed = verdict.kind === 'failed';
+  const checkLabel = isFailed ? editing.checkAgain : texts[language].actions.check;
+  const checkAction = { name: 'check', label: state === 'failed' ? loader.retry : checkLabel, run: check };
+  const editAction = edit && { name: 'edit', label: editing.edit, run: edit };
+  const forward = verdict.kind === 'passed' && !isStale ? onward : (editAction ?? checkAction);
+  const actions = isRunning ? [{ name: 'cancel', label: editing.stop, run: stop }] : shortcuts;
+  const kind = isMissing ? 'could_not_check' : verdict.kind;
+  const messages = html`<p
+    class="verdict ${isStale ? '' : TONES[kind]}"
+    role="status"
+    data-verdict=${kind}
+    data-python=${python?.state ?? nothing}
+  >${status}</p>`;
+  const due = isFailed && !isStale && !edit ? editing.due : undefined;
+  const inputs = !isMissing && (isRunning || state) ? bar : nothing;
+  return dock(undefined, 0, { ...controls, forward, actions, due }, texts[language], { messages, inputs, styles: verdictStyles });
 }

@@ -192,6 +192,12 @@ export class CodeEditor {
     this.#view.dispatch({ selection: { anchor: to }, effects: [setMark.of(mark), EditorView.scrollIntoView(from, { yMargin: 60 })] });
   }
 
+  /** Scrolls the page to the cursor. One that has not moved yet goes to the first TODO. */
+  showCursor(): void {
+    const anchor = this.#view.state.selection.main.head || Math.max(0, this.source.indexOf('TODO'));
+    this.#view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { yMargin: 120 }) });
+  }
+
   focus(): void {
     this.#view.focus();
   }

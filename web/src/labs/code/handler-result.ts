@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { HandlerBounds, HandlerCounterexample, HandlerFault, HandlerReport, HandlerStep } from '../../core/types/code-handler.ts';
 import { fold } from '../../ui/fold.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import { handlerSequence } from './handler-sequence.ts';
 import { dropdown, type ResultContext } from './result-context.ts';
 import { withCode } from './texts.ts';
@@ -24,10 +25,12 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
   const label = ({ violation, faults, steps }: HandlerCounterexample) =>
     `${handler.violations[violation].name}: ${faults.map((fault) => faultName(fault, steps, words)).join(' + ') || handler.noFault}`;
   return html`<label class="field">${handler.runs(runs.length)}${dropdown(handler.runs(runs.length), runs.map(label), selected, select)}</label>
-    <p class="changed">${handler.violations[violation].meaning} ${money ? handler.money(money.subject, money.expected, money.actual) : nothing}</p>
-    ${variant ? html`<p class="note">${handler.variants[variant]}</p>` : nothing}
-    ${missedDuplicate ? html`<p class="note">${withCode(handler.brokerId)}</p>` : nothing}
-    ${handlerSequence(steps, context)}`;
+    <div class="failing-run" ${keepInView(context.isInView)}>
+      <p class="changed" ${keepInView(context.isInView)}>${handler.violations[violation].meaning} ${money ? handler.money(money.subject, money.expected, money.actual) : nothing}</p>
+      ${variant ? html`<p class="note">${handler.variants[variant]}</p>` : nothing}
+      ${missedDuplicate ? html`<p class="note">${withCode(handler.brokerId)}</p>` : nothing}
+      ${handlerSequence(steps, context)}
+    </div>`;
 }
 
 const boundsOfPass = (bounds: HandlerBounds, { handler, boundsTitle }: CodeWords): TemplateResult =>

@@ -1,6 +1,7 @@
 // The result of the state machine check: one failing run, each invariant's status, and any difference from the course.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { CodeCounterexample, CodeInvariantResult, CodeReport } from '../../core/types/code.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { Changes } from './changes.ts';
 import { editingWords } from './editing/words.en.ts';
 import { gateProgress } from './gate-progress.ts';
@@ -12,7 +13,7 @@ const MARKS = { holds: '✓', broken: '×', undecided: '?' };
 
 export function lifecycleResult(
   report: CodeReport,
-  { language, codeLanguage, words, selected, select, labAddress }: ResultContext,
+  { language, codeLanguage, words, selected, select, labAddress, isInView }: ResultContext,
   changes: Changes | undefined,
 ): TemplateResult {
   const { messages, lifecycle } = words;
@@ -44,7 +45,14 @@ export function lifecycleResult(
   const limits = messages.bounds.replace(/\{(\w+)\}/g, (_, name: string) => figures[name]?.toLocaleString('en') ?? '');
   const holding = invariants.filter(({ status }) => status === 'holds').length;
 
-  return html`${shown ? html`<h3 class="finding" tabindex="-1">${shown.title}</h3><dlq-code-run .run=${shown.run} .language=${language} .codeLanguage=${codeLanguage}></dlq-code-run>` : nothing}
+  const failingRun =
+    shown &&
+    html`<div class="failing-run" ${keepInView(isInView)}>
+      <h3 class="finding" tabindex="-1" ${keepInView(isInView)}>${shown.title}</h3>
+      <dlq-code-run .run=${shown.run} .language=${language} .codeLanguage=${codeLanguage}></dlq-code-run>
+    </div>`;
+
+  return html`${failingRun}
     ${shown?.run.note ? html`<p>${messages.notes[shown.run.note]}</p>` : nothing}
     ${shown?.run.link && labAddress ? html`<a href="${labAddress}#${shown.run.link}" target="_blank">${lifecycle.openInLab}</a>` : nothing}
     ${gateProgress(report, codeLanguage, editingWords[language])}

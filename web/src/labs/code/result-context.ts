@@ -12,6 +12,8 @@ export interface ResultContext {
   /** The index of the run that is shown. */
   selected: number;
   select(index: number): void;
+  /** Whether the site's window scrolls to that run. */
+  isInView: boolean;
   /** The address of the main lab, where the page has one. */
   labAddress: string | undefined;
 }

@@ -4,6 +4,7 @@ import { foldStyles } from '../../ui/fold.ts';
 import { segmentStyles } from '../../ui/segments.ts';
 import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
+import { verdictStyles } from './dock.ts';
 
 const layout = css`
   .lab,
@@ -24,11 +25,13 @@ const layout = css`
   }
   .code-choices {
     display: flex;
-    flex: 1 1 38rem;
     flex-wrap: wrap;
     gap: 0.4rem;
     align-items: center;
     min-width: 0;
+  }
+  .lab-heading .code-choices {
+    flex: 1 1 38rem;
   }
   .code-choices .picker {
     flex: 1 1 16rem;
@@ -45,12 +48,6 @@ const layout = css`
   }
   .code-notice:not(:has(p)) {
     position: absolute;
-  }
-  .hint-panel {
-    display: contents;
-  }
-  .pass-note p {
-    flex: 1 1 16rem;
   }
   .gate-progress {
     display: grid;
@@ -78,10 +75,18 @@ const layout = css`
   a {
     color: var(--focus);
   }
+  code,
+  .sequence small {
+    font-size: max(0.75rem, 0.84em);
+  }
   .editor {
-    height: 16rem;
     font-size: 0.82rem;
     isolation: isolate;
+    /* Scrolling back to the code also shows as much of the task as fits. */
+    scroll-margin-top: 100vh;
+  }
+  .bounded .editor {
+    height: 16rem;
   }
   #editor-help {
     font-size: 0.8rem;
@@ -100,38 +105,19 @@ const layout = css`
   }
   .shared,
   .code-notice p,
-  .pass-note,
-  .verdict {
+  .lesson {
     padding: 0.3rem 0.7rem;
     overflow-wrap: anywhere;
-    background: var(--page);
+    background: var(--aside-soft);
     border-radius: 8px;
   }
-  .verdict {
-    min-height: 3.2em;
-    font-size: clamp(0.85rem, 2.2cqi, 0.92rem);
-    align-content: center;
-  }
-  .verdict > b {
-    margin-inline-end: 0.3rem;
-  }
-  [data-verdict='passed'] {
+  .lesson {
+    font-size: 1rem;
     background: var(--pass-soft);
   }
-  [data-verdict='failed'] {
-    background: var(--held-soft);
-  }
-  .shared,
-  .code-notice p,
-  [data-verdict='could_not_check'] {
-    background: var(--aside-soft);
-  }
-  .verdict.stale {
-    background: var(--page);
-  }
-  .seq-actors {
+  .growing .seq-actors {
     position: sticky;
-    top: 0;
+    top: -0.5rem;
     z-index: 1;
   }
   .sequence small {
@@ -151,27 +137,24 @@ const layout = css`
     border: 1px solid var(--coin-edge);
     border-radius: 50%;
   }
-  .dock progress {
-    position: absolute;
-    inset: 0.35rem 0.75rem auto;
-    width: calc(100% - 1.5rem);
-    height: 0.7rem;
-    accent-color: var(--strong);
-  }
   .card.side {
     padding: 0.6rem 0.75rem;
   }
   .segments label {
     flex: 1;
   }
-  .panel {
+  .panel,
+  .hint-panel,
+  .failing-run {
     position: relative;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     grid-auto-rows: max-content;
     gap: 0.5rem;
-    padding-inline: 5px;
     overflow-wrap: anywhere;
+  }
+  .bounded .panel {
+    padding-inline: 5px;
     /* A shadow shows that there is more to scroll to. The first layer covers it at the end. */
     background:
       linear-gradient(transparent, var(--card) 50%) bottom / 100% 2.5rem no-repeat local,
@@ -180,9 +163,6 @@ const layout = css`
   .panel :is(ol, ul) {
     margin: 0;
     padding-inline-start: 1.4rem;
-  }
-  .panel > button {
-    justify-self: start;
   }
   .panel pre {
     margin: 0;
@@ -246,20 +226,22 @@ const layout = css`
   }
   @container (width >= 960px) {
     .workspace {
-      grid-template: clamp(24rem, 100vh - 18.5rem, 60rem) / repeat(2, minmax(0, 1fr));
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+    .bounded {
+      grid-template-rows: clamp(24rem, 100vh - 18.5rem, 60rem);
     }
     .workspace.compact {
       grid-template-rows: 40rem;
     }
-    .editor,
-    .panel {
+    .bounded :is(.editor, .panel) {
       flex: 1;
       min-height: 0;
     }
-    .panel {
+    .bounded .panel {
       overflow-y: auto;
     }
   }
 `;
 
-export const styles: CSSResult[] = [...shellStyles, segmentStyles, foldStyles, layout, sequenceStyles];
+export const styles: CSSResult[] = [...shellStyles, segmentStyles, foldStyles, verdictStyles, layout, sequenceStyles];

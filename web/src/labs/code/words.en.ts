@@ -24,7 +24,7 @@ export const words = {
     adopt: 'Replace my draft',
   },
   verdict: {
-    idle: 'Select Check to search for a failing run. Your code runs only in this browser.',
+    idle: 'Select Check to see where it fails. Your code runs only in this browser.',
     running: 'Checking…',
     cancelled: 'The check was cancelled.',
     stale: 'The code has changed; check again. Previous result:',

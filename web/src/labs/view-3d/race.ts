@@ -1,6 +1,7 @@
 // The flat timeline above the 3D view: the check, what changed in the queue, and the use.
 import { css, html, type TemplateResult } from 'lit';
 import type { WallsScreen } from '../../core/types/walls.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { WallsText } from './words.en.ts';
 
 export const raceStyles = css`
@@ -102,8 +103,8 @@ function phases(screen: WallsScreen, words: WallsText, isGuided: boolean): Phase
 }
 
 /** The guided example describes each phase in terms of its payment. */
-export function raceTimeline(screen: WallsScreen, words: WallsText, isGuided: boolean): TemplateResult {
-  return html`<ol class="race" aria-label=${words.race.title}>
+export function raceTimeline(screen: WallsScreen, words: WallsText, isGuided: boolean, isChanged: boolean): TemplateResult {
+  return html`<ol class="race" ${keepInView(isChanged)} aria-label=${words.race.title}>
     ${phases(screen, words, isGuided).map(([tone, outcome], index) => html`<li class=${tone}><span>${words.race.phases[index]}</span> <b>${outcome}</b></li>`)}
   </ol>`;
 }

@@ -1,6 +1,5 @@
 // How the three walls look.
 import { css } from 'lit';
-import { foldStyles } from '../../ui/fold.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { denseDockStyles } from '../../ui/dock.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
@@ -26,16 +25,7 @@ const own = css`
     position: relative;
     overflow: hidden;
     container-type: size;
-    height: clamp(15rem, 100svh - 27rem, 56cqi);
-  }
-  .guided .picture {
-    height: clamp(15rem, 100svh - 25.5rem, 56cqi);
-  }
-  .exercise .picture {
-    height: clamp(18rem, 100svh - 26rem, 56cqi);
-  }
-  .exercise.steered .picture {
-    height: clamp(15rem, 100svh - 32rem, 56cqi);
+    height: clamp(11rem, 100cqh - var(--rest, 11.5rem), min(70cqi, 26rem));
   }
   canvas {
     display: block;
@@ -89,27 +79,17 @@ const own = css`
     border-color: var(--hand);
     box-shadow: inset 0 -3px 0 var(--hand);
   }
-  .more[open] {
-    display: grid;
-    gap: 1rem;
-  }
   @container (max-width: 599px) {
-    .picture {
-      height: 14rem;
+    .run {
+      --rest: 16rem;
     }
-    .guided .picture {
-      height: 18.5rem;
+    .guided {
+      --rest: 12rem;
     }
     /* The goals track the same steps as the timeline, and the conditions need two rows. */
     .steered .race,
     .steered .scene:not(.tabled) .views {
       display: none;
-    }
-    .exercise.steered .picture {
-      height: clamp(14rem, 100svh - 38.5rem, 16.5rem);
-    }
-    .exercise .picture {
-      height: 16.5rem;
     }
     .legend {
       min-height: 2lh;
@@ -135,31 +115,22 @@ const own = css`
       flex-basis: 30%;
       white-space: nowrap;
     }
-    .dock .banner {
-      min-height: calc(4.8em + 0.6rem);
-    }
   }
   @container (min-width: 800px) {
+    .run {
+      --rest: 9.5rem;
+    }
+    .guided {
+      --rest: 7.5rem;
+    }
     .scene:has(.views) {
       display: grid;
       grid-template-columns: auto minmax(0, 1fr);
     }
     .views {
       display: grid;
+      grid-area: 1 / 1;
       align-content: start;
-    }
-    .scene:has(.views):has(.modes) {
-      grid-template-rows: auto 1fr;
-    }
-    .scene:has(.modes) .picture {
-      grid-area: 1 / 2 / 3;
-    }
-    .views ~ .modes {
-      display: grid;
-      grid-area: 2 / 1;
-      align-content: end;
-      max-width: 9.5rem;
-      line-height: 1.3;
     }
     .board:not(.beside) .sign {
       inset: 0 0 auto auto;
@@ -228,4 +199,4 @@ const own = css`
   }
 `;
 
-export const styles = [...shellStyles, denseDockStyles, viewLinkStyles, labelStyles, foldStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];
+export const styles = [...shellStyles, denseDockStyles, viewLinkStyles, labelStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];

@@ -12,10 +12,12 @@ import type { Announcement } from '../../ui/answer.ts';
 import { historyLine } from '../../ui/timeline.ts';
 import { type Controls, type LabAction } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
+import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { brokenLink, LabShell } from '../../ui/lab-shell.ts';
 import { readView, type View as LinkView, ViewLink } from '../../ui/link-view.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { otherViews, stepsOf } from '../lifecycle/index.ts';
 import { type Act, acts, guidedActs } from './acts.ts';
@@ -320,23 +322,21 @@ export class WallsLabElement extends LabShell {
     const sentences = this.#told(screen);
     const result: Announcement = { code: '', words: sentences.join(' '), tone: this.many || this.lives ? '' : this.act === 'held' ? 'good' : TONES[screen.ending] };
     return html`<div class="run ${this.compact && !this.task ? 'compact' : ''} ${this.task ? 'exercise' : ''} ${this.#isOf('lead') ? 'steered' : ''} ${isGuided ? 'guided' : ''}">
-        ${this.task || this.compact ? nothing : labHeading(words.title, words.setup, otherViews('walls', this.#link, this.way, text))}
-        ${canMove ? raceTimeline(screen, words, isGuided) : nothing}
+        ${this.task || this.compact ? nothing : labHeading(words.title, words.setup)}
+        ${canMove ? raceTimeline(screen, words, isGuided, !this.isUntouched) : nothing}
         <div class="board ${isTable ? 'beside' : ''}">
           <section class="card scene ${isTable ? 'tabled' : ''}">
-            ${this.#views(isTable)}
             ${this.hasPicture === false ? html`<p class="note">${words.noPicture}</p>` : this.#picture(screen)}
             <div class=${this.hasPicture === false ? '' : 'printed'}>${wallMap(screen, sentences[0] ?? '', words)}</div>
             <div class="toolbar">${canMove && !isGuided ? this.#world(screen) : nothing}<p class="note legend">${this.act === 'passed' && (isTable || this.view === 'wall') ? words.predict : words.legend}</p></div>
-            ${this.compact ? nothing : html`<div class="buttons modes">${this.#modes()}</div>`}
+            ${this.#views(isTable)}
           </section>
           ${isTable ? this.#front(screen) : nothing}
         </div>
         ${canMove ? dock(result, this.#count, this.#controls(screen), text) : nothing}
       </div>
       ${screen.altered && !this.task && this.act === 'free' ? html`<p class="note">${text.lab.altered}</p>` : nothing}
-      ${this.compact ? nothing : takeaway(words.takeaway, text, sources)}
-      ${this.compact ? nothing : this.#more(screen)}`;
+      ${this.compact ? nothing : [takeaway(words.takeaway, text, sources), experiment(this.#more(screen), text)]}`;
   }
 
   #controls({ next, moments }: WallsScreen): Controls {
@@ -429,7 +429,7 @@ export class WallsLabElement extends LabShell {
     const { many } = this;
     const condition = last ? `${words.lanes[last.lane]} · ` : '';
     const sign = many ? words.manySign(many) : slipped ? words[this.#labLink.isNamed ? 'duplicated' : 'twice'] : screen.hold ? `HELD · ${isRolledBack(screen) ? words.lanes.wrong_schema : screen.hold.reason}` : condition + words.left(screen.left);
-    return html`<div class="picture" aria-hidden="true">
+    return html`<div class="picture" aria-hidden="true" ${keepInView(!this.isUntouched)}>
       <canvas></canvas>
       ${labels(screen, words, !many)}
       <span class="sign ${screen.hold || slipped ? 'held' : ''}">${sign}</span>
@@ -484,10 +484,11 @@ export class WallsLabElement extends LabShell {
 
   #more(screen: WallsScreen): TemplateResult {
     const words = this.#words;
-    return html`<details class="more">
-      <summary>${words.more}</summary>
+    // The overlays change the picture, which is above this disclosure.
+    const showPicture = () => this.renderRoot.querySelector('.board')?.scrollIntoView({ block: 'nearest' });
+    return html`<div class="buttons" @click=${showPicture}>${this.#modes()}</div>
       <p class="note">${words.isNot}</p>
       <section class="card timeline" aria-label=${this.text.timeline.title}>${historyLine(stepsOf(screen.moments, this.text), this.#travel, this.text)}</section>
-    </details>`;
+      <div class="buttons">${otherViews('walls', this.#link, this.way, this.text)}</div>`;
   }
 }

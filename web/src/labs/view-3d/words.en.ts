@@ -151,7 +151,6 @@ export const words = {
   mark: (place: string) => `Select all: ${place}`,
   marked: 'selected',
   noWay: 'No run within the search limits takes the message to this cell.',
-  more: 'History and limits of the model',
   isNot: 'This is a model of one message: there is no broker, and nothing is sent. The walls do not show approval, whether the cause is marked as fixed, or the redrive budget.',
 };
 

@@ -17,11 +17,11 @@ export interface View {
 }
 
 export function taskMenu({ workspace, passes, words, editing }: View): Menu {
-  const entries = taskNames.map((id, index) => {
+  const entries = taskNames.map((id) => {
     const pass = passes.best(id);
     return {
       id,
-      title: `${index + 1}. ${words.tasks[id].title}`,
+      title: words.tasks[id].title,
       status: pass && `${pass === 'own' ? '✓ ' : ''}(${editing.passes[pass]})`,
     };
   });

@@ -3,13 +3,16 @@ import type { Shape } from '../../../ui/text/en.ts';
 import { translated } from '../../../ui/text/language.ts';
 
 export const words = {
-  setup: 'Write it in Python or JavaScript. A model checker finds the shortest run that breaks it. Exercises 2 to 7 belong to chapter 2.',
+  setup: 'A model checker finds the shortest run that breaks your code.',
   language: 'Programming language',
   editor: (language: string) => `Your ${language} code`,
   keys: {
     javascript: 'Ctrl+Enter or Cmd+Enter checks. Tab leaves the editor.',
     python: 'Ctrl+Enter or Cmd+Enter checks. Tab indents. Esc, then Tab leaves the editor.',
   },
+  edit: 'Edit the code',
+  due: 'Change the code, then select Check again.',
+  checkAgain: 'Check again',
   stop: 'Stop',
   openFile: 'Open file',
   notices: {
@@ -36,6 +39,7 @@ export const words = {
     },
   },
   notRecorded: 'This code came from a link, so the pass is not recorded.',
+  handIn: 'Hand in',
   proof: 'Your file is the proof: hand it in, and your teacher can check it again.',
   download: 'Download your file',
   gates: {

@@ -2,13 +2,16 @@
 import type { EditingWords } from './words.en.ts';
 
 export const words: EditingWords = {
-  setup: 'เขียนด้วย Python หรือ JavaScript แล้วให้ model checker หาลำดับเหตุการณ์ที่สั้นที่สุดที่ทำให้โค้ดผิด ข้อ 2 ถึง 7 เป็นของบทที่ 2',
+  setup: 'ตัวตรวจ (model checker) จะหากรณีที่สั้นที่สุดที่ทำให้โค้ดผิด',
   language: 'ภาษาโปรแกรม',
   editor: (language) => `โค้ด ${language} ของคุณ`,
   keys: {
     javascript: 'กด Ctrl+Enter หรือ Cmd+Enter เพื่อตรวจ กด Tab เพื่อออกจาก editor',
     python: 'กด Ctrl+Enter หรือ Cmd+Enter เพื่อตรวจ กด Tab เพื่อย่อหน้า กด Esc แล้ว Tab เพื่อออกจาก editor',
   },
+  edit: 'กลับไปแก้โค้ด',
+  due: 'แก้โค้ด แล้วกด “ตรวจอีกครั้ง”',
+  checkAgain: 'ตรวจอีกครั้ง',
   stop: 'หยุด',
   openFile: 'เปิดไฟล์',
   notices: {
@@ -35,6 +38,7 @@ export const words: EditingWords = {
     },
   },
   notRecorded: 'โค้ดนี้มาจากลิงก์ จึงไม่บันทึกว่าคุณผ่าน',
+  handIn: 'ส่งงาน',
   proof: 'หลักฐานคือไฟล์โค้ดของคุณ ส่งไฟล์ให้ผู้สอนเพื่อตรวจซ้ำได้',
   download: 'ดาวน์โหลดไฟล์ของคุณ',
   gates: {
