@@ -71,7 +71,7 @@ function feedback({ grade, refusal, judging, check, isUntried }: Standing, story
     const text = story.wrong[grade.distractor.replace(GUIDANCE, '')] ?? '';
     return { tone: grade.distractor.startsWith(GUIDANCE) ? '' : 'held', text, lang: story.lang };
   }
-  return { tone: check ? '' : 'quiet', text: words.goalsMet(grade.goals.filter((met) => met).length, grade.goals.length) };
+  return { tone: check && !isUntried ? '' : 'quiet', text: words.goalsMet(grade.goals.filter((met) => met).length, grade.goals.length) };
 }
 
 /** Empty while the feedback says what to do, or there is nothing left. */

@@ -17,12 +17,7 @@ export function result(screen: Screen, exercise: ExercisePhase | undefined, isSt
   if (!last)
     return {
       code: '',
-      words:
-        guide?.stage === 0 && !isStepping
-          ? words.patterns[pattern].question
-          : isGuided || exercise === 'reproduce'
-            ? words.start
-            : words.startFix,
+      words: guide?.stage === 0 && !isStepping ? words.patterns[pattern].question : isGuided || exercise === 'reproduce' ? words.start : '',
       tone: '',
     };
   const outcome = failures.length === 0 && screen.is_finished ? [words.finished] : failures;

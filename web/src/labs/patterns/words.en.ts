@@ -28,7 +28,6 @@ export const words = {
   showFailure: 'Show the failure',
   showFix: 'Show the fix',
   start: 'Press Step to run the next line, and inject a fault between two lines.',
-  startFix: 'Change the design above, then check it. You can also step through it.',
   finished: 'This run ended correctly.',
   limits: 'This is a model: a run has at most two faults, and every such run has been checked. It assumes:',
   commits: (commits: number, records: number) => `Cost: ${counted(commits, 'offset commit')} for ${records} records.`,
