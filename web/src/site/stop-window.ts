@@ -47,7 +47,7 @@ class StopWindow implements StopLayout {
   }
 
   setHeading(title: string, setup: string): void {
-    if (setup !== this.#setup) this.#hasActed = false;
+    if (setup && setup !== this.#setup) this.#hasActed = false;
     this.title = title;
     this.#setup = setup;
     this.#schedule();
