@@ -8,11 +8,18 @@ export class FocusReturn implements ReactiveController {
   readonly #next: string;
   #focused: Element | null = null;
 
-  /** `next` finds what leads on. */
+  /** `next` finds what leads on. Without a match, the host takes the focus. */
   constructor(host: LitElement, next: string) {
     this.#host = host;
     this.#next = next;
     host.addController(this);
+  }
+
+  /** The focused control may be outside the host, in the site's panel. */
+  rememberOpener(): void {
+    let focused = document.activeElement;
+    while (focused?.shadowRoot?.activeElement) focused = focused.shadowRoot.activeElement;
+    this.opener = focused === document.body ? undefined : (focused as HTMLElement);
   }
 
   hostUpdate(): void {
@@ -22,6 +29,6 @@ export class FocusReturn implements ReactiveController {
   hostUpdated(): void {
     const root = this.#host.shadowRoot;
     if (!this.#focused || this.#focused.isConnected || root?.activeElement) return;
-    (this.opener?.isConnected ? this.opener : root?.querySelector<HTMLElement>(this.#next))?.focus();
+    (this.opener?.isConnected ? this.opener : (root?.querySelector<HTMLElement>(this.#next) ?? this.#host)).focus();
   }
 }

@@ -7,7 +7,9 @@ import type { LabAction } from '../../ui/control-bar.ts';
 export interface CaseStep {
   /** The title and the instruction. */
   task?: readonly string[] | undefined;
-  forward: LabAction;
+  forward?: LabAction;
+  /** Asks for an answer, in place of a forward action. */
+  due?: string;
   /** Replaces the lab's moves. */
   actions?: LabAction[];
   /** The gate that the task is about. */
@@ -16,8 +18,8 @@ export interface CaseStep {
   why?: string;
   /** Replaces the description of the last command. */
   result?: Announcement;
-  /** The document to decide on. The gate inputs are hidden while it is shown. */
-  evidence?: TemplateResult | undefined;
+  /** The document to decide on. It replaces the gates, and `spoken` is announced with the task. */
+  evidence?: { card: TemplateResult; spoken: string } | undefined;
   /** The outcome of a redrive without checks. The picture shows it, while the gates keep the inputs of the decision. */
   unchecked?: LabScreen | undefined;
   /** Replaces the picture and the gates. */

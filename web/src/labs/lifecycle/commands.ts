@@ -40,7 +40,8 @@ export const controlOf = (name: Command, context: LabContext, isEnabled = true):
 
 export function onKey(event: KeyboardEvent, context: LabContext): void {
   const pressed = command(event, keys);
-  if (!pressed || context.allowed?.length === 0) return;
+  // A dock that is rendered in place passes the same event on to the lab.
+  if (!pressed || event.defaultPrevented || context.allowed?.length === 0) return;
   event.preventDefault();
   commands[pressed](context);
 }

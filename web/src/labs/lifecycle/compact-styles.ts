@@ -12,9 +12,6 @@ export const compactStyles = css`
   .tiled .control-bar [data-forward] {
     min-width: 7rem;
   }
-  .compact .exhibit + .scene {
-    display: none;
-  }
   @container (590px <= width < 730px) {
     .compact :is(.below, .gates > ol + div) {
       display: none;
@@ -60,16 +57,16 @@ export const compactStyles = css`
       background: var(--line);
     }
     /* A case's picker and task take the room of the gates' descriptions. */
-    .tiled .task ~ .gates {
+    .tiled:has(.task) .gates {
       grid-template-rows: repeat(3, minmax(4.7rem, auto));
     }
-    .tiled .task ~ .gates .gate {
+    .tiled:has(.task) .gates .gate {
       padding-block: 0.15rem;
     }
-    .tiled .task ~ .gates .gate:has(input) small {
+    .tiled:has(.task) .gates .gate:has(input) small {
       display: none;
     }
-    .tiled .task ~ .stage .figure {
+    .tiled:has(.task) .figure {
       max-width: 35rem;
     }
     .tiled .gates ol {
@@ -102,7 +99,7 @@ export const compactStyles = css`
     .tiled .inputs [type='range'] {
       flex: 1;
     }
-    /* The five final gates leave the last row to their explanation, so the dock does not move. */
+    /* The five final gates leave the last row to their explanation. */
     .tiled .gates > ol:not(:has(li:nth-child(6))) + div {
       display: flex;
       grid-column: 1 / -1;

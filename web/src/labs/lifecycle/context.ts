@@ -16,6 +16,11 @@ import type { LabWords } from './words.en.ts';
 /** The part of the lab that loads after the first screen. */
 export type Tools = typeof import('./tools.ts');
 
+interface Disclosure {
+  isOpen: boolean;
+  onToggle(isOpen: boolean): void;
+}
+
 export interface LabContext {
   screen: LabScreen;
   run: LabRun;
@@ -40,7 +45,12 @@ export interface LabContext {
   compact: boolean;
   /** A page can have several compact exercises, whose sections must not be landmarks with equal names. */
   sectionRole: 'group' | undefined;
+  /** The lab is in the picture of a stop, and its dock in the panel. */
+  isOnSite: boolean;
   hasColumns: boolean;
+  /** Whether a narrow picture lists every gate, and not only the one in question. */
+  allGates: Disclosure;
+  experiment: Disclosure;
   geometry: Geometry;
   goal: StateName | undefined;
   panel: PanelName | undefined;
@@ -54,6 +64,8 @@ export interface LabContext {
   openDialog(name: DialogName): void;
   /** Moves the focus to an element after the next update. */
   focusOn(selector: string): void;
+  /** Moves the focus to the task, so that a repeated key press cannot answer a new case. */
+  focusTask(): void;
   /** Calls `part` once the tools are loaded. */
   later<Result>(part: (tools: Tools, context: PanelContext) => Result): Result | undefined;
 }

@@ -1,4 +1,4 @@
-// The operation ID and the counters, always in view.
+// The operation ID and the counters.
 import { css, html, type TemplateResult } from 'lit';
 import type { LabScreen } from '../../core/view.ts';
 import type { Text } from '../../ui/text/en.ts';

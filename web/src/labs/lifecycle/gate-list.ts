@@ -5,10 +5,12 @@ import type { Gate, LiveGate } from '../../core/view.ts';
 import { gateNumber } from '../../ui/gate-number.ts';
 import { gateIcon, redriveGateOf } from '../../ui/gate-signs.ts';
 import { icon } from '../../ui/icon.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { CaseStep } from './case-step.ts';
 import type { LabContext } from './context.ts';
 import { fact } from './facts.ts';
 import { gateInput } from './gate-inputs.ts';
+import type { Last } from './result.ts';
 
 export const gateListStyles = css`
   .gates ol {
@@ -88,12 +90,25 @@ export const gateListStyles = css`
   .idle ol:not(:hover, :focus-within) .inputs {
     --line-strong: var(--line);
   }
-  .concealed {
-    width: 44px;
-    line-height: 2;
-    text-align: center;
-    border: 1px dashed var(--line-strong);
-    border-radius: 9px;
+  /* The row with the focus stays, also when its gate is no longer in question. */
+  .folded :is(.gate:not([data-in-view], :focus-within), ol + div) {
+    display: none;
+  }
+  /* It is 44 px high, and reaches into the provider's row above. */
+  .all-gates {
+    margin-block-start: -1rem;
+    padding: 1rem 0 0 1rem;
+    font-size: 0.875rem;
+    font-weight: 600;
+    color: var(--focus);
+    background: none;
+    border: 0;
+  }
+  .all-gates svg {
+    vertical-align: -4px;
+  }
+  .all-gates[aria-expanded='true'] svg {
+    rotate: 180deg;
   }
   /* A changed fact is hypothetical. */
   [data-kind='fact'] .inputs :is(.segments, button) {
@@ -129,24 +144,57 @@ export const verdictIcons = { passes: 'M6 12.5l4 4L18 8', fails: 'M7 7l10 10M17 
 /** The gates that every receive checks. */
 const RECEIVE_GATES: Gate[] = ['identity', 'body'];
 
+const CHEVRON = 'm7 10 5 5 5-5';
+
+/** By the action's name. The remaining actions change the body. */
+const GATE_OF_INPUT: Record<string, Gate> = {
+  approved: 'approval',
+  remediation_fixed: 'remediation',
+  supported: 'remediation',
+  effect_unknown: 'known_effect',
+  tick: 'age',
+  clock: 'age',
+  operation_id: 'identity',
+  restore_operation_id: 'identity',
+};
+
+/** The gate whose input the last command changed. */
+export function changedGate(last: Last): Gate | undefined {
+  if (typeof last !== 'object' || !('turned' in last)) return undefined;
+  const { turned } = last;
+  return GATE_OF_INPUT[String(typeof turned === 'object' ? Object.keys(turned) : turned)] ?? 'body';
+}
+
+/** A prediction and a challenge need every gate's input. */
+const canFold = ({ isOnSite, isFree, hasColumns, showsNext }: LabContext, step: CaseStep | undefined): boolean =>
+  isOnSite && isFree && !hasColumns && showsNext && !step?.due;
+
+/** Whether only the gate in question is listed. */
+export const isFolded = (context: LabContext, step: CaseStep | undefined): boolean => canFold(context, step) && !context.allGates.isOpen;
+
 /** The gate that has refused the message. */
 const refusedBy = ({ screen }: LabContext) => (screen.can_rewind ? screen.path.at(-1)?.refused_by : undefined);
 
 function verdictOf({ gate, passes, is_off }: LiveGate, context: LabContext, step: CaseStep | undefined): keyof typeof verdictIcons {
   if (is_off) return 'off';
   if (step?.unchecked && gate === step.gate) return 'fails';
-  if (step?.evidence || !(context.showsNext || gate === refusedBy(context))) return 'hidden';
+  if (!(context.showsNext || gate === refusedBy(context))) return 'hidden';
   return passes ? 'passes' : 'fails';
 }
 
 function detail({ gate, fact: input, passes, is_off }: LiveGate, { screen, text, words }: LabContext, step: CaseStep | undefined): unknown {
-  if (step?.evidence) return nothing;
   if (step?.unchecked && gate === step.gate)
     return html`<small class="would-refuse">${passes ? words.wouldRefuseLater : words.wouldRefuse}</small>`;
   return html`<small>${is_off ? `${words.verdicts.off} · ` : nothing}${gate === 'known_effect' ? words.effects[screen.effect] : fact(input, text)}</small>`;
 }
 
-function row(live: LiveGate, highlighted: unknown, context: LabContext, step: CaseStep | undefined): TemplateResult {
+function row(
+  live: LiveGate,
+  highlighted: unknown,
+  inView: Gate | undefined,
+  context: LabContext,
+  step: CaseStep | undefined,
+): TemplateResult {
   const { text, words, pointed } = context;
   const { gate, kind } = live;
   const verdict = verdictOf(live, context, step);
@@ -155,16 +203,15 @@ function row(live: LiveGate, highlighted: unknown, context: LabContext, step: Ca
     RECEIVE_GATES.includes(gate) && !live.passes ? 'at-receive' : '',
     redriveGateOf(gate) === pointed ? 'pointed' : '',
   ];
-  return html`<li class="gate ${verdict} ${marks.join(' ')}" data-gate=${gate} data-kind=${kind ?? nothing}>
+  return html`<li class="gate ${verdict} ${marks.join(' ')}" data-gate=${gate} data-kind=${kind ?? nothing} ${keepInView(inView !== undefined && redriveGateOf(inView) === redriveGateOf(gate))}>
     <span class="lamp" role="img" aria-label=${words.verdicts[verdict]}>${icon(gateIcon(gate))}</span>
     <p><b>${gateNumber[gate]}. ${text.gates.names[gate]}</b> ${icon(verdictIcons[verdict])} ${detail(live, context, step)}</p>
-    <span class="inputs">${step?.evidence ? html`<span class="concealed">?</span>` : gateInput(gate, context)}</span>
+    <span class="inputs">${gateInput(gate, context)}</span>
   </li>`;
 }
 
 /** The notes above and below the list. */
 function notes({ screen, words, isFree, compact }: LabContext, step: CaseStep | undefined): [string, string] {
-  if (step?.evidence) return [words.gatesHidden, words.checkedAgain];
   if (step?.unchecked) return [words.gatesBefore, words.checkedAgain];
   const isFull = isFree && !compact;
   if (screen.task === 'receive' && !step?.result)
@@ -175,20 +222,25 @@ function notes({ screen, words, isFree, compact }: LabContext, step: CaseStep | 
 }
 
 export function gateList(context: LabContext, step?: CaseStep, footer?: unknown): TemplateResult {
-  const { screen, text, allows } = context;
+  const { screen, run, text, words, allows, allGates } = context;
   const canDecide = (['redrive', 'consume', 'hold'] as const).some(allows);
   const blocking = step?.why ? screen.guide?.blocked_by : undefined;
   const deciding = context.showsNext && canDecide ? (step?.gate ?? blocking ?? screen.forecasts[0]?.transition.refused_by) : undefined;
   const highlighted = deciding ?? refusedBy(context);
   const title = screen.checkpoint === 'consume' ? text.gates.finalTitle : text.gates.title;
   const [above, below] = notes(context, step);
+  const folded = isFolded(context, step);
+  const changed = changedGate(run.last);
+  const inView = folded ? (highlighted ?? changed) : run.predictions.question ? undefined : changed;
+  const toggle = html`<button class="all-gates" aria-expanded=${!folded} @click=${() => allGates.onToggle(folded)}>${words.allGates(screen.gates.length)}${icon(CHEVRON)}</button>`;
+  const isIdle = (screen.task === 'receive' && !step?.result) || !canDecide;
   const rows = repeat(
     screen.gates,
     ({ gate }) => gate,
-    (gate) => row(gate, highlighted, context, step),
+    (gate) => row(gate, highlighted, inView, context, step),
   );
-  return html`<section class="card side gates ${(screen.task === 'receive' && !step?.result) || !canDecide ? 'idle' : ''}" role=${context.sectionRole ?? nothing} aria-label=${title}>
-    <div><h3>${title}</h3><span class="note">${above}</span></div>
+  return html`<section class="card side gates ${isIdle ? 'idle' : ''} ${folded ? 'folded' : ''}" role=${context.sectionRole ?? nothing} aria-label=${title}>
+    <div><h3>${title}</h3>${canFold(context, step) ? toggle : html`<span class="note">${above}</span>`}</div>
     <ol>${rows}</ol>
     <div><span class="note">${below}</span>${footer}</div>
   </section>`;

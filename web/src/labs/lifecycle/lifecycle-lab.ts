@@ -10,6 +10,7 @@ import { animateMessage } from '../../ui/diagram/motion.ts';
 import { FocusReturn } from '../../ui/focus-return.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
 import type { Menu } from '../../ui/picker.ts';
+import { layoutOf } from '../../ui/stop-layout.ts';
 import type { LabControl } from './allowed.ts';
 import type { CaseNavigator } from './cases/navigator.ts';
 import { isOver, RESUME, savedAnchor } from './cases/progress.ts';
@@ -29,6 +30,9 @@ import { labWords } from './words.en.ts';
 
 /** The widths in pixels from which the wide diagram fits, the gates fit beside the narrow one, and beside the wide one. */
 const WIDTHS = { wide: 590, columns: 730, wideColumns: 1020 };
+
+/** On the site, the diagram's labels are at least 12 px. */
+const SITE_WIDTHS = { ...WIDTHS, wide: 680, wideColumns: 1150 };
 
 /** The next action. */
 const NEXT = '[data-forward], .control-bar .primary, .control-bar:not(:has(.primary)) [data-action=redrive][aria-disabled=false]';
@@ -54,6 +58,8 @@ export class LifecycleLabElement extends LabShell {
   @property({ attribute: false }) mode: 'operate' | 'replay' = 'operate';
   /** The forward button of a replay, from the lab around it. */
   @property({ attribute: false }) forward: LabAction | undefined;
+  /** Follows the result of a replay, from the lab around it. */
+  @property({ attribute: false }) verdict: unknown;
   /** The page around the lab has the forward button. */
   @property({ attribute: false }) isNested = false;
   /** Resumes the cases, and offers them in a compact lab too. */
@@ -67,6 +73,8 @@ export class LifecycleLabElement extends LabShell {
   /** Counts the picker's selections. One that only opens a dialog must not stay selected. */
   @state() private picks = 0;
   @state() private hasColumns = false;
+  @state() private showsAllGates = false;
+  @state() private isExperimenting = false;
   @state() private geometry = wide;
   @state() private panel: PanelName | undefined;
   @state() private dialog: DialogName | undefined;
@@ -124,8 +132,9 @@ export class LifecycleLabElement extends LabShell {
   }
 
   #fit(width: number): void {
-    this.hasColumns = width >= (this.compact && !this.#isFree && reachesGates(this.allowed) ? WIDTHS.wide : WIDTHS.columns);
-    this.geometry = width >= (this.hasColumns ? WIDTHS.wideColumns : WIDTHS.wide) ? wide : narrow;
+    const widths = layoutOf(this) ? SITE_WIDTHS : WIDTHS;
+    this.hasColumns = width >= (this.compact && !this.#isFree && reachesGates(this.allowed) ? widths.wide : widths.columns);
+    this.geometry = width >= (this.hasColumns ? widths.wideColumns : widths.wide) ? wide : narrow;
   }
 
   protected async boot(): Promise<void> {
@@ -236,12 +245,18 @@ export class LifecycleLabElement extends LabShell {
   }
 
   readonly #focusOn = (selector: string): void => {
-    this.#focus.opener = (this.shadowRoot?.activeElement as HTMLElement | null) ?? undefined;
+    this.#focus.rememberOpener();
     void this.updateComplete.then(() => {
-      const target = this.renderRoot.querySelector<HTMLElement>(selector);
+      // On the site, Share is in the bar.
+      const target = this.renderRoot.querySelector<HTMLElement>(selector) ?? (this.layout && document.querySelector<HTMLElement>(selector));
       target?.focus({ preventScroll: true });
       target?.scrollIntoView({ block: 'nearest' });
     });
+  };
+
+  readonly #focusTask = (): void => {
+    if (this.layout) void this.updateComplete.then(() => this.layout?.focusPanel('.task'));
+    else this.#focusOn('.task');
   };
 
   readonly #openPanel = (name: PanelName | undefined): void => {
@@ -282,6 +297,9 @@ export class LifecycleLabElement extends LabShell {
       hasCases: this.#hasCases,
       caseName: this.#hasCases ? this.cases?.caseName : undefined,
       isFree: this.#isFree,
+      isOnSite: Boolean(layoutOf(this)),
+      allGates: { isOpen: this.showsAllGates, onToggle: (isOpen) => Object.assign(this, { showsAllGates: isOpen }) },
+      experiment: { isOpen: this.isExperimenting, onToggle: (isOpen) => Object.assign(this, { isExperimenting: isOpen }) },
       sectionRole: compact && allowed ? 'group' : undefined,
       isPainting: this.#isPainting,
       showsNext: !options.isPredicting && !options.hidesForecast && this.mode === 'operate',
@@ -293,6 +311,7 @@ export class LifecycleLabElement extends LabShell {
       openPanel: this.#openPanel,
       openDialog: this.#openDialog,
       focusOn: this.#focusOn,
+      focusTask: this.#focusTask,
       later: (part) =>
         tools &&
         scenario &&
@@ -303,7 +322,7 @@ export class LifecycleLabElement extends LabShell {
   }
 
   #renderMode(context: LabContext): unknown {
-    if (this.mode === 'replay') return replayMode(context, this.#replay, this.forward);
+    if (this.mode === 'replay') return replayMode(context, this.#replay, this.forward, this.verdict);
     if (this.allowed) return exerciseMode(context);
     const { cases, language, picks } = this;
     const step = context.later((_, loaded) => cases?.step(loaded)) ?? firstStep(context);

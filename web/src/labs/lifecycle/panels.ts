@@ -7,6 +7,7 @@ import { keySheet } from '../../ui/dialog.ts';
 import { notePanel } from '../../ui/note.ts';
 import { questionPanel } from '../../ui/question.ts';
 import { sourcePanel } from '../../ui/source.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import type { ToolsText } from '../../ui/text/tools.ts';
 import { timeline } from '../../ui/timeline.ts';
@@ -53,7 +54,7 @@ export const panelStyles = css`
   .decision h3:focus {
     outline: none;
     /* The missing evidence comes into view with the heading. */
-    scroll-margin-block-end: 24rem;
+    scroll-margin-block: 1.25rem 24rem;
   }
   .decision dd {
     white-space: pre-line;
@@ -78,13 +79,13 @@ export const panelStyles = css`
   }
   @media screen {
     .columns .card.decision {
-      min-height: 30rem;
+      min-height: 27.5rem;
       overflow: auto;
       contain: strict;
     }
   }
   @media print {
-    :host([printing]) :is(.lab-heading, .task, .stage, .stage > *, .dock, .below, .decision > .buttons button) {
+    :host([printing]) :is(.lab-heading, .stage, .dock, .below, .decision > .buttons button) {
       display: none;
     }
     :host([printing]) .board {
@@ -154,9 +155,10 @@ export function toolbar(context: PanelContext): TemplateResult {
     otherViews('lifecycle', run.link, context.way, text),
   ];
   return html`<div class="buttons toolbar" role="group" aria-label=${text.tabs.title}>${isFree ? all() : [toggle('record'), toggle('words')]}</div>
-    ${panel && panel !== 'note' ? html`<section class="card" aria-label=${text.tabs.names[panel]}>${panels[panel](context)}</section>` : nothing}
-    ${isFree ? takeaway(context.guideWords.takeaway, text, sources) : nothing}`;
+    ${panel && panel !== 'note' ? html`<section class="card" aria-label=${text.tabs.names[panel]}>${panels[panel](context)}</section>` : nothing}`;
 }
+
+export const labTakeaway = ({ guideWords, text }: PanelContext): TemplateResult => takeaway(guideWords.takeaway, text, sources);
 
 /** The decision note, which takes the place of the gate list. */
 export function decisionNote({ screen, run, text, openPanel }: PanelContext): TemplateResult {
@@ -175,7 +177,7 @@ export function decisionNote({ screen, run, text, openPanel }: PanelContext): Te
       )
     : undefined;
   return html`<section class="card side decision" aria-label=${text.note.title}>
-    <div class="buttons"><h3 tabindex="-1">${text.note.title}</h3><button @click=${() => openPanel(undefined)}>${text.note.back}</button></div>
+    <div class="buttons"><h3 tabindex="-1" ${keepInView()}>${text.note.title}</h3><button @click=${() => openPanel(undefined)}>${text.note.back}</button></div>
     ${notePanel(written, remarks, run.noteDraft, text)}
   </section>`;
 }
@@ -184,7 +186,8 @@ export function prediction({ run: { predictions, desk }, text }: PanelContext): 
   const { question } = predictions;
   if (!question) return nothing;
   const options = optionsOf(question.prospects, (said) => predictions.choose(said, (move) => desk.act(move)), text);
-  return questionPanel(text.predict.ask(text.moves[question.move]), text.prediction.lead, options, () => predictions.cancel(), text);
+  const ask = text.predict.ask(text.moves[question.move]);
+  return html`<div ${keepInView()}>${questionPanel(ask, text.prediction.lead, options, () => predictions.cancel(), text)}</div>`;
 }
 
 export function dialog(name: DialogName, context: PanelContext): TemplateResult {

@@ -1,6 +1,7 @@
 // The payment provider in the picture: one coin for each time that the side effect ran, dashed if it may have.
 import { type CSSResult, css, html, type TemplateResult } from 'lit';
 import type { LabScreen } from '../../core/view.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { LabWords } from './words.en.ts';
 
 export const providerStyles: CSSResult = css`
@@ -27,7 +28,7 @@ export const providerStyles: CSSResult = css`
   }
   .provider small {
     display: block;
-    font-size: max(0.72rem, 0.68em);
+    font-size: max(0.75rem, 0.68em);
     color: var(--ink-soft);
   }
   .provider > span {
@@ -44,7 +45,7 @@ export const providerStyles: CSSResult = css`
     place-content: center;
     width: 2.7em;
     height: 2.7em;
-    font-size: 0.78em;
+    font-size: max(0.75rem, 0.78em);
     font-weight: 700;
     color: #1b2740;
     background: var(--coin);
@@ -55,6 +56,21 @@ export const providerStyles: CSSResult = css`
     color: var(--ink);
     background: none;
     border: 2px dashed var(--aside);
+  }
+  .tight .provider {
+    min-height: 0;
+    padding: 2px 0.5rem;
+    border-radius: 8px;
+  }
+  .tight .provider p:only-child small {
+    display: inline;
+  }
+  .tight .provider > span {
+    line-height: 1.3;
+  }
+  .tight .coin {
+    width: 2.1em;
+    height: 2.1em;
   }
   .counters .coin {
     width: 1em;
@@ -74,13 +90,13 @@ export function coinsOf({ effect, charged, task, view }: LabScreen): Coin[] {
 }
 
 /** `isUnwanted`: even one charge is wrong. */
-export function provider(screen: LabScreen, isUnwanted: boolean, words: LabWords): TemplateResult {
+export function provider(screen: LabScreen, isUnwanted: boolean, words: LabWords, isInView: boolean): TemplateResult {
   const { name, amount, total, unwanted, coins: labels } = words.provider;
   const coins = coinsOf(screen);
   const money = isUnwanted && screen.charged === 1 ? unwanted : total(screen.charged);
   const coin = (kind: Coin) =>
     html`<span><span class="coin ${kind}">${kind === 'unknown' ? '?' : amount}</span><small>${labels[kind]}</small></span>`;
-  return html`<div class="provider ${coins.length > (isUnwanted ? 0 : 1) ? 'harmed' : ''}">
+  return html`<div class="provider ${coins.length > (isUnwanted ? 0 : 1) ? 'harmed' : ''}" ${keepInView(isInView)}>
     <p><small>${name}</small> <b>${amount ? money : `${words.charged}: ${words.times(screen.charged)}`}</b></p>
     ${coins.map(coin)}
   </div>`;

@@ -1,4 +1,4 @@
-// The layout of the lifecycle lab: the diagram and the dock beside the gates, or all three in one column.
+// The layout of the lifecycle lab: the diagram beside the gates or above them. In a host page, the dock follows the diagram.
 import { type CSSResult, css } from 'lit';
 import { diagramStyles } from '../../ui/diagram/diagram.ts';
 import { segmentStyles } from '../../ui/segments.ts';
@@ -7,6 +7,7 @@ import { compactStyles } from './compact-styles.ts';
 import { counterStyles } from './counters.ts';
 import { gateListStyles } from './gate-list.ts';
 import { providerStyles } from './provider.ts';
+import { taskStyles } from './task-line.ts';
 import { viewLinkStyles } from './views.ts';
 
 const layout = css`
@@ -27,66 +28,22 @@ const layout = css`
   .card.side {
     padding: 0;
   }
-  .dock {
-    order: 1;
+  .experiment > .lab {
+    gap: 0.5rem;
   }
-  .scene {
+  .full .scene {
     margin-block: auto;
   }
   .scene.harmless {
     --held: var(--strong);
     --held-ink: var(--ink);
   }
-  .task {
-    display: grid;
-    align-items: center;
-    min-height: 3.3em;
-    padding: 0.25rem 0.75rem;
-    font-size: clamp(0.85rem, 1.5cqi, 0.95rem);
-    background: color-mix(in srgb, var(--focus) 10%, var(--card));
-    border-radius: 10px;
-  }
-  .task p {
-    margin: 0;
-  }
-  .task svg {
-    margin-inline-end: 0.3rem;
-    vertical-align: -3px;
-    color: var(--focus);
-  }
-  .task p:lang(en) {
-    line-height: 1.45;
-  }
-  /* In one column the diagram stays in view while the gates scroll below it. */
-  .full .board:not(.columns) {
-    gap: 0.35rem;
-    & .stage {
-      display: contents;
-    }
-    & .scene {
-      padding: 0.25rem 0.4rem;
-      background: var(--card);
-      border: 1px solid var(--line);
-      border-radius: 14px;
-    }
-    & .provider:not(.harmed) {
-      background: var(--card);
-    }
-    /* The five final gates take as much room as the eight, so that an embedded dock stays under the finger. */
-    & .gates {
-      --sticky-top: 18rem;
-      min-height: 34rem;
-    }
-  }
-  @media screen and (height >= 640px) {
-    .full .board:not(.columns):has(> .gates) .scene:has(> .figure) {
-      position: sticky;
-      top: 0;
-      z-index: 2;
-    }
+  /* Room for the result and the task, so that the buttons of an embedded lab do not move. */
+  .dock .messages:has(.task) {
+    min-height: 6.4em;
   }
   @container (width < 590px) {
-    /* An exercise's few controls come directly after the diagram. */
+    /* An exercise's few controls come first. */
     .run:not(.full, .tiled) .gates ol {
       display: flex;
       flex-direction: column;
@@ -94,67 +51,74 @@ const layout = css`
         order: -1;
       }
     }
-    .later hgroup p {
-      display: none;
-    }
   }
   .board.columns {
     display: grid;
-    grid-template: 1fr auto / minmax(0, 1fr) clamp(24rem, 40cqi, 31rem);
-    gap: 0 0.75rem;
-  }
-  /* The five final gates take as much room as the eight, so that Consume does not move. */
-  @container (width >= 730px) {
-    .columns .gates {
-      min-height: 35.25rem;
-    }
-  }
-  .full .columns .gates {
-    min-height: 32.75rem;
-  }
-  .full .gates,
-  .full .gates ol {
-    display: flex;
-    flex: 1 0 auto;
-    flex-direction: column;
-  }
-  .full .gates :is(.gate, ol + div) {
-    padding-block: 0.15rem;
-  }
-  .full .gate {
-    flex: 1 0 auto;
-  }
-  /* Before a decision there is nothing to undo, and the two choices need the room. */
-  @container (560px <= width < 900px) {
-    .own:has([data-action='unchecked']) + .standard button:not([data-action='share']) {
-      display: none;
-    }
-  }
-  /* Hold in DLQ and Redrive share one row on a phone. */
-  @container (width < 420px) {
-    .control-bar .own :is([data-action='hold'], [data-action='hold'] + button) {
-      padding-inline: 0.25rem;
-      font-size: 0.85rem;
-    }
+    grid-template-columns: minmax(0, 1fr) clamp(24rem, 40cqi, 31rem);
+    column-gap: 0.75rem;
   }
   .columns .side {
-    grid-area: 1 / 2 / 3;
+    grid-area: 1 / 2;
   }
-  .run:not(.has-forward) .columns .stage {
-    border-block-end: 0;
-    border-radius: 14px 14px 0 0;
-  }
-  .run:not(.has-forward) .columns .dock {
-    border-block-start: 0;
-    border-radius: 0 0 14px 14px;
-    box-shadow: none;
-  }
-  .has-forward .columns .side {
-    grid-row: 1;
-  }
-  .has-forward .columns .dock {
+  .columns .dock {
     grid-column: 1 / -1;
-    margin-block-start: 0.5rem;
+  }
+  /* The evidence and the five final gates take as much room as the eight, so that nothing moves. */
+  .full .columns .stage {
+    box-sizing: border-box;
+    min-height: 27.5rem;
+  }
+  .full.on-site .columns .stage {
+    min-height: clamp(27.5rem, 100dvh - 17rem, 33rem);
+  }
+  .run:not(.compact) {
+    & .gates,
+    & .columns .gates ol {
+      display: flex;
+      flex: 1 0 auto;
+      flex-direction: column;
+    }
+    & :is(.gate, .gates > div) {
+      min-height: 0;
+      padding-block: 1px;
+    }
+    & .gate {
+      flex-grow: 1;
+    }
+    & .gate:is([data-gate='quarantined'], [data-gate='redrive_budget']) small {
+      display: inline;
+    }
+  }
+  .on-site .narrow-stage.card {
+    padding: 0.25rem 0.4rem;
+  }
+  @media (height < 740px) {
+    .on-site .board:not(.columns) .figure.narrow {
+      max-width: 21.5rem;
+    }
+  }
+  .tight .board:has(> .gates) {
+    gap: 0;
+    & .stage {
+      gap: 2px;
+      padding-block-end: 0;
+      border-block-end: 0;
+      border-radius: 14px 14px 0 0;
+    }
+    & .gates {
+      border-block-start: 0;
+      border-radius: 0 0 14px 14px;
+    }
+    & :is(.gate, .gates > div) {
+      column-gap: 0.35rem;
+      padding-inline: 0.5rem;
+    }
+    & .gates h3 {
+      font-size: 0.875rem;
+    }
+  }
+  .folded .gate {
+    border-radius: 0 0 13px 13px;
   }
 `;
 
@@ -166,6 +130,7 @@ export const styles: CSSResult[] = [
   counterStyles,
   gateListStyles,
   providerStyles,
+  taskStyles,
   layout,
   compactStyles,
 ];

@@ -12,7 +12,7 @@ import { recordStyles } from './record-panel.ts';
 import { formStyles } from './scenario/styles.ts';
 
 export { graded } from './options.ts';
-export { decisionNote, dialog, history, prediction, textView, toolbar } from './panels.ts';
+export { decisionNote, dialog, history, labTakeaway, prediction, textView, toolbar } from './panels.ts';
 export { ScenarioForm } from './scenario/form.ts';
 export { customWords, textsFor } from './scenario/texts.ts';
 

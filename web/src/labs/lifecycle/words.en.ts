@@ -5,7 +5,7 @@ import { translated } from '../../ui/text/language.ts';
 
 export const words = {
   title: 'A message keeps failing. When is it safe to redrive?',
-  setup: 'Failed messages wait in a dead-letter queue (DLQ). A redrive sends one back.',
+  setup: 'A dead-letter queue (DLQ) holds messages that keep failing. A redrive sends one back for another attempt.',
   menu: {
     numbered: (number: number, title: string) => `Case ${number} of 6: ${title}`,
     first: 'A dead letter',
@@ -47,7 +47,7 @@ export const words = {
   gatesAtReceive: 'A receive checks only 6 and 7',
   gatesLater: 'They matter once the message is in the DLQ.',
   gatesBefore: 'As they were before your redrive',
-  gatesHidden: 'Decide first, then see their inputs',
+  allGates: (count: number) => `All ${count} gates`,
   wouldRefuse: 'Would have refused',
   wouldRefuseLater: 'Would have refused at consume',
   kinds: 'Gates 2 and 3 take work, 4 takes a lookup. 5 to 8 are facts.',
@@ -91,7 +91,7 @@ export const words = {
   passedAltered: 'Every gate that is turned on passed.',
   guide: {
     title: 'Task',
-    start: ['Step 1 of 5: watch it fail.', 'This message charges a customer, but the consumer cannot read its schema (v2). Press Receive until it moves to the DLQ.'],
+    start: ['Watch it fail.', 'This message charges a customer, but the consumer cannot read its schema (v2). Press Receive until it moves to the DLQ.'],
   },
 };
 

@@ -3,7 +3,7 @@ import type { LabWords } from './words.en.ts';
 
 export const words: LabWords = {
   title: 'ข้อความล้มเหลวซ้ำ ๆ เมื่อไรจึง redrive ได้',
-  setup: 'ข้อความที่ล้มเหลวจะรออยู่ใน dead-letter queue (DLQ) ส่วน redrive คือการส่งกลับไปลองอีกครั้ง',
+  setup: 'Dead-letter queue (DLQ) คือคิวเก็บข้อความที่ล้มเหลวซ้ำ ๆ ส่วน redrive คือการส่งกลับไปลองอีกครั้ง',
   menu: {
     numbered: (number, title) => `กรณีที่ ${number} จาก 6: ${title}`,
     first: 'รู้จัก dead letter',
@@ -44,7 +44,7 @@ export const words: LabWords = {
   gatesAtReceive: 'ตอนรับตรวจเฉพาะ 6 และ 7',
   gatesLater: 'ใช้ตรวจเมื่อข้อความเข้า DLQ แล้ว',
   gatesBefore: 'ค่าก่อนที่คุณจะ redrive',
-  gatesHidden: 'ตัดสินใจก่อน แล้วจึงเห็นค่าของแต่ละ gate',
+  allGates: (count) => `ดูทั้ง ${count} gate`,
   wouldRefuse: 'ถ้าได้ตรวจ จะปฏิเสธ',
   wouldRefuseLater: 'ถ้าได้ตรวจ จะปฏิเสธตอน consume',
   kinds: 'งานของคุณ: 2–3 ต้องตรวจสอบ: 4 ข้อเท็จจริง: 5–8',
@@ -88,6 +88,6 @@ export const words: LabWords = {
   passedAltered: 'ผ่านทุก gate ที่ยังใช้ตรวจ',
   guide: {
     title: 'ภารกิจ',
-    start: ['ขั้น 1 จาก 5: ดูว่าข้อความล้มเหลวอย่างไร', 'ข้อความนี้เป็นคำสั่งตัดเงินลูกค้า แต่ใช้ schema v2 ที่ consumer ยังอ่านไม่ได้ กด "รับข้อความ" จนย้ายไป DLQ'],
+    start: ['ดูว่าข้อความล้มเหลวอย่างไร:', 'ข้อความนี้เป็นคำสั่งตัดเงินลูกค้า แต่ใช้ schema v2 ที่ consumer ยังอ่านไม่ได้ กด "รับข้อความ" จนย้ายไป DLQ'],
   },
 };

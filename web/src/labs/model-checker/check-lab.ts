@@ -25,7 +25,7 @@ import { styles } from './styles.ts';
 import { tablePanel } from './table.ts';
 import { checkTexts } from './words.en.ts';
 import { transitionsPanel } from './transitions.ts';
-import { verdict } from './verdict.ts';
+import { caption, verdict } from './verdict.ts';
 
 @customElement('dlq-lab-check')
 export class CheckLabElement extends LabShell {
@@ -171,7 +171,7 @@ export class CheckLabElement extends LabShell {
     this.diagram?.play();
     if (!isUnasked) {
       this.diagram?.focus();
-      this.renderRoot.querySelector('.finding')?.scrollIntoView({ block: 'nearest' });
+      this.renderRoot.querySelector('.caption')?.scrollIntoView({ block: 'nearest' });
     }
     tell.play(this, link, isUnasked);
   }
@@ -201,6 +201,7 @@ export class CheckLabElement extends LabShell {
         .onShare=${this.share}
         .start=${this.opened}
         .forward=${forward}
+        .verdict=${verdict(context, link)}
         .home=${this.home}
         @dlq-lab-error=${this.#onRejectedLink}
         @dlq-lab-link=${this.#onLink}
@@ -209,13 +210,11 @@ export class CheckLabElement extends LabShell {
         @dlq-lab-failed=${({ detail }: CustomEvent<Fault>) => tell.failed(this, detail.error)}
         @dlq-lab-crashed=${({ detail }: CustomEvent<Fault>) => tell.crashed(this, detail)}
       >
-        <div slot="task">${verdict(context, link)}</div>
+        <div slot="task" class="caption">${caption(context, link)}</div>
         <div slot="side" class="card ${compact ? 'compact' : ''}">${gatesPanel(context)}${compact ? nothing : necessity(context)}</div>
+        ${compact ? nothing : html`<div slot="experiment" class="lab">${panels}${tablePanel(context)}${transitionsPanel(context)}${views}</div>`}
       </dlq-lab-lifecycle>
-      ${views}
       <slot></slot>
-      ${compact ? nothing : takeaway(words.takeaway, text, sources)}
-      ${compact ? fold(words.details, panels) : panels}
-      ${compact ? nothing : [tablePanel(context), transitionsPanel(context)]}`;
+      ${compact ? [views, fold(words.details, panels)] : takeaway(words.takeaway, text, sources)}`;
   }
 }

@@ -12,14 +12,11 @@ const own = css`
   p {
     margin: 0;
   }
-  .banner.finding {
-    display: grid;
-    align-content: center;
-    gap: 0.15rem;
-    min-height: 5.75rem;
-    padding: 0.3rem 0.7rem;
-    font-size: 0.95rem;
-    scroll-margin-block: 6rem;
+  .caption {
+    min-height: 44px;
+    font-size: 0.9rem;
+    font-weight: 600;
+    scroll-margin-block: 1rem;
   }
   .caption,
   .outcome,
@@ -43,18 +40,6 @@ const own = css`
     box-sizing: border-box;
     height: 100%;
     padding: 0.5rem 0.75rem 0;
-  }
-  @container (width >= 1120px) {
-    .lab {
-      position: relative;
-    }
-    .lab-heading {
-      padding-inline-end: 19rem;
-    }
-    .lab-heading ~ .views {
-      position: absolute;
-      inset: 0.3rem 0 auto auto;
-    }
   }
   .necessity {
     display: grid;
@@ -101,9 +86,6 @@ const own = css`
   .check input,
   .bound input {
     accent-color: var(--hand);
-  }
-  .gate-switches input {
-    scroll-margin-block-end: 11rem;
   }
   .panels {
     display: grid;
@@ -181,10 +163,6 @@ const own = css`
     overflow-wrap: anywhere;
   }
   @container (width < 1120px) {
-    .banner.finding {
-      min-height: 6.5rem;
-      font-size: 0.85rem;
-    }
     .gate-switches .check {
       padding-inline: 0.35rem;
       font-size: 0.85rem;
@@ -200,7 +178,7 @@ const own = css`
       grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
     }
   }
-  /* On a phone, all 13 switches share one view with the diagram. */
+  /* On a phone, the 13 switches take five rows. */
   @container (width < 560px) {
     [slot='side'].card {
       padding: 0.3rem 0.4rem 0.5rem;

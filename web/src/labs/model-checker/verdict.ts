@@ -1,4 +1,4 @@
-// The verdict above the diagram, and below it the progress of the search or of the run that is playing.
+// The verdict, and the progress of the search or of the run that is playing.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Report } from '../../core/report.ts';
 import { type CheckContext, consequence, formatCount, mainRun, playButton, violations } from './findings.ts';
@@ -20,7 +20,8 @@ function summary(report: Report, context: CheckContext, link: string): { tone: s
   return { tone: 'good', headline: words.holds(states), detail: '' };
 }
 
-function caption(context: CheckContext, link: string): unknown {
+/** `link` is the step that the diagram shows. */
+export function caption(context: CheckContext, link: string): unknown {
   const { search, words } = context;
   const { report, progress, problem } = search;
   if (progress || problem === 'stopped') {
@@ -41,14 +42,10 @@ function caption(context: CheckContext, link: string): unknown {
   return html`<span>${title}: ${words.step(step, run.actions.length)}</span><progress aria-hidden="true" max=${run.actions.length} value=${step}></progress>`;
 }
 
-/** `link` is the step that the diagram shows. */
 export function verdict(context: CheckContext, link: string): TemplateResult {
   const { search, words } = context;
   const { tone, headline, detail } = search.report
     ? summary(search.report, context, link)
     : { tone: '', headline: words[search.problem ?? 'checking'], detail: '' };
-  return html`<div class="banner finding ${tone}">
-    <p role="status" aria-label=${words.result}><b>${headline}</b>${detail && ` ${detail}`}</p>
-    <div class="caption">${caption(context, link)}</div>
-  </div>`;
+  return html`<p class=${tone} role="status" aria-label=${words.result}><b>${headline}</b>${detail && ` ${detail}`}</p>`;
 }

@@ -2,6 +2,7 @@
 import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Gate, LabScreen, StateName, Transition, Verdict } from '../../core/view.ts';
+import { gateNumber } from '../gate-number.ts';
 import { gateIcon, redriveGateOf } from '../gate-signs.ts';
 import { type Box, type EdgeName, type Geometry, narrow, type Point, restOf, routeOf, wide } from './geometry.ts';
 
@@ -115,6 +116,17 @@ export const diagramStyles = css`
   .checkpoint :is(.passed, .stopped) + path {
     stroke: var(--on-strong);
   }
+  /* The number is below its icon. The narrow diagram has room for only one of them. */
+  .checkpoint text {
+    font-size: 18px;
+    font-weight: 700;
+  }
+  .narrow .checkpoint text {
+    font-size: 20px;
+  }
+  .narrow .checkpoint :is(.passed, .stopped) ~ text {
+    fill: var(--on-strong);
+  }
   .checkpoint .off {
     fill: var(--card);
     stroke: var(--held);
@@ -161,6 +173,8 @@ export interface DiagramInput {
   /** Labels the icons, which `onGate` makes focusable. */
   gateNames?: Record<Gate, string>;
 }
+
+const NUMBER_HEIGHT = 14;
 
 const TONES = ['idle', 'taken', 'ahead', 'refusal', 'unchecked'] as const;
 
@@ -211,8 +225,9 @@ function checkpoint(at: 'redrive' | 'consume', input: DiagramInput): unknown {
   const columns = verdicts.length / rows;
   const [width, height, radius] = [(columns - 1) * pitch, (rows - 1) * pitch, (pitch * 2) / 3];
   const [x, y] = [geometry.gates[at][0] - width / 2, geometry.gates[at][1] - height / 2];
+  const isWide = geometry === wide;
   const icon = ({ gate }: { gate: Gate }, index: number) => {
-    const name = onGate && gateNames?.[gate];
+    const name = onGate && gateNames && `${gateNumber[gate]}. ${gateNames[gate]}`;
     const tabIndex = at === 'redrive' && index === 0 ? 0 : -1;
     return svg`<g
       data-icon=${redriveGateOf(gate)}
@@ -221,12 +236,12 @@ function checkpoint(at: 'redrive' | 'consume', input: DiagramInput): unknown {
       role=${name ? 'img' : nothing}
       aria-label=${name ?? nothing}
       tabindex=${name ? tabIndex : nothing}
-    ><circle class=${verdicts[index]} cx="12" cy="12" r="16" /><path d=${gateIcon(gate)} /></g>`;
+    ><circle class=${verdicts[index]} cx="12" cy="12" r="16" />${isWide ? svg`<path d=${gateIcon(gate)} />` : nothing}<text x="12" y=${isWide ? 47 : 19}>${gateNumber[gate]}</text></g>`;
   };
-  const outline: Box = [x - radius, y - radius, width + 2 * radius, height + 2 * radius];
+  const outline: Box = [x - radius, y - radius, width + 2 * radius, height + 2 * radius + (isWide ? NUMBER_HEIGHT : 0)];
   return guard(
     [geometry, highlighted, onGate && gateNames, ...verdicts],
-    () => svg`<g class="checkpoint ${at}">${box(outline, radius)}${rowsOf(at, input.screen).map(icon)}</g>`,
+    () => svg`<g class="checkpoint ${at}">${box(outline, isWide ? 14 : radius)}${rowsOf(at, input.screen).map(icon)}</g>`,
   );
 }
 

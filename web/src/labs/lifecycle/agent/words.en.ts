@@ -88,14 +88,14 @@ export const words: AgentWords = {
       atReceive: 'Gate 4 guards only redrives; an ordinary call needs an idempotency key.',
     },
     guide: {
-      start: ['Step 1 of 5: watch it fail.', 'An agent refunds an order with v2 arguments, which the tool does not accept yet. Press Call tool until the call moves to the DLQ.'],
+      start: ['Watch it fail.', 'An agent refunds an order with v2 arguments, which the tool does not accept yet. Press Call tool until the call moves to the DLQ.'],
     },
   },
   guide: {
     steps: {
-      deploy: ['Step 2 of 5: fix the cause.', 'A redrive runs the stored call again if eight checks (gates) pass. Gate 3 needs a tool that accepts these arguments.'],
-      confirm_fix: ['Step 2 of 5: confirm the fix.', 'The new tool passes your test, so mark gate 3 as fixed.'],
-      consume: ['Step 5 of 5: consume.', 'Nothing has been refunded yet. Press Consume: five gates check again, then the tool runs.'],
+      deploy: ['Fix the cause.', 'A redrive runs the stored call again if eight checks (gates) pass. Gate 3 needs a tool that accepts these arguments.'],
+      confirm_fix: ['Confirm the fix.', 'The new tool passes your test, so mark gate 3 as fixed.'],
+      consume: ['Consume.', 'Nothing has been refunded yet. Press Consume: five gates check again, then the tool runs.'],
       done: ['Processed, and refunded once.', 'This time the evidence allowed it. In the next case, you decide.'],
       duplicated: ['Processed, but not safely.', 'An earlier refund was not ruled out. The next case shows what to do instead.'],
       holding: ['You chose not to redrive.', 'The call stays in the DLQ, and nothing rules out a later redrive.'],

@@ -90,7 +90,7 @@ export class Attempt {
     const times = lab.times((this.#unchecked ?? screen).charged);
     const stage = this.#stage;
     const say = (tone: Announcement['tone'], ...sentences: string[]) => ({ code: '', words: sentences.join(' '), tone });
-    if (stage === 'evidence') return say('', words.prompt);
+    if (stage === 'evidence') return say('');
     if (stage === 'recovered') return say('good', words.recovered(times));
     if (stage === 'gated') return own.gated ? say('good', own.gated(times)) : say('good', words.passed, own.redrive(times));
     if (stage === this.case.correct) return say('good', words.correct, own[stage](times));
@@ -110,10 +110,10 @@ export class Attempt {
     };
     if (this.#stage === 'evidence') {
       return {
-        task: ['', own.setup],
+        task: [anchor ? `${words.cases[name].title}:` : '', own.setup],
         result,
         evidence: exhibit(anchor ? name : 'timeout', screen.view, sentBody, words),
-        forward: { name: 'answer', label: words.actions.answer, isEnabled: false, run: () => undefined },
+        due: words.prompt,
         actions: [
           { name: 'hold', label: text.actions.hold, run: to('hold') },
           { name: 'unchecked', label: words.actions.unchecked, run: to('redrive') },

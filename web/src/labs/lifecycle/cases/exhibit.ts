@@ -1,12 +1,28 @@
 // What the on-call engineer is looking at in a case: a log, a chat, a record, a comparison or the message's age.
-import { type CSSResult, css, html, type TemplateResult } from 'lit';
+import { type CSSResult, css, html } from 'lit';
 import type { View } from '../../../core/view.ts';
+import { keepInView } from '../../../ui/stop-layout.ts';
+import type { CaseStep } from '../case-step.ts';
 import type { CaseName } from './cases.ts';
 import type { CasesText } from './words.en.ts';
 
 export const exhibitStyles: CSSResult = css`
+  .evidence {
+    display: grid;
+    gap: 0.75rem;
+    align-content: center;
+  }
+  .columns .card.evidence {
+    padding: 0.75rem;
+  }
+  .board:not(.columns) .evidence {
+    border: 0;
+    & .note {
+      display: none;
+    }
+  }
   .exhibit {
-    font-size: clamp(0.85rem, 1.5cqi, 0.95rem);
+    font-size: clamp(0.875rem, 1.5cqi, 1.05rem);
     background: var(--paper);
     border: 1px solid var(--line-strong);
     border-radius: 10px;
@@ -19,9 +35,9 @@ export const exhibitStyles: CSSResult = css`
   .exhibit dl {
     display: grid;
     grid-template-columns: fit-content(35%) minmax(0, 1fr);
-    gap: 0.25em 1.2em;
+    gap: 0.15em 1em;
     margin: 0;
-    padding: 0.6em 0.8em;
+    padding: 0.4em 0.8em;
   }
   .exhibit dt {
     color: var(--ink-soft);
@@ -38,11 +54,11 @@ export const exhibitStyles: CSSResult = css`
   .exhibit:is(.log, .diff) dd {
     font-family: var(--mono);
   }
-  @container (width < 590px) {
-    .exhibit.diff dl {
-      display: block;
-      font-size: 0.8rem;
-    }
+  .exhibit:is(.log, .diff) dl {
+    font-size: 0.9em;
+  }
+  .exhibit.diff dl {
+    display: block;
   }
 `;
 
@@ -93,10 +109,14 @@ function exhibitOf(name: ExhibitName, { record, policy }: View, sentBody: string
 }
 
 /** `sentBody` is the canonical body that the producer sent. */
-export function exhibit(name: ExhibitName, view: View, sentBody: string, words: CasesText): TemplateResult {
+export function exhibit(name: ExhibitName, view: View, sentBody: string, words: CasesText): CaseStep['evidence'] {
   const { kind = '', title, rows } = exhibitOf(name, view, sentBody, words);
-  return html`<section class="exhibit ${kind}" aria-label=${words.evidence}>
-    <h3>${words.evidence} · ${title}</h3>
-    <dl>${rows.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}</dl>
-  </section>`;
+  const card = html`<div class="card side evidence">
+    <section class="exhibit ${kind}" aria-label=${words.evidence} ${keepInView()}>
+      <h3>${words.evidence} · ${title}</h3>
+      <dl>${rows.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}</dl>
+    </section>
+    <p class="note">${words.gatesHidden}</p>
+  </div>`;
+  return { card, spoken: [[words.evidence, title], ...rows].map((row) => row.join(': ')).join('; ') };
 }

@@ -171,7 +171,7 @@ export class CaseNavigator {
 
   /** The next entry of the same group; after its last, the site's next page. */
   #onward(context: PanelContext): LabAction {
-    const { text, screen, hasCases, focusOn } = context;
+    const { text, screen, hasCases, focusTask } = context;
     const { nextPage } = this.#host;
     const { current } = this;
     const again = {
@@ -188,7 +188,7 @@ export class CaseNavigator {
     const run = () => {
       if (current === FIRST_CASE && screen.task === 'done' && screen.charged === 1) this.#record(firstCase.name, 'redrive');
       this.open(next.id);
-      focusOn('.task, .recap h3');
+      focusTask();
     };
     return { name: 'next', label: next.group || next.id === RECAP ? text.actions.next(next.title) : this.#words.actions.next, run };
   }
@@ -219,8 +219,7 @@ export class CaseNavigator {
       const { goal, lesson } = words.challenges[challenge];
       if (screen.solved === challenge) return { task: [words.solved, lesson], forward: onward(), actions: [] };
       const retry = { name: 'again', label: text.actions.again, run: context.reset };
-      const due = { ...retry, name: 'answer', label: words.actions.solve, isEnabled: false };
-      return { task: [words.challenge, goal], forward: screen.forecasts.length > 0 ? due : retry };
+      return { task: [words.challenge, goal], ...(screen.forecasts.length > 0 ? { due: words.solve } : { forward: retry }) };
     }
     const move = results === run.count && (situations.find(({ link }) => link === id)?.move as Move | undefined);
     if (move) return { task: ['', text.situations.lead], forward: moveAction(move, context) };

@@ -1,6 +1,7 @@
 // The recap: each case's rule, with the learner's first choice.
 import { type CSSResult, css, html, nothing, type TemplateResult } from 'lit';
 import { icon } from '../../../ui/icon.ts';
+import { keepInView } from '../../../ui/stop-layout.ts';
 import { verdictIcons } from '../gate-list.ts';
 import { FIRST_CASE } from '../menu.ts';
 import { cases, mainCases } from './cases.ts';
@@ -8,11 +9,14 @@ import type { Choice } from './progress.ts';
 import type { CasesText } from './words.en.ts';
 
 export const recapStyles: CSSResult = css`
+  .recap h3 {
+    scroll-margin-block-start: 2rem;
+  }
   .recap ol {
     display: grid;
-    gap: 1rem;
+    gap: 0.75rem;
     max-width: 54rem;
-    margin: 1rem 0 0;
+    margin: 0.75rem 0 0;
     padding: 0;
     font-size: clamp(0.85rem, 1.5cqi, 1rem);
   }
@@ -66,7 +70,7 @@ export function recap(answers: Answers, words: CasesText, open: (anchor: string)
       <span><b>${topic}</b> ${rule}</span>
     </li>`;
   });
-  return html`<section class="card recap"><h3>${words.rule}</h3><ol>${rows}</ol></section>`;
+  return html`<section class="card recap"><h3 ${keepInView()}>${words.rule}</h3><ol>${rows}</ol></section>`;
 }
 
 export function score(answers: Answers, words: CasesText): string {

@@ -157,6 +157,7 @@ export const words = {
   },
   groups: { more: 'More cases', challenges: 'Challenges' },
   evidence: 'Evidence',
+  gatesHidden: 'Decide first, then see the gates’ inputs.',
   exhibits: {
     sent: 'Sent by the producer',
     now: 'In the DLQ now',
@@ -220,7 +221,7 @@ export const words = {
       ],
     },
   },
-  prompt: 'A broker’s console redrives without any gate, so the decision is yours. Is this message safe to send again?',
+  prompt: 'A broker’s console runs no gates. Is this message safe to redrive?',
   avoided: 'This is what you avoided.',
   passed: 'Every gate passed.',
   correct: 'Correct.',
@@ -228,15 +229,14 @@ export const words = {
   needless: (age: number): string => `Needless hold. It was safe to redrive, but it stayed in the DLQ and expired at ${age} ticks.`,
   recovered: (times: string): string => `The unchanged message was processed, and the customer was charged ${times}.`,
   actions: {
-    answer: 'Hold or redrive?',
     unchecked: 'Redrive without checks',
     redrive: 'What if you had redriven?',
     gated: 'Try again with the gates',
     recovered: 'Deploy the fix and redrive',
     next: 'Next case',
-    solve: 'Solve the challenge',
   },
   challenge: 'Challenge:',
+  solve: 'Use the gates’ controls and these buttons.',
   solved: 'Solved.',
   challenges: {
     refused: {

@@ -112,6 +112,7 @@ export const words: CasesText = {
   },
   groups: { more: 'กรณีเพิ่มเติม', challenges: 'โจทย์ท้าทาย' },
   evidence: 'หลักฐาน',
+  gatesHidden: 'ตัดสินใจก่อน แล้วจึงเห็นค่าของแต่ละ gate',
   exhibits: {
     sent: 'ค่าที่ producer ส่ง',
     now: 'ค่าใน DLQ ตอนนี้',
@@ -175,7 +176,7 @@ export const words: CasesText = {
       ],
     },
   },
-  prompt: 'console ของ broker จะ redrive ทันทีโดยไม่มี gate คุณจึงต้องตัดสินใจเองว่าส่งข้อความนี้อีกครั้งได้หรือไม่',
+  prompt: 'หน้า console ของ broker ไม่ตรวจ gate ให้ ข้อความนี้ redrive ได้อย่างปลอดภัยไหม?',
   avoided: 'ถ้าคุณไม่ได้ Hold ไว้:',
   passed: 'ผ่านทุก gate:',
   correct: 'ถูกต้อง:',
@@ -183,15 +184,14 @@ export const words: CasesText = {
   needless: (age) => `Hold โดยไม่จำเป็น คำสั่งซื้อที่ redrive ได้กลับค้างใน DLQ จนหมดอายุเมื่อครบ ${age} tick`,
   recovered: (times) => `ประมวลผลสำเร็จโดยไม่ต้องแก้ข้อความ และตัดเงินลูกค้า ${times}`,
   actions: {
-    answer: 'เลือก Hold หรือ redrive',
     unchecked: 'Redrive โดยไม่ตรวจ',
     redrive: 'ถ้า redrive จะเกิดอะไร',
     gated: 'ลองใหม่โดยใช้ gate',
     recovered: 'Deploy ตัวแก้แล้ว redrive',
     next: 'กรณีถัดไป',
-    solve: 'ทำโจทย์ให้สำเร็จ',
   },
   challenge: 'โจทย์:',
+  solve: 'ปรับค่าที่ gate แล้วใช้ปุ่มด้านล่าง',
   solved: 'ผ่านแล้ว',
   challenges: {
     refused: {

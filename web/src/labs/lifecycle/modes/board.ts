@@ -1,17 +1,21 @@
-// The layout that the modes share: the diagram, the dock and a side panel, with the history below.
+// The layout that the modes share: the diagram, the dock and a side panel, with Experiment below.
 import { html, noChange, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import type { Forecast } from '../../../core/view.ts';
 import type { Controls } from '../../../ui/control-bar.ts';
 import { diagram } from '../../../ui/diagram/diagram.ts';
 import { dock } from '../../../ui/dock.ts';
+import { experiment } from '../../../ui/experiment.ts';
 import { redriveGateOf } from '../../../ui/gate-signs.ts';
+import { keepInView } from '../../../ui/stop-layout.ts';
 import type { CaseStep } from '../case-step.ts';
 import { controlOf, onKey } from '../commands.ts';
 import type { LabContext } from '../context.ts';
 import { counters } from '../counters.ts';
+import { changedGate, isFolded } from '../gate-list.ts';
 import { provider } from '../provider.ts';
 import { resultOf } from '../result.ts';
+import { taskStyles } from '../task-line.ts';
 
 /** What a mode puts into the layout. */
 interface Parts {
@@ -19,7 +23,8 @@ interface Parts {
   /** Beside the diagram; without it the diagram has the whole width. */
   side: unknown;
   above?: unknown;
-  task?: unknown;
+  /** After the result in the dock. */
+  messages?: unknown;
   step?: CaseStep;
   /** Below the counters. */
   caption?: unknown;
@@ -44,30 +49,48 @@ function picture(context: LabContext, step: CaseStep | undefined, next: Forecast
   return diagram(input, text.lab.picture(state, text.states[state]), words);
 }
 
-function stage(context: LabContext, { step, task, caption }: Parts, next: Forecast | undefined): TemplateResult {
-  const { text, words, geometry, hasColumns, isFree, compact, later } = context;
+/** On a phone, the picture of the site has room only for the diagram, the provider and one gate. */
+const isTight = ({ isOnSite, isFree, hasColumns }: LabContext): boolean => isOnSite && isFree && !hasColumns;
+
+/** False where something else has changed, which may not fit into the picture together with the diagram. */
+function isStageInView(context: LabContext, step: CaseStep | undefined): boolean {
+  const { run, hasColumns, panel } = context;
+  if (run.predictions.question || run.options.hidesDiagram) return false;
+  return hasColumns || !(step?.evidence || panel === 'note' || (changedGate(run.last) && !isFolded(context, step)));
+}
+
+function stage(context: LabContext, { step, caption }: Parts, next: Forecast | undefined): TemplateResult {
+  const { text, words, geometry, isFree, compact, later } = context;
   const screen = step?.unchecked ?? context.screen;
   const hasProvider = isFree && !compact;
   const isUnsafe = Boolean(step?.unchecked && step.gate);
-  const stakes = [hasProvider ? provider(screen, isUnsafe, words) : nothing, counters(screen, text, hasProvider ? undefined : words)];
-  return html`${hasColumns ? nothing : task}
-    <section class="card stage ${geometry.name}-stage" role=${context.sectionRole ?? nothing} aria-label=${text.lab.title}>
-      <slot name="task">${hasColumns ? task : nothing}</slot>
-      ${step?.evidence}
-      <div class="scene ${step?.unchecked && !isUnsafe ? 'harmless' : ''}">${picture(context, step, next)}</div>
-      ${step?.evidence ? nothing : stakes} ${later((tools, loaded) => tools.prediction(loaded))} ${caption}
-    </section>`;
+  const isInView = isStageInView(context, step);
+  const stakes = [
+    hasProvider ? provider(screen, isUnsafe, words, isInView) : nothing,
+    isTight(context) ? nothing : counters(screen, text, hasProvider ? undefined : words),
+  ];
+  return html`<section class="card stage ${geometry.name}-stage" role=${context.sectionRole ?? nothing} aria-label=${text.lab.title}>
+    <slot name="task"></slot>
+    <div class="scene ${step?.unchecked && !isUnsafe ? 'harmless' : ''}" ${keepInView(isInView)}>${picture(context, step, next)}</div>
+    ${step?.evidence ? nothing : stakes} ${later((tools, loaded) => tools.prediction(loaded))} ${caption}
+  </section>`;
 }
 
-function below({ compact, later }: LabContext, { step, hasToolbar }: Parts): unknown {
-  return later((tools, loaded) => [
-    step?.unchecked ? nothing : tools.history(loaded),
-    hasToolbar && !compact ? tools.toolbar({ ...loaded, screen: step?.unchecked ?? loaded.screen }) : nothing,
-  ]);
+/** A lab around this one adds to Experiment through the slot of that name. */
+function below(context: LabContext, { step, hasToolbar }: Parts): unknown {
+  return context.later((tools, loaded) => {
+    const { text, compact, isFree } = context;
+    const screen = step?.unchecked ?? context.screen;
+    const history = step?.unchecked ? nothing : tools.history(loaded);
+    if (compact) return history;
+    const content = html`${isTight(context) ? counters(screen, text, undefined) : nothing}${history}
+      ${hasToolbar ? tools.toolbar({ ...loaded, screen }) : nothing}<slot name="experiment"></slot>`;
+    return [experiment(content, text, context.experiment), isFree ? tools.labTakeaway(loaded) : nothing];
+  });
 }
 
 export function board(context: LabContext, parts: Parts): TemplateResult {
-  const { controls, side, above, step } = parts;
+  const { controls, side, above, step, messages } = parts;
   const { screen, run, text, words, compact, isFree, hasColumns, later } = context;
   const showsNext = context.showsNext && !screen.is_holding && !step?.result;
   const next = showsNext ? screen.forecasts.find(({ name }) => context.allows(name)) : undefined;
@@ -82,14 +105,16 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
     tiled: compact && isFree,
     full: !compact && isFree,
     named: Boolean(screen.side_effect),
-    later: Boolean(run.anchor),
-    'has-forward': Boolean(controls?.forward),
+    'on-site': context.isOnSite,
+    tight: isTight(context),
   };
-  return html`<div class="run ${classMap(kinds)}" data-case=${context.caseName ?? nothing} @keydown=${(event: KeyboardEvent) => isOperable && onKey(event, context)}>
+  const onKeydown = (event: KeyboardEvent) => isOperable && onKey(event, context);
+  const options = { messages, styles: messages ? taskStyles : undefined, onKey: onKeydown };
+  return html`<div class="run ${classMap(kinds)}" data-case=${context.caseName ?? nothing} @keydown=${onKeydown}>
     ${above}
     <div class="board ${hasColumns && side && !step?.recap ? 'columns' : ''}">
-      ${step?.recap ?? stage(context, parts, next)}
-      ${dock(graded ? { ...result, graded } : result, run.count, controls, text)} ${step?.recap ? nothing : side}
+      ${step?.recap ?? stage(context, parts, next)} ${step?.evidence?.card}
+      ${dock(graded ? { ...result, graded } : result, run.count, controls, text, options)} ${step?.recap ? nothing : side}
     </div>
     <div class="below">${context.isPainting ? noChange : isOperable ? below(context, parts) : nothing}</div>
   </div>`;

@@ -1,15 +1,13 @@
 // The lab itself: the heading with the picker, the current case's task, every control, and the forward button.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Gate } from '../../../core/view.ts';
 import type { Controls } from '../../../ui/control-bar.ts';
-import { gateIcon } from '../../../ui/gate-signs.ts';
 import { labHeading } from '../../../ui/heading.ts';
-import { icon } from '../../../ui/icon.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';
 import { gateList } from '../gate-list.ts';
 import { afterRefusal, firstMove, moveAction, moveButtons } from '../move-buttons.ts';
 import { hasOwnMessage } from '../scenario/link.ts';
+import { taskLine } from '../task-line.ts';
 import { viewLink } from '../views.ts';
 import { board, standardControls } from './board.ts';
 
@@ -24,19 +22,21 @@ export function firstStep(context: LabContext): CaseStep {
   };
 }
 
-function controls(context: LabContext, { forward, actions }: CaseStep): Controls {
+function controls(context: LabContext, { forward, due, actions }: CaseStep): Controls {
   const all = actions ?? (context.screen.task === 'recover' ? afterRefusal(context) : moveButtons(context, undefined));
-  const others = all.filter(({ name, isEnabled = true }) => isEnabled && name !== forward.name);
-  const due = context.run.predictions.question && { ...forward, name: 'answer', label: context.text.predict.show, isEnabled: false };
-  return {
-    ...(context.isNested ? { actions: [forward, ...others] } : { forward: due ?? forward, actions: others }),
-    ...standardControls(context),
-  };
+  const others = all.filter(({ name, isEnabled = true }) => isEnabled && name !== forward?.name);
+  const { question } = context.run.predictions;
+  const standard = standardControls(context);
+  if (context.isNested) return { due, actions: forward ? [forward, ...others] : others, ...standard };
+  if (question) return { due: context.text.predict.ask(context.text.moves[question.move]), actions: others, ...standard };
+  return { forward, due, actions: others, ...standard };
 }
 
-function heading({ screen, run, text, words, compact }: LabContext, picker: unknown): unknown {
+function heading({ screen, run, text, words, compact, isOnSite }: LabContext, picker: unknown): unknown {
+  // The panel has room for the setup only at the very start.
+  const setup = isOnSite && (screen.can_undo || run.anchor) ? '' : words.setup;
   return [
-    compact ? html`<h2 class="unseen">${text.lab.title}</h2>${picker}` : labHeading(words.title, words.setup, picker),
+    compact ? html`<h2 class="unseen">${text.lab.title}</h2>${picker}` : labHeading(words.title, setup, picker),
     compact && hasOwnMessage(run.home)
       ? html`<p class="note own-message">${text.counters.operation}: <code>${screen.view.record.operation_id}</code></p>`
       : nothing,
@@ -44,22 +44,19 @@ function heading({ screen, run, text, words, compact }: LabContext, picker: unkn
   ];
 }
 
-const taskLine = ([title, ...sentences]: readonly string[], gate: Gate | undefined, { words }: LabContext): TemplateResult =>
-  html`<div class="task" role="group" aria-label=${words.guide.title}><p aria-live="polite">${gate ? icon(gateIcon(gate)) : nothing}<b>${title}</b> ${sentences.join(' ')}</p></div>`;
-
 export function freeMode(context: LabContext, step: CaseStep, picker: unknown): TemplateResult {
   const { run, text, words, compact, hasCases, later } = context;
   const note = context.panel === 'note' ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
-  const footer = compact || step.evidence ? nothing : viewLink('check', words.turnOff, run.link, context.way);
+  const footer = compact ? nothing : viewLink('check', words.turnOff, run.link, context.way);
   const { right, wrong } = run.predictions.tally;
   const shown = hasCases ? step : { ...step, task: undefined };
   return board(context, {
     step: shown,
     above: heading(context, picker),
-    task: shown.task && taskLine([...shown.task, step.why ?? ''], step.gate, context),
+    messages: taskLine(shown, words),
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: controls(context, step),
-    side: note ?? gateList(context, shown, footer),
+    side: step.evidence ? nothing : (note ?? gateList(context, shown, footer)),
     hasToolbar: true,
   });
 }

@@ -6,13 +6,14 @@ import type { LabContext } from '../context.ts';
 import type { Replay } from '../replay.ts';
 import { board, standardControls } from './board.ts';
 
-export function replayMode(context: LabContext, replay: Replay, forward: LabAction | undefined): TemplateResult {
+export function replayMode(context: LabContext, replay: Replay, forward: LabAction | undefined, verdict: unknown): TemplateResult {
   const { isPlaying } = replay;
   const run = () => (isPlaying ? replay.pause() : replay.play());
   const play = { isPlaying, isPrimary: !forward, isEnabled: context.screen.moments.length > 1, run };
   return board(context, {
     controls: { forward, play, step: controlOf('forward', context, context.run.canRedo), ...standardControls(context) },
     side: html`<div class="side"><slot name="side"></slot></div>`,
+    messages: verdict,
     hasToolbar: false,
   });
 }

@@ -94,7 +94,6 @@ export class ScenarioForm {
     run.open(link);
     this.#home = run.home;
     this.#startedAt = run.count;
-    focusOn('.task');
     focusOn('[data-action=share]');
   }
 

@@ -76,7 +76,7 @@ export const formStyles = css`
   .named .counters div:last-child dt {
     max-width: min(11rem, 28cqi);
   }
-  .named :is(.counters div:last-child dt, .task, .dock, .side) {
+  .named :is(.counters div:last-child dt, .side) {
     overflow-wrap: anywhere;
   }
 `;

@@ -52,7 +52,7 @@ export const form = {
   ],
 };
 
-const FIRST_STEP = 'Step 1 of 5: watch it fail.';
+const FIRST_STEP = 'Watch it fail.';
 
 export const words: CustomWords = {
   form,

@@ -1,7 +1,7 @@
 // The scenario form, and the lab's text for an author's message, in Thai.
 import type { CustomWords } from './texts.ts';
 
-const FIRST_STEP = 'ขั้น 1 จาก 5: ดูว่าข้อความล้มเหลวอย่างไร';
+const FIRST_STEP = 'ดูว่าข้อความล้มเหลวอย่างไร:';
 
 export const words: CustomWords = {
   form: {
