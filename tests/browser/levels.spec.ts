@@ -224,7 +224,7 @@ test('goals, feedback and Next stay in view with the actions, and the hold exerc
     }
   }
   await forward(page).click();
-  await expect(page.getByRole('heading', { name: stories.en['hold-note']?.title ?? '' })).toBeFocused();
+  await expect(page.getByRole('heading', { level: 2, name: stories.en['hold-note']?.title ?? '' })).toBeFocused();
 });
 
 test('the panel names the open goal, and a hint comes into view when it is asked for', async ({ page, level }) => {

@@ -47,21 +47,6 @@ export const dockStyles = css`
   .dock .due {
     font-weight: 700;
   }
-  :host([dense]) .dock {
-    gap: 0.25rem;
-    padding-block: 0.25rem;
-  }
-`;
-
-/** For a lab with few controls: in a compact exercise they are beside the result. */
-export const denseDockStyles = css`
-  @container (width >= 590px) {
-    :host([dense]) .dock:has(.banner) {
-      grid-template-columns: minmax(0, 1fr) auto;
-      align-items: center;
-      padding: 0.3rem 0.5rem;
-    }
-  }
 `;
 
 /** What only some labs have. */

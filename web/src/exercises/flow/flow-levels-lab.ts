@@ -43,6 +43,8 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   #tries = 0;
   /** The link to the latest run, until it is graded. */
   #ungraded: string | undefined;
+  /** The field that was changed last, which stays in view until Check. */
+  #edited: Element | null = null;
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -97,7 +99,20 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     else if (link !== undefined) void this.#judge(name, this.#worker.call.judge(name, link));
   }
 
+  #keepInView(field: Element | null): void {
+    if (this.#edited) this.layout?.follow(this.#edited, false);
+    if (field) this.layout?.follow(field, true);
+    this.#edited = field;
+  }
+
+  #onInput(event: Event): void {
+    const field = fieldOf(event);
+    this.#keepInView(field);
+    this.isChecked &&= !field;
+  }
+
   async #check({ name, level }: Named<FlowLevel>): Promise<void> {
+    this.#keepInView(null);
     this.isChecked = true;
     this.isRunning = true;
     if (level.jobs) await this.#judge(name, this.#worker.call.answers(name, this.said.map(letterOf).join('')));
@@ -156,7 +171,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
         .start=${begins}
         .compact=${true}
         ?dense=${this.compact}
-        @input=${(event: Event) => (this.isChecked &&= !fieldOf(event))}
+        @input=${(event: Event) => this.#onInput(event)}
         @keyup=${(event: KeyboardEvent) => event.key === 'Enter' && fieldOf(event)?.matches('input') && this.#check({ name, level })}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#gradeRun(name, detail.link)}
       ></dlq-lab-flow>`,

@@ -4,7 +4,6 @@ import type { ScreenView, TimersView } from '../../core/types/timers.ts';
 import { laneStyles, lanesPicture } from '../../labs/timers/lanes.ts';
 import { changedStatements, plain, sqlText } from '../../labs/timers/sql-text.ts';
 import type { TimersText } from '../../labs/timers/words.en.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
 
 export const claimStyles = css`
   ${laneStyles}
@@ -81,5 +80,5 @@ export function claimFailure(screen: ScreenView | null, title: string, words: Ti
   const timers = [view.rows.findIndex(({ verdict }) => verdict === view.verdict)];
   const workers = [0, 1].filter((number) => scenes.some(({ worker }) => worker === number));
   const pictured = { scenes, timers, workers, at: scenes.length - 1, due: view.rows.map((row) => row.due_at), minutes: 2 };
-  return html`<section class="card failure" aria-label=${title} ${keepInView()}><h3>${title}</h3>${lanesPicture(pictured, words)}</section>`;
+  return html`<section class="card failure" aria-label=${title}><h3>${title}</h3>${lanesPicture(pictured, true, words)}</section>`;
 }

@@ -1,6 +1,7 @@
 // The controls with which a learner assembles a design: one option for each part, joined by `~`.
 import { css, html, type TemplateResult } from 'lit';
 import { segments } from '../../ui/segments.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { LevelLab, ScheduleLevel } from './schedule-levels-view.ts';
 import type { ScheduleLevelsText } from './words.en.ts';
 
@@ -60,7 +61,13 @@ const PARTS: Record<LevelLab, Part[]> = {
 
 export const isAssembled = ({ variants }: ScheduleLevel): boolean => variants[0]?.includes(SEPARATOR) ?? false;
 
-export function designBuilder(lab: LevelLab, design: string, change: (design: string) => void, words: ScheduleLevelsText): TemplateResult {
+export function designBuilder(
+  lab: LevelLab,
+  design: string,
+  isChanged: boolean,
+  change: (design: string) => void,
+  words: ScheduleLevelsText,
+): TemplateResult {
   const chosen = design.split(SEPARATOR);
   const control = (part: Part, at: number) => {
     const { name, options } = words.parts[part];
@@ -71,5 +78,5 @@ export function designBuilder(lab: LevelLab, design: string, change: (design: st
     }));
     return html`<div class="part"><span aria-hidden="true">${name}</span>${segments('radio', name, all)}</div>`;
   };
-  return html`<section class="card builder" aria-label=${words.design}>${PARTS[lab].map(control)}</section>`;
+  return html`<section class="card builder" aria-label=${words.design} ${keepInView(isChanged)}>${PARTS[lab].map(control)}</section>`;
 }

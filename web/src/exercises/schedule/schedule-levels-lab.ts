@@ -61,6 +61,8 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
 
   @state() private grade: ScheduleGrade | undefined;
   @state() private variant = '';
+  /** Whether the learner's last change was to the design, and no run of it is shown. */
+  @state() private isDesignNew = false;
   /** Where the lab within begins; a new object is opened again. */
   @state() private begins = { link: '' };
 
@@ -74,6 +76,7 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
   }
 
   protected begin({ name, level }: Named<ScheduleLevel>): void {
+    this.isDesignNew = false;
     // Only the first attempt of a page continues with a saved design.
     const saved = this.variant ? undefined : savedAttempt(name, this.learner);
     const grade = saved && this.#engine.grade(name, { steps: '', said: saved.design });
@@ -106,6 +109,7 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
   /** Something was done in the lab: a run is judged anew; another choice waits to be tried. */
   #hear({ name, level }: Named<ScheduleLevel>, link: string): void {
     const done = this.#engine.done(name, link);
+    if (done?.steps) this.isDesignNew = false;
     if (!done || isAssembled(level)) return;
     if (level.kind === 'run') this.#judge(name, done);
     else if (done.said !== this.variant) this.grade = undefined;
@@ -127,8 +131,11 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
 
   protected within(chosen: Named<ScheduleLevel>): TemplateResult {
     const { name, level } = chosen;
-    const change = (design: string) => this.#select(name, design);
-    const builder = isAssembled(level) ? designBuilder(level.lab, this.variant, change, scheduleLevelsTexts[this.language]) : nothing;
+    const change = (design: string) => {
+      this.#select(name, design);
+      this.isDesignNew = !isClaim(level);
+    };
+    const builder = isAssembled(level) ? designBuilder(level.lab, this.variant, this.isDesignNew, change, scheduleLevelsTexts[this.language]) : nothing;
     if (isClaim(level)) return html`<div class="claim">${builder}${this.#claim(level)}</div>`;
     return html`${builder} ${level.kind === 'choose' ? this.#counterexamples(level.lab) : nothing} ${this.#lab(chosen)}`;
   }

@@ -1,6 +1,5 @@
 // How the first sight of a scene looks: two worlds, a line of result and buttons, and the chart.
 import { css } from 'lit';
-import { denseDockStyles } from '../../ui/dock.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { eventChartStyles } from './event-chart.ts';
 import { laneStyles } from './lanes.ts';
@@ -209,4 +208,4 @@ const own = css`
   }
 `;
 
-export const stageStyles = [...shellStyles, denseDockStyles, laneStyles, eventChartStyles, own];
+export const stageStyles = [...shellStyles, laneStyles, eventChartStyles, own];

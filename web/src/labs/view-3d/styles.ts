@@ -1,7 +1,6 @@
 // How the three walls look.
 import { css } from 'lit';
 import { timelineStyles } from '../../ui/timeline.ts';
-import { denseDockStyles } from '../../ui/dock.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { viewLinkStyles } from '../lifecycle/index.ts';
 import { ownColours } from './colours.ts';
@@ -199,4 +198,4 @@ const own = css`
   }
 `;
 
-export const styles = [...shellStyles, denseDockStyles, viewLinkStyles, labelStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];
+export const styles = [...shellStyles, viewLinkStyles, labelStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];

@@ -247,9 +247,11 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
       go: this.#go,
       pull: this.#pull,
     };
+    // At an exercise's start, the design above is what changes.
+    const hasRun = !allowed || screen.moments.length > 1;
     const followed = this.isSeen && !this.#film.isPlaying ? 'crash' : 'step';
     return html`<div class="stage ${allowed ? 'exercise' : ''}">
-      ${picturePanel(view, playing, this.followsSteps ? followed : undefined, words)} ${this.dock(screen, this.#controls(screen))}
+      ${picturePanel(view, playing, this.followsSteps && hasRun ? followed : undefined, words)} ${this.dock(screen, this.#controls(screen))}
     </div>`;
   }
 
