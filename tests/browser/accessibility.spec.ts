@@ -20,6 +20,7 @@ const moments: Record<string, (lab: Lab) => Promise<void>> = {
     await lab.press('consume');
     await lab.move('undo').click();
     await lab.clock(3);
+    await lab.experiment();
     await page.getByRole('button', { name: text.timeline.compare }).click();
     await page.getByRole('checkbox', { name: text.predict.show }).check();
     await lab.move('consume').click();
@@ -35,6 +36,7 @@ test('axe finds nothing in any moment, language or theme', async ({ lab }) => {
     // Each language and each theme once: contrast is of the theme, names are of the language.
     for (const [language, theme] of [['en', 'dark'], ['th', 'light']] as const) {
       await speak(page, language);
+      await page.locator('.stop-bar [data-action=menu]').click();
       await page.getByRole('combobox', { name: texts[language].chrome.theme }).selectOption(theme);
       grounds.add(await page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor));
       expect(await faults(page), `${name}, ${language}`).toEqual([]);
@@ -80,14 +82,15 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
   await expect(lab.move('rewind')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(lab.move('work')).toBeFocused();
-  for (const name of [inputs.approved, 'v2', inputs.fixed]) await key(lab.checkbox(name), 'Space');
-  await key(lab.move('redrive'), 'Enter', 'Shift+Tab');
+  for (const name of [inputs.fixed, 'v2', inputs.approved]) await key(lab.checkbox(name), 'Space', 'Shift+Tab');
+  await key(lab.move('redrive'), 'Enter');
   await lab.expectState('REDRIVEN');
   await expect(lab.move('consume')).toBeFocused();
   await page.keyboard.press('Space');
   await lab.expectState('SUCCEEDED');
   await expect(lab.move('next')).toBeFocused();
   await page.keyboard.press('Enter');
+  await expect(lab.task, 'a repeated Enter cannot answer the new case').toBeFocused();
   await key(lab.move('unchecked'), 'Enter');
   await expect(lab.forward).toBeFocused();
 });
@@ -98,15 +101,28 @@ test('a hold reads as a whole, in each language', async ({ lab }) => {
   await lab.readyToRedrive();
   await lab.clock(12);
   await lab.press('redrive');
+  await lab.experiment();
   await expect(page.locator('[aria-current=step]')).toHaveAccessibleName(/HELD/);
   for (const language of ['en', 'th'] as const) {
     await speak(page, language);
     const spoken = new Lab(page, language);
     const { text } = spoken;
     await expect(page.locator('.board')).toMatchAriaSnapshot({ name: `stage-${language}.yml` });
+    await expect(page.locator('dlq-panel .dock')).toMatchAriaSnapshot({ name: `panel-${language}.yml` });
     await expect(page.getByRole('region', { name: text.timeline.title })).toMatchAriaSnapshot({ name: `timeline-${language}.yml` });
     await expect(await spoken.panel('words')).toMatchAriaSnapshot({ name: `words-${language}.yml` });
   }
+});
+
+test('the evidence is announced when the case changes', async ({ lab, page }) => {
+  // A live region is announced only if it was there before its text changed.
+  const region = await page.locator('dlq-panel .guide[aria-live=polite]').elementHandle();
+  const announced = () => region?.evaluate((element) => (element.isConnected ? element.textContent : 'replaced'));
+  await lab.picker.selectOption('story4');
+  await expect.poll(announced).toMatch(/A payment timed out.*Evidence: Consumer log.*ERROR timeout: no response.*safe to redrive\?/s);
+  await lab.picker.selectOption('story-recap');
+  await lab.picker.selectOption('story5');
+  await expect.poll(announced).toMatch(/Evidence: DLQ dashboard; Message age: 12 ticks/);
 });
 
 test('each action is announced once', async ({ lab }) => {
@@ -116,19 +132,21 @@ test('each action is announced once', async ({ lab }) => {
     const inner = document.querySelector('dlq-lab')?.shadowRoot?.querySelector('dlq-lab-lifecycle')?.shadowRoot;
     const said: string[] = [];
     Object.assign(window, { said });
-    if (!inner) throw new Error('the lab is open');
-    new MutationObserver((records) => {
+    const panel = document.querySelector('dlq-panel')?.shadowRoot;
+    if (!inner || !panel) throw new Error('the lab is open');
+    const observer = new MutationObserver((records) => {
       const regions = new Set<Element>();
       for (const { target } of records) {
         const region = (target instanceof Element ? target : target.parentElement)?.closest('[role=status], [role=alert], [aria-live]');
         // The task line announces each new task by itself.
-        if (region && !region.closest('.task')) regions.add(region);
+        if (region && !region.closest('.guide')) regions.add(region);
       }
       for (const region of regions) {
         const words = region.textContent?.trim().replace(/\s+/g, ' ');
         if (words) said.push(words);
       }
-    }).observe(inner, { childList: true, characterData: true, subtree: true });
+    });
+    for (const root of [inner, panel]) observer.observe(root, { childList: true, characterData: true, subtree: true });
   });
   const announced = async (act: () => Promise<void>, words: string) => {
     await page.evaluate(() => void ((window as unknown as { said: string[] }).said.length = 0));
@@ -154,6 +172,7 @@ test('each action is announced once', async ({ lab }) => {
   await announced(() => lab.clock(3), text.answer.turned(text.timeline.done({ clock: 3 })));
   await announced(() => lab.press('redrive'), 'REDRIVEN');
   await announced(() => lab.press('receive_cycle'), text.answer.unchanged('REDRIVEN'));
+  await lab.experiment();
   await announced(async () => {
     await page.getByRole('checkbox', { name: text.predict.show }).check();
     await lab.move('consume').click();

@@ -1,7 +1,8 @@
 // The model checker as a view of the main lab: what it verifies, how it plays counterexamples, and its links and events.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { texts } from '../../web/src/ui/text/language.ts';
-import { testOf } from './lab.ts';
+import { openExperiment, testOf, whole } from './lab.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 import { checkTexts } from './words.ts';
 
 const text = texts.en;
@@ -31,6 +32,7 @@ async function expectReset(page: Page): Promise<void> {
 
 test('it starts with all gates on, says what it verified, and plays what each gate prevents', async ({ page, opened }) => {
   await opened();
+  await openExperiment(page);
   await expectReset(page);
   const invariants = region(page, words.invariants);
   const coverage = region(page, words.coverage);
@@ -67,7 +69,7 @@ test('it starts with all gates on, says what it verified, and plays what each ga
     const pair = row(words.and(words.redriveGate(6, names.identity), words.finalGate(6, names.identity)));
     await pair.getByRole('button', { name: words.play(7) }).press('Enter');
     await expect(verdict(page)).toContainText(words.wrong.success_is_intact);
-    await expect(verdict(page)).toBeInViewport();
+    for (const part of [verdict(page), page.locator('svg.diagram')]) await expect(part).toBeInViewport({ ratio: 0.99 });
     await expect(page.locator('.control-bar .primary')).toBeFocused();
     await expect(checkbox(page, words.finalGates, names.identity)).not.toBeChecked();
     await expect(history(page)).toHaveCount(1 + 7);
@@ -104,6 +106,7 @@ test('it starts with all gates on, says what it verified, and plays what each ga
 test('it opens a link, animates a counterexample step by step, and resets to one consistent state', async ({ page, opened }) => {
   await page.clock.install();
   await opened('1.lifecycle.c...p3-1-12~f1');
+  await openExperiment(page);
   await test.step('a link brings its state and rules, and takes them to the other views', async () => {
     await expect(verdict(page)).toContainText(words.wrong.success_is_known);
     await expect(state(page)).toHaveText('QUARANTINED');
@@ -186,4 +189,21 @@ async function stopOnceShown(slider: Locator, value: number, stop: string): Prom
     },
     { value, stop },
   );
+}
+
+for (const window of ['phone', 'sideways', 'laptop'] as const) {
+  test.describe(`in Thai, in the ${window} window`, () => {
+    test.use({ language: 'th', viewport: windows[window] });
+
+    testOf('check')('the verdict and the diagram stay in view while the double charge is shown', async ({ page, opened }) => {
+      await opened();
+      await expectStopFits(page, true);
+      for (const action of ['demo', 'result', 'restore']) {
+        await page.locator(`[data-action=${action}]`).click();
+        await whole(page);
+        await expectStopFits(page);
+        if (process.env['OUT']) await page.screenshot({ path: `${process.env['OUT']}/check-${window}-${action}.png` });
+      }
+    });
+  });
 }

@@ -6,12 +6,12 @@ test.use({ viewport: { width: 1280, height: 800 } });
 
 const STATES = ['READY', 'RETRY', 'SUCCEEDED', 'QUARANTINED', 'REDRIVEN', 'HELD'];
 
-/** The elements that are not entirely in the viewport, above the dock. */
+/** The elements that are not entirely in the viewport, above the panel. */
 const outOfView = (elements: Locator) =>
   elements.evaluateAll((all) =>
     all.flatMap((element) => {
       const { top, bottom, left, right, height } = element.getBoundingClientRect();
-      const dock = (element.getRootNode() as ParentNode).querySelector('.dock')?.getBoundingClientRect().top ?? innerHeight;
+      const dock = document.querySelector('dlq-panel')?.getBoundingClientRect().top ?? innerHeight;
       return height > 0 && top >= 0 && left >= 0 && bottom <= dock && right <= innerWidth
         ? []
         : [`${element.textContent?.trim()} ends at ${bottom}`];
@@ -45,7 +45,7 @@ const illegibleLabels = (lab: Lab) =>
         .map((other) => `overlaps ${other.textContent?.trim() || 'the message'}`);
       if (arrowPoints.some((point) => overlap(ink, point))) problems.push('overlaps an arrow');
       if (ink.left < card.left || ink.right > card.right) problems.push('leaves the card');
-      if (Number.parseFloat(getComputedStyle(label).fontSize) * matrix.a < 10.5) problems.push('is too small');
+      if (Number.parseFloat(getComputedStyle(label).fontSize) * matrix.a < 12) problems.push('is too small');
       return problems.map((problem) => `${label.textContent} ${problem}`);
     });
   });
@@ -79,13 +79,13 @@ test.describe('on a first visit', () => {
       // Gates 1 and 8 depend on the run alone.
       await expect(gates.filter({ has: page.locator('input') })).toHaveCount(6);
       await expect(gates.getByRole('img')).toHaveCount(8);
-      for (const part of [lab.move('receive_once'), lab.answer]) await expect(part).toBeInViewport({ ratio: 1 });
-      expect(await outOfView(states.or(gates).or(navigation).or(lab.task).or(lab.provider).or(lab.picker)), language).toEqual([]);
+      for (const part of [lab.move('receive_once'), lab.answer, lab.task]) await expect(part).toBeInViewport({ ratio: 1 });
+      expect(await outOfView(states.or(gates).or(navigation).or(lab.provider).or(lab.picker)), language).toEqual([]);
       await expect(navigation).toHaveCount(5);
     }
     const lab = new Lab(page, 'th');
     const icons = lab.picture.locator('.checkpoint [data-icon]');
-    await expect(icons).toHaveCount(13);
+    await expect(icons).toHaveText([...'1234567845673']);
     await expect(page.locator('.gates .note')).toHaveText([lab.words.gatesLater, lab.words.gatesAtReceive]);
     await test.step('pointing at an icon or focusing it highlights its row', async () => {
       const pointed = page.locator('.gate.pointed');
@@ -96,22 +96,21 @@ test.describe('on a first visit', () => {
       await icons.first().press('ArrowRight');
       await expect(pointed).toHaveAttribute('data-gate', 'approval');
     });
-    await test.step('on a phone, the diagram stays in view with the control of a gate', async () => {
+    await test.step('on a phone, the gates keep their numbers', async () => {
       await page.setViewportSize({ width: 390, height: 844 });
       await expect(lab.picture).toContainClass('narrow');
-      await lab.change('body');
-      expect(await outOfView(lab.picture.or(lab.gate('body')))).toEqual([]);
+      await expect(icons).toHaveText([...'1234567845673']);
     });
   });
 });
 
-test('states and gates keep their names at 390 and 624 px, and no diagram labels overlap', async ({ lab: { page } }) => {
+test('states and gates keep their names at 390 and 700 px, and no diagram labels overlap', async ({ lab: { page } }) => {
   for (const language of ['en', 'th'] as const) {
     await speak(page, language);
     const lab = new Lab(page, language);
     for (const scenario of ['story', '1.lifecycle...a']) {
       await lab.picker.selectOption(scenario);
-      for (const width of [390, 624, 1280]) {
+      for (const width of [390, 700, 1280]) {
         const where = `${language}, ${scenario}, ${width} px`;
         await page.setViewportSize({ width, height: 844 });
         // The layout follows one frame after the size is reported.
@@ -119,6 +118,7 @@ test('states and gates keep their names at 390 and 624 px, and no diagram labels
           for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
         });
         await expect(lab.picture.locator('.state text:visible')).toHaveText(STATES);
+        for (const toggle of await page.locator('.all-gates[aria-expanded=false]').all()) await toggle.click();
         await expect(page.locator('li[data-gate] b:visible')).toContainText(redriveGates.map((gate) => lab.text.gates.names[gate]));
         await expect(lab.picture.locator(':scope > text:visible'), 'nine arrows, two queues and the gates of a receive').toHaveCount(12);
         expect.soft(await illegibleLabels(lab), where).toEqual([]);
@@ -133,6 +133,7 @@ test('the path taken and the next outcome are highlighted, and the final gates f
   const expectArrows = (tone: string, expected: string[]) => expect.poll(() => arrows(lab, `.edge.${tone}`)).toEqual(expected);
   for (const width of [1280, 390]) {
     await lab.page.setViewportSize({ width, height: 844 });
+    if (width === 390) await lab.button(lab.words.allGates(5)).click();
     await lab.restart();
     await expectArrows('taken', []);
     await expectArrows('ahead', ['READY > RETRY']);

@@ -132,6 +132,11 @@ export class Lab {
     return this.page.locator('[data-forward]');
   }
 
+  /** Asks for an answer, while there is no forward button. */
+  get due(): Locator {
+    return this.page.locator('.dock .due');
+  }
+
   get picker(): Locator {
     return this.page.getByRole('combobox', { name: this.text.picker.kinds.case, exact: true });
   }
@@ -185,8 +190,22 @@ export class Lab {
     const label = name === 'share' ? this.text.actions.share : this.text.tabs.names[name];
     const panel = this.page.getByRole(name === 'share' ? 'dialog' : 'region', { name: name === 'note' ? this.text.note.title : label, exact: true });
     await whole(this.page);
-    if (!(await panel.isVisible())) await this.button(label).click();
+    if (await panel.isVisible()) return panel;
+    await (name === 'share' ? this.#showRunMenu() : this.experiment());
+    await this.button(label).click();
     return panel;
+  }
+
+  /** Opens Experiment, which has the history, Predict first and the panels. It stays open from then on. */
+  async experiment(): Promise<void> {
+    await expect(this.page.locator('dlq-lab-lifecycle details.experiment')).toBeVisible();
+    await openExperiment(this.page);
+  }
+
+  /** On a phone, Undo, Reset and Share are behind one button of the bar. */
+  async #showRunMenu(): Promise<void> {
+    const more = this.page.locator('.stop-bar [data-action=more][aria-expanded=false]');
+    if (await more.isVisible()) await more.click();
   }
 
   /** Closes the open dialog. */
@@ -245,10 +264,12 @@ export class Lab {
 
   /** Presses a shortcut with the focus in the lab. */
   async key(key: string): Promise<void> {
+    await this.#showRunMenu();
     await this.move('reset').press(key);
   }
 
   async restart(): Promise<void> {
+    await this.#showRunMenu();
     await this.move('reset').click();
     await this.expectState('READY');
   }

@@ -1,24 +1,81 @@
-// The main lab's first view: diagram, gates, actions and navigation need no scrolling on a desktop, and the result stays in view on a phone.
-import { expect, Lab, redriveGates, speak, test, turnTo } from './lab.ts';
+// What the main lab keeps in view: everything on a laptop, and on a phone the diagram, the provider and the gate in question.
+import type { Locator } from '@playwright/test';
+import { expect, Lab, redriveGates, test, turnTo } from './lab.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 
-test('a gate, the result and the main action share one view', async ({ lab: { page } }) => {
-  await turnTo(page, '1.lifecycle.c');
-  for (const language of ['en', 'th'] as const) {
-    await speak(page, language);
-    const lab = new Lab(page, language);
-    const gates = redriveGates.map((gate) => lab.gate(gate));
-    const dock = [lab.answer, lab.move('redrive')];
-    const firstView = [page.getByRole('navigation').first(), lab.picture, ...dock];
-    for (const viewport of [{ width: 1280, height: 800 }, { width: 768, height: 1024 }, { width: 390, height: 844 }]) {
-      await page.setViewportSize(viewport);
-      await page.evaluate(() => scrollTo(0, 0));
-      for (const part of viewport.width === 1280 ? [...firstView, ...gates] : firstView) await expect(part).toBeInViewport({ ratio: 0.99 });
-      for (const gate of gates) {
-        await gate.scrollIntoViewIfNeeded();
-        for (const part of dock) await expect(part).toBeInViewport({ ratio: 0.99 });
+/** Case 1, and in case 2 the hold and what a redrive would have done. */
+const ACTIONS = [
+  ...['receive_once', 'receive_once', 'receive_once', 'work', 'work', 'work', 'redrive', 'consume'],
+  ...['next', 'hold', 'show-redrive', 'show-gated'],
+];
+
+/** The picture clips what is scrolled out of it, so this also finds a part that the panel hides. */
+async function expectInView(...parts: Locator[]): Promise<void> {
+  for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
+}
+
+for (const language of ['en', 'th'] as const) {
+  test.describe(`on a laptop, in ${language}`, () => {
+    test.use({ language, isNew: true, viewport: windows.laptop });
+
+    test('the diagram, the provider and every gate stay in view', async ({ lab, page }) => {
+      await expect(page.locator('dlq-panel')).toContainText(lab.words.setup);
+      await expectInView(page.getByRole('navigation').first(), lab.picture, lab.provider, ...redriveGates.map((gate) => lab.gate(gate)));
+      for (const action of ACTIONS) {
+        await page.locator(`[data-action=${action}]`).click();
+        await expectStopFits(page);
+        const side = page.locator(action === 'next' ? '.exhibit' : 'li[data-gate]');
+        await expect(side).toHaveCount({ next: 1, redrive: 5, consume: 5 }[action] ?? 8);
+        await expectInView(lab.picture, lab.provider, lab.task, ...(await side.all()));
       }
-    }
-  }
+    });
+  });
+
+  test.describe(`on a phone, in ${language}`, () => {
+    test.use({ language, viewport: windows.phone });
+
+    test('the diagram, the provider and the gate in question stay in view', async ({ lab, page }) => {
+      const shown = page.locator('li[data-gate]:visible');
+      const inQuestion = ['', '', '3', '3', '2', '2', '', '', '', '4', '4', '4'];
+      for (const [index, action] of ACTIONS.entries()) {
+        await page.locator(`[data-action=${action}]`).click();
+        await expectStopFits(page);
+        await expect(shown).toContainText(inQuestion[index] ? [`${inQuestion[index]}. `] : []);
+        await expect(shown).toHaveCount(inQuestion[index] ? 1 : 0);
+        if (action === 'next') await expectInView(page.locator('.exhibit'));
+        else await expectInView(lab.picture, lab.provider, page.locator('.all-gates'), ...(await shown.all()));
+      }
+    });
+  });
+}
+
+test.describe('on a phone', () => {
+  test.use({ viewport: windows.phone });
+
+  test('the other gates are one tap away', async ({ lab, page }) => {
+    await turnTo(page, '1.lifecycle.c');
+    const toggle = lab.button(lab.words.allGates(8));
+    await expect(lab.gate('body')).toBeHidden();
+    await toggle.click();
+    await expect(toggle).toHaveAttribute('aria-expanded', 'true');
+    await expect(page.locator('li[data-gate]:visible')).toHaveCount(8);
+    await lab.change('body');
+    await expectStopFits(page);
+    await expectInView(lab.gate('body'), lab.answer);
+  });
+
+  test('a gate keeps the focus when it is no longer in question', async ({ lab, page }) => {
+    await turnTo(page, '1.lifecycle.c~s1-2');
+    const fixed = lab.checkbox(lab.words.inputs.fixed);
+    await fixed.press('Space');
+    await expect(lab.gate('approval')).toBeVisible();
+    await expect(fixed).toBeFocused();
+  });
+
+  test('a challenge lists every gate', async ({ lab, page }) => {
+    await lab.picker.selectOption('story-refused');
+    await expect(page.locator('li[data-gate]:visible')).toHaveCount(8);
+  });
 });
 
 test('a touch screen is not offered keyboard shortcuts', async ({ browser }) => {

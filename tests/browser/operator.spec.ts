@@ -21,7 +21,8 @@ test('each challenge waits for its solution, and Reset returns to its start', as
     await lab.move('reset').click();
     await prepare();
     await expect(lab.task).toContainText(goal);
-    await expect(lab.forward).toBeDisabled();
+    await expect(lab.due).toHaveText(cases.solve);
+    await expect(lab.forward).toHaveCount(0);
     await lab.press(move);
     await expect(lab.task).toContainText(`${cases.solved} ${lesson}`);
     if (challenge !== 'transient') await lab.forward.click();
@@ -78,6 +79,7 @@ test('Hold leaves the message in the DLQ, moves no counter and opens the note wi
 });
 
 test('a refusal for missing work offers another attempt, and one for a fact offers the hold note', async ({ lab }) => {
+  await lab.experiment();
   await lab.press('receive_cycle');
   await lab.supports(2);
   await lab.press('redrive');

@@ -1,6 +1,6 @@
 // Predict first: the learner says where a move leads before it is done, and is told why when it leads elsewhere.
 import { en } from '../../web/src/ui/text/en.ts';
-import { expect, type Lab, readyLink, test, turnTo } from './lab.ts';
+import { expect, Lab, readyLink, test, turnTo } from './lab.ts';
 
 const { done } = en.timeline;
 
@@ -15,6 +15,7 @@ const say = async (lab: Lab, move: 'redrive' | 'receive_once' | 'consume', code:
 };
 
 test('a learner says first where a move leads, and is told why it leads elsewhere', async ({ lab }) => {
+  await lab.experiment();
   await test.step('a wrong prediction names the gate that decides and the setting that would make it right', async () => {
     const { predict, prediction, gates, answer } = lab.text;
     await turnTo(lab.page, readyLink);
@@ -66,6 +67,7 @@ test('a learner says first where a move leads, and is told why it leads elsewher
 });
 
 test('it goes by keys alone, and a link carries what the learner switched on', async ({ lab, browser }) => {
+  await lab.experiment();
   await test.step('p switches it on, a letter asks, Enter says', async () => {
     const { page, text } = lab;
     await lab.move('receive_once').focus();
@@ -95,6 +97,7 @@ test('it goes by keys alone, and a link carries what the learner switched on', a
     await expect(page).toHaveURL(link);
     const other = await browser.newPage({ locale: 'en-US' });
     await other.goto(link);
+    await new Lab(other, 'en').experiment();
     await expect(other.getByRole('checkbox', { name: text.predict.show })).toBeChecked();
     await expect(other.locator('svg.diagram')).toHaveCount(0);
     await other.evaluate(() => void (location.hash = '1.lifecycle.c'));

@@ -71,7 +71,8 @@ test('an author starts their own scenario, and Reset returns to it', async ({ pa
     await lab.press('receive_cycle');
     for (const action of ['work', 'work', 'work', 'redrive', 'consume', 'next', 'unchecked', 'show-gated', 'reset', 'hold']) {
       await page.locator(`[data-action=${action}]`).click();
-      await expect(page.locator('.board')).not.toContainText(/charge|payment|provider|video|customer|baht|100/i, { useInnerText: true });
+      for (const part of ['.board', '.dock'])
+        await expect(page.locator(part)).not.toContainText(/charge|payment|provider|video|customer|baht|100/i, { useInnerText: true });
       if (action === 'unchecked') await expect(lab.provider).toContainText(`${NAME}: twice`);
     }
     await expect(await lab.panel('note')).toContainText(`“${NAME}”: ALREADY HAPPENED`);

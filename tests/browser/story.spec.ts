@@ -52,9 +52,9 @@ test('a case hides its gates until the choice; then they are live, and Redrive r
   const lab = new Lab(page, 'en');
   await page.addInitScript(() => addEventListener('dlq-lab-step', () => document.body.classList.add('stepped')));
   await page.goto('./?lang=en#story4');
-  await expect(page.locator('.gate.hidden .inputs')).toHaveText(Array(8).fill('?'));
-  await expect(lab.forward).toBeDisabled();
-  await expect(page.locator('.coin, .decides, .edge.refusal, .toolbar')).toHaveCount(0);
+  await expect(lab.due).toHaveText(en.prompt);
+  await expect(lab.forward).toHaveCount(0);
+  await expect(page.locator('.gate, .coin, .counters, .edge.refusal, .toolbar')).toHaveCount(0);
   await lab.key('d');
   for (const size of [
     { width: 390, height: 844 },
@@ -137,5 +137,6 @@ test('the address follows a challenge’s run, a prediction is an answer due, an
   });
   await expect(lab.picker.locator(':checked')).toContainText(/agent/i);
   await lab.forward.click();
-  await expect(lab.forward).toBeDisabled();
+  await expect(lab.due).toHaveText(/in which state/);
+  await expect(lab.forward).toHaveCount(0);
 });

@@ -1,6 +1,6 @@
 // Time travel, what a move would do, and links: by role and name, as a learner and a teacher use them.
 import { en } from '../../web/src/ui/text/en.ts';
-import { expect, type Lab, readyLink, test, turnTo } from './lab.ts';
+import { expect, Lab, readyLink, test, turnTo } from './lab.ts';
 
 const line = (lab: Lab) => lab.page.getByRole('list', { name: lab.text.timeline.line });
 
@@ -11,6 +11,7 @@ const here = (lab: Lab) => lab.page.locator('[aria-current=step]');
 const { done } = en.timeline;
 
 test('whoever goes back and does something else keeps the branch that was left, and lays both side by side', async ({ lab }) => {
+  await lab.experiment();
   await test.step('the branch that was left is still there', async () => {
     const { timeline } = lab.text;
     await turnTo(lab.page, readyLink);
@@ -54,6 +55,7 @@ test('whoever goes back and does something else keeps the branch that was left, 
 });
 
 test('the line of time is gone along by keys, and what a move would do is told before it is pressed', async ({ lab }) => {
+  await lab.experiment();
   await test.step('the arrow keys move in the line, which has one stop for the Tab key', async () => {
     await lab.readyToRedrive();
     await expect(steps(lab)).toHaveText([
@@ -114,6 +116,7 @@ test('the address names the moment, and opens it in another page', async ({ lab,
   await expect(lab.page).toHaveURL(url);
   const other = await browser.newPage({ locale: language === 'th' ? 'th-TH' : 'en-US' });
   await other.goto(url);
+  await new Lab(other, language).experiment();
   const current = other.locator('[aria-current=step]');
   await expect(current).toContainText(done({ clock: 11 }));
   await current.press('ArrowRight');

@@ -35,6 +35,13 @@ export const providerStyles: CSSResult = css`
     display: grid;
     justify-items: center;
   }
+  /* The bottom margin takes the counters' place, so that the diagram does not move. */
+  .provider.concealed {
+    margin-block-end: 3rem;
+    color: var(--ink-soft);
+    background: none;
+    border-style: dashed;
+  }
   .provider.harmed {
     color: var(--held-ink);
     background: var(--held-soft);
@@ -88,6 +95,10 @@ export function coinsOf({ effect, charged, task, view }: LabScreen): Coin[] {
   const processed = charged === null ? Number(task === 'done') : charged - earlier.length;
   return [...earlier, ...Array<Coin>(processed).fill('delivery').fill('redrive', 0, view.record.redrives)];
 }
+
+/** While a case is being decided. */
+export const concealedProvider = ({ provider: { name, concealed } }: LabWords): TemplateResult =>
+  html`<div class="provider concealed"><p><small>${name}</small> ${concealed}</p></div>`;
 
 /** `isUnwanted`: even one charge is wrong. */
 export function provider(screen: LabScreen, isUnwanted: boolean, words: LabWords, isInView: boolean): TemplateResult {

@@ -22,6 +22,10 @@ const layout = css`
   .below {
     contain: layout;
   }
+  .on-site .below {
+    gap: 0;
+    margin-block-start: -0.5rem;
+  }
   .card.stage {
     padding: 0.6rem clamp(0.5rem, 2cqi, 0.75rem) 0.3rem;
   }
@@ -30,6 +34,7 @@ const layout = css`
   }
   .experiment > .lab {
     gap: 0.5rem;
+    margin-block-end: 0.5rem;
   }
   .full .scene {
     margin-block: auto;

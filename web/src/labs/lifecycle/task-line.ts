@@ -13,12 +13,16 @@ export const taskStyles = css`
   .task p {
     margin: 0;
   }
-  .task :is(b, svg) {
+  .task b {
     color: var(--focus);
   }
   .task svg {
-    margin-inline-end: 0.3rem;
-    vertical-align: -3px;
+    margin-inline-end: 0.35rem;
+    padding: 2px;
+    vertical-align: -5px;
+    color: var(--card);
+    background: var(--focus);
+    border-radius: 50%;
   }
   /* On a phone, the forward button, Hold in DLQ and Redrive share one row. */
   @container (width < 560px) {

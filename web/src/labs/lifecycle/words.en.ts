@@ -20,6 +20,7 @@ export const words = {
     /** Empty where the side effect is counted without money. */
     amount: '100',
     total: (count: number | null) => (count === null ? 'May have charged already' : `${count ? `Charged ${count * 100} baht` : 'Nothing charged'} for a 100 baht order`),
+    concealed: 'Decide first, then see the outcome',
     unwanted: 'Charged 100 baht in error',
     coins: { unknown: 'timed-out call', happened: 'timed-out call', redrive: 'redrive', delivery: 'delivery' },
   },

@@ -17,6 +17,7 @@ export const words: LabWords = {
     name: 'ระบบชำระเงิน',
     amount: '100',
     total: (count) => (count === null ? 'อาจตัดเงินไปแล้ว' : count ? `ตัดเงิน ${count * 100} บาท จากยอด 100 บาท` : 'ยอด 100 บาท ยังไม่ได้ตัดเงิน'),
+    concealed: 'ตัดสินใจก่อน แล้วจึงเห็นผล',
     unwanted: 'ตัดเงิน 100 บาท ทั้งที่ไม่ควรตัด',
     coins: { unknown: 'ตอน timeout', happened: 'ตอน timeout', redrive: 'redrive', delivery: 'รับตามปกติ' },
   },
@@ -88,6 +89,6 @@ export const words: LabWords = {
   passedAltered: 'ผ่านทุก gate ที่ยังใช้ตรวจ',
   guide: {
     title: 'ภารกิจ',
-    start: ['ดูว่าข้อความล้มเหลวอย่างไร:', 'ข้อความนี้เป็นคำสั่งตัดเงินลูกค้า แต่ใช้ schema v2 ที่ consumer ยังอ่านไม่ได้ กด "รับข้อความ" จนย้ายไป DLQ'],
+    start: ['ดูว่าข้อความล้มเหลวอย่างไร:', 'ข้อความนี้เป็นคำสั่งตัดเงินลูกค้า แต่ใช้ schema v2 ที่ consumer ยังอ่านไม่ได้ กด “รับข้อความ” จนย้ายไป DLQ'],
   },
 };

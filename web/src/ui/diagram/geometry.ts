@@ -101,7 +101,7 @@ export const narrow: Geometry = {
     consume: ['M278 143V100V72', [309, 134]],
     refusedLate: ['M278 100H342V212H120'],
   },
-  gates: { receive: [102, 30], redrive: [184, 158], consume: [276, 100], pitch: 23, redriveRows: 2 },
+  gates: { receive: [92, 30], redrive: [184, 158], consume: [276, 100], pitch: 23, redriveRows: 2 },
   intoGates: {
     READY: 'M70 64H84V93H129V158H184',
     RETRY: 'M129 70V158H184',

@@ -157,7 +157,7 @@ export const words = {
   },
   groups: { more: 'More cases', challenges: 'Challenges' },
   evidence: 'Evidence',
-  gatesHidden: 'Decide first, then see the gates’ inputs.',
+  gatesHidden: 'The gates return once you have decided.',
   exhibits: {
     sent: 'Sent by the producer',
     now: 'In the DLQ now',

@@ -112,7 +112,7 @@ export const words: CasesText = {
   },
   groups: { more: 'กรณีเพิ่มเติม', challenges: 'โจทย์ท้าทาย' },
   evidence: 'หลักฐาน',
-  gatesHidden: 'ตัดสินใจก่อน แล้วจึงเห็นค่าของแต่ละ gate',
+  gatesHidden: 'ค่าของแต่ละ gate จะแสดงหลังคุณตัดสินใจ',
   exhibits: {
     sent: 'ค่าที่ producer ส่ง',
     now: 'ค่าใน DLQ ตอนนี้',

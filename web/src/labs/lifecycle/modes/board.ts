@@ -13,7 +13,7 @@ import { controlOf, onKey } from '../commands.ts';
 import type { LabContext } from '../context.ts';
 import { counters } from '../counters.ts';
 import { changedGate, isFolded } from '../gate-list.ts';
-import { provider } from '../provider.ts';
+import { concealedProvider, provider } from '../provider.ts';
 import { resultOf } from '../result.ts';
 import { taskStyles } from '../task-line.ts';
 
@@ -65,6 +65,7 @@ function stage(context: LabContext, { step, caption }: Parts, next: Forecast | u
   const hasProvider = isFree && !compact;
   const isUnsafe = Boolean(step?.unchecked && step.gate);
   const isInView = isStageInView(context, step);
+  const concealed = hasProvider && context.hasColumns ? concealedProvider(words) : nothing;
   const stakes = [
     hasProvider ? provider(screen, isUnsafe, words, isInView) : nothing,
     isTight(context) ? nothing : counters(screen, text, hasProvider ? undefined : words),
@@ -72,7 +73,7 @@ function stage(context: LabContext, { step, caption }: Parts, next: Forecast | u
   return html`<section class="card stage ${geometry.name}-stage" role=${context.sectionRole ?? nothing} aria-label=${text.lab.title}>
     <slot name="task"></slot>
     <div class="scene ${step?.unchecked && !isUnsafe ? 'harmless' : ''}" ${keepInView(isInView)}>${picture(context, step, next)}</div>
-    ${step?.evidence ? nothing : stakes} ${later((tools, loaded) => tools.prediction(loaded))} ${caption}
+    ${step?.evidence ? concealed : stakes} ${later((tools, loaded) => tools.prediction(loaded))} ${caption}
   </section>`;
 }
 
