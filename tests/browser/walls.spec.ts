@@ -91,13 +91,13 @@ test.describe('with motion', () => {
     const canvas = page.locator('canvas');
     await page.setViewportSize(screens[0]);
     await opened();
-    await test.step('task, picture, button and views are the first view, with the axes and both checks labelled', async () => {
+    await test.step('task, picture, button and views are the first view, with the axes and all checks labelled', async () => {
       for (const screen of screens) {
         await page.setViewportSize(screen);
         for (const part of [told(page), race(page), canvas, page.getByRole('button', { name: words.next.passed, exact: true }), page.getByRole('group', { name: words.view })]) {
           await expect(part).toBeInViewport({ ratio: 0.99 });
         }
-        for (const label of [words.age, words.axes.condition, 'REDRIVEN', words.walls.redrive, words.walls.consume]) {
+        for (const label of [words.age, words.axes.condition, 'REDRIVEN', words.walls.receive, words.walls.redrive, words.walls.consume]) {
           await expect(page.locator('.words text', { hasText: new RegExp(label) })).toBeVisible();
         }
       }
@@ -163,8 +163,8 @@ test('one’s own letter: alone or as one of ten thousand, through walls whose g
   await test.step('the age axis is clear of a message in the DLQ', async () => {
     const axis = page.locator('.words .age.axis');
     await expect(axis).toBeVisible();
-    const message = await page.locator('.words .message').evaluate((envelope) => envelope.getBoundingClientRect().right);
-    expect((await axis.boundingBox())?.x).toBeGreaterThan(message);
+    const message = await page.locator('.words .message').evaluate((envelope) => envelope.getBoundingClientRect().left);
+    expect(await axis.evaluate((label) => label.getBoundingClientRect().right)).toBeLessThan(message);
   });
   await test.step('ten thousand letters fly as one band, with the numbers of the flow lab', async () => {
     await openExperiment(page);

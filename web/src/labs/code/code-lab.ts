@@ -375,7 +375,8 @@ export class CodeLabElement extends ToolShell {
     const editing = editingWords[this.language];
     const verdict = this.#verdict(words);
     const controls = choices(this.picker(), this.#view);
-    return html`${compact ? html`<h2 class="unseen">${words.title}</h2>${controls}` : labHeading(words.title, editing.setup, layout ? nothing : controls)}
+    const heading = layout ? labHeading(words.tasks[task].title, editing.setup) : labHeading(words.title, editing.setup, controls);
+    return html`${compact ? html`<h2 class="unseen">${words.title}</h2>${controls}` : heading}
       <div class="workspace ${layout ? 'growing' : 'bounded'} ${compact ? 'compact' : ''}">
         <div class="work">
           <p class="task" tabindex="-1">${withCode(words.tasks[task].task)}</p>

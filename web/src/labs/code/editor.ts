@@ -195,7 +195,7 @@ export class CodeEditor {
   /** Scrolls the page to the cursor. One that has not moved yet goes to the first TODO. */
   showCursor(): void {
     const anchor = this.#view.state.selection.main.head || Math.max(0, this.source.indexOf('TODO'));
-    this.#view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { yMargin: 120 }) });
+    this.#view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { yMargin: 60 }) });
   }
 
   focus(): void {

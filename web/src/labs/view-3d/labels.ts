@@ -75,7 +75,7 @@ const SURFACES = { firstFloor: 0, lastFloor: 6, states: 12, names: 16, sign: 19 
 /** A wall's cells in the coordinates of its name: the measures of `crates/stage/src/plan.rs`, at 0.052 per unit. */
 const CELLS = { left: -5.8, top: 5.4, width: 230.8, height: 134.6 };
 
-/** The overview labels its axes at the middle wall, and leaves the names of the conditions to the other views. */
+/** The overview labels its axes at the first wall, and leaves the names of the conditions to the other views. */
 const OVERVIEW_LABELS = ['name', 'state', 'age', 'across', 'along'];
 
 /** A horizontal label at a point of a surface. */
@@ -106,11 +106,11 @@ export function placeLabels(picture: HTMLElement, places: Float32Array, screen: 
   };
 
   const floor = (lane: number) => surface(SURFACES.firstFloor + lane) ?? surface(SURFACES.lastFloor + lane);
-  // A message in the DLQ covers the middle wall's axes, so they move to the far side of the last wall.
-  const isAtLastWall = view === 'way' && screen.way.at(-1)?.passed === 1;
+  // A new message covers the first wall's axes, so they move to the far side of the last wall.
+  const isAtLastWall = view === 'way' && screen.way.at(-1)?.passed === 0;
   const wall =
     view === 'way'
-      ? surface(SURFACES.names + (isAtLastWall ? 2 : 1))
+      ? surface(SURFACES.names + (isAtLastWall ? 2 : 0))
       : screen.walls.map((_, index) => surface(SURFACES.names + index)).find(Boolean);
   const onWall = (across: number, down: number) => level(wall, CELLS.left + across * CELLS.width, CELLS.top + down * CELLS.height);
   const middle = floor(2);

@@ -175,7 +175,7 @@ export class Scene {
     if (!stage || !canvas || !this.#shown || canvas.clientWidth === 0) return;
     const { clientWidth: width, clientHeight: height } = canvas;
     const { view, screen } = this.#shown;
-    const { turn, margins } = view === 'way' ? overviewFraming(width) : { turn: [], margins: MARGINS[view][width < 600 ? 'narrow' : 'wide'] };
+    const { turn, margins } = view === 'way' ? overviewFraming(width, height) : { turn: [], margins: MARGINS[view][width < 600 ? 'narrow' : 'wide'] };
     const [around = 0, up = 0] = turn;
     stage.resize(width, height, Math.min(2, devicePixelRatio || 1), Float32Array.from(margins));
     stage.look(views.indexOf(view), around + this.#turn[0], up + this.#turn[1]);

@@ -94,7 +94,8 @@ const own = css`
       min-height: 2lh;
     }
     /* A phone has room for one of the two. */
-    .tabled .picture {
+    .tabled .picture,
+    .exercise .tabled .legend {
       display: none;
     }
     .scene .buttons {

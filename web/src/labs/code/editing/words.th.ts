@@ -2,7 +2,7 @@
 import type { EditingWords } from './words.en.ts';
 
 export const words: EditingWords = {
-  setup: 'ตัวตรวจ (model checker) จะหากรณีที่สั้นที่สุดที่ทำให้โค้ดผิด',
+  setup: 'model checker จะหากรณีสั้นที่สุดที่ทำให้โค้ดผิด',
   language: 'ภาษาโปรแกรม',
   editor: (language) => `โค้ด ${language} ของคุณ`,
   keys: {
