@@ -27,6 +27,7 @@ crash('who counts failed tries is told: a nack on RabbitMQ 4.3 and a consumer gr
 queues('nobody buys partitions for a share group, or waits for a FIFO queue to keep the age of a dead letter', async ({ page, opened }) => {
   await opened('1.flow....idle-consumers');
   await openExperiment(page);
+  await page.locator('.takeaway summary').click();
   for (const language of languages) {
     await speak(page, language);
     const { model } = flowTexts[language];

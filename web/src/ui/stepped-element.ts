@@ -1,7 +1,7 @@
 // The base of labs that are played step by step: a session with its link, its timeline, and a matrix of every run.
 //
 // The class in the core has the same base, `crates/bindings/src/stepped.rs`. What a lab shows is its own.
-import type { PropertyValues, TemplateResult } from 'lit';
+import type { CSSResult, PropertyValues, TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
 import { CoreClient } from './core-client.ts';
 import { isRefused, type Refused } from '../core/refused.ts';
@@ -152,10 +152,10 @@ export abstract class SteppedElement<Engine extends SteppedEngine<Screen>, Scree
   };
 
   /** The result area and the control bar. Undo and Share are the same in every such lab; `controls` has the rest. */
-  protected dock(screen: Screen, controls: Controls): unknown {
+  protected dock(screen: Screen, controls: Controls, styles?: CSSResult): unknown {
     const undo = { run: this.#travel.back, isEnabled: screen.moments.some(({ place }) => place === 'behind') };
     const share = this.allowed ? undefined : { run: this.share };
-    return dock(this.told(this.#last, screen), this.said, { undo, share, ...controls }, this.text);
+    return dock(this.told(this.#last, screen), this.said, { undo, share, ...controls }, this.text, { styles });
   }
 
   protected history(screen: Screen): TemplateResult {

@@ -436,7 +436,7 @@ export class FlowStageElement extends LitElement {
             done: view.worlds[view.compared[0]?.[0] ?? 0]?.turns ?? [],
             said: `${units.time(Math.round(at / 100) * 100)}. ${result.words}`,
             width: this.widths.chart,
-            height: this.widths.chart < 640 && first.capacity === null ? 92 : this.isAlone ? 120 : 150,
+            height: first.capacity !== null && !this.isAlone ? 150 : first.capacity === null && (this.widths.chart < 640 || this.#broken) ? 92 : 120,
           },
           (at) => this.#rest(at),
           words,

@@ -130,11 +130,6 @@ const places = css`
   .top span {
     flex: none;
   }
-  @container (min-width: 560px) {
-    .control-bar [data-action='move'] {
-      min-width: 9rem;
-    }
-  }
   @container (width < 500px) {
     .top label span {
       position: absolute;
@@ -164,6 +159,15 @@ const places = css`
     }
     .manual .sql {
       grid-area: 1 / 2 / 3;
+    }
+  }
+`;
+
+/** The label of the worker's next step changes, but Crash must not move. */
+export const actionStyles = css`
+  @container (min-width: 560px) {
+    .control-bar [data-action='move'] {
+      min-width: 9rem;
     }
   }
 `;

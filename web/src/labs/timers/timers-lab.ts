@@ -22,7 +22,7 @@ import { matrixPanel } from './matrix-panel.ts';
 import { rowsTable, workerActions, workerList } from './scene-panel.ts';
 import { sources } from './sources.ts';
 import { schemaPanel, sqlPanel, stageQuery } from './sql-panel.ts';
-import { styles } from './styles.ts';
+import { actionStyles, styles } from './styles.ts';
 import { type TimersText, timersTexts } from './words.en.ts';
 import { type StrategySql, startOf, TimersEngine } from './timers-client.ts';
 import { type Stage, stages } from './walkthrough.ts';
@@ -162,7 +162,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
       <section class="card picture ${stage ? 'guided' : 'manual'}" aria-label=${words.picture}>
         ${stage ? this.#walkthrough(stage, screen) : this.#manual(screen)}
       </section>
-      ${this.dock(screen, stage ? this.#stageControls(stage) : this.#manualControls(view))}
+      ${this.dock(screen, stage ? this.#stageControls(stage) : this.#manualControls(view), actionStyles)}
     </div>`;
     if (this.compact || this.allowed) return main;
     const panels = () => html`${matrixPanel(rows, view.name, this.play, words)}

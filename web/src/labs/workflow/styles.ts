@@ -14,6 +14,20 @@ import { pictureStyles } from './picture-panel.ts';
 import { playheadStyles } from './playhead.ts';
 import { timeoutStyles } from './timeout/picture.ts';
 
+/** In an exercise, which has the action `p`, disabled buttons stay, so that Step does not move. */
+export const actionStyles = css`
+  @container (width < 560px) {
+    .control-bar .own:has([data-action='p']) {
+      display: contents;
+    }
+    .control-bar .own:has([data-action='p']) button {
+      display: inline-flex;
+      order: -1;
+      font-size: 0.85rem;
+    }
+  }
+`;
+
 const own = css`
   .stage,
   .lead {
@@ -38,21 +52,6 @@ const own = css`
   }
   .more > :not(summary) {
     margin-block-start: 0.5rem;
-  }
-  /* In an exercise, disabled buttons stay, so that Step does not move. */
-  @container (width < 560px) {
-    .exercise .control-bar {
-      flex-wrap: wrap;
-    }
-    .exercise .control-bar .own {
-      display: contents;
-    }
-    .exercise .control-bar .own button {
-      display: inline-flex;
-    }
-    .exercise .own button {
-      font-size: 0.85rem;
-    }
   }
   @container (width < 340px) {
     .picture :is(th, td) {

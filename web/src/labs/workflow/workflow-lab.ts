@@ -23,7 +23,7 @@ import { picturePanel } from './picture-panel.ts';
 import { place } from './playhead.ts';
 import { isCrashScreen, WorkflowScenarios, type WorkflowScreen } from './scenarios.ts';
 import { sources } from './sources.ts';
-import { styles } from './styles.ts';
+import { actionStyles, styles } from './styles.ts';
 import { nextRecovery, timeoutChoices, timeoutResult } from './timeout/controls.ts';
 import { atTimeout, isTimeoutLink, timeoutLink, type TimeoutRun } from './timeout/links.ts';
 import { timeoutPicture } from './timeout/picture.ts';
@@ -251,7 +251,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const hasRun = !allowed || screen.moments.length > 1;
     const followed = this.isSeen && !this.#film.isPlaying ? 'crash' : 'step';
     return html`<div class="stage ${allowed ? 'exercise' : ''}">
-      ${picturePanel(view, playing, this.followsSteps && hasRun ? followed : undefined, words)} ${this.dock(screen, this.#controls(screen))}
+      ${picturePanel(view, playing, this.followsSteps && hasRun ? followed : undefined, words)} ${this.dock(screen, this.#controls(screen), actionStyles)}
     </div>`;
   }
 
