@@ -44,6 +44,8 @@ class StopWindow implements StopLayout {
     for (const type of ['pointerdown', 'click', 'keydown', 'keyup', 'wheel', 'change']) {
       addEventListener(type, (event) => this.#observe(event), { capture: true, passive: true });
     }
+    // The keys that scroll a page scroll only the element that has the focus. Not captured, so that a lab's shortcut comes first.
+    addEventListener('keydown', ({ target, key }) => target === document.body && SCROLL_KEYS.test(key) && focusPicture());
   }
 
   setHeading(title: string, setup: string): void {
@@ -85,8 +87,6 @@ class StopWindow implements StopLayout {
   }
 
   #observe(event: Event): void {
-    // The keys that scroll a page scroll only the element that has the focus.
-    if (event instanceof KeyboardEvent && event.target === document.body && SCROLL_KEYS.test(event.key)) focusPicture();
     const isOutside = isIn(event, 'dlq-panel, .stop-bar .standard, .stop-bar .picker');
     if (isOutside) this.onInput?.();
     if (isOutside && event.type !== 'wheel') this.#isFollowing = true;
