@@ -8,8 +8,9 @@ import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { solutionOf } from './code-driver.ts';
 import { referenceLink } from './drill-reference.ts';
-import { turnTo, whole } from './lab.ts';
+import { expect, turnTo, whole } from './lab.ts';
 import { solveLessonExercise } from './lesson.ts';
+import { expectStopFits } from './stop-window.ts';
 
 interface Answer {
   /** Thinking, and the answer's own clicks and typing. */
@@ -34,6 +35,32 @@ const handler = (task: string): Answer => ({
 });
 
 const drill = (variant: string, seconds: number): Answer => ({ seconds, give: async (page) => turnTo(page, await referenceLink(variant)) });
+
+/** Stops the failures, gets the provider's report and archives a group by clicks. The reference's link does the rest. */
+async function decideFirstDrill(page: Page): Promise<void> {
+  const variant = 'first-incident-v2-7';
+  await turnTo(page, `2.incident.l~d..p.${variant}`);
+  const click = async (selector: string) => {
+    await page.locator(selector).click();
+    await expectStopFits(page);
+  };
+  for (const selector of [
+    '[data-action=show-deploys]',
+    '[data-action=roll_back] >> nth=1',
+    '[data-action=show-provider]',
+    '[data-action=request_report]',
+  ])
+    await click(selector);
+  // A wide window shows both panes, and has no switch.
+  if (await page.locator('.groups').isHidden()) await click('[data-action=switch-pane]');
+  // The last group has the calls that the provider executed.
+  for (const selector of ['.group input >> nth=-1', '[data-action=archive]', 'dialog [value=already_done]', '[data-action=confirm]'])
+    await click(selector);
+  await expect(page.locator('.group')).toHaveCount(2);
+  await expect(page.locator('.groups thead')).toBeInViewport();
+  await expect(page.locator('.group.open')).toBeInViewport({ ratio: 1 });
+  await turnTo(page, await referenceLink(variant));
+}
 
 async function enter(page: Page, field: string, value: string): Promise<void> {
   await page.locator(field).fill(value);
@@ -73,7 +100,7 @@ async function designWorkflow(page: Page, language: Language): Promise<void> {
 export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['hold', 'unchecked', 'hold', 'hold', 'hold'].map(decision),
   lesson: lessonExercises.map(() => ({ seconds: SECONDS.run, give: (page: Page) => solveLessonExercise(page) })),
-  'first-incident-v2': [drill('first-incident-v2-7', SECONDS.shortDrill)],
+  'first-incident-v2': [{ seconds: SECONDS.shortDrill, give: decideFirstDrill }],
   'missing-row': [drill('missing-row-7', SECONDS.shortDrill)],
   handlers: [handler('idempotency-key')],
   inbox: [handler('inbox')],

@@ -5,7 +5,7 @@ import { faults } from './axe.ts';
 import { referenceLink } from './drill-reference.ts';
 import { expect, testOf, turnTo } from './lab.ts';
 
-const test = testOf('incident', (page) => expect(page.locator('.lab-heading')).toBeVisible());
+const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
 
 const action = (page: Page, name: string): Locator => page.locator(`[data-action=${name}]`);
 

@@ -6,19 +6,21 @@ import { faults } from './axe.ts';
 import { DrillPlayer } from './drill-player.ts';
 import { referenceLink } from './drill-reference.ts';
 import { expect, Lab, testOf, turnTo } from './lab.ts';
+import { expectStopFits, windows } from './stop-window.ts';
 
-const test = testOf('incident', (page) => expect(page.locator('.lab-heading')).toBeVisible());
+const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
 
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 const answer = (page: Page, value: string) => page.locator(`dialog [value=${value}]`);
 const result = (page: Page) => page.getByRole('status', { name: texts.en.answer.title });
 const clock = (page: Page) => page.locator('.clock time');
+const due = (page: Page) => page.locator('dlq-panel .due');
 const holdTime = (page: Page) => new Lab(page, 'en').holdTime();
 
-/** Operates a control by its key. The focus must stay in the lab afterwards. */
+/** Operates a control by its key. The focus must stay in the lab or its panel afterwards. */
 async function press(control: Locator): Promise<void> {
   await control.press(' ');
-  await expect(control.page().locator('dlq-lab-incident :focus').first()).toBeVisible();
+  await expect(control.page().locator(':is(dlq-lab-incident, dlq-panel) :focus').first()).toBeVisible();
 }
 
 async function redriveEveryGroup(page: Page): Promise<void> {
@@ -122,11 +124,12 @@ test('the dialogs have no default answer, and gate 4 refuses Unknown and Happene
 test('forward leads to the deploys until the cause is fixed, and the hint and the log explain a missing row', async ({ page, opened }) => {
   await opened('payments-v2-7');
   for (const name of ['read-logs', 'read-deploys']) await action(page, name).click();
-  await expect(action(page, 'answer')).toHaveText(words.forward.fix);
+  await expect(due(page)).toHaveText(words.forward.fix);
   for (const tab of ['database', 'provider']) await page.locator(`#tab-${tab}`).click();
-  for (const name of ['show-deploys', 'deploy_fix', 'hint']) await action(page, name).click();
-  await expect(action(page, 'answer')).toHaveText(words.forward.decide);
-  await expect(page.locator('.task')).toContainText(words.noRow.accountAndTime);
+  for (const name of ['show-deploys', 'deploy_fix']) await action(page, name).click();
+  await expect(due(page)).toHaveText(words.forward.decide);
+  await action(page, 'hint').click();
+  await expect(page.locator('.drill-question')).toContainText(words.noRow.accountAndTime);
   await page
     .locator('.group', { hasText: /timeout/i })
     .first()
@@ -138,7 +141,7 @@ test('forward leads to the deploys until the cause is fixed, and the hint and th
 test('the stop limit is shown until it is met, and a complaint leaves time to stop', async ({ page, opened }) => {
   await opened('first-incident-v2-1');
   await holdTime(page);
-  await expect(page.locator('.below')).toContainText(words.stopLimit(30));
+  await expect(page.locator('.rules')).toContainText(words.stopLimit(30));
   await expect(page.locator('.clock b')).toHaveText(words.stopWithin(30));
   for (const name of ['read-logs', 'read-deploys', 'deploy_fix']) await action(page, name).click();
   await expect(page.locator('.clock b')).toHaveCount(0);
@@ -153,8 +156,8 @@ test('the stop limit is shown until it is met, and a complaint leaves time to st
   await expect(result(page)).toContainText(/\d+ not sent/);
 });
 
-test('a redrive stays in view at every width and pauses at its first failure, and closing early fails', async ({ page, opened }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test('a redrive comes into view at every width and pauses at its first failure, and closing early fails', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
   await opened('payments-v2-70');
   await action(page, 'switch-pane').click();
   for (const tab of ['database', 'provider']) await page.locator(`#tab-${tab}`).click();
@@ -163,7 +166,9 @@ test('a redrive stays in view at every width and pauses at its first failure, an
   const rows = page.locator('.group');
   expect(await rows.count()).toBeGreaterThanOrEqual(12);
   const dockLayout = () =>
-    Promise.all(['[data-forward]', '[data-action=switch-pane]', '.dock .buttons'].map((part) => page.locator(part).boundingBox()));
+    Promise.all(
+      ['[data-forward]', '[data-action=switch-pane]', '.drill-controls > [role=group]'].map((part) => page.locator(part).boundingBox()),
+    );
   const layout = await dockLayout();
 
   await test.step('one tap leads from a row to its evidence, and one back', async () => {
@@ -189,12 +194,16 @@ test('a redrive stays in view at every width and pauses at its first failure, an
   for (const width of [1280, 768, 320, 390]) {
     await page.setViewportSize({ width, height: 800 });
     await rows.last().evaluate((row) => row.scrollIntoView());
+    // Any press in the panel returns to the redrive.
+    await action(page, 'hint').click();
     for (const part of ['dlq-incident-diagram', '.clock time', 'dlq-incident-channel', '[data-action=stop]'])
       await expect(page.locator(part), `${part} at ${width} px`).toBeInViewport({ ratio: 0.99 });
   }
   await press(action(page, 'stop'));
   await expect(result(page)).toContainText(/\d+ failed, \d+ not sent/);
+  await expect(action(page, 'redrive')).toBeFocused();
   await expect(page.getByText(words.table.failedAgain)).toBeVisible();
+  await expect(page.locator('.group.open')).toBeInViewport({ ratio: 1 });
   expect(await faults(page)).toEqual([]);
 
   await press(action(page, 'close-incident'));
@@ -205,6 +214,40 @@ test('a redrive stays in view at every width and pauses at its first failure, an
   await expect(action(page, 'wait')).toHaveCount(0);
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('dlq1.');
 });
+
+test('the task and the evidence have headings, before the terms and the rules', async ({ page, opened }) => {
+  await opened('first-incident-v2-1');
+  const headings = [words.task, words.table.title, words.panes.evidence, words.terms.title, words.rules.title];
+  await expect(page.locator('.drill').locator('h3:visible, .terms summary')).toHaveText(headings);
+});
+
+for (const [name, viewport] of Object.entries(windows)) {
+  test.describe(`in Thai, ${name}`, () => {
+    test.use({ language: 'th', viewport });
+
+    test('every dialog fits the window with its confirm button', async ({ page, opened }) => {
+      await opened('agent-v2-1');
+      for (const dialog of ['redrive', 'hold', 'archive', 'redrive-all', 'close-incident']) {
+        await action(page, dialog).click();
+        for (const part of ['dialog', 'dialog h2', '[data-action=confirm]'])
+          await expect(page.locator(part), `${part} of ${dialog}`).toBeInViewport({ ratio: 1 });
+        await page.keyboard.press('Escape');
+      }
+    });
+
+    test('the groups come into view when a redrive ends', async ({ page, opened }) => {
+      // A redrive of every message has started.
+      await opened('2.incident.l~f~a0~m0-1~e0-0~r0-60-20-0..p.first-incident-v2-1');
+      await action(page, 'next-minute').click();
+      await expect(page.locator('dlq-incident-diagram')).toBeInViewport({ ratio: 0.99 });
+      await expectStopFits(page);
+      await action(page, 'stop').click();
+      await expect(page.locator('.groups thead')).toBeInViewport();
+      await expect(page.locator('.group.open')).toBeInViewport({ ratio: 1 });
+      await expectStopFits(page);
+    });
+  });
+}
 
 test('a decision in a released drill emits the released step events', async ({ page, opened }) => {
   await opened('1.incident.l~f..p.payments-7');

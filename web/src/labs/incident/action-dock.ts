@@ -1,95 +1,94 @@
-// The dock, which stays in view: the result, the forward button, and the decisions or the controls of the running redrive.
+// The dock: the result, the current task, the forward button, and the decisions or the controls of the running redrive.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Progress } from '../../core/types/incident.ts';
-import { type Announcement, answerLine } from '../../ui/answer.ts';
-import { controlBar, type LabAction } from '../../ui/control-bar.ts';
+import type { Announcement } from '../../ui/answer.ts';
+import { type Control, controlBar, type LabAction } from '../../ui/control-bar.ts';
+import { dock } from '../../ui/dock.ts';
 import type { Autoplay } from './autoplay.ts';
-import type { DrillContext } from './context.ts';
-import { taskForward } from './task-line.ts';
+import { type DrillContext, isFullDrill } from './context.ts';
+import { type NextStep, nextStep, question } from './task-line.ts';
 
 export const actionDockStyles = css`
-  .drill-dock {
-    grid-template: 'forward result buttons' / 13rem minmax(0, 1fr) 26rem;
-    gap: 0.3rem 0.5rem;
-    align-items: end;
-    container-type: normal;
-    contain: layout;
+  .drill-question {
+    font-weight: 700;
   }
-  .drill-dock .control-bar {
+  .messages .drill-question + .due {
+    font-weight: 400;
+  }
+  .drill-controls {
     display: grid;
-    grid-area: forward;
-    gap: 0;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
+    gap: 0.3rem 1rem;
   }
-  .drill-dock .banner {
-    grid-area: result;
-    min-height: 3.4em;
-    padding-block: 0;
-    font-size: clamp(0.8rem, 1.5cqi, 0.9rem);
-  }
-  .drill-dock .buttons {
-    display: grid;
-    grid-area: buttons;
-    grid-template: 46px / minmax(0, 1.35fr) repeat(3, minmax(0, 1fr));
+  .drill-controls > div {
+    display: flex;
     gap: 0.3rem;
+    min-height: 46px;
+  }
+  .drill-controls .control-bar {
+    display: grid;
+    flex: 3;
+    gap: 0;
     align-items: stretch;
   }
-  .drill-dock button {
+  .drill-controls > div > button {
+    flex: 1;
     padding: 0 0.2rem;
-    font-size: clamp(0.7rem, 3.8cqi, 0.92rem);
+    font-size: clamp(0.8rem, 3.8cqi, 0.92rem);
     font-weight: 600;
     line-height: 1.3;
   }
-  .drill-dock :is([aria-disabled='true'], small) {
-    font-weight: 400;
+  .drill-controls [data-action='look-up'] {
+    flex: 1.35;
   }
-  .drill-dock small {
+  .drill-controls small {
     display: block;
+    font-size: 0.75rem;
+    font-weight: 400;
     white-space: nowrap;
   }
-  /* When the redrive ends, a late press lands on a button that only opens a dialog. */
-  .drill-dock [data-action='stop'] {
+  .drill-controls [data-action='stop'] {
     color: var(--held-ink);
     background: var(--held-soft);
     border-color: var(--held);
   }
-  .progress {
-    grid-column: span 2;
+  .drill-controls .progress {
+    flex: 2.35;
     margin: 0;
-    font-size: clamp(0.65rem, 3.3cqi, 0.82rem);
+    font-size: 0.75rem;
     align-content: center;
     contain: strict;
   }
-  .progress span {
+  .drill-controls .progress span {
     display: block;
     white-space: nowrap;
   }
-  [data-action='switch-pane'] {
-    display: none;
-    grid-area: pane;
+  .drill-controls :is([data-action='switch-pane'], [aria-pressed='true']) {
     color: var(--hand);
+    border-color: var(--hand);
   }
-  @container (width < 860px) {
-    .drill-dock {
-      grid-template: 'result result result' 'forward pane buttons' / minmax(0, 3fr) minmax(0, 2fr) minmax(23rem, 6fr);
+  /* Wider than the picture's own limit, because the picture can have a scrollbar. */
+  @container (width >= 890px) {
+    .drill-controls {
+      grid-template-columns: 28rem 22rem;
     }
-    [data-action='switch-pane'] {
-      display: block;
+    .drill-controls [data-action='switch-pane'] {
+      display: none;
     }
-  }
-  @container (width < 600px) {
-    .drill-dock {
-      grid-template: 'result result' 'buttons buttons' 'forward pane' / minmax(0, 3fr) minmax(0, 2fr);
+    .drill-controls [data-action='hint'] {
+      flex: 0 0 5rem;
     }
   }
 `;
 
+/** When a redrive ends, a late press of Stop must not send the rest: its place and its focus go to buttons that only open a dialog. */
 function decisions({ screen: { selection }, words, act, openDialog, explain }: DrillContext): TemplateResult {
   const isEnabled = Boolean(selection?.quarantined);
   const ifEnabled = (run: () => void) => () => (isEnabled ? run() : explain(words.refusals.nothing_selected));
   const decision = (name: 'redrive' | 'hold' | 'archive') =>
-    html`<button data-action=${name} aria-haspopup="dialog" aria-disabled=${!isEnabled} @click=${ifEnabled(() => openDialog(name))}>${words[name].open}</button>`;
+    html`<button data-action=${name} ?data-refocus=${name === 'redrive'} aria-haspopup="dialog" aria-disabled=${!isEnabled} @click=${ifEnabled(() => openDialog(name))}>${words[name].open}</button>`;
   const { groups = [], lookup_operations = 0, lookup_minutes = 0 } = selection ?? {};
-  return html`<div class="buttons decisions" role="group" aria-label=${words.table.decision}>
+  return html`<div class="decisions" role="group" aria-label=${words.table.decision}>
     <button data-action="look-up" title=${words.lookUp.note} aria-disabled=${!isEnabled} @click=${ifEnabled(() => act({ type: 'look_up', groups }))}>
       ${words.lookUp.label} <small>${isEnabled ? words.lookUp.cost(lookup_operations, lookup_minutes) : nothing}</small>
     </button>
@@ -101,18 +100,25 @@ function decisions({ screen: { selection }, words, act, openDialog, explain }: D
 function playback({ sent, total, failed, latency_ms }: Progress, autoplay: Autoplay, context: DrillContext): TemplateResult {
   const { isPlaying } = autoplay;
   const words = context.words.progress;
-  return html`<div class="buttons playback" role="group" aria-label=${words.title}>
+  return html`<div class="playback" role="group" aria-label=${words.title}>
     <p class="progress" aria-live=${isPlaying ? 'off' : 'polite'}>
       <span>${words.sent(sent, total, failed)}</span> <span>${latency_ms === null ? nothing : words.latency(latency_ms)}</span>
     </p>
     <button data-action="play" @click=${() => (isPlaying ? autoplay.pause() : autoplay.play())}>${isPlaying ? context.text.actions.pause : words.resume}</button>
-    <button data-action="stop" @click=${() => context.act({ type: 'stop' })}>${words.stop}</button>
+    <button data-action="stop" data-refocus @click=${() => context.act({ type: 'stop' })}>${words.stop}</button>
   </div>`;
 }
 
-/** A new `count` announces the result again. */
-export function actionDock(result: Announcement, count: number, autoplay: Autoplay, context: DrillContext): TemplateResult {
-  const { screen, pane, text, words, act, goTo } = context;
+interface Options {
+  result: Announcement;
+  /** A new value announces the result again. */
+  count: number;
+  autoplay: Autoplay;
+  share: Control | undefined;
+}
+
+export function actionDock(context: DrillContext, { result, count, autoplay, share }: Options): unknown {
+  const { screen, pane, isHintShown, text, words, act, goTo, toggleHint } = context;
   const running = screen.progress?.is_running ? screen.progress : undefined;
   const otherPane = pane === 'groups' ? 'evidence' : 'groups';
   const nextMinute: LabAction = {
@@ -123,10 +129,15 @@ export function actionDock(result: Announcement, count: number, autoplay: Autopl
       act({ type: 'tick' });
     },
   };
-  return html`<div class="dock drill-dock">
-    ${controlBar({ forward: running ? nextMinute : taskForward(context) }, text)}
-    <button data-action="switch-pane" @click=${() => goTo(otherPane)}>${words.panes[otherPane]}</button>
-    ${answerLine(result, count, text.answer.title)}
+  const { forward, due }: NextStep = running ? { forward: nextMinute } : nextStep(context);
+  const inputs = html`<div class="drill-controls">
     ${running ? playback(running, autoplay, context) : decisions(context)}
+    <div>
+      ${forward ? controlBar({ forward }, text) : nothing}
+      <button data-action="switch-pane" @click=${() => goTo(otherPane)}>${words.panes[otherPane]}</button>
+      ${isFullDrill(screen) ? html`<button data-action="hint" aria-pressed=${isHintShown} @click=${toggleHint}>${words.hint}</button>` : nothing}
+    </div>
   </div>`;
+  const messages = html`<p class="drill-question" aria-live="polite">${question(context)}</p>`;
+  return dock(result, count, { due, share }, text, { messages, inputs, styles: actionDockStyles });
 }

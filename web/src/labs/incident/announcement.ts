@@ -38,7 +38,7 @@ export function announcement(outcome: Outcome, isPlaying: boolean, context: Dril
   if (outcome.type === 'opened') {
     const state =
       screen.timeline.length > 1 ? words.result.resumed(screen.undecided) : words.result.alert(screen.counts.quarantined, screen.queue);
-    return { code: '', words: screen.is_practice ? words.join([state, words.result.practice]) : state, tone: '' };
+    return { code: '', words: screen.is_practice ? words.join([state, words.practice]) : state, tone: '' };
   }
   const sentences = describeAction(outcome.action, outcome.entries, context);
   const hasEnded = outcome.entries.some(({ event }) => event.type === 'redrive_ended');

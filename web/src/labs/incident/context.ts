@@ -8,6 +8,9 @@ import type { IncidentWords } from './words.en.ts';
 /** A narrow screen shows one pane at a time. */
 export type Pane = 'groups' | 'evidence';
 
+/** What the picture keeps in view: the task, the diagram with the channel, or the pane. */
+export type Subject = 'task' | 'status' | 'pane';
+
 export type Tab = 'message' | 'logs' | 'deploys' | 'database' | 'provider';
 
 export type DialogName = 'redrive' | 'hold' | 'archive' | 'redrive_all' | 'close';
@@ -23,6 +26,8 @@ export interface DrillContext {
   checked: GroupKey[];
   pane: Pane;
   tab: Tab;
+  subject: Subject;
+  isHintShown: boolean;
   language: Language;
   text: Text;
   words: IncidentWords;
@@ -32,6 +37,9 @@ export interface DrillContext {
   open(address: string): void;
   /** Shows a pane. On a narrow screen, the focus moves to it. */
   goTo(pane: Pane, tab?: Tab): void;
+  /** Notes the pane that the learner is working in. Nothing moves. */
+  workIn(pane: Pane, tab?: Tab): void;
+  toggleHint(): void;
   openDialog(name: DialogName): void;
   /** Says why a control is unavailable. */
   explain(reason: string): void;

@@ -76,6 +76,17 @@ export const decisionDialogStyles = css`
     padding-inline: 0.3rem;
     font-weight: 600;
   }
+  @media (width >= 600px) and (height < 520px) {
+    dialog.decide {
+      width: 52rem;
+    }
+    .decide .confirmation {
+      display: grid;
+      grid-template-columns: 1fr 1fr;
+      gap: 0.5rem;
+      padding-block: 0.3rem;
+    }
+  }
 `;
 
 /** What the learner has chosen in a dialog so far. */

@@ -1,12 +1,21 @@
 // Keeps the focus and the scroll position useful when the drill replaces a control, switches panes or ends.
 import type { LitElement, ReactiveController } from 'lit';
+import { layoutOf } from '../../ui/stop-layout.ts';
 import type { Pane } from './context.ts';
+
+/** What to scroll to, least important first: a later part displaces an earlier one if both do not fit. */
+const PARTS = {
+  status: ['.stage', 'dlq-incident-channel'],
+  groups: ['dlq-incident-channel', '.groups', '.group.open'],
+  evidence: ['.evidence', '.selection-bar'],
+};
 
 export class DrillFocus implements ReactiveController {
   readonly #host: LitElement;
   #focused: Element | null | undefined;
   /** Runs after the next update. */
   #pending: (() => void) | undefined;
+  #frame = 0;
 
   constructor(host: LitElement) {
     this.#host = host;
@@ -24,16 +33,23 @@ export class DrillFocus implements ReactiveController {
     else if (this.#focused && !this.#focused.isConnected) this.#recover();
   }
 
-  /** Where both panes are in view, nothing moves. */
+  /** Scrolls in the next frame, when the panel has its new height. Unlike `keepInView`, it follows a press in the picture or a dialog too. */
+  reveal(part: keyof typeof PARTS): void {
+    cancelAnimationFrame(this.#frame);
+    this.#frame = requestAnimationFrame(() => {
+      const answer = part === 'evidence' && this.#find('dlq-incident-evidence')?.shadowRoot?.querySelector('[data-in-view]');
+      for (const element of [...PARTS[part].map((selector) => this.#find(selector)), answer || undefined])
+        element?.scrollIntoView({ block: 'nearest' });
+    });
+  }
+
+  /** Where both panes are in view, the focus stays, unless its button is used up. */
   showPane(pane: Pane): void {
+    this.reveal(pane);
     this.#afterUpdate(() => {
-      if (!this.#find('[data-action=switch-pane]')) return;
-      const target = this.#find(pane === 'groups' ? '.group.open button' : '.evidence');
-      target?.focus({ preventScroll: true });
-      // A compact lab scrolls inside itself, and leaves the host page where it is.
-      const isCompact = Boolean(this.#find('.compact'));
-      if (!isCompact) this.#find('.task')?.scrollIntoView({ block: 'start' });
-      if (isCompact || pane === 'groups') target?.scrollIntoView({ block: 'nearest' });
+      const isSinglePane = !this.#find('.groups') || !this.#find('.evidence');
+      if (isSinglePane) this.#find(pane === 'groups' ? '.group.open button' : '.evidence')?.focus({ preventScroll: true });
+      else if (this.#focused && !this.#focused.isConnected) this.#recover();
     });
   }
 
@@ -45,18 +61,13 @@ export class DrillFocus implements ReactiveController {
     });
   }
 
-  showDebrief(): void {
-    this.#showTop('dlq-incident-debrief');
-  }
-
+  /** Goes to the top of a debrief, or of another run. */
   showStart(): void {
-    this.#showTop('dlq-incident-debrief, .workspace .groups');
-  }
-
-  #showTop(selector: string): void {
+    cancelAnimationFrame(this.#frame);
     this.#afterUpdate(() => {
-      this.#find(selector)?.focus({ preventScroll: true });
-      this.#find('.lab-heading')?.scrollIntoView({ block: 'nearest' });
+      this.#find('dlq-incident-debrief, .workspace .groups')?.focus({ preventScroll: true });
+      if (layoutOf(this.#host)) this.#find('.drill')?.scrollIntoView({ block: 'start' });
+      else this.#find('.lab-heading')?.scrollIntoView({ block: 'nearest' });
     });
   }
 
@@ -65,9 +76,9 @@ export class DrillFocus implements ReactiveController {
     this.#host.requestUpdate();
   }
 
-  /** Not to the forward button: a key press that was meant for Stop must not send the rest. */
   #recover(): void {
-    this.#find('[data-action=stop], [data-action=redrive]')?.focus({ preventScroll: true });
+    layoutOf(this.#host)?.focusPanel('[data-refocus]');
+    this.#find('[data-refocus]')?.focus({ preventScroll: true });
   }
 
   /** The first visible match. */

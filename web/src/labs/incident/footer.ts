@@ -4,25 +4,22 @@ import type { DrillContext } from './context.ts';
 import { describeEvent } from './debrief/timeline.ts';
 
 export const footerStyles = css`
-  .drill-footer {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
-    gap: 0.75rem 2rem;
-    font-size: 0.85rem;
-  }
-  .drill-footer :is(ol, ul) {
+  .rules ul {
     margin: 0.25rem 0;
     padding-inline-start: 1.1rem;
   }
-  .drill-footer ol {
+  .timeline ol {
+    margin: 0.25rem 0;
     padding: 0;
     list-style: none;
   }
-  .drill-footer time {
+  .timeline time {
     margin-inline-end: 0.5rem;
     color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
   }
+  .rules,
+  .timeline,
   .incident-actions {
     font-size: 0.85rem;
   }
@@ -38,21 +35,20 @@ export function incidentActions({ screen, words, act, openDialog, explain }: Dri
   </div>`;
 }
 
-export function drillFooter({ screen, language, words }: DrillContext): TemplateResult {
+export function passRules({ screen, words }: DrillContext): TemplateResult {
   const { stop_within, may_be_unwanted } = screen.brief;
   const items = [stop_within && words.stopLimit(stop_within), ...words.rules.items, may_be_unwanted && words.rules.stillWanted].filter(
     Boolean,
   );
-  const rules = html`<div>
+  return html`<section class="card rules">
     <h3>${words.rules.title}</h3>
     <ul>${items.map((rule) => html`<li>${rule}</li>`)}</ul>
     <p class="note">${words.invented}</p>
-  </div>`;
-  return html`<section class="card drill-footer" aria-label=${words.timeline}>
-    <div>
-      <h3>${words.timeline}</h3>
-      <ol>${screen.timeline.map(({ time, event }) => html`<li><time>${time}</time> ${describeEvent(event, language)}</li>`)}</ol>
-    </div>
-    ${rules}
   </section>`;
 }
+
+export const timeline = ({ screen, language, words }: DrillContext): TemplateResult =>
+  html`<section class="card timeline" aria-label=${words.timeline}>
+    <h3>${words.timeline}</h3>
+    <ol>${screen.timeline.map(({ time, event }) => html`<li><time>${time}</time> ${describeEvent(event, language)}</li>`)}</ol>
+  </section>`;

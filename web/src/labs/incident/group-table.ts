@@ -5,6 +5,7 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Group } from '../../core/types/incident.ts';
 import { checkbox } from '../../ui/controls.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import { type DrillContext, isFullDrill } from './context.ts';
 import { typeMarker } from './diagram/marker.ts';
 import { type Column, columns, decision, describeGroup } from './group-text.ts';
@@ -31,6 +32,8 @@ function selectAll({ screen, checked, words, look }: DrillContext): TemplateResu
   </label>`;
 }
 
+const isFollowed = ({ subject, pane }: DrillContext): boolean => subject === 'pane' && pane === 'groups';
+
 function row(group: Group, shown: Column[], context: DrillContext): TemplateResult {
   const { screen, query, words, look, goTo } = context;
   const { key, kind, error, messages, undecided, expires_in, expired } = group;
@@ -41,7 +44,7 @@ function row(group: Group, shown: Column[], context: DrillContext): TemplateResu
     goTo('evidence');
   };
   const ttl = [expires_in && words.table.expiresIn(expires_in), expired && words.table.expired(expired)].filter(Boolean).join(', ');
-  return html`<tr class="group ${screen.selection?.groups.includes(key) ? 'selected' : ''} ${isOpen ? 'open' : ''}" data-key=${key} @click=${open}>
+  return html`<tr class="group ${screen.selection?.groups.includes(key) ? 'selected' : ''} ${isOpen ? 'open' : ''}" data-key=${key} @click=${open} ${keepInView(isOpen && isFollowed(context))}>
     <td class="select">${groupCheckbox(group, context)}</td>
     <th scope="row"><button aria-current=${isOpen} title=${words.table.open}>${typeMarker(kind)} ${screen.types[kind]}</button></th>
     <td>${error}</td>
@@ -61,7 +64,7 @@ export function groupTable(context: DrillContext): TemplateResult {
   const { screen, query, checked, words } = context;
   const { table } = words;
   const shown = columns(context);
-  const shared = [words, screen.drill, shown.length, query.groups[0], checked.join()];
+  const shared = [words, screen.drill, shown.length, query.groups[0], checked.join(), isFollowed(context)];
   const rows = (groups: Group[]) =>
     repeat(
       groups,
@@ -73,9 +76,10 @@ export function groupTable(context: DrillContext): TemplateResult {
     <tr class="failed-again"><th scope="rowgroup" colspan=${shown.length + 5}>${table.failedAgain}</th></tr>
     ${rows(failed)}
   </tbody>`;
-  return html`<section class="card groups" aria-label=${table.title} tabindex="-1">
+  return html`<section class="card groups" aria-label=${table.title} tabindex="-1" @change=${() => context.workIn('groups')}>
+    <h3 class="unseen">${table.title}</h3>
     <table>
-      <thead>
+      <thead ${keepInView(isFollowed(context) && query.groups.length === 0)}>
         <tr>
           <th scope="col" class="select select-all">${selectAll(context)}</th>
           ${[table.type, table.error, ...shown.map(({ title }) => title)].map((title) => html`<th scope="col">${title}</th>`)}

@@ -1,13 +1,13 @@
 // The drill's heading: its title and setup, and the choice of drill and variant.
-import { css, html } from 'lit';
+import { css, html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { controlBar } from '../../ui/control-bar.ts';
+import { type Control, controlBar } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
 import type { DrillContext } from './context.ts';
 
 export const drillHeadingStyles = css`
   .drill-choice,
-  .drill-choice label {
+  .variant {
     display: flex;
     gap: 0.4rem;
     align-items: center;
@@ -17,10 +17,10 @@ export const drillHeadingStyles = css`
     flex: 0 1 30rem;
     min-width: 0;
   }
-  .drill-choice label {
+  .variant {
     flex: none;
   }
-  .drill-choice input {
+  .variant input {
     box-sizing: border-box;
     width: 3.2rem;
     min-height: 44px;
@@ -40,28 +40,20 @@ export const drillHeadingStyles = css`
       flex-basis: 100%;
     }
   }
-  @container (width < 560px) {
-    .drill-choice label {
-      font-size: 0.75rem;
-    }
-    .drill-choice .control-bar {
-      gap: 0;
-    }
-  }
 `;
 
-export function drillHeading(context: DrillContext, picker: unknown, share: (() => void) | undefined): unknown {
-  const { screen, text, words, open, explain } = context;
+export function variantField({ screen, words, open, explain }: DrillContext): TemplateResult {
   const openVariant = ({ target }: Event) => {
     const number = (target as HTMLInputElement).value.trim();
     if (/^\d{1,9}$/.test(number)) open(`${screen.drill}-${Number(number)}`);
     else explain(words.badVariant);
   };
-  const choices = html`<div class="drill-choice">
-    ${picker}
-    <label>${words.variant}<input inputmode="numeric" autocomplete="off" .value=${live(String(screen.variant))} @change=${openVariant} /></label>
-    ${controlBar({ share: share && { run: share } }, text)}
-  </div>`;
-  const { drill, debrief } = screen;
-  return labHeading(words.drills[drill], debrief ? words.closedSetup : words.setup[drill], choices);
+  return html`<label class="variant">${words.variant}<input inputmode="numeric" autocomplete="off" .value=${live(String(screen.variant))} @change=${openVariant} /></label>`;
 }
+
+/** On the site, the bar has the picker and Share, and Experiment has the variant. */
+export const drillChoice = (context: DrillContext, picker: unknown, share: Control | undefined): TemplateResult =>
+  html`<div class="drill-choice">${picker}${variantField(context)}${controlBar({ share }, context.text)}</div>`;
+
+export const drillHeading = ({ screen: { drill, debrief }, words }: DrillContext, choices: unknown): unknown =>
+  labHeading(words.drills[drill], debrief ? words.closedSetup : words.setup[drill], choices);

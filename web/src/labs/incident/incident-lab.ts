@@ -1,9 +1,12 @@
 // The incident drill: the learner is on call, and decides what to do with a full DLQ.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { guard } from 'lit/directives/guard.js';
 import type { LabId } from '../../core/manifest.ts';
 import type { Action, Entry, Screen } from '../../core/types/drill.ts';
-import { controlBar } from '../../ui/control-bar.ts';
+import type { Control } from '../../ui/control-bar.ts';
+import { dock } from '../../ui/dock.ts';
+import { experiment } from '../../ui/experiment.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
 import type { Menu } from '../../ui/picker.ts';
@@ -12,22 +15,28 @@ import { actionDock } from './action-dock.ts';
 import { variantName } from './address.ts';
 import { announcement, type Outcome } from './announcement.ts';
 import { Autoplay } from './autoplay.ts';
-import type { DialogName, DrillContext, Pane, Tab } from './context.ts';
+import type { DialogName, DrillContext, Pane, Subject, Tab } from './context.ts';
 import './debrief/debrief.ts';
+import { debriefTexts } from './debrief/words.en.ts';
 import './diagram/diagram.ts';
 import type { Choices } from './dialog-parts.ts';
 import { decisionDialog } from './dialogs.ts';
 import { DrillFocus } from './focus.ts';
-import { drillHeading } from './heading.ts';
+import { passRules, timeline } from './footer.ts';
+import { drillChoice, drillHeading, variantField } from './heading.ts';
 import { Session } from './session.ts';
 import { type DrillSet, loadProgress, setOf, version1, version2 } from './sets.ts';
 import { channel } from './status.ts';
 import { incidentStyles } from './styles.ts';
+import { termList } from './terms.ts';
 import { incidentWords } from './words.en.ts';
 import { workspace } from './workspace.ts';
 
 /** The actions that move messages, which the learner then watches. */
-const MOVES: Action['type'][] = ['redrive', 'send_rest', 'redrive_all', 'hold', 'archive', 'tick', 'wait', 'stop'];
+const MOVES: Action['type'][] = ['redrive', 'send_rest', 'redrive_all', 'wait'];
+
+/** The actions whose effect the channel reports. */
+const REPORTED: Action['type'][] = ['roll_back', 'undo_rollback', 'deploy_fix', 'fix_segment', 'tick'];
 
 /** Hosts of version 1 get a step event for each part of a decision. */
 const VERSION_1_STEPS: Partial<Record<Action['type'], string[]>> = {
@@ -52,7 +61,7 @@ export class IncidentLabElement extends LabShell {
   @state() private dialog: DialogName | undefined;
   @state() private choices: Choices = {};
   @state() private isHintShown = false;
-  @state() private isWatching = false;
+  @state() private subject: Subject = 'task';
   @state() private outcome: Outcome = { type: 'opened' };
 
   /** The only set that a host page gets. The site's page has both. */
@@ -127,7 +136,7 @@ export class IncidentLabElement extends LabShell {
     this.tab = 'message';
     this.dialog = undefined;
     this.choices = {};
-    this.isWatching = false;
+    this.subject = 'task';
     this.#announce({ type: 'opened' });
     const isUntouched = screen.timeline.length === 1 && screen.elapsed === 0;
     this.setLink(isUntouched ? variantName(screen) : screen.link);
@@ -152,18 +161,33 @@ export class IncidentLabElement extends LabShell {
     this.outcome = { type: 'acted', action, entries };
     // The same words are not announced again after an uneventful minute.
     if (action.type !== 'tick' || entries.length > 0) this.#announcements += 1;
-    if (screen.debrief) this.#focus.showDebrief();
-    else this.#showResult(action, entries, screen);
+    if (screen.debrief) this.#focus.showStart();
+    else this.#showResult(action, entries, before, screen);
     this.setLink(screen.link);
     const answers = (screen.brief.version === 1 && VERSION_1_STEPS[action.type]) || [action.type];
     for (const answer of answers) tell.step(this, { answer, link: screen.link ?? '' });
     if (code) this.#completion.get(setOf(screen.drill))?.pass(screen.drill, code);
   }
 
-  /** Shows the table after a decision, and a failed message after a redrive that had one. */
-  #showResult(action: Action, entries: Entry[], { groups }: Screen): void {
-    this.isWatching = MOVES.includes(action.type);
-    if ('groups' in action || action.type === 'send_rest') this.pane = 'groups';
+  /** Shows the diagram and the channel while messages move, and then the table, open at a message that failed again. */
+  #showResult(action: Action, entries: Entry[], before: Screen, { groups, progress, channel }: Screen): void {
+    const { type } = action;
+    const hasEnded = entries.some(({ event }) => event.type === 'redrive_ended');
+    const isDecided =
+      ('groups' in action && type !== 'redrive') || type === 'stop' || (hasEnded && (type === 'tick' || MOVES.includes(type)));
+    const hasPost = channel.length > before.channel.length;
+    const isPaused = type === 'tick' && !this.#autoplay.isPlaying;
+    // A minute can pass by itself, and must not scroll a host page.
+    const canScroll = Boolean(this.layout) || type !== 'tick';
+    if (isDecided || (type === 'redrive' && !progress?.is_running)) {
+      this.pane = 'groups';
+      this.subject = 'pane';
+      if (canScroll) this.#focus.reveal('groups');
+    } else if (MOVES.includes(type) || isPaused || (hasPost && REPORTED.includes(type))) {
+      this.subject = 'status';
+      // In a host page, that would take Stop out of view.
+      if (canScroll && (this.layout || this.compact)) this.#focus.reveal('status');
+    }
     const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
     const failed = hasFailed && groups.findLast((group) => group.has_failed_again);
     if (!failed) return;
@@ -179,11 +203,18 @@ export class IncidentLabElement extends LabShell {
   }
 
   #context(screen: Screen): DrillContext {
-    const { language, text, pane, tab } = this;
+    const { language, text, pane, tab, subject, isHintShown } = this;
+    const workIn: DrillContext['workIn'] = (pane, tab) => {
+      this.pane = pane;
+      this.subject = 'pane';
+      this.tab = tab ?? this.tab;
+    };
     return {
       screen,
       pane,
       tab,
+      subject,
+      isHintShown,
       query: this.#session.query,
       checked: this.#session.checked,
       language,
@@ -192,36 +223,38 @@ export class IncidentLabElement extends LabShell {
       act: (action) => this.#act(action),
       look: (change, checked) => {
         this.#session.look(change, checked);
-        this.isWatching = false;
+        this.subject = 'pane';
         this.requestUpdate();
       },
       open: (address) => this.#open(address),
+      workIn,
       goTo: (pane, tab) => {
-        this.pane = pane;
-        this.isWatching = false;
-        this.tab = tab ?? this.tab;
+        workIn(pane, tab);
         this.#focus.showPane(pane);
       },
+      toggleHint: () => (this.isHintShown = !isHintShown),
       openDialog: (name) => this.#openDialog(name),
       explain: (reason) => this.#announce({ type: 'explained', reason }),
     };
   }
 
-  #controls(context: DrillContext): TemplateResult {
+  #controls(context: DrillContext, share: Control | undefined): TemplateResult {
     const { dialog: name, choices } = this;
     const autoplay = this.#autoplay;
-    const hint = { isShown: this.isHintShown, toggle: () => (this.isHintShown = !this.isHintShown) };
     const result = announcement(this.outcome, autoplay.isPlaying, context);
     const choose = (change: Choices) => (this.choices = { ...choices, ...change });
     const onClose = () => (this.dialog = undefined);
     const { evidence, run } = this.#session;
-    const isWatching = this.isWatching || Boolean(context.screen.progress?.is_running);
-    return html`${workspace(context, { evidence, run, hint, isWatching, isCompact: this.compact, setTab: (tab) => (this.tab = tab) })}
-      ${actionDock(result, this.#announcements, autoplay, context)}
+    const { screen, words, text } = context;
+    const reference = () => html`<div class="reference">${termList(context)}${passRules(context)}</div>`;
+    const more = [this.layout ? variantField(context) : nothing, guard([run, words, screen.timeline.length], () => timeline(context))];
+    return html`${workspace(context, evidence, this.compact)}
+      ${actionDock(context, { result, count: this.#announcements, autoplay, share })}
+      ${this.compact ? nothing : [guard([run, words], reference), experiment(more, text)]}
       ${name ? decisionDialog({ name, choices, choose, onClose }, context) : nothing}`;
   }
 
-  #debrief(context: DrillContext): TemplateResult {
+  #debrief(context: DrillContext, share: Control | undefined): TemplateResult {
     const { screen, language } = context;
     const { view, run } = this.#session;
     const open = (address: string) => {
@@ -233,6 +266,8 @@ export class IncidentLabElement extends LabShell {
       onward.run();
       this.#focus.showStart();
     };
+    const isPassed = screen.debrief?.is_passed;
+    const verdict = debriefTexts[language][isPassed ? 'passed' : 'notPassed'];
     return html`<div class="column scrolls">
         <dlq-incident-debrief
           .view=${view}
@@ -245,7 +280,8 @@ export class IncidentLabElement extends LabShell {
           <dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram>${channel(context)}
         </dlq-incident-debrief>
       </div>
-      <div class="dock">${controlBar({ forward: { ...onward, run: goOn } }, this.text)}</div>`;
+      ${dock({ code: '', words: verdict, tone: isPassed ? 'good' : 'held' }, 0, { forward: { ...onward, run: goOn }, share }, this.text)}
+      ${this.layout ? experiment(variantField(context), this.text) : nothing}`;
   }
 
   protected content(): TemplateResult | undefined {
@@ -253,10 +289,11 @@ export class IncidentLabElement extends LabShell {
     if (!screen) return undefined;
     const context = this.#context(screen);
     // A SCORM package has no page that a link could open.
-    const share = this.learner === undefined ? this.share : undefined;
-    return html`<div class="drill ${this.compact ? 'compact' : ''}">
-      ${drillHeading(context, this.picker(), share)}
-      ${screen.debrief ? this.#debrief(context) : this.#controls(context)}
+    const share = this.learner === undefined ? { run: this.share } : undefined;
+    const [choices, barShare] = this.layout ? [nothing, share] : [drillChoice(context, this.picker(), share), undefined];
+    return html`<div class="drill ${this.compact ? 'compact' : ''} ${this.layout ? 'on-site' : ''}">
+      ${drillHeading(context, choices)}
+      ${screen.debrief ? this.#debrief(context, barShare) : this.#controls(context, barShare)}
     </div>`;
   }
 }

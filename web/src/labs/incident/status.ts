@@ -1,24 +1,18 @@
-// What stays at the top of the window: the clock, the time limits that are still open, and the incident channel.
+// The incident's clock, the time limits that are still open, and the incident channel.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import { keepInView } from '../../ui/stop-layout.ts';
 import './channel/channel.ts';
 import type { DrillContext } from './context.ts';
 
 export const statusStyles = css`
-  .status {
-    display: grid;
-    grid-template: 2.4rem minmax(0, 1fr) / minmax(0, 1fr);
-    height: var(--status-height);
-    background: var(--page);
-    contain: strict;
-  }
-  .status dlq-incident-channel {
-    height: 100%;
-  }
   .clock {
     display: flex;
     gap: 0.6rem;
     align-items: center;
-    font-size: clamp(0.7rem, 3.3cqi, 0.8rem);
+    height: 2.4rem;
+    background: var(--page);
+    contain: strict;
+    font-size: clamp(0.75rem, 3.3cqi, 0.8rem);
     line-height: 1.2rem;
     color: var(--ink-soft);
   }
@@ -44,18 +38,17 @@ function limits({ screen: { brief, stopped_after, elapsed, deadline }, words }: 
 }
 
 /** Version 1 has no channel. */
-export const channel = ({ screen, language }: DrillContext): unknown =>
-  screen.channel.length > 0 ? html`<dlq-incident-channel .screen=${screen} .language=${language}></dlq-incident-channel>` : nothing;
+export const channel = ({ screen, subject, language }: DrillContext): unknown =>
+  screen.channel.length > 0
+    ? html`<dlq-incident-channel .screen=${screen} .language=${language} ${keepInView(subject === 'status' && !screen.debrief)}></dlq-incident-channel>`
+    : nothing;
 
-export function statusStrip(context: DrillContext): TemplateResult {
+export function clock(context: DrillContext): TemplateResult {
   const { screen, words } = context;
   const open = limits(context);
   const elapsed = [words.elapsed(screen.elapsed), ...(screen.is_practice ? [words.practice] : [])].join(' · ');
-  return html`<div class="status">
-    <div class="clock">
-      <time>${screen.clock}</time>
-      <span>${open.map((limit) => html`<b>${limit}</b>`)}${open.length > 1 ? nothing : elapsed}</span>
-    </div>
-    ${channel(context)}
+  return html`<div class="clock">
+    <time>${screen.clock}</time>
+    <span>${open.map((limit) => html`<b>${limit}</b>`)}${open.length > 1 ? nothing : elapsed}</span>
   </div>`;
 }

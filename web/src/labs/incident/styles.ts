@@ -24,17 +24,18 @@ const layout = css`
     align-content: start;
   }
   .workspace {
-    --status-height: 2.4rem;
     display: grid;
     grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
     gap: 0.5rem 0.75rem;
     align-items: start;
   }
-  .workspace[data-channel] {
-    --status-height: 8.4rem;
+  .reference {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr));
+    gap: 0.5rem 0.75rem;
   }
-  .workspace .card {
-    padding: 0.5rem 0.75rem;
+  :is(.workspace, .reference) .card {
+    padding: 0.4rem 0.75rem;
   }
   .workspace .card.groups {
     padding: 0 0.25rem 0.25rem;
@@ -42,17 +43,15 @@ const layout = css`
   .below {
     contain: layout;
   }
-  .stage,
-  .status {
-    top: 0;
-    z-index: 1;
+  .workspace :is(.card, tr, button, input, [data-in-view], dlq-incident-channel, .selection-bar) {
+    scroll-margin-block-start: var(--sticky-top);
   }
   [tabindex='-1'] {
     outline: none;
-    scroll-margin-block: 0.5rem 5rem;
   }
   .workspace [tabindex='-1']:focus-visible {
     outline: 3px solid var(--focus);
+    outline-offset: -3px;
   }
   button.primary {
     font-weight: 600;
@@ -61,36 +60,30 @@ const layout = css`
     border-color: var(--strong);
   }
   .compact .scrolls {
-    max-height: 32rem;
+    max-height: 28rem;
     overflow-y: auto;
   }
   @container (width >= 860px) {
-    .overview {
-      align-self: stretch;
-    }
     .detail {
-      position: sticky;
-      top: 0;
+      gap: 0.3rem;
     }
-    @media (height >= 520px) {
-      :is(.drill:not(.compact), [data-watching]) .stage {
+    /* The evidence stays beside a long table. */
+    @media screen and (height >= 340px) {
+      .on-site .detail {
         position: sticky;
-        & ~ * {
-          --sticky-top: 25cqi;
-        }
+        top: 0;
+        grid-auto-rows: max-content;
+        max-height: 100cqh;
+        overflow-y: auto;
       }
     }
   }
   @container (width < 860px) {
     .workspace {
-      --sticky-top: var(--status-height);
       display: flex;
       flex-direction: column;
       align-items: stretch;
       gap: 0.3rem;
-    }
-    .workspace[data-channel] {
-      --status-height: 6.3rem;
     }
     .overview,
     .detail {
@@ -99,47 +92,35 @@ const layout = css`
     :is(.overview, .detail) > * {
       flex: none;
     }
-    .status {
-      z-index: 2;
-      order: -3;
-    }
-    .stage {
-      top: var(--status-height);
-      order: -2;
-    }
-    .workspace .stage {
-      padding-block: 0.2rem;
-    }
-    .task {
+    .clock {
       order: -1;
-      scroll-margin-block-start: calc(var(--sticky-top) + 0.25rem);
     }
-    .workspace .evidence {
-      scroll-margin-block: var(--sticky-top) 0;
+    .workspace .card.stage {
+      padding: 0.2rem;
     }
-    .below {
+    .workspace .card.evidence {
+      padding-inline: 0.5rem;
+    }
+    .groups,
+    .evidence {
       order: 1;
     }
-    .selection-bar {
-      display: grid;
+    .below {
+      order: 2;
     }
     [data-pane='groups'] .evidence,
     [data-pane='evidence'] .groups {
       display: none;
     }
     @media (height >= 520px) {
-      .status,
-      [data-watching] .stage {
-        position: sticky;
+      .on-site .workspace {
+        --sticky-top: 2.4rem;
       }
-    }
-    /* A tablet has room for the diagram at all times. */
-    @media (width >= 640px) and (height >= 900px) {
-      .drill:not(.compact) .workspace {
-        --sticky-top: calc(var(--status-height) + 39cqi);
-        & .stage {
-          position: sticky;
-        }
+      /* It covers the picture's padding too. */
+      .on-site .clock {
+        position: sticky;
+        top: -0.5rem;
+        z-index: 1;
       }
     }
   }

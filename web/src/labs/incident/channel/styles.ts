@@ -15,7 +15,7 @@ export const styles = css`
     overflow: hidden auto;
     overflow-anchor: none;
     scrollbar-width: thin;
-    font-size: clamp(0.72rem, 3.4cqi, 0.85rem);
+    font-size: clamp(0.75rem, 3.4cqi, 0.85rem);
     line-height: 1.4;
     background: var(--card);
     border: 1px solid var(--line);

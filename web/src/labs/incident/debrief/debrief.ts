@@ -10,6 +10,7 @@ import { download } from '../../../ui/download.ts';
 import { fold, foldStyles } from '../../../ui/fold.ts';
 import { HandIn, handInStyles } from '../../../ui/hand-in.ts';
 import { icon } from '../../../ui/icon.ts';
+import { keepInView } from '../../../ui/stop-layout.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { levelsTexts } from '../../../ui/text/levels.ts';
 import { variantName } from '../address.ts';
@@ -82,9 +83,9 @@ export class IncidentDebriefElement extends LitElement {
     const { screen, code } = this.view;
     const { is_passed } = debrief;
     return html`<section class="card verdict ${is_passed ? 'passed' : ''}">
-      <h2 tabindex="-1">${words.title(headline(screen, debrief, words))}</h2>
+      <h2 tabindex="-1" ${keepInView()}>${words.title(headline(screen, debrief, words))}</h2>
       <p><b class="badge">${is_passed ? words.passed : words.notPassed}</b> ${words.summary(variantName(screen), screen.elapsed)}</p>
-      <ul class="criteria" aria-label=${words.criteria.title}>${criteriaOf(screen, debrief, words).map((it) => criterion(it, words))}</ul>
+      <ul class="criteria" aria-label=${words.criteria.title} ${keepInView()}>${criteriaOf(screen, debrief, words).map((it) => criterion(it, words))}</ul>
       ${takeaway(screen.drill, debrief, words)}
       ${is_passed && !code ? html`<p class="no-code">${words.noCode[screen.is_practice ? 'practice' : 'tooLong']}</p>` : nothing}
       <div class="buttons">

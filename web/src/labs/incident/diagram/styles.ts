@@ -30,7 +30,7 @@ export const styles = css`
     will-change: transform;
   }
   .diagram.narrow {
-    font-size: 11px;
+    font-size: 11.5px;
   }
   .state text {
     font-size: 1em;

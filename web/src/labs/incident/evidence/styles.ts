@@ -30,6 +30,10 @@ export const styles = css`
     font-size: 0.75rem;
     font-variant-ligatures: none;
   }
+  button,
+  [tabindex] {
+    scroll-margin-block-start: var(--sticky-top);
+  }
   [tabindex]:focus-visible {
     outline: 3px solid var(--focus);
     outline-offset: -1px;
@@ -47,7 +51,7 @@ export const styles = css`
     flex: auto;
     height: 2.9rem;
     padding: 0 0.1rem;
-    font-size: clamp(0.7rem, 3.6cqi, 0.92rem);
+    font-size: clamp(0.75rem, 3.6cqi, 0.92rem);
     font-weight: 600;
     color: var(--ink-soft);
     background: none;
@@ -64,7 +68,7 @@ export const styles = css`
     display: flex;
     justify-content: center;
     contain: inline-size;
-    font-size: 0.7rem;
+    font-size: 0.75rem;
     font-weight: 400;
     white-space: nowrap;
     color: var(--hand);
