@@ -59,10 +59,10 @@ export class Panel extends LitElement {
   focusOn(selector?: string): void {
     const find = (query: string) => [...this.renderRoot.querySelectorAll<HTMLElement>(query)].find((it) => it.checkVisibility());
     const target = [...(selector ? [selector] : []), ...FOCUS_TARGETS].map(find).find(Boolean);
-    this.tabIndex = -1;
-    (target ?? this).focus({ preventScroll: true });
-    // A negative tabindex on the host would take its buttons out of the tab order.
+    // A negative tabindex would take the buttons out of the tab order, and removing it later would blur the focused one.
     if (target) this.removeAttribute('tabindex');
+    else this.tabIndex = -1;
+    (target ?? this).focus({ preventScroll: true });
   }
 
   /** Keeps the focus in the panel when the button that had it is used up. A lab can name the successor with `data-refocus`. */
