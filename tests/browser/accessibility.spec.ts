@@ -36,10 +36,12 @@ test('axe finds nothing in any moment, language or theme', async ({ lab }) => {
     // Each language and each theme once: contrast is of the theme, names are of the language.
     for (const [language, theme] of [['en', 'dark'], ['th', 'light']] as const) {
       await speak(page, language);
-      await page.locator('.stop-bar [data-action=menu]').click();
+      const menu = page.locator('.stop-bar [data-action=menu]');
+      await menu.click();
       await page.getByRole('combobox', { name: texts[language].chrome.theme }).selectOption(theme);
       grounds.add(await page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor));
       expect(await faults(page), `${name}, ${language}`).toEqual([]);
+      await menu.click();
     }
   }
   expect(grounds.size, 'the page follows its theme').toBe(2);

@@ -1,21 +1,19 @@
 - region "Message lifecycle":
-  - group "Task":
-    - paragraph: The refusal is correct. The message has expired (gate 5), and no fix or approval changes its age. Write the hold note.
   - 'group "State diagram. The message is HELD: refused by a gate."':
     - text: "Main queue Dead-letter queue receive: gates 6, 7 attempt fails fails again attempts exhausted first attempt succeeds retry succeeds Hold redrive: 8 gates stopped: needs a person consume: 5 final gates"
-    - img "Quarantined"
-    - img "Approval"
-    - img "Remediation"
-    - img "Known effect"
-    - img "Age"
-    - img "Identity"
-    - img "Body"
-    - img "Redrive budget"
-    - img "Known effect"
-    - img "Age"
-    - img "Identity"
-    - img "Body"
-    - img "Schema"
+    - img "1. Quarantined"
+    - img "2. Approval"
+    - img "3. Remediation"
+    - img "4. Known effect"
+    - img "5. Age"
+    - img "6. Identity"
+    - img "7. Body"
+    - img "8. Redrive budget"
+    - img "4. Known effect"
+    - img "5. Age"
+    - img "6. Identity"
+    - img "7. Body"
+    - img "3. Schema"
     - text: READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD
   - paragraph: /Payment provider Nothing charged for a 100 baht order/
   - term: Operation ID
@@ -26,14 +24,6 @@
   - definition: "3"
   - term: Redrives
   - definition: 0 of 1
-- status "Result":
-  - code: HELD:expired
-  - text: Refused at gate 5 (Age). The message reached its time to live (TTL). A redrive does not reset its age.
-- group "Actions":
-  - button "Write the hold note"
-  - button "Undo"
-  - button "Reset"
-  - button "Share"
 - region "Redrive gates":
   - heading "Redrive gates" [level=3]
   - text: The first failing gate decides
@@ -95,4 +85,4 @@
       - paragraph: 8. Redrive budget 0 of 1 used
   - text: Gates 2 and 3 take work, 4 takes a lookup. 5 to 8 are facts. Changing one makes a new case.
   - link "Turn gates off":
-    - /url: ./check.html?lang=en#1.lifecycle.c~s1-2~a~f~n12~d
+    - /url: ./check.html#1.lifecycle.c~s1-2~a~f~n12~d

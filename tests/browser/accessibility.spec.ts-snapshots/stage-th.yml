@@ -1,23 +1,21 @@
 - region "วงจรชีวิตของข้อความ":
-  - group "ภารกิจ":
-    - paragraph: gate ปฏิเสธถูกต้องแล้ว ข้อความหมดอายุแล้ว (gate 5) จะแก้โค้ดหรืออนุมัติอายุก็ไม่ลดลง ให้เขียน hold note
   - 'group "แผนภาพสถานะ ข้อความอยู่ที่ HELD: ถูก gate ปฏิเสธ"':
     - text: "คิวหลัก Dead-letter queue ตอนรับ: gate 6, 7 รับแล้วล้มเหลว ล้มเหลวซ้ำ retry ครบจำนวน สำเร็จในครั้งแรก retry สำเร็จ Hold redrive: 8 gate หยุด: ต้องให้คนตัดสินใจ consume: 5 final gate"
-    - img "อยู่ใน DLQ"
-    - img "การอนุมัติ"
-    - img "แก้ต้นเหตุ"
-    - img "Side effect"
-    - img "อายุ"
-    - img "ID ของงาน"
-    - img "เนื้อหา"
-    - img "โควตา redrive"
-    - img "Side effect"
-    - img "อายุ"
-    - img "ID ของงาน"
-    - img "เนื้อหา"
-    - img "Schema"
+    - img "1. อยู่ใน DLQ"
+    - img "2. การอนุมัติ"
+    - img "3. แก้ต้นเหตุ"
+    - img "4. Side effect"
+    - img "5. อายุ"
+    - img "6. ID ของงาน"
+    - img "7. เนื้อหา"
+    - img "8. โควตา redrive"
+    - img "4. Side effect"
+    - img "5. อายุ"
+    - img "6. ID ของงาน"
+    - img "7. เนื้อหา"
+    - img "3. Schema"
     - text: READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD
-  - paragraph: /ระบบชำระเงิน ยอด 100 บาท ยังไม่ได้ตัดเงิน/
+  - paragraph: /ระบบชำระเงิน ยอด \d+ บาท ยังไม่ได้ตัดเงิน/
   - term: Operation ID
   - definition: /video-review-\d+/
   - term: รับในรอบนี้
@@ -26,14 +24,6 @@
   - definition: "3"
   - term: Redrive แล้ว
   - definition: 0 จาก 1
-- status "ผลลัพธ์":
-  - code: HELD:expired
-  - text: "ไม่ผ่าน gate 5 (อายุ): อายุของข้อความถึง TTL แล้ว การ redrive ไม่ได้เริ่มนับอายุใหม่"
-- group "คำสั่ง":
-  - button "เขียน hold note"
-  - button "ย้อนกลับ"
-  - button "เริ่มใหม่"
-  - button "แชร์"
 - region "Gate ก่อน redrive":
   - heading "Gate ก่อน redrive" [level=3]
   - text: หยุดที่ gate แรกที่ไม่ผ่าน

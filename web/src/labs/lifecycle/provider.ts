@@ -66,7 +66,8 @@ export const providerStyles: CSSResult = css`
   }
   .tight .provider {
     min-height: 0;
-    padding: 2px 0.5rem;
+    padding: 2px 0.35rem;
+    font-size: 0.85rem;
     border-radius: 8px;
   }
   .tight .provider p:only-child small {

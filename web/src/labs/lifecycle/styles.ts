@@ -118,8 +118,17 @@ const layout = css`
       column-gap: 0.35rem;
       padding-inline: 0.5rem;
     }
-    & .gates h3 {
+    & :is(.gates h3, .gate b) {
       font-size: 0.875rem;
+    }
+    & .gate :is(small, .segments) {
+      font-size: 0.78rem;
+    }
+    & .segments label {
+      padding-inline: 0.3rem;
+    }
+    & .lamp {
+      padding: 3px;
     }
   }
   .folded .gate {

@@ -6,6 +6,9 @@ import type { CaseStep } from './case-step.ts';
 import type { LabWords } from './words.en.ts';
 
 export const taskStyles = css`
+  .dock .messages:lang(en) {
+    line-height: 1.45;
+  }
   .task {
     position: relative;
     outline: none;

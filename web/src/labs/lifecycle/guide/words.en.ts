@@ -50,7 +50,7 @@ export const words = {
     },
   },
   order: {
-    fixFirst: 'Gate 2 fails too, but approval comes after the fix.',
+    fixFirst: 'Approval (gate 2) comes after the fix.',
     factFirst: (gate: number) => `Gate ${gate} would refuse first, but passing it would not help.`,
   },
   actions: {

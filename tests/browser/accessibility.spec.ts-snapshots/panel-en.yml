@@ -1,0 +1,7 @@
+- status "Result":
+  - code: HELD:expired
+  - text: Refused at gate 5 (Age). The message reached its time to live (TTL). A redrive does not reset its age.
+- group "Task":
+  - paragraph: The refusal is correct. The message has expired (gate 5), and no fix or approval changes its age. Write the hold note.
+- group "Actions":
+  - button "Write the hold note"
