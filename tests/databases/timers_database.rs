@@ -276,7 +276,7 @@ fn sqlite_comes_to_what_the_model_comes_to_wherever_a_worker_dies() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test --all`")]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
 fn postgres_comes_to_what_the_model_comes_to_wherever_a_worker_dies() {
     let mut postgres = Postgres::start();
     let played = play_all(&mut postgres);
@@ -289,14 +289,14 @@ fn the_query_as_the_course_writes_it_takes_no_claimed_timer_back_in_a_real_datab
 }
 
 #[test]
-#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test --all`")]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
 fn the_query_of_the_course_reclaims_no_timer_in_postgres() {
     let mut postgres = Postgres::start();
     course_and_mended(&mut postgres);
 }
 
 #[test]
-#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test --all`")]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
 fn for_update_makes_the_second_worker_wait_and_skip_locked_gives_it_the_next_timer() {
     let mut postgres = Postgres::start();
     let mut both_poll = |name: &str| {
@@ -308,7 +308,7 @@ fn for_update_makes_the_second_worker_wait_and_skip_locked_gives_it_the_next_tim
 }
 
 #[test]
-#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test --all`")]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
 fn a_real_claim_visits_as_many_rows_as_the_figures_say() {
     let mut postgres = Postgres::start();
     let backlog = Backlog { due: 70, batch: 10, workers: 3 };
@@ -320,7 +320,7 @@ fn a_real_claim_visits_as_many_rows_as_the_figures_say() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test --all`")]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
 fn whichever_index_makes_a_claim_cheap_what_a_dead_worker_held_is_taken_back() {
     let mut postgres = Postgres::start();
     for index in Index::ALL {

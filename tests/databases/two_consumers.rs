@@ -359,7 +359,7 @@ fn explore(database: &mut Database, program: &Program) -> Vec<Observed> {
 }
 
 #[test]
-#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test --all`")]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
 fn two_consumers_on_postgres_agree_with_the_matrix() {
     let mut database = Database::start();
     let built_in = matrix_strategies().into_iter().filter(|strategy| strategy.bracket == Bracket::Database);

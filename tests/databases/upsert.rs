@@ -74,7 +74,7 @@ fn screen(design: &Design, actions: Vec<Action>) -> Screen {
 }
 
 #[test]
-#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask test --all`")]
+#[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
 fn the_upsert_pattern_agrees_with_postgres_at_every_crash_point() {
     let server = Server::start_or_fail();
     let mut database = server.connect();
