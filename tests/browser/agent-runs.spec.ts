@@ -58,7 +58,7 @@ test('the crash points lead to a run and back, and its questions are taken along
   await opened();
   const [agent, words] = [agentTexts.en, deliveryTexts.en];
   await page.locator('.picker').selectOption('agent');
-  await expect(page.getByRole('heading', { name: agent.said.title })).toBeVisible();
+  await expect(page.getByRole('heading', { name: agent.said.title, level: 1 })).toBeVisible();
   await expect(page).toHaveURL(/#1\.delivery\.s2\.\.\.run-again$/);
   await test.step('it has its own matrix, and an order of it the steps of a run', async () => {
     await openExperiment(page);

@@ -9,7 +9,7 @@ import { words as callEn } from '../../web/src/labs/lifecycle/agent/words.en.ts'
 import { words as callTh } from '../../web/src/labs/lifecycle/agent/words.th.ts';
 import { answerCode } from '../../web/src/labs/lifecycle/code.ts';
 import { codeField } from './exercise.ts';
-import { expect, Lab, replace, speak, test, testOf, turnTo } from './lab.ts';
+import { expect, Lab, openExperiment, replace, speak, test, testOf, turnTo } from './lab.ts';
 import { benchTexts } from './words.ts';
 
 const refund = { en: refundEn, th: refundTh };
@@ -39,6 +39,7 @@ testOf('refund')('a retry refunds twice, also with a random key, and once with a
   await expect(page).not.toHaveURL(/keyed/);
   await turnTo(page, link);
   await expect(page.getByText(words.deduplicated)).toBeVisible();
+  await openExperiment(page);
   for (const moment of moments) {
     await press(page, words.options[moment]);
     await expect(page.getByText(words.feedback[moment])).toBeVisible();

@@ -57,7 +57,7 @@ test('each press in a lab that is played step by step is one call of the core', 
       found[name] = await callsOf(page);
     };
     for (const name of presses) await press(page.getByRole('button', { name, exact: name === step || name === play }).first(), name);
-    await press(page.locator('.control-bar [data-action=undo]'), 'undo');
+    await press(page.locator('.stop-bar [data-action=undo]'), 'undo');
     await page.getByRole('region', { name: texts.en.timeline.title }).getByRole('button').first().press('ArrowRight');
     found['redo'] = await callsOf(page);
     expect(Object.entries(found).filter(([, calls]) => calls.length !== 1), lab).toEqual([]);

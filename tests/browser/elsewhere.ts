@@ -96,5 +96,5 @@ export async function leadToSuccess(place: Place, language: Language): Promise<v
 
 /** Waits until the check of the course's rules has ended. */
 export async function check(place: Place): Promise<void> {
-  await expect(place.getByText(/\d,\d{3}/).first()).toBeVisible();
+  await expect(place.getByRole('status').getByText(/\d,\d{3}/)).toBeVisible();
 }

@@ -47,6 +47,7 @@ test("the frame's example has no inner scroll bar through a whole session, at an
   await frame.getByRole('button', { name: texts.en.actions.reset }).press('Enter');
   await leadToSuccess(frame, 'en');
   await fits();
+  await frame.locator('.experiment > summary').press('Enter');
   await frame.getByRole('button', { name: toolsTexts.en.tabs.names.note }).press('Enter');
   await fits();
   await frame.getByRole('button', { name: toolsTexts.en.tabs.names.source }).press('Enter');
@@ -195,8 +196,8 @@ labTest.describe('in Thai', () => {
     // What is done there is not done here.
     const here = await code.inputValue();
     await panel.getByRole('button', { name: text.moves.redrive, exact: true }).press('Enter');
-    await expect(preview.answer.nth(1)).toContainText('HELD');
-    await expect(preview.answer.first()).toContainText('QUARANTINED');
+    await expect(panel.locator(preview.answer)).toContainText('HELD');
+    await expect(page.locator('dlq-panel').locator(preview.answer)).toContainText('QUARANTINED');
     expect(await code.inputValue()).toBe(here);
     const other = await browser.newPage();
     for (const kind of ['frame', 'element'] as const) {

@@ -9,7 +9,7 @@ import { isExerciseSet } from '../../web/src/site/registry.ts';
 import { headerTexts } from '../../web/src/site/text/header.ts';
 import { type Language, texts } from '../../web/src/ui/text/language.ts';
 import { faults } from './axe.ts';
-import { answers, expect, keepsNothing, Lab, listen, replace, speak, test, turnTo, whole } from './lab.ts';
+import { answers, expect, keepsNothing, Lab, listen, openExperiment, replace, speak, test, turnTo, whole } from './lab.ts';
 import { thaiDrawnAlike } from './thai-font.ts';
 import { benchTexts, crontabTexts, flowTexts, settingsTexts, wallsTexts } from './words.ts';
 
@@ -82,7 +82,6 @@ const moments: Partial<Record<LabName, Moment[]>> = {
   flow: [
     {
       reach: async (page) => {
-        await page.locator('details.experiment > summary').click();
         await choose(page, texts.en.picker.kinds.scenario, 'redrive');
         await whole(page);
         const { settings, asTable, scenario } = flowTexts.en;
@@ -131,8 +130,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
 async function misfits(width: number): Promise<string[]> {
   // A resize is observed in one frame, and the main lab changes its layout in the next.
   for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
-  const { scrollWidth } = document.documentElement;
-  const found = scrollWidth > width ? [`the page: ${scrollWidth} wide`] : [];
+  const found = [...document.querySelectorAll('html, .stop > *')].filter(({ scrollWidth }) => scrollWidth > width).map((it) => `${it.localName}: ${it.scrollWidth} wide`);
   const lookIn = (root: Document | ShadowRoot) => {
     for (const element of root.querySelectorAll('*')) {
       if (element.shadowRoot) lookIn(element.shadowRoot);
@@ -146,13 +144,17 @@ async function misfits(width: number): Promise<string[]> {
   return found;
 }
 
-/** All five sections are in view, in a header of one row. The first page adds a line for the tagline. */
-async function expectPlaced(page: Page, name: LabName, language: Language): Promise<void> {
+/** All five sections are in a header of one row, or in its menu. */
+async function expectPlaced(page: Page, language: Language): Promise<void> {
   await page.evaluate(() => scrollTo(0, 0));
+  const menu = page.locator('.stop-bar [data-action=menu]');
+  const hasMenu = await menu.isVisible();
+  if (hasMenu) await menu.click();
   const links = page.getByRole('navigation', { name: headerTexts[language].navigation }).getByRole('link');
   await expect(links).toHaveText(Object.values(headerTexts[language].sections));
   await expect(links.last()).toBeInViewport({ ratio: 1 });
-  expect((await page.locator('.site-header').boundingBox())?.height).toBeLessThanOrEqual(name === 'lifecycle' ? 66 : 56);
+  expect((await page.locator('.site-header').boundingBox())?.height).toBeLessThanOrEqual(56);
+  if (hasMenu) await menu.click();
 }
 
 const teachingPages: string[] = courseLabs.filter((step) => !isExerciseSet(step) && step !== 'code');
@@ -165,26 +167,28 @@ const standardControls = ['play', 'pause', 'step', 'undo', 'reset', 'share'] as 
 /** The lab has the shared heading, a takeaway if it teaches a concept, and each standard control once, in order, after its own actions. */
 async function expectShell(page: Page, name: LabName, language: Language): Promise<void> {
   const { actions } = texts[language];
-  const heading = hasExerciseFrame(name) ? '.brief' : '.lab-heading hgroup';
-  await expect(page.locator(heading).first().locator('h2, p'), 'title and setup').toHaveText([/\S/, /\S/]);
-  if (teachingPages.includes(name)) await expect(page.locator('.takeaway dd').first(), 'takeaway').toBeVisible();
+  if ((await page.locator('.stop-bar').count()) > 0) {
+    await expect(page.locator('.stop-bar h1'), 'title').not.toHaveText(/^(DLQ Lab)?$/);
+    await expect(page.locator('dlq-panel .messages'), 'task or result').toHaveText(/\S/);
+  } else await expect(page.locator('.lab-heading hgroup').first().locator('h2, p'), 'title and setup').toHaveText([/\S/, /\S/]);
+  if (teachingPages.includes(name)) await expect(page.locator('.takeaway summary').first(), 'takeaway').toBeVisible();
   const bars = await page
-    .locator('.control-bar')
-    .evaluateAll((bars) => bars.map((bar) => [...bar.querySelectorAll('button')].map((button) => [button.dataset['action'], button.textContent.trim()])));
+    .locator('.control-bar, .stop-bar .standard')
+    .evaluateAll((bars) => bars.map((bar) => [...bar.querySelectorAll('button:not([data-action=hint], [data-action=skip])')].filter((it) => it instanceof HTMLElement).map((button) => [button.dataset['action'], button.textContent.trim()])));
   if (!hasExerciseFrame(name) && name !== 'class') expect(bars, 'control bar').not.toEqual([]);
   for (const buttons of bars) {
     const standard = standardControls.filter((control) => buttons.some(([action, label]) => action === control || label === actions[control]));
     expect(buttons.slice(buttons.length - standard.length)).toEqual(standard.map((control) => [control, actions[control]]));
     for (const [action, label] of buttons) if (action === 'crash') expect(label).toBe(actions.crash);
   }
-  const labels = await page.locator('dlq-lab button:visible').allTextContents();
+  const labels = await page.locator('button:visible').allTextContents();
   for (const control of standardControls) expect(labels.filter((label) => label.trim() === actions[control]).length, `${control} buttons`).toBeLessThanOrEqual(1);
 }
 
 /** An exercise's goals, between its brief and its lab, and its dock are in view without scrolling. */
 async function expectGoalsInView(page: Page): Promise<void> {
-  await page.evaluate(() => scrollTo(0, 0));
-  for (const part of ['.brief + .goals:has(+ .played)', '.frame > .dock']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  await page.locator('.stop > .picture').evaluate((picture) => picture.scrollTo(0, 0));
+  for (const part of ['.brief + .goals', 'dlq-panel .dock']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
 }
 
 /**
@@ -218,6 +222,7 @@ for (const name of names.filter((lab) => pageLab(lab) === lab)) {
     for (const [place, { at, reach }] of some.entries()) {
       if (place > 0) await speak(page, 'en');
       if (place > 0 && at) await turnTo(page, at);
+      await openExperiment(page);
       await reach?.(page);
       for (const { language, colorScheme, widths } of looks) {
         if (language !== 'en') await speak(page, language);
@@ -225,7 +230,7 @@ for (const name of names.filter((lab) => pageLab(lab) === lab)) {
         for (const width of widths) {
           await page.setViewportSize({ width, height: 800 });
           expect(await page.evaluate(misfits, width), `${at ?? name} in ${language} at ${width} px`).toEqual([]);
-          if (place === 0 && width === 320) await expectPlaced(page, name, language);
+          if (place === 0 && width === 320) await expectPlaced(page, language);
           if (hasExerciseFrame(name) && (width === 390 || width === 1280)) await expectGoalsInView(page);
         }
         await expectShell(page, name, language);

@@ -88,7 +88,7 @@ test('a link is opened, facts are turned, and the message goes the whole way; an
   await move(page, 'consume');
   await answers(page, en.answer.moved.SUCCEEDED);
   await expect.poll(() => page.url()).toMatch(/#1\.lifecycle\.o.*~k$/);
-  await page.evaluate(() => document.querySelector('dlq-lab')?.setAttribute('lang', 'th'));
+  await press(page, 'button', toolsTexts.th.language);
   await seen(page, 'button', toolsTexts.th.actions.reset);
   expect(await page.evaluate(thaiDrawnAlike)).toEqual([]);
   expect(said).toEqual([]);

@@ -1,6 +1,7 @@
 // The lab wherever it is opened. In each form the course's way is led, a check runs to its end, and nothing more is asked for.
 import { execFileSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';
+import type { Page } from '@playwright/test';
 import { words as gradebook } from '../../web/src/teach/gradebook/words.en.ts';
 import { namesIn } from '../../web/src/site/lab-names.ts';
 import { lessonPage } from '../../web/src/site/registry.ts';
@@ -16,6 +17,12 @@ import { answers, speak, whole } from './lab.ts';
 
 /** What was asked for over a network. */
 const overNetwork = (asked: string[]) => asked.filter((url) => !url.startsWith('data:') && !url.startsWith('blob:'));
+
+/** From a stop, whose menu has the sections. */
+async function openSection(page: Page, name: string): Promise<void> {
+  await page.locator('.stop-bar [data-action=menu]').click();
+  await page.getByRole('link', { name, exact: true }).click();
+}
 
 test('on a page of another origin: labs and a check of the module, beside sandboxed frames of an opaque origin', async ({ page, elsewhere }) => {
   const host = await elsewhere.serve({ '/embed.html': built('embed.html'), '/dlq-lab.js': built('dlq-lab.js') });
@@ -51,7 +58,7 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   await expect(page).toHaveURL(/#1\.lifecycle/);
   const called = namesIn('th');
   const openFromLearn = async (name: string) => {
-    await page.getByRole('link', { name: headerTexts.th.sections.learn, exact: true }).click();
+    await openSection(page, headerTexts.th.sections.learn);
     await page.locator('.overview').getByRole('link', { name, exact: true }).click();
   };
   await openFromLearn(called.check);
@@ -90,7 +97,7 @@ withoutInitStorage('the course file, opened from disk: every lab, Practice and T
   await page.goto(`${file}?lab=levels&lang=en#first-contact`);
   await answers(page, 'levels');
   await solveFirstContact(page);
-  await page.getByRole('link', { name: headerTexts.en.sections.practice, exact: true }).click();
+  await openSection(page, headerTexts.en.sections.practice);
   await expect(page.getByRole('progressbar')).toHaveAttribute('value', '1');
   await expect(page.locator('.exercises')).toHaveCount(12);
   await page.getByRole('link', { name: headerTexts.en.sections.teach, exact: true }).click();
@@ -113,6 +120,8 @@ test('verifyCodes accepts the released code of every exercise in Node.js', () =>
 
 test('the site: each page says where the others are, from any folder', async ({ page }) => {
   await page.goto(`./${lessonPage('th')}`);
+  await whole(page);
+  await page.locator('.stop-bar [data-action=menu]').click();
   const hrefs = await page.getByRole('navigation').getByRole('link').evaluateAll((links) => links.map((link) => link.getAttribute('href') ?? ''));
   expect(hrefs).toEqual(expect.arrayContaining(['./learn.html?lang=th', './incident.html?lang=th#first-incident-v2']));
   expect(hrefs.every((href) => href.startsWith('./'))).toBe(true);

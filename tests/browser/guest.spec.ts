@@ -68,10 +68,11 @@ test('a lab keeps clear of a bar of the page around, and where its module is ref
   const { headers: _, ...refused } = built('dlq-lab.js');
   const other = await elsewhere.serve({ '/dlq-lab.js': refused });
   const course = await elsewhere.serve({
-    '/': written(`<style>dlq-lab { --bar: 60px }</style>${element('lab="levels" level="first-contact"')}`),
+    '/': written(`<style>dlq-lab { --bar: 60px }</style>${element('lab="crontab"')}`),
     // Another origin that does not say that its files may be used.
     '/refused': written(`<dlq-lab lang="en"><p>This lab needs JavaScript.</p></dlq-lab><script type="module" src="${other}/dlq-lab.js"></script>`),
     '/dlq-lab.js': built('dlq-lab.js'),
+    '/labs/crontab.js': built('labs/crontab.js'),
   });
   await page.goto(`${course}/`);
   await expect(page.locator('.dock').first()).toHaveCSS('bottom', '60px');

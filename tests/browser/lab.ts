@@ -375,7 +375,8 @@ export const finalGates: Gate[] = ['known_effect', 'age', 'identity', 'body', 's
 
 /** Waits until a lab has started, in any language: it shows a control, and nothing is loading. */
 export async function answers(page: Page, name: LabName): Promise<void> {
-  await expect(page.locator(`dlq-lab-${name}`).locator('button, input, textarea, a[href]').filter({ visible: true }).first()).toBeVisible();
+  await expect(page.locator(`dlq-lab-${name}`)).toBeAttached();
+  await expect(page.locator(`dlq-lab-${name}, dlq-panel`).locator('button, input, textarea, a[href]').filter({ visible: true }).first()).toBeVisible();
   await whole(page);
 }
 

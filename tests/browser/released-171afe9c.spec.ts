@@ -94,6 +94,7 @@ test('the browser storage of 171afe9c is restored', async ({ page }) => {
   expect(linesOf(await download(button(page, transfer.download))).sort()).toEqual(entries.toSorted());
 
   await open(page, 'check.html');
+  await page.locator('.stop-bar [data-action=menu]').click();
   await expect(page.locator('nav.pager a[href*="pattern-exercises.html"]').first()).toBeVisible();
   await open(page, 'cases.html#arrived-today');
   await expect(page.locator('.banner')).toContainText(cases.stakes.missed);

@@ -179,7 +179,7 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
   await other.close();
   await page.getByLabel(words.rows.age).fill('<ledger> is\nnever dropped');
   await page.reload();
-  await expect(page.getByRole('status')).toHaveText('2 of 14 answered');
+  await expect(page.locator('.picture').getByRole('status')).toHaveText('2 of 14 answered');
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: words.download }).click()]);
   const markdown = readFileSync(await file.path(), 'utf8');
   expect(markdown).toContain(`- [ ] ${words.rows.age}\n  - ${words.answer}: \\<ledger> is never dropped\n`);
@@ -190,7 +190,7 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
     expect(markdown).toContain(`(${new URL(href, page.url())})`);
   }
   await page.getByRole('button', { name: words.copy }).click();
-  await expect(page.getByRole('status')).toHaveText(words.copied);
+  await expect(page.locator('.picture').getByRole('status')).toHaveText(words.copied);
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(markdown);
 });
 

@@ -45,7 +45,11 @@ class StopWindow implements StopLayout {
       addEventListener(type, (event) => this.#observe(event), { capture: true, passive: true });
     }
     // The keys that scroll a page scroll only the element that has the focus. Not captured, so that a lab's shortcut comes first.
-    addEventListener('keydown', ({ target, key }) => target === document.body && SCROLL_KEYS.test(key) && focusPicture());
+    addEventListener('keydown', ({ target, key }) => {
+      if (target !== document.body || !SCROLL_KEYS.test(key)) return;
+      this.#isFollowing = false;
+      focusPicture();
+    });
   }
 
   setHeading(title: string, setup: string): void {

@@ -34,7 +34,7 @@ export const sequenceStyles: CSSResult = css`
     width: calc(2 * var(--margin) - 2px);
     margin-inline: 1px;
     padding-block: 0.15rem;
-    font-size: clamp(0.62rem, 3cqi, 0.85rem);
+    font-size: clamp(0.75rem, 3cqi, 0.85rem);
     text-align: center;
     overflow-wrap: anywhere;
     background: var(--page);

@@ -2,8 +2,7 @@
 import { css } from 'lit';
 import { foldStyles } from './fold.ts';
 
-export const compactToolStyles = css`
-  ${foldStyles}
+export const stickyDockStyles = css`
   @media screen and (height >= 520px) {
     .dock:has(.control-bar) {
       position: sticky;
@@ -16,6 +15,10 @@ export const compactToolStyles = css`
       scroll-margin-block-end: calc(11rem + var(--bar, 0px));
     }
   }
+`;
+
+export const compactToolStyles = css`
+  ${foldStyles}
   .compact {
     display: flex;
     flex-wrap: wrap;

@@ -3,6 +3,7 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { NoteView } from '../../core/view.ts';
 import { checkbox } from '../../ui/controls.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';
 import type { NoteDraft } from './draft.ts';
@@ -75,7 +76,7 @@ export function noteForm(note: NoteView, draft: NoteDraft, onChange: () => void,
   const { options, reason, evidence, typed } = draft;
   return html`<section class="card note-form" aria-label=${words.note} @change=${onChange}>
     ${factList(note, text, words)}
-    <div>
+    <div ${keepInView()}>
       <label class="reason">
         <span>${words.reason}</span>
         <select @change=${({ target }: Event) => draft.setReason((target as HTMLSelectElement).value)}>

@@ -130,7 +130,7 @@ export const words = {
   } satisfies Record<Kept, string>,
   bolt: 'Crash point',
   between: (before: string, after: string) => `after ${before}, before ${after}`,
-  drag: 'Press Crash to stop processing at the lightning bolt, and watch the balance. Drag the bolt to move the crash point.',
+  drag: 'Press Crash to stop at the lightning bolt, and watch the balance. You can drag the bolt.',
   replaying: 'Running… After a crash the consumer restarts, and the broker redelivers any message that was not acked.',
   playing: 'Running the remaining steps…',
   skip: 'Skip to result',

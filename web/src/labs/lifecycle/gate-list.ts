@@ -94,6 +94,10 @@ export const gateListStyles = css`
   .folded :is(.gate:not([data-in-view], :focus-within), ol + div) {
     display: none;
   }
+  /* An exercise keeps every gate that the learner can change. */
+  .run:not(.full) .folded .gate:has(.inputs > *) {
+    display: flex;
+  }
   /* It is 44 px high, and reaches into the provider's row above. */
   .all-gates {
     margin-block-start: -1rem;
@@ -166,8 +170,8 @@ export function changedGate(last: Last): Gate | undefined {
 }
 
 /** A prediction and a challenge need every gate's input. */
-const canFold = ({ isOnSite, isFree, hasColumns, showsNext }: LabContext, step: CaseStep | undefined): boolean =>
-  isOnSite && isFree && !hasColumns && showsNext && !step?.due;
+const canFold = ({ isOnSite, hasColumns, showsNext }: LabContext, step: CaseStep | undefined): boolean =>
+  isOnSite && !hasColumns && showsNext && !step?.due;
 
 /** Whether only the gate in question is listed. */
 export const isFolded = (context: LabContext, step: CaseStep | undefined): boolean => canFold(context, step) && !context.allGates.isOpen;

@@ -75,6 +75,11 @@ const layout = css`
   }
   .full.on-site .columns .stage {
     min-height: clamp(27.5rem, 100dvh - 17rem, 33rem);
+    /* Too low for all eight gates: the provider stays with the diagram. */
+    @media (height < 640px) {
+      align-self: start;
+      min-height: 0;
+    }
   }
   .run:not(.compact) {
     & .gates,

@@ -11,6 +11,9 @@ import { lessonTexts } from './texts.ts';
 /** A step stays the current one while it overlaps this band, in fractions of the window's height. */
 const READING_BAND = { top: 0.15, bottom: 0.55 };
 
+/** An exercise makes the panel taller, which would move the end of a scroll that is under way. */
+const SCROLLED = 'onscrollend' in window ? 'scrollend' : 'scroll';
+
 /** A heading, or an exercise's `<dlq-lab>`. */
 type Step = HTMLElement & { layout?: StopLayout; noteInput?(): void };
 
@@ -61,7 +64,7 @@ export function startSteps(article: HTMLElement): void {
 
   // A very low window scrolls as a whole.
   for (const scroller of [pictureElement(), document]) {
-    scroller?.addEventListener('scroll', () => {
+    scroller?.addEventListener(SCROLLED, () => {
       const index = stepInBand(scroller instanceof Element ? scroller : document.documentElement);
       if (index !== current) select(index);
     });

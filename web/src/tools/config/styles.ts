@@ -2,7 +2,7 @@
 import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
-import { compactToolStyles } from '../../ui/tool-styles.ts';
+import { compactToolStyles, stickyDockStyles } from '../../ui/tool-styles.ts';
 import { editorStyles } from './editor.ts';
 import { pictureStyles } from './run-picture.ts';
 
@@ -206,4 +206,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, cardStyles, editorStyles, pictureStyles, own, compactToolStyles];
+export const styles = [shellStyles, cardStyles, editorStyles, pictureStyles, own, stickyDockStyles, compactToolStyles];

@@ -3,7 +3,7 @@ import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
 import { segmentStyles } from '../../ui/segments.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
-import { compactToolStyles } from '../../ui/tool-styles.ts';
+import { compactToolStyles, stickyDockStyles } from '../../ui/tool-styles.ts';
 import { chartStyles } from './chart.ts';
 import { diagnosticStyles } from './diagnostics.ts';
 import { inputStyles } from './input-panel.ts';
@@ -125,5 +125,6 @@ export const styles = [
   proposalStyles,
   jobsStyles,
   weekStyles,
+  stickyDockStyles,
   compactToolStyles,
 ];

@@ -50,7 +50,7 @@ function picture(context: LabContext, step: CaseStep | undefined, next: Forecast
 }
 
 /** On a phone, the picture of the site has room only for the diagram, the provider and one gate. */
-const isTight = ({ isOnSite, isFree, hasColumns }: LabContext): boolean => isOnSite && isFree && !hasColumns;
+const isTight = ({ isOnSite, isFree, compact, hasColumns }: LabContext): boolean => isOnSite && (isFree || compact) && !hasColumns;
 
 /** False where something else has changed, which may not fit into the picture together with the diagram. */
 function isStageInView(context: LabContext, step: CaseStep | undefined): boolean {
