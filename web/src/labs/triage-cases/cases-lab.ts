@@ -80,7 +80,7 @@ export class CasesLabElement extends ToolShell {
   }
 
   protected override async boot(): Promise<void> {
-    if (this.layout) document.querySelector('dlq-panel')?.addEventListener('click', ignoreSecondClick, { capture: true });
+    if (this.layout) document.querySelector<HTMLElement>('dlq-panel')?.addEventListener('click', ignoreSecondClick, { capture: true });
     this.#grader = await CaseGrader.load();
     await this.#completion.load(storageKey, cases.length, this.#grader);
     const open = cases.find((it) => this.#statusOf(it) === 'open');
