@@ -232,6 +232,7 @@ test('the panel names the open goal, and a hint comes into view when it is asked
   const lab = await level('hold-is-right');
   const story = stories.en['hold-is-right'];
   await expect(due(page)).toHaveText(levelsTexts.en.due(story?.goals[0] ?? ''));
+  await page.locator('.all-gates').click();
   for (const hint of story?.hints ?? []) {
     await lab.gate('body').scrollIntoViewIfNeeded();
     await page.locator('[data-action=hint]').click();

@@ -32,7 +32,7 @@ export const path: Record<PartId, Stop[]> = {
   idempotency: [
     { id: 'refund', page: 'refund', minutes: 4 },
     { id: 'delivery', page: 'delivery', entries: ['crash'], minutes: 2 },
-    { id: 'handlers', page: 'code', entries: ['idempotency-key'], minutes: 9 },
+    { id: 'handlers', page: 'code', entries: ['idempotency-key'], minutes: 8 },
     { id: 'two-workers', page: 'delivery', entries: ['two-workers'], minutes: 3 },
     { id: 'inbox', page: 'code', entries: ['inbox'], minutes: 9 },
     { id: 'outbox', page: 'delivery', entries: ['outbox'], needs: 'pattern-exercises', minutes: 3 },
