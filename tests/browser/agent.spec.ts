@@ -1,10 +1,6 @@
-// An agent's tool call: the story of a double refund, the lab that speaks of it, and calls that people paste.
+// An agent's tool call: the lab that speaks of it, and calls that people paste.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Page } from '@playwright/test';
-import { DECISION, moments } from '../../web/src/labs/refund/moments.ts';
-import { words as refundEn } from '../../web/src/labs/refund/words.en.ts';
-import { words as refundTh } from '../../web/src/labs/refund/words.th.ts';
 import { words as callEn } from '../../web/src/labs/lifecycle/agent/words.en.ts';
 import { words as callTh } from '../../web/src/labs/lifecycle/agent/words.th.ts';
 import { answerCode } from '../../web/src/labs/lifecycle/code.ts';
@@ -12,43 +8,7 @@ import { codeField } from './exercise.ts';
 import { expect, Lab, replace, speak, test, testOf, turnTo } from './lab.ts';
 import { benchTexts } from './words.ts';
 
-const refund = { en: refundEn, th: refundTh };
 const call = { en: callEn, th: callTh };
-
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-
-testOf('refund')('a retry refunds twice, also with a random key, and once with a stable one', async ({ page, opened }) => {
-  const words = refund.en;
-  await opened();
-  const run = (variant: keyof typeof words.variants) => page.getByRole('region', { name: words.variants[variant] });
-  await expect(run('plain')).toContainText(words.ledger(0, 100));
-  for (const label of [words.call, 'Crash', words.retry, words.choices.random, words.retry]) await press(page, label);
-  await expect(run('random')).toContainText(words.ledger(200, 100));
-  for (const label of [words.choices.keyed, 'Undo', words.choices.keyed]) await press(page, label);
-  await expect(page.getByRole('button', { name: words.retry, exact: true })).toBeFocused();
-  await press(page, words.retry);
-  await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'next-page');
-  await expect(page.locator('.control-bar [aria-disabled=true]')).toHaveCount(0);
-  await expect(run('plain')).toContainText(words.ledger(200, 100));
-  await expect(run('keyed')).toContainText(words.ledger(100, 100));
-  await expect(page.getByText(words.deduplicated)).toBeVisible();
-  await expect(page).toHaveURL(/s2~x~s3\.\.\.keyed/);
-  const link = new URL(page.url()).hash.slice(1);
-  await press(page, 'Reset');
-  await expect(run('plain')).toContainText(words.ledger(0, 100));
-  await expect(page).not.toHaveURL(/keyed/);
-  await turnTo(page, link);
-  await expect(page.getByText(words.deduplicated)).toBeVisible();
-  for (const moment of moments) {
-    await press(page, words.options[moment]);
-    await expect(page.getByText(words.feedback[moment])).toBeVisible();
-    await expect(page.getByRole('link', { name: words.hold })).toHaveCount(moment === DECISION ? 1 : 0);
-  }
-  await press(page, words.options[DECISION]);
-  expect(await page.getByRole('link', { name: words.hold }).getAttribute('href')).toContain('#1.lifecycle.');
-  await speak(page, 'th');
-  await expect(page.getByText(refund.th.feedback[DECISION])).toBeVisible();
-});
 
 test('a tool call has its own words, its own timeout case, and a link with its letter opens it', async ({ lab }) => {
   const { page } = lab;

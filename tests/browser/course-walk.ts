@@ -3,16 +3,20 @@ import type { Page } from '@playwright/test';
 import type { Stop } from '../../web/src/site/path.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { referenceAnswers } from './course-answers.ts';
+import { allDecisions } from './decision.ts';
 import { expect, whole } from './lab.ts';
 
 /** Thinking about a recap's question before its answer is shown. */
 const SECONDS_PER_RECALL = 15;
+const SECONDS_PER_DECISION = 30;
 const MAX_CLICKS = 40;
 
 export interface Effort {
   words: number;
   clicks: number;
   answerSeconds: number;
+  /** Of each decision, the labels in the order shown, and the position of the right one. */
+  decisions: { labels: string[]; right: number }[];
 }
 
 /** Runs in the page: all the text of a page to read, or what a lab has in view. Numbers do not make a sentence a new one. */
@@ -31,6 +35,20 @@ function visibleTexts(): string[] {
   return [...document.querySelectorAll('main > *')].flatMap((part) => textsOf(part, part.getBoundingClientRect()));
 }
 
+/** Runs each wrong option, and then the right one. */
+async function chooseNext(page: Page, effort: Effort): Promise<void> {
+  const group = page.locator('[data-decision]');
+  const id = await group.getAttribute('data-decision');
+  const { options = {}, right = '' } = allDecisions.find((decision) => decision.id === id) ?? {};
+  if ((await group.locator('.result').count()) === 0) {
+    effort.decisions.push({ labels: await group.getByRole('button').allInnerTexts(), right: Object.keys(options).indexOf(right) });
+    effort.answerSeconds += SECONDS_PER_DECISION;
+  }
+  const wrong = group.locator(`button:not([data-option="${right}"], :has(.result))`);
+  expect(++effort.clicks).toBeLessThan(MAX_CLICKS);
+  await ((await wrong.count()) > 0 ? wrong.first() : group.locator(`[data-option="${right}"]`)).click();
+}
+
 /** Ends by leaving the stop. `inspect` sees the first screen, and the screen after every press or answer. */
 export async function walkStop(
   page: Page,
@@ -40,7 +58,7 @@ export async function walkStop(
 ): Promise<Effort> {
   const forward = page.locator('[data-forward]');
   const answers = [...(referenceAnswers[stop.id] ?? [])];
-  const effort = { words: 0, clicks: 0, answerSeconds: answers.reduce((sum, { seconds }) => sum + seconds, 0) };
+  const effort: Effort = { words: 0, clicks: 0, answerSeconds: answers.reduce((sum, { seconds }) => sum + seconds, 0), decisions: [] };
   const seen = new Set<string>();
   for (let action: string | undefined = ''; action !== 'next-page'; ) {
     await whole(page);
@@ -49,6 +67,10 @@ export async function walkStop(
     await inspect(action === '' || action === 'download');
     [action] = await forward.evaluateAll((buttons) => buttons.map((button) => button.dataset['action']));
     for (const text of await page.evaluate(visibleTexts)) seen.add(text);
+    if (!action && (await page.locator('[data-decision]').count()) > 0) {
+      await chooseNext(page, effort);
+      continue;
+    }
     if (!action || (action === 'check' && answers.length > 0)) {
       expect(answers, 'an answer is due').not.toEqual([]);
       await answers.shift()?.give(page, language);

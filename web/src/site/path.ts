@@ -19,6 +19,8 @@ export interface Place {
 export interface Stop extends Place {
   /** `course.spec.ts` compares it with the stop's words, clicks and answers. */
   minutes: number;
+  /** The IDs of the decisions that finish it. */
+  decisions?: string[];
 }
 
 export const path: Record<PartId, Stop[]> = {
@@ -30,7 +32,7 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'dlq-recap', page: 'learn', entries: ['dlq-recap'], minutes: 3 },
   ],
   idempotency: [
-    { id: 'refund', page: 'refund', minutes: 4 },
+    { id: 'refund', page: 'refund', minutes: 2, decisions: ['refund'] },
     { id: 'delivery', page: 'delivery', entries: ['crash'], minutes: 2 },
     { id: 'handlers', page: 'code', entries: ['idempotency-key'], minutes: 9 },
     { id: 'two-workers', page: 'delivery', entries: ['two-workers'], minutes: 3 },

@@ -13,7 +13,7 @@ import { lessonExercises, type Stop } from './path.ts';
 import { isPractice } from './registry.ts';
 import { type ChapterId, chapters, type LabName, type PageName } from './structure.ts';
 import { overviewTexts } from './text/overview.ts';
-import { isCaseAnswered, lastPosition, wasVisited } from './visits.ts';
+import { isCaseAnswered, lastPosition, wasDecided, wasVisited } from './visits.ts';
 
 /** The code lab has two sets: `code` is chapter 1's assignment, and `handlers` chapter 2's exercises. */
 export interface PracticeSet extends Link {
@@ -92,6 +92,8 @@ function tasksAt(site: SiteContext, { page, entries }: Stop, completion: Complet
 /** Undefined for a stop that asks for no answer. */
 function isAnswered(site: SiteContext, stop: Stop, completion: Completion | undefined): boolean | undefined {
   if (stop.id === 'lifecycle') return isComplete();
+  // Earlier releases counted a visit.
+  if (stop.decisions) return stop.decisions.every(wasDecided) || wasVisited(stop.id);
   const tasks = tasksAt(site, stop, completion);
   return tasks.length > 0 ? countDone(tasks) === tasks.length : undefined;
 }

@@ -29,6 +29,7 @@ class StopWindow implements StopLayout {
   onChange: (() => void) | undefined;
   /** Called before a press in the bar or the panel takes effect. */
   onInput: (() => void) | undefined;
+  onDecided: ((decision: string) => void) | undefined;
 
   #setup = '';
   #resume: Link | undefined;

@@ -1,6 +1,7 @@
-// Where the learner has been in the course. Format version 1 is a query string: `last=STOP&page.STOP=1&case.NAME=1`.
+// Where the learner has been in the course. Format version 2 is a query string: `last=STOP&page.STOP=1&decision.ID=1`.
 //
-// Only earlier releases wrote `case.NAME`. A position that has left the path resumes at the stop that replaced it.
+// Version 1 has the same storage key, no `decision.ID`, and may have `case.NAME=1`.
+// A position that has left the path resumes at the stop that replaced it.
 import { storageKeys } from '../core/storage.ts';
 import { keepTexts, keptTexts } from '../ui/kept-texts.ts';
 import { formerStops, type StopId } from './path.ts';
@@ -12,6 +13,10 @@ export const recordPosition = (stop: StopId): void => keepTexts(STORAGE_KEY, { l
 
 /** A visit counts once the learner has reached the stop's end. */
 export const recordVisit = (stop: StopId): void => keepTexts(STORAGE_KEY, { [`page.${stop}`]: ['1'] });
+
+export const recordDecision = (id: string): void => keepTexts(STORAGE_KEY, { [`decision.${id}`]: ['1'] });
+
+export const wasDecided = (id: string): boolean => keptTexts(STORAGE_KEY).has(`decision.${id}`);
 
 export function lastPosition(): string {
   const stored = keptTexts(STORAGE_KEY).get('last') ?? '';

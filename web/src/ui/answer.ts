@@ -36,14 +36,14 @@ export const answerStyles = css`
     border-color: var(--held);
     background: var(--held-soft);
   }
-  .banner.held code {
+  .banner.held :is(code, b) {
     color: var(--held-ink);
   }
   .banner.good {
     border-color: var(--pass);
     background: var(--pass-soft);
   }
-  .banner.good code {
+  .banner.good :is(code, b) {
     color: var(--pass);
   }
 `;
@@ -51,6 +51,8 @@ export const answerStyles = css`
 /** An answer: its code, its words, and whether it is good or held. */
 export interface Announcement {
   code: string;
+  /** In bold, before the words. */
+  verdict?: string;
   words: string;
   tone: '' | 'held' | 'good';
   /** Not announced, because it changes with every frame. */
@@ -65,7 +67,7 @@ export function answerLine(told: Announcement | undefined, count: number, title:
 }
 
 export function answerWords(told: Announcement | undefined): TemplateResult {
-  const { code = '', words = '', graded } = told ?? {};
-  return html`${code ? html`<code>${code}</code>` : nothing} <span>${words}</span>
+  const { code = '', verdict, words = '', graded } = told ?? {};
+  return html`${code ? html`<code>${code}</code>` : nothing} ${verdict ? html`<b>${verdict}</b>` : nothing} <span>${words}</span>
     ${graded ? html`<strong class=${graded.right ? 'same' : 'changed'}>${graded.words}</strong>` : nothing}`;
 }

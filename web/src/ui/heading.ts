@@ -29,7 +29,7 @@ export const headingStyles = css`
 
 class LabHeading extends Directive {
   render(title: string, setup: string, choices: unknown = nothing): unknown {
-    return html`<div class="lab-heading"><hgroup><h2>${title}</h2><p>${setup}</p></hgroup>${choices}</div>`;
+    return html`<div class="lab-heading"><hgroup><h2>${title}</h2>${setup ? html`<p>${setup}</p>` : nothing}</hgroup>${choices}</div>`;
   }
 
   override update({ options }: ChildPart, [title, setup, choices = nothing]: [string, string, unknown?]): unknown {

@@ -14,6 +14,8 @@ export interface StopLayout {
    */
   setHeading?(title: string, setup: string): void;
   setMenu?(menu: Menu | undefined): void;
+  /** Called when the learner chooses a decision's right option. */
+  onDecided?: ((decision: string) => void) | undefined;
   /** Adds an element to those that the picture scrolls to, or removes it. */
   follow(element: Element, isFollowed: boolean): void;
   /** Focuses the first match in the panel; without one, the forward button or the next best. */

@@ -8,7 +8,7 @@ import { isExerciseSet } from '../../site/registry.ts';
 import type { Position } from '../../site/stop-bar.ts';
 import { stopWindow } from '../../site/stop-window.ts';
 import { navigationTexts } from '../../site/text/navigation.ts';
-import { lastPosition, recordPosition, recordVisit } from '../../site/visits.ts';
+import { lastPosition, recordDecision, recordPosition, recordVisit } from '../../site/visits.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 
 export class CourseNavigation {
@@ -23,7 +23,8 @@ export class CourseNavigation {
   constructor(lab: DlqLab | null, openingLink: string, redraw: () => void) {
     this.#lab = lab;
     this.#openingLink = openingLink;
-    onForward('next-page', () => this.#stop && recordVisit(this.#stop.id));
+    onForward('next-page', () => this.#stop && !this.#stop.decisions && recordVisit(this.#stop.id));
+    stopWindow.onDecided = recordDecision;
     if (!lab) return;
     lab.onEntry = redraw;
     onForward('next-entry', () => stopWindow.showStart());

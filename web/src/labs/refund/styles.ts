@@ -1,41 +1,24 @@
-// The styles of the refund's keys, coins and question.
+// The styles of the refund's diagram and experiments.
 import { css } from 'lit';
+import { headlineStyles } from '../../ui/decision/headline.ts';
+import { decisionStyles } from '../../ui/decision/styles.ts';
+import { segmentStyles } from '../../ui/segments.ts';
 import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 
 const own = css`
-  .runs {
-    --sequence-gap: clamp(0.8rem, 1.6cqi, 1.2rem);
-  }
-  .call {
+  .run {
+    --sequence-gap: clamp(0.5rem, 1.8cqi, 1.4rem);
     display: grid;
-    align-content: end;
-    min-height: 1.8lh;
+    grid-template-columns: minmax(0, 52rem);
+    gap: 0.4rem;
+    justify-content: center;
   }
   .key {
-    padding-inline: 0.2rem;
+    display: block;
     font-weight: 700;
-    color: var(--pass);
-    background: var(--pass-soft);
-    border-radius: 4px;
   }
-  .key.random {
-    color: var(--ink);
-    background: var(--aside-soft);
-  }
-  .ledger {
-    flex: 1;
-  }
-  .coin {
-    width: 1.8rem;
-    font-size: 0.75rem;
-    line-height: 1.8rem;
-    text-align: center;
-    color: var(--ink);
-    background: var(--card);
-    border: 4px solid var(--coin);
-    border-radius: 50%;
-  }
+  .card.steps,
   .card.question {
     gap: 0.5rem;
   }
@@ -54,4 +37,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, sequenceStyles, own];
+export const styles = [shellStyles, decisionStyles, headlineStyles, segmentStyles, sequenceStyles, own];

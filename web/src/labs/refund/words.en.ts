@@ -1,52 +1,75 @@
 // The words of the double refund, in English.
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
-import type { Moment, Variant } from './moments.ts';
 
-const results: Record<Variant, Record<Moment, (paid: number, owed: number) => string>> = {
-  plain: {
-    asked: (_, owed) => `A customer asks for a refund of ${owed} baht. The agent has a tool that calls the bank’s API.`,
-    called: (paid) => `The bank paid ${paid} baht: a side effect. The agent has not saved that result yet. Crash it now.`,
-    crashed: () => 'The agent restarts with no record of the payment. The task looks unfinished, so it will be retried.',
-    retried: (paid, owed) =>
-      `Duplicate side effect: the bank paid ${paid} baht instead of ${owed}. An idempotency key lets the bank recognize a retry. Would a random UUID do?`,
-  },
-  random: {
-    asked: () => 'Run it again. This time the agent generates a random UUID just before each call, and sends it as the idempotency key.',
-    called: (paid) => `The bank paid ${paid} baht and stored the key with the result. The agent has the key only in memory. Crash it now.`,
-    crashed: () =>
-      'The agent sent a random UUID as the key, and crashed at the same point. The key was only in memory, so the retry will generate another one.',
-    retried: (paid, owed) =>
-      `Still duplicated: ${paid} baht instead of ${owed}. A new key means a new refund. A UUID works only if it is saved before the first call.`,
-  },
-  keyed: {
-    asked: () => 'Run it again with the refund’s ID as the idempotency key. It stays the same on every attempt.',
-    called: (paid) => `The bank paid ${paid} baht and stored the idempotency key with the result. Crash the agent at the same point.`,
-    crashed: () =>
-      'Same crash, but now the idempotency key is the refund’s ID. It survives: it is stored with the refund request, so the retry sends the same key and the same arguments.',
-    retried: (paid) =>
-      `Fixed: two calls, one payment of ${paid} baht. The bank recognized the idempotency key and returned the stored result.`,
-  },
-};
+/** In baht. */
+export interface Payments {
+  paid: number;
+  owed: number;
+}
 
 export const words = {
-  title: 'Idempotency keys make retries safe',
-  setup: 'An AI agent refunds an order, crashes before saving the result, and retries. Is the customer paid twice?',
-  results,
-  call: 'Call the bank',
-  retry: 'Retry',
-  choices: { random: 'Try a new UUID per call', keyed: 'Use the refund’s ID' },
-  variants: { plain: '1. Without an idempotency key', random: '2. With a new key for each call', keyed: '2. With an idempotency key' },
-  customer: 'Customer',
-  agent: 'AI agent',
-  bank: 'Bank',
-  request: (amount: number) => `“Refund ${amount} baht”`,
-  paid: (amount: number) => `Paid ${amount} baht`,
-  crashed: 'Crash: result not saved',
-  paidAgain: (amount: number) => `Paid ${amount} baht again`,
-  deduplicated: 'Already paid: skipped',
-  reply: '“Refund sent”',
-  ledger: (paid: number, owed: number) => `Paid ${paid} baht (${owed} baht requested)`,
+  title: 'The double refund',
+  headline: (owed: number) => `Paid for a ${owed} baht refund`,
+  baht: (amount: number) => `${amount} baht`,
+  decision: {
+    unfixed: 'Call the bank, then save the result',
+    failure: ({ paid }: Payments) =>
+      `An AI agent refunds an order, crashes before saving the result, and retries. The bank pays ${paid} baht.`,
+    question: 'Which change pays once, wherever it crashes?',
+    result: ({ paid }: Payments) => `Pays ${paid}`,
+    options: {
+      transaction: {
+        label: 'Wrap it in a database transaction',
+        verdict: 'No change.',
+        why: ({ paid }: Payments) =>
+          `The bank is outside the transaction. A rollback undoes the record but not the payment, so it pays ${paid} baht.`,
+      },
+      keyed: {
+        label: 'Give the bank a reference',
+        verdict: 'This is an idempotency key.',
+        why: ({ paid }: Payments) =>
+          `The bank recognizes the retry and pays ${paid} baht once. It works only if every attempt sends the same key and arguments.`,
+      },
+      marked: {
+        label: 'Mark it refunded before calling',
+        verdict: 'Now it is lost.',
+        why: ({ paid }: Payments) =>
+          `After a crash between the mark and the call, the retry skips the refund. The customer gets ${paid} baht.`,
+      },
+    },
+  },
+  diagram: {
+    title: 'The refund, the crash and the retry',
+    database: 'Database',
+    agent: 'AI agent',
+    bank: 'Bank',
+    paid: (amount: number) => `Pay ${amount} baht`,
+    paidAgain: (amount: number) => `Retry: pays ${amount} again`,
+    deduplicated: 'Retry: already paid',
+    references: ['Reference', 'Same reference'],
+    mark: 'Mark refunded',
+    skipped: 'Retry: marked, so skip',
+    transaction: 'Transaction',
+    crashed: 'Crash: result not saved',
+    crashedBeforeCall: 'Crash: bank not called',
+    rolledBack: 'Crash: mark rolled back',
+  },
+  stepByStep: 'Step by step',
+  key: 'Idempotency key',
+  variants: { plain: 'No key', random: 'A new key per call', keyed: 'The same key' },
+  position: 'Step',
+  moments: { asked: 'Start', called: 'Call', crashed: 'Crash', retried: 'Retry' },
+  keys: {
+    random: 'Each call generates a random UUID as its key. That works only if it is saved before the first call.',
+    keyed: 'The key is stored with the request, so every attempt sends the same one.',
+  },
+  steps: {
+    asked: ({ owed }: Payments, key: string) => `A customer asks for a refund of ${owed} baht. ${key}`,
+    called: ({ paid }: Payments, key: string) => `The bank paid ${paid} baht, but the agent has not saved that result. ${key}`,
+    crashed: (_: Payments, key: string) => `The agent restarts with no record of the payment, so it will retry. ${key}`,
+    retried: ({ paid, owed }: Payments, key: string) => `The bank paid ${paid} baht instead of ${owed}. ${key}`,
+  },
   takeaway: {
     summary:
       'After a crash or a timeout, the caller cannot know whether its call took effect, so a retry can duplicate the side effect. Give each operation one idempotency key, save it with the arguments, and resend both unchanged on every attempt. The receiver stores it with the result and applies the operation only once.',

@@ -2,43 +2,63 @@
 import type { RefundText } from './words.en.ts';
 
 export const words: RefundText = {
-  title: 'Idempotency key ช่วยให้ retry ปลอดภัย',
-  setup: 'AI agent คืนเงินให้ลูกค้า แต่ crash ก่อนบันทึกผล จึงต้อง retry ลูกค้าจะได้เงินซ้ำหรือไม่',
-  results: {
-    plain: {
-      asked: (_, owed) => `ลูกค้าขอเงินคืน ${owed} บาท โดย agent มี tool สำหรับเรียก API ของธนาคาร`,
-      called: (paid) => `ธนาคารจ่าย ${paid} บาทแล้ว นี่คือ side effect แต่ agent ยังไม่ได้บันทึกผล ลองจำลอง crash ตอนนี้`,
-      crashed: () => 'Agent เริ่มทำงานใหม่โดยไม่มีบันทึกว่าจ่ายเงินแล้ว ระบบจึงถือว่างานยังไม่เสร็จและจะ retry',
-      retried: (paid, owed) =>
-        `Side effect เกิดซ้ำ: ธนาคารจ่าย ${paid} บาทแทนที่จะเป็น ${owed} ถ้ามี idempotency key ธนาคารจะรู้ว่าเป็น retry ใช้ UUID แบบสุ่มได้ไหม`,
-    },
-    random: {
-      asked: () => 'ลองใหม่ คราวนี้ agent สุ่ม UUID ก่อนเรียกแต่ละครั้ง แล้วส่งไปเป็น idempotency key',
-      called: (paid) => `ธนาคารจ่าย ${paid} บาท และเก็บ key ไว้คู่กับผลลัพธ์ ส่วน agent มี key อยู่แค่ในหน่วยความจำ ลองจำลอง crash ตอนนี้`,
-      crashed: () => 'agent สุ่ม UUID เป็น key แล้ว crash ที่จุดเดิม key อยู่แค่ในหน่วยความจำจึงหายไปด้วย ตอน retry ต้องสุ่ม key ใหม่',
-      retried: (paid, owed) => `ยังจ่ายซ้ำ: ${paid} บาทแทนที่จะเป็น ${owed} เพราะ key ใหม่คือคำขอใหม่ UUID ใช้ได้ก็ต่อเมื่อบันทึกไว้ก่อนเรียกครั้งแรก`,
-    },
-    keyed: {
-      asked: () => 'ลองใหม่โดยใช้ ID ของการคืนเงินรายการนี้เป็น idempotency key ซึ่งเป็นค่าเดิมทุกครั้งที่ retry',
-      called: (paid) => `ธนาคารจ่าย ${paid} บาท และเก็บ idempotency key ไว้คู่กับผลลัพธ์ ลองจำลอง crash ที่จุดเดิม`,
-      crashed: () => 'crash ที่จุดเดิม แต่คราวนี้ idempotency key คือ ID ของการคืนเงิน ซึ่งบันทึกไว้กับคำขอแล้ว ตอน retry จึงส่ง key และ argument เดิม',
-      retried: (paid) => `แก้ได้แล้ว: เรียกสองครั้ง แต่จ่าย ${paid} บาทครั้งเดียว ธนาคารพบ idempotency key เดิม จึงตอบด้วยผลที่เก็บไว้`,
+  title: 'คืนเงินซ้ำสองครั้ง',
+  headline: (owed) => `ยอดที่จ่าย (ขอคืน ${owed} บาท)`,
+  baht: (amount) => `${amount} บาท`,
+  decision: {
+    unfixed: 'เรียกธนาคาร แล้วบันทึกผล',
+    failure: ({ paid }) => `AI agent คืนเงินให้ลูกค้า แต่ crash ก่อนบันทึกผล เมื่อ retry ธนาคารจึงจ่ายรวม ${paid} บาท`,
+    question: 'แก้อย่างไรให้จ่ายครั้งเดียว ไม่ว่า crash ตอนไหน?',
+    result: ({ paid }) => `จ่าย ${paid}`,
+    options: {
+      transaction: {
+        label: 'ครอบด้วย transaction ของฐานข้อมูล',
+        verdict: 'ไม่ช่วย:',
+        why: ({ paid }) => `ธนาคารอยู่นอก transaction การ rollback จึงลบแค่บันทึก แต่ไม่ดึงเงินกลับ ยอดจ่ายยังเป็น ${paid} บาท`,
+      },
+      keyed: {
+        label: 'ส่งเลขอ้างอิงให้ธนาคาร',
+        verdict: 'นี่คือ idempotency key:',
+        why: ({ paid }) => `ธนาคารรู้ว่าเป็น retry จึงจ่าย ${paid} บาทครั้งเดียว วิธีนี้ใช้ได้ก็ต่อเมื่อส่ง key และ argument เดิมทุกครั้ง`,
+      },
+      marked: {
+        label: 'บันทึกว่าคืนแล้ว ก่อนเรียกธนาคาร',
+        verdict: 'เงินไม่ถึงลูกค้า:',
+        why: ({ paid }) => `ถ้า crash หลังบันทึกแต่ก่อนเรียกธนาคาร รอบ retry จะข้ามรายการนี้ ลูกค้าจึงได้ ${paid} บาท`,
+      },
     },
   },
-  call: 'เรียก API ธนาคาร',
-  retry: 'Retry',
-  choices: { random: 'ลองสุ่ม UUID ทุกครั้ง', keyed: 'ใช้ ID ของการคืนเงิน' },
-  variants: { plain: '1. ไม่มี idempotency key', random: '2. ใช้ key ใหม่ทุกครั้งที่เรียก', keyed: '2. มี idempotency key' },
-  customer: 'ลูกค้า',
-  agent: 'AI agent',
-  bank: 'ธนาคาร',
-  request: (amount) => `“ขอคืน ${amount} บาท”`,
-  paid: (amount) => `จ่าย ${amount} บาทแล้ว`,
-  crashed: 'Crash ก่อนบันทึกผล',
-  paidAgain: (amount) => `จ่ายซ้ำอีก ${amount} บาท`,
-  deduplicated: 'คำขอซ้ำ จึงไม่จ่ายอีก',
-  reply: '“คืนเงินแล้ว”',
-  ledger: (paid, owed) => `จ่ายแล้ว ${paid} บาท (ขอคืน ${owed} บาท)`,
+  diagram: {
+    title: 'การคืนเงิน การ crash และการ retry',
+    database: 'ฐานข้อมูล',
+    agent: 'AI agent',
+    bank: 'ธนาคาร',
+    paid: (amount) => `จ่าย ${amount} บาท`,
+    paidAgain: (amount) => `Retry: จ่ายอีก ${amount}`,
+    deduplicated: 'Retry: ไม่จ่ายซ้ำ',
+    references: ['เลขอ้างอิง', 'เลขอ้างอิงเดิม'],
+    mark: 'บันทึกว่าคืนแล้ว',
+    skipped: 'Retry: พบบันทึก จึงข้าม',
+    transaction: 'Transaction',
+    crashed: 'Crash ก่อนบันทึกผล',
+    crashedBeforeCall: 'Crash ก่อนเรียกธนาคาร',
+    rolledBack: 'Crash: บันทึกถูก rollback',
+  },
+  stepByStep: 'ดูทีละขั้น',
+  key: 'Idempotency key',
+  variants: { plain: 'ไม่มี key', random: 'ใช้ key ใหม่ทุกครั้ง', keyed: 'ใช้ key เดิม' },
+  position: 'ขั้น',
+  moments: { asked: 'เริ่ม', called: 'เรียก', crashed: 'Crash', retried: 'Retry' },
+  keys: {
+    random: 'รอบนี้สุ่ม UUID เป็น key ทุกครั้งที่เรียก ซึ่งจะใช้ได้ก็ต่อเมื่อบันทึกไว้ก่อนเรียกครั้งแรก',
+    keyed: 'รอบนี้บันทึก key ไว้กับคำขอ จึงส่งค่าเดิมทุกครั้ง',
+  },
+  steps: {
+    asked: ({ owed }, key) => `ลูกค้าขอเงินคืน ${owed} บาท ${key}`,
+    called: ({ paid }, key) => `ธนาคารจ่าย ${paid} บาทแล้ว แต่ agent ยังไม่ได้บันทึกผล ${key}`,
+    crashed: (_, key) => `Agent เริ่มทำงานใหม่โดยไม่มีบันทึกว่าจ่ายเงินแล้ว จึงจะเรียกซ้ำ ${key}`,
+    retried: ({ paid, owed }, key) => `ธนาคารจ่าย ${paid} บาทแทนที่จะเป็น ${owed} บาท ${key}`,
+  },
   takeaway: {
     summary:
       'หลัง crash หรือ timeout ฝั่งที่เรียกไม่รู้ว่าคำขอสำเร็จไปแล้วหรือยัง การ retry จึงอาจทำให้ side effect เกิดซ้ำ ให้กำหนด idempotency key หนึ่งค่าต่อหนึ่ง operation บันทึกไว้คู่กับ argument แล้วส่งทั้งสองอย่างตามเดิมทุกครั้ง ฝั่งรับจะเก็บค่านี้ไว้คู่กับผลลัพธ์ และทำ operation นั้นเพียงครั้งเดียว',

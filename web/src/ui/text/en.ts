@@ -86,6 +86,7 @@ export const en = {
   picker: { kinds: { case: 'Case', scenario: 'Scenario', topic: 'Topic', exercise: 'Exercise' }, custom: 'Your own run' },
   direction: (from: string, to: string) => `${from} to ${to}`,
   experiment: 'Experiment',
+  decision: { others: 'Try the others', next: 'Next question', back: 'Back to the question', was: (value: string) => `was ${value}` },
   takeaway: { title: 'Takeaway', systems: 'In real systems' },
   answer: {
     title: 'Result',

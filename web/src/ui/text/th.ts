@@ -68,6 +68,7 @@ export const th: Text = {
   picker: { kinds: { case: 'กรณี', scenario: 'สถานการณ์', topic: 'หัวข้อ', exercise: 'แบบฝึกหัด' }, custom: 'การทดลองของคุณ' },
   direction: (from, to) => `จาก ${from} ถึง ${to}`,
   experiment: 'ทดลองเอง',
+  decision: { others: 'ลองตัวเลือกอื่น', next: 'คำถามถัดไป', back: 'กลับไปที่คำถาม', was: (value) => `เดิม ${value}` },
   takeaway: { title: 'สรุป', systems: 'ในระบบจริง' },
   answer: {
     title: 'ผลลัพธ์',

@@ -1,0 +1,58 @@
+// Every lab's decisions, and the test that runs each option of one.
+import { readdirSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import type { Decision } from '../../web/src/ui/decision/table.ts';
+import { expect, turnTo, whole } from './lab.ts';
+
+const labs = new URL('../../web/src/labs/', import.meta.url);
+const tables = readdirSync(labs, { recursive: true, encoding: 'utf8' }).filter((file) => /[/\\]decisions\.ts$/.test(file));
+
+export const allDecisions: Decision[] = (await Promise.all(tables.map((file) => import(new URL(file, labs).href)))).flatMap(
+  (table: { decisions: Decision[] }) => table.decisions,
+);
+
+/** What one run must show, in English. */
+export interface Shown {
+  /** The headline number, with the second count if there is one. */
+  figure: string | RegExp;
+  /** A part of the panel's sentence. */
+  says: string | RegExp;
+  /** Beside a wrong option. */
+  result?: string;
+  /** Checks whatever else the sentence claims. */
+  more?(): Promise<void>;
+}
+
+export async function choose(page: Page, option: string): Promise<void> {
+  await page.locator(`[data-option="${option}"]`).click();
+  await whole(page);
+}
+
+/** From the decision's question, runs the wrong options and then the right one. `runs` has the `failure` and each option. */
+export async function expectOptions(page: Page, decision: Decision, runs: Record<string, Shown>): Promise<void> {
+  const { failure, options, right } = decision;
+  expect(Object.keys(runs).sort()).toEqual(['failure', ...Object.keys(options)].sort());
+  const expectShown = async (name: string) => {
+    const { figure, says, more } = runs[name] as Shown;
+    await expect(page.locator('.headline .figure'), name).toHaveText(figure);
+    await expect(page.locator('.dock .banner'), name).toContainText(says);
+    await more?.();
+  };
+  const linkInAddress = () => decodeURIComponent(new URL(page.url()).hash.slice(1)).split('/')[0];
+  await expectShown('failure');
+  const wrong = Object.keys(options).filter((option) => option !== right);
+  for (const option of [...wrong, right]) {
+    await expect(page.locator('[data-forward], .takeaway')).toHaveCount(0);
+    await choose(page, option);
+    await expectShown(option);
+    await expect.poll(linkInAddress).toBe(options[option]);
+    if (option !== right) await expect(page.locator(`[data-option="${option}"] .result`)).toHaveText(`✕ ${runs[option]?.result}`);
+  }
+  await expect(page.locator('[data-forward]')).toBeFocused();
+  await expect(page.locator('.takeaway')).toHaveCount(decision.followUp ? 0 : 1);
+  // A shared link opens the same run.
+  for (const option of [...wrong.filter((it) => options[it] !== failure), right]) {
+    await turnTo(page, options[option] as string);
+    await expectShown(option);
+  }
+}

@@ -1,0 +1,53 @@
+// The styles of a decision's options, in the site's panel or in place.
+import { css } from 'lit';
+
+export const decisionStyles = css`
+  .decision-options {
+    display: grid;
+    gap: 0.25rem 0.5rem;
+  }
+  .decision-options button {
+    display: flex;
+    gap: 0.5rem;
+    align-items: center;
+    justify-content: space-between;
+    padding: 0 0.6rem;
+    font-weight: 600;
+    line-height: 1.3;
+    color: var(--hand);
+    text-align: start;
+    border-color: var(--hand);
+  }
+  .decision-options button:has(.result) {
+    font-weight: 400;
+    color: var(--ink-soft);
+    background: var(--page);
+    border-color: var(--line);
+  }
+  .decision-options button[aria-current='true'] {
+    border-color: var(--line-strong);
+  }
+  .decision-options .result {
+    flex: none;
+    font-size: 0.875rem;
+    color: var(--held-ink);
+  }
+  .decision-links {
+    display: flex;
+    gap: 1.25rem;
+    margin-block: -0.4rem;
+  }
+  .decision-links button {
+    padding: 0;
+    color: var(--focus);
+    text-decoration: underline;
+    background: none;
+    border: 0;
+  }
+  @container (width >= 720px) {
+    .decision-options {
+      grid-auto-columns: 1fr;
+      grid-auto-flow: column;
+    }
+  }
+`;
