@@ -80,10 +80,10 @@ async function fixRelay(page: Page, language: Language): Promise<void> {
   }
 }
 
-async function limitRedrive(page: Page): Promise<void> {
-  await page.locator('select.deed').selectOption('redrive_rate');
-  await enter(page, '.turns input', '1200');
-}
+const redriveRate = (position: number): Answer => ({
+  seconds: SECONDS.decision,
+  give: (page) => page.locator('.rate input').fill(String(position)),
+});
 
 async function drainBacklog(page: Page): Promise<void> {
   await enter(page, '[name=code_age]', '2 min');
@@ -107,7 +107,8 @@ export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   'pattern-exercises': [{ seconds: SECONDS.run, give: crashRelay }, design(fixRelay)],
   'expired-keys': [drill('expired-keys-7', SECONDS.shortDrill)],
   'agent-v2': [drill('agent-v2-7', SECONDS.shortDrill)],
-  'flow-levels': [design(limitRedrive)],
+  // 65, 10 and 20 messages a second.
+  'flow-levels': [8, 3, 5].map(redriveRate),
   'drain-in-an-hour': [design(drainBacklog)],
   'schedule-levels': [design(designWorkflow)],
   'payments-v2': [drill('payments-v2-7', SECONDS.drill)],

@@ -49,7 +49,7 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'flow', page: 'flow', entries: ['poison'], minutes: 1 },
     { id: 'retry-storm', page: 'flow', entries: ['retry-storm'], minutes: 1 },
     { id: 'run-book', page: 'flow', entries: ['run-book'], minutes: 1 },
-    { id: 'flow-levels', page: 'flow-levels', entries: ['ten-thousand-letters'], minutes: 5 },
+    { id: 'flow-levels', page: 'flow-levels', entries: ['ten-thousand-letters'], minutes: 3 },
     { id: 'second-reader', page: 'flow', entries: ['second-reader'], minutes: 2 },
     { id: 'hot-key', page: 'flow', entries: ['hot-key'], minutes: 1 },
     { id: 'lag-in-time', page: 'flow', entries: ['lag-in-time'], minutes: 1 },

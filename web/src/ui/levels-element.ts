@@ -54,6 +54,8 @@ export interface Standing {
   isDraftUnsaved?: boolean;
   /** Replaces the sentence that compares a solution with the shortest one. */
   score?: string | undefined;
+  /** Replaces the dock of the lab inside. The exercise then shows its story and its goals itself. */
+  dock?: Dock | undefined;
 }
 
 /** What the lab within says of itself is not said of the levels. */
@@ -245,7 +247,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
 
   /** The lab's dock, with the exercise's feedback and controls. */
   #dock(present: Named<Level>, standing: Standing, story: Story, result: Feedback): Dock {
-    const lab = this.nestedDock.dock;
+    const lab = standing.dock ?? this.nestedDock.dock;
     if (!this.layout) this.#prepareInPlace(lab);
     return {
       ...lab,
@@ -294,11 +296,11 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const isTitleInBar = layout?.setHeading !== undefined;
     return html`<div class="frame ${compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
         <section class="brief" aria-label=${story.title} lang=${story.lang ?? nothing}>
-          ${labHeading(story.title, isTitleInBar ? '' : story.story, compact ? nothing : this.picker())}
-          ${isTitleInBar ? html`<p>${story.story}</p>` : nothing}
+          ${labHeading(story.title, isTitleInBar || standing.dock ? '' : story.story, compact ? nothing : this.picker())}
+          ${isTitleInBar && !standing.dock ? html`<p>${story.story}</p>` : nothing}
         </section>
         ${storageWarning(this.#set.progress, standing.isDraftUnsaved ?? false, words)}
-        ${goalList(standing.goals, standing.grade?.goals ?? [], story, words)}
+        ${standing.dock ? nothing : goalList(standing.goals, standing.grade?.goals ?? [], story, words)}
         ${layout ? hints : nothing}
         <div class="played">${this.within(present)}</div>
         ${layout ? nothing : hints}

@@ -6,7 +6,9 @@ import { type FlowJudge, startJudge } from './flow-levels-client.ts';
 import { flowLevels } from './flow-levels.ts';
 import type { FlowGrade, FlowLevel } from './flow-levels-view.ts';
 import type { Named } from '../../core/level-files.ts';
+import { experiment } from '../../ui/experiment.ts';
 import type { Fault, Step } from '../../ui/lab.ts';
+import { goalList } from '../../ui/level.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import { flowTexts } from '../../labs/flow/words.en.ts';
@@ -16,6 +18,7 @@ import '../../labs/flow/flow-lab.ts';
 import type { FlowLabElement, Limits } from '../../labs/flow/flow-lab.ts';
 import { type Units, unitsOf } from '../../labs/flow/units.ts';
 import { jobsTask, letterOf, type Said } from './jobs-task.ts';
+import { deadlineOf, linkAt, REDRIVE_EXERCISE, RedriveTask } from './redrive-task.ts';
 import { styles } from './styles.ts';
 import { goalWords } from './wording.ts';
 import { storageKey } from './manifest.json';
@@ -35,6 +38,9 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   /** Where the lab within begins; none in a choice, which has no world. */
   @state() private begins: { link: string } | undefined;
   @state() private said: Said[] = [];
+  /** The slider and its picture, in the exercise that has them. The form is then under Experiment. */
+  @state() private redrive: RedriveTask | undefined;
+  @state() private isExperimenting = false;
 
   /** One worker runs and judges, for every level: none asks for anything more. */
   #flows: FlowJudge | undefined;
@@ -45,6 +51,8 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   #ungraded: string | undefined;
   /** The field that was changed last, which stays in view until Check. */
   #edited: Element | null = null;
+  /** The link to the redrive that ran last. */
+  #redriveLink = '';
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -69,11 +77,33 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     this.isJudging = false;
     this.isChecked = false;
     this.begins = undefined;
+    this.redrive = undefined;
+    this.isExperimenting = false;
     this.#ungraded = undefined;
     this.said = (level.jobs ?? []).map(() => ({ others: false, past: false }));
     void this.#worker.call.level(name).then((link) => {
-      if (link !== null && tries === this.#tries) this.begins = { link };
+      if (link === null || tries !== this.#tries) return;
+      if (name === REDRIVE_EXERCISE) void this.#runRedrive({ name, level }, linkAt(link));
+      else this.begins = { link };
     });
+  }
+
+  /** The picture and the grade change together. */
+  async #runRedrive({ name, level }: Named<FlowLevel>, link: string): Promise<void> {
+    this.#tries += 1;
+    const tries = this.#tries;
+    this.#redriveLink = link;
+    const { call } = this.#worker;
+    const [run, grade] = await Promise.all([call.runRedrive(link, deadlineOf(level)), call.judge(name, link)]);
+    if (tries !== this.#tries) return;
+    this.redrive?.show(run);
+    this.redrive ??= new RedriveTask(this, run, (rate) => {
+      this.#keepInView(null);
+      void this.#runRedrive({ name, level }, linkAt(link, rate));
+      this.begins = { link: this.#redriveLink };
+    });
+    this.grade = grade ?? undefined;
+    if (grade?.code) this.pass(name, grade.code);
   }
 
   async #judge(name: string, judging: Promise<FlowGrade | null>): Promise<void> {
@@ -92,11 +122,13 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   }
 
   /** Grades a run that the lab has reported. While a field is invalid, the run has its earlier value, and waits. */
-  #gradeRun(name: string, link = this.#ungraded): void {
+  #gradeRun({ name, level }: Named<FlowLevel>, link = this.#ungraded): void {
     const isInvalid = this.#flowLab?.hasInvalidInput;
     this.#ungraded = isInvalid ? link : undefined;
     if (isInvalid) this.isChecked = false;
-    else if (link !== undefined) void this.#judge(name, this.#worker.call.judge(name, link));
+    else if (link === undefined) return;
+    else if (!this.redrive) void this.#judge(name, this.#worker.call.judge(name, link));
+    else if (link !== this.#redriveLink) void this.#runRedrive({ name, level }, link);
   }
 
   #keepInView(field: Element | null): void {
@@ -117,7 +149,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     this.isRunning = true;
     if (level.jobs) await this.#judge(name, this.#worker.call.answers(name, this.said.map(letterOf).join('')));
     else await this.#flowLab?.submit();
-    this.#gradeRun(name);
+    this.#gradeRun({ name, level });
     this.isRunning = false;
   }
 
@@ -130,10 +162,17 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     const [words, units] = [flowLevelsTexts[language], this.#units];
     const jobs = flowStories[language][name]?.jobs ?? {};
     const isStale = grade?.passed && !this.isChecked;
+    const goals = level.goal.map((goal, at) => goalWords(goal, grade?.measured[at] ?? [], jobs, words, flowTexts[language], units));
+    const refusal = grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed;
+    if (name === REDRIVE_EXERCISE) {
+      const { redrive, text } = this;
+      const dock = redrive?.dock(text, words, units) ?? { result: undefined, count: 0, controls: undefined, text };
+      return { grade, goals, refusal, dock, due: redrive?.question(words, units) ?? '', isUntried: redrive?.isUntried ?? true };
+    }
     return {
       grade,
-      goals: level.goal.map((goal, at) => goalWords(goal, grade?.measured[at] ?? [], jobs, words, flowTexts[language], units)),
-      refusal: grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
+      goals,
+      refusal,
       check: () => void this.#check({ name, level }),
       hasOwnReset: !level.jobs,
       isUntried: grade?.used === 0 && !this.isChecked,
@@ -151,7 +190,26 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
       };
       return jobsTask(level.jobs, flowStories[language][name]?.jobs ?? {}, this.said, say, words);
     }
+    if (this.redrive) return html`${this.redrive.picture(this.text, words, this.#units)} ${this.#experiment({ name, level })}`;
     return html`${begins ? this.#lab({ name, level }, begins) : html`<p class="card" role="status" aria-busy="true">${this.text.chrome.loading}</p>`} ${this.#judged(level)}`;
+  }
+
+  /** The whole exercise, which starts from the slider's run. */
+  #experiment(chosen: Named<FlowLevel>): TemplateResult {
+    const { begins, language, text, isExperimenting } = this;
+    const story = flowStories[language][chosen.name];
+    const content =
+      isExperimenting && begins && story
+        ? html`<p>${story.story}</p>
+            ${goalList(this.standing(chosen).goals, this.grade?.goals ?? [], story, levelsTexts[language])} ${this.#lab(chosen, begins)}
+            <button data-action="check" @click=${() => this.#check(chosen)}>${text.actions.check}</button>
+            ${this.#judged(chosen.level)}`
+        : nothing;
+    const onToggle = (isOpen: boolean): void => {
+      this.isExperimenting = isOpen;
+      this.begins = { link: this.#redriveLink };
+    };
+    return experiment(content, text, { isOpen: isExperimenting, onToggle });
   }
 
   /** How it is graded, and when its action runs. */
@@ -171,9 +229,10 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
         .start=${begins}
         .compact=${true}
         ?dense=${this.compact}
+        ?inline-dock=${this.redrive !== undefined}
         @input=${(event: Event) => this.#onInput(event)}
         @keyup=${(event: KeyboardEvent) => event.key === 'Enter' && fieldOf(event)?.matches('input') && this.#check({ name, level })}
-        @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#gradeRun(name, detail.link)}
+        @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#gradeRun({ name, level }, detail.link)}
       ></dlq-lab-flow>`,
     )}`;
   }

@@ -5,6 +5,7 @@ import { expose } from '../../core/worker-replies.ts';
 import { flowMethods } from '../../labs/flow/flow-answers.ts';
 import { flowLevels } from './flow-levels.ts';
 import type { FlowGrade } from './flow-levels-view.ts';
+import { runRedrive } from './redrive-run.ts';
 import type { Submission } from '../../core/level-files.ts';
 import type { Row } from '../../core/types/levels.ts';
 
@@ -22,6 +23,7 @@ const methods = {
   },
   /** How a level stands with what was said of its jobs, a letter for each. */
   answers: (name: string, said: string) => levels().grade(name, { steps: '', said }) as FlowGrade | null,
+  runRedrive,
   roster: (list: string) => levels().roster(list) as Row[],
 };
 

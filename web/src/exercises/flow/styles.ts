@@ -2,7 +2,10 @@
 import { css } from 'lit';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
+import { headlineStyles } from '../../ui/decision/headline.ts';
+import { experimentStyles } from '../../ui/experiment.ts';
 import { levelStyles } from '../../ui/level-styles.ts';
+import { redrivePictureStyles } from './redrive-picture.ts';
 
 const own = css`
   .grid {
@@ -23,10 +26,20 @@ const own = css`
   legend {
     font-weight: 700;
   }
+  .experiment .lab {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .experiment .lab > p {
+    margin: 0;
+  }
+  .experiment .lab > button {
+    justify-self: start;
+  }
   .compact .grid {
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr));
     font-size: 0.875rem;
   }
 `;
 
-export const styles = [base, controlStyles, levelStyles, own];
+export const styles = [base, controlStyles, levelStyles, experimentStyles, headlineStyles, redrivePictureStyles, own];

@@ -15,6 +15,25 @@ export const words = {
   past: 'Replay',
   notReplayed: 'These changes cannot be simulated. Press Reset.',
   notAllowed: 'A value or action is outside the limits of this exercise.',
+  redrive: {
+    failure: (backlog: string, late: string) => `The bug is fixed, and you redrive ${backlog} old orders at once. Behind them, ${late} live orders are late.`,
+    question: (deadline: string) => `Which rate empties the DLQ within ${deadline}, with no live order late?`,
+    rate: 'Redrive rate',
+    perSecond: (rate: string) => `${rate} a second`,
+    allAtOnce: 'All at once',
+    canary: 'Canary',
+    late: 'Late orders',
+    caption: (rate: string) => `Redrive: ${rate}`,
+    sent: 'Into the queue',
+    live: (rate: string) => `live, ${rate} a second`,
+    old: 'redriven',
+    capacity: (rate: string) => `Consumers handle ${rate} a second`,
+    lateLive: (count: string, limit: string) => `${count} live orders took over ${limit}`,
+    inDlq: (backlog: string) => `Left in the DLQ, of ${backlog} old orders`,
+    lateOld: (count: string) => `${count} missed the deadline`,
+    start: 'Redrive starts',
+    deadline: (time: string) => `Deadline: ${time}`,
+  },
 };
 
 export type FlowLevelsText = Shape<typeof words>;

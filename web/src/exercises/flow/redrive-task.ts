@@ -1,0 +1,131 @@
+// The exercise "Redrive 10,000" as one slider: each release runs that rate, and grades it.
+import { css, html, type ReactiveControllerHost, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { withFields } from '../../core/links.ts';
+import type { InterventionView } from '../../core/types/flow.ts';
+import { interventionText } from '../../labs/flow/flow-client.ts';
+import type { Units } from '../../labs/flow/units.ts';
+import { headline } from '../../ui/decision/headline.ts';
+import type { Dock } from '../../ui/dock.ts';
+import type { Text } from '../../ui/text/en.ts';
+import type { FlowLevel } from './flow-levels-view.ts';
+import { redrivePicture } from './redrive-picture.ts';
+import type { RedriveRun } from './redrive-run.ts';
+import type { FlowLevelsText } from './words.en.ts';
+
+export const REDRIVE_EXERCISE = 'ten-thousand-letters';
+
+/** The slider's positions, in messages a second. The middle one is too fast, and the last is all at once. */
+const RATES = [1, 2, 5, 10, 12, 20, 40, 60, 65, 80, 100, 150, 200, 300, 500, 1000, Number.POSITIVE_INFINITY];
+
+const sliderStyles = css`
+  .rate {
+    display: flex;
+    gap: 0.75rem;
+    align-items: center;
+  }
+  .rate input {
+    flex: 1;
+    min-width: 0;
+    height: 44px;
+    margin: 0;
+    accent-color: var(--hand);
+  }
+  .rate b {
+    width: 7.5rem;
+    color: var(--hand);
+    white-space: nowrap;
+  }
+`;
+
+const rateOf = (action: InterventionView | undefined): number | undefined =>
+  action?.deed === 'redrive_rate' ? (action.numbers[0] ?? 0) / 60 : action?.deed === 'redrive_all' ? Number.POSITIVE_INFINITY : undefined;
+
+const lateOrders = ({ lateLive, lateOld }: RedriveRun): number => lateLive + lateOld;
+
+const rateName = (rate: number | undefined, { redrive }: FlowLevelsText, { count }: Units): string =>
+  rate === undefined ? redrive.canary : Number.isFinite(rate) ? redrive.perSecond(count(Math.round(rate * 10) / 10)) : redrive.allAtOnce;
+
+/** The time that the exercise allows the redrive, in milliseconds. */
+export const deadlineOf = ({ goal }: FlowLevel): number =>
+  goal.flatMap((it) => ('at_most' in it && it.at_most[0] === 'redrive_took' ? it.at_most[1] : []))[0] ?? 0;
+
+/** The exercise's start, followed by a redrive at this rate. */
+export function linkAt(start: string, rate = Number.POSITIVE_INFINITY): string {
+  const steps = Number.isFinite(rate) ? interventionText('redrive_rate', 0, [String(rate * 60)]) : interventionText('redrive_all', 0, []);
+  return withFields(start, { steps });
+}
+
+export class RedriveTask {
+  readonly #host: ReactiveControllerHost;
+  readonly #onRelease: (rate: number) => void;
+  /** The run that the exercise opened on. */
+  readonly #failure: RedriveRun;
+  #run: RedriveRun;
+  /** The slider's rate from its first movement until that run is shown. */
+  #dragged: number | undefined;
+  #isMoving = false;
+
+  constructor(host: ReactiveControllerHost, failure: RedriveRun, onRelease: (rate: number) => void) {
+    this.#host = host;
+    this.#failure = failure;
+    this.#run = failure;
+    this.#onRelease = onRelease;
+  }
+
+  get isUntried(): boolean {
+    return this.#run === this.#failure;
+  }
+
+  show(run: RedriveRun): void {
+    this.#run = run;
+    if (!this.#isMoving) this.#dragged = undefined;
+  }
+
+  question(words: FlowLevelsText, { time }: Units): string {
+    return words.redrive.question(time(this.#run.deadline));
+  }
+
+  dock(text: Text, words: FlowLevelsText, units: Units): Dock {
+    const { backlog, lateLive } = this.#failure;
+    const failure = { code: '', words: words.redrive.failure(units.count(backlog), units.count(lateLive)), tone: '' } as const;
+    const inputs = this.#slider(words, units);
+    return { result: this.isUntried ? failure : undefined, count: 0, controls: undefined, text, inputs, styles: sliderStyles };
+  }
+
+  picture(text: Text, words: FlowLevelsText, units: Units): TemplateResult {
+    const run = this.#run;
+    const [late, was] = [lateOrders(run), lateOrders(this.#failure)];
+    const top = {
+      label: words.redrive.late,
+      value: units.count(late),
+      tone: late > 0 ? 'bad' : 'good',
+      caption: words.redrive.caption(rateName(rateOf(run.action), words, units)),
+      was: late === was ? undefined : units.count(was),
+    } as const;
+    return html`<div class="card redrive"><div aria-live="polite" aria-atomic="true">${headline(top, text)}</div>${redrivePicture(run, words, units)}</div>`;
+  }
+
+  #slider(words: FlowLevelsText, units: Units): TemplateResult {
+    const rate = this.#dragged ?? rateOf(this.#run.action);
+    const name = rateName(rate, words, units);
+    const onMove = ({ type, target }: Event): void => {
+      this.#dragged = RATES[(target as HTMLInputElement).valueAsNumber];
+      this.#isMoving = type === 'input';
+      if (!this.#isMoving && this.#dragged) this.#onRelease(this.#dragged);
+      this.#host.requestUpdate();
+    };
+    return html`<div class="rate">
+      <input
+        type="range"
+        max=${RATES.length - 1}
+        aria-label=${words.redrive.rate}
+        aria-valuetext=${name}
+        .value=${live(String(RATES.findIndex((it) => it >= (rate ?? 0))))}
+        @input=${onMove}
+        @change=${onMove}
+      />
+      <b aria-hidden="true">${name}</b>
+    </div>`;
+  }
+}
