@@ -76,6 +76,9 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
   await key(lab.move('receive_once'), 'Enter');
   await page.keyboard.press('Enter');
   await page.keyboard.press('Enter');
+  await expect(lab.task, 'a repeated Enter cannot choose an option').toBeFocused();
+  await key(page.locator('[data-option=resend]'), 'Enter');
+  await key(page.locator('[data-option=deploy]'), 'Enter');
   await key(lab.move('hold'), 'Enter');
   await expect(lab.note.getByRole('heading')).toBeFocused();
   await key(lab.button(lab.text.note.back), 'Enter');
@@ -84,7 +87,7 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
   await expect(lab.move('rewind')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(lab.move('work')).toBeFocused();
-  for (const name of [inputs.fixed, 'v2', inputs.approved]) await key(lab.checkbox(name), 'Space', 'Shift+Tab');
+  for (const name of [inputs.fixed, inputs.approved]) await key(lab.checkbox(name), 'Space', 'Shift+Tab');
   await key(lab.move('redrive'), 'Enter');
   await lab.expectState('REDRIVEN');
   await expect(lab.move('consume')).toBeFocused();

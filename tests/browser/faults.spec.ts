@@ -33,7 +33,7 @@ test('a core that traps is told with the link to the moment before it, and a fre
   await lab.open();
   await lab.press('receive_cycle');
   await page.evaluate(() => Object.assign(window, { trap: 'once' }));
-  await lab.move('redrive').click();
+  await lab.press('redrive');
   const alert = page.getByRole('alert');
   await expect(alert).toContainText(lab.text.chrome.crashed);
   await expect(alert).toContainText('1.lifecycle.c');

@@ -1,5 +1,6 @@
 // The second engine: a short walk through both pages in Firefox, driven over WebDriver BiDi, wherever one is installed.
 import { pathToFileURL } from 'node:url';
+import { words as cases } from '../../web/src/labs/lifecycle/cases/words.en.ts';
 import { test } from '@playwright/test';
 import type { ElementHandle, Page } from 'puppeteer-core';
 import { en } from '../../web/src/ui/text/en.ts';
@@ -78,11 +79,12 @@ test('a link is opened, facts are turned, and the message goes the whole way; an
   await press(page, 'button', en.actions.reset);
   for (let attempt = 0; attempt < 3; attempt++) await move(page, 'receive_once');
   await answers(page, 'QUARANTINED');
+  await press(page, 'button', cases.first.options.deploy);
   await move(page, 'redrive');
   await answers(page, 'HELD:approval_required');
   await press(page, 'button', en.actions.undo);
   await answers(page, 'QUARANTINED');
-  for (const name of [labWords.en.inputs.approved, labWords.en.inputs.fixed, 'v2']) await press(page, 'input', name);
+  for (const name of [labWords.en.inputs.approved, labWords.en.inputs.fixed]) await press(page, 'input', name);
   await move(page, 'redrive');
   await answers(page, en.answer.moved.REDRIVEN);
   await move(page, 'consume');

@@ -32,6 +32,17 @@ const test = testOf('flow-levels', begun);
 
 const state = (page: Page, language: Language = 'en') => page.getByRole('status', { name: levelsTexts[language].state });
 
+const REDRIVE = 'ten-thousand-letters';
+
+const slider = (page: Page) => page.locator('.rate input');
+
+/** The redrive's form is under Experiment. */
+async function openForm(page: Page): Promise<void> {
+  await page.locator('.experiment > summary').first().click();
+  await expect(page.locator('select.deed')).toBeVisible();
+  await whole(page);
+}
+
 async function press(page: Page, target: Locator, key: string): Promise<void> {
   await target.focus();
   await page.keyboard.press(key);
@@ -88,6 +99,7 @@ async function solve(page: Page, language: Language, name: string, { solution, j
     }
     return check(page);
   }
+  if (name === REDRIVE) await openForm(page);
   await set(page, solution.said ?? '');
   for (const step of (solution.steps ?? '').split('~').filter(Boolean)) await take(page, language, step);
   await check(page);
@@ -175,6 +187,7 @@ test.describe('on a phone in Thai', () => {
       await turnTo(page, name);
       await expect(page.getByRole('heading', { level: 2, name: stories.th[name]?.title ?? '' }).first()).toBeVisible();
       await begun(page, 'th', name);
+      if (name === REDRIVE) await openForm(page);
       for (const [deed] of level.deeds ?? []) {
         if (level.deeds?.length !== 1) await page.locator('select.deed').selectOption(deed);
         await check(page);
@@ -185,7 +198,8 @@ test.describe('on a phone in Thai', () => {
       expect(await stored(page)).not.toContain('dlq1.');
     }
 
-    await turnTo(page, 'ten-thousand-letters');
+    await turnTo(page, REDRIVE);
+    await openForm(page);
     await expect(page.locator('.chart header')).toContainText(words.stage.dlqDepth);
     await whole(page);
     await expect(page.getByRole('slider', { name: words.time })).toHaveValue('0');
@@ -198,6 +212,8 @@ test.describe('on a phone in Thai', () => {
     await take(page, 'th', 'r0-800');
     await check(page);
     await expect(state(page, 'th')).toContainText(stories.th['ten-thousand-letters']?.done ?? '');
+    await expect(slider(page)).toHaveAttribute('aria-valuetext', 'วินาทีละ 13.3');
+    await expect(page.locator('.headline .figure')).toHaveText('0');
     await expect(handIn(page), 'on the path, Practice has the code').toHaveCount(0);
   });
 });
@@ -211,4 +227,41 @@ test('an invalid field earns no code with its earlier value', async ({ page, ope
     await whole(page);
     await expect(codeField(page)).toHaveCount(codes);
   }
+});
+
+test('the redrive opens on all at once, and each release of its slider runs that rate', async ({ page, opened }) => {
+  const { wrong, done } = stories.en[REDRIVE] as FlowStory;
+  const expectRun = async (rate: string, late: string, harm: string[], redBars: [live: boolean, old: boolean]) => {
+    await expect(page.locator('.headline .caption')).toContainText(rate);
+    await expect(slider(page)).toHaveAttribute('aria-valuetext', rate);
+    await expect(page.locator('.headline .figure')).toHaveText(late);
+    await expect(page.locator('.harm')).toHaveText(harm);
+    const hasRed = async (plot: string) => (await page.locator(`${plot} .late:visible`).count()) > 0;
+    expect([await hasRed('.sent .bars > :first-child'), await hasRed('.plot.dlq')]).toEqual(redBars);
+  };
+  await opened(REDRIVE);
+  await expectRun('All at once', '6,403', ['↙ 6,403 live orders took over 2 s'], [true, false]);
+  await expect(labResult(page)).toContainText('10,000 old orders at once. Behind them, 6,403 live orders are late.');
+  await expect(forward(page)).toHaveCount(0);
+
+  await slider(page).fill('9');
+  await expect(page.locator('.headline .caption')).toContainText('80 a second');
+  await expect(state(page)).toContainText(wrong['all-at-once'] ?? done);
+  await slider(page).fill('3');
+  await expectRun('10 a second', '1,000', ['1,000 missed the deadline ↓'], [false, true]);
+  await expect(state(page)).toContainText(wrong['too-slow'] ?? done);
+  expect(await stored(page)).not.toContain('dlq1.');
+
+  for (const rate of [12, 20, 40, 60]) {
+    await slider(page).press('ArrowRight');
+    await expectRun(`${rate} a second`, '0', [], [false, false]);
+    await expect(state(page)).toContainText(done);
+  }
+  expect(await stored(page)).toContain(`dlq1.${REDRIVE}.1.r0-`);
+  await expect(forward(page)).toBeVisible();
+  await slider(page).press('ArrowRight');
+  await expect(page.locator('.headline .figure')).toHaveText('3,677');
+  await expect(forward(page)).toHaveCount(0);
+  await page.locator('[data-action=reset]').click();
+  await expect(slider(page)).toHaveAttribute('aria-valuetext', 'All at once');
 });

@@ -65,9 +65,9 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   await expect(page.locator('dlq-lab')).toHaveCount(2);
   await speak(page, 'en');
   await whole(page);
-  await expect(page.locator('.state-diagram .current')).toHaveText(['QUARANTINED', 'HELD']);
+  await expect(page.locator('.gate-icon')).toHaveCount(8);
   await page.locator('[data-forward]').click();
-  await expect(page.getByRole('heading', { name: 'Hold vs. HELD' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'Is it ready to send?' })).toBeFocused();
   expect(overNetwork(elsewhere.asked).filter((url) => !url.startsWith('file:'))).toEqual([]);
   expect(elsewhere.said).toEqual([]);
 });

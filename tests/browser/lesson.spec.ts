@@ -30,8 +30,7 @@ test('the forward button leads through each section and exercise, and the exerci
   await whole(page);
   heard.isLoaded = true;
   const current = page.locator('.lesson > [aria-current]');
-  await forward(page).click();
-  await expect(current).toHaveText('Hold vs. HELD');
+  await expect(page.getByRole('paragraph').filter({ hasText: 'HELD' })).toContainText('calls both HOLD');
   for (const name of lessonExercises) {
     // The section before this one only links to its exercise.
     await forward(page).click();
@@ -63,7 +62,6 @@ test('the forward button leads through each section and exercise, and the exerci
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     await expect(page.locator('dlq-lab:visible, [data-forward]:visible')).toHaveCount(0);
-    await expect(page.getByRole('figure')).toHaveCount(2);
     await expect(page.getByRole('navigation')).toHaveCount(0);
     await page.emulateMedia({ media: 'screen' });
   });
@@ -99,11 +97,10 @@ test('a reader can scroll past the exercises, and a released anchor opens its st
 test.describe('without a script', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('the lesson can be read in every language, with its diagrams and all eight gates', async ({ page }) => {
+  test('the lesson can be read in every language, with all eight gates', async ({ page }) => {
     for (const lesson of languages.map(lessonPage)) {
       await page.goto(`./${lesson}`);
       await expect(page.getByRole('navigation').first().getByRole('link')).toHaveCount(5);
-      await expect(page.locator('figure .state.current:visible')).toHaveText(['QUARANTINED', 'HELD']);
       await expect(page.locator('.gate-icon:visible')).toHaveCount(8);
       await expect(page.getByRole('article').getByRole('button')).toHaveCount(0);
       await expect(page.getByText(/JavaScript/)).toHaveCount(lessonExercises.length);

@@ -14,7 +14,9 @@ test('a quarantined message is refused without approval, and succeeds after the 
 
   await lab.restart();
   await lab.press('receive_cycle');
-  await lab.supports(2);
+  await page.locator('[data-option=rewrite]').click();
+  await expect(page.locator('.state.current')).toHaveText('HELD');
+  await page.locator('[data-option=deploy]').click();
   await lab.fix();
   await lab.approve();
   await lab.press('redrive');

@@ -3,9 +3,9 @@ import type { Locator } from '@playwright/test';
 import { expect, Lab, redriveGates, test, turnTo } from './lab.ts';
 import { expectStopFits, windows } from './stop-window.ts';
 
-/** Case 1, and in case 2 the hold and what a redrive would have done. */
+/** Case 1 with its wrong options, and in case 2 the hold and what a redrive would have done. */
 const ACTIONS = [
-  ...['receive_once', 'receive_once', 'receive_once', 'work', 'work', 'work', 'redrive', 'consume'],
+  ...['receive_once', 'receive_once', 'receive_once', 'resend', 'rewrite', 'deploy', 'work', 'work', 'redrive', 'consume'],
   ...['next', 'hold', 'show-redrive', 'show-gated'],
 ];
 
@@ -22,11 +22,11 @@ for (const language of ['en', 'th'] as const) {
       await expect(page.locator('dlq-panel')).toContainText(lab.words.setup);
       await expectInView(page.getByRole('navigation').first(), lab.picture, lab.provider, ...redriveGates.map((gate) => lab.gate(gate)));
       for (const action of ACTIONS) {
-        await page.locator(`[data-action=${action}]`).click();
+        await page.locator(`[data-action=${action}], [data-option=${action}]`).click();
         await expectStopFits(page);
         const side = page.locator(action === 'next' ? '.exhibit' : 'li[data-gate]');
         await expect(side).toHaveCount({ next: 1, redrive: 5, consume: 5 }[action] ?? 8);
-        await expectInView(lab.picture, lab.provider, lab.task, ...(await side.all()));
+        await expectInView(lab.picture, lab.provider, page.locator('.dock .messages'), ...(await side.all()));
       }
     });
   });
@@ -36,9 +36,9 @@ for (const language of ['en', 'th'] as const) {
 
     test('the diagram, the provider and the gate in question stay in view', async ({ lab, page }) => {
       const shown = page.locator('li[data-gate]:visible');
-      const inQuestion = ['', '', '3', '3', '2', '2', '', '', '', '4', '4', '4'];
+      const inQuestion = ['', '', '', '', '', '3', '2', '2', '', '', '', '4', '4', '4'];
       for (const [index, action] of ACTIONS.entries()) {
-        await page.locator(`[data-action=${action}]`).click();
+        await page.locator(`[data-action=${action}], [data-option=${action}]`).click();
         await expectStopFits(page);
         await expect(shown).toContainText(inQuestion[index] ? [`${inQuestion[index]}. `] : []);
         await expect(shown).toHaveCount(inQuestion[index] ? 1 : 0);

@@ -56,6 +56,7 @@ test('Hold leaves the message in the DLQ, moves no counter and opens the note wi
       await expect(lab.note).toContainText(line);
     await expect(lab.note).not.toContainText(text.answer.next.expired);
   };
+  await lab.experiment();
   await lab.move('hold').click();
   await expectHold();
   await expect(page).toHaveURL(/#3\.lifecycle\.c\.\.o$/);

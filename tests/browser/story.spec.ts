@@ -1,10 +1,12 @@
 // The main lab's cases: their choices, anchors and stored progress. Every case's outcomes are tested natively.
 import type { Page } from '@playwright/test';
 import { cases, mainCases } from '../../web/src/labs/lifecycle/cases/cases.ts';
+import { deadLetter } from '../../web/src/labs/lifecycle/cases/decisions.ts';
 import { words as en } from '../../web/src/labs/lifecycle/cases/words.en.ts';
 import { words as th } from '../../web/src/labs/lifecycle/cases/words.th.ts';
 import { gates } from '../../web/src/ui/gates.ts';
 import { faults } from './axe.ts';
+import { choose } from './decision.ts';
 import { expect, Lab, test, turnTo } from './lab.ts';
 
 test.use({ isNew: true });
@@ -16,26 +18,19 @@ async function press(page: Page, ...actions: string[]): Promise<void> {
 }
 
 test('a newcomer causes the double charge within twelve clicks, without the picker', async ({ lab, page }) => {
-  const { steps, order } = lab.guide;
+  const { steps } = lab.guide;
   const { start } = lab.words.guide;
-  const tasks = [
-    start,
-    start,
-    start,
-    [...steps.deploy, order.fixFirst],
-    [...steps.confirm_fix, order.fixFirst],
-    steps.approve,
-    steps.redrive,
-    steps.consume,
-    steps.done,
-  ];
+  const tasks = [start, start, start, [en.first.question], steps.confirm_fix, steps.approve, steps.redrive, steps.consume, steps.done];
   const coins = lab.provider.locator('.coin');
   for (const task of tasks) {
     await expect(lab.task).toHaveText(task.join(' '));
     await expect(coins).toHaveCount(task === steps.done ? 1 : 0);
-    await lab.forward.click();
+    await (task[0] === en.first.question ? choose(page, deadLetter.right) : lab.forward.click());
   }
+  await expect(page.locator('.dock .control-bar button')).toHaveText(['Hold', 'Redrive']);
+  await expect(page.locator('.dock')).not.toContainText(en.noGates);
   await lab.button(en.actions.unchecked).click();
+  await expect(lab.answer).toContainText(en.noGates);
   expect(tasks.length + 1).toBeLessThanOrEqual(12);
   await expect(coins).toHaveText(['100', '100']);
   await expect(lab.provider).toContainText('Charged 200 baht for a 100 baht order');
@@ -46,6 +41,59 @@ test('a newcomer causes the double charge within twelve clicks, without the pick
   await expect(page.locator('.state.current')).toHaveText('HELD');
   await expect(page.locator('.checkpoint .off')).toHaveCount(0);
   await expect(coins).toContainClass('unknown');
+});
+
+test.describe('the decision of case 1', () => {
+  test('each wrong option fails on a copy, and the right one is a step of the learner’s run', async ({ lab, page }) => {
+    const state = page.locator('.state.current');
+    await lab.press('receive_cycle');
+    await page.evaluate(() => addEventListener('dlq-lab-step', () => document.body.classList.add('stepped')));
+    await expect(page.locator('[data-forward], .takeaway')).toHaveCount(0);
+
+    await choose(page, 'resend');
+    await expect(lab.answer).toContainText('It failed again.');
+    await expect(state).toHaveText('QUARANTINED');
+    await expect(lab.provider).toContainText('Back in the DLQ. Redrives used: 1/1');
+    await expect(lab.counter('total')).toHaveText('4');
+    await expect(lab.gate('redrive_budget')).toContainClass('fails');
+
+    await choose(page, 'rewrite');
+    await expect(lab.answer).toContainText('an edited body is a different order');
+    await expect(state).toHaveText('HELD');
+    await expect(lab.provider).toContainText('the body was changed (gate 7)');
+    await expect(page.locator('.gate.fails')).toHaveAttribute('data-gate', 'body');
+    await expect(page.locator('[data-option] .result')).toHaveText(['✕ DLQ again', '✕ Refused']);
+    await expect(page.locator('.gate .inputs > *')).toHaveCount(0);
+    await expect(page.locator('body')).not.toContainClass('stepped');
+    expect(await faults(page)).toEqual([]);
+
+    await choose(page, 'deploy');
+    await expect(lab.answer).toContainText('remediation');
+    await expect(page).toHaveURL(new RegExp(`#${deadLetter.options[deadLetter.right]}$`));
+    await expect(page.locator('body')).toContainClass('stepped');
+    await expect(lab.counter('total')).toHaveText('3');
+    await expect(lab.forward).toBeFocused();
+    await lab.press('redrive');
+    await lab.expectState('HELD:approval_required');
+  });
+
+  test('Share and a poll get the learner’s run while a copy is shown, and Undo returns to it', async ({ lab, page }) => {
+    await turnTo(page, deadLetter.failure);
+    await choose(page, 'rewrite');
+    const dialog = await lab.panel('share');
+    await expect(dialog).toContainText(en.first.notShared);
+    await expect(dialog.getByRole('link', { name: lab.text.poll.open })).toHaveAttribute('href', /\.1\.lifecycle\.c\.new$/);
+    await lab.close();
+    await lab.move('undo').click();
+    await expect(page.locator('.state.current')).toHaveText('QUARANTINED');
+    await expect(lab.due).toHaveText(en.first.question);
+  });
+
+  test('it is not asked while the learner predicts', async ({ lab, page }) => {
+    await turnTo(page, `${deadLetter.failure}..p`);
+    await expect(lab.forward).toHaveAttribute('data-action', 'redrive');
+    await expect(page.locator('[data-decision]')).toHaveCount(0);
+  });
 });
 
 test('a case hides its gates until the choice; then they are live, and Redrive runs them', async ({ page }) => {

@@ -12,14 +12,14 @@ export const redrivePictureStyles = css`
     padding: 0.3rem 0.75rem 0.4rem;
   }
   .redrive figure {
-    --chart: clamp(6rem, 100dvh - 35rem, 16rem);
+    --chart: clamp(6rem, 100dvh - 34rem, 16rem);
     margin: 0;
     font-size: clamp(0.8125rem, 1.3cqi, 0.9375rem);
     line-height: 1.5;
   }
   @container (width >= 720px) {
     .redrive figure {
-      --chart: clamp(6rem, 100dvh - 30rem, 16rem);
+      --chart: clamp(6rem, 100dvh - 31rem, 16rem);
     }
   }
   .compact .redrive figure {
@@ -108,7 +108,7 @@ const HEADROOM = 1.4;
 const percent = (share: number): string => `${share * 100}%`;
 
 const part = (kind: 'live' | 'old' | 'late', share: number): unknown =>
-  share > 0 ? html`<i class=${kind} style="height: ${percent(share)}"></i>` : nothing;
+  share > 0 ? html`<i class=${kind} .style="height: ${percent(share)}"></i>` : nothing;
 
 export function redrivePicture(run: RedriveRun, { redrive: words }: FlowLevelsText, { count, time }: Units): TemplateResult {
   const { bars, interval, capacity, deadline, lateLive, lateOld } = run;
@@ -128,15 +128,15 @@ export function redrivePicture(run: RedriveRun, { redrive: words }: FlowLevelsTe
     </p>
     <div class="plot sent">
       <div class="bars">${bars.map(sent)}</div>
-      <span class="capacity" style="bottom: ${percent(1 / HEADROOM)}">${words.capacity(count(capacity))}</span>
-      ${lateLive > 0 ? html`<b class="harm" style="left: min(${across(lateUntil)}, 25%); bottom: 36%">↙ ${words.lateLive(count(lateLive), time(run.liveLimit))}</b>` : nothing}
+      <span class="capacity" .style="bottom: ${percent(1 / HEADROOM)}">${words.capacity(count(capacity))}</span>
+      ${lateLive > 0 ? html`<b class="harm" .style="left: min(${across(lateUntil)}, 25%); bottom: 36%">↙ ${words.lateLive(count(lateLive), time(run.liveLimit))}</b>` : nothing}
     </div>
     <p><b>${words.inDlq(count(run.backlog))}</b></p>
     <div class="plot dlq">
       <div class="bars">${bars.map(({ inDlq }, index) => html`<span>${part(old(index), inDlq / run.backlog)}</span>`)}</div>
-      <span class="deadline" style="left: ${across(deadline)}"></span>
-      ${lateOld > 0 ? html`<b class="harm" style="right: 0; top: 0">${words.lateOld(count(lateOld))} ↓</b>` : nothing}
+      <span class="deadline" .style="left: ${across(deadline)}"></span>
+      ${lateOld > 0 ? html`<b class="harm" .style="right: 0; top: 0">${words.lateOld(count(lateOld))} ↓</b>` : nothing}
     </div>
-    <p class="axis" style="width: ${across(deadline)}"><span>${words.start}</span> <b>${words.deadline(time(deadline))}</b></p>
+    <p class="axis" .style="width: ${across(deadline)}"><span>${words.start}</span> <b>${words.deadline(time(deadline))}</b></p>
   </figure>`;
 }

@@ -3,6 +3,7 @@ import type { TemplateResult } from 'lit';
 import type { Gate, LabScreen } from '../../core/view.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
+import type { DockOptions } from '../../ui/dock.ts';
 
 export interface CaseStep {
   /** The title and the instruction. */
@@ -22,6 +23,10 @@ export interface CaseStep {
   evidence?: { card: TemplateResult; spoken: string } | undefined;
   /** The outcome of a redrive without checks. The picture shows it, while the gates keep the inputs of the decision. */
   unchecked?: LabScreen | undefined;
+  /** The options that answer `due`. On the site, the lab's moves are then under Experiment. */
+  options?: Pick<DockOptions, 'inputs' | 'styles'>;
+  /** A wrong option's run. The picture and the gates show it, while the link, polls and events keep the learner's run. */
+  copy?: { screen: LabScreen; title: string; harm: string };
   /** Replaces the picture and the gates. */
   recap?: TemplateResult;
 }

@@ -167,7 +167,7 @@ export function changedGate(last: Last): Gate | undefined {
 
 /** A prediction and a challenge need every gate's input. */
 const canFold = ({ isOnSite, isFree, hasColumns, showsNext }: LabContext, step: CaseStep | undefined): boolean =>
-  isOnSite && isFree && !hasColumns && showsNext && !step?.due;
+  isOnSite && isFree && !hasColumns && showsNext && (!step?.due || step.options !== undefined);
 
 /** Whether only the gate in question is listed. */
 export const isFolded = (context: LabContext, step: CaseStep | undefined): boolean => canFold(context, step) && !context.allGates.isOpen;
@@ -231,7 +231,8 @@ export function gateList(context: LabContext, step?: CaseStep, footer?: unknown)
   const [above, below] = notes(context, step);
   const folded = isFolded(context, step);
   const changed = changedGate(run.last);
-  const inView = folded ? (highlighted ?? changed) : run.predictions.question ? undefined : changed;
+  // Options leave no room for a gate.
+  const inView = step?.options || (!folded && run.predictions.question) ? undefined : folded ? (highlighted ?? changed) : changed;
   const toggle = html`<button class="all-gates" aria-expanded=${!folded} @click=${() => allGates.onToggle(folded)}>${words.allGates(screen.gates.length)}${icon(CHEVRON)}</button>`;
   const isIdle = (screen.task === 'receive' && !step?.result) || !canDecide;
   const rows = repeat(

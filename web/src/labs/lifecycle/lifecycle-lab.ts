@@ -35,7 +35,8 @@ const WIDTHS = { wide: 590, columns: 730, wideColumns: 1020 };
 const SITE_WIDTHS = { ...WIDTHS, wide: 680, wideColumns: 1150 };
 
 /** The next action. */
-const NEXT = '[data-forward], .control-bar .primary, .control-bar:not(:has(.primary)) [data-action=redrive][aria-disabled=false]';
+const NEXT =
+  '[data-refocus], [data-forward], .control-bar .primary, .control-bar:not(:has(.primary)) [data-action=redrive][aria-disabled=false]';
 
 @customElement('dlq-lab-lifecycle')
 export class LifecycleLabElement extends LabShell {
@@ -190,6 +191,10 @@ export class LifecycleLabElement extends LabShell {
     this.tools = tools;
   }
 
+  protected override omitted(): string {
+    return this.cases?.omitted ?? '';
+  }
+
   protected override menu(): Menu | undefined {
     if (!this.#hasCases) return undefined;
     const { cases } = this;
@@ -274,7 +279,8 @@ export class LifecycleLabElement extends LabShell {
   };
 
   #undo(screen: LabScreen): (() => void) | undefined {
-    const attempt = this.cases?.attempt;
+    const { attempt, firstDecision } = this.cases ?? {};
+    if (firstDecision?.closeCopy) return firstDecision.closeCopy;
     if (attempt && !attempt.isExploring) return attempt.undo;
     // An exercise cannot be undone beyond its start.
     const isAtStart = this.allowed && this.#run.step === this.#firstStep && !screen.is_holding;

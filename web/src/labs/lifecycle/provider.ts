@@ -101,6 +101,10 @@ export function coinsOf({ effect, charged, task, view }: LabScreen): Coin[] {
 export const concealedProvider = ({ provider: { name, concealed } }: LabWords): TemplateResult =>
   html`<div class="provider concealed"><p><small>${name}</small> ${concealed}</p></div>`;
 
+/** In the provider's place, while the picture shows a wrong option. */
+export const copyOutcome = ({ title, harm }: { title: string; harm: string }): TemplateResult =>
+  html`<div class="provider harmed" ${keepInView()}><p><small>${title}</small> <b>${harm}</b></p></div>`;
+
 /** `isUnwanted`: even one charge is wrong. */
 export function provider(screen: LabScreen, isUnwanted: boolean, words: LabWords, isInView: boolean): TemplateResult {
   const { name, amount, total, unwanted, coins: labels } = words.provider;

@@ -40,12 +40,13 @@ export const taskStyles = css`
   }
 `;
 
-/** The live region stays when there is no task, because a new one would not be announced. */
-export function taskLine({ task, why, gate, evidence, due }: CaseStep, words: LabWords): TemplateResult {
+/** The live region stays when there is no task, because a new one would not be announced. It takes the focus before any option. */
+export function taskLine({ task, why, gate, evidence, options, due }: CaseStep, words: LabWords): TemplateResult {
   const [title, ...sentences] = task ?? [];
-  const line = html`<div class="task" role="group" tabindex="-1" aria-label=${words.guide.title}>
+  const line = html`<div class="task" role="group" tabindex="-1" ?data-refocus=${options} aria-label=${words.guide.title}>
     <p>${gate ? icon(gateIcon(gate)) : nothing}<b>${title}</b> ${[...sentences, why].join(' ')}</p>
     ${evidence ? html`<p class="unseen">${evidence.spoken}. ${due}</p>` : nothing}
+    ${options ? html`<p class="unseen">${due}</p>` : nothing}
   </div>`;
   return html`<div class="guide" aria-live="polite" aria-atomic="true">${task ? line : nothing}</div>`;
 }

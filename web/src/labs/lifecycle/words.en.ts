@@ -92,7 +92,7 @@ export const words = {
   passedAltered: 'Every gate that is turned on passed.',
   guide: {
     title: 'Task',
-    start: ['Watch it fail.', 'This message charges a customer, but the consumer cannot read its schema (v2). Press Receive until it moves to the DLQ.'],
+    start: ['Watch it fail.', 'This message is a paid order for a video review, but the consumer cannot read its schema (v2). Press Receive until it moves to the DLQ.'],
   },
 };
 

@@ -1,4 +1,4 @@
-// The lesson's captions and button labels in every language. They are data, so that the build can write them into the page.
+// The lesson's button label and prompt in every language.
 import { byLanguage } from '../../ui/text/language.ts';
 import type words from './words.en.json';
 

@@ -5,6 +5,7 @@ import type { Controls, LabAction } from '../control-bar.ts';
 import { dock } from '../dock.ts';
 import type { LabShell } from '../lab-shell.ts';
 import { layoutOf } from '../stop-layout.ts';
+import { optionButtons } from './options.ts';
 import { decisionStyles } from './styles.ts';
 import { type Choice, choiceAt, type Decision, type DecisionWords, isRight, linkOf } from './table.ts';
 
@@ -126,14 +127,10 @@ export class DecisionStep {
   #options<Facts>({ decision, option }: Choice, words: DecisionWords<Facts>, runs: Map<string, Facts>, isSettled: boolean): TemplateResult {
     const button = (id: string) => {
       const facts = runs.get(id);
-      const result =
-        facts === undefined ? nothing : html`<span class="result"><span aria-hidden="true">✕</span> ${words.result(facts)}</span>`;
-      return html`<button data-option=${id} aria-current=${id === option} @click=${() => this.#choose({ decision, option: id })}>
-        <span>${words.options[id]?.label}</span> ${result}
-      </button>`;
+      return { id, label: words.options[id]?.label, result: facts === undefined ? undefined : words.result(facts) };
     };
     const ids = Object.keys(decision.options).filter((id) => !isSettled || id !== decision.right);
-    return html`<div class="decision-options" role="group" aria-label=${words.question} data-decision=${decision.id}>${ids.map(button)}</div>`;
+    return optionButtons({ decision, option }, words.question, ids.map(button), (id) => this.#choose({ decision, option: id }));
   }
 
   #links(choice: Choice): TemplateResult {

@@ -13,7 +13,7 @@ import type { Choice } from './progress.ts';
 import type { CasesText, CaseWords } from './words.en.ts';
 
 /** The arrows of the steps that a screen has after its first `count`. */
-function movedSince(count: number, { moments, path }: LabScreen): Transition[] {
+export function movedSince(count: number, { moments, path }: LabScreen): Transition[] {
   const states = moments.slice(count - 1).map(({ state }) => state);
   return states.flatMap((state, index) => path.find(({ from, to }) => from === state && to === states[index + 1]) ?? []);
 }
@@ -93,15 +93,16 @@ export class Attempt {
     if (stage === 'evidence') return say('');
     if (stage === 'recovered') return say('good', words.recovered(times));
     if (stage === 'gated') return own.gated ? say('good', own.gated(times)) : say('good', words.passed, own.redrive(times));
-    if (stage === this.case.correct) return say('good', words.correct, own[stage](times));
-    if (stage === 'hold') return say('held', words.needless(screen.view.record.age), own.hold(times));
-    return say('held', this.#stages.includes('hold') ? words.avoided : words.unsafe, own.redrive(times));
+    const outcome = stage === 'hold' ? [own.hold(times)] : [own.redrive(times), words.noGates];
+    if (stage === this.case.correct) return say('good', words.correct, ...outcome);
+    if (stage === 'hold') return say('held', words.needless(screen.view.record.age), ...outcome);
+    return say('held', this.#stages.includes('hold') ? words.avoided : words.unsafe, ...outcome);
   }
 
   /** `sentBody` is the body that the producer sent. */
   step(context: PanelContext, words: CasesText, onward: LabAction, sentBody: string): CaseStep {
     const { name, anchor } = this.case;
-    const { screen, text } = context;
+    const { screen } = context;
     const own = anchor ? words.cases[name] : timeoutWords(context, words);
     const result = this.#result(context, own, words);
     const to = (stage: Stage) => () => {
@@ -115,7 +116,7 @@ export class Attempt {
         evidence: exhibit(anchor ? name : 'timeout', screen.view, sentBody, words),
         due: words.prompt,
         actions: [
-          { name: 'hold', label: text.actions.hold, run: to('hold') },
+          { name: 'hold', label: words.actions.hold, run: to('hold') },
           { name: 'unchecked', label: words.actions.unchecked, run: to('redrive') },
         ],
       };

@@ -8,6 +8,7 @@ import type { CSSResult } from 'lit';
 import { isTourLink } from '../../../core/links.ts';
 import type { Challenge, Move } from '../../../core/view.ts';
 import type { LabAction } from '../../../ui/control-bar.ts';
+import { decisionStyles } from '../../../ui/decision/styles.ts';
 import type { LabShell } from '../../../ui/lab-shell.ts';
 import type { MenuEntry } from '../../../ui/picker.ts';
 import { toolsTexts } from '../../../ui/text/tools.ts';
@@ -25,11 +26,12 @@ import { labWords } from '../words.en.ts';
 import { Attempt } from './attempt.ts';
 import { cases, mainCases, timeoutCase } from './cases.ts';
 import { exhibitStyles } from './exhibit.ts';
+import { FirstDecision } from './first-decision.ts';
 import { type Choice, markOver, RESUME, saveAnchor, saveAnswers, savedAnswers } from './progress.ts';
 import { firstCase, recap, recapStyles, score } from './recap.ts';
 import { type CasesText, casesTexts } from './words.en.ts';
 
-export const styles: CSSResult[] = [exhibitStyles, recapStyles];
+export const styles: CSSResult[] = [decisionStyles, exhibitStyles, recapStyles];
 
 const RECAP = 'story-recap';
 
@@ -51,6 +53,7 @@ interface Opened {
 }
 
 export class CaseNavigator {
+  readonly firstDecision: FirstDecision;
   readonly #host: LabShell;
   readonly #run: LabRun;
   readonly #answers = savedAnswers();
@@ -62,6 +65,7 @@ export class CaseNavigator {
   constructor(host: LabShell, run: LabRun) {
     this.#host = host;
     this.#run = run;
+    this.firstDecision = new FirstDecision(run);
   }
 
   /** A link that was opened since has replaced the entry. */
@@ -79,6 +83,11 @@ export class CaseNavigator {
 
   get attempt(): Attempt | undefined {
     return this.#opened?.attempt;
+  }
+
+  /** What is on screen but not in the link. */
+  get omitted(): string {
+    return this.firstDecision.closeCopy ? this.#words.first.notShared : '';
   }
 
   get caseName(): string | undefined {
@@ -223,6 +232,6 @@ export class CaseNavigator {
     }
     const move = results === run.count && (situations.find(({ link }) => link === id)?.move as Move | undefined);
     if (move) return { task: ['', text.situations.lead], forward: moveAction(move, context) };
-    return advisedStep(context, onward);
+    return this.firstDecision.step(context, words, advisedStep(context, onward));
   }
 }

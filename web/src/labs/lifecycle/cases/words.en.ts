@@ -1,4 +1,4 @@
-// The text of the cases after the first, the recap and the challenges, in English.
+// The text of the cases' decisions, the recap and the challenges, in English.
 import { translated } from '../../../ui/text/language.ts';
 import type { CaseName } from './cases.ts';
 
@@ -147,6 +147,27 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
 
 export const words = {
   cases,
+  first: {
+    question: 'The consumer reads only v1. How do you get this v2 order through, exactly as it was placed?',
+    options: { resend: 'Send it again unchanged', deploy: 'Add v2 to the consumer', rewrite: 'Rewrite the message as v1' },
+    right: { verdict: 'Right: that is remediation.', words: 'A redrive must now pass eight checks (gates).' },
+    wrong: {
+      resend: {
+        verdict: 'It failed again.',
+        why: 'That cures an outage, but a poison message fails every time.',
+        result: 'DLQ again',
+        harm: (used: string): string => `Back in the DLQ. Redrives used: ${used}`,
+      },
+      rewrite: {
+        verdict: 'Refused.',
+        why: 'The consumer could read it, but an edited body is a different order.',
+        result: 'Refused',
+        harm: (): string => 'Not sent: the body was changed (gate 7)',
+      },
+    },
+    copy: 'Tried on a copy:',
+    notShared: 'The link opens the question, not the trial on a copy.',
+  },
   firstTakeaway: [
     'Normal recovery:',
     'fix the cause, get an approval, then redrive once. Brokers do not run the gates; your redrive tool and consumer must.',
@@ -221,7 +242,8 @@ export const words = {
       ],
     },
   },
-  prompt: 'A broker’s console runs no gates. Is this message safe to redrive?',
+  prompt: 'Is this message safe to redrive?',
+  noGates: 'A broker’s console runs no gates.',
   avoided: 'This is what you avoided.',
   passed: 'Every gate passed.',
   correct: 'Correct.',
@@ -229,7 +251,8 @@ export const words = {
   needless: (age: number): string => `Needless hold. It was safe to redrive, but it stayed in the DLQ and expired at ${age} ticks.`,
   recovered: (times: string): string => `The unchanged message was processed, and the customer was charged ${times}.`,
   actions: {
-    unchecked: 'Redrive without checks',
+    hold: 'Hold',
+    unchecked: 'Redrive',
     redrive: 'What if you had redriven?',
     gated: 'Try again with the gates',
     recovered: 'Deploy the fix and redrive',

@@ -1,4 +1,4 @@
-// The text of the cases after the first, the recap and the challenges, in Thai.
+// The text of the cases' decisions, the recap and the challenges, in Thai.
 import type { CasesText } from './words.en.ts';
 
 const cases: CasesText['cases'] = {
@@ -102,6 +102,27 @@ const cases: CasesText['cases'] = {
 
 export const words: CasesText = {
   cases,
+  first: {
+    question: 'ตัว consumer อ่านได้แค่ v1 ทำอย่างไรให้ออเดอร์ v2 นี้สำเร็จ โดยตรงกับที่ลูกค้าสั่ง?',
+    options: { resend: 'ส่งข้อความเดิมกลับไปอีกครั้ง', deploy: 'ให้ consumer รองรับ v2', rewrite: 'แปลงเนื้อหาข้อความเป็น v1' },
+    right: { verdict: 'ถูกต้อง นี่คือการแก้ต้นเหตุ', words: 'จากนี้ redrive ต้องผ่านด่านตรวจ (gate) 8 ด่าน' },
+    wrong: {
+      resend: {
+        verdict: 'ล้มเหลวอีก:',
+        why: 'วิธีนี้ใช้ได้เมื่อระบบล่มชั่วคราว แต่ poison message จะล้มเหลวทุกครั้ง',
+        result: 'กลับเข้า DLQ',
+        harm: (used) => `กลับเข้า DLQ และใช้โควตา redrive ไป ${used}`,
+      },
+      rewrite: {
+        verdict: 'ถูกปฏิเสธ:',
+        why: 'แม้ consumer จะอ่านได้ แต่ข้อความที่ถูกแก้ไม่ใช่ออเดอร์เดิมแล้ว',
+        result: 'ถูกปฏิเสธ',
+        harm: () => 'ไม่ได้ส่ง เพราะเนื้อหาถูกแก้ (gate 7)',
+      },
+    },
+    copy: 'ลองกับสำเนา:',
+    notShared: 'ลิงก์นี้เปิดที่คำถาม ไม่ใช่ผลที่ลองกับสำเนา',
+  },
   firstTakeaway: [
     'การกู้คืนตามปกติ:',
     'แก้ต้นเหตุ ขออนุมัติ แล้ว redrive หนึ่งครั้ง broker ไม่ได้ตรวจ gate ให้ เครื่องมือ redrive และ consumer ของคุณต้องตรวจเอง',
@@ -176,7 +197,8 @@ export const words: CasesText = {
       ],
     },
   },
-  prompt: 'หน้า console ของ broker ไม่ตรวจ gate ให้ ข้อความนี้ redrive ได้อย่างปลอดภัยไหม?',
+  prompt: 'ข้อความนี้ redrive ได้อย่างปลอดภัยไหม?',
+  noGates: '(console ของ broker ไม่ตรวจ gate)',
   avoided: 'ถ้าคุณไม่ได้ Hold ไว้:',
   passed: 'ผ่านทุก gate:',
   correct: 'ถูกต้อง:',
@@ -184,7 +206,8 @@ export const words: CasesText = {
   needless: (age) => `Hold โดยไม่จำเป็น คำสั่งซื้อที่ redrive ได้กลับค้างใน DLQ จนหมดอายุเมื่อครบ ${age} tick`,
   recovered: (times) => `ประมวลผลสำเร็จโดยไม่ต้องแก้ข้อความ และตัดเงินลูกค้า ${times}`,
   actions: {
-    unchecked: 'Redrive โดยไม่ตรวจ',
+    hold: 'Hold',
+    unchecked: 'Redrive',
     redrive: 'ถ้า redrive จะเกิดอะไร',
     gated: 'ลองใหม่โดยใช้ gate',
     recovered: 'Deploy ตัวแก้แล้ว redrive',

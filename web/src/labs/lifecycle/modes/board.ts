@@ -1,8 +1,8 @@
 // The layout that the modes share: the diagram, the dock and a side panel, with Experiment below.
 import { html, noChange, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
-import type { Forecast } from '../../../core/view.ts';
-import type { Controls } from '../../../ui/control-bar.ts';
+import type { Forecast, LabScreen } from '../../../core/view.ts';
+import { type Controls, controlBar, type LabAction } from '../../../ui/control-bar.ts';
 import { diagram } from '../../../ui/diagram/diagram.ts';
 import { dock } from '../../../ui/dock.ts';
 import { experiment } from '../../../ui/experiment.ts';
@@ -13,7 +13,7 @@ import { controlOf, onKey } from '../commands.ts';
 import type { LabContext } from '../context.ts';
 import { counters } from '../counters.ts';
 import { changedGate, isFolded } from '../gate-list.ts';
-import { concealedProvider, provider } from '../provider.ts';
+import { concealedProvider, copyOutcome, provider } from '../provider.ts';
 import { resultOf } from '../result.ts';
 import { taskStyles } from '../task-line.ts';
 
@@ -29,6 +29,8 @@ interface Parts {
   /** Below the counters. */
   caption?: unknown;
   hasToolbar: boolean;
+  /** Moves that the dock has no room for. */
+  moreActions?: LabAction[] | undefined;
 }
 
 /** Undo, Reset and Share. */
@@ -38,9 +40,11 @@ export const standardControls = (context: LabContext): Controls => ({
   share: context.allowed ? undefined : { run: context.share },
 });
 
+const shownScreen = ({ screen }: LabContext, step: CaseStep | undefined): LabScreen => step?.copy?.screen ?? step?.unchecked ?? screen;
+
 function picture(context: LabContext, step: CaseStep | undefined, next: Forecast | undefined): unknown {
   const { run, text, words, geometry, goal, isFree, pointed, point, later } = context;
-  const screen = step?.unchecked ?? context.screen;
+  const screen = shownScreen(context, step);
   if (run.options.hidesDiagram) return step?.evidence ? nothing : later((tools, loaded) => tools.textView({ ...loaded, screen }));
   const { state } = screen.view.record;
   const highlighted = pointed ?? (step?.gate && redriveGateOf(step.gate));
@@ -61,13 +65,13 @@ function isStageInView(context: LabContext, step: CaseStep | undefined): boolean
 
 function stage(context: LabContext, { step, caption }: Parts, next: Forecast | undefined): TemplateResult {
   const { text, words, geometry, isFree, compact, later } = context;
-  const screen = step?.unchecked ?? context.screen;
+  const screen = shownScreen(context, step);
   const hasProvider = isFree && !compact;
   const isUnsafe = Boolean(step?.unchecked && step.gate);
   const isInView = isStageInView(context, step);
   const concealed = hasProvider && context.hasColumns ? concealedProvider(words) : nothing;
   const stakes = [
-    hasProvider ? provider(screen, isUnsafe, words, isInView) : nothing,
+    step?.copy ? copyOutcome(step.copy) : hasProvider ? provider(screen, isUnsafe, words, isInView) : nothing,
     isTight(context) ? nothing : counters(screen, text, hasProvider ? undefined : words),
   ];
   return html`<section class="card stage ${geometry.name}-stage" role=${context.sectionRole ?? nothing} aria-label=${text.lab.title}>
@@ -78,15 +82,16 @@ function stage(context: LabContext, { step, caption }: Parts, next: Forecast | u
 }
 
 /** A lab around this one adds to Experiment through the slot of that name. */
-function below(context: LabContext, { step, hasToolbar }: Parts): unknown {
+function below(context: LabContext, { step, hasToolbar, moreActions }: Parts): unknown {
   return context.later((tools, loaded) => {
     const { text, compact, isFree } = context;
-    const screen = step?.unchecked ?? context.screen;
+    const screen = shownScreen(context, step);
     const history = step?.unchecked ? nothing : tools.history(loaded);
     if (compact) return history;
-    const content = html`${isTight(context) ? counters(screen, text, undefined) : nothing}${history}
-      ${hasToolbar ? tools.toolbar({ ...loaded, screen }) : nothing}<slot name="experiment"></slot>`;
-    return [experiment(content, text, context.experiment), isFree ? tools.labTakeaway(loaded) : nothing];
+    const content = html`${moreActions ? controlBar({ actions: moreActions }, text) : nothing}
+      ${isTight(context) ? counters(screen, text, undefined) : nothing}${history}
+      ${hasToolbar ? tools.toolbar(step?.copy ? loaded : { ...loaded, screen }) : nothing}<slot name="experiment"></slot>`;
+    return [experiment(content, text, context.experiment), isFree && !step?.options ? tools.labTakeaway(loaded) : nothing];
   });
 }
 
@@ -110,7 +115,7 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
     tight: isTight(context),
   };
   const onKeydown = (event: KeyboardEvent) => isOperable && onKey(event, context);
-  const options = { messages, styles: messages ? taskStyles : undefined, onKey: onKeydown };
+  const options = { messages, styles: messages ? taskStyles : undefined, onKey: onKeydown, ...step?.options };
   return html`<div class="run ${classMap(kinds)}" data-case=${context.caseName ?? nothing} @keydown=${onKeydown}>
     ${above}
     <div class="board ${hasColumns && side && !step?.recap ? 'columns' : ''}">

@@ -50,13 +50,18 @@ export function freeMode(context: LabContext, step: CaseStep, picker: unknown): 
   const footer = compact ? nothing : viewLink('check', words.turnOff, run.link, context.way);
   const { right, wrong } = run.predictions.tally;
   const shown = hasCases ? step : { ...step, task: undefined };
+  const all = controls(context, step);
+  const isCrowded = step.options && context.isOnSite && !compact;
+  // The gates of a copy cannot be changed.
+  const gates = step.copy ? { ...context, screen: step.copy.screen, allows: () => false } : context;
   return board(context, {
     step: shown,
     above: heading(context, picker),
     messages: taskLine(shown, words),
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
-    controls: controls(context, step),
-    side: step.evidence ? nothing : (note ?? gateList(context, shown, footer)),
+    controls: isCrowded ? { ...all, actions: [] } : all,
+    moreActions: isCrowded ? all.actions : undefined,
+    side: step.evidence ? nothing : ((step.copy ? undefined : note) ?? gateList(gates, shown, footer)),
     hasToolbar: true,
   });
 }

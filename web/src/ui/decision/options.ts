@@ -1,0 +1,22 @@
+// A decision's options as buttons, each with its result once it has run.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Choice } from './table.ts';
+
+interface OptionButton {
+  id: string;
+  label: string | undefined;
+  result: string | undefined;
+}
+
+export function optionButtons(
+  { decision, option }: Choice,
+  question: string,
+  options: OptionButton[],
+  choose: (id: string) => void,
+): TemplateResult {
+  const button = ({ id, label, result }: OptionButton) =>
+    html`<button data-option=${id} aria-current=${id === option} @click=${() => choose(id)}>
+      <span>${label}</span> ${result === undefined ? nothing : html`<span class="result"><span aria-hidden="true">✕</span> ${result}</span>`}
+    </button>`;
+  return html`<div class="decision-options" role="group" aria-label=${question} data-decision=${decision.id}>${options.map(button)}</div>`;
+}
