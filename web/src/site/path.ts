@@ -57,8 +57,8 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'drain-in-an-hour', page: 'flow-levels', entries: ['drain-in-an-hour'], minutes: 5 },
     { id: 'periodic', page: 'periodic', minutes: 7 },
     { id: 'timers', page: 'timers', entries: ['lease'], minutes: 4 },
-    { id: 'clocks', page: 'clocks', entries: ['skew', 'concurrent'], minutes: 4 },
-    { id: 'workflow', page: 'workflow', entries: ['crash', 'timeout'], minutes: 5 },
+    { id: 'clocks', page: 'clocks', entries: ['skew'], minutes: 2, decisions: ['clocks'] },
+    { id: 'workflow', page: 'workflow', entries: ['crash'], minutes: 2, decisions: ['workflow'] },
     { id: 'schedule-levels', page: 'schedule-levels', entries: ['what-must-be-written'], minutes: 5 },
     { id: 'streams-recap', page: 'learn', entries: ['streams-recap'], minutes: 3 },
   ],
@@ -84,6 +84,7 @@ export const furtherTopics: Record<ChapterId, Place[]> = {
     { id: 'retention', page: 'flow', entries: ['retention'] },
     { id: 'idle-consumers', page: 'flow', entries: ['idle-consumers'] },
     { id: 'more-partitions', page: 'flow', entries: ['more-partitions'] },
+    { id: 'payout-timeout', page: 'workflow', entries: ['timeout'] },
   ],
 };
 

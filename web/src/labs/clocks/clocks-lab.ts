@@ -6,6 +6,9 @@ import { beforeAccident, ClocksEngine, concurrentWrites, fresh, LAST_WRITE_WINS,
 import type { Answer, ClocksView, Duration, Fate, Policy, Row, ScreenView, TrialView } from '../../core/types/clocks.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { checkbox } from '../../ui/controls.ts';
+import { headline } from '../../ui/decision/headline.ts';
+import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
+import { type Choice, choiceAt, isRight } from '../../ui/decision/table.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { fold } from '../../ui/fold.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
@@ -17,7 +20,9 @@ import { takeaway } from '../../ui/takeaway.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
 import { type ClocksText, clocksTexts } from './words.en.ts';
 import { besidePanel } from './beside-panel.ts';
+import { decisions, lostEdits } from './decisions.ts';
 import { durationsPanel } from './durations-panel.ts';
+import { editsOf, editsPicture } from './edits.ts';
 import { matrixPanel } from './matrix-panel.ts';
 import { movesPanel } from './moves-panel.ts';
 import { picturePanel } from './picture-panel.ts';
@@ -29,14 +34,14 @@ import { sources } from './sources.ts';
 import { styles } from './styles.ts';
 import { actionWords, isLost, letterOf, lostWords, priceOf, pricesOf, skewWords, toldOf, wouldWords } from './wording.ts';
 
-const scenarios = { skew: beforeAccident, concurrent: concurrentWrites, manual: fresh(LAST_WRITE_WINS) };
+const scenarios = { skew: lostEdits.failure, concurrent: concurrentWrites, manual: fresh(LAST_WRITE_WINS) };
 
 type Scenario = keyof typeof scenarios;
 
 const FIX: Policy = 'version-compare-and-set';
 
-/** Only a run that continues the opening scene opens in the overview. */
-const opensStepwise = (link: string): boolean => !link.startsWith(beforeAccident);
+/** Only the decision's runs, and those that continue the scene with the slider, open in the overview. */
+const opensStepwise = (link: string): boolean => !link.startsWith(beforeAccident) && !choiceAt(decisions, link);
 
 @customElement('dlq-lab-clocks')
 export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
@@ -48,15 +53,19 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   @state() private turned = 1;
   /** Led step by step, as a link shows it. */
   @state() private isLed = false;
+  @state() private isExperimentOpen = false;
+
+  readonly #decision = new DecisionStep(this, decisions, (link) => this.open(link));
+  /** How many edits the decision's failure loses. */
+  #lostUnfixed = 0;
 
   get #words(): ClocksText {
     return clocksTexts[this.language];
   }
 
-  /** It begins in the second before the accident. */
   override load = async (): Promise<ClocksEngine> => {
     const engine = await ClocksEngine.load();
-    engine.open(beforeAccident);
+    this.#lostUnfixed = editsOf(engine.open(lostEdits.failure).view).lost;
     return engine;
   };
 
@@ -70,7 +79,10 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   protected override open(link: string): void {
     const before = this.screen;
     super.open(link);
-    if (this.screen !== before) this.isLed = opensStepwise(link);
+    if (this.screen === before) return;
+    this.isLed = opensStepwise(link);
+    if (choiceAt(decisions, link)) this.turned = 1;
+    else this.isExperimentOpen = true;
   }
 
   /** `overview` or `steps` is the view; `server` is the one whose clock was changed last, from 0. */
@@ -114,9 +126,11 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   }
 
   protected override within(screen: ScreenView): TemplateResult {
-    const { view, beside } = screen;
+    const { view, link } = screen;
     const { allowed } = this;
     const words = this.#words;
+    const choice = this.#isStepwise ? undefined : this.#decision.at(link ?? '');
+    if (choice) return this.#decide(choice, screen);
     const actions = this.#isStepwise ? this.#serverActions(view) : [];
     const forward = allowed ? undefined : this.#forward(screen);
     const third = allowed ? nothing : checkbox(words.third, view.writers.length > 2, (on) => this.#begin(on ? 3 : 2));
@@ -127,15 +141,50 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
       ${this.#isStepwise && isStageOnly ? folded(words.toClock, faults()) : nothing}
     </div>`;
     if (isStageOnly) return stage;
-    const more = html`${this.#isStepwise ? html`<h3>${words.toClock}</h3>${faults()}` : nothing}
+    return html`${labHeading(words.title, words.setup, this.picker())} ${stage}
+      ${this.#below(screen, this.#isStepwise ? html`<h3>${words.toClock}</h3>${faults()}` : nothing, true)}`;
+  }
+
+  #decide(choice: Choice, screen: ScreenView): TemplateResult {
+    const { compact, share } = this;
+    const words = this.#words;
+    const facts = editsOf(screen.view);
+    const figure = {
+      label: words.edits.headline(screen.view.writes.length),
+      value: String(facts.lost),
+      tone: isRight(choice) ? 'good' : 'bad',
+      caption: captionOf(choice, words.decision),
+      was: choice.option && String(this.#lostUnfixed),
+    } as const;
+    const onward = this.onward(() => this.#decision.restart(lostEdits));
+    const stage = html`<div class="stage">
+      <div class="card edits">${headline(figure, this.text)} ${editsPicture(screen, words)}</div>
+      ${this.#decision.dock({ choice, words: words.decision, facts, onward, share })}
+    </div>`;
+    if (compact) return stage;
+    const showSteps = () => {
+      this.isLed = true;
+      this.face();
+    };
+    const controls = html`<div class="buttons">
+      <button @click=${() => this.play(beforeAccident)}>${words.slider}</button>
+      <button @click=${showSteps}>${words.edits.stepByStep}</button>
+    </div>`;
+    return html`${labHeading(words.scenarios.skew, '', this.picker())} ${stage} ${this.#below(screen, controls, this.#decision.isAnswered(choice))}`;
+  }
+
+  /** Experiment, which starts with `controls`, and the text that names the idea. */
+  #below({ view, beside }: ScreenView, controls: unknown, isNamed: boolean): TemplateResult {
+    const words = this.#words;
+    const more = html`${controls}
       <div>
         ${folded(words.whatItRuns, policiesPanel(beside, view, (policy) => this.#under(policy), words))}
         ${this.rows.length > 0 ? folded(words.everyClock, [matrixPanel(this.rows, this.play, words), durationsPanel(this.durations, this.play, words)]) : nothing}
-      </div>`;
-    return html`${labHeading(words.title, words.setup, this.picker())} ${stage}
-      ${takeaway(words.takeaway, this.text, sources)} ${experiment(more, this.text)}
-      <div>${words.logicalClocks.map((sentence) => html`<p class="note">${sentence}</p>`)}</div>
-      ${queuesPanel(words.queues)}`;
+      </div>
+      <div>${words.logicalClocks.map((sentence) => html`<p class="note">${sentence}</p>`)}</div>`;
+    return html`${isNamed ? takeaway(words.takeaway, this.text, sources) : nothing}
+      ${experiment(more, this.text, { isOpen: this.isExperimentOpen, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) })}
+      ${isNamed ? queuesPanel(words.queues) : nothing}`;
   }
 
   #figure(screen: ScreenView): TemplateResult {
@@ -173,7 +222,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     </label>`;
   }
 
-  /** Skews a clock, writes, delivers the write, and applies the fix if an update was lost. */
+  /** Writes and delivers the write. After that, the skew scenario returns to its question, and the others apply the fix. */
   #forward(screen: ScreenView): LabAction {
     const { writes, worst, actions, policy } = screen.view;
     const { turned } = this;
@@ -184,11 +233,8 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     const inFlight = writes.findIndex(({ fate }) => fate === 'sent');
     if (inFlight >= 0) return next(words.deliver(priceOf(inFlight, words)), () => this.act(`a${writes[inFlight]?.writer}`));
     const pending = this.#pending(screen);
-    if (pending) {
-      const losing = pending.offset === 0 && screen.trials[turned]?.findLast(({ offset, fate }) => offset < 0 && isLost(fate));
-      if (losing) return next(words.skew(letterOf(turned), skewWords(losing.offset, words)), () => this.act(`o${turned}${losing.offset}`));
-      return next(write(turned), () => this.show((engine) => engine.send(`o${turned}${pending.offset}`)));
-    }
+    if (pending) return next(write(turned), () => this.show((engine) => engine.send(`o${turned}${pending.offset}`)));
+    if (this.#scenario === 'skew') return this.#decision.backTo(lostEdits);
     if (isLost(worst ?? undefined)) return next(words.fix, () => this.#under(FIX));
     if (!this.isLed && policy === LAST_WRITE_WINS) return next(this.text.actions.again, restart);
     // In manual mode, each server writes once.
@@ -216,6 +262,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     if (this.allowed) this.open(this.start.link);
     else if (this.reopenStart()) return;
     else if (this.isLed) this.#begin(writers.length);
+    else if (this.#scenario === 'skew') this.open(beforeAccident);
     else this.#openScenario(this.#scenario);
   }
 

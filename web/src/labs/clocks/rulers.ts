@@ -106,7 +106,7 @@ export function latestWrites({ view, path }: ScreenView, nextWriter: number | un
   return writes.sort((one, other) => one.number - other.number);
 }
 
-function clockIcon(offset: number): TemplateResult {
+export function clockIcon(offset: number): TemplateResult {
   const angle = offset * DEGREES_PER_TICK;
   return html`<svg viewBox="-20 -20 40 40" aria-hidden="true">
     <circle r="18" />

@@ -1,11 +1,14 @@
 // How the clocks look: the styles of their parts, and what is their own.
 import { css } from 'lit';
+import { headlineStyles } from '../../ui/decision/headline.ts';
+import { decisionStyles } from '../../ui/decision/styles.ts';
 import { foldStyles } from '../../ui/fold.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { besideStyles } from './beside-panel.ts';
 import { durationStyles } from './durations-panel.ts';
+import { editStyles } from './edits.ts';
 import { ownMatrixStyles } from './matrix-panel.ts';
 import { moveStyles } from './moves-panel.ts';
 import { pictureStyles } from './picture-panel.ts';
@@ -77,4 +80,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, foldStyles, timelineStyles, rulerStyles, storedRowStyles, besideStyles, pictureStyles, moveStyles, policyStyles, matrixStyles, ownMatrixStyles, durationStyles, queuesStyles, own];
+export const styles = [shellStyles, decisionStyles, headlineStyles, foldStyles, timelineStyles, rulerStyles, storedRowStyles, editStyles, besideStyles, pictureStyles, moveStyles, policyStyles, matrixStyles, ownMatrixStyles, durationStyles, queuesStyles, own];

@@ -3,7 +3,50 @@ import type { ClockEvent, Fate, Policy, Refusal } from '../../core/types/clocks.
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
 
+/** What became of the edits in a run of the decision. */
+export interface Edits {
+  lost: number;
+  rejected: number;
+  /** In seconds. */
+  skew: string;
+}
+
 export const words = {
+  decision: {
+    unfixed: 'The highest timestamp wins',
+    failure: ({ lost }: Edits) => `Two servers edit one price, each stamping edits with its own clock. Every edit gets “OK”, yet ${lost} vanish.`,
+    question: 'What stops every silent loss, even of simultaneous edits?',
+    result: ({ lost }: Edits) => `${lost} lost`,
+    options: {
+      sync: {
+        label: 'Sync the clocks more tightly',
+        verdict: 'No change.',
+        why: ({ lost, skew }: Edits) => `The clocks now differ by only ${skew} s, but edits can be closer together than that. ${lost} still vanish.`,
+      },
+      sequence: {
+        label: 'Let the database number each write',
+        verdict: 'Better.',
+        why: ({ lost }: Edits) => `A sequence does fix clock skew. But simultaneous edits still overwrite each other, so ${lost} is lost.`,
+      },
+      versions: {
+        label: 'Compare versions on each write',
+        verdict: 'This is optimistic locking.',
+        why: ({ rejected }: Edits) => `It uses no clock, so clock skew is harmless. It rejects ${rejected} stale edit with an error, so B can read again and retry.`,
+      },
+    },
+  },
+  edits: {
+    headline: (edits: number) => `Edits silently lost, of ${edits}`,
+    inTurn: (gap: string) => `A edits, and B edits ${gap} later`,
+    together: 'Then both edit at the same time',
+    keeps: 'Database keeps',
+    saved: 'Saved',
+    lost: (cause: string) => `Silently lost: ${cause}`,
+    looksOlder: 'looks older',
+    overwritten: (price: string) => `${price} overwrote it`,
+    rejected: 'Rejected with an error: can retry',
+    stepByStep: 'Show this run step by step',
+  },
   title: 'Clock skew and last write wins',
   setup: 'Two servers consume price updates from a queue. Each stamps its write with its own clock, and the database keeps the highest timestamp.',
   logicalClocks: [
@@ -31,7 +74,7 @@ export const words = {
       Cassandra: 'Last write wins by default, using the client’s or the coordinator’s clock; lightweight transactions provide compare-and-set.',
     },
   },
-  scenarios: { skew: 'A slow clock', concurrent: 'Concurrent writes', manual: 'Manual mode' },
+  scenarios: { skew: 'Edits that vanish', concurrent: 'Concurrent writes', manual: 'Manual mode' },
   whatItRuns: 'Compare the policies and see the code',
   everyClock: 'Results for each clock fault',
   scene: 'Servers, clocks and database',
@@ -55,7 +98,6 @@ export const words = {
     tie: 'Equal timestamps: the last to arrive wins',
   },
   turn: (stored: string, next: string) => `A set the price to ${stored}. B has read it and is about to change it to ${next}. What if B’s clock is behind?`,
-  skew: (server: string, offset: string) => `Set ${server}’s clock ${offset}`,
   send: (server: string, value: string) => `Write ${value} from ${server}`,
   fix: 'Fix: use a version check',
   deliver: (value: string) => `Deliver ${value}`,

@@ -2,6 +2,41 @@
 import type { ClocksText } from './words.en.ts';
 
 export const words: ClocksText = {
+  decision: {
+    unfixed: 'เก็บค่าที่ timestamp สูงสุด',
+    failure: ({ lost }) => `เซิร์ฟเวอร์ 2 เครื่องแก้ราคาเดียวกัน โดยใช้เวลาจากนาฬิกาของตัวเอง ทุกครั้งได้ “OK” แต่ค่าที่แก้หายไป ${lost} ครั้ง`,
+    question: 'ทำอย่างไรไม่ให้ค่าหายเงียบ ๆ แม้แก้พร้อมกัน?',
+    result: ({ lost }) => `หาย ${lost}`,
+    options: {
+      sync: {
+        label: 'ซิงก์นาฬิกาให้ตรงกันมากขึ้น',
+        verdict: 'ไม่ช่วย:',
+        why: ({ lost, skew }) => `นาฬิกาต่างกันแค่ ${skew} วินาทีแล้ว แต่การแก้สองครั้งอาจห่างกันน้อยกว่านั้น ค่าจึงยังหาย ${lost} ครั้ง`,
+      },
+      sequence: {
+        label: 'ให้ฐานข้อมูลออกเลขลำดับการเขียน',
+        verdict: 'ดีขึ้น:',
+        why: ({ lost }) => `เลข sequence แก้ปัญหา clock skew ได้จริง แต่ค่าที่แก้พร้อมกันยังเขียนทับกัน จึงหาย ${lost} ครั้ง`,
+      },
+      versions: {
+        label: 'เทียบ version ตอนเขียน',
+        verdict: 'นี่คือ optimistic locking:',
+        why: ({ rejected }) => `วิธีนี้ไม่ใช้นาฬิกา จึงไม่มีปัญหา clock skew ส่วนการแก้ ${rejected} ครั้งที่อิงค่าเก่าจะได้ error ให้อ่านใหม่แล้ว retry`,
+      },
+    },
+  },
+  edits: {
+    headline: (edits) => `ค่าที่หายเงียบ ๆ จากการแก้ ${edits} ครั้ง`,
+    inTurn: (gap) => `A แก้ก่อน อีก ${gap}ต่อมา B แก้ตาม`,
+    together: 'จากนั้นทั้งคู่แก้พร้อมกัน',
+    keeps: 'DB เก็บ',
+    saved: 'บันทึกแล้ว',
+    lost: (cause) => `หายเงียบ ๆ เพราะ${cause}`,
+    looksOlder: 'เวลาดูเก่ากว่า',
+    overwritten: (price) => `ถูก ${price} เขียนทับ`,
+    rejected: 'ถูกปฏิเสธพร้อม error จึง retry ได้',
+    stepByStep: 'ดูรอบนี้ทีละขั้น',
+  },
   title: 'Clock skew กับ last write wins',
   setup: 'เซิร์ฟเวอร์สองเครื่องรับราคาใหม่จาก queue แล้วใส่ timestamp จากนาฬิกาของตัวเอง ฐานข้อมูลเก็บค่าที่ timestamp สูงสุด',
   logicalClocks: [
@@ -29,7 +64,7 @@ export const words: ClocksText = {
       Cassandra: 'ค่าเริ่มต้นคือ last write wins ตามนาฬิกาของ client หรือ coordinator ถ้าต้องการ compare-and-set ให้ใช้ lightweight transaction',
     },
   },
-  scenarios: { skew: 'นาฬิกาช้า', concurrent: 'เขียนพร้อมกัน', manual: 'ควบคุมเอง' },
+  scenarios: { skew: 'ค่าที่แก้หายไป', concurrent: 'เขียนพร้อมกัน', manual: 'ควบคุมเอง' },
   whatItRuns: 'เทียบแต่ละวิธีและดูโค้ด',
   everyClock: 'ผลลัพธ์เมื่อนาฬิกาผิดปกติแต่ละแบบ',
   scene: 'เซิร์ฟเวอร์ นาฬิกา และฐานข้อมูล',
@@ -53,7 +88,6 @@ export const words: ClocksText = {
     tie: 'timestamp เท่ากัน ค่าที่มาถึงทีหลังจึงชนะ',
   },
   turn: (stored, next) => `A ตั้งราคาไว้ ${stored} ส่วน B อ่านแล้วและกำลังจะแก้เป็น ${next} ถ้านาฬิกาของ B ช้าจะเกิดอะไรขึ้น`,
-  skew: (server, offset) => `ตั้งให้ ${server} ${offset}`,
   send: (server, value) => `ให้ ${server} เขียน ${value}`,
   fix: 'แก้ด้วย version check',
   deliver: (value) => `ส่ง ${value} ให้ถึงฐานข้อมูล`,

@@ -1,5 +1,7 @@
 // How the workflows look: the styles of their parts, and how they lie on the page.
 import { css } from 'lit';
+import { headlineStyles } from '../../ui/decision/headline.ts';
+import { decisionStyles } from '../../ui/decision/styles.ts';
 import { foldStyles } from '../../ui/fold.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
 import { segmentStyles } from '../../ui/segments.ts';
@@ -12,6 +14,7 @@ import { compareStyles } from './compare-panel.ts';
 import { moveStyles } from './moves-panel.ts';
 import { pictureStyles } from './picture-panel.ts';
 import { playheadStyles } from './playhead.ts';
+import { recoveryStyles } from './recovery.ts';
 import { timeoutStyles } from './timeout/picture.ts';
 
 /** In an exercise, which has the action `p`, disabled buttons stay, so that Step does not move. */
@@ -76,4 +79,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, foldStyles, segmentStyles, sequenceStyles, signStyles, timelineStyles, matrixStyles, pictureStyles, codeStyles, playheadStyles, moveStyles, compareStyles, timeoutStyles, own];
+export const styles = [shellStyles, decisionStyles, headlineStyles, foldStyles, segmentStyles, sequenceStyles, signStyles, timelineStyles, matrixStyles, pictureStyles, recoveryStyles, codeStyles, playheadStyles, moveStyles, compareStyles, timeoutStyles, own];

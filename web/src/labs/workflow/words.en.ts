@@ -12,7 +12,57 @@ type Members<Value> = Value extends object ? keyof Value : never;
 /** What an answer says of the step that it is about. */
 export type StepAnswer = Exclude<Members<Answer>, 'refused'>;
 
+/** What became of the loan in a run of the decision. */
+export interface Loan {
+  payouts: number;
+  isStuck: boolean;
+}
+
 export const words = {
+  decision: {
+    unfixed: 'Run each step, then save its status',
+    failure: ({ payouts }: Loan) => `A worker pays out a loan and crashes before saving that step. The next worker resumes, and the bank pays ${payouts} times.`,
+    question: 'Which change alone pays once and finishes the loan?',
+    result: ({ payouts, isStuck }: Loan) => (isStuck ? 'Stuck' : `Paid ${payouts} times`),
+    options: {
+      engine: {
+        label: 'Move to a workflow engine',
+        verdict: 'No change.',
+        why: ({ payouts }: Loan) => `The engine does resume, and skips every recorded step. The payout was never recorded, so it runs ${payouts} times.`,
+      },
+      keyed: {
+        label: 'Tag calls with the loan and step',
+        verdict: 'This is an idempotent step.',
+        why: () => 'The tag is its idempotency key, and a lease keeps workers apart. An engine’s durable execution resumes for you, but still needs keys.',
+      },
+      marked: {
+        label: 'Mark each step before you start it',
+        verdict: 'Now it is stuck.',
+        why: () => 'Nothing is paid twice. But the crashed worker’s mark stays, so every other worker skips the loan forever.',
+      },
+    },
+  },
+  recovery: {
+    headline: 'Times the loan was paid out',
+    loan: 'Loan:',
+    first: 'First worker',
+    next: 'Next worker',
+    saved: 'Done',
+    notReached: 'Not reached',
+    marked: 'Marked “in progress”',
+    tagged: 'Tag: loan/pay_out',
+    crashed: 'Crash before saving',
+    skipped: 'Skipped',
+    replayed: 'Read from history',
+    paidAgain: 'Sees no record, so pays again',
+    deduplicated: 'Same tag: the bank does not pay again',
+    blocked: 'Still “in progress”, so nobody takes over',
+    neverRuns: 'Never runs',
+    overpaid: (payouts: number) => `The bank paid the same loan ${payouts} times`,
+    stuck: 'The loan is stuck until an operator fixes it',
+    complete: 'The loan is complete, and was paid once',
+    otherCrash: 'Choose another crash point',
+  },
   title: 'Durable execution: resuming after a crash',
   setup: 'A worker processes a ฿5,000 loan in six steps and saves its progress after each one. If it crashes midway, where does the next worker resume?',
   takeaway: {
@@ -24,7 +74,7 @@ export const words = {
       PostgreSQL: 'Build it from a status column, a lease and a conditional UPDATE, whose WHERE clause is checked again after a concurrent write.',
     },
   },
-  scenarios: { crash: 'Crash', timeout: 'Timeout' },
+  scenarios: { crash: 'A loan paid twice', timeout: 'Timeout' },
   timeout: {
     title: 'A timeout does not mean “not paid”',
     setup: 'The workflow asks the bank to pay out ฿5,000 and gets no response. To the workflow, a lost response and a lost request look the same.',
@@ -83,7 +133,6 @@ export const words = {
   crashAtPayout: 'Crash after the payout',
   resume: 'Resume the loan',
   mend: { row: 'Fix the status', code: 'Fix the code' },
-  remedy: { 'durable-workflow-without-keys': 'Try a workflow engine', 'durable-workflow': 'Add idempotency keys' },
   seen: {
     before: 'The bank has just paid out the loan, but the worker has not saved that yet. Crash it now, or drag the bolt to another step.',
     twice: {

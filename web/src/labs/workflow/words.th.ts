@@ -2,6 +2,50 @@
 import type { WorkflowText } from './words.en.ts';
 
 export const words: WorkflowText = {
+  decision: {
+    unfixed: 'ทำแต่ละขั้น แล้วบันทึก status',
+    failure: ({ payouts }) => `Worker โอนเงินกู้แล้ว crash ก่อนบันทึกผล เมื่อตัวถัดไปมาทำต่อ ธนาคารจึงโอนรวม ${payouts} ครั้ง`,
+    question: 'แก้ข้อเดียว ข้อไหนโอนครั้งเดียวและทำงานจนจบ?',
+    result: ({ payouts, isStuck }) => (isStuck ? 'ค้าง' : `โอน ${payouts} ครั้ง`),
+    options: {
+      engine: {
+        label: 'ย้ายไปใช้ workflow engine',
+        verdict: 'ยังโอนซ้ำ:',
+        why: ({ payouts }) => `ตัว engine ทำต่อได้จริง และข้ามขั้นที่บันทึกแล้ว แต่ขั้นโอนเงินยังไม่ได้บันทึก จึงรัน ${payouts} ครั้ง`,
+      },
+      keyed: {
+        label: 'แนบเลขสินเชื่อกับชื่อขั้น',
+        verdict: 'นี่คือขั้นที่ idempotent:',
+        why: () => 'ค่าที่แนบคือ idempotency key ส่วน lease กันไม่ให้ worker ทำซ้อนกัน แม้ใช้ durable execution ของ engine ก็ยังต้องมี key',
+      },
+      marked: {
+        label: 'บันทึกว่า “กำลังทำ” ก่อนเริ่มทุกขั้น',
+        verdict: 'งานค้าง:',
+        why: () => 'ไม่โอนซ้ำแล้ว แต่สถานะ “กำลังทำ” ยังอยู่หลัง crash ทำให้ worker ตัวอื่นข้ามสินเชื่อนี้ไปตลอด',
+      },
+    },
+  },
+  recovery: {
+    headline: 'จำนวนครั้งที่โอนเงินกู้',
+    loan: 'สินเชื่อ:',
+    first: 'Worker ตัวแรก',
+    next: 'Worker ตัวถัดไป',
+    saved: 'เสร็จ',
+    notReached: 'ยังไม่ถึง',
+    marked: 'บันทึกว่า “กำลังทำ”',
+    tagged: 'แนบ loan/pay_out',
+    crashed: 'Crash ก่อนบันทึกผล',
+    skipped: 'ข้าม',
+    replayed: 'อ่านผลจากประวัติ',
+    paidAgain: 'ไม่พบบันทึก จึงโอนซ้ำ',
+    deduplicated: 'แนบค่าเดิม ธนาคารจึงไม่โอนซ้ำ',
+    blocked: 'ยังขึ้นว่า “กำลังทำ” จึงไม่มีใครทำต่อ',
+    neverRuns: 'ไม่มีวันได้ทำ',
+    overpaid: (payouts) => `ธนาคารโอนเงินกู้ก้อนเดียวกัน ${payouts} ครั้ง`,
+    stuck: 'สินเชื่อค้างจนกว่าผู้ดูแลจะมาแก้',
+    complete: 'สินเชื่อเสร็จสิ้น และโอนครั้งเดียว',
+    otherCrash: 'เลือกจุด crash อื่น',
+  },
   title: 'Durable execution: ทำงานต่อหลัง crash',
   setup: 'worker ประมวลผลคำขอสินเชื่อ ฿5,000 ในหกขั้น และบันทึกความคืบหน้าหลังจบแต่ละขั้น ถ้า crash กลางทาง worker ตัวถัดไปจะทำต่อจากตรงไหน',
   takeaway: {
@@ -13,7 +57,7 @@ export const words: WorkflowText = {
       PostgreSQL: 'สร้างเองได้ด้วยคอลัมน์ status, lease และ UPDATE แบบมีเงื่อนไข ซึ่งจะตรวจ WHERE อีกครั้งถ้ามีคนแก้แถวนั้นพร้อมกัน',
     },
   },
-  scenarios: { crash: 'Crash', timeout: 'Timeout' },
+  scenarios: { crash: 'โอนเงินกู้ซ้ำ', timeout: 'Timeout' },
   timeout: {
     title: 'Timeout ไม่ได้แปลว่ายังไม่ได้โอน',
     setup: 'Workflow สั่งธนาคารโอน ฿5,000 แต่ไม่ได้คำตอบ และแยกไม่ออกว่า response หรือ request หาย',
@@ -72,7 +116,6 @@ export const words: WorkflowText = {
   crashAtPayout: 'จำลอง crash หลังโอนเงิน',
   resume: 'ทำงานต่อจนจบ',
   mend: { row: 'แก้ status', code: 'แก้โค้ด' },
-  remedy: { 'durable-workflow-without-keys': 'ลองใช้ workflow engine', 'durable-workflow': 'เพิ่ม idempotency key' },
   seen: {
     before: 'ธนาคารเพิ่งโอนเงินกู้ แต่ worker ยังไม่ได้บันทึกผล ลองจำลอง crash ตอนนี้ หรือลากรูปสายฟ้าไปที่ขั้นอื่น',
     twice: {

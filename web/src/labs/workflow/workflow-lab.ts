@@ -6,6 +6,9 @@ import type { Refused } from '../../core/refused.ts';
 import { beforeAccident, type Compared, fresh, type WorkflowEngine } from './workflow-client.ts';
 import type { Answer, SceneView, ScreenView, TimeoutRow, TimeoutScreen, TimeoutView, VariantName, Verdict } from '../../core/types/workflow.ts';
 import type { Announcement } from '../../ui/answer.ts';
+import { headline } from '../../ui/decision/headline.ts';
+import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
+import type { Choice } from '../../ui/decision/table.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { fold } from '../../ui/fold.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
@@ -17,10 +20,12 @@ import { SteppedElement } from '../../ui/stepped-element.ts';
 import { type WorkflowText, workflowTexts } from './words.en.ts';
 import { codePanel, needsPanel } from './code-panel.ts';
 import { comparePanel } from './compare-panel.ts';
+import { decisions, doublePayout } from './decisions.ts';
 import { designSelect } from './design-select.ts';
 import { movesPanel } from './moves-panel.ts';
 import { picturePanel } from './picture-panel.ts';
 import { place } from './playhead.ts';
+import { loanOf, recoveryPicture } from './recovery.ts';
 import { isCrashScreen, WorkflowScenarios, type WorkflowScreen } from './scenarios.ts';
 import { sources } from './sources.ts';
 import { actionStyles, styles } from './styles.ts';
@@ -53,7 +58,12 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   /** Led step by step, as a link shows it. */
   @state() private isLed = false;
   @state() private isExperimentOpen = false;
+  /** The run was opened whole. Stepping into one of the decision's runs keeps the full picture. */
+  @state() private isOpened = true;
 
+  readonly #decision = new DecisionStep(this, decisions, (link) => this.open(link));
+  /** How often the decision's failure pays. */
+  #payoutsUnfixed = 0;
   readonly #film = new Playback<{ at: number; pause: number }>(this);
   readonly #resized = new ResizeObserver(() => this.#place());
 
@@ -66,10 +76,9 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     return this.screen && isCrashScreen(this.screen) ? this.screen : undefined;
   }
 
-  /** It begins in the second before the accident. */
   override load = async (): Promise<WorkflowScenarios> => {
     const engine = await WorkflowScenarios.load();
-    engine.open(beforeAccident);
+    this.#payoutsUnfixed = loanOf(engine.crash().open(doublePayout.failure).view).payouts;
     return engine;
   };
 
@@ -104,13 +113,19 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   protected override show(by: (engine: WorkflowScenarios) => WorkflowScreen | null): Refused | undefined {
     this.#film.skip();
     this.isSeen = false;
-    return super.show(by);
+    const refused = super.show(by);
+    if (!refused) this.isOpened = false;
+    return refused;
   }
 
   protected override open(link: string): void {
-    this.isLed = !this.allowed && !this.compact && link !== beforeAccident && !isTimeoutLink(link);
-    this.isExperimentOpen ||= this.isLed;
+    const before = this.screen;
+    const isFreeRun = !this.allowed && !this.compact && !isTimeoutLink(link) && !this.#decision.at(link);
     super.open(link);
+    if (this.screen === before) return;
+    this.isOpened = true;
+    this.isLed = isFreeRun && link !== beforeAccident;
+    this.isExperimentOpen ||= isFreeRun;
   }
 
   /** `summary`: the result describes the whole run, not its last step. */
@@ -124,12 +139,12 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     if (!summary || !this.#crash) return;
     this.isSeen = true;
     this.isLed = false;
-    this.isExperimentOpen = false;
+    this.isOpened = false;
   }
 
   protected override menu(): Menu {
     const entries = Object.entries(this.#words.scenarios).map(([id, title]) => ({ id, title }));
-    return { kind: 'scenario', entries, current: this.#crash ? 'crash' : 'timeout', open: (id) => this.open(id === 'crash' ? beforeAccident : atTimeout) };
+    return { kind: 'scenario', entries, current: this.#crash ? 'crash' : 'timeout', open: (id) => this.open(id === 'crash' ? doublePayout.failure : atTimeout) };
   }
 
   /** The moment at which the session stands. */
@@ -206,21 +221,43 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const { allowed } = this;
     const words = this.#words;
     const isCrash = isCrashScreen(screen);
-    const stage = isCrash ? this.#crashStage(screen) : this.#timeoutStage(screen);
+    const choice = this.isOpened && !allowed ? this.#decision.at(screen.link ?? '') : undefined;
+    const stage = !isCrash ? this.#timeoutStage(screen) : choice ? this.#decisionStage(choice, screen) : this.#crashStage(screen);
     const side = ({ view }: ScreenView) => html`<div class="side">${codePanel(view, words)} ${needsPanel(view, this.rows, words)}</div>`;
     const code = isCrash ? fold(words.whatItTakes, side(screen)) : nothing;
-    const manual = isCrash ? this.#manual(screen) : nothing;
+    const manual = isCrash && !choice ? this.#manual(screen) : nothing;
     if (allowed) return html`<div>${stage} ${manual} ${code}</div>`;
     if (this.compact) return stage;
     const design = isCrash ? screen.view.name : screen.view.design;
     const choose = (name: VariantName) =>
       isCrash ? this.show((engine) => engine.open(fresh(name))) : this.open(timeoutLink({ ...screen.view, design: name }));
-    const { title, setup } = isCrash ? words : words.timeout;
+    const { title, setup } = choice ? { title: words.scenarios.crash, setup: '' } : isCrash ? words : words.timeout;
     const comparison = () => comparePanel(this.rows, this.timeoutRows, design, { run: this.play, death: this.#playDeath }, words);
-    const more = html`${designSelect(design, choose, words)}
+    const more = html`${designSelect(design, choice ? (name) => this.#dieUnder(name) : choose, words)}
+      ${choice ? html`<div class="buttons"><button @click=${() => this.play(beforeAccident)}>${words.recovery.otherCrash}</button></div>` : nothing}
       <div>${manual} ${this.rows.length > 0 ? fold(words.whereElse, comparison()) : nothing} ${code}</div>`;
-    return html`${labHeading(title, setup, this.picker())} ${stage} ${takeaway(words.takeaway, this.text, sources)}
+    return html`${labHeading(title, setup, this.picker())} ${stage}
+      ${!choice || this.#decision.isAnswered(choice) ? takeaway(words.takeaway, this.text, sources) : nothing}
       ${experiment(more, this.text, { isOpen: this.isExperimentOpen, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) })}`;
+  }
+
+  #decisionStage(choice: Choice, screen: ScreenView): TemplateResult {
+    const words = this.#words;
+    const { verdict } = screen.view;
+    const facts = loanOf(screen.view);
+    const figure = {
+      label: words.recovery.headline,
+      value: String(facts.payouts),
+      tone: facts.isStuck ? undefined : verdict === 'done_once' ? 'good' : 'bad',
+      caption: captionOf(choice, words.decision),
+      was: choice.option && String(this.#payoutsUnfixed),
+      also: facts.isStuck ? ({ label: words.recovery.loan, value: words.end.stuck, tone: 'bad' } as const) : undefined,
+    } as const;
+    const onward = this.onward(() => this.#decision.restart(doublePayout));
+    return html`<div class="stage">
+      <div class="card recovery">${headline(figure, this.text)} ${recoveryPicture(screen, words)}</div>
+      ${this.#decision.dock({ choice, words: words.decision, facts, onward, share: this.share })}
+    </div>`;
   }
 
   #timeoutStage(screen: TimeoutScreen): TemplateResult {
@@ -306,7 +343,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     return { name: 'crash', label: this.text.actions.crash, isEnabled: this.#canPull, run: this.#pull };
   }
 
-  /** Crashes the worker, tries a workflow engine, then adds idempotency keys. */
+  /** Crashes the worker, finishes the run, then returns to the question. */
   #forward(screen: ScreenView): LabAction {
     const { name, verdict } = screen.view;
     const words = this.#words;
@@ -314,11 +351,9 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     if (this.#film.isPlaying)
       return this.#hasCrashed ? { name: 'skip', label: words.skip, run: () => this.#film.skip() } : next(this.text.actions.crash, this.#pull);
     if (verdict === 'stuck' || (this.#canPull && !this.#hasCrashed)) return this.#intervention(screen);
-    const remedy = name === 'durable-workflow-without-keys' ? 'durable-workflow' : 'durable-workflow-without-keys';
-    if (tones[verdict] === 'held') return next(words.remedy[remedy], () => this.#dieUnder(remedy));
-    if (!this.#hasCrashed) return next(words.crashAtPayout, () => this.#dieUnder(name));
+    if (!this.#hasCrashed && tones[verdict] !== 'held') return next(words.crashAtPayout, () => this.#dieUnder(name));
     if (verdict === 'running') return next(words.resume, () => this.#run(this.#at));
-    return this.onward(() => this.open(beforeAccident));
+    return this.#decision.backTo(doublePayout);
   }
 
   /** To the death in a run. */

@@ -61,8 +61,8 @@ export const words = {
     'drain-in-an-hour': 'Drain a backlog',
     periodic: 'Periodic jobs',
     timers: 'Timers and leases',
-    clocks: 'Clock skew',
-    workflow: 'Durable execution',
+    clocks: 'Edits that vanish',
+    workflow: 'A loan paid twice',
     'schedule-levels': 'Design a safe workflow',
     'streams-recap': 'Chapter 3 recap',
     end: 'Production checklist',
@@ -73,5 +73,6 @@ export const words = {
     retention: 'Retention',
     'idle-consumers': 'Partitions and parallelism',
     'more-partitions': 'Repartitioning',
+    'payout-timeout': 'Timeouts and compensation',
   },
 };

@@ -63,8 +63,8 @@ export const words: typeof en = {
     'drain-in-an-hour': 'ระบาย backlog',
     periodic: 'Periodic job',
     timers: 'Timer และ lease',
-    clocks: 'Clock skew',
-    workflow: 'Durable execution',
+    clocks: 'ค่าที่แก้หายไป',
+    workflow: 'โอนเงินกู้ซ้ำ',
     'schedule-levels': 'ออกแบบ workflow ให้ปลอดภัย',
     'streams-recap': 'สรุปบทที่ 3',
     end: 'Checklist ก่อนขึ้น production',
@@ -75,5 +75,6 @@ export const words: typeof en = {
     retention: 'Retention',
     'idle-consumers': 'Partition กับ parallelism',
     'more-partitions': 'การเพิ่ม partition',
+    'payout-timeout': 'Timeout และการย้อนรายการ',
   },
 };

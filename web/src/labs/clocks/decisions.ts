@@ -1,0 +1,18 @@
+// The clocks lab's decision. In each run, B edits the price just after A, and then both edit it at once.
+import type { Decision } from '../../ui/decision/table.ts';
+
+/** `stale` is the server that has yet to read the stored price before the simultaneous edits. */
+const edits = (ticksBehind: number, stale: 0 | 1): string => `2.clocks.t8~w0~a0~r1~t~o1-${ticksBehind}~w1~a1~t~r${stale}~w0~w1~a0~a1`;
+
+export const lostEdits: Decision = {
+  id: 'clocks',
+  failure: edits(6, 1),
+  options: {
+    sync: edits(2, 1),
+    sequence: `${edits(6, 0)}...database-sequence`,
+    versions: `${edits(6, 0)}...version-compare-and-set`,
+  },
+  right: 'versions',
+};
+
+export const decisions = [lostEdits];
