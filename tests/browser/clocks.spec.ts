@@ -1,6 +1,8 @@
 // The clocks: a clock is skewed until the newer write is lost, the same writes under other policies, and the matrix plays what it says.
 import type { Page } from '@playwright/test';
+import { lostEdits } from '../../web/src/labs/clocks/decisions.ts';
 import { en } from '../../web/src/ui/text/en.ts';
+import { expectOptions } from './decision.ts';
 import { expect, moving, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectShared } from './shared-link.ts';
 import { expectStopFits, windows } from './stop-window.ts';
@@ -29,8 +31,53 @@ const under = (page: Page, policy: keyof typeof words.policy, { policies, policy
 
 const forward = (page: Page) => page.locator('[data-forward]');
 
+const changeClock = async (page: Page) => {
+  await openExperiment(page);
+  await page.getByRole('button', { name: words.slider }).click();
+};
+
+test('only a version check loses no edit silently', async ({ page, opened }) => {
+  await opened();
+  const shows = (skew: string, kept: string[], edits: string[]) => async () => {
+    await expect(page.locator('.edits .server')).toHaveText(['Server A Clock in sync', `Server B Clock ${skew} behind`]);
+    await expect(page.locator('.round h4')).toHaveText(['A edits, and B edits 0.5 s later', words.edits.together]);
+    await expect(page.locator('.round .database b')).toHaveText(kept);
+    await expect(page.locator('.edit')).toHaveText(edits.map((edit, at) => `${'AB'[at % 2]} writes ฿${at + 1}0 ${edit}`));
+  };
+  const byTimestamp = (second: string, fourth: string) => [
+    'timestamp 14.0 ✓ Saved',
+    `timestamp ${second} ✕ Silently lost: looks older`,
+    'timestamp 15.0 ✓ Saved',
+    `timestamp ${fourth} ✕ Silently lost: looks older`,
+  ];
+  await expectOptions(page, lostEdits, {
+    failure: { figure: '2', says: 'yet 2 vanish', more: shows('3 s', ['฿10', '฿30'], byTimestamp('11.5', '12.0')) },
+    sync: { figure: '2', says: /only 1 s.*2 still vanish/, result: '2 lost', more: shows('1 s', ['฿10', '฿30'], byTimestamp('13.5', '14.0')) },
+    sequence: {
+      figure: '1',
+      says: /does fix clock skew.*1 is lost/,
+      result: '1 lost',
+      more: shows('3 s', ['฿20', '฿40'], ['sequence 1 ✓ Saved', 'sequence 2 ✓ Saved', 'sequence 3 ✕ Silently lost: ฿40 overwrote it', 'sequence 4 ✓ Saved']),
+    },
+    versions: {
+      figure: '0',
+      says: /optimistic locking.*rejects 1 stale edit/,
+      more: shows('3 s', ['฿20', '฿30'], [0, 1, 2].map((version) => `based on version ${version} ✓ Saved`).concat(`based on version 2 ${words.edits.rejected}`)),
+    },
+  });
+});
+
+test('a run of the decision can be shown and shared step by step', async ({ page, opened }) => {
+  await opened(lostEdits.failure);
+  await openExperiment(page);
+  await page.getByRole('button', { name: words.edits.stepByStep }).click();
+  await expect(page.getByRole('region', { name: words.picture })).toContainText(`${words.gone} ฿20฿40`);
+  await expectShared(page);
+});
+
 test('the rulers show the skew, and the lost update stays beside its fix, all in one view', async ({ page, opened }) => {
   await opened('skew');
+  await changeClock(page);
   const slider = page.getByRole('slider', { name: words.slider });
   const scene = page.getByRole('region', { name: words.scene });
   const rows = scene.locator('.stored, .baseline');
@@ -61,7 +108,7 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   await expect(beside(page, 'version-compare-and-set')).toContainText(words.fates.current);
   await expect(rows).toHaveText([/฿10 timestamp 12:00:11\.0/]);
   await expect(scene.locator('.blocked')).toHaveText(['฿20 discarded']);
-  await press(page, words.fix);
+  await beside(page, 'version-compare-and-set').click();
   await page.setViewportSize(windows.phone);
   await expect(page.getByText(words.tradeOff['version-compare-and-set'], { exact: true })).toBeVisible();
   await page.setViewportSize(windows.laptop);
@@ -70,7 +117,9 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   await expect(told(page)).toContainText(words.fixed('฿20'));
   await slider.press('End');
   await expect(rows).toHaveText([/฿20 version 2/, 'Before: last write wins kept ฿20.']);
-  await forward(page).click();
+  await press(page, en.decision.back);
+  await expect(page.locator('.dock')).toContainText(words.decision.question);
+  await page.locator('select.picker').selectOption('concurrent');
   await press(page, words.deliver('฿20'));
   await press(page, words.fix);
   await expect(page).toHaveURL(/version-compare-and-set\/v1~overview$/);
@@ -90,9 +139,10 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('a newcomer is two presses away from a write that is lost without a word, and leads both writers by hand', async ({ page, opened }) => {
+  test('a slow clock silently loses a write, and both servers can be operated by hand', async ({ page, opened }) => {
     await opened();
-    await press(page, words.skew('B', '1 s behind'));
+    await changeClock(page);
+    await page.getByRole('slider', { name: words.slider }).fill('-2');
     await press(page, words.send('B', '฿20'));
     await expect(told(page)).toContainText(words.why.newest_lost);
     await expect(told(page)).toContainText(words.lost('฿20', false));

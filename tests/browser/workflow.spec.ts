@@ -1,7 +1,9 @@
 // The workflows: the plug is pulled while a loan runs, what that leaves is seen, and every variant is compared.
 import type { Page } from '@playwright/test';
 import type { VariantName } from '../../web/src/core/types/workflow.ts';
+import { doublePayout } from '../../web/src/labs/workflow/decisions.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
+import { expectOptions } from './decision.ts';
 import { expect, moving, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectShared } from './shared-link.ts';
 import { expectStopFits, windows } from './stop-window.ts';
@@ -27,8 +29,38 @@ const forward = (page: Page) => page.locator('[data-forward]');
 
 const coins = (page: Page) => page.getByRole('table').locator('.coin');
 
-test('one press pays twice, and what helps is the next press, all of it in one view; by keyboard alone one comes there too', async ({ page, opened }) => {
+const chooseCrashPoint = async (page: Page) => {
+  await openExperiment(page);
+  await page.getByRole('button', { name: words.recovery.otherCrash }).click();
+};
+
+test('only an idempotency key pays once and finishes the loan', async ({ page, opened }) => {
   await opened();
+  const text = words.recovery;
+  const shows = (first: string, earlier: string, payout: string, notify: string, outcome: string) => async () => {
+    const column = (worker: string, cells: string[]) => cells.map((cell) => `${worker}: ${cell}`);
+    const cells = (nth: number) => page.locator(`[data-task] > div:nth-of-type(${nth})`);
+    await expect(cells(1)).toHaveText(column(text.first, [...Array(4).fill('✓ Done'), `${first} ฿5,000 paid ✕ ${text.crashed}`, text.notReached]));
+    await expect(cells(2)).toHaveText(column(text.next, [...Array(4).fill(earlier), payout, notify]));
+    await expect(page.locator('.recovery > p')).toHaveText(outcome);
+  };
+  const paysTwice = (earlier: string) => shows('', earlier, `${text.noRecord} ${text.paidAgain}`, '✓ Done', text.overpaid(2));
+  await expectOptions(page, doublePayout, {
+    failure: { figure: '2', says: 'pays 2 times', more: paysTwice(text.skipped) },
+    engine: { figure: '2', says: /does resume.*runs 2 times/, result: 'Paid 2 times', more: paysTwice(text.replayed) },
+    marked: { figure: '1 Loan: stuck', says: 'Nothing is paid twice', result: 'Stuck', more: shows(text.marked, text.skipped, text.blocked, text.neverRuns, text.stuck) },
+    keyed: { figure: '1', says: /idempotency key.*durable execution/, more: shows(text.tagged, text.skipped, text.deduplicated, '✓ Done', text.complete) },
+  });
+  await openExperiment(page);
+  await unfold(page, words.whatItTakes);
+  const needs = page.getByRole('region', { name: words.needs });
+  await expect(needs).toContainText(words.need.lease);
+  await expect(needs.locator('.lacking')).toHaveCount(0);
+});
+
+test('the full picture replays the crash under any design, in one view and by keyboard', async ({ page, opened }) => {
+  await opened();
+  await chooseCrashPoint(page);
   const verdict = happened(page);
   const expectSeen = async (next: string) => {
     await expect(forward(page)).toHaveText(next);
@@ -44,10 +76,12 @@ test('one press pays twice, and what helps is the next press, all of it in one v
   await press(page, actions.crash);
   await expect(coins(page)).toHaveCount(2);
   await expect(verdict).toContainText(words.seen.twice.row(words.deedTwice.pay_out));
-  await expectSeen(words.remedy['durable-workflow-without-keys']);
-  await press(page, words.remedy['durable-workflow-without-keys']);
+  await expectSeen(texts.en.decision.back);
+  await forward(page).click();
+  await choose(page, 'durable-workflow-without-keys');
   await expect(verdict).toContainText(words.seen.twice.history(words.deedTwice.pay_out));
-  await press(page, words.remedy['durable-workflow']);
+  await forward(page).click();
+  await choose(page, 'durable-workflow');
   await expect(verdict).toContainText(words.seen.known);
   await expect(step(page, words.task.pay_out)).toContainText(words.deduplicated);
   await expect(coins(page)).toHaveCount(1);
@@ -61,7 +95,7 @@ test('one press pays twice, and what helps is the next press, all of it in one v
       await expectStopFits(page);
     };
     const select = (name: string) => page.getByRole('radio', { name }).check();
-    await forward(page).click();
+    await page.locator('select.picker').selectOption('timeout');
     await expectResult('unknown', 'unknown', 1);
     await press(page, timeout.forward.compensate);
     await expectResult('wronglyCanceled', 'undone', 1);
@@ -86,7 +120,7 @@ test('one press pays twice, and what helps is the next press, all of it in one v
     await page.locator('select.picker').selectOption('crash');
   });
   await test.step('by keyboard from the start to a loan that is paid twice', async () => {
-    await openExperiment(page);
+    await chooseCrashPoint(page);
     await unfold(page, words.whereElse);
     await unfold(page, words.lead);
     await choose(page, 'status-after');
@@ -116,6 +150,7 @@ test.describe('with motion', () => {
 
   test('the plug is pulled at any time: by the space bar while the run plays, by a drag and a press on the playhead, and by keys', async ({ page, opened }) => {
     await opened();
+    await chooseCrashPoint(page);
     const playhead = page.getByRole('slider', { name: words.playhead });
     await page.clock.install();
     await page.clock.pauseAt(Date.now() + 3_600_000);
@@ -153,7 +188,7 @@ test.describe('with motion', () => {
 
 test('a death between paying and writing pays twice under a status column, and once where the key is known', async ({ page, opened }) => {
   await opened();
-  await openExperiment(page);
+  await chooseCrashPoint(page);
   await unfold(page, words.whereElse);
   await unfold(page, words.lead);
   const die = async (variant: VariantName) => {

@@ -2,6 +2,7 @@
 import { css, html, type TemplateResult } from 'lit';
 import type { ClocksView, ScreenView, WriteView } from '../../core/types/clocks.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
+import { LAST_WRITE_WINS } from './clocks-client.ts';
 import { clockIcon } from './rulers.ts';
 import { isLost, letterOf, priceOf, pricesOf, secondsOf, shortTime, skewWords, stampWords } from './wording.ts';
 import type { ClocksText, Edits } from './words.en.ts';
@@ -92,6 +93,15 @@ export const editStyles = css`
     display: block;
     font-size: 1.35em;
   }
+  @container (width >= 860px) {
+    .card.edits,
+    .round {
+      row-gap: 0.6em;
+    }
+    .edit {
+      padding-block: 0.8em;
+    }
+  }
 `;
 
 export const editsOf = ({ writes, writers }: ClocksView): Edits => ({
@@ -124,7 +134,7 @@ function round({ writes, record }: ClocksView, words: ClocksText): TemplateResul
 
 export function editsPicture({ view, path }: ScreenView, words: ClocksText): TemplateResult {
   const servers = view.writers.map(
-    ({ offset }, server) => html`<p class="server ${offset === 0 ? '' : 'off'}">
+    ({ offset }, server) => html`<p class="server ${offset !== 0 && view.policy === LAST_WRITE_WINS ? 'off' : ''}">
       ${clockIcon(offset)} <span><b>${words.writer(letterOf(server))}</b> ${words.set.name(skewWords(offset, words))}</span>
     </p>`,
   );

@@ -84,7 +84,7 @@ export const recoveryStyles = css`
       padding: 0.75rem 1rem;
     }
     .recovery ol {
-      grid-template: auto repeat(2, minmax(5.5em, auto)) / auto repeat(4, minmax(0, 1fr)) minmax(0, 2fr) minmax(0, 1.2fr);
+      grid-template: auto repeat(2, minmax(7em, auto)) / auto repeat(4, minmax(0, 1fr)) minmax(0, 2fr) minmax(0, 1.2fr);
       gap: 0.5em;
     }
     .recovery li {
@@ -119,7 +119,8 @@ function beforeCrash({ task, is_keyed }: Step, scenes: SceneView[], { recovery: 
 function afterCrash({ task }: Step, before: SceneView[], after: SceneView[], { recovery: text }: WorkflowText): Cell {
   const isRepeat = includes(before, 'did', task);
   if (includes(after, 'known', task)) return ['safe', text.deduplicated];
-  if (includes(after, 'did', task)) return isRepeat ? ['harm', payment(text.paidAgain)] : ['ran', `✓ ${text.saved}`];
+  if (includes(after, 'did', task))
+    return isRepeat ? ['harm', html`<span>${text.noRecord}</span> ${payment(text.paidAgain)}`] : ['ran', `✓ ${text.saved}`];
   if (includes(after, 'replayed', task)) return ['skipped', text.replayed];
   if (includes(before, 'wrote', task)) return ['skipped', text.skipped];
   return ['harm', isRepeat ? text.blocked : text.neverRuns];

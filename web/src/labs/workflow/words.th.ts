@@ -5,7 +5,7 @@ export const words: WorkflowText = {
   decision: {
     unfixed: 'ทำแต่ละขั้น แล้วบันทึก status',
     failure: ({ payouts }) => `Worker โอนเงินกู้แล้ว crash ก่อนบันทึกผล เมื่อตัวถัดไปมาทำต่อ ธนาคารจึงโอนรวม ${payouts} ครั้ง`,
-    question: 'แก้ข้อเดียว ข้อไหนโอนครั้งเดียวและทำงานจนจบ?',
+    question: 'ถ้าแก้ได้ข้อเดียว ข้อไหนโอนไม่ซ้ำและงานไม่ค้าง?',
     result: ({ payouts, isStuck }) => (isStuck ? 'ค้าง' : `โอน ${payouts} ครั้ง`),
     options: {
       engine: {
@@ -14,9 +14,9 @@ export const words: WorkflowText = {
         why: ({ payouts }) => `ตัว engine ทำต่อได้จริง และข้ามขั้นที่บันทึกแล้ว แต่ขั้นโอนเงินยังไม่ได้บันทึก จึงรัน ${payouts} ครั้ง`,
       },
       keyed: {
-        label: 'แนบเลขสินเชื่อกับชื่อขั้น',
+        label: 'ส่งเลขสินเชื่อกับชื่อขั้นให้ธนาคาร',
         verdict: 'นี่คือขั้นที่ idempotent:',
-        why: () => 'ค่าที่แนบคือ idempotency key ส่วน lease กันไม่ให้ worker ทำซ้อนกัน แม้ใช้ durable execution ของ engine ก็ยังต้องมี key',
+        why: () => 'ค่าที่ส่งคือ idempotency key และแบบนี้ยังจองแถวด้วย lease ส่วน engine ที่มี durable execution ช่วยทำต่อให้ แต่ก็ยังต้องมี key',
       },
       marked: {
         label: 'บันทึกว่า “กำลังทำ” ก่อนเริ่มทุกขั้น',
@@ -33,12 +33,13 @@ export const words: WorkflowText = {
     saved: 'เสร็จ',
     notReached: 'ยังไม่ถึง',
     marked: 'บันทึกว่า “กำลังทำ”',
-    tagged: 'แนบ loan/pay_out',
+    tagged: 'ID: loan/pay_out',
     crashed: 'Crash ก่อนบันทึกผล',
     skipped: 'ข้าม',
     replayed: 'อ่านผลจากประวัติ',
-    paidAgain: 'ไม่พบบันทึก จึงโอนซ้ำ',
-    deduplicated: 'แนบค่าเดิม ธนาคารจึงไม่โอนซ้ำ',
+    noRecord: 'ไม่พบบันทึก',
+    paidAgain: 'โอนซ้ำอีกครั้ง',
+    deduplicated: 'ส่ง ID เดิม ธนาคารจึงไม่โอนซ้ำ',
     blocked: 'ยังขึ้นว่า “กำลังทำ” จึงไม่มีใครทำต่อ',
     neverRuns: 'ไม่มีวันได้ทำ',
     overpaid: (payouts) => `ธนาคารโอนเงินกู้ก้อนเดียวกัน ${payouts} ครั้ง`,

@@ -113,8 +113,9 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   protected override show(by: (engine: WorkflowScenarios) => WorkflowScreen | null): Refused | undefined {
     this.#film.skip();
     this.isSeen = false;
+    const before = this.screen;
     const refused = super.show(by);
-    if (!refused) this.isOpened = false;
+    if (before && this.screen !== before) this.isOpened = false;
     return refused;
   }
 
