@@ -46,6 +46,7 @@ test('a newcomer causes the double charge within twelve clicks, without the pick
 test.describe('the decision of case 1', () => {
   test('each wrong option fails on a copy, and the right one is a step of the learner’s run', async ({ lab, page }) => {
     const state = page.locator('.state.current');
+    await expect(page.locator('.takeaway')).toHaveCount(0);
     await lab.press('receive_cycle');
     await page.evaluate(() => addEventListener('dlq-lab-step', () => document.body.classList.add('stepped')));
     await expect(page.locator('[data-forward], .takeaway')).toHaveCount(0);
@@ -73,6 +74,7 @@ test.describe('the decision of case 1', () => {
     await expect(page.locator('body')).toContainClass('stepped');
     await expect(lab.counter('total')).toHaveText('3');
     await expect(lab.forward).toBeFocused();
+    await expect(page.locator('.takeaway')).toHaveCount(1);
     await lab.press('redrive');
     await lab.expectState('HELD:approval_required');
   });

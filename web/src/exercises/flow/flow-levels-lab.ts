@@ -167,7 +167,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     if (name === REDRIVE_EXERCISE) {
       const { redrive, text } = this;
       const dock = redrive?.dock(text, words, units) ?? { result: undefined, count: 0, controls: undefined, text };
-      return { grade, goals, refusal, dock, due: redrive?.question(words, units) ?? '', isUntried: redrive?.isUntried ?? true };
+      return { grade, goals, refusal, dock, due: redrive?.question(words, units) ?? '', isUntried: !redrive || (redrive.isUntried && !this.isChecked) };
     }
     return {
       grade,

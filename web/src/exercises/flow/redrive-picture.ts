@@ -19,7 +19,7 @@ export const redrivePictureStyles = css`
   }
   @container (width >= 720px) {
     .redrive figure {
-      --chart: clamp(6rem, 100dvh - 31rem, 16rem);
+      --chart: clamp(6rem, 100dvh - 31.5rem, 16rem);
     }
   }
   .compact .redrive figure {
@@ -91,6 +91,10 @@ export const redrivePictureStyles = css`
     border: 1px solid var(--held);
     border-radius: 6px;
   }
+  .redrive .dlq .harm {
+    inset-block-start: 0;
+    inset-inline-end: 19%;
+  }
   .redrive .axis {
     display: flex;
     justify-content: space-between;
@@ -135,7 +139,7 @@ export function redrivePicture(run: RedriveRun, { redrive: words }: FlowLevelsTe
     <div class="plot dlq">
       <div class="bars">${bars.map(({ inDlq }, index) => html`<span>${part(old(index), inDlq / run.backlog)}</span>`)}</div>
       <span class="deadline" .style="left: ${across(deadline)}"></span>
-      ${lateOld > 0 ? html`<b class="harm" .style="right: 0; top: 0">${words.lateOld(count(lateOld))} ↓</b>` : nothing}
+      ${lateOld > 0 ? html`<b class="harm">${words.lateOld(count(lateOld))} ↓</b>` : nothing}
     </div>
     <p class="axis" .style="width: ${across(deadline)}"><span>${words.start}</span> <b>${words.deadline(time(deadline))}</b></p>
   </figure>`;

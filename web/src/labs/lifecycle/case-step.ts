@@ -25,6 +25,8 @@ export interface CaseStep {
   unchecked?: LabScreen | undefined;
   /** The options that answer `due`. On the site, the lab's moves are then under Experiment. */
   options?: Pick<DockOptions, 'inputs' | 'styles'>;
+  /** The takeaway would give an answer away. */
+  hidesTakeaway?: boolean;
   /** A wrong option's run. The picture and the gates show it, while the link, polls and events keep the learner's run. */
   copy?: { screen: LabScreen; title: string; harm: string };
   /** Replaces the picture and the gates. */

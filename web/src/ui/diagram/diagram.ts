@@ -167,6 +167,8 @@ export interface DiagramInput {
   goal: StateName | undefined;
   /** The message was redriven without its gates. */
   skipped?: boolean | undefined;
+  /** The last arrow is the harm of a wrong choice. */
+  endsBadly?: boolean | undefined;
   highlighted?: Gate | undefined;
   /** Reports the gate that is pointed at or focused, and undefined when it is left. */
   onGate?: ((gate: Gate | undefined) => void) | undefined;
@@ -272,8 +274,9 @@ export function diagram(input: DiagramInput, description: string, words: Diagram
   const enter = ({ target }: Event) =>
     onGate?.(((target as Element).closest('[data-icon]')?.getAttribute('data-icon') as Gate | null) ?? undefined);
   const leave = () => onGate?.(undefined);
-  const taken = (transition: Transition) =>
-    arrow(routeOf(transition, geometry), skipped && transition.at !== 'receive' ? 'unchecked' : 'taken');
+  const isRed = (transition: Transition) =>
+    (skipped && transition.at !== 'receive') || (input.endsBadly && transition === screen.path.at(-1));
+  const taken = (transition: Transition) => arrow(routeOf(transition, geometry), isRed(transition) ? 'unchecked' : 'taken');
   return html`<div class="figure ${geometry.name}" @mouseover=${enter} @focusin=${enter} @mouseleave=${leave} @focusout=${leave} @keydown=${moveFocus}><svg
     class="diagram ${geometry.name} ${skipped ? 'skipped' : ''}"
     viewBox="0 0 ${geometry.size.join(' ')}"

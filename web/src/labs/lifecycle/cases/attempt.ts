@@ -127,6 +127,8 @@ export class Attempt {
     if (this.isExploring) return step;
     const unchecked = this.#unchecked;
     const gate = unchecked && [...screen.gates, ...unchecked.gates].find(({ passes }) => !passes)?.gate;
-    return { ...step, result, unchecked, gate, actions: this.#stage === 'hold' && !next ? [action('redrive')] : [] };
+    // After an unsafe redrive, the takeaway follows with the gates.
+    const task = unchecked && next ? undefined : step.task;
+    return { ...step, task, result, unchecked, gate, actions: this.#stage === 'hold' && !next ? [action('redrive')] : [] };
   }
 }

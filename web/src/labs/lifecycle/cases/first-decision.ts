@@ -23,13 +23,12 @@ const dockStyles = css`
 /** The start and the receives, which every option's link begins with. */
 const SHARED_STEPS = 2;
 
-/** The course's message is in the DLQ, and the learner has done nothing but receive it. */
-function isDue({ screen, run, hasCases, isNested, showsNext }: PanelContext): boolean {
-  const isReceived = screen.moments.every(
+/** The learner has done nothing to the course's message but receive it. */
+function isUndecided({ screen, run, hasCases, isNested }: PanelContext): boolean {
+  const isOnlyReceived = screen.moments.every(
     ({ place, action }) => place === 'ahead' || place === 'aside' || [null, 'receive_once', 'receive_cycle'].some((it) => it === action),
   );
-  const isCase = hasCases && !isNested && showsNext && entryOf(run) === FIRST_CASE;
-  return isCase && isReceived && screen.guide?.advice === 'deploy' && !screen.is_holding;
+  return hasCases && !isNested && entryOf(run) === FIRST_CASE && isOnlyReceived && !screen.is_holding;
 }
 
 export class FirstDecision {
@@ -70,14 +69,15 @@ export class FirstDecision {
     if (context.screen.task === 'receive') this.#tried.clear();
     if (!context.showsNext) return advised;
     if (option === deadLetter.right) return { ...advised, why: '', result: { code: 'QUARANTINED', ...first.right, tone: 'good' } };
-    if (!isDue(context)) return advised;
+    if (!isUndecided(context)) return advised;
+    if (context.screen.guide?.advice !== 'deploy') return { ...advised, hidesTakeaway: true };
     const buttons = Object.entries(first.options).map(([id, label]) => ({
       id,
       label,
       result: this.#tried.has(id) ? first.wrong[id as WrongOption].result : undefined,
     }));
     const inputs = optionButtons({ decision: deadLetter, option }, first.question, buttons, this.#choose);
-    const asked = { task: [], due: first.question, options: { inputs, styles: dockStyles } };
+    const asked = { task: [], due: first.question, hidesTakeaway: true, options: { inputs, styles: dockStyles } };
     if (!copy) return asked;
     const { verdict, why, harm } = first.wrong[option as WrongOption];
     const used = `${copy.view.record.redrives}/${copy.view.policy.redrive_budget}`;

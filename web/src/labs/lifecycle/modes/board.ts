@@ -49,7 +49,15 @@ function picture(context: LabContext, step: CaseStep | undefined, next: Forecast
   const { state } = screen.view.record;
   const highlighted = pointed ?? (step?.gate && redriveGateOf(step.gate));
   const pointing = isFree && { highlighted, onGate: point, gateNames: text.gates.names };
-  const input = { screen, geometry, goal, next: next?.transition, skipped: Boolean(step?.unchecked), ...pointing };
+  const input = {
+    screen,
+    geometry,
+    goal,
+    next: next?.transition,
+    skipped: Boolean(step?.unchecked),
+    endsBadly: Boolean(step?.copy),
+    ...pointing,
+  };
   return diagram(input, text.lab.picture(state, text.states[state]), words);
 }
 
@@ -91,7 +99,7 @@ function below(context: LabContext, { step, hasToolbar, moreActions }: Parts): u
     const content = html`${moreActions ? controlBar({ actions: moreActions }, text) : nothing}
       ${isTight(context) ? counters(screen, text, undefined) : nothing}${history}
       ${hasToolbar ? tools.toolbar(step?.copy ? loaded : { ...loaded, screen }) : nothing}<slot name="experiment"></slot>`;
-    return [experiment(content, text, context.experiment), isFree && !step?.options ? tools.labTakeaway(loaded) : nothing];
+    return [experiment(content, text, context.experiment), isFree && !step?.hidesTakeaway ? tools.labTakeaway(loaded) : nothing];
   });
 }
 
