@@ -41,7 +41,7 @@ export const terms: Record<Term, { chapter: ChapterId; lab: LabName; link: strin
   lag: { chapter: 'streams', lab: 'flow', link: '1.flow....lag-in-time' },
   hot: { chapter: 'streams', lab: 'flow', link: '1.flow....hot-key' },
   retention: { chapter: 'streams', lab: 'flow', link: '1.flow....retention' },
-  leader: { chapter: 'streams', lab: 'periodic', link: '1.periodic.p43210-0-120...lead-lost~1~d60' },
+  leader: { chapter: 'streams', lab: 'periodic', link: '1.periodic.d43300-0...every-replica~1' },
   lease: { chapter: 'streams', lab: 'timers', link: '1.timers.p0~s0~s0~x0~t3~p1~s1~s1~s1~s1~s1...lease' },
   skew: { chapter: 'streams', lab: 'clocks', link: '2.clocks.t4~w0~a0~o1-3~r1~w1~a1' },
   lww: { chapter: 'streams', lab: 'clocks', link: '2.clocks.t4~w0~a0~o1-3~r1~w1~a1' },

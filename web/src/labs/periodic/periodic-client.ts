@@ -20,10 +20,10 @@ export class PeriodicEngine {
     return this.#lab.view() as PeriodicView;
   }
 
-  /** A scenario before any change. The current session is not affected. */
-  preset(scene: string): PeriodicView {
+  /** A scenario before any change, or the day of a link. The current session is not affected. */
+  preview(sceneOrLink: string): PeriodicView {
     const lab = new PeriodicLab();
-    lab.begin(scene);
+    if (!lab.begin(sceneOrLink)) lab.open(sceneOrLink);
     const view = lab.view() as PeriodicView;
     lab.free();
     return view;

@@ -1,4 +1,4 @@
-// The lab of periodic jobs: six failures, each with its fix; below, the whole day beside those in which one thing is otherwise.
+// The lab of periodic jobs: two decisions and four guided failures; below, the whole day beside those in which one thing is otherwise.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { CoreClient } from '../../ui/core-client.ts';
@@ -8,6 +8,8 @@ import { isRefused } from '../../core/refused.ts';
 import { tell } from '../../ui/lab.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
+import { DecisionStep } from '../../ui/decision/step.ts';
+import type { Choice } from '../../ui/decision/table.ts';
 import { dock } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
@@ -16,10 +18,12 @@ import { describeOmissions } from '../../ui/omitted/omitted.ts';
 import type { Menu } from '../../ui/picker.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { type PeriodicText, periodicTexts } from './words.en.ts';
+import { billingPicture, decisionWords, invoicesOf } from './billing-picture.ts';
+import { decisionOf, decisions, replicas as firstDecision } from './decisions.ts';
 import { type FaultRefusal, faultsPanel, faultText, firstFault, type NextFault } from './faults-panel.ts';
 import { figuresPanel, figuresWords } from './figures.ts';
 import { type DayEvent, eventsOf, isOneJob, sentence, troubles } from './day-events.ts';
-import { lessonStep, lessons, valueOf } from './lessons.ts';
+import { isGuided, lessonStep, lessons, valueOf } from './lessons.ts';
 import { loadCharts } from './load-chart.ts';
 import { type Looking, picturePanel } from './picture-panel.ts';
 import { type Draft, needsPanel, settingsPanel } from './settings-panel.ts';
@@ -53,7 +57,7 @@ export class PeriodicLabElement extends LabShell {
   /** The whole day is looked at, below the first view. */
   @state() private isWhole = false;
 
-  /** Each scenario that was visited, before any change. */
+  /** Each scenario that was visited, before any change or fix. */
   readonly #presets = new Map<Scene, PeriodicView>();
   /** The links that Undo returns to, oldest first. */
   #history: string[] = [];
@@ -63,8 +67,9 @@ export class PeriodicLabElement extends LabShell {
     tell.crashed(this, { error, link: this.#link, kept: undefined });
   });
   #link = '';
-  /** The link to the lab before anything was done. */
-  #fresh = '';
+  /** The link without the part of the day that is shown. */
+  #run = '';
+  readonly #decision = new DecisionStep(this, decisions, (link) => this.#open(link));
   #events: DayEvent[] = [];
   #troubles: number[] = [];
   /** Whether what happens is told to those around. */
@@ -87,14 +92,25 @@ export class PeriodicLabElement extends LabShell {
   protected async boot(): Promise<void> {
     this.#core.engine = await PeriodicEngine.load();
     this.#core.ask((engine) => (this.parameters = engine.catalogue()[1]));
-    this.#showPreset();
-    this.#fresh = this.#link;
+    this.#open(firstDecision.failure);
     this.#isBegun = true;
     if (this.start.link) this.#open(this.start.link);
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('start') && this.start.link) this.#open(this.start.link);
+  }
+
+  /** The stage moves out of Experiment when a change leaves the decision. The focus moves with it. */
+  protected override update(changed: PropertyValues): void {
+    const controls = () => [...this.renderRoot.querySelectorAll<HTMLElement>('.stage :is(button, [role=slider])')];
+    const focused = controls().findIndex((control) => control === this.shadowRoot?.activeElement);
+    super.update(changed);
+    controls()[focused]?.focus({ preventScroll: true });
+  }
+
+  get #choice(): Choice | undefined {
+    return this.#decision.at(this.#run);
   }
 
   /** Takes the day from the core, marks a moment, and tells those around. */
@@ -135,6 +151,8 @@ export class PeriodicLabElement extends LabShell {
   #relink(): void {
     const link = this.#core.ask((engine) => engine.link(this.chosen ? lettersOf(this.chosen, this.at) : ''));
     this.#link = typeof link === 'string' ? link : '';
+    const run = this.chosen ? this.#core.ask((engine) => engine.link('')) : link;
+    this.#run = typeof run === 'string' ? run : '';
     this.setLink(this.#link || null);
   }
 
@@ -147,25 +165,23 @@ export class PeriodicLabElement extends LabShell {
       this.#history = [];
       this.#arrive(sightFrom(opened));
       this.#loadPreset();
-      if (link !== this.#fresh) this.isWhole = true;
+      if (!this.#choice || this.chosen) this.isWhole = true;
     }
   }
 
   /** A link can differ from its scenario, whose explanations then no longer apply. */
   #loadPreset(): void {
     const scene = this.view?.scene;
-    if (scene && !this.#presets.has(scene)) this.#core.ask((engine) => this.#presets.set(scene, engine.preset(scene)));
-  }
-
-  #showPreset(): void {
-    this.#arrive();
-    if (this.view) this.#presets.set(this.view.scene, this.view);
+    if (scene && !this.#presets.has(scene)) this.#core.ask((engine) => this.#presets.set(scene, engine.preview(decisionOf[scene]?.failure ?? scene)));
   }
 
   #begin(scene: string): void {
+    const decision = decisionOf[scene as Scene];
+    if (decision) return this.#decision.restart(decision);
     if (this.#core.ask((engine) => engine.begin(scene)) !== true) return;
     this.#history = this.isUntouched ? [] : [...this.#history, this.#link];
-    this.#showPreset();
+    this.#arrive();
+    if (this.view) this.#presets.set(this.view.scene, this.view);
   }
 
   /** Saves the state on screen for Undo. Call it before showing a change. */
@@ -265,21 +281,35 @@ export class PeriodicLabElement extends LabShell {
     };
     const [own] = view.worlds;
     const says = own ? words.picture(words.here, words.stretch(clock(sight.from), clock(sight.from + sight.span)), figuresWords(own, words, units)) : words.stage;
+    const choice = this.#choice;
+    const lanes = () => stage({ view, replicas, sight, marked: this.#marked, says, isMain: !choice }, handling, words, units);
+    const unfixed = choice?.option ? this.#presets.get(view.scene) : undefined;
+    const main = html`<div class="lab">
+      ${choice ? billingPicture({ choice, view, unfixed }, words, units, text) : (this.#load(view, words) ?? lanes())} ${this.#dock(view, words, units)}
+    </div>`;
+    if (this.compact) return main;
+    const { name, setup } = words.scenes[view.scene];
+    const title = choice ? name : view.scene === 'on-the-hour' ? words.load.heading : words.title;
+    const rest = this.isWhole ? html`${choice ? lanes() : nothing} ${this.#rest(view, replicas, sight, words, units)}` : nothing;
+    return html`${labHeading(title, choice ? '' : setup, this.picker())} ${main}
+      ${!choice || this.#decision.isAnswered(choice) ? takeaway(words.takeaway, text, sources) : nothing}
+      ${experiment(rest, text, { isOpen: this.isWhole, onToggle: (isOpen) => (this.isWhole = isOpen) })}`;
+  }
+
+  #dock(view: PeriodicView, words: PeriodicText, units: Units): unknown {
+    const { share } = this;
+    const choice = this.#choice;
+    if (choice) {
+      const onward = this.onward(() => this.#decision.restart(firstDecision));
+      return this.#decision.dock({ choice, words: decisionWords(choice, words), facts: invoicesOf(view, units), onward, share });
+    }
     const controls = {
       forward: this.#forward(view, words),
       undo: { run: this.#undo, isEnabled: this.#history.length > 0 },
       reset: { run: () => this.reopenStart(view.scene) || this.#begin(view.scene) },
-      share: { run: this.share },
+      share: { run: share },
     };
-    const main = html`<div class="lab">
-      ${this.#load(view, words) ?? stage({ view, replicas, sight, marked: this.#marked, says }, handling, words, units)}
-      ${dock(this.#came(view, words, units), this.said, controls, text)}
-    </div>`;
-    if (this.compact) return main;
-    const title = view.scene === 'on-the-hour' ? words.load.heading : words.title;
-    const rest = this.isWhole ? this.#rest(view, replicas, sight, words, units) : nothing;
-    return html`${labHeading(title, words.scenes[view.scene].setup, this.picker())} ${main} ${takeaway(words.takeaway, text, sources)}
-      ${experiment(rest, text, { isOpen: this.isWhole, onToggle: (isOpen) => (this.isWhole = isOpen) })}`;
+    return dock(this.#came(view, words, units), this.said, controls, this.text);
   }
 
   /** The step of the scenario's lesson; undefined after other changes. */
@@ -298,12 +328,12 @@ export class PeriodicLabElement extends LabShell {
     if (!own) return { code: '', words: '', tone: '' };
     const { counts } = own.day;
     const isCalm = counts.effects_again + counts.missed + counts.without_effect === 0;
-    if (at === undefined) {
+    const { scene } = view;
+    if (at === undefined || !isGuided(scene)) {
       const last = own.turns.at(-1);
       const stopped = last ? `${clock(last.at)} ${words.turn[last.fault]((last.replica ?? 0) + 1, units.time(last.seconds ?? 0))} ` : '';
       return { code: '', words: `${stopped}${isCalm && counts.doubled === 0 ? words.quiet : words.cameTo(figuresWords(own, words, units))}`, tone: isCalm ? 'good' : 'held' };
     }
-    const { scene } = view;
     const figures = { again: units.count(counts.effects_again), missed: units.count(counts.missed), latest: units.time(counts.latest), most: units.count(counts.most_at_once), split: units.time(counts.two_leaders) };
     // Every overrun policy has a trade-off, so none is shown as the fix.
     return { code: '', words: words.lessons[scene].seen[at]?.(figures) ?? '', tone: at === 0 ? 'held' : scene === 'overrun' ? '' : 'good' };
@@ -313,7 +343,9 @@ export class PeriodicLabElement extends LabShell {
   #forward({ scene }: PeriodicView, words: PeriodicText): LabAction {
     const at = this.#lessonStep;
     const restart = () => this.#begin(scene);
-    if (at === undefined) return { name: 'next', label: words.backToScene, run: restart };
+    const decision = decisionOf[scene];
+    if (decision) return this.#decision.backTo(decision);
+    if (at === undefined || !isGuided(scene)) return { name: 'next', label: words.backToScene, run: restart };
     const change = lessons[scene][at];
     if (!change) return this.onward(restart);
     return { name: 'next', label: words.lessons[scene].presses[at] ?? '', run: () => this.#set(change[0], String(change[1])) };

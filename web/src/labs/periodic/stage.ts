@@ -44,7 +44,7 @@ export const stageStyles = css`
     gap: 0.4rem;
     padding-block: 0.75rem;
   }
-  .result {
+  .stage .result {
     display: grid;
     gap: inherit;
     grid-template-columns: inherit;
@@ -173,6 +173,8 @@ export interface Staged {
   /** The second at which a replica is stopped by keyboard. */
   marked: number;
   says: string;
+  /** False under Experiment, where the window must not scroll to it. */
+  isMain: boolean;
 }
 
 export interface Handling {
@@ -184,7 +186,7 @@ export interface Handling {
 }
 
 export function stage(staged: Staged, handling: Handling, words: PeriodicText, units: Units): TemplateResult {
-  const { view, replicas, sight, marked, says } = staged;
+  const { view, replicas, sight, marked, says, isMain } = staged;
   const [own] = view.worlds;
   if (!own) return html``;
   const { counts } = own.day;
@@ -207,7 +209,7 @@ export function stage(staged: Staged, handling: Handling, words: PeriodicText, u
   </div>`;
   return html`<section class="card stage" aria-label=${words.stage}>
     ${patterns}
-    <div class="result" ${keepInView()}>
+    <div class="result" ${keepInView(isMain)}>
       ${lanesPicture(own, { replicas, sight, at: isWithin(marked, sight) ? marked : undefined, says, choose: (at, replica) => handling.stop(replica, Math.round(at / STEP) * STEP), stage: { hand } }, words)}
       ${axis(sight, words.time)} ${legend([own], words)}
       <ul class="totals">${total('effects_again', counts.effects_again > 0)} ${total('missed', counts.missed > 0)} ${total('most_at_once', false)}</ul>

@@ -1,7 +1,10 @@
 // The words of the periodic jobs in English.
 import type { Choice, Counts, Effect, FaultName, Kind, Missed, Parameter, Refusal as InterventionRefusal, Scene, SettingFault, TwinName } from '../../core/types/periodic.ts';
+import type { DecisionWords } from '../../ui/decision/table.ts';
+import { counted } from '../../ui/text/counted.ts';
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
+import type { GuidedScene } from './lessons.ts';
 
 /** Figures of a day, as they are read. */
 interface Figures {
@@ -13,36 +16,93 @@ interface Figures {
   split: string;
 }
 
+/** What a decision reads from a day. */
+export interface Invoices {
+  duplicated: number;
+  missing: number;
+  /** The longest time without a leader. */
+  leaderless: string;
+}
+
+const result = ({ duplicated, missing }: Invoices) => (missing > 0 ? `${missing} missing` : `${duplicated} extra`);
+
 export const words = {
   title: 'Periodic jobs and leader election',
+  decisions: {
+    replicas: {
+      unfixed: 'Every replica runs the billing job',
+      failure: ({ duplicated }) => `A billing job runs every 5 minutes on all three replicas. Customers get ${duplicated} duplicate invoices in a day.`,
+      question: 'What sends each invoice once, even if a server dies for good?',
+      result,
+      options: {
+        single: {
+          label: 'Run the job on one server only',
+          verdict: 'Billing stops.',
+          why: ({ missing }) => `The duplicates are gone, but nothing takes over when that server dies: ${missing} invoices are never sent.`,
+        },
+        lease: {
+          label: 'Share one lock that expires',
+          verdict: 'This is leader election.',
+          why: () => 'Only the replica that holds the lease, a lock that expires, runs the job. When it dies, another takes over.',
+        },
+        delay: {
+          label: 'Start each run after a random delay',
+          verdict: 'No change.',
+          why: ({ duplicated }) => `A delay moves the load off the minute, but every replica still runs the job: ${duplicated} duplicates.`,
+        },
+      },
+    } satisfies DecisionWords<Invoices>,
+    frozen: {
+      unfixed: 'One leader, with a short lease',
+      failure: ({ duplicated }) => `The leader freezes mid-run, and another takes over. Then it wakes and sends ${counted(duplicated, 'duplicate invoice')}.`,
+      question: 'What prevents the duplicate, and misses no run after a crash?',
+      result,
+      options: {
+        longer: {
+          label: 'Lengthen the lease to an hour',
+          verdict: 'Billing stalls.',
+          why: ({ missing }) => `The lease outlasts this freeze. But after a crash, the others wait for it to expire and miss ${missing} runs.`,
+        },
+        renew: {
+          label: 'Renew the lease four times as often',
+          verdict: 'No change.',
+          why: () => 'A frozen process renews nothing. Its lease still expires, and it still sends the invoice when it wakes.',
+        },
+        fenced: {
+          label: 'Number each leader’s writes',
+          verdict: 'This is a fencing token.',
+          why: () => 'Each new leader gets a higher number. The billing service checks it, and rejects the old leader’s write.',
+        },
+      },
+    } satisfies DecisionWords<Invoices>,
+  },
+  billing: {
+    headline: 'Duplicate or missing invoices a day',
+    received: 'Invoices',
+    leader: (token: number | null) => (token === null ? 'leader' : `leader #${token}`),
+    frozen: 'frozen',
+    crashed: 'crashed',
+    once: 'Each invoice is sent once',
+    allSend: 'Every live replica sends the same invoice',
+    nobodyLeft: 'After the crash, no invoice is sent',
+    sendsAgain: 'The old leader wakes and sends it again',
+    noLeader: ({ leaderless, missing }: Invoices) => `No leader for ${leaderless}: ${missing} never sent`,
+    rejected: 'The old leader’s invoice is rejected',
+  },
   /** For each guided scenario: the result at each step, and the action that leads to the next step. */
   lessons: {
-    'every-replica': {
-      seen: [
-        ({ again }) => `Duplicate runs: all three replicas run the job, which sends ${again} duplicate emails a day.`,
-        () => 'Fixed by leader election: only the replica that holds the lease (a lock that expires) runs the job. But what if the leader pauses?',
-      ],
-      presses: ['Enable leader election'],
-    },
-    'lead-lost': {
-      seen: [
-        () => 'A duplicate, even with a leader: the lease expired and replica 2 reran the job. Then replica 1 resumed and sent the same email.',
-        () => 'Fixed: both runs send the scheduled time as their idempotency key. This works only if the email provider honors the key.',
-      ],
-      presses: ['Make it idempotent'],
-    },
     'cut-off': {
       seen: [
-        ({ split, again }) => `Split brain: both replicas lead for ${split}, and ${again} emails are sent twice. A fencing token, a number that rises with each election, exposes the old leader.`,
-        () => 'The new leader has a higher fencing token, so replica 1’s emails are rejected, if the receiver checks tokens.',
+        ({ split, again }) => `Split brain: both replicas lead for ${split}, and ${again} invoices are sent twice. A fencing token, a number that rises with each election, exposes the old leader.`,
+        () => 'The new leader has a higher fencing token, so replica 1’s invoices are rejected, because the billing service checks tokens.',
         () => 'Replica 1 now steps down when it cannot renew its lease, so there is one leader. Keep the fencing tokens: a paused leader cannot step down.',
       ],
       presses: ['Add fencing tokens', 'Step down in time'],
     },
     retried: {
       seen: [
-        () => 'A duplicate with only one leader at a time: the email was sent but never recorded, so the new leader sent it again.',
-        () => 'The provider knows the key and skips the retry. Your database alone cannot: the email is outside its transaction.',
+        () => 'A duplicate with only one leader at a time: the invoice was sent but never recorded, so the new leader sent it again.',
+        () => 'The billing service knows the key and skips the retry. Your database alone cannot: the invoice is outside its transaction.',
       ],
       presses: ['Make it idempotent'],
     },
@@ -61,7 +121,7 @@ export const words = {
       ],
       presses: ['Add jitter'],
     },
-  } satisfies Record<Scene, { seen: ((figures: Figures) => string)[]; presses: string[] }>,
+  } satisfies Record<GuidedScene, { seen: ((figures: Figures) => string)[]; presses: string[] }>,
   takeaway: {
     summary:
       'Leader election stops every replica from running the same job, but it does not guarantee exactly one run: a paused leader can resume after its lease expires. A fencing token, a number that rises with each election, lets the receiver reject an old leader’s requests. Make the job idempotent too. For an email, that needs a provider that honors an idempotency key; without one, a crash can duplicate or lose the email. Then choose an overrun policy for slow runs, and add jitter to spread the load.',
@@ -86,19 +146,19 @@ export const words = {
   },
   time: 'Time',
   leader: 'Leader',
-  totals: { effects_again: 'Duplicate emails/day', missed: 'Missed runs/day', most_at_once: 'Peak running' },
+  totals: { effects_again: 'Duplicate invoices/day', missed: 'Missed runs/day', most_at_once: 'Peak running' },
   stop: (replica: number) => `Crash or restart Replica ${replica} at`,
   hint: (time: string) => `To crash a replica, select a time on its row, or select its name to crash it at ${time}.`,
   switches: { coordination: 'Leader election', jitter: 'Jitter', overrun: 'Overrun policy', idempotent: 'Idempotent job' },
   /** What becomes of a slot when the run before is not over, on its switch. */
   rules: { skip: 'Skip', queue: 'Queue', overlap: 'Overlap' },
   scenes: {
-    'every-replica': { name: 'Duplicate runs', setup: 'A cron job should send one email every 5 minutes, but the service runs on three replicas.' },
-    'lead-lost': { name: 'Paused leader', setup: 'The leader starts the 12:00 run, then freezes for 2 minutes, as in a long GC pause.' },
+    'every-replica': { name: 'Duplicate runs', setup: 'A cron job should send one invoice every 5 minutes, but the service runs on three replicas.' },
+    'lead-lost': { name: 'A frozen replica', setup: 'The leader starts the 12:00 run, then freezes for 2 minutes, as in a long GC pause.' },
     overrun: { name: 'Overrun', setup: 'The job is scheduled every 5 minutes, but each run takes 7 minutes.' },
     'on-the-hour': { name: 'Thundering herd', setup: 'Ten hourly jobs share one database, and all are scheduled on the hour.' },
     'cut-off': { name: 'Split brain', setup: 'A network partition stops the leader from renewing its lease, but it does not step down.' },
-    retried: { name: 'Retry after a crash', setup: 'The leader sends the email and crashes before recording it, so the new leader retries the run.' },
+    retried: { name: 'Retry after a crash', setup: 'The leader sends the invoice and crashes before recording it, so the new leader retries the run.' },
   } satisfies Record<Scene, { name: string; setup: string }>,
   here: 'Current settings',
   twins: {
@@ -130,9 +190,9 @@ export const words = {
     ran: 'Job run',
     doubled: 'Duplicate run',
     overlapping: 'Overlapping run',
-    first: 'Email sent',
-    again: 'Duplicate email',
-    known: 'Email deduplicated',
+    first: 'Invoice sent',
+    again: 'Duplicate invoice',
+    known: 'Invoice deduplicated',
     fenced: 'Rejected by fencing',
     none: 'Stopped before sending',
     missed: 'Missed run',
@@ -158,13 +218,13 @@ export const words = {
   } satisfies Record<Kind, (who: string, slot: string) => string>,
   late: (time: string) => `It started ${time} late.`,
   ends: (who: string, slot: string) => `${who} finished ${slot}.`,
-  brokenOff: (who: string, slot: string) => `${who} stopped before sending the email for ${slot}.`,
+  brokenOff: (who: string, slot: string) => `${who} stopped before sending the invoice for ${slot}.`,
   effects: {
-    none: 'It stopped before sending the email.',
-    first: 'This run sent the email.',
-    again: 'A duplicate email was sent.',
-    known: 'The email provider recognized the idempotency key and skipped the email.',
-    fenced: 'Its fencing token was stale, so the email was rejected.',
+    none: 'It stopped before sending the invoice.',
+    first: 'This run sent the invoice.',
+    again: 'A duplicate invoice was sent.',
+    known: 'The billing service recognized the idempotency key and skipped the invoice.',
+    fenced: 'Its fencing token was stale, so the invoice was rejected.',
   } satisfies Record<Effect, string>,
   missed: {
     nobody: (slot: string) => `No replica was available for ${slot}.`,
@@ -180,8 +240,8 @@ export const words = {
     once: 'Runs started once',
     doubled: 'Duplicated runs',
     missed: 'Missed runs',
-    effects_again: 'Duplicate emails',
-    without_effect: 'Runs that sent no email',
+    effects_again: 'Duplicate invoices',
+    without_effect: 'Runs that sent no invoice',
     overlapping: 'Overlapping runs',
     two_leaders: 'Time with two leaders',
     most_at_once: 'Peak concurrency',
@@ -191,8 +251,8 @@ export const words = {
     once: 'runs started once',
     doubled: 'duplicated runs',
     missed: 'missed runs',
-    effects_again: 'duplicate emails',
-    without_effect: 'runs that sent no email',
+    effects_again: 'duplicate invoices',
+    without_effect: 'runs that sent no invoice',
     overlapping: 'overlapping runs',
     two_leaders: 'time with two leaders',
     latest: 'longest delay',
@@ -271,7 +331,7 @@ export const words = {
     not_a_value: 'Enter a whole number.',
   } satisfies Record<SettingFault['what'] | 'not_a_value', string>,
   units: { s: 's', min: 'min', h: 'h' },
-  model: 'The simulation assumes that concurrent runs do not slow each other down, there is no clock skew, the lease store never loses data, and the email provider checks idempotency keys and fencing tokens atomically.',
+  model: 'The simulation assumes that concurrent runs do not slow each other down, there is no clock skew, the lease store never loses data, and the billing service checks idempotency keys and fencing tokens atomically.',
 };
 
 export type PeriodicText = Shape<typeof words>;

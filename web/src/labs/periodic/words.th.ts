@@ -1,35 +1,84 @@
 // The words of the periodic jobs in Thai.
-import type { PeriodicText } from './words.en.ts';
+import type { Invoices, PeriodicText } from './words.en.ts';
+
+const result = ({ duplicated, missing }: Invoices) => (missing > 0 ? `ขาด ${missing}` : `ซ้ำ ${duplicated}`);
 
 export const words: PeriodicText = {
   title: 'Periodic job และ leader election',
+  decisions: {
+    replicas: {
+      unfixed: 'ทุก replica รัน job ออกใบแจ้งหนี้',
+      failure: ({ duplicated }) => `Job ออกใบแจ้งหนี้รันทุก 5 นาทีบน replica ทั้ง 3 ตัว ลูกค้าจึงได้ใบซ้ำ ${duplicated} ฉบับในวันเดียว`,
+      question: 'ทำอย่างไรให้ส่งรอบละฉบับ แม้มีเครื่องล่มถาวร?',
+      result,
+      options: {
+        single: {
+          label: 'รัน job บนเครื่องเดียวเท่านั้น',
+          verdict: 'งานหยุด:',
+          why: ({ missing }) => `ไม่ซ้ำแล้ว แต่พอเครื่องนั้นล่มก็ไม่มีตัวไหนรับช่วง ใบแจ้งหนี้จึงขาดไป ${missing} ฉบับ`,
+        },
+        lease: {
+          label: 'ใช้ lock ร่วมที่หมดอายุได้',
+          verdict: 'นี่คือ leader election:',
+          why: () => 'เฉพาะตัวที่ถือ lease (lock ที่หมดอายุได้) เท่านั้นที่รัน job เมื่อตัวนั้นล่ม ตัวอื่นจะรับช่วงต่อ',
+        },
+        delay: {
+          label: 'สุ่มหน่วงเวลาก่อนเริ่มแต่ละรอบ',
+          verdict: 'ไม่ช่วย:',
+          why: ({ duplicated }) => `การหน่วงช่วยเลี่ยงช่วงที่โหลดสูง แต่ทุก replica ยังรัน job อยู่ดี จึงซ้ำ ${duplicated} ฉบับเท่าเดิม`,
+        },
+      },
+    },
+    frozen: {
+      unfixed: 'มี leader ตัวเดียว ใช้ lease อายุสั้น',
+      failure: ({ duplicated }) => `Leader ค้างกลางงานจนตัวอื่นรับช่วงไปแล้ว พอหายค้างก็ส่งใบแจ้งหนี้ซ้ำอีก ${duplicated} ฉบับ`,
+      question: 'กันซ้ำอย่างไร โดยไม่ขาดรอบเมื่อเกิด crash?',
+      result,
+      options: {
+        longer: {
+          label: 'ยืดอายุ lease เป็น 1 ชั่วโมง',
+          verdict: 'งานสะดุด:',
+          why: ({ missing }) => `ค้างครั้งนี้ไม่ซ้ำแล้ว แต่เมื่อ crash ตัวอื่นต้องรอจน lease หมดอายุ จึงขาดไป ${missing} รอบ`,
+        },
+        renew: {
+          label: 'ต่ออายุ lease ให้บ่อยขึ้นเป็น 4 เท่า',
+          verdict: 'ไม่ช่วย:',
+          why: () => 'ตัวที่ค้างอยู่ต่ออายุไม่ได้ ดังนั้น lease ยังหมดอายุ และพอหายค้างก็ยังส่งซ้ำ',
+        },
+        fenced: {
+          label: 'ส่งเลขรุ่นของ leader ไปด้วย',
+          verdict: 'นี่คือ fencing token:',
+          why: () => 'ตัวที่เป็น leader ใหม่ได้เลขสูงขึ้นเสมอ ระบบ billing ตรวจเลขนี้ แล้วปฏิเสธการเขียนของตัวเก่า',
+        },
+      },
+    },
+  },
+  billing: {
+    headline: 'ใบแจ้งหนี้ที่ซ้ำหรือขาดต่อวัน',
+    received: 'ใบแจ้งหนี้',
+    leader: (token) => (token === null ? 'leader' : `leader #${token}`),
+    frozen: 'ค้าง',
+    crashed: 'ล่ม',
+    once: 'ส่งครบ รอบละฉบับเดียว',
+    allSend: 'ทุก replica ที่ยังทำงานส่งใบเดียวกันซ้ำ',
+    nobodyLeft: 'หลังเครื่องล่ม ไม่มีใครส่งใบแจ้งหนี้อีก',
+    sendsAgain: 'Leader ตัวเก่าหายค้างแล้วส่งใบเดิมซ้ำ',
+    noLeader: ({ leaderless, missing }) => `ไม่มี leader นาน ${leaderless} ขาด ${missing} ฉบับ`,
+    rejected: 'ใบแจ้งหนี้ของ leader ตัวเก่าถูกปฏิเสธ',
+  },
   lessons: {
-    'every-replica': {
-      seen: [
-        ({ again }) => `Job รันซ้ำ: ทั้งสาม replica ต่างก็รัน job เดียวกัน จึงส่งอีเมลซ้ำวันละ ${again} ฉบับ`,
-        () => 'แก้ด้วย leader election: เฉพาะ replica ที่ถือ lease (lock ที่หมดอายุได้) เท่านั้นที่รัน job แต่ถ้า leader ค้างล่ะ',
-      ],
-      presses: ['เปิด leader election'],
-    },
-    'lead-lost': {
-      seen: [
-        () => 'มี leader ก็ยังซ้ำได้: lease หมดอายุ replica 2 จึงรันแทน พอ replica 1 หายค้างก็ส่งอีเมลเดิมอีกฉบับ',
-        () => 'แก้ด้วย idempotent job: ทั้งสองรอบส่ง idempotency key เดียวกัน ซึ่งได้ผลเฉพาะเมื่อผู้ให้บริการอีเมลรองรับ key',
-      ],
-      presses: ['ทำให้ job idempotent'],
-    },
     'cut-off': {
       seen: [
-        ({ split, again }) => `Split brain: มี leader สองตัวนาน ${split} อีเมลจึงซ้ำ ${again} ฉบับ fencing token คือเลขที่เพิ่มทุกครั้งที่เลือก leader ใช้แยกตัวเก่าออกได้`,
-        () => 'Leader ใหม่มี fencing token สูงกว่า อีเมลของ replica 1 จึงถูกปฏิเสธ โดยปลายทางต้องตรวจ token ด้วย',
+        ({ split, again }) => `Split brain: มี leader สองตัวนาน ${split} ใบแจ้งหนี้จึงซ้ำ ${again} ฉบับ fencing token คือเลขที่เพิ่มทุกครั้งที่เลือก leader ใช้แยกตัวเก่าออกได้`,
+        () => 'Leader ใหม่มี fencing token สูงกว่า ใบแจ้งหนี้ของ replica 1 จึงถูกปฏิเสธ เพราะระบบ billing ตรวจ token',
         () => 'Replica 1 หยุดเองเมื่อต่อ lease ไม่ได้ จึงเหลือ leader เดียว แต่ยังต้องมี fencing token เพราะ leader ที่ค้างหยุดเองไม่ได้',
       ],
       presses: ['เพิ่ม fencing token', 'ให้ leader หยุดเอง'],
     },
     retried: {
       seen: [
-        () => 'มี leader ทีละตัวก็ยังซ้ำได้: อีเมลส่งไปแล้วแต่ไม่ได้บันทึก leader ตัวใหม่จึงส่งอีกฉบับ',
-        () => 'ผู้ให้บริการอีเมลพบ key เดิมจึงไม่ส่งซ้ำ ฐานข้อมูลของเราทำแทนไม่ได้ เพราะการส่งอีเมลอยู่นอก transaction',
+        () => 'มี leader ทีละตัวก็ยังซ้ำได้: ใบแจ้งหนี้ส่งไปแล้วแต่ไม่ได้บันทึก leader ตัวใหม่จึงส่งอีกฉบับ',
+        () => 'ระบบ billing พบ key เดิมจึงไม่ส่งซ้ำ ฐานข้อมูลของเราทำแทนไม่ได้ เพราะการส่งใบแจ้งหนี้อยู่นอก transaction',
       ],
       presses: ['ทำให้ job idempotent'],
     },
@@ -73,18 +122,18 @@ export const words: PeriodicText = {
   },
   time: 'เวลา',
   leader: 'Leader',
-  totals: { effects_again: 'อีเมลซ้ำต่อวัน', missed: 'รอบที่ไม่ได้รันต่อวัน', most_at_once: 'รันพร้อมกันสูงสุด' },
+  totals: { effects_again: 'ใบแจ้งหนี้ซ้ำต่อวัน', missed: 'รอบที่ไม่ได้รันต่อวัน', most_at_once: 'รันพร้อมกันสูงสุด' },
   stop: (replica) => `จำลอง crash หรือ restart Replica ${replica} ที่เวลา`,
   hint: (time) => `กดบนแถวเพื่อจำลอง crash หรือกดชื่อ replica ให้ crash ตอน ${time}`,
   switches: { coordination: 'Leader election', jitter: 'Jitter', overrun: 'Overrun policy', idempotent: 'Idempotent job' },
   rules: { skip: 'ข้าม', queue: 'เข้าคิว', overlap: 'รันซ้อน' },
   scenes: {
-    'every-replica': { name: 'Job รันซ้ำ', setup: 'Cron job ควรส่งอีเมลหนึ่งฉบับทุก 5 นาที แต่ service นี้รันอยู่สาม replica' },
-    'lead-lost': { name: 'Leader ค้าง', setup: 'Leader เริ่มรันรอบ 12:00 แล้วค้างไป 2 นาที เช่น เมื่อเกิด GC pause นาน ๆ' },
+    'every-replica': { name: 'Job รันซ้ำ', setup: 'Cron job ควรส่งใบแจ้งหนี้หนึ่งฉบับทุก 5 นาที แต่ service นี้รันอยู่สาม replica' },
+    'lead-lost': { name: 'Replica ค้าง', setup: 'Leader เริ่มรันรอบ 12:00 แล้วค้างไป 2 นาที เช่น เมื่อเกิด GC pause นาน ๆ' },
     overrun: { name: 'Overrun', setup: 'Job ตั้งให้รันทุก 5 นาที แต่การรันแต่ละรอบใช้เวลา 7 นาที' },
     'on-the-hour': { name: 'Thundering herd', setup: 'Job สิบตัวใช้ฐานข้อมูลเดียวกัน และทุกตัวตั้งให้เริ่มตอนต้นชั่วโมง' },
     'cut-off': { name: 'Split brain', setup: 'Network partition ทำให้ leader ต่ออายุ lease ไม่ได้ แต่ยังทำหน้าที่ leader ต่อไป' },
-    retried: { name: 'Retry หลัง crash', setup: 'Leader ส่งอีเมลแล้ว crash ก่อนบันทึกผล leader ตัวใหม่จึง retry รอบเดิม' },
+    retried: { name: 'Retry หลัง crash', setup: 'Leader ส่งใบแจ้งหนี้แล้ว crash ก่อนบันทึกผล leader ตัวใหม่จึง retry รอบเดิม' },
   },
   here: 'การตั้งค่าปัจจุบัน',
   twins: {
@@ -116,11 +165,11 @@ export const words: PeriodicText = {
     ran: 'รันปกติ',
     doubled: 'รันซ้ำ',
     overlapping: 'ซ้อนกับรอบก่อน',
-    first: 'ส่งอีเมล',
-    again: 'อีเมลซ้ำ',
-    known: 'ข้ามอีเมลที่ซ้ำ',
+    first: 'ส่งใบแจ้งหนี้',
+    again: 'ใบแจ้งหนี้ซ้ำ',
+    known: 'ข้ามใบแจ้งหนี้ที่ซ้ำ',
     fenced: 'ถูกปฏิเสธด้วย fencing',
-    none: 'หยุดก่อนส่งอีเมล',
+    none: 'หยุดก่อนส่งใบแจ้งหนี้',
     missed: 'รอบที่ไม่ได้รัน',
     lead: 'ทำหน้าที่ leader',
     twice: 'Leader สองตัว',
@@ -144,13 +193,13 @@ export const words: PeriodicText = {
   },
   late: (time) => `เริ่มช้าไป ${time}`,
   ends: (who, slot) => `${who} รัน${slot} จนจบ`,
-  brokenOff: (who, slot) => `${who} รัน${slot} แต่หยุดก่อนส่งอีเมล`,
+  brokenOff: (who, slot) => `${who} รัน${slot} แต่หยุดก่อนส่งใบแจ้งหนี้`,
   effects: {
-    none: 'แต่หยุดก่อนส่งอีเมล',
-    first: 'อีเมลถูกส่งในการรันครั้งนี้',
-    again: 'อีเมลจึงถูกส่งซ้ำ',
-    known: 'แต่ผู้ให้บริการอีเมลพบ idempotency key เดิม จึงไม่ส่งซ้ำ',
-    fenced: 'แต่ fencing token เป็นของ leader ตัวเก่า อีเมลจึงถูกปฏิเสธ',
+    none: 'แต่หยุดก่อนส่งใบแจ้งหนี้',
+    first: 'ใบแจ้งหนี้ถูกส่งในการรันครั้งนี้',
+    again: 'ใบแจ้งหนี้จึงถูกส่งซ้ำ',
+    known: 'แต่ระบบ billing พบ idempotency key เดิม จึงไม่ส่งซ้ำ',
+    fenced: 'แต่ fencing token เป็นของ leader ตัวเก่า ใบแจ้งหนี้จึงถูกปฏิเสธ',
   },
   missed: {
     nobody: (slot) => `${slot} ไม่ได้รัน เพราะไม่มี replica ที่พร้อมทำงาน`,
@@ -166,8 +215,8 @@ export const words: PeriodicText = {
     once: 'รอบที่รันครั้งเดียว',
     doubled: 'รอบที่รันมากกว่าหนึ่งครั้ง',
     missed: 'รอบที่ไม่ได้รัน',
-    effects_again: 'อีเมลซ้ำ',
-    without_effect: 'รอบที่รันแต่ไม่ได้ส่งอีเมล',
+    effects_again: 'ใบแจ้งหนี้ซ้ำ',
+    without_effect: 'รอบที่รันแต่ไม่ได้ส่งใบแจ้งหนี้',
     overlapping: 'รอบที่รันซ้อนกัน',
     two_leaders: 'เวลาที่มี leader สองตัว',
     most_at_once: 'รันพร้อมกันมากที่สุด',
@@ -177,8 +226,8 @@ export const words: PeriodicText = {
     once: 'รอบที่รันครั้งเดียว',
     doubled: 'รอบที่รันซ้ำ',
     missed: 'รอบที่ไม่ได้รัน',
-    effects_again: 'อีเมลซ้ำ',
-    without_effect: 'รอบที่ไม่ได้ส่งอีเมล',
+    effects_again: 'ใบแจ้งหนี้ซ้ำ',
+    without_effect: 'รอบที่ไม่ได้ส่งใบแจ้งหนี้',
     overlapping: 'รันซ้อนกัน',
     two_leaders: 'มี leader สองตัวนาน',
     latest: 'รอนานสุด',
@@ -257,5 +306,5 @@ export const words: PeriodicText = {
     not_a_value: 'ต้องเป็นจำนวนเต็ม',
   },
   units: { s: 'วินาที', min: 'นาที', h: 'ชม.' },
-  model: 'แบบจำลองนี้สมมติว่างานที่รันพร้อมกันไม่ได้ทำให้งานอื่นช้าลง ไม่มี clock skew และ lease store ไม่ทำข้อมูลหาย และถือว่าผู้ให้บริการอีเมลตรวจ idempotency key กับ fencing token แบบ atomic',
+  model: 'แบบจำลองนี้สมมติว่างานที่รันพร้อมกันไม่ได้ทำให้งานอื่นช้าลง ไม่มี clock skew และ lease store ไม่ทำข้อมูลหาย และถือว่าระบบ billing ตรวจ idempotency key กับ fencing token แบบ atomic',
 };

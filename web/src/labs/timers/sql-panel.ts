@@ -1,10 +1,9 @@
 // The panels that show a strategy's SQL: its steps, its suggested fix, and its full schema with the monitoring query.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Next, Scene, TimersView } from '../../core/types/timers.ts';
-import { changedStatements, plain, sqlText } from './sql-text.ts';
+import { changedStatements, plain, type Statement, sqlText } from './sql-text.ts';
 import type { TimersText } from './words.en.ts';
 import type { StrategySql } from './timers-client.ts';
-import type { Stage } from './walkthrough.ts';
 
 export const sqlStyles = css`
   .queries {
@@ -115,11 +114,22 @@ const stepStatements = ({ lines }: StrategySql, step: Next): string[] => lines.f
 /** The table of side effects, whose constraint makes the job idempotent. */
 const effectsTable = ({ schema }: StrategySql): string[] => schema.filter((code) => code.includes(' effects '));
 
+const query = (label: string, statements: Statement[], words: TimersText): TemplateResult =>
+  html`<section class="sql" aria-label=${words.sql}><span class="who">${label}</span>${statements.map(sqlText)}</section>`;
+
 /** The SQL that explains a stage of the walkthrough. What differs from `unfixed` is highlighted. */
-export function stageQuery(step: Stage['query'], view: TimersView, unfixed: StrategySql | undefined, words: TimersText): TemplateResult {
-  const shown = (sql: StrategySql) => [...(step === 'work' ? effectsTable(sql) : []), ...stepStatements(sql, step).slice(-1)];
-  const statements = unfixed ? changedStatements(shown(unfixed), shown(view)) : shown(view).map(plain);
-  return html`<section class="sql" aria-label=${words.sql}><span class="who">${words.query[step]}</span>${statements.map(sqlText)}</section>`;
+export function stageQuery(view: TimersView, unfixed: StrategySql | undefined, words: TimersText): TemplateResult {
+  const shown = (sql: StrategySql) => [...effectsTable(sql), ...stepStatements(sql, 'work')];
+  return query(words.query.work, unfixed ? changedStatements(shown(unfixed), shown(view)) : shown(view).map(plain), words);
+}
+
+/** The SQL that a run of the decision depends on, with the option's change highlighted. */
+export function decisionQuery(view: TimersView, unfixed: TimersView, words: TimersText): TemplateResult {
+  if (view.name === 'done-before-work') {
+    return query(words.query.mark, [...changedStatements([], stepStatements(view, 'mark')), ...stepStatements(view, 'work').map(plain)], words);
+  }
+  const poll = (sql: StrategySql) => stepStatements(sql, 'poll').slice(-1);
+  return query(words.query.poll, view.name === unfixed.name ? poll(view).map(plain) : changedStatements(poll(unfixed), poll(view)), words);
 }
 
 /** What a lease is counted from. */

@@ -17,7 +17,7 @@ type Core = (new () => TimersLab) & Partial<typeof TimersLab>;
 
 export class TimersEngine extends SteppedEngine<ScreenView, TimersLab> {
   readonly #core: Core;
-  readonly #sql = new Map<string, StrategySql>();
+  readonly #previews = new Map<string, TimersView>();
 
   /** A session in a module that has these classes. */
   constructor(core: Core) {
@@ -44,14 +44,14 @@ export class TimersEngine extends SteppedEngine<ScreenView, TimersLab> {
     return (this.#core.matrix?.() ?? []) as VariantRow[];
   }
 
-  /** The SQL of any strategy; throws {@link Refused} when there is none of this name. */
-  sql(variant: string): StrategySql {
-    const known = this.#sql.get(variant);
+  /** The end of any link's run, without affecting the session; throws {@link Refused} when the link is broken. */
+  preview(link: string): TimersView {
+    const known = this.#previews.get(link);
     if (known) return known;
     const lab = new this.#core();
-    const { view } = lab.open(startOf(variant)) as ScreenView;
+    const { view } = lab.open(link) as ScreenView;
     lab.free();
-    this.#sql.set(variant, view);
+    this.#previews.set(link, view);
     return view;
   }
 

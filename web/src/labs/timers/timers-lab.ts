@@ -1,4 +1,4 @@
-// The lease lab: a walkthrough of two failures and their fixes, a manual mode with two workers, and reference panels.
+// The lease lab: a decision about a crash, a walkthrough of a slow job, a manual mode with two workers, and reference panels.
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
@@ -9,6 +9,8 @@ import type { Answer, ScreenView, TimersView, VariantRow } from '../../core/type
 import type { Announcement } from '../../ui/answer.ts';
 import type { Moment } from '../../ui/timeline.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
+import { DecisionStep } from '../../ui/decision/step.ts';
+import { type Choice, choiceAt } from '../../ui/decision/table.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import type { View } from '../../ui/link-view.ts';
@@ -17,18 +19,23 @@ import type { Menu } from '../../ui/picker.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import { takeaway } from '../../ui/takeaway.ts';
+import { decisions, reminders } from './decisions.ts';
 import { lanesPicture } from './lanes.ts';
 import { matrixPanel } from './matrix-panel.ts';
+import { remindersOf, remindersPicture } from './reminders-picture.ts';
 import { rowsTable, workerActions, workerList } from './scene-panel.ts';
 import { sources } from './sources.ts';
 import { schemaPanel, sqlPanel, stageQuery } from './sql-panel.ts';
 import { actionStyles, styles } from './styles.ts';
 import { type TimersText, timersTexts } from './words.en.ts';
-import { type StrategySql, startOf, TimersEngine } from './timers-client.ts';
+import { startOf, TimersEngine } from './timers-client.ts';
 import { type Stage, stages } from './walkthrough.ts';
 import { afterCrashWords, answerWords, doneWords, titleOf, tones } from './wording.ts';
 
 const STEP_MS = 500;
+
+/** The link that each entry of the menu opens. */
+const starts = { lease: reminders.failure, 'slow-job': stages[0].link, manual: startOf('claimed-without-lease') };
 
 const prefersReducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
@@ -40,13 +47,16 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   @property({ attribute: false }) singleWorker = false;
 
   @state() private rows: VariantRow[] = [];
-  /** Undefined in manual mode. */
+  /** Both are undefined in manual mode. */
+  @state() private choice: Choice | undefined;
   @state() private stage: Stage | undefined;
+  @state() private isExperimenting = false;
   /** Set while Play is running. */
   @state() private playTimer: ReturnType<typeof setTimeout> | undefined;
 
   /** The last action. A refused action is not in the history, but its result names the worker. */
   #action = '';
+  readonly #decision = new DecisionStep(this, decisions, (link) => this.open(link));
   readonly #playback = new Playback<{ at: number; pause: number }>(this);
 
   get #words(): TimersText {
@@ -75,49 +85,50 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     this.#pause();
     this.#playback.skip();
     if (this.screen || this.allowed) return super.show(by);
-    this.stage = stages[0];
-    return super.show((engine) => engine.open(stages[0].link));
+    this.choice = this.#decision.at(reminders.failure);
+    return super.show((engine) => engine.open(reminders.failure));
   }
 
   protected override open(link: string): void {
     const before = this.screen;
     super.open(link);
-    if (this.screen !== before && !this.allowed) this.stage = stages.find((stage) => stage.link === this.screen?.link);
+    if (this.screen === before || this.allowed) return;
+    this.choice = this.#decision.at(this.screen?.link ?? '');
+    this.stage = stages.find((stage) => stage.link === this.screen?.link);
   }
 
-  /** `manual`: manual mode, in a run that is also a walkthrough stage. */
+  /** `manual`: manual mode, in a run that is also a choice or a walkthrough stage. */
   protected override readonly viewFields = { manual: 'flag' } as const;
 
-  /** Manual steps can reach the same run as a stage of the walkthrough. */
+  /** Manual steps can reach the same run as a choice or a stage. */
   protected override linkView(): View {
-    return { manual: !this.stage && stages.some(({ link }) => link === this.screen?.link) };
+    const link = this.screen?.link ?? '';
+    return { manual: this.#entry === 'manual' && (choiceAt(decisions, link) !== undefined || stages.some((stage) => stage.link === link)) };
   }
 
   protected override restoreView({ manual }: View): void {
-    if (manual) this.stage = undefined;
+    if (manual) [this.choice, this.stage] = [undefined, undefined];
+    this.isExperimenting ||= this.#entry === 'manual';
+  }
+
+  get #entry(): keyof typeof starts {
+    return this.choice ? 'lease' : this.stage ? 'slow-job' : 'manual';
   }
 
   protected override menu(): Menu {
-    const { walkthrough, manual } = this.#words;
-    return {
-      kind: 'scenario',
-      entries: [
-        { id: 'lease', title: walkthrough },
-        { id: 'manual', title: manual },
-      ],
-      current: this.stage ? 'lease' : 'manual',
-      open: (id) => this.open(id === 'manual' ? startOf('claimed-without-lease') : stages[0].link),
-    };
+    const entries = Object.entries(this.#words.entries).map(([id, title]) => ({ id, title }));
+    return { kind: 'scenario', entries, current: this.#entry, open: (id) => this.open(starts[id as keyof typeof starts]) };
   }
 
   protected override omissions(): Omissions {
     return { ...super.omissions(), benchmarks: !this.compact };
   }
 
-  #animate({ link, from }: Stage): void {
+  #animate({ link }: Stage): void {
     this.open(link);
     if (!this.screen || prefersReducedMotion()) return;
-    this.#playback.play(this.screen.scenes.map((_, at) => ({ at, pause: STEP_MS })).slice(from, -1));
+    // It starts at worker 1's claim.
+    this.#playback.play(this.screen.scenes.map((_, at) => ({ at, pause: STEP_MS })).slice(2, -1));
   }
 
   readonly #step = (): void => {
@@ -142,9 +153,13 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     void this.updateComplete.then(() => this.focus());
   }
 
-  #sql(variant: string | null | undefined): StrategySql | undefined {
-    const sql = variant ? this.core.ask((engine) => engine.sql(variant)) : undefined;
-    return isRefused(sql) ? undefined : sql;
+  #preview(link: string): TimersView | undefined {
+    const view = this.core.ask((engine) => engine.preview(link));
+    return isRefused(view) ? undefined : view;
+  }
+
+  #sql(variant: string | null | undefined): TimersView | undefined {
+    return variant ? this.#preview(startOf(variant)) : undefined;
   }
 
   readonly #visits = (due: string, batch: string, workers: string) => this.core.ask((engine) => engine.visits(due, batch, workers));
@@ -155,30 +170,48 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   };
 
   protected override within(screen: ScreenView): TemplateResult {
-    const { stage, rows, language } = this;
+    const { choice, stage, rows, language } = this;
     const { view } = screen;
     const words = this.#words;
-    const main = html`<div class="main">
-      <section class="card picture ${stage ? 'guided' : 'manual'}" aria-label=${words.picture}>
-        ${stage ? this.#walkthrough(stage, screen) : this.#manual(screen)}
-      </section>
-      ${this.dock(screen, stage ? this.#stageControls(stage) : this.#manualControls(view), actionStyles)}
-    </div>`;
+    const main = html`<div class="main">${choice ? this.#question(choice, screen) : this.#steps(screen)}</div>`;
     if (this.compact || this.allowed) return main;
     const panels = () => html`${matrixPanel(rows, view.name, this.play, words)}
       <dlq-lab-timers-cost .language=${language} .visits=${this.#visits}></dlq-lab-timers-cost>
       <dlq-lab-timers-bulk .language=${language} .bytesFor=${this.#bytesFor}></dlq-lab-timers-bulk>`;
-    return html`${labHeading(words.title, words.setup, this.picker())} ${main} ${takeaway(words.takeaway, this.text, sources)}
-      ${experiment([stage ? nothing : this.history(screen), schemaPanel(view, words), rows.length > 0 ? panels() : nothing], this.text)}`;
+    const runs = choice ? this.#fullPicture(screen) : stage ? nothing : this.history(screen);
+    const state = { isOpen: this.isExperimenting, onToggle: (isOpen: boolean) => (this.isExperimenting = isOpen) };
+    return html`${labHeading(choice ? words.entries.lease : words.title, choice ? '' : words.setup, this.picker())} ${main}
+      ${!choice || this.#decision.isAnswered(choice) ? takeaway(words.takeaway, this.text, sources) : nothing}
+      ${experiment([runs, schemaPanel(view, words), rows.length > 0 ? panels() : nothing], this.text, state)}`;
+  }
+
+  #question(choice: Choice, screen: ScreenView): TemplateResult {
+    const words = this.#words;
+    const onward = this.onward(() => this.#decision.restart(reminders));
+    return html`${remindersPicture(choice, screen, this.#preview(reminders.failure) ?? screen.view, words, this.text)}
+      ${this.#decision.dock({ choice, words: words.decision, facts: remindersOf(screen.view), onward, share: this.share })}`;
+  }
+
+  #fullPicture({ scenes, view }: ScreenView): TemplateResult {
+    const pictured = { scenes, at: scenes.length - 1, due: view.rows.map((row) => row.due_at), timers: [0, 1], workers: [0] };
+    return html`<div class="card">${lanesPicture(pictured, false, this.#words)} ${rowsTable(view, pictured, true, this.#words)}</div>`;
+  }
+
+  #steps(screen: ScreenView): TemplateResult {
+    const { stage } = this;
+    return html`<section class="card picture ${stage ? 'guided' : 'manual'}" aria-label=${this.#words.picture}>
+        ${stage ? this.#walkthrough(stage, screen) : this.#manual(screen)}
+      </section>
+      ${this.dock(screen, stage ? this.#stageControls(stage) : this.#manualControls(screen.view), actionStyles)}`;
   }
 
   #walkthrough(stage: Stage, { scenes, view }: ScreenView): TemplateResult {
     const words = this.#words;
     const at = this.#playback.scene?.at ?? scenes.length - 1;
-    const pictured = { scenes, at, due: view.rows.map((row) => row.due_at), timers: [0], workers: stage.workers };
+    const pictured = { scenes, at, due: view.rows.map((row) => row.due_at), timers: [0], workers: [0, 1] };
     return html`<div class="top" ${keepInView()}><h3>${words.stages[stage.name].title}</h3></div>
       ${lanesPicture(pictured, true, words)} ${rowsTable(view, pictured, false, words)}
-      ${stageQuery(stage.query, view, this.#sql(stage.fixes), words)}`;
+      ${stageQuery(view, this.#sql(stage.fixes), words)}`;
   }
 
   #stageControls(stage: Stage): Controls {
@@ -188,8 +221,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const advance = (): LabAction => {
       if (this.#playback.isPlaying) return { name: 'skip', label: words.skip, run: () => this.#playback.skip() };
       if (!next) return this.onward(() => this.open(stages[0].link));
-      const labels: Partial<Record<Stage['name'], string>> = words.advance;
-      return { name: 'next', label: labels[next.name] ?? this.text.actions.crash, run: () => this.#animate(next) };
+      return { name: 'next', label: words.advance, run: () => this.#animate(next) };
     };
     return {
       forward: advance(),
@@ -209,7 +241,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const minutes = singleWorker ? 3 : undefined;
     const pictured = { scenes, minutes, at: scenes.length - 1, due: view.rows.map((row) => row.due_at), timers: [0, 1], workers };
     const advice = allowed ? undefined : { fixed: this.#sql(view.mended_by), apply: (name: string) => this.#switchTo(startOf(name)) };
-    return html`${allowed ? nothing : this.#choice(view)}
+    return html`${allowed ? nothing : this.#strategy(view)}
       <div class="state">
         ${lanesPicture(pictured, this.followsSteps, words)}
         ${singleWorker ? nothing : workerList(view, (worker) => this.#workerActions(view, worker), words)}
@@ -246,10 +278,10 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const words = this.#words;
     if (mended_by && tones[verdict] === 'held') return { name: 'next', label: words.tryFix, run: () => this.open(startOf(mended_by)) };
     if (fair && actions.includes(fair)) return { name: 'next', label: words.skip, run: () => this.show((engine) => engine.finish()) };
-    return this.onward(() => this.open(startOf(name)));
+    return this.compact ? this.onward(() => this.open(startOf(name))) : this.#decision.backTo(reminders);
   }
 
-  #choice({ name }: TimersView): TemplateResult {
+  #strategy({ name }: TimersView): TemplateResult {
     const words = this.#words;
     const option = (one: string) => html`<option value=${one} .selected=${live(one === name)}>${titleOf(one, words)}</option>`;
     return html`<div class="top">
@@ -265,9 +297,8 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   protected override told(last: Answer | 'start' | 'arrived', { view, moments, scenes }: ScreenView): Announcement {
     const words = this.#words;
     if (this.stage) {
-      const { playing, result } = words.stages[this.stage.name];
-      if (this.#playback.isPlaying) return { code: '', words: playing, tone: '' };
-      return { code: '', words: result, tone: tones[view.rows[0].verdict] };
+      if (this.#playback.isPlaying) return { code: '', words: words.playing, tone: '' };
+      return { code: '', words: words.stages[this.stage.name].result, tone: tones[view.rows[0].verdict] };
     }
     const wasRefused = typeof last === 'object' && 'refused' in last;
     const step = wasRefused ? { answer: last, action: this.#action } : moments.find(({ place }) => place === 'here');

@@ -1,43 +1,68 @@
 // The words of the timers in English.
 import type { Kind as StoreKind } from '../../core/types/bulk.ts';
 import type { FaultModel, Index, Next, Refusal, VariantName, Verdict } from '../../core/types/timers.ts';
+import type { DecisionWords } from '../../ui/decision/table.ts';
 import { counted } from '../../ui/text/counted.ts';
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
+
+/** What the decision reads from a run. */
+export interface Reminders {
+  all: number;
+  lost: number;
+}
 
 export const words = {
   title: 'Leases: recover a job when its worker crashes',
   setup: 'Each timer is a scheduled job in a database table. Workers poll the table, claim a row that is due, fire the timer and mark it DONE.',
   picture: 'Timers and workers',
-  manual: 'Manual mode',
-  walkthrough: 'A crash and a slow job',
+  entries: { lease: 'Reminders never sent', 'slow-job': 'A slow job runs twice', manual: 'Manual mode' },
   skip: 'Skip to the result',
   tryFix: 'Try the fixed strategy',
-  advance: { reclaimed: 'Add a lease', duplicated: 'Try a slow job', idempotent: 'Make it idempotent' },
+  decision: {
+    unfixed: 'Claim the due rows, send, mark them DONE',
+    failure: ({ lost }) => `A worker claims ${lost} due reminders from a table and crashes. It restarts, but they are never sent.`,
+    question: 'Which change sends them all, wherever it crashes?',
+    result: ({ lost }) => `${lost} not sent`,
+    options: {
+      reclaim: {
+        label: 'Also poll for old claims',
+        verdict: 'This is a lease:',
+        why: () => 'a claim that expires, so the poll takes the row back. A slow worker can lose it too, so make the job idempotent.',
+      },
+      column: {
+        label: 'Add an expiry column to the table',
+        verdict: 'No change.',
+        why: ({ lost }) => `The claims now expire, but the poll still reads only PENDING rows. ${lost} reminders stay CLAIMED forever.`,
+      },
+      done: {
+        label: 'Mark each row DONE before sending',
+        verdict: 'Lost silently.',
+        why: ({ lost }) => `This never sends twice, but a crash between the two steps leaves ${counted(lost, 'reminder')} marked DONE and never sent.`,
+      },
+    },
+  } satisfies DecisionWords<Reminders>,
+  reminders: {
+    headline: (all: number) => `Reminders never sent, of ${all}`,
+    reminder: (number: number) => `Reminder ${number}`,
+    crash: (time: string) => `${time} crash`,
+    poll: (time: string) => `${time} poll`,
+    customer: 'Customer',
+    until: (time: string) => `until ${time}`,
+    skipped: 'Poll skips it',
+    reclaimed: 'Claimed again',
+    sent: (time: string) => `Sent ${time}`,
+    neverSent: 'Never sent',
+  },
+  advance: 'Make it idempotent',
+  playing: 'The same slow job, now with a unique constraint on its side effect…',
   stages: {
-    claimed: {
-      title: 'A claim without a lease',
-      playing: '',
-      result: 'Worker 1 has committed its claim on timer 1, so other workers skip it. It has not fired yet. Crash the worker: will the timer ever fire?',
-    },
-    stuck: {
-      title: 'Failure: the job is stuck',
-      playing: 'Worker 1 crashes, restarts and polls every minute…',
-      result: 'The timer never fires, and no error is raised. The worker restarted, but it polls only for PENDING rows, and this row stays CLAIMED forever.',
-    },
-    reclaimed: {
-      title: 'Fix: a lease that expires',
-      playing: 'The same crash, but the claim is now a lease that expires after 2 minutes…',
-      result: 'A lease is a claim that expires. After the same crash, the 2-minute lease runs out and the next poll reclaims the row. The timer fires late, but it fires.',
-    },
     duplicated: {
       title: 'Failure: the job runs twice',
-      playing: 'No crash this time: the job takes 3 minutes, and the lease lasts 2…',
       result: 'The timer fires twice. A 3-minute job outlasts its 2-minute lease, so worker 2 reclaims it while worker 1 is still running. A lease gives at-least-once execution.',
     },
     idempotent: {
       title: 'Fix: an idempotent job',
-      playing: 'The same slow job, now with a unique constraint on its side effect…',
       result: 'Both workers run the job, but a unique constraint skips the second side effect. The lease prevents stuck jobs; idempotency makes duplicates harmless.',
     },
   },
@@ -140,7 +165,7 @@ export const words = {
   } satisfies Record<Verdict, string>,
   short: { open: 'unfinished', once: 'fired once', absorbed: 'duplicate skipped', dead_letter: 'in DLQ', silent: 'never fires', doubled: 'fired twice' } satisfies Record<Verdict, string>,
   sql: 'Worker SQL',
-  query: { poll: 'The polling query', work: 'The job’s side effect' },
+  query: { poll: 'The polling query', mark: 'Mark the row, then send', work: 'The job’s side effect' },
   schema: 'Full SQL and monitoring',
   block: { poll: 'Poll', claim: 'Claim', work: 'Fire', mark: 'Done' } as Partial<Record<Next, string>>,
   purpose: { poll: 'lock the rows that are due', claim: 'take them and commit', work: 'run the job’s side effect', mark: 'record that the job is finished' } as Partial<Record<Next, string>>,

@@ -1,0 +1,20 @@
+// The decision of the timers: a worker claims two reminders and crashes.
+import type { Decision } from '../../ui/decision/table.ts';
+
+const CLAIM = '1.timers.t~p0~s0';
+/** The worker crashes and restarts, and three minutes pass. */
+const CRASH = 'x0~r0~t3';
+
+export const reminders: Decision = {
+  id: 'timers',
+  failure: `${CLAIM}~${CRASH}`,
+  options: {
+    reclaim: `${CLAIM}~${CRASH}~p0~s0~s0~s0~s0~s0...lease`,
+    column: `${CLAIM}~${CRASH}...as-the-course-writes-it`,
+    // This strategy also reclaims rows. Crashing before the last send keeps that out of the result.
+    done: `${CLAIM}~s0~s0~s0~${CRASH}...done-before-work`,
+  },
+  right: 'reclaim',
+};
+
+export const decisions = [reminders];
