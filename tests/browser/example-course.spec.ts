@@ -127,8 +127,8 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
 
   await test.step('the sandboxed frame loads its lab and fits it', async () => {
     await page(`document.querySelector('iframe').scrollIntoView()`);
-    await timers.click('button', actions.crash);
-    await timers.shows(timersTexts.en.stages.stuck.result);
+    await timers.click('[data-option=column]');
+    await timers.shows(timersTexts.en.decision.options.column.verdict);
     expect(await frame('origin')).toBe('null');
     await expect.poll(() => frame('Math.abs(innerHeight - document.documentElement.offsetHeight)')).toBeLessThanOrEqual(1);
   });
@@ -137,13 +137,13 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
     await site.click('.VPSwitchAppearance');
     await lab('flow').isDark();
     await timers.isDark();
-    await timers.shows(timersTexts.en.stages.stuck.result);
+    await timers.shows(timersTexts.en.decision.options.column.verdict);
   });
 
   await test.step('the language menu applies to both', async () => {
     await site.click('a', 'ไทย');
     await lab('flow-levels').shows(storiesOf('flow-levels').th['poison-in-the-way']?.title as string, 'h2');
-    await timers.shows(timersTexts.th.stages.claimed.result);
+    await timers.shows(timersTexts.th.decision.failure({ all: 2, lost: 2 }));
   });
 
   // A full page load would have discarded the list.

@@ -3,8 +3,11 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import { type Scene, scenes } from '../../web/src/core/types/periodic.ts';
+import { frozenLeader, replicas } from '../../web/src/labs/periodic/decisions.ts';
+import { type GuidedScene, isGuided } from '../../web/src/labs/periodic/lessons.ts';
 import { lettersOf } from '../../web/src/labs/periodic/sight.ts';
 import { en } from '../../web/src/ui/text/en.ts';
+import { expectOptions } from './decision.ts';
 import { expect, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectStopFits, windows } from './stop-window.ts';
 import { periodicTexts } from './words.ts';
@@ -12,6 +15,9 @@ import { periodicTexts } from './words.ts';
 const test = testOf('periodic');
 
 const words = periodicTexts.en;
+
+/** The frozen leader, without the decision's crash. */
+const PAUSED = '1.periodic.p43210-0-120...lead-lost~1~d60';
 
 const happened = (page: Page) => page.getByRole('status', { name: words.happened });
 
@@ -37,7 +43,69 @@ async function enter(field: Locator, value: string): Promise<void> {
   await field.press('Enter');
 }
 
-test('the forward button shows six failures and their fixes, with the picture and the result in view', async ({ page, opened }) => {
+/** Checks the invoices that the customer receives for each slot in the picture, and the label of each period. */
+const shows = (page: Page, counts: string, outcomes: string[]) => async () => {
+  await expect(page.locator('.received b')).toHaveText([...counts.replaceAll(' ', '')]);
+  await expect(page.locator('.outcome')).toContainText(outcomes);
+};
+
+const { billing } = words;
+
+test('of three replicas that all bill, only a shared lease sends each invoice once', async ({ page, opened }) => {
+  await opened();
+  const duplicated = shows(page, '333222', [billing.allSend]);
+  await expectOptions(page, replicas, {
+    failure: { figure: '433', says: '433 duplicate invoices', more: duplicated },
+    single: { figure: '143', says: '143 invoices are never sent', result: '143 missing', more: shows(page, '111000', [billing.nobodyLeft]) },
+    delay: { figure: '433', says: '433 duplicates', result: '433 extra', more: duplicated },
+    lease: {
+      figure: '0',
+      says: 'This is leader election.',
+      more: async () => {
+        await shows(page, '111111', [billing.once])();
+        await expect(page.locator('.server .state')).toHaveText(['leader', 'crashed', 'leader']);
+      },
+    },
+  });
+  await press(page, en.decision.next);
+  await expect(page).toHaveURL(({ hash }) => hash === `#${frozenLeader.failure}`);
+});
+
+test('only a fencing token stops a frozen leader’s duplicate without missing runs', async ({ page, opened }) => {
+  await opened('lead-lost');
+  const evening = '1'.repeat(18);
+  const duplicated = shows(page, `2 ${evening}`, [billing.sendsAgain, billing.once]);
+  await expectOptions(page, frozenLeader, {
+    failure: { figure: '1', says: 'sends 1 duplicate invoice.', more: duplicated },
+    longer: {
+      figure: '11',
+      says: 'miss 11 runs',
+      result: '11 missing',
+      more: shows(page, '1 1111 00000000000 111', [billing.once, 'No leader for 59 min 40 s: 11 never sent']),
+    },
+    renew: { figure: '1', says: 'still sends the invoice', result: '1 extra', more: duplicated },
+    fenced: {
+      figure: '0',
+      says: 'This is a fencing token.',
+      more: async () => {
+        await shows(page, `1 ${evening}`, [billing.rejected, billing.once])();
+        await expect(page.locator('.period').first().locator('.state')).toHaveText(['leader #1', 'frozen', 'leader #2']);
+      },
+    },
+  });
+});
+
+test('a switch under Experiment keeps the focus when its change leaves the decision', async ({ page, opened }) => {
+  await opened();
+  await openExperiment(page);
+  const idempotent = page.getByRole('switch', { name: words.switches.idempotent });
+  await idempotent.press('Space');
+  await expect(page.locator('.headline')).toHaveCount(0);
+  await expect(idempotent).toBeChecked();
+  await expect(idempotent).toBeFocused();
+});
+
+test('the forward button shows four failures and their fixes, with the picture and the result in view', async ({ page, opened }) => {
   const picture = page.getByRole('region', { name: words.stage, exact: true });
   const rows = picture.getByRole('img');
   const next = page.locator('[data-forward]');
@@ -47,7 +115,7 @@ test('the forward button shows six failures and their fixes, with the picture an
     await expect(shown).toBeInViewport({ ratio: 0.99 });
   };
   await page.setViewportSize(windows.laptop);
-  await opened();
+  await opened('1.periodic.');
   await inView();
   await expect(rows.locator('.run.doubled')).toHaveCount(12);
   await said('576');
@@ -63,7 +131,7 @@ test('the forward button shows six failures and their fixes, with the picture an
     await said(words.turn.return(1));
     await press(page, en.actions.undo);
     await press(page, en.actions.undo);
-    await said('Fixed by leader election');
+    await said(words.quiet);
     const second = page.getByRole('slider', { name: words.stop(2) });
     await second.press('Home');
     await second.press('PageUp');
@@ -71,19 +139,17 @@ test('the forward button shows six failures and their fixes, with the picture an
     await second.press('Enter');
     await said(`00:01 ${words.turn.die(2)}`);
     await press(page, en.actions.reset);
-    await said('576');
+    await said('433');
   });
   await page.setViewportSize(windows.phone);
   const load = page.getByRole('region', { name: words.load.title });
-  const results: Record<Scene, string[]> = {
-    'every-replica': ['576', 'leader election'],
-    'lead-lost': ['lease expired', 'honors the key'],
+  const results: Record<GuidedScene, string[]> = {
     'cut-off': ['Split brain', 'are rejected', 'steps down'],
     retried: ['never recorded', 'skips the retry'],
     overrun: ['144', 'Queue', 'Overlap'],
     'on-the-hour': ['all 10 jobs', '6 concurrent'],
   };
-  for (const scene of scenes) {
+  for (const scene of scenes.filter(isGuided)) {
     await turnTo(page, scene);
     for (const [step, result] of results[scene].entries()) {
       if (step > 0) await next.click();
@@ -103,7 +169,7 @@ test('the forward button shows six failures and their fixes, with the picture an
   await turnTo(page, '1.periodic....lead-lost~1~d60');
   await said(words.quiet);
   await next.click();
-  await said('lease expired');
+  await said('The leader freezes');
 });
 
 test('every scene has its days, each with its picture; by keyboard alone one comes to two leaders, and gives the job idempotence', async ({ page, opened }) => {
@@ -119,7 +185,8 @@ test('every scene has its days, each with its picture; by keyboard alone one com
     const widths = [768, 320];
     // The first is there already, and is told when it is chosen again.
     for (const scene of [...scenes.slice(1), ...scenes.slice(0, 1)]) {
-      await choose(page, scene);
+      // A decision adds a crash to its scenario, which the vectors do not have.
+      await (isGuided(scene) ? choose(page, scene) : turnTo(page, scene === 'lead-lost' ? PAUSED : '1.periodic.'));
       const expected = vectors.filter(({ link }) => link.includes(`...${scene}~1`) && !link.includes('~ds1')).map(({ digest }) => digest);
       expect(expected.length, scene).toBeGreaterThan(1);
       await expect.poll(() => page.evaluate(() => (window as unknown as { days: unknown }).days), scene).toEqual(expected);
@@ -134,6 +201,8 @@ test('every scene has its days, each with its picture; by keyboard alone one com
   });
   await test.step('two leaders are told moment by moment, and a link leads back to each', async () => {
     await page.getByRole('combobox', { name: en.picker.kinds.scenario, exact: true }).press('ArrowDown');
+    await expect(page).toHaveURL(({ hash }) => hash === `#${frozenLeader.failure}`);
+    await turnTo(page, PAUSED);
     await expect(happened(page)).toContainText(words.turn.pause(1, '2 min'));
     const later = page.getByRole('button', { name: words.later, exact: true });
     await later.press('Enter');
@@ -203,7 +272,7 @@ test('a replica dies when one says so, settings are one’s own within their bou
     await expect(cells(page, 'most_at_once')).toHaveText(['6', '6']);
   });
   await test.step('a setting that cannot be is refused with its bounds, and what was typed stays', async () => {
-    await choose(page, 'every-replica');
+    await turnTo(page, '1.periodic.');
     await page.locator('summary').filter({ hasText: words.settings }).click();
     const settings = page.getByRole('region', { name: words.settings });
     const replicas = settings.getByRole('textbox', { name: words.parameters.replicas });

@@ -1,8 +1,10 @@
-// The lease lab: the walkthrough, manual mode, the strategy matrix, index costs and the benchmark.
+// The lease lab: the decision, the walkthrough, manual mode, the strategy matrix, index costs and the benchmark.
 import type { Page } from '@playwright/test';
 import type { VariantName } from '../../web/src/core/types/timers.ts';
+import { reminders } from '../../web/src/labs/timers/decisions.ts';
 import { stages } from '../../web/src/labs/timers/walkthrough.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
+import { expectOptions } from './decision.ts';
 import { expect, moving, openExperiment, pressOneOfEach, testOf, turnTo } from './lab.ts';
 import { expectStopFits, windows } from './stop-window.ts';
 import { timersTexts } from './words.ts';
@@ -27,10 +29,48 @@ const lead = (page: Page) => page.locator('select.picker').selectOption('manual'
 /** The figure of the dashboard. */
 const figure = (page: Page) => page.locator('.figure strong');
 
+test('only polling for expired claims sends both reminders after a crash', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
+  await opened();
+  /** Each reminder's status at the crash, what the next poll does, and what the customer gets; then the SQL. */
+  const shows = (first: string[], second: string[], sql: string) => async () => {
+    await expect(page.locator('.ways .box')).toHaveText([...first, ...second]);
+    await expect(page.locator('.reminders .sql')).toContainText(sql);
+    await expect(page.locator('.reminders .sql')).toBeInViewport({ ratio: 0.99 });
+  };
+  const lost = (status: string) => [status, words.reminders.skipped, '✕ Never sent'];
+  const leased = 'CLAIMED until 12:03';
+  const sent = [leased, 'Claimed again', '✓ Sent 12:04'];
+  await expectOptions(page, reminders, {
+    failure: { figure: '2', says: 'claims 2 due reminders', more: shows(lost('CLAIMED'), lost('CLAIMED'), "status = 'PENDING' ORDER BY") },
+    column: {
+      figure: '2',
+      says: '2 reminders stay CLAIMED',
+      result: '2 not sent',
+      more: shows(lost(leased), lost(leased), "status = 'PENDING' AND (lease_expires_at IS NULL"),
+    },
+    done: {
+      figure: '1',
+      says: '1 reminder marked DONE',
+      result: '1 not sent',
+      more: shows(['DONE', words.reminders.skipped, '✓ Sent 12:01'], lost('DONE'), 'timer_id = :id;INSERT INTO effects'),
+    },
+    reclaim: { figure: '0', says: 'This is a lease', more: shows(sent, sent, "OR status = 'CLAIMED' AND lease_expires_at < now()") },
+  });
+});
+
+test('a link that matches no option opens manual mode, which leads back to the question', async ({ page, opened }) => {
+  await opened('1.timers.p0~s0~t~p1~s1~s1~s1~x0~t~r0~t~p0~s0~s0~s0...lease');
+  await expect(told(page)).toContainText(words.verdict.once);
+  await expect(page.locator('details.experiment')).toHaveAttribute('open');
+  await press(page, texts.en.decision.back);
+  await expect(page.getByRole('group', { name: words.decision.question })).toBeVisible();
+});
+
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('the forward button shows each failure and its fix in one view', async ({ page, opened }) => {
+  test('the forward button shows a slow job and its fix in one view', async ({ page, opened }) => {
     const picture = page.getByRole('region', { name: words.picture, exact: true });
     const shows = async (stage: keyof typeof words.stages, verdict: keyof typeof words.short, event: string) => {
       await expect(told(page)).toHaveText(words.stages[stage].result);
@@ -42,25 +82,16 @@ test.describe('with motion', () => {
       }
       await expect(picture).toBeInViewport({ ratio: 0.99 });
     };
-    await opened();
-    await shows('claimed', 'open', `12:00 ${words.legend.claimed}`);
-    await press(page, actions.crash);
-    await expect(told(page)).toHaveText(words.stages.stuck.result, { timeout: 30_000 });
-    await shows('stuck', 'silent', `12:01 ${words.legend.died}`);
+    await opened('1.timers.t~p0~s0~s0~s0...lease');
     await test.step('Play runs to the end in manual mode', async () => {
-      await turnTo(page, '1.timers.t~p0~s0~s0~s0...lease');
       await press(page, actions.play);
       await expect(told(page)).toContainText(words.verdict.once);
-      await turnTo(page, 'lease');
     });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await press(page, actions.crash);
-    await press(page, words.advance.reclaimed);
-    await shows('reclaimed', 'once', `12:03 ${words.legend.rang}`);
-    await expect(picture.locator('mark')).toContainText('lease_expires_at < now()');
-    await press(page, words.advance.duplicated);
+    await turnTo(page, 'slow-job');
     await shows('duplicated', 'doubled', `12:06 ${words.legend.again}`);
-    await press(page, words.advance.idempotent);
+    await press(page, words.advance);
+    await expect(told(page)).toHaveText(words.stages.idempotent.result, { timeout: 30_000 });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await shows('idempotent', 'absorbed', `12:06 ${words.legend.absorbed}`);
     await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', /^next-/);
     await test.step('Undo goes back one stage, and each stage has the link that reopens it', async () => {

@@ -7,7 +7,7 @@ import type { Choice, DecisionWords } from '../../ui/decision/table.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { replicas } from './decisions.ts';
-import { valueOf } from './lessons.ts';
+import { valueOf as settingOf } from './lessons.ts';
 import { clock, DAY, type Units } from './units.ts';
 import type { Invoices, PeriodicText } from './words.en.ts';
 
@@ -17,11 +17,11 @@ export const billingStyles = css`
     padding-block: 0.5rem;
   }
   .periods {
-    --row: clamp(2rem, 5cqi, 3.4rem);
+    --row: clamp(2rem, 6cqi, 4.5rem);
     --icon: clamp(0.75rem, 1.9cqi, 1.3rem);
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr));
-    gap: 0.25rem 2rem;
+    gap: 0.5rem 2rem;
     font-size: clamp(0.75rem, 1.4cqi, 0.95rem);
     line-height: 1.15;
   }
@@ -31,7 +31,7 @@ export const billingStyles = css`
     align-content: start;
   }
   .period:only-child {
-    --row: clamp(2.5rem, 5cqi, 3.4rem);
+    --row: clamp(2.75rem, 6cqi, 4.5rem);
     --icon: clamp(1rem, 1.9cqi, 1.3rem);
   }
   .tracks {
@@ -76,7 +76,7 @@ export const billingStyles = css`
     border-inline-start: 3px solid var(--ink);
   }
   .invoice {
-    inset-block-end: 0.15em;
+    inset-block-end: calc((var(--row) - var(--icon) - 1.1em) / 2);
     width: var(--icon);
     height: var(--icon);
     line-height: var(--icon);
@@ -126,7 +126,7 @@ interface Period {
 
 const AROUND_NOON: Period = { from: 42_450, until: 44_370, step: 300 };
 const FREEZE: Period = { from: 43_100, until: 43_420, step: 60 };
-const EVENING: Period = { from: 63_750, until: 69_390, step: 1800 };
+const EVENING: Period = { from: 63_750, until: 69_240, step: 1800 };
 
 const dayOf = (view: PeriodicView): Day => (view.worlds[0] as WorldView).day;
 
@@ -165,13 +165,13 @@ function periodPicture(view: PeriodicView, period: Period, words: PeriodicText, 
     const isOwn = (it: { replica: number | null }) => it.replica === replica;
     return html`<span>${words.replica(replica + 1)}</span>
       <div class="track server">
-        ${leads.filter(isOwn).map((it) => state('leader', billing.leader(valueOf(view, 'fenced') ? it.term : null), it.from, it.until))}
+        ${leads.filter(isOwn).map((it) => state('leader', billing.leader(settingOf(view, 'fenced') ? it.term : null), it.from, it.until))}
         ${turns.filter(isOwn).map((it) => (it.seconds ? state('frozen', billing.frozen, it.at, it.at + it.seconds) : state('crashed', billing.crashed, it.at, DAY)))}
         ${runs.filter(isOwn).map(({ effect, until }) => html`<b class="invoice" data-effect=${effect} .style=${at(until)}>${effect === 'fenced' ? '✕' : ''}</b>`)}
       </div>`;
   };
   const isFirstDecision = period === AROUND_NOON;
-  const lanes = isFirstDecision ? [...Array(valueOf(view, 'replicas')).keys()] : leads.map(({ replica }) => replica);
+  const lanes = isFirstDecision ? [...Array(settingOf(view, 'replicas')).keys()] : leads.map(({ replica }) => replica).sort();
   const times = Array.from({ length: DAY / step }, (_, index) => index * step).filter((time) => time > from && time < until - step / 3);
   const slots = slotsIn(day, period);
   const outcome = (): string => {

@@ -53,7 +53,7 @@ export const reminderStyles = css`
   .ways .box {
     display: grid;
     place-content: center;
-    min-height: clamp(2.4rem, 7cqi, 5rem);
+    min-height: clamp(2.4rem, 9cqi, 6.5rem);
     background: var(--aside-soft);
     border: 1.5px solid var(--aside);
     border-radius: 8px;
@@ -80,9 +80,13 @@ export const reminderStyles = css`
     font-size: clamp(0.75rem, 1.25cqi, 0.9rem);
     line-height: 1.35;
   }
+  .reminders mark {
+    text-decoration: none;
+    background: var(--aside-soft);
+  }
   @container (width >= 900px) {
     .reminders .evidence {
-      grid-template-columns: minmax(0, 5fr) minmax(0, 4fr);
+      grid-template-columns: repeat(2, minmax(0, 1fr));
     }
   }
 `;

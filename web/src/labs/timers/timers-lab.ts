@@ -56,6 +56,8 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
 
   /** The last action. A refused action is not in the history, but its result names the worker. */
   #action = '';
+  /** The run that was opened with the suffix `manual`, which Share keeps. */
+  #manualLink: string | null | undefined;
   readonly #decision = new DecisionStep(this, decisions, (link) => this.open(link));
   readonly #playback = new Playback<{ at: number; pause: number }>(this);
 
@@ -103,10 +105,12 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   /** Manual steps can reach the same run as a choice or a stage. */
   protected override linkView(): View {
     const link = this.screen?.link ?? '';
-    return { manual: this.#entry === 'manual' && (choiceAt(decisions, link) !== undefined || stages.some((stage) => stage.link === link)) };
+    const isAmbiguous = choiceAt(decisions, link) !== undefined || stages.some((stage) => stage.link === link);
+    return { manual: this.#entry === 'manual' && (isAmbiguous || link === this.#manualLink) };
   }
 
   protected override restoreView({ manual }: View): void {
+    this.#manualLink = manual ? this.screen?.link : undefined;
     if (manual) [this.choice, this.stage] = [undefined, undefined];
     this.isExperimenting ||= this.#entry === 'manual';
   }

@@ -17,7 +17,7 @@ export const words: TimersText = {
       reclaim: {
         label: 'Poll แถวที่จองค้างนานด้วย',
         verdict: 'นี่คือ lease:',
-        why: () => 'การจองหมดอายุได้ และ poll ดึงแถวกลับมา แต่ตัวที่แค่ช้าก็เสีย lease ได้ งานจึงต้อง idempotent',
+        why: () => 'เมื่อการจองหมดอายุ poll จะดึงแถวกลับมาทำใหม่ แต่ worker ที่แค่ช้าก็เสีย lease ได้ งานจึงต้อง idempotent',
       },
       column: {
         label: 'เพิ่มคอลัมน์เวลาหมดอายุในตาราง',
@@ -34,11 +34,11 @@ export const words: TimersText = {
   reminders: {
     headline: (all) => `แจ้งเตือนที่ไม่ถูกส่ง จาก ${all} รายการ`,
     reminder: (number) => `รายการ ${number}`,
-    crash: (time) => `${time} crash`,
-    poll: (time) => `${time} poll`,
+    crash: (time) => `Crash ${time}`,
+    poll: (time) => `Poll ${time}`,
     customer: 'ลูกค้า',
     until: (time) => `ถึง ${time}`,
-    skipped: 'ข้ามแถวนี้',
+    skipped: 'ข้าม เพราะไม่ใช่ PENDING',
     reclaimed: 'จองใหม่',
     sent: (time) => `ได้รับ ${time}`,
     neverSent: 'ไม่ได้รับ',
