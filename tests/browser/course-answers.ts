@@ -1,7 +1,5 @@
 // The reference answers of the path's stops, in order, each with the time that the course allows a learner for it.
 import type { Page } from '@playwright/test';
-import { words as scheduleEn } from '../../web/src/exercises/schedule/words.en.ts';
-import { words as scheduleTh } from '../../web/src/exercises/schedule/words.th.ts';
 import { words as patternsEn } from '../../web/src/labs/patterns/words.en.ts';
 import { words as patternsTh } from '../../web/src/labs/patterns/words.th.ts';
 import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
@@ -62,12 +60,6 @@ async function decideFirstDrill(page: Page): Promise<void> {
   await turnTo(page, await referenceLink(variant));
 }
 
-async function enter(page: Page, field: string, value: string): Promise<void> {
-  await page.locator(field).fill(value);
-  await page.locator(field).blur();
-  await whole(page);
-}
-
 async function crashRelay(page: Page): Promise<void> {
   for (const action of ['step', 'step', 'step', 'crash']) await press(page, action);
 }
@@ -85,18 +77,6 @@ const redriveRate = (position: number): Answer => ({
   give: (page) => page.locator('.rate input').fill(String(position)),
 });
 
-async function drainBacklog(page: Page): Promise<void> {
-  await enter(page, '[name=code_age]', '2 min');
-  await enter(page, '[name=notice_age]', '1 h');
-  await enter(page, '.turns input', '4');
-}
-
-async function designWorkflow(page: Page, language: Language): Promise<void> {
-  const { claim, update, keys, recovery } = { en: scheduleEn, th: scheduleTh }[language].parts;
-  for (const name of [claim.options.lease, update.options.conditional, keys.options.keys, recovery.options.reconcile])
-    await page.getByRole('radio', { name }).check();
-}
-
 export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['hold', 'unchecked', 'hold', 'hold', 'hold'].map(decision),
   lesson: lessonExercises.map(() => ({ seconds: SECONDS.run, give: (page: Page) => solveLessonExercise(page) })),
@@ -109,7 +89,5 @@ export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   'agent-v2': [drill('agent-v2-7', SECONDS.shortDrill)],
   // 65, 10 and 20 messages a second.
   'flow-levels': [8, 3, 5].map(redriveRate),
-  'drain-in-an-hour': [design(drainBacklog)],
-  'schedule-levels': [design(designWorkflow)],
   'payments-v2': [drill('payments-v2-7', SECONDS.drill)],
 };

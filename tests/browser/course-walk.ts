@@ -6,8 +6,6 @@ import { referenceAnswers } from './course-answers.ts';
 import { allDecisions } from './decision.ts';
 import { expect, whole } from './lab.ts';
 
-/** Thinking about a recap's question before its answer is shown. */
-const SECONDS_PER_RECALL = 15;
 const SECONDS_PER_DECISION = 30;
 const MAX_CLICKS = 40;
 
@@ -76,7 +74,6 @@ export async function walkStop(
       await answers.shift()?.give(page, language);
       continue;
     }
-    if (action === 'reveal') effort.answerSeconds += SECONDS_PER_RECALL;
     expect(++effort.clicks).toBeLessThan(MAX_CLICKS);
     await forward.click();
   }

@@ -5,8 +5,8 @@ import { lessonPage } from '../../web/src/site/registry.ts';
 import { words as course } from '../../web/src/site/text/course.en.ts';
 import { navigationTexts } from '../../web/src/site/text/navigation.ts';
 import { words as overview } from '../../web/src/site/text/overview.en.ts';
-import { referenceAnswers } from './course-answers.ts';
 import { type Effort, walkStop } from './course-walk.ts';
+import { allDecisions } from './decision.ts';
 import { expect, listen, test, whole } from './lab.ts';
 import { expectStopFits, windows } from './stop-window.ts';
 
@@ -29,8 +29,25 @@ async function checkMinutes(rows: (Stop & Effort)[]): Promise<void> {
   for (const [index, row] of rows.entries()) expect.soft(Math.abs(estimate(row) - row.minutes), lines[index]).toBeLessThanOrEqual(1);
   for (const minutes of [rows.map(estimate), rows.map((row) => row.minutes)]) {
     expect.soft(sum(minutes.slice(0, path.dlq.length)), 'chapter 1').toBeLessThanOrEqual(45);
-    expect.soft(Math.abs(sum(minutes) - 180), 'about three hours').toBeLessThanOrEqual(20);
+    expect.soft(sum(minutes), 'three hours').toBeLessThanOrEqual(180);
   }
+}
+
+/** Every stop but the last asks for something, and neither position nor length gives half of the answers away. */
+function checkQuestions(rows: (Stop & Effort)[]): void {
+  expect(rows.filter(({ answerSeconds }) => answerSeconds === 0).map(({ id }) => id)).toEqual(['end']);
+  const decisions = rows.flatMap((row) => row.decisions);
+  expect(decisions).toHaveLength(allDecisions.length);
+  const width = (label: string) => [...new Intl.Segmenter().segment(label)].length;
+  const guesses: Record<string, (labels: string[]) => number> = {
+    first: () => 0,
+    second: () => 1,
+    last: (labels) => labels.length - 1,
+    longest: (labels) => labels.map(width).indexOf(Math.max(...labels.map(width))),
+    shortest: (labels) => labels.map(width).indexOf(Math.min(...labels.map(width))),
+  };
+  for (const [name, guess] of Object.entries(guesses))
+    expect.soft(decisions.filter(({ labels, right }) => guess(labels) === right).length, name).toBeLessThanOrEqual(decisions.length / 2);
 }
 
 test.use({ isNew: true });
@@ -60,6 +77,7 @@ for (const [language, window] of [
       }
       await expect(page).toHaveURL(/practice\.html/);
       heard.check();
+      checkQuestions(rows);
       if (language !== 'en') return;
       await checkMinutes(rows);
       await page.goto('./learn.html');
@@ -71,16 +89,15 @@ for (const [language, window] of [
   });
 }
 
-test('the forward button leaves a set that ends at the learner’s own stop', async ({ page }) => {
-  await page.goto('./schedule-levels.html#what-must-be-written');
+test('the end of a set that the learner browses leads back to their own stop', async ({ page }) => {
+  await page.goto('./flow-levels.html#ten-thousand-letters');
   await whole(page);
-  await page.goto('./schedule-levels.html');
+  await page.goto('./flow-levels.html');
   await whole(page);
-  await page.locator('.picker').selectOption('what-must-be-written');
-  await expect(page).toHaveURL(/#what-must-be-written$/);
-  await referenceAnswers['schedule-levels']?.[0]?.give(page, 'en');
-  for (const action of ['check', 'next-page']) await page.locator(`[data-forward][data-action=${action}]`).click();
-  await expect(page).toHaveURL(/#streams-recap$/);
+  await page.locator('.picker').selectOption({ index: (await page.locator('.picker option').count()) - 1 });
+  await page.locator('[data-action=skip]').click();
+  await expect(page.locator('.picker')).toHaveValue('ten-thousand-letters');
+  await expect(page.locator('.stop-bar .counter')).toBeVisible();
 });
 
 test('focusing a button of an exercise’s dock does not scroll the picture', async ({ page }) => {

@@ -58,9 +58,9 @@ test.describe('the browser storage of 49357560', () => {
     await expect(page.getByRole('link', { name: /^Continue/ }).first()).toHaveAttribute('href', /delivery\.html.*#two-workers$/);
   });
 
-  test('counts the cases, the drill and the recap as done', async ({ page }) => {
+  test('counts the cases and the drill as done', async ({ page }) => {
     await openWithStorage(page, 'learn.html');
-    await expect(page.getByRole('progressbar').first()).toHaveJSProperty('value', 3);
+    await expect(page.getByRole('progressbar').first()).toHaveJSProperty('value', 2);
   });
 
   test('resumes the unfinished drill', async ({ page }) => {

@@ -38,13 +38,10 @@ test('Learn lists the path with its minutes, and links to every lab that is not 
   await expect(page.getByRole('heading', { name: navigation.stops['dlq-recap'] })).toBeFocused();
   for (const name of ['Triage cases', overview.coding.code.name, 'Dead-letter triage']) await expect(link(page, name)).toBeVisible();
   await page.locator('.question summary').first().click();
-  await expect(forward(page)).toHaveText(course.reveal(2));
-  await forward(page).press('Enter');
-  await expect(page.locator('.question[open]')).toHaveCount(2);
-  await expect(forward(page)).toBeFocused();
+  await expect(page.getByText(course.chapters.dlq.questions[0]?.answer ?? '?')).toBeVisible();
   await expect(page.locator('main')).not.toContainText(/\p{Script=Thai}/u);
   await page.goBack();
-  await expect(forward(page)).toHaveCount(0);
+  await expect(page.locator('.path')).toHaveCount(4);
 });
 
 test('a stop on the same page opens at its top, and Back, Previous and a reload keep the position', async ({ page }) => {
@@ -100,11 +97,12 @@ test('every position of an earlier release resumes on the path, which counts onl
     }, entries);
   await page.goto('./learn.html');
   await whole(page);
-  const kept = 'lesson dlq-recap refund delivery pattern-exercises handlers idempotency-recap flow flow-levels periodic timers clocks workflow schedule-levels streams-recap end';
+  const kept = 'lesson refund delivery pattern-exercises handlers flow flow-levels periodic timers clocks workflow end';
   const first = 'first-incident-v2';
-  const moved = { levels: 'lesson', cases: first, code: first, incident: first, agent: 'expired-keys', payments: 'payments-v2', 'crash-levels': 'handlers', tour: 'lifecycle' };
+  const removed = { 'dlq-recap': 'refund', 'idempotency-recap': 'flow', 'useful-age': 'lag-in-time', 'drain-in-an-hour': 'lag-in-time', 'schedule-levels': 'payments-v2', 'streams-recap': 'payments-v2' };
+  const moved = { ...removed, levels: 'lesson', cases: first, code: first, incident: first, agent: 'expired-keys', payments: 'payments-v2', 'crash-levels': 'handlers', tour: 'lifecycle' };
   for (const [last, stop] of [...kept.split(' ').map((id) => [id, id]), ...Object.entries(moved)]) {
-    await store({ 'dlq-lab-course-v1': `page.${last}=1&last=${last}` });
+    await store({ 'dlq-lab-course-v1': `last=${last}` });
     await expect(resume(page)).toHaveText(`Continue: ${navigation.stops[stop as StopId]}`);
   }
   await expect(resume(page)).toHaveAttribute('href', './#story-continue');
@@ -179,7 +177,7 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
   await other.close();
   await page.getByLabel(words.rows.age).fill('<ledger> is\nnever dropped');
   await page.reload();
-  await expect(page.locator('.picture').getByRole('status')).toHaveText('2 of 14 answered');
+  await expect(page.locator('.picture .summary').getByRole('status')).toHaveText('2 of 14 answered');
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: words.download }).click()]);
   const markdown = readFileSync(await file.path(), 'utf8');
   expect(markdown).toContain(`- [ ] ${words.rows.age}\n  - ${words.answer}: \\<ledger> is never dropped\n`);
@@ -190,8 +188,19 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
     expect(markdown).toContain(`(${new URL(href, page.url())})`);
   }
   await page.getByRole('button', { name: words.copy }).click();
-  await expect(page.locator('.picture').getByRole('status')).toHaveText(words.copied);
+  await expect(page.locator('.picture .summary').getByRole('status')).toHaveText(words.copied);
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(markdown);
+});
+
+test('the last stop counts what the learner finished, and hands it in', async ({ page }) => {
+  await page.goto('./tools.html');
+  const stored = { 'dlq-lab-course-v1': 'page.refund=1&decision.clocks=1&decision.periodic-replicas=1', 'dlq-lab-levels': released.levels.join('\n') };
+  await page.evaluate((entries) => void Object.assign(localStorage, entries), stored);
+  await page.goto('./learn.html#end');
+  await expect(page.locator('.finished .badge')).toHaveText(['1 of 4', '1 of 11', '1 of 11', '1 of 2']);
+  await page.locator('.hand-in input').first().fill('Malee');
+  await page.getByRole('button', { name: 'Hand in' }).click();
+  await expect(page.getByLabel('Your hand-in')).toHaveValue(/dlqh1/);
 });
 
 test('the checklist warns while its answers cannot be stored, and keeps them', async ({ page }) => {

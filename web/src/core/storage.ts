@@ -18,7 +18,7 @@ export const storageKeys = {
   codeDrafts: perLearner('dlq-lab-code-v1'),
   /** Self-reported coding passes, and which solutions were viewed. */
   codePasses: perLearner('dlq-lab-code-passes-v1'),
-  /** The position in the course, and the visited stops. */
+  /** The position in the course, the visited stops and the answered decisions. */
   course: 'dlq-lab-course-v1',
   /** The completion code of an author's exercise. */
   customExercise: (exercise: string) => `dlq-lab-exercise-v1:${exercise}`,

@@ -4,12 +4,12 @@ import type { LabAction } from '../ui/control-bar.ts';
 import { checklist, downloadAction } from './checklist.ts';
 import type { Completion } from './completion.ts';
 import type { SiteContext } from './context.ts';
-import { coursePath, type Part, partOf, partsOf, stopAt } from './course.ts';
+import { coursePath, type Part, partsOf } from './course.ts';
+import { finishedParts, minutesOf, pathMeter } from './finished.ts';
 import { termList } from './glossary.ts';
 import { optionalLists, stopList } from './page-list.ts';
-import type { Stop } from './path.ts';
-import { isStopDone, resumeStop } from './progress.ts';
-import { recap, revealAction } from './recap.ts';
+import { resumeStop } from './progress.ts';
+import { recap } from './recap.ts';
 import { storyboard } from './storyboard.ts';
 import { tools } from './structure.ts';
 import { courseTexts } from './text/course.ts';
@@ -22,16 +22,6 @@ interface LearnView {
   content: TemplateResult;
   /** What the forward button does before it leads on. It is read once the content is rendered. */
   action?(site: SiteContext, redraw: () => void): LabAction | undefined;
-}
-
-const minutesOf = (stops: Stop[]): number => stops.reduce((sum, { minutes }) => sum + minutes, 0);
-
-function pathMeter(site: SiteContext, completion: Completion | undefined): TemplateResult | typeof nothing {
-  if (!completion) return nothing;
-  const stops = coursePath(site);
-  const open = stops.filter((stop) => !isStopDone(site, stop, completion));
-  const done = stops.length - open.length;
-  return html`<label>${courseTexts[site.language].progress(done, stops.length, minutesOf(open))}<progress max=${stops.length} value=${done}></progress></label>`;
 }
 
 export function learnPage(site: SiteContext, completion: Completion | undefined): TemplateResult {
@@ -67,20 +57,16 @@ export function learnView(
   fragment: string,
   completion: Completion | undefined,
   redraw: () => void,
+  handIn: () => TemplateResult,
 ): LearnView | undefined {
   if (fragment === 'glossary') return glossary(site);
   const { language, labs, href } = site;
-  const stop = stopAt(site, fragment);
-  const part = stop && partOf(site, stop);
-  if (!part) return undefined;
-  if (part.id !== 'project') {
-    const content = recap(site, part.id, completion, redraw);
-    return { title: stop.name, lead: part.title, content, action: revealAction };
-  }
-  const content = html`${checklist(site, redraw)}
-    <div class="summary">
-      ${tools.some((tool) => labs.includes(tool)) ? html`<a class="button" href=${href('tools')}>${overviewTexts[language].apply}</a>` : nothing}
-      ${pathMeter(site, completion)}
-    </div>`;
-  return { title: stop.name, lead: courseTexts[language].checklist.lead, content, action: downloadAction };
+  const { stops } = navigationTexts[language];
+  const part = partsOf(site).find(({ id }) => fragment === `${id}-recap`);
+  if (part && part.id !== 'project')
+    return { title: stops[`${part.id}-recap`], lead: part.title, content: recap(site, part.id, completion) };
+  if (fragment !== 'end') return undefined;
+  const content = html`${finishedParts(site, completion)} ${checklist(site, redraw)} ${handIn()}
+    ${tools.some((tool) => labs.includes(tool)) ? html`<a class="button" href=${href('tools')}>${overviewTexts[language].apply}</a>` : nothing}`;
+  return { title: stops.end, lead: courseTexts[language].checklist.lead, content, action: downloadAction };
 }

@@ -4,7 +4,7 @@ import { track } from '../core/pending-work.ts';
 import { type Completion, readCompletion, verifyCodes } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf, nextPageOf, stopAt } from './course.ts';
-import { onForward, setForward, setNextPage } from './forward-bar.ts';
+import { setForward, setNextPage } from './forward-bar.ts';
 import { learnPage, learnView } from './learn.ts';
 import { positionOf } from './pager.ts';
 import type { Stop } from './path.ts';
@@ -45,7 +45,6 @@ class OverviewPage implements TeachActions {
     if (page === 'learn') {
       this.#recordPosition();
       addEventListener('hashchange', this.#navigate);
-      onForward('next-page', () => this.#stop && recordVisit(this.#stop.id));
     }
     if (page === 'teach') void this.#run(() => loadGradebook(site));
     if (page === 'practice') this.#transfer.watchAddress();
@@ -79,15 +78,16 @@ class OverviewPage implements TeachActions {
     else stopWindow.showStart();
   };
 
-  /** The recaps and the checklist are stops of the course. */
+  /** The checklist is a stop of the course. */
   get #stop(): Stop | undefined {
     return stopAt(this.#site, location.hash.slice(1));
   }
 
   #recordPosition(): void {
     const stop = this.#stop;
-    if (stop) recordPosition(stop.id);
-    if (stop?.id === 'end') recordVisit(stop.id);
+    if (!stop) return;
+    recordPosition(stop.id);
+    recordVisit(stop.id);
   }
 
   readonly #refresh = (): void => {
@@ -111,13 +111,14 @@ class OverviewPage implements TeachActions {
   show(site = this.#site): void {
     this.#site = site;
     const words = overviewTexts[site.language];
+    const handIn = () => this.#transfer.render(site, this.#completion);
     const content: Record<Overview, () => TemplateResult> = {
       learn: () => learnPage(site, this.#completion),
-      practice: () => practicePage(site, this.#completion, this.#transfer.render(site, this.#completion)),
+      practice: () => practicePage(site, this.#completion, handIn()),
       tools: () => toolsPage(site),
       teach: () => teachPage(site, this.#teach, this),
     };
-    const view = this.#page === 'learn' ? learnView(site, location.hash.slice(1), this.#completion, () => this.show()) : undefined;
+    const view = this.#page === 'learn' ? learnView(site, location.hash.slice(1), this.#completion, () => this.show(), handIn) : undefined;
     const retry = this.#page === 'teach' ? nothing : html`<button @click=${this.#refresh}>${words.retry}</button>`;
     const body = html`<p class="lead">${view?.lead ?? (site.labs.length < order.length ? words.singleFile : words.leads[this.#page])}</p>
       ${this.#error ? html`<p class="site-card" role="alert">${words.verifierFailed} <code>${this.#error}</code> ${retry}</p>` : nothing}

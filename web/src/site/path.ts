@@ -29,7 +29,6 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'lesson', page: 'lesson', minutes: 11 },
     { id: 'first-incident-v2', page: 'incident', entries: ['first-incident-v2'], minutes: 8 },
     { id: 'missing-row', page: 'incident', entries: ['missing-row'], minutes: 8 },
-    { id: 'dlq-recap', page: 'learn', entries: ['dlq-recap'], minutes: 3 },
   ],
   idempotency: [
     { id: 'refund', page: 'refund', minutes: 2, decisions: ['refund'] },
@@ -43,7 +42,6 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'exactly-once', page: 'delivery', entries: ['exactly-once'], needs: 'pattern-exercises', minutes: 2 },
     { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 8 },
     { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
-    { id: 'idempotency-recap', page: 'learn', entries: ['idempotency-recap'], minutes: 3 },
   ],
   streams: [
     { id: 'flow', page: 'flow', entries: ['poison'], minutes: 1 },
@@ -53,8 +51,6 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'second-reader', page: 'flow', entries: ['second-reader'], minutes: 2 },
     { id: 'hot-key', page: 'flow', entries: ['hot-key'], minutes: 1 },
     { id: 'lag-in-time', page: 'flow', entries: ['lag-in-time'], minutes: 1 },
-    { id: 'useful-age', page: 'flow', entries: ['useful-age'], minutes: 1 },
-    { id: 'drain-in-an-hour', page: 'flow-levels', entries: ['drain-in-an-hour'], minutes: 5 },
     {
       id: 'periodic',
       page: 'periodic',
@@ -65,8 +61,6 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'timers', page: 'timers', entries: ['lease'], minutes: 2, decisions: ['timers'] },
     { id: 'clocks', page: 'clocks', entries: ['skew'], minutes: 2, decisions: ['clocks'] },
     { id: 'workflow', page: 'workflow', entries: ['crash'], minutes: 2, decisions: ['workflow'] },
-    { id: 'schedule-levels', page: 'schedule-levels', entries: ['what-must-be-written'], minutes: 5 },
-    { id: 'streams-recap', page: 'learn', entries: ['streams-recap'], minutes: 3 },
   ],
   project: [
     { id: 'payments-v2', page: 'incident', entries: ['payments-v2'], minutes: 18 },
@@ -79,13 +73,17 @@ export const lessonExercises = ['last-tick', 'hold-note'];
 
 /** Listed under Go deeper, with the chapter's labs that have no stop. */
 export const furtherTopics: Record<ChapterId, Place[]> = {
-  dlq: [],
+  dlq: [{ id: 'dlq-recap', page: 'learn', entries: ['dlq-recap'] }],
   idempotency: [
+    { id: 'idempotency-recap', page: 'learn', entries: ['idempotency-recap'] },
     { id: 'rebalance', page: 'delivery', entries: ['rebalance'], needs: 'pattern-exercises' },
     { id: 'reordering', page: 'crash-levels', entries: ['order-stays-yours'] },
     { id: 'dlq-ack', page: 'crash-levels', entries: ['poison-gone'] },
   ],
   streams: [
+    { id: 'streams-recap', page: 'learn', entries: ['streams-recap'] },
+    { id: 'lag-metric', page: 'flow', entries: ['lag-in-time'] },
+    { id: 'drain', page: 'flow', entries: ['drain'] },
     { id: 'replay', page: 'flow', entries: ['replay'] },
     { id: 'retention', page: 'flow', entries: ['retention'] },
     { id: 'idle-consumers', page: 'flow', entries: ['idle-consumers'] },
@@ -108,4 +106,10 @@ export const formerStops = new Map<string, StopId>([
   ['crash-levels', 'handlers'],
   ['agent', 'expired-keys'],
   ['payments', 'payments-v2'],
+  ['dlq-recap', 'refund'],
+  ['idempotency-recap', 'flow'],
+  ['useful-age', 'lag-in-time'],
+  ['drain-in-an-hour', 'lag-in-time'],
+  ['schedule-levels', 'payments-v2'],
+  ['streams-recap', 'payments-v2'],
 ]);

@@ -1,16 +1,14 @@
 // A chapter's recap: its failure and fix, questions to answer from memory, and the optional material.
 import { html, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import type { LabAction } from '../ui/control-bar.ts';
 import type { Completion } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { optionalLists } from './page-list.ts';
-import { stopWindow } from './stop-window.ts';
 import { storyboard } from './storyboard.ts';
 import type { ChapterId } from './structure.ts';
 import { courseTexts } from './text/course.ts';
 
-export function recap(site: SiteContext, id: ChapterId, completion: Completion | undefined, redraw: () => void): TemplateResult {
+export function recap(site: SiteContext, id: ChapterId, completion: Completion | undefined): TemplateResult {
   const words = courseTexts[site.language];
   // The next chapter's answers must start closed.
   return html`${keyed(
@@ -20,27 +18,14 @@ export function recap(site: SiteContext, id: ChapterId, completion: Completion |
       <h2>${words.selfCheck}</h2>
       ${words.chapters[id].questions.map(
         ({ question, answer }, index) =>
-          html`<details class="question" aria-live="polite" @toggle=${redraw}><summary>${index + 1}. ${question}</summary><p>${answer}</p></details>`,
+          html`<details class="question"><summary>${index + 1}. ${question}</summary><p>${answer}</p></details>`,
       )}
     </section>
     <section class="site-card">
       <h2>${words.optional}</h2>
       ${optionalLists(site, id, completion)}
       <a class="button" href="${site.href('learn')}#glossary">${words.glossary.title}</a>
+      <a class="button" href="${site.href('learn')}#${id}">${words.contents}</a>
     </section>`,
   )}`;
-}
-
-/** Opens the first closed question of the rendered recap, and brings what follows it into view. */
-export function revealAction({ language }: SiteContext, redraw: () => void): LabAction | undefined {
-  const questions = [...document.querySelectorAll<HTMLDetailsElement>('.question')];
-  const index = questions.findIndex(({ open }) => !open);
-  const question = questions[index];
-  if (!question) return undefined;
-  const run = () => {
-    question.open = true;
-    for (const [at, each] of questions.entries()) stopWindow.follow(each, at === index || at === index + 1);
-    redraw();
-  };
-  return { name: 'reveal', label: courseTexts[language].reveal(index + 1), run };
 }

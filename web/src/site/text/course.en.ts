@@ -5,7 +5,7 @@ export const words = {
   outcomes: { failure: 'The failure', fix: 'The fix' },
   progress: (done: number, total: number, minutes: number) => `${done} of ${total} steps done, ${minutes} min left`,
   selfCheck: 'Answer from memory',
-  reveal: (question: number) => `Show answer ${question}`,
+  finished: { title: 'What you finished', count: (done: number, total: number) => `${done} of ${total}` },
   optional: 'Optional',
   chapters: {
     dlq: {

@@ -7,7 +7,7 @@ export const words: typeof en = {
   outcomes: { failure: 'ปัญหา', fix: 'วิธีแก้' },
   progress: (done, total, minutes) => `เรียนแล้ว ${done} จาก ${total} ตอน เหลือ ${minutes} นาที`,
   selfCheck: 'ลองตอบเองก่อนดูเฉลย',
-  reveal: (question) => `ดูเฉลยข้อ ${question}`,
+  finished: { title: 'ส่วนที่เรียนจบแล้ว', count: (done, total) => `${done} จาก ${total} ตอน` },
   optional: 'เนื้อหาเสริม',
   chapters: {
     dlq: {
