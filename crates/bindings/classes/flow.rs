@@ -4,8 +4,8 @@ use crate::flow_track::{FlowTrack, run_of};
 use bindings::{error, to_js};
 use flow::{
     FiguresView, Flow, Gauge, Growth, Measure, Parameter, PictureView, Scene, Session, SettingFault,
-    SettingFaultView, SettingProblem, Settings, Simulation, Views as _, calm_after, catalogue, comparison,
-    parting,
+    SettingFaultView, SettingProblem, Settings, Simulation, Snapshot, Views as _, calm_after, catalogue,
+    comparison, parting,
 };
 use js_sys::Error;
 use machine::Linked as _;
@@ -239,6 +239,19 @@ impl FlowLab {
         let mut run = run_of(world)?;
         run.go_until(u64::from(milliseconds) * 1_000);
         to_js(&PictureView::of(&run))
+    }
+
+    /// Snapshots of the scene's own world at ascending times, in milliseconds, from a run of their own.
+    ///
+    /// # Errors
+    /// As [`FlowLab::prepare`].
+    pub fn snapshots(&self, times: &[u32]) -> Result<JsValue, Error> {
+        let mut run = run_of(self.session.worlds().first().ok_or_else(no_world)?)?;
+        let at = |time: &u32| {
+            run.go_until(u64::from(*time) * 1_000);
+            Snapshot::of(&run)
+        };
+        to_js(&times.iter().map(at).collect::<Vec<_>>())
     }
 
     fn known(&self, world: u32) -> Result<&Simulation, Error> {

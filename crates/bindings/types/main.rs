@@ -159,6 +159,7 @@ fn flow(to: &mut Declarations) {
     to.add::<flow::PictureView>();
     to.add::<flow::TrackView>();
     to.add::<flow::MechanismView>();
+    to.add::<flow::Snapshot>();
     to.add::<flow::SettingFaultView>();
     to.add::<flow::Refusal>();
     to.add::<flow::Alarms>();

@@ -31,6 +31,8 @@ pub struct KeyOrder {
     pub overtaken: u64,
     /// Pairs of one key that were handled the wrong way round.
     pub pairs: u64,
+    /// The first such pair among open messages: its key, the earlier number and the later one.
+    pub(crate) first_reordering: Option<(u32, u32, u32)>,
 }
 
 impl KeyOrder {
@@ -55,6 +57,11 @@ impl KeyOrder {
         let later = line.handled_after(number);
         self.overtaken += u64::from(later > 0);
         self.pairs += u64::from(later);
+        if later > 0 && self.first_reordering.is_none() {
+            let mut ahead = line.ahead.iter().zip(line.low..);
+            let overtaker = ahead.find(|(state, it)| *it > number && **state == Closed::Handled);
+            self.first_reordering = overtaker.map(|(_, it)| (key, number, it));
+        }
         line.close(number, Closed::Handled);
     }
 

@@ -70,6 +70,7 @@ mod comparison;
 mod crossing;
 mod key_trace;
 mod mechanism;
+mod snapshot;
 mod track;
 mod flow;
 mod scenario;
@@ -101,6 +102,7 @@ pub use settings::{
     MAX_MESSAGES, MAX_SCENARIO, PARAMETERS, Parameter, SettingFault, SettingProblem, Settings, Unit,
 };
 pub use simulation::Simulation;
+pub use snapshot::{KindCounts, PartitionBacklog, SampledMessage, Snapshot};
 pub use tiny::{TinyAction, TinyLog, TinyState};
 pub use track::{Changes, OF_LANE, OF_WORLD, Stand, Track, TrackView};
 pub use view::{

@@ -167,6 +167,7 @@ impl Simulation {
         let (key, place) = (self.messages[slot].key, self.messages[slot].place_in_key);
         self.order.closed(key, place);
         self.messages.set(slot, State::Lost);
+        self.lost.add(&self.messages[slot]);
         self.dead.settled(&self.messages[slot], self.now, &mut self.figures.totals);
     }
 }

@@ -9,6 +9,7 @@ use crate::keys::Keys;
 use crate::log::Log;
 use crate::message::{Messages, Slot, State};
 use crate::settings::{SettingFault, Settings};
+use crate::snapshot::KindCounts;
 use crate::workers::Worker;
 use crate::world::{Broker, World};
 use machine::event_queue::{Calendar, Planned};
@@ -165,6 +166,8 @@ pub struct Simulation {
     pub(crate) column: Column,
     pub(crate) column_ends: u64,
     pub(crate) figures: Figures,
+    pub(crate) lost: KindCounts,
+    pub(crate) expired: KindCounts,
 }
 
 impl Simulation {
@@ -200,6 +203,8 @@ impl Simulation {
             column: Column::default(),
             column_ends: column,
             figures: Figures { column, ..Figures::default() },
+            lost: KindCounts::default(),
+            expired: KindCounts::default(),
             world,
         };
         run.figures.partitions = vec![Vec::new(); partitions as usize];

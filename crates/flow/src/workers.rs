@@ -449,6 +449,7 @@ impl Simulation {
         let (key, place) = (self.messages[slot].key, self.messages[slot].place_in_key);
         self.order.closed(key, place);
         self.messages.set(slot, State::Expired);
+        self.expired.add(&self.messages[slot]);
         self.dead.settled(&self.messages[slot], self.now, &mut self.figures.totals);
         self.messages.tidy(slot);
     }

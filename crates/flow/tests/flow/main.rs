@@ -6,3 +6,4 @@ mod flow_claims;
 mod flow_theory;
 mod flow_tracks;
 mod mechanisms;
+mod snapshots;

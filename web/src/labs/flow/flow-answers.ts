@@ -2,7 +2,7 @@
 //
 // All worlds run in one worker, a slice of each in turn, so that they end together. A newer run ends the present one.
 import { FlowLab, type FlowTrack } from 'bindings/flow.js';
-import { type Alarms, type Catalogue, type FiguresView, type FlowView, type MechanismView, type PictureView, type Refusal, series, type SettingFaultView, type TrackView, type Year } from '../../core/types/flow.ts';
+import { type Alarms, type Catalogue, type FiguresView, type FlowView, type MechanismView, type PictureView, type Refusal, series, type SettingFaultView, type Snapshot, type TrackView, type Year } from '../../core/types/flow.ts';
 import { pause } from '../../core/pause.ts';
 import { isRefused, type Refused } from '../../core/refused.ts';
 
@@ -38,6 +38,13 @@ export interface Run {
   figures: FiguresView;
   series: Uint32Array[];
   partitions: Uint32Array[];
+}
+
+/** A link's own world, run to its end. */
+export interface Recording {
+  settings: FlowView['settings'];
+  figures: FiguresView;
+  snapshots: Snapshot[];
 }
 
 /** The scene after something was done, or why it was not. */
@@ -165,6 +172,17 @@ async function earlier(link: string, undone: number, world: number, span: Span):
   return tracks?.[0] ?? null;
 }
 
+/** For the decisions, whose runs are short enough for one slice. The page's lab stays where it is. */
+function record(link: string, times: number[]): Recording {
+  const lab = new FlowLab();
+  lab.open(link);
+  lab.prepare(true);
+  while (!lab.run(0, SHARE));
+  const recording = { settings: lab.view().settings, figures: lab.figures(0), snapshots: lab.snapshots(Uint32Array.from(times)) } as Recording;
+  lab.free();
+  return recording;
+}
+
 const pageLab = () => (instance ??= new FlowLab());
 
 /** Times are in milliseconds. */
@@ -190,6 +208,7 @@ export const flowMethods = {
   calm: (world: number, after: number) => pageLab().calm_after(world, after),
   tracks: (worlds: number[], span: Span) => follow(pageLab(), worlds, span),
   earlier,
+  record,
   /** What an alert would have told in each run, beyond an age or a count; null when that is no number. */
   alarms: (isAge: boolean, threshold: string) => pageLab().alarms(isAge, threshold) as Alarms[] | null,
   /** The partitions that years ahead need, or what is wrong with a number. */

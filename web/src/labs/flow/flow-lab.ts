@@ -1,4 +1,4 @@
-// The lab of flows: a scene is played beside its twins from one seed; all that can be set and read of it is folded below.
+// The flow lab: a scene asks for its fix, or is played beside its twins. Its settings and metrics are under Experiment.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
@@ -10,6 +10,7 @@ import type { Growth, SceneAction } from './flow-answers.ts';
 import { NotLoaded } from '../../core/remote.ts';
 import { isRefused, type Refused } from '../../core/refused.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
+import { type Choice, isRight, linkOf } from '../../ui/decision/table.ts';
 import { dock } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
@@ -22,6 +23,7 @@ import { layoutOf } from '../../ui/stop-layout.ts';
 import { type FlowText, flowTexts } from './words.en.ts';
 import { alertPanel, firstThresholds, thresholdText, type Thresholds, type Watched } from './alert-panel.ts';
 import { type Chart, chartsPanel, tellingMoment } from './charts-panel.ts';
+import type { FlowDecisions } from './decision/flow-decisions.ts';
 import { about } from './figures.ts';
 import { figuresPanel, withLessonNames } from './figures-panel.ts';
 import type { Lessons } from './lessons.ts';
@@ -69,6 +71,10 @@ export class FlowLabElement extends LabShell {
   @property({ type: Boolean }) dense = false;
 
   @state() private view: FlowView | undefined;
+  /** The decision's run that was last asked for. It is set at the press, before the worker answers. */
+  @state() private choice: Choice | undefined;
+  /** The decision's run on screen, which stays until the next run is ready. */
+  @state() private shownChoice: Choice | undefined;
   @state() private parameters: ParameterView[] = [];
   @state() private runs: Run[] = [];
   /** The runs were not stopped before their end. */
@@ -110,6 +116,7 @@ export class FlowLabElement extends LabShell {
 
   #flows: Flows | undefined;
   #course: typeof import('./lesson-panel.ts') | undefined;
+  #decisions: FlowDecisions | undefined;
   #firstRun: Promise<void> | undefined;
   #wasDetached = false;
   #link = '';
@@ -138,7 +145,8 @@ export class FlowLabElement extends LabShell {
   }
 
   override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>('dlq-lab-flow-stage')?.focus();
+    if (this.shownChoice) super.focus();
+    else this.renderRoot.querySelector<HTMLElement>('dlq-lab-flow-stage')?.focus();
   }
 
   override connectedCallback(): void {
@@ -162,6 +170,7 @@ export class FlowLabElement extends LabShell {
     const [catalogue, course] = await Promise.all([this.#ask((flows) => flows.catalogue()), this.limits ? undefined : import('./lesson-panel.ts')]);
     if (!catalogue) return;
     this.#course = course;
+    this.#decisions ??= course && new course.FlowDecisions(this, (link) => void this.#do({ open: link }));
     this.parameters = catalogue[1];
     if (this.#link) this.#firstRun = this.#do({ open: this.#link }, this.span, this.#opening);
     else this.#firstRun = this.start.link ? this.#openStart(this.start.link) : this.#do({ begin: FIRST });
@@ -178,7 +187,7 @@ export class FlowLabElement extends LabShell {
   /** How the page differs from what the core's link alone would open. */
   get #linkView(): FlowLinkView {
     if (this.#opening) return this.#opening;
-    if (this.limits || this.#trackedLink !== this.#link || this.tracks.length === 0) return {};
+    if (this.limits || this.choice || this.#trackedLink !== this.#link || this.tracks.length === 0) return {};
     const [from, until] = this.#isDefaultSpan ? [] : this.span;
     const [beforefrom, beforeuntil] = this.beforeFix?.span ?? [];
     return { from: from || undefined, until, beforefrom: beforefrom || undefined, beforeuntil, whole: this.isAll, ...this.#stageView };
@@ -190,7 +199,7 @@ export class FlowLabElement extends LabShell {
   }
 
   #tellStep(view: FlowView, isRerun: boolean, isInitial: boolean): void {
-    this.#wasFixed = isRerun || mendedAt(view) !== undefined;
+    this.#wasFixed = this.choice ? isRight(this.choice) : isRerun || mendedAt(view) !== undefined;
     const summary = { scenario: view.scene, fixed: this.#wasFixed };
     tell.step(this, { answer: this.runs.map(({ figures }) => figures.digest), link: this.#link, summary }, isInitial);
   }
@@ -200,7 +209,7 @@ export class FlowLabElement extends LabShell {
     const { view } = this;
     this.#stageView = stageView;
     this.#viewLink.refresh();
-    if (!view || this.#trackedLink !== this.#link || !this.isWhole || this.isTracking || mendedAt(view) !== undefined) return;
+    if (!view || this.choice || this.#trackedLink !== this.#link || !this.isWhole || this.isTracking || mendedAt(view) !== undefined) return;
     if (stageView.rerun !== this.#wasFixed) this.#tellStep(view, stageView.rerun, this.isUntouched);
   };
 
@@ -230,15 +239,22 @@ export class FlowLabElement extends LabShell {
 
   /** Does something with the scene, and runs it anew where it is another then; `shown` is seen of it, where the scene stays. */
   async #do(action: SceneAction, shown = this.span, linkView?: FlowLinkView): Promise<void> {
+    const decision = 'begin' in action ? this.#course?.decisionOf(action.begin) : undefined;
+    if (decision) return this.#do({ open: decision.failure });
+    if ('open' in action) this.choice = this.#decisions?.step.at(action.open) ?? this.choice;
     const done = ++this.#done;
     const { isUntouched } = this;
     const stand = await this.#ask((flows) => flows.do(action));
     if (!stand) return;
     const { link, fault, refusal, badLink } = stand;
     const { worlds, compared } = stand.view;
-    const view = this.limits ? { ...stand.view, worlds: worlds.slice(0, 1), compared: compared.filter(([world]) => world === 0) } : stand.view;
+    const choice = this.#decisions?.step.at(link);
+    const view = this.limits || choice ? { ...stand.view, worlds: worlds.slice(0, 1), compared: compared.filter(([world]) => world === 0) } : stand.view;
     this.drafts = draftsAfter(action, fault, this.drafts);
     if (done !== this.#done) return;
+    this.choice = choice;
+    // A link to another run of a decision's scene has its settings under Experiment.
+    this.isOpen ||= 'open' in action && !choice && !this.compact && this.#course?.decisionOf(view.scene) !== undefined;
     this.refusal = refusal;
     this.seedFault = fault && 'seed' in action ? fault : undefined;
     this.scenarioFault = fault && 'read' in action ? fault : undefined;
@@ -252,7 +268,7 @@ export class FlowLabElement extends LabShell {
     this.view = view;
     this.#link = link;
     const refused = (badLink as Refused | null) ?? (linkView && !fitsRun(linkView, this.#length) ? brokenLink() : undefined);
-    this.#opening = refused ? undefined : linkView;
+    this.#opening = refused || choice ? undefined : linkView;
     this.#viewLink.set(link);
     if (refused && 'open' in action) this.rejectLink(withView(action.open, linkView ?? {}), refused);
     if (!this.growth) void this.#expect();
@@ -264,7 +280,7 @@ export class FlowLabElement extends LabShell {
     const isAgain = !isOther && length === this.#length && ('take' in action || 'go' in action);
     if (!isAgain) {
       this.acted = 0;
-      this.isAll = this.#opening?.whole ?? false;
+      this.isAll = this.#opening?.whole ?? choice !== undefined;
     } else if (!isSame) this.acted = Math.max(0, this.acted + ('go' in action && action.go === 'back' ? -1 : 1));
     if (isSame && this.runs.length > 0 && this.percent === undefined) {
       // The worker has left aside what it was following.
@@ -293,7 +309,7 @@ export class FlowLabElement extends LabShell {
     this.#isStopped = false;
     this.isHeld = false;
     this.percent = 0;
-    const runs = await this.#ask((flows) => flows.run(this.limits !== undefined));
+    const runs = await this.#ask((flows) => flows.run(this.limits !== undefined || this.choice !== undefined));
     if (!runs || done !== this.#done || !this.view) return;
     this.percent = undefined;
     // The link lacks its view until the tracks arrive, so the lab stays busy.
@@ -340,9 +356,10 @@ export class FlowLabElement extends LabShell {
   /** Takes from the core what moved in a stretch of time; when it happens, where none is given. */
   async #track(given?: Span): Promise<void> {
     const done = this.#done;
-    const { view } = this;
+    const { view, choice } = this;
     if (!view) return;
     this.isTracking = true;
+    if (choice) await this.#decisions?.load(choice, (link, times) => this.#ask((flows) => flows.record(link, times)));
     const isAll = this.isAll || this.limits !== undefined;
     const all: Span = this.span[1] === this.#length && this.span[0] === 0 ? this.span : [0, this.#length];
     const opening = this.#opening;
@@ -355,6 +372,7 @@ export class FlowLabElement extends LabShell {
     this.isTracking = false;
     this.tracks = tracks;
     this.tracked = view;
+    this.shownChoice = choice;
     this.span = span;
     this.beforeFix = before;
     this.restored = opening && Object.keys(opening).length > 0 ? { at: opening.at, rerun: opening.rerun ?? false } : undefined;
@@ -432,23 +450,40 @@ export class FlowLabElement extends LabShell {
     const { view, runs } = this;
     const [words, units] = [this.#words, this.#units];
     if (!view) return undefined;
-    const isBusy = (this.percent !== undefined && !this.isHeld) || this.isTracking;
+    const isBusy = (this.percent !== undefined && !this.isHeld) || this.isTracking || (this.choice !== undefined && linkOf(this.choice) !== this.#trackedLink);
     const shown = this.tracks.length > 0 ? this.tracked : undefined;
     const isDone = this.percent === undefined && runs.length > 0 && this.isWhole;
     const lessons = this.compact ? undefined : this.#lessons;
     // The title belongs to the scenario on screen, which follows the picker once its run is ready.
     const { scene, is_shipped } = shown ?? view;
+    const choice = shown && this.shownChoice;
+    const isNamed = !choice || this.#decisions?.step.isAnswered(choice);
+    const setup = choice ? '' : is_shipped ? lessons?.[scene].setup : words.customized;
     const panels = this.isOpen
-      ? html`<div class=${`panels ${runs.length === view.worlds.length ? 'shown' : ''}`}>${this.#panels(view, runs, this.#named(view), units)}</div>`
+      ? html`${choice ? this.#stage(shown, view) : nothing}<div class=${`panels ${runs.length === view.worlds.length ? 'shown' : ''}`}>${this.#panels(view, runs, this.#named(view), units)}</div>`
       : nothing;
     return html`<div class=${`flow ${this.limits ? 'limited' : ''}`} aria-busy=${isBusy}>
-      ${lessons ? labHeading(lessons[scene].title, is_shipped ? lessons[scene].setup : words.customized, this.picker()) : nothing}
+      ${lessons ? labHeading(lessons[scene].title, setup ?? '', this.picker()) : nothing}
       ${this.refusal && !this.limits && !this.isOpen ? html`<p class="problem" role="alert">${words.refusals[this.refusal]}</p>` : nothing}
-      ${shown ? this.#stage(shown, view) : nothing} ${this.#messages > SLOW && !isDone ? this.#running(words, units) : nothing}
-      ${!shown && !this.limits && this.#messages > SLOW ? dock(undefined, 0, { forward: this.onward(this.#reset), reset: { run: this.#reset } }, this.text) : nothing}
-      ${lessons && (shown || !isBusy) ? html`${this.#course?.lessonEnding(scene, lessons, this.text)}${this.#checklist()}` : nothing}
+      ${choice ? this.#decision(choice) : shown ? this.#stage(shown, view) : nothing}
+      ${this.#isSlow && !isDone ? this.#running(words, units) : nothing}
+      ${!shown && !this.limits && this.#isSlow ? dock(undefined, 0, { forward: this.onward(this.#reset), reset: { run: this.#reset } }, this.text) : nothing}
+      ${lessons && isNamed && (shown || !isBusy) ? html`${this.#course?.lessonEnding(scene, lessons, this.text)}${this.#checklist()}` : nothing}
       ${this.compact && !this.limits ? nothing : experiment(panels, this.text, { isOpen: this.isOpen, onToggle: (isOpen) => this.#open(isOpen) })}
     </div>`;
+  }
+
+  /** A decision's run is short, although a burst inflates its estimate. */
+  get #isSlow(): boolean {
+    return !this.choice && this.#messages > SLOW;
+  }
+
+  #decision(shown: Choice): TemplateResult {
+    const decisions = this.#decisions as FlowDecisions;
+    const choice = this.choice?.decision === shown.decision ? this.choice : shown;
+    const { scene } = this.tracked as FlowView;
+    const onward = this.#onwardFrom(scene, this.view?.scene ?? scene, () => decisions.step.restart(choice.decision));
+    return html`${decisions.picture(shown)}${decisions.dock({ choice, onward, share: this.share })}`;
   }
 
   get #lessons(): Lessons | undefined {
@@ -471,9 +506,15 @@ export class FlowLabElement extends LabShell {
   }
 
   /** A second press while the next scenario is computed must not skip it. */
-  #onwardFrom(shown: Scene, chosen: Scene): LabAction {
-    if (shown === chosen) return this.onward(() => void this.#do({ begin: shown }));
+  #onwardFrom(shown: Scene, chosen: Scene, restart: () => void): LabAction {
+    if (shown === chosen) return this.onward(restart);
     return { name: 'next-entry', label: this.text.actions.next(this.#lessons?.[chosen].title ?? ''), run: () => {} };
+  }
+
+  /** Another run of a decision's scene leads back to its question. */
+  #stageOnward(shown: Scene, chosen: Scene): LabAction | undefined {
+    const decision = shown === chosen ? this.#course?.decisionOf(shown) : undefined;
+    return decision ? this.#decisions?.step.backTo(decision) : this.#onwardFrom(shown, chosen, () => void this.#do({ begin: shown }));
   }
 
   readonly #reset = (): void => {
@@ -510,16 +551,17 @@ export class FlowLabElement extends LabShell {
   /** `view` is the scene that is drawn; `latest` may already have newer settings. */
   #stage(view: FlowView, latest: FlowView): TemplateResult {
     const { limits } = this;
+    const isSecondary = this.shownChoice !== undefined;
     const [words, units] = [this.#words, this.#units];
     const act = (deed: InterventionName, at: number, numbers: string[] = []) =>
       void this.#do({ take: interventionText(deed, at, numbers) }, spanAfter(at, this.span, this.#length));
     const on: StageCallbacks = {
       kill: (worker, at) => act('kill', at, [String(worker)]),
       serve: (isBroken, at) => act(isBroken ? 'break' : 'heal', at),
-      undo: limits ? undefined : () => void this.#do({ go: 'back' }),
-      reset: this.#reset,
-      share: limits ? undefined : this.share,
-      onward: this.#onwardFrom(view.scene, latest.scene),
+      undo: limits || isSecondary ? undefined : () => void this.#do({ go: 'back' }),
+      reset: isSecondary ? undefined : this.#reset,
+      share: limits || isSecondary ? undefined : this.share,
+      onward: isSecondary ? undefined : this.#stageOnward(view.scene, latest.scene),
       mend: (at) => void this.#mend(at),
       turn: (isAll) => {
         this.isAll = isAll;
@@ -530,6 +572,7 @@ export class FlowLabElement extends LabShell {
     };
     return html`<dlq-lab-flow-stage
       ?dense=${this.dense}
+      ?inline-dock=${isSecondary}
       .language=${this.language}
       .text=${this.text}
       .lesson=${this.#lessons?.[view.scene]}
@@ -555,7 +598,7 @@ export class FlowLabElement extends LabShell {
     // While a run tells how far it is, what shows the last one is not written anew.
     const still = (more: unknown[], part: () => TemplateResult) => guard([view, runs, this.text, ...more], part);
     const isDone = this.percent === undefined && isShown && this.isWhole;
-    return html`${this.#lessons ? this.#scene(view, words) : nothing} ${this.#messages > SLOW && isDone ? this.#running(words, units) : nothing}
+    return html`${this.#lessons ? this.#scene(view, words) : nothing} ${this.#isSlow && isDone ? this.#running(words, units) : nothing}
       ${isShown ? still([this.chart, this.at, this.thresholds, this.alarms], () => this.#charts(view, words, units)) : nothing}
       ${picturePanel(view, { at: this.at, length: this.#length, pictures: this.pictures, speed: this.speed }, (speed) => (this.speed = speed), words, units)}
       ${this.limits ? nothing : this.#interventions(view, words, units)}

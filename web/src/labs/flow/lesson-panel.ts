@@ -1,4 +1,4 @@
-// The teaching text around a scenario: its entry in the picker, its takeaway and its note. The exercises do not load it.
+// The teaching text around a scenario: its entry in the picker, its decision, its takeaway and its note. The exercises do not load it.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Scene } from '../../core/types/flow.ts';
 import type { MenuEntry } from '../../ui/picker.ts';
@@ -10,6 +10,7 @@ import { outline } from './outline.ts';
 import { articles, sources } from './sources.ts';
 import type { FlowText } from './words.en.ts';
 
+export { decisionOf, FlowDecisions } from './decision/flow-decisions.ts';
 export { lessonTexts };
 
 export const menuEntries = (lessons: Lessons, { topics }: FlowText): MenuEntry[] =>

@@ -7,5 +7,5 @@ export const outline: [Topic, Scene[]][] = [
   ['failures', ['poison', 'retry-storm', 'run-book', 'redrive']],
   ['delivery', ['guarantees', 'second-reader', 'replay', 'retention']],
   ['partitions', ['idle-consumers', 'hot-key', 'more-partitions']],
-  ['backlog', ['lag-in-time', 'lag-alert', 'drain', 'useful-age']],
+  ['backlog', ['useful-age', 'lag-in-time', 'lag-alert', 'drain']],
 ];

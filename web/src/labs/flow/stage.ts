@@ -67,10 +67,10 @@ export interface StageCallbacks {
   /** What the workers call breaks, or is there again. */
   serve(isBroken: boolean, at: number): void;
   undo: (() => void) | undefined;
-  reset(): void;
+  reset: (() => void) | undefined;
   share: (() => void) | undefined;
-  /** The forward button once the scenario is finished. */
-  onward: LabAction;
+  /** The forward button once the scenario is finished. Undefined under a decision's Experiment, which has the only one. */
+  onward: LabAction | undefined;
   /** What goes wrong is mended in the run. */
   mend(at: number): void;
   /** All of the run, or the part in which it happens. */
@@ -194,7 +194,7 @@ export class FlowStageElement extends LitElement {
       // It goes on from where it was mended.
       this.at = (isMended && this.mendedAt) || from;
       if (this.isAlone) this.at = Math.max(from, Math.min(until, this.moment));
-      else if (isStill()) this.#rest(this.#highlight);
+      else if (isStill() || !this.on.onward) this.#rest(this.#highlight);
       else this.#play();
     }
   }
@@ -367,7 +367,7 @@ export class FlowStageElement extends LitElement {
     const shown = this.#hidesHealthy && this.#selectedTime === undefined ? this.#frames.slice(0, -1) : this.#frames;
     const systems = shown.map((frames, place) => ({ title: titles[place] ?? '', frames }));
     const result = scenarioResult({ at, systems, fix, hasInjectedCrash: fault?.deed === 'kill' }, words, units);
-    if (!this.lesson || this.#isFixDue || this.isPlaying || fault || !this.view.is_shipped) return result;
+    if (!this.lesson?.conclusion || this.#isFixDue || this.isPlaying || fault || !this.view.is_shipped) return result;
     return { ...result, words: words.stage.concluded(result.words, this.lesson.conclusion) };
   }
 
@@ -403,7 +403,7 @@ export class FlowStageElement extends LitElement {
     const result = this.#result(first, good);
     const isAlone = frames.length === 1;
     const before = this.#baseline(this.#curves[0] ?? first);
-    const latest = this.isAlone ? undefined : panels.findLast(({ isSummary }) => !isSummary);
+    const latest = this.isAlone || !this.on.onward ? undefined : panels.findLast(({ isSummary }) => !isSummary);
     return html`
       <div class=${`picture ${this.isAlone ? 'exercise' : ''}`}>
       <slot></slot>
@@ -456,13 +456,14 @@ export class FlowStageElement extends LitElement {
       play: isStill() || !this.hasPlayback ? undefined : { run: () => this.#press(), isPlaying: this.isPlaying },
       step: this.hasPlayback ? { run: () => this.#step() } : undefined,
       undo: undo && { run: () => (this.isRerun ? this.#restore({ at: undefined, rerun: false }) : undo()), isEnabled: canUndo },
-      reset: { run: reset },
+      reset: reset && { run: reset },
       share: share && { run: share },
     };
   }
 
   /** The failure, the fix, its result, then onward. */
-  #forward(): LabAction {
+  #forward(): LabAction | undefined {
+    if (!this.on.onward) return undefined;
     const { skip, skipToFailure } = this.#words.stage;
     if (this.isPlaying) return { name: 'skip', label: this.#isFixDue ? skipToFailure : skip, run: () => this.#rest(this.#highlight) };
     return this.#isFixDue ? { name: 'fix', label: this.lesson?.fix ?? '', run: () => this.#mend() } : this.on.onward;
@@ -472,7 +473,7 @@ export class FlowStageElement extends LitElement {
     const { frames, title, isSummary } = panel;
     const { at } = this;
     const picture = () =>
-      frames.mechanism && !this.isAlone
+      frames.mechanism && this.lesson?.fix
         ? html`<dlq-lab-flow-mechanism .language=${this.language} .picture=${{ frames, failing: this.#frames[0], at, units }}></dlq-lab-flow-mechanism>`
         : this.#lanes(panel, layout, words, units);
     return html`<section class=${`card world ${kind} ${isSummary ? 'summary' : ''}`} aria-label=${title} ${keepInView(isLatest)}>

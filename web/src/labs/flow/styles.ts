@@ -1,6 +1,7 @@
 // How the flows look: the styles of their parts, and what is their own.
 import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
+import { decisionStyles } from '../../ui/decision/styles.ts';
 import { factStyles } from '../../ui/facts.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { pictureStyles } from './picture-panel.ts';
@@ -15,6 +16,9 @@ const own = css`
     display: grid;
     gap: 0.6rem;
     grid-template-columns: minmax(0, 1fr);
+  }
+  dlq-lab-flow-outcome.card {
+    padding: 0.5rem 0.75rem;
   }
   .card.moves {
     padding: 0.5rem 0.75rem;
@@ -181,4 +185,4 @@ const own = css`
   }
 `;
 
-export const styles = [...shellStyles, cardStyles, factStyles, pictureStyles, own];
+export const styles = [...shellStyles, cardStyles, decisionStyles, factStyles, pictureStyles, own];

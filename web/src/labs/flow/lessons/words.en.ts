@@ -6,10 +6,8 @@ export const lessons: Lessons = {
     title: 'Poison messages and head-of-line blocking',
     setup: 'A poison message fails on every attempt, so retrying it blocks the messages behind it in its partition.',
     worlds: ['Unlimited retries', 'Retry queue + DLQ'],
-    fix: 'Fix: add a DLQ',
-    conclusion: 'A DLQ ends head-of-line blocking by a poison message.',
     summary:
-      'Retrying a poison message in place blocks its whole partition: head-of-line blocking. Retry from a separate queue with backoff, and move the message to a dead-letter queue (DLQ) after a limit, here 6 attempts. The trade-off: later messages can overtake it.',
+      'Retrying a poison message in place blocks its whole partition: head-of-line blocking. Retry from a separate delay queue with backoff, and move the message to a dead-letter queue (DLQ) after a limit, here 6 attempts. The trade-off: later messages can overtake it.',
     systems: {
       SQS: 'RedrivePolicy, maxReceiveCount. Head-of-line blocking occurs only within a FIFO message group, not in standard queues.',
       Kafka: 'In a consumer group, your code writes to retry and dead-letter topics. Kafka Connect has errors.deadletterqueue.topic.name.',
@@ -24,8 +22,6 @@ export const lessons: Lessons = {
     title: 'Queue vs. log',
     setup: 'Billing reads every message. Analytics subscribes one minute late and needs the earlier ones.',
     worlds: ['Queue', 'Log'],
-    fix: 'Fix: use a log',
-    conclusion: 'A log retains records, and each consumer group has its own offset.',
     summary:
       'A queue deletes a message once it is acknowledged. A log retains it, and each consumer group tracks its own position (offset). Use a queue for tasks, and a log for events that several services read or replay.',
     systems: { SQS: 'Queue: DeleteMessage', Kafka: 'Log: auto.offset.reset=earliest', RabbitMQ: 'Queue: quorum queue. Log: stream' },
@@ -73,26 +69,24 @@ export const lessons: Lessons = {
     systems: { SQS: 'DeleteMessage, visibility timeout', Kafka: 'Offset commit', RabbitMQ: 'basic.ack' },
   },
   'retry-storm': {
-    title: 'Retry storms and jitter',
+    title: 'Retry storms',
     setup: 'The API is down for two seconds, and every failed call retries exactly eight seconds later.',
     worlds: ['Fixed backoff', 'Backoff with jitter'],
-    fix: 'Fix: add jitter',
-    conclusion: 'Jitter spreads retries out, which prevents a retry storm.',
     summary:
-      'Calls that fail together retry together and overload a service that has just recovered: a retry storm. Jitter randomizes each backoff delay, which spreads the retries out.',
+      'Calls that fail together retry together and overload the service again: a retry storm. Use exponential backoff and jitter together. Jitter randomizes each delay, which spreads the retries out. Backoff makes the attempts last through a long outage, where jitter alone does worse.',
     systems: {
       SQS: 'ChangeMessageVisibility with a random delay',
       Kafka: 'Your consumer adds the random delay, for example with pause() and resume() on a retry topic',
     },
   },
   'lag-in-time': {
-    title: 'Consumer lag',
+    title: 'Time to catch up',
     setup: 'Both systems build up a backlog of 40,000 messages before their consumers start.',
     worlds: ['2 consumers', '20 consumers'],
     fix: 'Fix: add consumers',
-    conclusion: 'Measure consumer lag in time to catch up, not in messages.',
+    conclusion: 'The same backlog takes minutes or hours to clear, counted from the restart.',
     summary:
-      'Consumer lag is how far consumers are behind. Time to catch up is backlog ÷ (consume rate − produce rate). With 10 new messages a second, consuming 200 a second takes minutes; consuming 20 takes over an hour.',
+      'Consumer lag is the oldest waiting message’s age. Time to catch up counts from the restart, and is backlog ÷ (consume rate − produce rate). With 10 new messages a second, consuming 200 a second takes minutes; consuming 20 takes over an hour.',
     systems: {
       SQS: 'ApproximateNumberOfMessagesVisible',
       Kafka:
@@ -117,8 +111,6 @@ export const lessons: Lessons = {
     title: 'Hot partitions',
     setup: 'Messages are partitioned by merchant, and merchant A sends 40% of the traffic.',
     worlds: ['One hot key', 'Evenly spread keys'],
-    fix: 'Fix: use a finer key',
-    conclusion: 'No hot partition, but order now holds only per account.',
     summary:
       'All messages with the same partition key go to one partition, so adding partitions does not relieve a hot key. Choose a finer key, such as the account ID. Order is then guaranteed only within that key.',
     systems: { Kafka: 'Record key', SQS: 'FIFO: MessageGroupId', RabbitMQ: 'Consistent hash exchange: routing key' },
@@ -144,16 +136,18 @@ export const lessons: Lessons = {
     systems: { SQS: 'MessageRetentionPeriod', Kafka: 'retention.ms', RabbitMQ: 'Stream: max-age' },
   },
   'useful-age': {
-    title: 'Message expiry (TTL)',
+    title: 'Consumer lag',
     setup: 'After a two-hour outage, most of the backlog is stale one-time codes and notifications.',
     worlds: ['Process everything', 'Skip expired messages'],
-    fix: 'Fix: set a TTL',
-    conclusion: 'A time to live (TTL) skips stale work; ledger events never expire.',
     summary:
-      'Give each message type a time to live (TTL). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A ledger event records money that has already moved, so it must be processed however late it is.',
+      'Consumer lag is the age of the oldest waiting message, so alert on that. To catch up, give each message type a time to live (TTL). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A ledger event records money that has already moved, so it must be processed however late it is.',
     systems: {
       RabbitMQ: 'message-ttl, expiration',
-      SQS: 'Have the producer put a timestamp in the message, and check it in the consumer. Do not use SentTimestamp: a redrive resets it.',
+      SQS: 'Lag is ApproximateAgeOfOldestMessage. For a TTL, have the producer put a timestamp in the message, and check it in the consumer. Do not use SentTimestamp: a redrive resets it.',
+    },
+    note: {
+      title: 'Get approval before you discard a backlog',
+      text: 'If scaling out is not enough, you may have to discard messages. That is a business decision, and it cannot be undone. Agree before an incident which topics may be discarded and who approves it, then record the approver, the offsets and the count. Ledger events are never discarded.',
     },
   },
   drain: {
@@ -165,17 +159,11 @@ export const lessons: Lessons = {
     summary:
       'Scaling out helps only up to the partition count. New partitions take new traffic only and can reorder messages, so provision spare partitions before an incident.',
     systems: { Kafka: 'The topic’s partition count, consumer group rebalance', RabbitMQ: 'Super stream' },
-    note: {
-      title: 'Get approval before you discard a backlog',
-      text: 'If scaling out is not enough, you may have to discard messages. That is a business decision, and it cannot be undone. Agree before an incident which topics may be discarded and who approves it, then record the approver, the offsets and the count. Ledger events are never discarded.',
-    },
   },
   'run-book': {
     title: 'DLQ monitoring',
     setup: 'Messages reach the DLQ every day, but the alert fires only when there are more than 100.',
     worlds: ['Alert above 100', 'Alert above 0'],
-    fix: 'Fix: alert above 0',
-    conclusion: 'Alert on the first dead letter, and give the DLQ an owner.',
     summary: 'An unmonitored DLQ is silent data loss. Alert on the first message, and give the queue an owner and a runbook.',
     systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
   },

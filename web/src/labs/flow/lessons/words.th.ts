@@ -6,10 +6,8 @@ export const lessons: Lessons = {
     title: 'Poison message และ head-of-line blocking',
     setup: 'poison message ล้มเหลวทุกครั้ง ระหว่างที่ consumer ยัง retry อยู่ ข้อความข้างหลังใน partition เดียวกันต้องรอทั้งหมด',
     worlds: ['Retry ไม่จำกัด', 'Retry queue + DLQ'],
-    fix: 'แก้: เพิ่ม DLQ',
-    conclusion: 'DLQ แก้ head-of-line blocking ที่เกิดจาก poison message',
     summary:
-      'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ในอีกคิวพร้อม backoff แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
+      'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ใน delay queue พร้อม backoff แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
     systems: {
       SQS: 'RedrivePolicy, maxReceiveCount โดย head-of-line blocking เกิดเฉพาะใน message group ของ FIFO queue ไม่เกิดกับ standard queue',
       Kafka:
@@ -25,8 +23,6 @@ export const lessons: Lessons = {
     title: 'Queue กับ log ต่างกันอย่างไร',
     setup: 'service billing อ่านอยู่ก่อนแล้ว ส่วน analytics เริ่มอ่านช้าไปหนึ่งนาที และต้องการข้อความก่อนหน้านั้นด้วย',
     worlds: ['Queue', 'Log'],
-    fix: 'แก้: ใช้ log',
-    conclusion: 'log เก็บข้อความไว้ และแต่ละ consumer group มี offset ของตัวเอง',
     summary:
       'queue ลบข้อความทันทีที่ ack ส่วน log เก็บไว้ และแต่ละ consumer group จำตำแหน่งที่อ่าน (offset) เอง งานที่ทำแล้วจบให้ใช้ queue ส่วน event ที่หลาย service ต้องอ่านหรือ replay ให้ใช้ log',
     systems: { SQS: 'Queue: DeleteMessage', Kafka: 'Log: auto.offset.reset=earliest', RabbitMQ: 'Queue: quorum queue. Log: stream' },
@@ -72,23 +68,21 @@ export const lessons: Lessons = {
     systems: { SQS: 'DeleteMessage, visibility timeout', Kafka: 'Offset commit', RabbitMQ: 'basic.ack' },
   },
   'retry-storm': {
-    title: 'Retry storm และ jitter',
+    title: 'Retry storm',
     setup: 'API ล่มสองวินาที แล้วทุก call ที่ล้มเหลวก็ retry ในอีกแปดวินาทีพอดี',
     worlds: ['Backoff คงที่', 'Backoff พร้อม jitter'],
-    fix: 'แก้: เพิ่ม jitter',
-    conclusion: 'jitter กระจายเวลา retry จึงไม่เกิด retry storm',
     summary:
-      'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบที่เพิ่งฟื้นรับไม่ไหว เรียกว่า retry storm ส่วน jitter คือการสุ่มเวลา backoff เพื่อให้ retry กระจายออกไป',
+      'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบรับไม่ไหวอีกรอบ เรียกว่า retry storm ให้ใช้ exponential backoff คู่กับ jitter โดย jitter สุ่มเวลารอให้ retry กระจายออกไป ส่วน backoff ช่วยให้ยังเหลือโอกาส retry เมื่อระบบล่มนาน ซึ่งเป็นกรณีที่ jitter อย่างเดียวได้ผลแย่กว่า',
     systems: { SQS: 'ChangeMessageVisibility โดยสุ่มเวลารอ', Kafka: 'consumer ต้องสุ่มเวลารอเอง เช่น ใช้ pause() และ resume() กับ retry topic' },
   },
   'lag-in-time': {
-    title: 'Consumer lag',
+    title: 'เวลาที่ใช้ตามให้ทัน',
     setup: 'ทั้งสองระบบมี backlog สะสม 40,000 ข้อความก่อนที่ consumer จะเริ่มทำงาน',
     worlds: ['Consumer 2 ตัว', 'Consumer 20 ตัว'],
     fix: 'แก้: เพิ่ม consumer',
-    conclusion: 'ให้วัด consumer lag เป็นเวลาที่ใช้ตามทัน ไม่ใช่จำนวนข้อความ',
+    conclusion: 'backlog เท่ากันอาจใช้เวลาระบายไม่กี่นาทีหรือเป็นชั่วโมง นับจากที่ consumer กลับมา',
     summary:
-      'consumer lag บอกว่า consumer ตามหลังอยู่เท่าไร เวลาที่ใช้ตามให้ทันคือ backlog ÷ (อัตราอ่าน − อัตราเข้า) เมื่อมีข้อความใหม่วินาทีละ 10 ถ้าอ่านได้วินาทีละ 200 จะใช้ไม่กี่นาที แต่ถ้าได้แค่ 20 จะเกินหนึ่งชั่วโมง',
+      'consumer lag คืออายุของข้อความที่เก่าที่สุดที่ยังรออยู่ ส่วนเวลาที่ใช้ตามให้ทันนับจากที่ consumer กลับมา และเท่ากับ backlog ÷ (อัตราอ่าน − อัตราเข้า) เมื่อมีข้อความใหม่วินาทีละ 10 ถ้าอ่านได้วินาทีละ 200 จะใช้ไม่กี่นาที แต่ถ้าได้แค่ 20 จะเกินหนึ่งชั่วโมง',
     systems: {
       SQS: 'ApproximateNumberOfMessagesVisible',
       Kafka:
@@ -113,8 +107,6 @@ export const lessons: Lessons = {
     title: 'Hot partition',
     setup: 'แบ่ง partition ตามร้านค้า แต่ 40% ของข้อความมาจากร้าน A',
     worlds: ['มี hot key', 'Key กระจายเท่ากัน'],
-    fix: 'แก้: เปลี่ยน key',
-    conclusion: 'hot partition หายไป แต่รับประกันลำดับได้แค่ภายในบัญชี',
     summary:
       'ข้อความที่มี partition key เดียวกันไปลง partition เดียวกันเสมอ เพิ่ม partition จึงไม่ช่วย ให้เลือก key ที่ละเอียดขึ้น เช่น account ID โดยจะรับประกันลำดับได้เฉพาะภายใน key นั้น',
     systems: { Kafka: 'Record key', SQS: 'FIFO: MessageGroupId', RabbitMQ: 'Consistent hash exchange: routing key' },
@@ -139,16 +131,18 @@ export const lessons: Lessons = {
     systems: { SQS: 'MessageRetentionPeriod', Kafka: 'retention.ms', RabbitMQ: 'Stream: max-age' },
   },
   'useful-age': {
-    title: 'อายุของข้อความ (TTL)',
+    title: 'Consumer lag',
     setup: 'หลังระบบล่มสองชั่วโมง backlog ส่วนใหญ่เป็น OTP และการแจ้งเตือนที่เก่าเกินใช้',
     worlds: ['ประมวลผลทั้งหมด', 'ข้ามข้อความหมดอายุ'],
-    fix: 'แก้: ตั้ง TTL',
-    conclusion: 'TTL ช่วยข้ามงานที่เก่าเกินใช้ แต่ ledger event ห้ามหมดอายุ',
     summary:
-      'กำหนดอายุ (TTL) ให้ข้อความแต่ละชนิด ข้อความที่หมดอายุให้ ack และนับไว้โดยไม่ต้องประมวลผล งานที่ยังมีประโยชน์จะได้เสร็จเร็วขึ้น คำขอชำระเงินก็เก่าเกินใช้ได้ ให้พักไว้แล้วถามลูกค้าอีกครั้ง ส่วน ledger event บันทึกเงินที่เคลื่อนไปแล้ว จึงต้องประมวลผลให้ครบไม่ว่าจะช้าเพียงใด',
+      'consumer lag คืออายุของข้อความที่เก่าที่สุดที่ยังรออยู่ จึงควรตั้ง alert จากค่านี้ เมื่อต้องตามให้ทัน ให้กำหนดอายุ (TTL) แก่ข้อความแต่ละชนิด ข้อความที่หมดอายุให้ ack และนับไว้โดยไม่ต้องประมวลผล งานที่ยังมีประโยชน์จะได้เสร็จเร็วขึ้น คำขอชำระเงินก็เก่าเกินใช้ได้ ให้พักไว้แล้วถามลูกค้าอีกครั้ง ส่วน ledger event บันทึกเงินที่เคลื่อนไปแล้ว จึงต้องประมวลผลให้ครบไม่ว่าจะช้าเพียงใด',
     systems: {
       RabbitMQ: 'message-ttl, expiration',
-      SQS: 'ให้ producer ใส่ timestamp ในข้อความแล้วให้ consumer ตรวจ อย่าใช้ SentTimestamp เพราะ redrive จะเริ่มนับใหม่',
+      SQS: 'ดู lag ได้จาก ApproximateAgeOfOldestMessage ส่วน TTL ให้ producer ใส่ timestamp ในข้อความแล้วให้ consumer ตรวจ อย่าใช้ SentTimestamp เพราะ redrive จะเริ่มนับใหม่',
+    },
+    note: {
+      title: 'ต้องมีผู้อนุมัติก่อนทิ้ง backlog',
+      text: 'ถ้าเพิ่ม consumer แล้วยังไม่ทัน อาจต้องทิ้งข้อความบางส่วน ซึ่งเป็นการตัดสินใจทางธุรกิจและย้อนกลับไม่ได้ ให้ตกลงกันก่อนเกิดเหตุว่า topic ไหนทิ้งได้และใครอนุมัติ เมื่อทิ้งจริงให้บันทึกผู้อนุมัติ ช่วง offset และจำนวนไว้ ส่วน ledger event ห้ามทิ้ง',
     },
   },
   drain: {
@@ -159,17 +153,11 @@ export const lessons: Lessons = {
     conclusion: 'partition ใหม่รับเฉพาะข้อความใหม่ จึงต้องเผื่อไว้ก่อนเกิด backlog',
     summary: 'เพิ่ม consumer ช่วยได้ไม่เกินจำนวน partition ส่วน partition ที่เพิ่มทีหลังรับได้เฉพาะข้อความใหม่และอาจทำให้ลำดับสลับ จึงควรเผื่อไว้ก่อนเกิดเหตุ',
     systems: { Kafka: 'จำนวน partition ของ topic, consumer group rebalance', RabbitMQ: 'Super stream' },
-    note: {
-      title: 'ต้องมีผู้อนุมัติก่อนทิ้ง backlog',
-      text: 'ถ้าเพิ่ม consumer แล้วยังไม่ทัน อาจต้องทิ้งข้อความบางส่วน ซึ่งเป็นการตัดสินใจทางธุรกิจและย้อนกลับไม่ได้ ให้ตกลงกันก่อนเกิดเหตุว่า topic ไหนทิ้งได้และใครอนุมัติ เมื่อทิ้งจริงให้บันทึกผู้อนุมัติ ช่วง offset และจำนวนไว้ ส่วน ledger event ห้ามทิ้ง',
-    },
   },
   'run-book': {
     title: 'การเฝ้าระวัง DLQ',
     setup: 'มีข้อความเข้า DLQ ทุกวัน แต่ alert เตือนเมื่อเกิน 100 ข้อความเท่านั้น',
     worlds: ['เตือนเมื่อเกิน 100', 'เตือนตั้งแต่ข้อความแรก'],
-    fix: 'แก้: เตือนทันที',
-    conclusion: 'DLQ ต้องมีทั้ง alert และผู้รับผิดชอบ',
     summary: 'DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว ให้ตั้ง alert ตั้งแต่ข้อความแรก และกำหนดผู้รับผิดชอบพร้อม runbook',
     systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
   },

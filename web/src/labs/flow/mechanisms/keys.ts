@@ -1,4 +1,4 @@
-// The hot key, and repartitioning: each partition's backlog, with one key's numbered messages in it.
+// Repartitioning: each partition's backlog, with one key's numbered messages in it.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { KeyFrame, KeyPartition } from '../../../core/types/flow.ts';
 import { type Picture, percent } from './picture.ts';
@@ -7,20 +7,17 @@ import { type Picture, percent } from './picture.ts';
 const MAX_CHIPS = 3;
 
 export const keyStyles = css`
+  .moved {
+    --row: clamp(20px, 5cqi, 28px);
+  }
   .partitions {
     display: grid;
-    grid-template-columns: auto minmax(0, 1fr) 7.6em;
+    grid-template-columns: auto minmax(0, 1fr) 10em;
     gap: 2px 0.4rem;
     margin-block: 0.15rem;
     font-size: 0.85em;
     line-height: var(--row);
     white-space: nowrap;
-  }
-  .moved {
-    --row: clamp(20px, 5cqi, 28px);
-  }
-  .moved .partitions {
-    grid-template-columns: auto minmax(0, 1fr) 10em;
   }
   .consumer {
     display: flex;
@@ -49,12 +46,6 @@ export const keyStyles = css`
   .backlog {
     background: repeating-linear-gradient(to left, var(--mark, color-mix(in srgb, var(--line-strong) 60%, var(--card))) 0 5px, transparent 0 7px);
   }
-  .partition > .label {
-    inset: 0 auto 0 0;
-    padding-inline: 0.4em;
-    color: var(--on-strong);
-    background: var(--mark);
-  }
   .chip {
     box-sizing: border-box;
     width: var(--chip);
@@ -80,33 +71,29 @@ export const keyStyles = css`
 const scaleOf = ({ failing }: Picture): number =>
   Math.max(...Array.from({ length: failing.lanes }, (_, lane) => failing.peakBacklog(lane)));
 
-const isHotKey = ({ frames }: Picture): boolean => frames.gauge === 'waiting';
 
-const processedChips = (processed: KeyFrame['processed'], tone: string): TemplateResult[] =>
-  processed.map(([number, overtook]) => html`<span class="chip ${overtook ? tone : ''}">#${number}</span> `);
+const processedChips = (processed: KeyFrame['processed']): TemplateResult[] =>
+  processed.map(([number, overtook]) => html`<span class="chip ${overtook ? 'bad' : ''}">#${number}</span> `);
 
 function row({ number, is_new, is_idle, pending }: KeyPartition, { processed }: KeyFrame, scale: number, picture: Picture): TemplateResult {
   const { frames, at, words, units } = picture;
   const { waits } = frames.lane(number, at);
-  const tone = isHotKey(picture) && frames === picture.failing && pending.length > 0 && waits > (frames.view.calm ?? 0) ? 'bad' : '';
   // The consumer is on the right. A chip is at its place in the backlog, unless its neighbours need that room.
   let least = '0px';
-  const chips = pending.slice(0, isHotKey(picture) ? MAX_CHIPS - 1 : MAX_CHIPS).map(([sequence, ahead], index, all) => {
+  const chips = pending.slice(0, MAX_CHIPS).map(([sequence, ahead], index, all) => {
     const right = `clamp(${least}, ${percent(ahead, scale)} - var(--chip), 100% - ${all.length - index} * var(--chip))`;
     least = `${right} + var(--chip)`;
     return html`<span class="chip" .style=${`right: ${right}`}>#${sequence}</span> `;
   });
   const state = waits > 0 ? words.keys.waiting(units.count(waits)) : words.keys[is_idle ? 'idle' : 'busy'];
-  const done = isHotKey(picture) ? [] : processed.filter(([, , partition]) => partition === number).slice(-MAX_CHIPS);
-  const label = tone ? html`<span class="label bad">${words.keys.hotKey}</span>` : nothing;
-  return html`<span class=${tone}>P${number} ${is_new ? words.keys.added : nothing}</span>
-    <div class="partition"><span class="backlog ${tone}" .style=${`width: ${percent(waits, scale)}`}></span>${label} ${chips}</div>
-    <span class="consumer ${tone}">${done.length > 0 ? html`${processedChips(done, 'bad')}✓` : state}</span>`;
+  const done = processed.filter(([, , partition]) => partition === number).slice(-MAX_CHIPS);
+  return html`<span>P${number} ${is_new ? words.keys.added : nothing}</span>
+    <div class="partition"><span class="backlog" .style=${`width: ${percent(waits, scale)}`}></span>${chips}</div>
+    <span class="consumer">${done.length > 0 ? html`${processedChips(done)}✓` : state}</span>`;
 }
 
 function caption({ partitions }: KeyFrame, picture: Picture): string {
   const { keys } = picture.words;
-  if (isHotKey(picture)) return picture.frames === picture.failing ? keys.hot : keys.spread;
   const added = partitions.find(({ is_new }) => is_new);
   return added ? keys.moved(added.number) : keys.account;
 }
@@ -115,12 +102,11 @@ export function keysPicture(frame: KeyFrame, picture: Picture): TemplateResult {
   const { partitions, processed, overtaking } = frame;
   const { keys } = picture.words;
   const scale = scaleOf(picture);
-  const [tone, describe] = picture.frames === picture.failing ? ['bad', keys.overtook] : ['caution', keys.tradeOff];
   const digits = String(picture.frames.mechanism?.keys.at(-1)?.processed.at(-1)?.[0] ?? 0).length;
-  return html`<div class=${isHotKey(picture) ? '' : 'moved'} .style=${`--chip: ${Math.max(2, digits) + 2}ch`}>
+  return html`<div class="moved" .style=${`--chip: ${Math.max(2, digits) + 2}ch`}>
     <p>${caption(frame, picture)}</p>
     <div class="partitions">${partitions.map((partition) => row(partition, frame, scale, picture))}</div>
-    <p class="processed">${keys.processed} ${processedChips(processed, tone)}</p>
-    <p class=${overtaking ? tone : ''}>${overtaking ? describe(...overtaking) : keys.inOrder}</p>
+    <p class="processed">${keys.processed} ${processedChips(processed)}</p>
+    <p class=${overtaking ? 'bad' : ''}>${overtaking ? keys.overtook(...overtaking) : keys.inOrder}</p>
   </div>`;
 }

@@ -2,7 +2,6 @@
 import { css, html, LitElement, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import type { Language } from '../../../ui/text/language.ts';
-import { alertPicture, alertStyles } from './alert.ts';
 import { keyStyles, keysPicture } from './keys.ts';
 import { offsetStyles, offsetsPicture } from './offsets.ts';
 import type { Picture } from './picture.ts';
@@ -37,16 +36,11 @@ const shared = css`
     --soft: var(--pass-soft);
     color: var(--pass);
   }
-  .caution {
-    --mark: color-mix(in srgb, var(--aside) 85%, var(--ink));
-    font-weight: 700;
-    color: var(--mark);
-  }
 `;
 
 @customElement('dlq-lab-flow-mechanism')
 export class FlowMechanismElement extends LitElement {
-  static override styles = [shared, offsetStyles, keyStyles, alertStyles];
+  static override styles = [shared, offsetStyles, keyStyles];
 
   @property({ attribute: false }) language!: Language;
   @property({ attribute: false }) picture!: Omit<Picture, 'words'>;
@@ -55,9 +49,9 @@ export class FlowMechanismElement extends LitElement {
     const picture = { ...this.picture, words: mechanismTexts[this.language] };
     const { mechanism } = picture.frames;
     const index = picture.frames.frame(picture.at);
-    const [offsets, keys, alert] = [mechanism?.offsets[index], mechanism?.keys[index], mechanism?.alerts[index]];
+    const [offsets, keys] = [mechanism?.offsets[index], mechanism?.keys[index]];
     return html`<div class="mechanism">
-      ${offsets && offsetsPicture(offsets, picture)}${keys && keysPicture(keys, picture)}${alert && alertPicture(alert, picture)}
+      ${offsets && offsetsPicture(offsets, picture)}${keys && keysPicture(keys, picture)}
     </div>`;
   }
 }

@@ -1,5 +1,5 @@
-// Queue vs. log, and replay: the retained records, and each consumer's offset.
-import { css, html, nothing, type TemplateResult } from 'lit';
+// Replay: the retained records, the consumer's offset, and where it was rewound to.
+import { css, html, type TemplateResult } from 'lit';
 import type { OffsetFrame } from '../../../core/types/flow.ts';
 import { type Picture, percent } from './picture.ts';
 
@@ -22,10 +22,6 @@ export const offsetStyles = css`
     background: var(--soft, var(--paper));
     border: 1.5px solid;
     border-radius: 6px;
-  }
-  .record.deleted {
-    background: none;
-    border: 1.5px dashed var(--line-strong);
   }
   .pointer {
     display: flex;
@@ -61,44 +57,33 @@ interface Pointer {
   tone: '' | 'bad' | 'good';
 }
 
-/** Where the replay began, or where the second service is. */
-function secondPointer({ joined, rewound, skipped }: OffsetFrame, { frames, at, words, units }: Picture): Pointer | undefined {
+/** Where the replay began. */
+function secondPointer({ rewound, skipped }: OffsetFrame, { frames, at, words, units }: Picture): Pointer | undefined {
   const [text, { count }] = [words.offsets, units];
-  if (rewound !== null) {
-    if (skipped > 0) return { offset: rewound, label: text.skipped(count(rewound), count(skipped)), tone: 'good' };
-    return { offset: rewound, label: text.repeated(count(rewound), count(frames.value(at))), tone: 'bad' };
-  }
-  if (!joined) return undefined;
-  const [earlier, offset] = joined;
-  if (frames.isShared) return { offset: earlier, label: text.gone(count(earlier)), tone: 'bad' };
-  // Partitions catch up at different times, so the sum of their offsets would point past records that are still unread.
-  if (frames.value(at) < earlier) return { offset: frames.value(at), label: text.catchingUp, tone: 'good' };
-  return { offset, label: text.caughtUp, tone: 'good' };
+  if (rewound === null) return undefined;
+  if (skipped > 0) return { offset: rewound, label: text.skipped(count(rewound), count(skipped)), tone: 'good' };
+  return { offset: rewound, label: text.repeated(count(rewound), count(frames.value(at))), tone: 'bad' };
 }
 
 export function offsetsPicture(frame: OffsetFrame, picture: Picture): TemplateResult {
   const { frames, at, words, units } = picture;
-  const { deleted, end, offset, rewound, skipped } = frame;
-  const [text, isQueue] = [words.offsets, frames.isShared];
+  const { end, offset, rewound, skipped } = frame;
+  const text = words.offsets;
   const total = Math.max(1, frames.mechanism?.offsets.at(-1)?.end ?? 0);
   const perBox = Math.ceil(total / MAX_BOXES / 100) * 100;
   const starts = Array.from({ length: Math.ceil(total / perBox) }, (_, index) => index * perBox);
   const second = secondPointer(frame, picture);
-  const remaining = frame.joined && !isQueue && deleted === 0 ? frame.joined[0] - frames.value(at) : 0;
   const box = (start: number) => {
     if (start >= end) return html`<span></span>`;
     const middle = (start + Math.min(end, start + perBox)) / 2;
-    if (middle < deleted) return html`<span class="record deleted">✕</span>`;
     const isReplayed = rewound !== null && middle >= rewound && middle < rewound + skipped + frames.value(at);
     if (isReplayed) return html`<span class="record ${second?.tone}">${start}<b>${skipped > 0 ? text.skip : '×2'}</b></span>`;
     return html`<span class="record">${start}</span>`;
   };
   const pointer = (it: Pointer) =>
     html`<p class="pointer ${it.tone}" .style=${`--x: ${percent(it.offset, starts.length * perBox)}`}><i></i><b>${it.label}</b></p>`;
-  return html`${frames.gauge === 'past_read' ? html`<p>${isQueue ? text.queue : text.log}</p>` : nothing}
-    ${pointer({ offset, label: isQueue ? text.billing : text.atOffset(units.count(offset)), tone: '' })}
+  return html`${pointer({ offset, label: text.atOffset(units.count(offset)), tone: '' })}
     <div class="records" aria-hidden="true">${starts.map(box)}</div>
     ${second ? pointer(second) : html`<p class="pointer"></p>`}
-    ${remaining > 0 ? html`<p>${text.remaining(units.count(remaining))}</p>` : nothing}
-    <small>${(isQueue ? text.queueScale : text.logScale)(units.count(perBox))}</small>`;
+    <small>${text.logScale(units.count(perBox))}</small>`;
 }

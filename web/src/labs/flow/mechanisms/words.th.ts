@@ -3,24 +3,13 @@ import type { MechanismText } from './words.en.ts';
 
 export const words: MechanismText = {
   offsets: {
-    queue: 'เมื่อ ack ข้อความจะถูกลบทันที',
-    log: 'การ ack แค่เลื่อน offset ข้อความยังอยู่ครบ',
-    billing: 'billing อ่านถึงตรงนี้',
     atOffset: (offset) => `billing: offset ${offset}`,
-    gone: (count) => `analytics เริ่มตรงนี้: ${count} ข้อความแรกถูกลบแล้ว`,
-    catchingUp: 'analytics เริ่มจาก 0 และกำลังไล่อ่าน →',
-    caughtUp: 'analytics อ่านข้อความเก่าครบแล้ว',
-    remaining: (count) => `ไม่มีข้อความหาย อีก ${count} ข้อความยังรอให้อ่านอยู่ใน log`,
     repeated: (offset, count) => `ถอยมาที่ ${offset}: ประมวลผลซ้ำ ${count} ข้อความ`,
     skipped: (offset, count) => `ถอยมาที่ ${offset}: ข้าม ID ที่เคยทำ ${count} ข้อความ`,
     skip: 'ข้าม',
-    queueScale: (count) => `1 ช่อง = ${count} ข้อความ ช่องเส้นประคือถูกลบแล้ว`,
     logScale: (count) => `1 ช่อง = ${count} ข้อความ นับรวมทุก partition`,
   },
   keys: {
-    hot: 'key = ร้านค้า: ข้อความของร้าน A ลง partition เดียว',
-    hotKey: 'hot key: ร้าน A',
-    spread: 'key = บัญชี: ข้อความของร้าน A กระจายทุก partition',
     account: 'บัญชี A ส่งข้อความ #1, #2, #3… ตามลำดับ',
     moved: (partition) => `key ของบัญชี A ย้ายไป P${partition} (ไม่แสดง partition ใหม่อื่น)`,
     added: 'ใหม่',
@@ -30,17 +19,5 @@ export const words: MechanismText = {
     processed: 'ลำดับที่เสร็จ:',
     inOrder: 'ข้อความของ A ยังเรียงตามลำดับ',
     overtook: (later, earlier) => `ข้อความ #${later} แซง #${earlier} เหมือนถอนเงินก่อนที่ยอดฝากจะเข้า`,
-    tradeOff: (later, earlier) => `สิ่งที่ต้องแลก: ข้อความ #${later} เสร็จก่อน #${earlier}`,
-  },
-  alert: {
-    oldest: 'อายุ dead letter ที่รอนานที่สุด',
-    none: 'ไม่มีค้าง',
-    alert: 'Alert',
-    silent: (depth) => `ยังไม่เตือน มี ${depth} ข้อความใน DLQ`,
-    fired: (time) => `เตือนครั้งแรกเมื่อผ่านไป ${time}`,
-    response: 'ผู้ดูแล (ในเวลาทำการ)',
-    nobody: 'ยังไม่มีใครมาดู',
-    reviewed: (count, due) => `ตรวจแล้ว ${count} ยังรอตรวจอีก ${due}`,
-    day: (number) => `วันที่ ${number}`,
   },
 };

@@ -1,0 +1,248 @@
+// The flow lab's decisions and their pictures, in English.
+import type { DecisionWords } from '../../../ui/decision/table.ts';
+import type { Shape } from '../../../ui/text/en.ts';
+import { translated } from '../../../ui/text/language.ts';
+import type { LagFacts } from './consumer-lag.ts';
+import { count } from './count.ts';
+import type { HotFacts } from './hot-partition.ts';
+import type { MonitoringFacts } from './monitoring.ts';
+import type { PoisonFacts } from './poison.ts';
+import type { HistoryFacts } from './queue-or-log.ts';
+import type { StormFacts } from './retry-storm.ts';
+
+const poison: DecisionWords<PoisonFacts> = {
+  unfixed: 'Retrying until it works',
+  failure: ({ blocked }) => `A few malformed orders fail on every attempt, and ${count(blocked)} orders wait behind them.`,
+  question: 'How do you unblock them without losing any?',
+  result: ({ blocked, lost }) => (lost > 0 ? `${count(lost)} lost` : count(blocked)),
+  options: {
+    restart: {
+      label: 'Restart the stuck consumers',
+      verdict: 'No change.',
+      why: () => 'A restarted consumer resumes at its last committed offset, so it reads the same malformed order again.',
+    },
+    skip: {
+      label: 'Skip any message that fails',
+      verdict: 'Orders are lost.',
+      why: ({ lostValid }) => `Nothing is blocked, but ${count(lostValid)} valid orders that only needed a retry are gone too.`,
+    },
+    park: {
+      label: 'Try six times, then park it',
+      verdict: 'This is a retry queue with a DLQ.',
+      why: ({ parked }) => `Retries wait outside the partition, which ends head-of-line blocking. The DLQ keeps ${parked} poison messages.`,
+    },
+  },
+};
+
+const storm: DecisionWords<StormFacts> = {
+  unfixed: 'Retrying at a fixed interval',
+  failure: ({ burst, limit }) => `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused.`,
+  question: 'How should they retry, to be confirmed within a minute?',
+  result: ({ unconfirmed }) => count(unconfirmed),
+  options: {
+    double: {
+      label: 'Double the wait each time',
+      verdict: 'Worse.',
+      why: () => 'The API gets fewer waves, but the orders still retry together, and it is almost idle in between.',
+    },
+    randomize: {
+      label: 'Randomize each wait',
+      verdict: 'This is jitter.',
+      why: () => 'It spreads the retries out. Combine it with exponential backoff, which handles a long outage.',
+    },
+    immediate: {
+      label: 'Retry without waiting',
+      verdict: 'Worse.',
+      why: ({ failed, maxAttempts }) => `${count(failed)} orders use up all ${maxAttempts} attempts while the API is still overloaded.`,
+    },
+  },
+};
+
+const monitoring: DecisionWords<MonitoringFacts> = {
+  unfixed: 'Nobody watches the DLQ',
+  failure: ({ failed }) => `In three days ${failed} orders failed into the DLQ, and nobody noticed.`,
+  question: 'How do you get each one seen within two hours?',
+  result: ({ longestHours }) => `${longestHours} h`,
+  options: {
+    any: {
+      label: 'Page on-call for any message',
+      verdict: 'Alert on DLQ depth above zero.',
+      why: () => 'Every dead letter is a customer who is waiting, so give the DLQ an owner and a runbook.',
+    },
+    hundred: {
+      label: 'Page on-call above 100 messages',
+      verdict: 'Too late.',
+      why: ({ longestHours }) => `A threshold catches a flood, but these failures trickle in. The first one waited ${longestHours} hours.`,
+    },
+    daily: {
+      label: 'Review the DLQ every morning',
+      verdict: 'Better, but too slow.',
+      why: ({ longestHours }) => `An order that fails after the review waits for the next one, up to ${longestHours} hours.`,
+    },
+  },
+};
+
+const history: DecisionWords<HistoryFacts> = {
+  unfixed: 'A queue that billing consumes',
+  failure: ({ read, orders }) => `A new reporting service needs the past five days of orders. It finds ${count(read)} of ${count(orders)}.`,
+  question: 'Which setup would still have had them all?',
+  result: ({ missing }) => count(missing),
+  options: {
+    queue: {
+      label: 'A queue with 14-day retention',
+      verdict: 'No change.',
+      why: () => 'A queue retains only unacknowledged messages. Billing’s ack deleted each order at once.',
+    },
+    shortLog: {
+      label: 'A log with 24-hour retention',
+      verdict: 'Only the last day.',
+      why: ({ missing }) => `A log keeps orders after an ack, but only for its retention, so ${count(missing)} are gone.`,
+    },
+    log: {
+      label: 'A log with 7-day retention',
+      verdict: 'This is replay from a log.',
+      why: () => 'An ack only moves that consumer group’s offset, so a new group can read everything within the retention.',
+    },
+  },
+};
+
+const hot: DecisionWords<HotFacts> = {
+  unfixed: 'Partitioned by merchant',
+  failure: ({ backlog }) => `Merchant A’s many accounts share one partition, where ${count(backlog)} payments wait.`,
+  question: 'How do you cut the wait, and keep each account’s payments in order?',
+  result: ({ reordered, waitSeconds }) => (reordered > 0 ? `${count(reordered)} reordered` : `${waitSeconds} s`),
+  options: {
+    account: {
+      label: 'Partition by account ID',
+      verdict: 'This is a finer partition key.',
+      why: () => 'It spreads the hot key out. Order now holds per account, and no longer per merchant.',
+    },
+    double: {
+      label: 'Double partitions and consumers',
+      verdict: 'Barely better.',
+      why: () => 'One key always maps to one partition, so merchant A still has one consumer.',
+    },
+    shared: {
+      label: 'Use one shared queue',
+      verdict: 'Fast, but out of order.',
+      why: () => 'Two consumers can take the same account’s payments, and the later one can finish first.',
+    },
+  },
+};
+
+const lag: DecisionWords<LagFacts> = {
+  unfixed: 'Processing every message',
+  failure: ({ lagMinutes }) => `An hour after a two-hour outage, the oldest waiting message is still ${lagMinutes} minutes old.`,
+  question: 'How do you catch up without losing a ledger event?',
+  result: ({ lost, lagMinutes }) => (lost > 0 ? `${count(lost)} lost` : `${lagMinutes} min`),
+  options: {
+    retention: {
+      label: 'Cut retention to ten minutes',
+      verdict: 'Caught up, at a loss.',
+      why: ({ discarded }) => `Retention deletes by age alone, so ${count(discarded.ledger)} ledger events are gone for good.`,
+    },
+    consumers: {
+      label: 'Add twelve more consumers',
+      verdict: 'No change.',
+      why: ({ idle }) => `A partition has only one consumer in its group, so ${idle} of them have nothing to read.`,
+    },
+    expire: {
+      label: 'Skip what is too old to use',
+      verdict: 'This is a TTL per message type.',
+      why: ({ catchUpMinutes }) => `Ledger events never expire, and the consumers catch up ${catchUpMinutes} minutes after the restart.`,
+    },
+  },
+};
+
+export const words = {
+  seconds: (value: number) => `${value} s`,
+  minutes: (value: number) => `${value} min`,
+  hours: (value: number) => `${value} h`,
+  day: (number: number) => `Day ${number}`,
+  partitions: (number: number) => `${number} partitions →`,
+  consumers: 'consumers',
+  poison: {
+    ...poison,
+    headline: 'Orders blocked or lost',
+    order: 'valid order',
+    poison: 'malformed order (poison message)',
+    blocked: (orders: number) => `${count(orders)} blocked`,
+    flowing: 'flowing',
+    attempts: (attempts: number) => `failed ${attempts}×`,
+    stuck: ({ poisoned }: PoisonFacts) => `${poisoned} consumers each retry one malformed order forever`,
+    stuckAgain: ({ restarts }: PoisonFacts) => `${restarts} consumers restarted, and got stuck on the same orders`,
+    discarded: ({ lost, lostValid }: PoisonFacts) => `${lost} orders thrown away, ${lostValid} of them valid`,
+    parked: ({ done, parked }: PoisonFacts) => `${count(done)} orders done, and ${parked} kept in the DLQ`,
+  },
+  storm: {
+    ...storm,
+    headline: 'Orders not confirmed in a minute',
+    harm: ({ failed, late }: StormFacts) =>
+      late > 0
+        ? `Retries arrive in waves: ${count(failed)} orders gave up, ${count(late)} were late`
+        : `All retries arrive at once: ${count(failed)} orders gave up`,
+    healthy: ({ slowestSeconds }: StormFacts) => `Retries spread out: every order confirmed within ${slowestSeconds} s`,
+    description: ({ peak, limit }: StormFacts) => `Calls in each second, peaking at ${count(peak)} against a limit of ${limit}`,
+    sale: 'sale starts',
+    deadline: '1 min later',
+    accepted: 'calls accepted',
+    refused: 'refused',
+    limit: ({ limit }: StormFacts) => `API limit, ${limit}/s`,
+  },
+  monitoring: {
+    ...monitoring,
+    headline: 'Longest that a failed order went unseen',
+    finding: ({ failed, reviews, longestHours }: MonitoringFacts) =>
+      reviews.length > 0
+        ? `${failed} orders failed, and waited up to ${longestHours} h for someone to look`
+        : `${failed} orders failed, and nobody ever looked`,
+    age: 'wait of the oldest unseen order',
+    review: 'someone looks',
+    target: 'target',
+  },
+  history: {
+    ...history,
+    headline: 'Orders missing from the report',
+    billing: ({ orders }: HistoryFacts) => `The broker, after billing has processed ${count(orders)} orders`,
+    acknowledged: 'Deleted as soon as billing acked them',
+    pastRetention: ({ retentionDays }: HistoryFacts) => `Deleted after ${retentionDays * 24} hours`,
+    finding: ({ read, orders }: HistoryFacts) => `The new service can read ${count(read)} of ${count(orders)} orders`,
+    kept: 'still stored',
+    deleted: 'deleted',
+  },
+  hot: {
+    ...hot,
+    headline: 'Longest wait of a payment',
+    outOfOrder: 'Out of order',
+    hot: (waiting: number) => `Merchant A: ${count(waiting)} waiting`,
+    overloaded: ({ consumers }: HotFacts) => `One consumer is overloaded while ${consumers - 1} have time to spare`,
+    even: 'Every consumer keeps up, and each account stays in order',
+    processed: 'payments processed',
+    waiting: 'waiting',
+    sharedQueue: 'One queue, no backlog →',
+    reordered: ({ reordered }: HotFacts) => `${count(reordered)} payments ran after a later one of the same account`,
+    sent: (account: number) => `Account ${account} sent`,
+    finished: 'Processed as',
+    payment: (number: number) => `payment ${number}`,
+  },
+  lag: {
+    ...lag,
+    headline: 'Oldest message (lag)',
+    lost: 'Lost',
+    newest: 'just arrived',
+    oldest: ({ lagMinutes }: LagFacts) => `${lagMinutes} min old`,
+    caughtUp: 'No backlog',
+    idle: ({ idle }: LagFacts) => `${idle} idle`,
+    behind: ({ waiting }: LagFacts) => `${count(waiting)} messages wait, many of them already useless`,
+    idleFinding: ({ idle, waiting }: LagFacts) => `${idle} consumers have no partition; ${count(waiting)} messages still wait`,
+    deleted: ({ discarded }: LagFacts) => `Deleted unread, including ${count(discarded.ledger)} ledger events`,
+    skipped: ({ expired }: LagFacts) => `${count(expired)} stale messages skipped, and no ledger event`,
+    kinds: { code: 'login code', notification: 'notification', ledger: 'ledger event' },
+    usefulFor: (kind: string, time: string) => `${kind}: useful for ${time}`,
+    alwaysNeeded: 'ledger event: always needed',
+    stale: 'grey: too old',
+  },
+};
+
+export type DecisionText = Shape<typeof words>;
+export const decisionTexts = translated<DecisionText>(words);
