@@ -198,6 +198,18 @@ export type KeyPartition = {
   pending: Array<[number, number]>;
 };
 
+/** Counts of messages by kind. */
+export type KindCounts = {
+  /** One-time codes. */
+  code: number;
+  /** Notifications. */
+  notification: number;
+  /** Ledger events. */
+  ledger: number;
+  /** Poison messages, whatever their kind. */
+  poison: number;
+};
+
 /** A dead letter with what was written down about it. */
 export type LetterView = {
   /** The message's number; of one that was dead at the start, its number among those. */
@@ -308,6 +320,18 @@ export type ParameterView = {
   usual: number;
 };
 
+/** A partition's backlog. */
+export type PartitionBacklog = {
+  /** Messages appended so far. */
+  produced: number;
+  /** Messages that the group has not read. */
+  waiting: number;
+  /** Evenly spaced unread messages, beginning with the oldest. */
+  sample: Array<SampledMessage>;
+  /** The attempts of the poison message that its consumer retries without a limit. */
+  blocked_attempts: number | null;
+};
+
 /** A partition at a moment: offsets from its first message on. */
 export type PartitionView = {
   /** The oldest that is kept. */
@@ -362,6 +386,14 @@ export type Refusal =
   | 'partitions_only_grow'
   | 'already_joined'
   | 'too_many';
+
+/** A message that waits in a partition. */
+export type SampledMessage = {
+  /** A field name of [`KindCounts`], or `other`. */
+  kind: 'code' | 'notification' | 'ledger' | 'other';
+  /** In milliseconds. */
+  age: number;
+};
 
 export const scenes = [
   'second-reader',
@@ -435,6 +467,34 @@ export type SettingProblem =
   | 'money_never_expires'
   | 'too_many_kinds'
   | 'too_many_messages';
+
+/** A run at one time. Times are in milliseconds, and counts are totals since the start. */
+export type Snapshot = {
+  /** From the start of the run. */
+  at: number;
+  /** Where the messages are. */
+  census: Census;
+  /** Attempts that the API's rate limit refused. */
+  throttled: number;
+  /** The age of the oldest unread message. */
+  lag: number;
+  /** How long the oldest unreviewed dead letter has been in the DLQ. */
+  oldest_unseen: number;
+  /** The longest that any dead letter has gone unreviewed, including those that still are. */
+  longest_unseen: number;
+  /** Dead letters that somebody has reviewed. */
+  reviewed: number;
+  /** Consumers in the group. */
+  consumers: number;
+  /** Empty for a queue. */
+  partitions: Array<PartitionBacklog>;
+  /** Messages that were deleted or acknowledged before they were processed. */
+  lost: KindCounts;
+  /** Messages that were skipped because they had outlived their TTL. */
+  expired: KindCounts;
+  /** The first pair processed out of order: the key, then the earlier and the later message's position in it, from 0. */
+  first_reordering: [number, number, number] | null;
+};
 
 /** How long something took, in microseconds. */
 export type SpreadView = {
