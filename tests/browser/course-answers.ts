@@ -6,7 +6,7 @@ import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { solutionOf } from './code-driver.ts';
 import { referenceLink } from './drill-reference.ts';
-import { expect, turnTo, whole } from './lab.ts';
+import { expect, turnTo } from './lab.ts';
 import { solveLessonExercise } from './lesson.ts';
 import { expectStopFits } from './stop-window.ts';
 
