@@ -1,10 +1,10 @@
-// The lab of crash points: one crash in two orders of the same steps, then every other order, and an agent's run; each is led step by step below.
+// The lab of crash points: the decisions about a crash and a race, every other order of the steps, and an agent's run.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { CoreClient } from '../../ui/core-client.ts';
 import { Predictions } from '../../ui/predictions.ts';
 import { DeliveryEngine, fresh } from './delivery-client.ts';
-import type { Cell, DeliveryView, MomentView, ProspectView, Run, RunView, ScreenView, Step, StrategyName } from '../../core/types/delivery.ts';
+import type { Cell, DeliveryView, MomentView, ProspectView, Run, RunView, Scene, ScreenView, Step, StrategyName } from '../../core/types/delivery.ts';
 import { isRefused, type Refused } from '../../core/refused.ts';
 import { tell } from '../../ui/lab.ts';
 import { checkbox } from '../../ui/controls.ts';
@@ -18,13 +18,20 @@ import { type Copied, copy, toldCopied } from '../../ui/clipboard.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { Menu } from '../../ui/picker.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
+import { headline } from '../../ui/decision/headline.ts';
+import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
+import { type Choice, choiceAt, isRight } from '../../ui/decision/table.ts';
 import { dock } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { brokenLink, LabShell } from '../../ui/lab-shell.ts';
 import { readView, ViewLink } from '../../ui/link-view.ts';
 import { describeOmissions, isRefusal } from '../../ui/omitted/omitted.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
 import { takeaway } from '../../ui/takeaway.ts';
+import { balanceOf, race } from './decision/picture.ts';
+import { decisionTexts } from './decision/words.en.ts';
+import { crash, decisions, twoWorkers } from './decisions.ts';
 import { Film } from './film.ts';
 import { checksPanel } from './checks-panel.ts';
 import { ledgerPanel, memoryPanel } from './ledger-panel.ts';
@@ -41,7 +48,7 @@ import { styles } from './styles.ts';
 import { type Last, momentsTold, told } from './told.ts';
 import { type Topic, Topics } from './topics/topics.ts';
 import { bothReceived, isTwoWorkersLink, TwoWorkers } from './two-workers/two-workers.ts';
-import { allSteps, faultTold, isRun, rowNames, tones } from './wording.ts';
+import { allSteps, faultTold, isRun, money, rowNames, tones } from './wording.ts';
 
 /** What a level leaves of the lab. */
 export interface Limits {
@@ -66,9 +73,6 @@ interface Guidance {
 }
 
 const FIRST_STRATEGY: StrategyName = 'at-least-once';
-
-/** Two workers can both pass its check. */
-const RACY_STRATEGY: StrategyName = 'apply-then-record';
 
 /** The place between the second step and the third: one order has paid there, the other has not. */
 const SECOND_BEFORE = 2;
@@ -109,7 +113,10 @@ export class DeliveryLabElement extends LabShell {
   /** The core refused the last change of that order. */
   @state() private isOrderRefused = false;
 
-  /** The two consumers that the lab begins with; none while the picture shows the run that is led below it. */
+  @state() private isExperimenting = false;
+  /** The run of a decision that is on screen. */
+  @state() private choice: Choice | undefined;
+  /** The two consumers that are compared; none while the picture shows one run. */
   @state() private pair: { isMended: boolean; isStruck: boolean } | undefined;
   /** The column before which the bolt hangs. */
   @state() private bolt = SECOND_BEFORE;
@@ -124,6 +131,9 @@ export class DeliveryLabElement extends LabShell {
   readonly #film = new Film(this);
   readonly #workers = new TwoWorkers(this, (link) => this.#core.ask((engine) => engine.overlap(link)));
   readonly #topics = new Topics(this, () => this.#begin());
+  /** Each topic has its own, so that Undo stays within it. */
+  readonly #crashStep = new DecisionStep(this, [crash], (link) => this.#openDecision(link));
+  readonly #raceStep = new DecisionStep(this, [twoWorkers], (link) => this.#openDecision(link));
   readonly #viewLink = new ViewLink(this, () => this.#linkView);
   readonly #tried = new Map<string, Cell[]>();
   #run: RunView | undefined;
@@ -188,26 +198,53 @@ export class DeliveryLabElement extends LabShell {
   #consumers(isMended: boolean, isStruck: boolean, before = this.bolt): RunView[] {
     const runs = this.#core.ask((engine) => engine.accident(before, isMended));
     this.#workers.view = undefined;
+    this.choice = undefined;
     this.bolt = before;
     this.pair = { isMended, isStruck };
     this.isStepping = false;
     this.played = undefined;
     this.picked = undefined;
     this.copied = undefined;
-    this.#viewLink.set(isMended || isStruck || before !== SECOND_BEFORE ? COMPARISON : '');
+    this.#viewLink.set(COMPARISON);
     this.#fill();
     return Array.isArray(runs) ? runs : [];
   }
 
-  /** Both take the message, and stop in the second before the bolt strikes. */
-  readonly #begin = (): void => this.#film.play(this.#consumers(false, false, SECOND_BEFORE), -Infinity, 0);
-
-  readonly #strikePair = (isMended: boolean): void => {
-    // Before a mend the other consumer is seen as it stands.
-    const from = this.pair?.isMended === isMended ? 1 : 0;
-    this.#film.play(this.#consumers(isMended, true), from);
-    tell.step(this, { answer: 'crashed', link: this.#viewLink.current, summary: { fixed: isMended } });
+  /** The lab's first screen needs no link, and is no step. */
+  readonly #begin = (): void => {
+    this.#openDecision(crash.failure, false);
+    this.#viewLink.set('');
   };
+
+  /** Returns whether the link is a run of a decision. */
+  #openDecision(link: string, isStep = true): boolean {
+    const choice = this.#crashStep.at(link) ?? this.#raceStep.at(link);
+    if (!choice) return false;
+    if (choice.decision !== this.choice?.decision) this.isExperimenting = false;
+    this.choice = choice;
+    this.pair = undefined;
+    this.played = undefined;
+    this.isStepping = false;
+    this.#workers.view = undefined;
+    const screen = choice.decision === crash ? this.#core.ask((engine) => engine.open(link)) : void this.#workers.open(link);
+    if (screen && !isRefused(screen)) {
+      this.#take(screen);
+      this.#film.play([screen.run], choice.option ? -1 : Infinity);
+      this.#viewLink.set(link);
+      if (isStep) tell.step(this, { answer: 'crashed', link, summary: { fixed: isRight(choice) } });
+    }
+    this.picked = undefined;
+    this.#fill();
+    return true;
+  }
+
+  /** Both take the message, and stop in the second before the bolt strikes. */
+  readonly #compare = (): void => this.#film.play(this.#consumers(false, false, SECOND_BEFORE), -Infinity, 0);
+
+  #strikePair(isMended: boolean): void {
+    this.#film.play(this.#consumers(isMended, true), 1);
+    tell.step(this, { answer: 'crashed', link: this.#viewLink.current, summary: { fixed: isMended } });
+  }
 
   /** Takes what the core says of the present moment. */
   #take(screen: ScreenView): void {
@@ -231,6 +268,7 @@ export class DeliveryLabElement extends LabShell {
     if (!screen) return undefined;
     this.#take(screen);
     this.#workers.view = undefined;
+    this.choice = undefined;
     this.pair = undefined;
     this.played = undefined;
     this.bolt = boltOf(screen.run);
@@ -260,11 +298,20 @@ export class DeliveryLabElement extends LabShell {
   #open(link: string): void {
     if ((!this.limits && this.#topics.open(link)) || !this.view) return;
     if (link === 'crash') return this.#begin();
-    if (link === 'two-workers') return this.#open(bothReceived(RACY_STRATEGY));
+    if (link === 'two-workers') return void this.#openDecision(twoWorkers.failure);
     if (link === 'agent') return this.#enter();
+    if (this.limits || this.predicting || !this.#openDecision(link)) this.#openOther(link);
+  }
+
+  /** Opens a link in the general picture, even if a decision has the same run. */
+  #openOther(link: string): void {
     const read = readView(link, viewFields);
     const refused = isRefused(read) ? read : read.view.compare ? this.#openComparison(read.link, read.view) : this.#openRun(read.link, read.view);
-    if (!refused) return;
+    if (!refused) {
+      this.choice = undefined;
+      this.isExperimenting ||= this.#isWhole && this.#topic !== 'agent';
+      return;
+    }
     if (this.#film.runs.length === 0 && !this.#workers.view) this.#begin();
     this.rejectLink(link, refused);
   }
@@ -296,11 +343,11 @@ export class DeliveryLabElement extends LabShell {
   /** How the page differs from what the core's link alone would open. The patterns and the two workers report their own links. */
   get #linkView(): DeliveryLinkView | undefined {
     const { pair, bolt, isStepping, last } = this;
-    if (this.limits || this.#workers.view || this.#topics.pattern) return undefined;
+    if (this.limits || this.choice || this.#workers.view || this.#topics.pattern) return undefined;
     if (pair) return { compare: true, bolt: bolt === SECOND_BEFORE ? undefined : bolt, fixed: pair.isMended, crashed: pair.isStruck };
     const opensGuided = this.#link === beforeAccident;
     const editor = this.picked !== undefined && (!isStepping || (this.view?.strategy ?? '') in this.#words.strategies);
-    if (isStepping) return { steps: opensGuided, editor, last: last !== 'start' && last !== 'arrived' && !isRefusal(last) };
+    if (isStepping) return { steps: opensGuided || choiceAt(decisions, this.#link) !== undefined, editor, last: last !== 'start' && last !== 'arrived' && !isRefusal(last) };
     return { guided: !opensGuided, cell: this.played?.at, bolt: this.#run && bolt === boltOf(this.#run) ? undefined : bolt, editor };
   }
 
@@ -310,7 +357,7 @@ export class DeliveryLabElement extends LabShell {
   }
 
   readonly #play = (link: string): void => {
-    this.#open(link);
+    this.#openOther(link);
     this.#look();
     void this.updateComplete.then(() => this.focus());
   };
@@ -421,7 +468,7 @@ export class DeliveryLabElement extends LabShell {
   };
 
   readonly #stepThrough = (): void => {
-    if (this.pair || this.#workers.view) this.#open(fresh(this.#strategy ?? FIRST_STRATEGY));
+    if (this.pair || this.choice || this.#workers.view) this.#open(fresh(this.#strategy ?? FIRST_STRATEGY));
     this.isStepping = true;
     this.picked = undefined;
     this.#look();
@@ -431,7 +478,7 @@ export class DeliveryLabElement extends LabShell {
   get #topic(): Topic | undefined {
     if (this.#topics.pattern) return this.#topics.pattern;
     if (this.#workers.view) return 'two-workers';
-    if (this.pair) return 'crash';
+    if (this.pair || this.choice) return 'crash';
     return this.#isAgent && !this.isStepping ? 'agent' : undefined;
   }
 
@@ -442,6 +489,8 @@ export class DeliveryLabElement extends LabShell {
   /** A run outside the topics may have failed, so it leads to the topic that has the fix. */
   get #onward(): LabAction {
     const topic = this.#topic;
+    if (topic === 'crash') return this.#crashStep.backTo(crash);
+    if (topic === 'two-workers') return this.#raceStep.backTo(twoWorkers);
     if (topic) return this.onward(() => this.#open(topic));
     if (this.compact) return this.onward(this.#restart);
     const next = this.#isAgent ? 'agent' : 'crash';
@@ -457,8 +506,39 @@ export class DeliveryLabElement extends LabShell {
     const { view } = this;
     if (!view) return undefined;
     const topics = this.#topics;
-    const { title, setup } = topics.heading ?? this.#workers.heading ?? this.#words;
-    return html`${this.#isWhole ? labHeading(title, setup, this.picker()) : nothing} ${topics.pattern ? topics.render(this.#onward) : this.#delivery(view)}`;
+    const { choice } = this;
+    const asked = choice && { title: topics.title(choice.decision === crash ? 'crash' : 'two-workers'), setup: '' };
+    const { title, setup } = topics.heading ?? asked ?? this.#workers.heading ?? this.#words;
+    const body = topics.pattern ? topics.render(this.#onward) : choice ? this.#decision(choice) : this.#delivery(view);
+    return html`${this.#isWhole ? labHeading(title, setup, this.picker()) : nothing} ${body}`;
+  }
+
+  #decision(choice: Choice): TemplateResult {
+    const { decision, option } = choice;
+    const own = decisionTexts[this.language];
+    const workers = this.#workers;
+    const overlap = workers.view;
+    const { runs, scenes, isPlaying } = this.#film;
+    const [step, words] = overlap ? [this.#raceStep, own.workers] : [this.#crashStep, own.crash];
+    const scene = (overlap?.shared ?? scenes[0]) as Scene;
+    const facts = balanceOf(overlap?.shared ?? runs[0]?.scenes.at(-1) ?? scene);
+    const tone = isPlaying && !overlap ? '' : tones[scene.verdict];
+    const figure = { label: own.headline(facts.expected), value: money(scene.balance), caption: captionOf(choice, words) };
+    const picture = overlap
+      ? race(workers.statesTo(overlap), own, workers.words)
+      : html`${stage({ runs, scenes, isOver: !isPlaying, bolt: undefined, arranging: undefined }, this.#words)}
+          ${tone ? html`<p class="cause ${tone}" ${keepInView()}>${own.cause[option ?? 'failure']}</p>` : nothing}`;
+    const explore = () => {
+      if (overlap) this.#openOther(bothReceived(overlap.strategy));
+      else this.#compare();
+      this.#look();
+      void this.updateComplete.then(() => this.focus());
+    };
+    return html`<div class="simulation">
+        <div class="card decision">${headline({ ...figure, tone: tone === 'held' ? 'bad' : tone ? 'good' : undefined }, this.text)} ${picture}</div>
+        ${step.dock({ choice, words, facts, onward: this.onward(() => step.restart(decision)), share: this.share })}
+      </div>
+      ${this.#reference(html`<div class="buttons"><button @click=${explore}>${overlap ? own.stepWorkers : this.#words.moveBolt}</button></div>`, step.isAnswered(choice))}`;
   }
 
   #delivery(view: DeliveryView): TemplateResult {
@@ -484,8 +564,9 @@ export class DeliveryLabElement extends LabShell {
   }
 
   /** The takeaway and the other strategies. */
-  readonly #reference = (settings: unknown): unknown => {
-    if (!this.#isWhole) return settings && experiment(settings, this.text);
+  readonly #reference = (settings: unknown, hasTakeaway = true): unknown => {
+    const state = { isOpen: this.isExperimenting, onToggle: (isOpen: boolean) => (this.isExperimenting = isOpen) };
+    if (!this.#isWhole) return settings && experiment(settings, this.text, state);
     const words = this.#words;
     const tools = html`${settings}
       <div class="buttons">
@@ -495,7 +576,7 @@ export class DeliveryLabElement extends LabShell {
         <span role="status">${toldCopied(this.copied, words.copied, words.notCopied)}</span>
       </div>
       ${this.#rows.length > 0 ? [matrixPanel(this.#rows, (row, at) => this.#choose(row, at), this.#play, words), this.#isAgent ? this.#checks() : nothing] : nothing}`;
-    return html`${takeaway(words.takeaway, this.text, this.#isAgent ? agentSources : consumerSources)}${experiment(tools, this.text)}`;
+    return html`${hasTakeaway ? takeaway(words.takeaway, this.text, this.#isAgent ? agentSources : consumerSources) : nothing}${experiment(tools, this.text, state)}`;
   };
 
   /** An agent's run, in the second before it refunds twice. */
@@ -574,19 +655,19 @@ export class DeliveryLabElement extends LabShell {
     return next !== null && ledger.verdict === 'running' ? { name: 'finish', label: words.finish, run } : this.#onward;
   }
 
-  /** The forward button plays a whole run with a crash at the bolt, and then each fix. */
+  /** The forward button plays a whole run with a crash at the bolt, and then each fix of an agent's run. */
   #guidedDock(): Docked {
     const words = this.#words;
     const { scenes, isPlaying } = this.#film;
     const hasCrashed = this.pair?.isStruck ?? this.played !== undefined;
-    const { says, fix } = this.pair ? this.#comparison(this.pair) : this.#remedy();
+    const { says, fix }: Guidance = this.pair ? { says: this.#comparison(this.pair) } : this.#remedy();
     const isRunning = hasCrashed && isPlaying;
     const skip = { name: 'skip', label: words.skip, run: () => this.#film.finish() };
     const crash = { name: 'crash', label: this.text.actions.crash, run: () => this.#strike() };
     const tone = hasCrashed && !isPlaying ? tones[scenes.at(-1)?.verdict ?? 'running'] : '';
     return {
       result: { code: '', words: isRunning ? words.replaying : says, tone },
-      controls: { forward: isRunning ? skip : this.#isCrashDue ? crash : (fix ?? this.#onward), reset: { run: this.#isAgent ? this.#enter : this.#begin } },
+      controls: { forward: isRunning ? skip : this.#isCrashDue ? crash : (fix ?? this.#onward), reset: { run: this.#isAgent ? this.#enter : this.pair ? this.#compare : this.#begin } },
     };
   }
 
@@ -598,12 +679,9 @@ export class DeliveryLabElement extends LabShell {
     return Boolean(cells?.[this.#crashAt(cells)]?.runs.length);
   }
 
-  #comparison({ isMended, isStruck }: { isMended: boolean; isStruck: boolean }): Guidance {
+  #comparison({ isStruck }: { isStruck: boolean }): string {
     const words = this.#words;
-    if (!isStruck) return { says: words.drag };
-    const says = words.beside[this.#film.scenes.map(({ ending }) => ending).join(' ')] ?? '';
-    if (this.bolt !== SECOND_BEFORE) return { says, fix: { name: 'move', label: words.moveBolt, run: () => this.#moveBolt(SECOND_BEFORE) } };
-    return { says, fix: isMended ? undefined : { name: 'fix', label: words.mend, run: () => this.#strikePair(true) } };
+    return isStruck ? (words.beside[this.#film.scenes.map(({ ending }) => ending).join(' ')] ?? '') : words.drag;
   }
 
   /** What an agent's run has shown; the next press tries what may stop it. */
@@ -644,7 +722,7 @@ export class DeliveryLabElement extends LabShell {
   /** Copies what was found, each run with its link. */
   readonly #takeAway = (): void => {
     this.#film.finish();
-    const summary = this.pair?.isStruck ? [this.#comparison(this.pair).says] : [];
+    const summary = this.pair?.isStruck ? [this.#comparison(this.pair)] : [];
     const lines = this.#endings.map((one, index) => `${one} ${address(this.#film.runs[index]?.link ?? '')}`);
     void copy([...summary, ...lines].join('\n')).then((copied) => (this.copied = copied));
   };

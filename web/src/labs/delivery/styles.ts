@@ -5,6 +5,7 @@ import { foldStyles } from '../../ui/fold.ts';
 import { questionStyles } from '../../ui/question.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { checksStyles } from './checks-panel.ts';
+import { decisionPictureStyles } from './decision/picture.ts';
 import { ledgerStyles } from './ledger-panel.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
 import { moveStyles } from './moves-panel.ts';
@@ -52,4 +53,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, stageStyles, workerStyles];
+export const styles = [shellStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, stageStyles, workerStyles, decisionPictureStyles];

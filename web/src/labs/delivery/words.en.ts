@@ -134,7 +134,6 @@ export const words = {
   replaying: 'Running… After a crash the consumer restarts, and the broker redelivers any message that was not acked.',
   playing: 'Running the remaining steps…',
   skip: 'Skip to result',
-  mend: 'Make it idempotent',
   moveBolt: 'Move the crash point',
   finish: 'Run to the end',
   take: 'Copy results with links',

@@ -129,7 +129,6 @@ export const words: DeliveryText = {
   replaying: 'กำลังจำลอง… consumer จะเริ่มใหม่หลัง crash และ broker จะส่งข้อความที่ยังไม่ได้ ack มาอีกครั้ง',
   playing: 'กำลังทำขั้นตอนที่เหลือ…',
   skip: 'ข้ามไปดูผล',
-  mend: 'เพิ่มการกันซ้ำ',
   moveBolt: 'เลื่อนจุดที่ crash',
   finish: 'รันจนจบ',
   take: 'คัดลอกผลพร้อมลิงก์',

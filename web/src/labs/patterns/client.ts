@@ -2,7 +2,7 @@
 import source from 'core:patterns';
 import init, { PatternsLab } from 'bindings/patterns.js';
 import { compile } from '../../core/core.ts';
-import type { PatternName, Screen } from '../../core/types/patterns.ts';
+import type { Screen } from '../../core/types/patterns.ts';
 import { startOf } from './links.ts';
 import { endOf, type Run } from './run.ts';
 
@@ -14,9 +14,10 @@ export interface GuidedRuns {
   stages: Run[];
 }
 
-function guidedRuns(pattern: PatternName): GuidedRuns {
-  const lab = new PatternsLab(startOf(pattern));
-  const normal: Run = [...(lab.open(startOf(pattern), true) as Run), ...(lab.finish() as Screen[])];
+function guidedRuns(): GuidedRuns {
+  const start = startOf('rebalance');
+  const lab = new PatternsLab(start);
+  const normal: Run = [...(lab.open(start, true) as Run), ...(lab.finish() as Screen[])];
   const stages: Run[] = [];
   let link = normal[0].guide?.run;
   while (link) {
@@ -31,7 +32,7 @@ function guidedRuns(pattern: PatternName): GuidedRuns {
 /** Each command returns the whole run so far. */
 export class PatternsEngine {
   readonly #lab = new PatternsLab(startOf('outbox'));
-  readonly #guided: Partial<Record<PatternName, GuidedRuns>> = {};
+  #guided: GuidedRuns | undefined;
   #screens: Screen[] = [];
 
   /** Throws `Refused` for an invalid link. */
@@ -52,10 +53,10 @@ export class PatternsEngine {
     return this.#record([this.#lab.undo() as Screen]);
   }
 
-  /** Computed once for each pattern. */
-  guided(pattern: PatternName): GuidedRuns {
-    this.#guided[pattern] ??= guidedRuns(pattern);
-    return this.#guided[pattern];
+  /** The stages of the rebalance, computed once. */
+  guided(): GuidedRuns {
+    this.#guided ??= guidedRuns();
+    return this.#guided;
   }
 
   /** A screen's index in its run is the length of its log. */

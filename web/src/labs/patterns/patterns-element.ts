@@ -1,11 +1,13 @@
-// One messaging pattern: its sequence diagrams, its design, and a guided path from the failure to the fix.
+// One messaging pattern: its decision or its guided stages, its sequence diagram, and its design.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { isRefused } from '../../core/refused.ts';
-import type { Screen } from '../../core/types/patterns.ts';
+import type { PatternName, Screen } from '../../core/types/patterns.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { CoreClient } from '../../ui/core-client.ts';
+import { DecisionStep } from '../../ui/decision/step.ts';
+import type { Choice } from '../../ui/decision/table.ts';
 import { dock } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { tell } from '../../ui/lab.ts';
@@ -13,6 +15,9 @@ import { LabShell } from '../../ui/lab-shell.ts';
 import { sequenceCard } from '../../ui/sequence.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { type GuidedRuns, loadCore, PatternsEngine } from './client.ts';
+import { factsOf } from './decision/facts.ts';
+import { decisionPicture, wordsOf } from './decision/picture.ts';
+import { decisionsOf } from './decisions.ts';
 import { comparison } from './diagram/comparison.ts';
 import { sequence } from './diagram/sequence.ts';
 import './handler-listing/handler-listing.ts';
@@ -33,7 +38,7 @@ export type ExercisePhase = 'reproduce' | 'fix' | 'checked';
 export class PatternsElement extends LabShell {
   static override styles = styles;
 
-  /** The forward button after the last guided stage. */
+  /** The forward button after the last decision or guided stage. */
   @property({ attribute: false }) nextTopic: LabAction | undefined;
   /** Undefined outside an exercise. */
   @property({ attribute: false }) exercise: ExercisePhase | undefined;
@@ -43,8 +48,10 @@ export class PatternsElement extends LabShell {
   @state() private isStepping = false;
   /** Counts the results, so that a screen reader announces one again in the same words. */
   @state() private resultCount = 0;
+  @state() private isExperimenting = false;
 
-  /** Undefined in an exercise, whose answer they would give away. */
+  readonly #decisionSteps = new Map<PatternName, DecisionStep>();
+  /** The rebalance's stages. Undefined in an exercise, whose answer they would give away. */
   #guided: GuidedRuns | undefined;
   readonly #core = new CoreClient<PatternsEngine>((error) => {
     const link = this.run ? endOf(this.run).link : '';
@@ -68,18 +75,29 @@ export class PatternsElement extends LabShell {
   #open(link: string, isStepping = false): void {
     const answer = this.#core.ask((engine) => {
       const run = engine.open(link);
-      this.#guided = this.exercise ? undefined : engine.guided(run[0].pattern);
-      return run;
+      const { pattern, guide } = run[0];
+      this.#guided = this.exercise || pattern !== 'rebalance' ? undefined : engine.guided();
+      const [first] = this.exercise || isStepping ? [] : decisionsOf[pattern];
+      // A pattern's default design, before any step, is the address of its topic.
+      return first && run.length === 1 && guide?.stage === 0 ? engine.open(first.failure) : run;
     });
     if (isRefused(answer)) {
       if (!this.run) this.#open(startOf('outbox'));
       this.rejectLink(link, answer);
     } else if (answer) {
-      const { guide, log } = endOf(answer);
-      const isGuided = guide?.is_shown || (guide?.stage === 0 && log.length === 0);
-      this.isStepping = isStepping || !this.#guided || !isGuided;
+      const { guide, log, pattern, link } = endOf(answer);
+      const isGuided = this.#guided && (guide?.is_shown || (guide?.stage === 0 && log.length === 0));
+      this.isStepping = isStepping || this.exercise !== undefined || !(isGuided || this.#decisionStep(pattern).at(link));
+      this.isExperimenting ||= this.isStepping && !this.compact;
       this.#show(answer);
     }
+  }
+
+  /** Each pattern has its own, so that Undo stays within the topic. */
+  #decisionStep(pattern: PatternName): DecisionStep {
+    const step = this.#decisionSteps.get(pattern) ?? new DecisionStep(this, decisionsOf[pattern], (link) => this.#open(link));
+    this.#decisionSteps.set(pattern, step);
+    return step;
   }
 
   #do(command: (engine: PatternsEngine) => Run): void {
@@ -90,6 +108,7 @@ export class PatternsElement extends LabShell {
   #show(run: Run): void {
     const { link, log } = endOf(run);
     const isFirst = !this.run;
+    if (run[0].pattern !== this.run?.[0].pattern && !this.isStepping) this.isExperimenting = false;
     this.run = run;
     this.resultCount += 1;
     this.setLink(link);
@@ -100,30 +119,35 @@ export class PatternsElement extends LabShell {
   readonly #reveal = (link: string, isStepping = false): void => {
     this.#open(link, isStepping);
     void this.updateComplete.then(() => {
-      this.renderRoot.querySelector('.run.current h3')?.scrollIntoView({ block: 'nearest' });
+      this.renderRoot.querySelector('.simulation h3')?.scrollIntoView({ block: 'nearest' });
       this.focus({ preventScroll: true });
     });
   };
 
-  /** The next guided stage. For the learner's own run: its end, its design's failure, then the fix. */
+  /** The next guided stage. For the learner's own run: its end, its design's failure, then the fix or the question. */
   #forward(screen: Screen, stages: Screen[], words: PatternsText): LabAction | undefined {
     const { guide, pattern, log } = screen;
+    const [decision] = decisionsOf[pattern];
     const show = (label: string, link: string): LabAction => ({ name: 'guide', label, run: () => this.#reveal(link) });
-    if (guide?.is_shown) return guide.next ? show(words.patterns[pattern].stages[guide.stage]?.next ?? '', guide.next) : this.nextTopic;
+    if (!decision && guide?.is_shown) return guide.next ? show(words.guide.stages[guide.stage]?.next ?? '', guide.next) : this.nextTopic;
     const failure = stages.find((stage) => stage.start === screen.start && isBroken(stage))?.link ?? counterexampleOf(screen);
     if (!screen.is_finished && (log.length > 0 || !failure))
       return { name: 'finish', label: words.finish, run: () => this.#do((engine) => engine.finish()) };
-    if (isBroken(screen)) return show(words.showFix, stages.at(-1)?.link ?? '');
-    return failure ? show(words.showFailure, failure) : this.nextTopic;
+    if (failure && !isBroken(screen)) return { name: 'guide', label: words.showFailure, run: () => this.#showFailure(failure) };
+    if (decision) return this.#decisionStep(pattern).backTo(decision);
+    return isBroken(screen) ? show(words.showFix, stages.at(-1)?.link ?? '') : this.nextTopic;
   }
 
+  /** A counterexample stays the learner's own run, even if a decision has the same one. */
+  readonly #showFailure = (link: string): void => this.#reveal(link, !this.#guided);
+
   #controls(screen: Screen, words: PatternsText): Controls {
-    const stages = this.#guided?.stages.map(endOf);
+    const stages = this.#guided?.stages.map(endOf) ?? [];
     const hasStarted = screen.log.length > 0;
-    const outer = stages && { forward: this.#forward(screen, stages, words), share: { run: this.share } };
+    const outer = this.exercise ? undefined : { forward: this.#forward(screen, stages, words), share: { run: this.share } };
     const first = startOf(screen.pattern);
     if (!this.isStepping) {
-      const previous = stages?.find(({ guide }) => guide?.next === screen.link)?.link ?? first;
+      const previous = stages.find(({ guide }) => guide?.next === screen.link)?.link ?? first;
       // In a host page, Reset keeps the design that its author chose.
       return {
         ...outer,
@@ -152,14 +176,33 @@ export class PatternsElement extends LabShell {
     if (!run) return undefined;
     const words = patternsTexts[language];
     const screen = endOf(run);
+    const choice = isStepping ? undefined : this.#decisionStep(screen.pattern).at(screen.link);
+    if (choice) return this.#decision(run, choice, words);
     return html`<div class="simulation">
-        ${this.#guided ? this.#lesson(run, this.#guided, words) : this.#exercise(run, words)}
+        ${exercise ? this.#exercise(run, words) : this.#lesson(run, words)}
         ${dock(result(screen, exercise, isStepping, words), this.resultCount, this.#controls(screen, words), this.text)}
       </div>
-      ${exercise ? storageCost(screen.cost, language, words) : this.#reference(screen, words)}`;
+      ${exercise ? storageCost(screen.cost, language, words) : this.#reference(screen, words, true)}`;
   }
 
-  #lesson(run: Run, guided: GuidedRuns, words: PatternsText): TemplateResult {
+  #decision(run: Run, choice: Choice, words: PatternsText): TemplateResult {
+    const { share, text } = this;
+    const screen = endOf(run);
+    const step = this.#decisionStep(screen.pattern);
+    const restart = () => step.restart(decisionsOf[screen.pattern][0] ?? choice.decision);
+    // The lab around this one restarts a topic by opening it, which would keep its answers.
+    const onward = this.nextTopic && this.nextTopic.name !== 'again' ? this.nextTopic : this.onward(restart);
+    const fullRun = html`<div class="runs">${sequenceCard(sequence(run, words.fullRun, words), false, text)}</div>`;
+    return html`<div class="simulation">
+        ${decisionPicture(run, choice, words, text)}
+        ${step.dock({ choice, words: wordsOf(choice, words), facts: factsOf(screen), onward, share })}
+      </div>
+      ${this.#reference(screen, words, step.isAnswered(choice), fullRun)}`;
+  }
+
+  #lesson(run: Run, words: PatternsText): TemplateResult {
+    const guided = this.#guided;
+    if (!guided) return html`<div class="runs">${sequenceCard(sequence(run, words.ownRun, words), true, this.text)}</div>`;
     const screen = endOf(run);
     const stage = this.isStepping ? undefined : screen.guide?.stage;
     const isAnimated = !this.isStepping && run.length > 1;
@@ -180,21 +223,22 @@ export class PatternsElement extends LabShell {
     const choose = exercise === 'reproduce' ? undefined : (link: string) => this.#open(link, true);
     return html`<div class="side">
       ${design(screen, choose, words)}
-      ${!exercise || exercise === 'checked' ? [commitCost(screen.cost, words), guarantees(screen, this.#reveal, words)] : nothing}
+      ${!exercise || exercise === 'checked' ? [commitCost(screen.cost, words), guarantees(screen, this.#showFailure, words)] : nothing}
     </div>`;
   }
 
-  #reference(screen: Screen, words: PatternsText): unknown {
+  #reference(screen: Screen, words: PatternsText, hasTakeaway: boolean, fullRun?: TemplateResult): unknown {
     const { pattern, cost, start } = screen;
     const { language, text } = this;
     const editor = html`<section class="card editor" aria-label=${words.changeDesign}>
       ${this.#design(screen, words)}
       <div class="side">${program(screen, words)} <button @click=${() => this.#reveal(start, true)}>${words.stepThrough}</button></div>
     </section>`;
-    if (this.compact) return experiment(editor, text);
-    const details = html`${editor} ${storageCost(cost, language, words)}
+    const state = { isOpen: this.isExperimenting, onToggle: (isOpen: boolean) => (this.isExperimenting = isOpen) };
+    if (this.compact) return experiment(editor, text, state);
+    const details = html`${editor} ${this.isExperimenting ? fullRun : nothing} ${storageCost(cost, language, words)}
       <p class="note">${words.limits} ${words.patterns[pattern].limits}</p>
       ${pattern === 'upsert' ? html`<dlq-handler-listing .language=${language}></dlq-handler-listing>` : nothing}`;
-    return [takeaway(words.patterns[pattern].takeaway, text, sources[pattern]), experiment(details, text)];
+    return [hasTakeaway ? takeaway(words.patterns[pattern].takeaway, text, sources[pattern]) : nothing, experiment(details, text, state)];
   }
 }

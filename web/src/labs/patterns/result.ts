@@ -7,17 +7,18 @@ import type { PatternsText } from './words.en.ts';
 /** An exercise is not guided: the stages would give its answer away. */
 export function result(screen: Screen, exercise: ExercisePhase | undefined, isStepping: boolean, words: PatternsText): Announcement {
   const isGuided = !exercise;
-  const { pattern, guide, log } = screen;
+  const { log } = screen;
+  const guide = screen.pattern === 'rebalance' ? screen.guide : null;
   const failures = screen.guarantees.filter((it) => it.is_broken).map((it) => words.guarantees[it.guarantee].failure);
   // In an exercise the failure is a goal, so only its feedback panel is coloured.
   const tone = !isGuided ? '' : failures.length > 0 ? 'held' : screen.is_finished ? 'good' : '';
-  const stage = isGuided && guide ? words.patterns[pattern].stages[guide.stage] : undefined;
+  const stage = isGuided && guide ? words.guide.stages[guide.stage] : undefined;
   if (stage && guide?.is_shown) return { code: '', words: stage.result, tone };
   const last = log.at(-1);
   if (!last)
     return {
       code: '',
-      words: guide?.stage === 0 && !isStepping ? words.patterns[pattern].question : isGuided || exercise === 'reproduce' ? words.start : '',
+      words: guide?.stage === 0 && !isStepping ? words.guide.question : isGuided || exercise === 'reproduce' ? words.start : '',
       tone: '',
     };
   const outcome = failures.length === 0 && screen.is_finished ? [words.finished] : failures;

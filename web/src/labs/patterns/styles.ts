@@ -1,5 +1,7 @@
 // The styles of the messaging patterns.
 import { css } from 'lit';
+import { headlineStyles } from '../../ui/decision/headline.ts';
+import { decisionStyles } from '../../ui/decision/styles.ts';
 import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { signStyles } from '../../ui/signs.ts';
@@ -21,6 +23,17 @@ const own = css`
   }
   .runs {
     --sequence-gap: clamp(0.45rem, 1cqi, 0.65rem);
+  }
+  .card.decision {
+    --sequence-gap: clamp(0.2rem, 1.4cqi, 1.1rem);
+    display: grid;
+    grid-template-columns: minmax(0, 52rem);
+    gap: 0.3rem;
+    justify-content: center;
+    padding-block: 0.4rem 0.2rem;
+  }
+  .decision:has(.seq-transaction) {
+    --sequence-gap: clamp(0.1rem, 0.5cqi, 0.4rem);
   }
   .run:has(li:nth-child(10)) {
     --sequence-gap: 0.3rem;
@@ -160,4 +173,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, sequenceStyles, signStyles, own];
+export const styles = [shellStyles, decisionStyles, headlineStyles, sequenceStyles, signStyles, own];

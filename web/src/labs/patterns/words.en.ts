@@ -3,16 +3,20 @@ import type { Choice, EventKind, Fault, Guarantee, Operation, Setting } from '..
 import { counted } from '../../ui/text/counted.ts';
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
+import { decisions } from './decision/words.en.ts';
 import { city, diagram } from './diagram/words.en.ts';
-import { lessons } from './lessons/words.en.ts';
+import { lessons, rebalanceGuide } from './lessons/words.en.ts';
 
 const messageId = (id: number): string => `m${id}`;
 
 export const words = {
   patterns: lessons,
+  guide: rebalanceGuide,
+  decisions,
   diagram,
   normalRun: 'Without a fault',
   before: (title: string) => `Before: ${title}`,
+  fullRun: 'Every step of this run',
   ownRun: 'Your run',
   changeDesign: 'Change the design',
   stepThrough: 'Step through it and inject faults',

@@ -1,15 +1,19 @@
 // The text of the messaging patterns in Thai.
+import { decisions } from './decision/words.th.ts';
 import { city, diagram } from './diagram/words.th.ts';
-import { lessons } from './lessons/words.th.ts';
+import { lessons, rebalanceGuide } from './lessons/words.th.ts';
 import type { PatternsText } from './words.en.ts';
 
 const messageId = (id: number): string => `m${id}`;
 
 export const words: PatternsText = {
   patterns: lessons,
+  guide: rebalanceGuide,
+  decisions,
   diagram,
   normalRun: 'เมื่อไม่มีอะไรผิดพลาด',
   before: (title) => `ก่อนแก้: ${title}`,
+  fullRun: 'ทุกขั้นของรอบนี้',
   ownRun: 'การรันของคุณ',
   changeDesign: 'ลองเปลี่ยนการออกแบบ',
   stepThrough: 'เดินทีละขั้นและทำให้ระบบล้มเอง',

@@ -50,7 +50,7 @@ export class Topics {
   get heading(): { title: string; setup: string } | undefined {
     const { pattern } = this;
     const { language } = this.#host;
-    return pattern && (this.#texts?.[language].patterns[pattern] ?? { title: this.title(pattern), setup: '' });
+    return pattern && { title: this.title(pattern), setup: '', ...this.#texts?.[language].patterns[pattern] };
   }
 
   /** The site loads the patterns before the lab is ready. An embedded lab loads their file only when one is opened. */

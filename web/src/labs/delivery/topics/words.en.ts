@@ -6,8 +6,8 @@ export const words = {
   names: {
     crash: 'Crash and redelivery',
     'two-workers': 'Two workers',
-    outbox: 'Outbox',
-    upsert: 'Upsert',
+    outbox: 'Dual write',
+    upsert: 'Late messages',
     'exactly-once': 'Exactly-once',
     rebalance: 'Rebalance',
     agent: 'AI agent retries',

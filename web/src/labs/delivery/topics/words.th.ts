@@ -5,8 +5,8 @@ export const words: TopicsText = {
   names: {
     crash: 'Crash และการส่งซ้ำ',
     'two-workers': 'สอง worker',
-    outbox: 'Outbox',
-    upsert: 'Upsert',
+    outbox: 'Dual write',
+    upsert: 'ข้อความมาช้า',
     'exactly-once': 'Exactly-once',
     rebalance: 'Rebalance',
     agent: 'การ retry ของ AI agent',

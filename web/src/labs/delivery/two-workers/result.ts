@@ -1,7 +1,7 @@
-// What the dock says about two workers, and which strategy fixes a failure.
-import type { OverlapView, StrategyName } from '../../../core/types/delivery.ts';
+// What the dock says about two workers.
+import type { OverlapView } from '../../../core/types/delivery.ts';
 import type { Announcement } from '../../../ui/answer.ts';
-import { isRun, tones } from '../wording.ts';
+import { tones } from '../wording.ts';
 import type { DeliveryText } from '../words.en.ts';
 import { workerName } from './picture.ts';
 import type { WorkersText } from './words.en.ts';
@@ -32,11 +32,4 @@ export function resultOf(view: OverlapView, own: WorkersText, words: DeliveryTex
   if (verdict === 'running') return { code: '', words: lastStep(view, own, words), tone: '' };
   const isLucky = verdict === 'exact' && view.worst?.verdict !== 'exact';
   return { code: '', words: own.outcome(words.ending[ending], explanation(view, own, words)), tone: isLucky ? '' : tones[verdict] };
-}
-
-export function fixOf({ name, steps, shared: { ending } }: OverlapView): StrategyName {
-  if (ending === 'old_value') return 'guarded-set-two';
-  if (ending === 'dead_letter_twice' || ending === 'stuck') return 'dlq-dedupes';
-  if (isRun(name)) return 'key-operation-id';
-  return steps.some(({ step }) => step === 'call') ? 'keyed-call-then-commit' : 'one-transaction';
 }

@@ -11,7 +11,7 @@ import { strategyChoice } from '../moves-panel.ts';
 import { isRun, rowNames } from '../wording.ts';
 import type { DeliveryText } from '../words.en.ts';
 import { picture, workerName } from './picture.ts';
-import { fixOf, resultOf } from './result.ts';
+import { resultOf } from './result.ts';
 import { type WorkersText, workersTexts } from './words.en.ts';
 
 export const isTwoWorkersLink = (link: string): boolean => link.startsWith('2.delivery.');
@@ -58,6 +58,12 @@ export class TwoWorkers {
     return undefined;
   }
 
+  /** The start, and the state after each step up to this one. */
+  statesTo(view: OverlapView): OverlapView[] {
+    const previous = view.previous === null ? undefined : this.#replay(view.previous);
+    return !previous || isRefused(previous) ? [view] : [...this.statesTo(previous), view];
+  }
+
   #announce(refused: number | undefined): void {
     this.#refused = refused;
     this.#announcements += 1;
@@ -77,14 +83,10 @@ export class TwoWorkers {
     return { code: '', words: this.words.cannot[status](workerName(worker), workerName(1 - worker)), tone: '' };
   }
 
-  /** The worst interleaving, then its fix; undefined once nothing is left to fix. */
-  #forward(view: OverlapView): LabAction | undefined {
-    const { worst, shared } = view;
-    if (worst && (shared.verdict !== worst.verdict || !view.has_overlapped))
-      return { name: 'worst', label: this.words.showWorst, run: () => this.open(worst.link) };
-    const fix = fixOf(view);
-    if (shared.verdict === 'exact' || fix === view.strategy) return undefined;
-    return { name: 'fix', label: this.words.fix, run: () => this.open(bothReceived(fix)) };
+  /** The worst interleaving; undefined once it is shown. */
+  #forward({ worst, shared, has_overlapped }: OverlapView): LabAction | undefined {
+    if (!worst || (shared.verdict === worst.verdict && has_overlapped)) return undefined;
+    return { name: 'worst', label: this.words.showWorst, run: () => this.open(worst.link) };
   }
 
   #controls(view: OverlapView, onward: LabAction): Controls {

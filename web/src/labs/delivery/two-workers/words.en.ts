@@ -13,7 +13,6 @@ export const words = {
   step: (name: string) => `Step ${name}`,
   message: (number: number) => `message ${number}`,
   showWorst: 'Show the worst case',
-  fix: 'Apply the fix',
   /** Beside a worker's next step. */
   status: {
     ready: 'next',

@@ -11,7 +11,6 @@ export const words: WorkersText = {
   step: (name) => `รัน ${name}`,
   message: (number) => `ข้อความ ${number}`,
   showWorst: 'ดูกรณีแย่ที่สุด',
-  fix: 'ใช้วิธีแก้',
   status: {
     ready: 'ถัดไป',
     waits_for_id: 'รอ lock',

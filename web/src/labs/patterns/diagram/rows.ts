@@ -87,12 +87,13 @@ function upsert(run: Run, words: Words): Row[] {
       .slice(screen.log.length)
       .flatMap((later) => itemsOf(later, 'customers'))
       .find(({ mark }) => mark !== 'uncommitted');
+    const [sms, smsTone] = effect(screen, 'sms', words.sms(number), words);
     const steps: Partial<Record<EventKind, Step>> = {
       id_saved: arrow('consumer', 'database', words.saveId(number)),
       address_written: write(words.upsert(number), settled?.mark === 'stale' ? 'bad' : undefined),
       duplicate_skipped: write(words.knownId(number), 'good'),
       write_rejected: write(words.notNewer(number), 'good'),
-      sms_sent: arrow('consumer', 'sms', ...effect(screen, 'sms', words.sms(number), words)),
+      sms_sent: arrow('consumer', 'sms', words.outside(sms), smsTone),
       key_recognized: arrow('consumer', 'sms', words.keyRecognized, 'good'),
       consumer_crashed: fault('consumer', words.crash),
       transaction_aborted: fault('consumer', words.crash),

@@ -40,6 +40,7 @@ export const diagram = {
   saveId: (id: number) => `INSERT ID m${id}`,
   upsert: (version: number) => `upsert v${version}`,
   notNewer: (version: number) => `v${version} not newer: skip`,
+  outside: (label: string) => `${label} (outside the transaction)`,
   rollback: 'rollback',
   row: (version: number) => `v${version} ${city(version)}`,
   sms: (version: number) => `SMS “${city(version)}”`,

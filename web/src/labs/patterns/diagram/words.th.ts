@@ -41,6 +41,7 @@ export const diagram: Shape<typeof english> = {
   saveId: (id) => `INSERT ID m${id}`,
   upsert: (version) => `upsert v${version}`,
   notNewer: (version) => `v${version} ไม่ใหม่กว่า: ข้าม`,
+  outside: (label) => `${label} (อยู่นอก transaction)`,
   rollback: 'rollback',
   row: (version) => `v${version} ${city(version)}`,
   sms: (version) => `SMS “${city(version)}”`,

@@ -1,51 +1,26 @@
-// What each messaging pattern teaches, in English. The stages follow those in `crates/patterns/src/models`.
+// What each messaging pattern teaches, in English.
 import type { PatternName } from '../../../core/types/patterns.ts';
 import type { Takeaway } from '../../../ui/takeaway.ts';
 
 export interface Lesson {
   title: string;
-  setup: string;
-  /** Asked beside the run without a fault. */
-  question: string;
-  /** Each stage's name, what its run showed, and the label of the button that leads to the next. */
-  stages: { title: string; result: string; next?: string }[];
+  /** A pattern with a decision sets its scene there. */
+  setup?: string;
   takeaway: Takeaway;
   limits: string;
 }
 
+/** The stages follow those in `crates/patterns/src/models`. */
+export interface GuideWords {
+  /** Asked beside the run without a fault. */
+  question: string;
+  /** Each stage's name, what its run showed, and the label of the button that leads to the next. */
+  stages: { title: string; result: string; next?: string }[];
+}
+
 export const lessons: Record<PatternName, Lesson> = {
   outbox: {
-    title: 'Transactional outbox',
-    setup: 'A service must save an order and publish an event, but no transaction covers both the database and the broker.',
-    question: 'Normally both writes succeed, and the order ships. What if the service crashes between them?',
-    stages: [
-      {
-        title: 'Save, then publish',
-        result: 'The service crashed between its two writes (a dual write). The order is saved, but no event exists, so it never ships.',
-        next: 'Add an outbox',
-      },
-      {
-        title: 'With an outbox',
-        result:
-          'Same crash, but the event was saved in an outbox table, in the order’s transaction. A relay reads it there and publishes it.',
-        next: 'Crash the relay',
-      },
-      {
-        title: 'The relay crashes',
-        result: 'The relay crashed after publishing and before marking the row, so it published again. The order ships twice.',
-        next: 'Skip known IDs',
-      },
-      {
-        title: 'Skip known IDs',
-        result: 'Still two parcels: each publish made a new ID (m1, m2), so the consumer could not recognize the duplicate.',
-        next: 'Use the stored ID',
-      },
-      {
-        title: 'Publish with the stored ID',
-        result:
-          'Both copies carry the outbox row’s ID, so the second is skipped. A transactional outbox loses no event, but needs an idempotent consumer.',
-      },
-    ],
+    title: 'The dual-write problem',
     takeaway: {
       summary:
         'An outbox saves the event in the same transaction as the data, and gives it a stable ID. A relay publishes it later, either by polling the table (a polling publisher) or by reading the database’s log (log tailing). Both can crash before they record their progress, so delivery is at least once and the consumer must be idempotent.',
@@ -57,37 +32,7 @@ export const lessons: Record<PatternName, Lesson> = {
     limits: 'The client does not retry its request, and the consumer does not crash.',
   },
   upsert: {
-    title: 'Upsert or deduplication table',
-    setup: 'A customer moves to Chiang Mai (v1), then to Phuket (v2). The consumer saves each address and confirms it by SMS.',
-    question:
-      'An upsert inserts the customer’s row or overwrites it, so repeating it looks harmless. What if the older message arrives again?',
-    stages: [
-      {
-        title: 'Plain upsert',
-        result: 'v1 arrived again after v2 and overwrote it. The customer lives in Phuket, but the row says Chiang Mai.',
-        next: 'Add a deduplication table',
-      },
-      {
-        title: 'With a deduplication table',
-        result: 'The table already has ID m1, so the row stays Phuket. But it must keep every ID, so it grows with each message.',
-        next: 'Use a version guard instead',
-      },
-      {
-        title: 'With a version guard',
-        result: 'The guard writes only a version newer than the row’s, so it rejects the late v1 without a table. Is the SMS safe too?',
-        next: 'Crash before the commit',
-      },
-      {
-        title: 'Version guard, and a crash',
-        result: 'The crash rolled the row back to v1, but the SMS is outside the transaction. The retry sent it again.',
-        next: 'Add an idempotency key',
-      },
-      {
-        title: 'Version guard + idempotency key',
-        result:
-          'A version guard or a deduplication table protects the row. An external call, such as the SMS, needs its own idempotency key.',
-      },
-    ],
+    title: 'An old message arrives late',
     takeaway: {
       summary:
         'An upsert by business ID suits a message that carries the whole new state, and needs a version guard against late duplicates. A deduplication table suits any write, including “add ฿100”, but it grows, and a pruned ID protects nothing. Neither covers an external call: that needs an idempotency key that the provider honors.',
@@ -100,26 +45,6 @@ export const lessons: Record<PatternName, Lesson> = {
   },
   'exactly-once': {
     title: 'What exactly-once covers',
-    setup:
-      'A worker reads a payment from Kafka, calls the bank, writes a receipt to another topic, and commits its offset (its position in the input).',
-    question: 'One request gives one payment and one receipt. What if the worker crashes before it commits the offset?',
-    stages: [
-      {
-        title: 'No transaction',
-        result: 'The worker crashed before committing its offset, so everything ran again: two receipts and two payments.',
-        next: 'Use a Kafka transaction',
-      },
-      {
-        title: 'With a Kafka transaction',
-        result: 'The first receipt was aborted, so downstream reads exactly one. The bank is outside the transaction, and paid twice.',
-        next: 'Send an idempotency key',
-      },
-      {
-        title: 'Transaction + idempotency key',
-        result:
-          'Two calls, one payment. Exactly-once ends at Kafka; beyond it, at-least-once delivery plus idempotent processing is effectively-once.',
-      },
-    ],
     takeaway: {
       summary:
         'A Kafka transaction commits output records and input offsets together, so exactly-once holds from topic to topic, for consumers that use read_committed. The code still runs again after a crash, and so does every call outside Kafka. End to end, the honest promise is effectively-once: at-least-once delivery plus idempotent processing.',
@@ -135,26 +60,6 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'Rebalances and offset commits',
     setup:
       'Kafka holds six top-ups, records 0 to 5. In a rebalance, Consumer B takes over from Consumer A at the committed offset: the next record to read.',
-    question: 'Consumer A processes records 0, 1 and 2, then commits: “next to read is 3”. What if a rebalance comes before that commit?',
-    stages: [
-      {
-        title: 'Commit after each batch',
-        result:
-          'Consumer A processed 0, 1 and 2 but had not committed. Kafka still said “next to read is 0”, so Consumer B processed them again.',
-        next: 'Commit after each record',
-      },
-      {
-        title: 'Commit after each record',
-        result:
-          'Each commit stores the record’s offset + 1. The rebalance came before record 2’s commit, so that one is still processed twice.',
-        next: 'Make the handler idempotent',
-      },
-      {
-        title: 'With an idempotent handler',
-        result:
-          'A rebalance redelivers uncommitted records. An idempotent handler saves each ID in the top-up’s transaction, so Consumer B skips them.',
-      },
-    ],
     takeaway: {
       summary:
         'A rebalance resumes a partition at its committed offset, so everything processed since the last commit is delivered again, without any crash. Committing first loses records instead. Commit after processing, and make the handler idempotent. Committing when a partition is revoked helps in a planned rebalance, but not once the consumer has missed its deadline.',
@@ -164,4 +69,27 @@ export const lessons: Record<PatternName, Lesson> = {
     },
     limits: 'The old consumer stops at once. A real one can keep running beside the new one.',
   },
+};
+
+export const rebalanceGuide: GuideWords = {
+  question: 'Consumer A processes records 0, 1 and 2, then commits: “next to read is 3”. What if a rebalance comes before that commit?',
+  stages: [
+    {
+      title: 'Commit after each batch',
+      result:
+        'Consumer A processed 0, 1 and 2 but had not committed. Kafka still said “next to read is 0”, so Consumer B processed them again.',
+      next: 'Commit after each record',
+    },
+    {
+      title: 'Commit after each record',
+      result:
+        'Each commit stores the record’s offset + 1. The rebalance came before record 2’s commit, so that one is still processed twice.',
+      next: 'Make the handler idempotent',
+    },
+    {
+      title: 'With an idempotent handler',
+      result:
+        'A rebalance redelivers uncommitted records. An idempotent handler saves each ID in the top-up’s transaction, so Consumer B skips them.',
+    },
+  ],
 };
