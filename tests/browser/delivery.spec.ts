@@ -1,8 +1,11 @@
-// The crash points: the accident of the first view and its mend, the matrix, and below them a run that is led step by step.
+// The crash points: the two decisions, the comparison, the matrix, and a run that is stepped through.
 import type { Locator, Page } from '@playwright/test';
 import { en as text } from '../../web/src/ui/text/en.ts';
 import { faults } from './axe.ts';
+import { words as decided } from '../../web/src/labs/delivery/decision/words.en.ts';
+import { crash, twoWorkers } from '../../web/src/labs/delivery/decisions.ts';
 import { words as workers } from '../../web/src/labs/delivery/two-workers/words.en.ts';
+import { choose, expectOptions } from './decision.ts';
 import { expect, firsts, moving, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectShared } from './shared-link.ts';
 import { deliveryTexts } from './words.ts';
@@ -29,12 +32,81 @@ async function middle(target: Locator): Promise<[x: number, y: number, width: nu
   return [x + width / 2, y + height / 2, width];
 }
 
+const COMPARISON = '1.delivery....at-least-once/v1~compare';
+
+test('each fix of the crash leaves the balance that its sentence says', async ({ page, opened }) => {
+  const shows = (way: keyof typeof words.strategies, deliveries: number, cause: string) => async () => {
+    await expect(lane(page, way)).toContainText(words.picture.sent(deliveries));
+    await expect(page.locator('.cause')).toHaveText(decided.cause[cause] as string);
+  };
+  await opened();
+  await expectOptions(page, crash, {
+    failure: { figure: '2.00', says: 'Redelivery makes it 2.00', more: shows('at-least-once', 2, 'failure') },
+    ackFirst: { figure: '0.00', says: 'leaves 0.00', result: '0.00', more: shows('at-most-once', 1, 'ackFirst') },
+    remember: { figure: '2.00', says: 'still gives 2.00', result: '2.00', more: shows('apply-then-record', 2, 'remember') },
+    together: { figure: '1.00', says: 'This account is inside it', more: shows('one-transaction', 2, 'together') },
+  });
+  await openExperiment(page);
+  await page.getByText(words.otherWays(23)).click();
+  const row = page.locator('.matrix .row').filter({ hasText: words.strategies['one-transaction'] });
+  await expect(row.locator('.cell').first()).toBeVisible();
+  await expect(row.locator('.held'), 'it pays once wherever it crashes').toHaveCount(0);
+});
+
+test('each fix of the race leaves the balance that its sentence says', async ({ page, opened }) => {
+  const { receive, duplicate, check, pay, payAgain, write, writeNewer, overwrite, insert, skip } = decided.did;
+  const shows = (...cells: string[]) => () => expect(page.locator('.race td > span')).toHaveText([receive, duplicate, ...cells]);
+  const paysTwice = [pay, '1.00', '2.00', payAgain];
+  await opened('two-workers');
+  await expectOptions(page, twoWorkers, {
+    failure: { figure: '2.00', says: 'both pay: 2.00', more: shows(check, check, ...paysTwice) },
+    recheck: { figure: '2.00', says: 'either writes: 2.00', result: '2.00', more: shows(check, check, check, check, ...paysTwice) },
+    total: { figure: '1.00', says: 'the newer 2.50 with 1.00', result: '1.00', more: shows('1.00', write, '2.50', writeNewer, overwrite, '1.00') },
+    insert: { figure: '1.00', says: 'a crash right after the insert loses the payment', more: shows(insert, skip, pay, '1.00') },
+  });
+  await turnTo(page, '1.delivery.s2~x~s3...record-then-apply');
+  await expect(lane(page, 'record-then-apply')).toContainText(words.ending.never_paid);
+});
+
+test('only the right fix of the crash reports a fixed run', async ({ page, opened }) => {
+  await opened();
+  const steps = await page.evaluateHandle(() => {
+    const all: unknown[] = [];
+    addEventListener('dlq-lab-step', (event) => all.push((event as CustomEvent).detail));
+    return all;
+  });
+  await choose(page, 'remember');
+  await choose(page, 'together');
+  expect(await steps.jsonValue()).toEqual([
+    { answer: 'crashed', link: crash.options['remember'], summary: { fixed: false } },
+    { answer: 'crashed', link: crash.options['together'], summary: { fixed: true } },
+  ]);
+});
+
+test('a run that is no option opens with Experiment, and leads back to its question', async ({ page, opened }) => {
+  for (const [link, id] of [[`${COMPARISON}~crashed`, crash.id], ['2.delivery.a~b~a~b...at-least-once', twoWorkers.id]]) {
+    await opened(link);
+    await expect(button(page, words.edit)).toBeVisible();
+    await press(page, text.decision.back);
+    await expect(page.locator('[data-decision]')).toHaveAttribute('data-decision', id as string);
+  }
+});
+
+test('Experiment hands the workers of a decision to the learner', async ({ page, opened }) => {
+  await opened('two-workers');
+  await openExperiment(page);
+  await press(page, decided.stepWorkers);
+  await expect(result(page)).toContainText(workers.challenge);
+});
+
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('one press: the same crash pays twice in one order and never in the other, and the noted id mends it', async ({ page, context, opened }) => {
+  test('one press: the same crash pays twice in one order and never in the other, and an idempotent consumer pays once', async ({ page, context, opened }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await opened();
+    await openExperiment(page);
+    await press(page, words.moveBolt);
     const [twice, never] = [lane(page, 'at-least-once'), lane(page, 'at-most-once')];
     await press(page, text.actions.crash);
     await expect(button(page, words.skip)).toBeVisible();
@@ -53,7 +125,8 @@ test.describe('with motion', () => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.clock.install();
       await page.clock.pauseAt(Date.now() + 3_600_000);
-      await press(page, words.mend);
+      await turnTo(page, `${COMPARISON}~fixed`);
+      await press(page, text.actions.crash);
       const mended = lane(page, 'one-transaction');
       await expect(mended).toContainText(words.ending.once);
       await expect(mended).toContainText(words.picture.sent(2));
@@ -90,25 +163,25 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
   await opened();
   for (const [width, height] of [[1366, 657], [390, 664]] as const) {
     await page.setViewportSize({ width, height });
+    await turnTo(page, COMPARISON);
     await expectWhole();
     await press(page, text.actions.crash);
     await expect(lane(page, 'at-least-once')).toContainText('2.00');
-    await expect(button(page, words.mend)).toBeInViewport({ ratio: 1 });
+    await expect(button(page, text.decision.back)).toBeInViewport({ ratio: 1 });
     await turnTo(page, '1.delivery.s2...run-again');
     await expect(lane(page, 'run-again')).toBeVisible();
     await expectWhole();
     await turnTo(page, '1.delivery.s10~x~s6...offset-then-dlq');
     await expect(lane(page, 'offset-then-dlq')).toBeVisible();
     await expectWhole();
-    await pick(page, 'two-workers');
+    await turnTo(page, '2.delivery.a~b...apply-then-record');
     for (const part of [page.locator('.workers'), result(page), button(page, workers.step('B'))]) await expect(part).toBeInViewport({ ratio: 1 });
     await pick(page, 'crash');
   }
-  await press(page, text.actions.crash);
-  await press(page, words.mend);
+  await choose(page, crash.right);
   await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();
-  for (const moment of [words.mend, words.edit, 'two-workers']) {
+  for (const moment of [crash.right, words.edit, 'two-workers']) {
     if (moment === words.edit) await press(page, moment);
     if (moment === 'two-workers') await pick(page, moment);
     for (const colorScheme of ['light', 'dark'] as const) {
@@ -119,7 +192,7 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
 });
 
 test('the bolt is dragged, called or moved by keys, and the matrix and an order of one’s own are played in the same picture', async ({ page, opened }) => {
-  await opened();
+  await opened(COMPARISON);
   const bolt = page.getByRole('slider', { name: words.bolt });
   await test.step('the bolt strikes where it hangs when it is pressed', async () => {
     await expect(bolt).toHaveAttribute('aria-valuenow', '2');
@@ -184,7 +257,8 @@ async function interleavesWorkers(page: Page): Promise<void> {
   await step('AAABB');
   await expect(result(page)).toContainText(workers.lucky);
   await press(page, workers.showWorst);
-  await press(page, workers.fix);
+  await expect(result(page)).toContainText(workers.race);
+  await page.getByRole('combobox', { name: words.strategy }).selectOption('one-transaction');
   await step('AABB');
   await expect(result(page)).toContainText(workers.cannot.waits_for_id('B', 'A'));
   const shared = '2.delivery.a~b~a2~b...one-transaction';

@@ -52,8 +52,7 @@ const policy = (source: string) => ({
 /** The main control of labs that do not start with an action in their control bar. */
 const controls: Partial<Record<LabName, string>> = {
   check: 'input[type=checkbox]:checked',
-  // Its link restores the crash, and a second crash shows the same.
-  delivery: '.control-bar .primary',
+  delivery: '[data-option]:not([aria-current=true]), [data-action=others]',
   flow: '[data-forward]',
   bench: '[data-action=sample]',
   // The shared link has the fix applied, so only its questions are left.

@@ -13,7 +13,7 @@ import { texts } from '../../web/src/ui/text/language.ts';
 import { launchFirefox, withoutFirefox } from './firefox.ts';
 import { archive } from './installed-package.ts';
 import { launchWebKit, withoutWebKit } from './webkit.ts';
-import { deliveryTexts, labWords, storiesOf, timersTexts, wallsTexts } from './words.ts';
+import { labWords, storiesOf, timersTexts, wallsTexts } from './words.ts';
 
 // One worker runs the whole file, so the course is built once.
 test.describe.configure({ mode: 'default' });
@@ -114,8 +114,8 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
 
   await test.step('labs start after client-side navigation', async () => {
     await site.click('a.next');
-    await lab('delivery').click('button', actions.crash);
-    await lab('delivery').shows(deliveryTexts.en.beside['paid_twice never_paid'] as string);
+    await lab('delivery').click('[data-option=ackFirst]');
+    await lab('delivery').shows('This is at-most-once');
     await lab('crash-levels').shows(storiesOf('crash-levels').en['second-time']?.title as string, 'h2');
     await site.click('a.next');
     await lab('flow').shows('poison message');

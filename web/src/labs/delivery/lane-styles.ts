@@ -64,7 +64,7 @@ export const laneStyles = css`
     border-radius: 14px;
     min-width: 0;
   }
-  .caption {
+  .lane .caption {
     position: absolute;
     inset: 0.2rem auto auto 0.65rem;
     font-size: 0.82rem;
@@ -406,7 +406,7 @@ export const laneStyles = css`
       font-size: 0.75rem;
     }
     .sent {
-      font-size: 0.7rem;
+      font-size: 0.75rem;
     }
     .account {
       gap: 0;
@@ -417,7 +417,7 @@ export const laneStyles = css`
     .short {
       display: inline;
     }
-    .caption {
+    .lane .caption {
       inset-inline-start: 0.4rem;
     }
     .broker,
@@ -453,7 +453,7 @@ export const laneStyles = css`
       margin-block-start: 6px;
     }
     .many :is(.caption, .should) {
-      font-size: 0.7rem;
+      font-size: 0.75rem;
     }
     .many :is(.sent, .should) {
       position: absolute;
@@ -466,7 +466,7 @@ export const laneStyles = css`
       font-size: 1.3rem;
     }
     .many .columns li {
-      font-size: 0.7rem;
+      font-size: 0.75rem;
     }
     .crowd .memory {
       height: 112px;

@@ -25,7 +25,7 @@ const own = css`
     --sequence-gap: clamp(0.45rem, 1cqi, 0.65rem);
   }
   .card.decision {
-    --sequence-gap: clamp(0.2rem, 1.4cqi, 1.1rem);
+    --sequence-gap: clamp(0.5rem, 1.7cqi, 1.3rem);
     display: grid;
     grid-template-columns: minmax(0, 52rem);
     gap: 0.3rem;
@@ -33,7 +33,7 @@ const own = css`
     padding-block: 0.4rem 0.2rem;
   }
   .decision:has(.seq-transaction) {
-    --sequence-gap: clamp(0.1rem, 0.5cqi, 0.4rem);
+    --sequence-gap: clamp(0.2rem, 0.7cqi, 0.5rem);
   }
   .run:has(li:nth-child(10)) {
     --sequence-gap: 0.3rem;

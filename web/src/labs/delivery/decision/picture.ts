@@ -20,10 +20,8 @@ const own = css`
     padding: 0;
     border: 0;
   }
-  .decision .lane h3 > :first-child {
-    visibility: hidden;
-    width: 0;
-    white-space: nowrap;
+  .decision .lane h3 {
+    display: none;
   }
   .cause,
   .race td > span {

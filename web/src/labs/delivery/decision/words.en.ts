@@ -38,7 +38,7 @@ export const words = {
   },
   /** Below the picture of a crash, by option. */
   cause: {
-    failure: 'No ack, so it was redelivered and paid again',
+    failure: 'Crashed before the ack, so it came back and paid again',
     together: 'The crash rolled both back; the redelivery paid once',
     ackFirst: 'Already acked, so it was never redelivered or paid',
     remember: 'Crashed before saving the ID, so it paid again',

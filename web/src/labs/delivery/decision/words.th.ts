@@ -28,8 +28,8 @@ export const words: DecisionText = {
     },
   },
   cause: {
-    failure: 'ยังไม่ได้ ack ข้อความจึงถูกส่งมาใหม่และจ่ายซ้ำ',
-    together: 'Crash แล้ว rollback ทั้งคู่ รอบใหม่จึงจ่ายครั้งเดียว',
+    failure: 'Crash ก่อน ack ข้อความจึงกลับมาและจ่ายซ้ำ',
+    together: 'Rollback ทั้งคู่ รอบใหม่จึงจ่ายครั้งเดียว',
     ackFirst: 'Ack ไปแล้ว ข้อความจึงไม่กลับมาและไม่ได้จ่าย',
     remember: 'Crash ก่อนบันทึก ID รอบใหม่จึงจ่ายซ้ำ',
   },

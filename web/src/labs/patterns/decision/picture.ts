@@ -45,8 +45,9 @@ function upsertPicture(run: Run, { decisions, diagram }: PatternsText): Picture 
   const rows = events.flatMap(({ kind, number }, index): SequenceStep[] => {
     const isLate = index > redrive;
     const arrow = (to: string, label: string, tone?: 'good' | 'bad') => [{ from: 'consumer', to, label, tone }];
+    const move = uses(end, 'version-guard') ? `v${number}: ${own.moved(number)}` : own.moved(number);
     const steps: Partial<Record<EventKind, SequenceStep[]>> = {
-      address_written: isLate ? arrow('database', own.overwritten(number), 'bad') : arrow('database', own.moved(number)),
+      address_written: isLate ? arrow('database', own.overwritten(number), 'bad') : arrow('database', move),
       redriven: [{ from: 'consumer', label: hasTable ? own.weekLater : own.redriven }],
       id_saved: isLate ? arrow('table', own.idDeleted, 'bad') : [],
       duplicate_skipped: arrow('table', own.idFound, 'good'),
@@ -73,18 +74,18 @@ function exactlyOncePicture(run: Run, words: PatternsText, { decision, option }:
   const facts = factsOf(endOf(run));
   const { actors, rows } = sequence(run, '', words);
   const { request, commitOffset } = words.diagram;
-  const isShown = ({ label }: SequenceStep) => label !== request && label !== commitOffset;
+  const isShown = ({ label }: SequenceRow) => label !== request && label !== commitOffset;
   const brief = (row: SequenceRow): SequenceRow => {
     if ('steps' in row) return { ...row, steps: row.steps.filter(isShown) };
-    if (row.to === 'downstream' && row.tone === 'bad') return { ...row, label: own.readsAborted(facts.receipts) };
-    return !row.to && option === 'idempotence' ? { ...row, label: own.crashDespiteIdempotence } : row;
+    return row.to === 'downstream' && row.tone === 'bad' ? { ...row, label: own.readsAborted(facts.receipts) } : row;
   };
+  const notes: SequenceStep[] = option === 'idempotence' ? [{ from: 'bank', label: own.outsideKafka, tone: 'bad' }] : [];
   const count = (name: 'receipts' | 'payments'): Figure => ({ label: own[name], value: `${facts[name]}`, tone: toneOf(facts[name] === 1) });
   const isAboutPayments = decision === payments;
   return {
     figure: count(isAboutPayments ? 'payments' : 'receipts'),
     also: count(isAboutPayments ? 'receipts' : 'payments'),
-    diagram: { actors, rows: rows.map(brief) },
+    diagram: { actors, rows: [...rows.filter(isShown).map(brief), ...notes] },
   };
 }
 

@@ -18,7 +18,7 @@ export const decisions = {
           label: 'Save the event, publish later',
           verdict: 'This is a transactional outbox.',
           why: () =>
-            'Order and event commit together, and a relay publishes the event. Still wrong: if the relay crashes after publishing, the parcel ships twice.',
+            'Order and event commit together, and a relay publishes later. Still wrong: if it crashes after publishing, the order ships twice.',
         },
         publishFirst: {
           label: 'Publish before the commit',
@@ -123,6 +123,6 @@ export const decisions = {
     receipts: 'Receipts read',
     payments: 'Payments',
     readsAborted: (count: number) => `Reads ${count}: the aborted receipt too`,
-    crashDespiteIdempotence: 'Crash: idempotence covers only Kafka',
+    outsideKafka: 'Kafka’s idempotence does not reach the bank',
   },
 };

@@ -16,7 +16,7 @@ export const decisions: Shape<typeof english> = {
         outbox: {
           label: 'บันทึก event ไว้ส่งทีหลัง',
           verdict: 'นี่คือ transactional outbox:',
-          why: () => 'ออเดอร์กับ event ถูก commit พร้อมกัน แล้วให้ relay นำไปส่ง แต่ยังเหลือปัญหา คือถ้า relay crash หลัง publish พัสดุจะถูกส่งซ้ำ',
+          why: () => 'บันทึกออเดอร์กับ event พร้อมกัน แล้วให้ relay นำไปส่ง แต่ถ้า relay crash หลัง publish ร้านจะยังส่งพัสดุซ้ำ',
         },
         publishFirst: {
           label: 'Publish ก่อน commit',
@@ -33,13 +33,13 @@ export const decisions: Shape<typeof english> = {
     upsert: {
       unfixed: 'Upsert: เพิ่มแถวใหม่ หรือเขียนทับแถวเดิม',
       failure: ({ version }) => `ลูกค้าย้ายบ้านสองครั้ง แล้วข้อความของครั้งแรกมาถึงซ้ำ ที่อยู่จึงกลับไปเป็น${city(version)}`,
-      question: 'กันข้อความที่มาช้าแค่ไหนก็ได้ โดยตารางไม่โตไปเรื่อย ๆ ได้อย่างไร?',
+      question: 'วิธีใดกันข้อความเก่าได้เสมอ โดยตารางไม่โตขึ้นเรื่อย ๆ?',
       result: ({ version, gigabytes }) => (version === 1 ? 'ที่อยู่เก่า' : `${gigabytes} GB`),
       options: {
         pruned: {
           label: 'จำ ID ของทุกข้อความไว้สี่วัน',
           verdict: 'นานไม่พอ:',
-          why: ({ gigabytes, version }) => `ตารางคงที่ที่ ${gigabytes} GB แต่การ redrive จาก DLQ อาจมาช้ากว่านั้น ที่อยู่จึงกลับเป็น${city(version)}`,
+          why: ({ gigabytes, version }) => `ตารางหยุดโตที่ราว ${gigabytes} GB แต่การ redrive จาก DLQ อาจมาช้ากว่านั้น ที่อยู่จึงกลับเป็น${city(version)}`,
         },
         forever: {
           label: 'จำ ID ของทุกข้อความไว้ตลอดไป',
@@ -62,13 +62,13 @@ export const decisions: Shape<typeof english> = {
       options: {
         key: {
           label: KEY,
-          verdict: 'แก้ได้อีกเรื่อง:',
+          verdict: 'แก้คนละเรื่อง:',
           why: ({ payments, receipts }) => `ธนาคารจ่าย ${payments} ครั้ง แต่ปลายทางยังอ่านใบเสร็จได้ ${receipts} ใบ รวมใบที่ถูก abort`,
         },
         isolation: {
-          label: 'เปลี่ยน isolation level ฝั่งอ่าน',
+          label: 'เปลี่ยน isolation level',
           verdict: 'นี่คือ read_committed:',
-          why: ({ payments }) => `ค่านี้ซ่อน record ที่ถูก abort ซึ่งค่าเริ่มต้นไม่ซ่อน แต่ธนาคารยังจ่าย ${payments} ครั้ง`,
+          why: ({ payments }) => `เมื่อตั้งค่านี้ ฝั่งอ่านจะข้าม record ที่ถูก abort แต่ธนาคารยังจ่าย ${payments} ครั้ง`,
         },
       },
     },
@@ -111,6 +111,6 @@ export const decisions: Shape<typeof english> = {
     receipts: 'ใบเสร็จที่อ่านได้',
     payments: 'จำนวนครั้งที่จ่าย',
     readsAborted: (count) => `อ่านได้ ${count} ใบ รวมใบที่ถูก abort`,
-    crashDespiteIdempotence: 'Crash: idempotence คุมแค่ Kafka',
+    outsideKafka: 'Idempotence ของ Kafka ไม่ครอบคลุมธนาคาร',
   },
 };
