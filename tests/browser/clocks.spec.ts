@@ -52,7 +52,7 @@ test('only a version check loses no edit silently', async ({ page, opened }) => 
   ];
   await expectOptions(page, lostEdits, {
     failure: { figure: '2', says: 'yet 2 vanish', more: shows('3 s', ['฿10', '฿30'], byTimestamp('11.5', '12.0')) },
-    sync: { figure: '2', says: /only 1 s.*2 still vanish/, result: '2 lost', more: shows('1 s', ['฿10', '฿30'], byTimestamp('13.5', '14.0')) },
+    sync: { figure: '2', says: /only 1\ss.*2 still vanish/, result: '2 lost', more: shows('1 s', ['฿10', '฿30'], byTimestamp('13.5', '14.0')) },
     sequence: {
       figure: '1',
       says: /does fix clock skew.*1 is lost/,

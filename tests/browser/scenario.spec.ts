@@ -98,9 +98,10 @@ test('an author starts their own scenario, and Reset returns to it', async ({ pa
 
 for (const [name, start, change] of [
   ['workflow', '1.workflow....status-and-key', 'step'],
+  ['workflow', '1.workflow.p~s3~p~s3~p~s3~c~p~s3~p~s2~x...status-before', 'undo'],
   ['walls', '4.lifecycle....p5-2-30~r2.ib3JkZXItNDE.RW1haWwgc2VudA', 'next'],
 ] as const) {
-  testOf(name)(`Reset in an embedded ${name} lab returns to the author's start`, async ({ page, opened }) => {
+  testOf(name)(`Reset in an embedded ${name} lab returns to the author's start after ${change}`, async ({ page, opened }) => {
     const lab = new Lab(page, 'en');
     await opened(start);
     await embed(page, name, start);

@@ -159,7 +159,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     const onward = this.onward(() => this.#decision.restart(lostEdits));
     const stage = html`<div class="stage">
       <div class="card edits">${headline(figure, this.text)} ${editsPicture(screen, words)}</div>
-      ${this.#decision.dock({ choice, words: words.decision, facts, onward, share })}
+      ${this.#decision.dock({ choice, words: words.decision, facts, onward, share, reopenStart: () => this.reopenStart() })}
     </div>`;
     if (compact) return stage;
     const showSteps = () => {

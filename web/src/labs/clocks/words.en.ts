@@ -21,7 +21,7 @@ export const words = {
       sync: {
         label: 'Sync the clocks more tightly',
         verdict: 'No change.',
-        why: ({ lost, skew }: Edits) => `The clocks now differ by only ${skew} s, but edits can be closer together than that. ${lost} still vanish.`,
+        why: ({ lost, skew }: Edits) => `The clocks now differ by only ${skew}\u00a0s, but edits can be closer than that, so ${lost} still vanish.`,
       },
       sequence: {
         label: 'Let the database number each write',
@@ -39,7 +39,7 @@ export const words = {
     headline: (edits: number) => `Edits silently lost, of ${edits}`,
     inTurn: (gap: string) => `A edits, and B edits ${gap} later`,
     together: 'Then both edit at the same time',
-    keeps: 'Database keeps',
+    keeps: 'DB keeps',
     saved: 'Saved',
     lost: (cause: string) => `Silently lost: ${cause}`,
     looksOlder: 'looks older',

@@ -22,7 +22,7 @@ export const words = {
   decision: {
     unfixed: 'Run each step, then save its status',
     failure: ({ payouts }: Loan) => `A worker pays out a loan and crashes before saving that step. The next worker resumes, and the bank pays ${payouts} times.`,
-    question: 'Which change alone pays once and finishes the loan?',
+    question: 'Which change alone pays once and finishes?',
     result: ({ payouts, isStuck }: Loan) => (isStuck ? 'Stuck' : `Paid ${payouts} times`),
     options: {
       engine: {
@@ -49,7 +49,7 @@ export const words = {
     next: 'Next worker',
     saved: 'Done',
     notReached: 'Not reached',
-    marked: 'Marked “in progress”',
+    marked: 'Marked “started”',
     tagged: 'ID: loan/pay_out',
     crashed: 'Crash before saving',
     skipped: 'Skipped',
@@ -57,7 +57,7 @@ export const words = {
     noRecord: 'Finds no record',
     paidAgain: 'Pays again',
     deduplicated: 'Same ID: the bank does not pay again',
-    blocked: 'Still “in progress”, so nobody takes over',
+    blocked: 'Still “started”, so nobody takes over',
     neverRuns: 'Never runs',
     overpaid: (payouts: number) => `The bank paid the same loan ${payouts} times`,
     stuck: 'The loan is stuck until an operator fixes it',

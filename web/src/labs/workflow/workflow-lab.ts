@@ -257,7 +257,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const onward = this.onward(() => this.#decision.restart(doublePayout));
     return html`<div class="stage">
       <div class="card recovery">${headline(figure, this.text)} ${recoveryPicture(screen, words)}</div>
-      ${this.#decision.dock({ choice, words: words.decision, facts, onward, share: this.share })}
+      ${this.#decision.dock({ choice, words: words.decision, facts, onward, share: this.share, reopenStart: () => this.reopenStart() })}
     </div>`;
   }
 

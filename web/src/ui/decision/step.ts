@@ -17,6 +17,8 @@ export interface DecisionView<Facts> {
   /** The forward button after the last decision. */
   onward: LabAction;
   share: () => void;
+  /** Reset tries this first: it reopens a host page's `start`, or returns false. */
+  reopenStart?: () => boolean;
 }
 
 export class DecisionStep {
@@ -62,7 +64,7 @@ export class DecisionStep {
     return { name: 'question', label: this.#host.text.decision.back, run: () => this.#go({ decision, option: undefined }) };
   }
 
-  dock<Facts>({ choice, words, facts, onward, share }: DecisionView<Facts>): unknown {
+  dock<Facts>({ choice, words, facts, onward, share, reopenStart }: DecisionView<Facts>): unknown {
     const { decision, option } = choice;
     const { text } = this.#host;
     const runs = (this.#runs.get(decision) ?? new Map()) as Map<string, Facts>;
@@ -77,7 +79,7 @@ export class DecisionStep {
     const controls: Controls = {
       ...(isSettled ? { forward: nextQuestion ?? onward } : { due: words.question }),
       undo: { isEnabled: option !== undefined || this.#history.length > 1, run: () => this.#undo(decision) },
-      reset: { run: () => this.restart(this.#decisions.find(({ followUp }) => followUp === decision.id) ?? decision) },
+      reset: { run: () => reopenStart?.() || this.restart(this.#decisions.find(({ followUp }) => followUp === decision.id) ?? decision) },
       share: { run: share },
     };
     const inputs = isRight(choice) && !this.#isComparing ? this.#links(choice) : this.#options(choice, words, runs, isSettled);
