@@ -53,7 +53,7 @@ const policy = (source: string) => ({
 const controls: Partial<Record<LabName, string>> = {
   check: 'input[type=checkbox]:checked',
   delivery: '[data-option]:not([aria-current=true]), [data-action=others]',
-  flow: '[data-forward]',
+  flow: '[data-option][aria-current=false]',
   bench: '[data-action=sample]',
   // The shared link has the fix applied, so only its questions are left.
   settings: '[data-action=apply], .results:not(:has(.findings)) summary',

@@ -44,15 +44,21 @@ const waiting = (page: Page, world: string) =>
     .textContent()
     .then((told) => Number(told?.replace(/\D/g, '')));
 
+/** The scenario with its original settings, which is none of its decision's runs. */
+const POISON = '1.flow....poison';
+
+/** The same with a DLQ added during the run, beside its "before" curve. */
+const POISON_FIXED = '1.flow.s64000-6...poison~1~b1~k40~s50000~n6~t1000~j1~fp3000/v1~from5625~until79738~beforefrom5625~beforeuntil64000';
+
 const [jammed = '', flowing = ''] = lessons.poison.worlds;
 
 test('the fixed system and the result are in view in every window, and on a laptop so are the other systems and the chart', async ({ page, opened }) => {
-  await opened();
-  await forward(page).click();
+  await opened(POISON_FIXED);
+  await page.locator('details.experiment > summary').dispatchEvent('click');
   await expect(page.locator('.world')).toHaveCount(3);
   for (const language of ['th', 'en'] as const) {
     await speak(page, language);
-    await expect(result(page)).toContainText('poison message');
+    await expect(result(page)).toContainText('329');
     for (const size of Object.values(windows)) {
       await page.setViewportSize(size);
       await expectStopFits(page);
@@ -65,9 +71,9 @@ test.describe('with motion', () => {
   test.use(moving);
 
   test('it plays by itself: one lane jams behind a poison message, and beside it all flow on', async ({ page, opened }) => {
-    await opened();
+    await opened(POISON);
     await expect(slider(page)).not.toHaveValue('0');
-    await expect(forward(page)).toHaveText(words.stage.skipToFailure);
+    await expect(forward(page)).toHaveText(words.stage.skip);
     await expect(forward(page)).toBeEnabled();
     await expect(result(page)).toHaveAttribute('aria-live', 'off');
     await openExperiment(page);
@@ -79,19 +85,25 @@ test.describe('with motion', () => {
     await expect(result(page)).toContainText(/behind 3 poison messages/);
     await time(page, '1000');
     expect(await waiting(page, jammed)).toBeGreaterThan(300);
-    // It is mended in the run, which plays on until the lanes flow again.
+  });
+
+  test('a fix is applied in the run, which plays on until the backlog is gone, and Undo takes it back', async ({ page, opened }) => {
+    const [few = '', enough = ''] = lessons['idle-consumers'].worlds;
+    await opened('idle-consumers');
+    await expect(forward(page)).toHaveText(words.stage.skipToFailure);
+    await forward(page).click();
     await press(page, /^Fix:/);
-    await expect(result(page)).toHaveText(/Retry queue \+ DLQ: (no backlog|\d messages? waiting) \(3\d\d before the fix\)/, { timeout: 30_000 });
-    await expect(page).toHaveURL(/#1\.flow\.s\d+-6\.\.\.poison~1/);
-    await expect(page.locator('.world.wrong h3')).toHaveText([words.stage.unfixed(jammed)]);
-    expect(await waiting(page, words.stage.fromStart(flowing))).toBeLessThan(10);
+    await expect(result(page)).toHaveText(/8 partitions: (no backlog|\d messages? waiting) \(\d{3} before the fix\)/, { timeout: 30_000 });
+    await expect(page).toHaveURL(/#1\.flow\.n\d+-8\.\.\.idle-consumers~1/);
+    await expect(page.locator('.world.wrong h3')).toHaveText([words.stage.unfixed(few)]);
+    expect(await waiting(page, words.stage.fromStart(enough))).toBeLessThan(10);
     await press(page, actions.undo);
-    await expect(result(page)).toContainText(/behind 3 poison messages/);
+    await expect(page.locator('.world h3')).toHaveText([few]);
   });
 });
 
 test('a worker is killed and the service breaks where they are drawn, in the worlds of the scene that is chosen, and each is taken back', async ({ page, opened }) => {
-  await opened();
+  await opened(POISON);
   const chart = page.locator('.event-chart');
   await test.step('without motion the end is drawn at once, and a press goes on in steps', async () => {
     await expect(slider(page)).toHaveValue('1000');
@@ -118,7 +130,7 @@ test('a worker is killed and the service breaks where they are drawn, in the wor
   await expect(result(page)).toHaveText('1-hour retention: 18,236 messages lost.');
   await time(page, '990');
   await expect(result(page)).toHaveText('1-hour retention: 18,236 messages lost. 3-hour retention: 0 messages lost.');
-  await choose(page, 'poison');
+  await turnTo(page, POISON);
   await test.step('the service breaks and heals', async () => {
     await time(page, '200');
     await press(page, words.stage.service(false));
@@ -132,7 +144,7 @@ test('a worker is killed and the service breaks where they are drawn, in the wor
 });
 
 test('each scene has its picture from the core, is mended where it plays, and is taken away with its numbers', async ({ page, opened }) => {
-  await opened();
+  await opened(POISON);
   await test.step('the link and the numbers are taken where the result stands', async () => {
     await press(page, actions.share);
     await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/flow\.html.*#1\.flow\.\.\.\.poison~1/);
@@ -144,19 +156,22 @@ test('each scene has its picture from the core, is mended where it plays, and is
     expect(lines[0]).toBe('at_ms,"Try again until it works","Six tries, then DLQ"');
     expect(lines).toHaveLength(402);
   });
+  await choose(page, 'idle-consumers');
   await test.step('a fix from the full run is compared with the incident only', async () => {
+    const [few = '', enough = ''] = lessons['idle-consumers'].worlds;
     const peak = page.locator('.event-chart .most');
     const incident = (await peak.textContent()) ?? '';
     await press(page, words.stage.whole);
-    await expect(peak).toHaveText('Peak: 5,827');
+    await expect(peak).toHaveText(/^Peak: 6,2\d\d$/);
     await press(page, /^Fix:/);
     await expect(peak).toHaveText(words.stage.before(incident));
     await expect(result(page)).toContainText(`(${incident.replace('Peak: ', '')} before the fix)`);
-    await expect(page.locator('.world h3')).toHaveText([words.stage.unfixed(jammed), /^Fixed late/, words.stage.fromStart(flowing)]);
+    await expect(page.locator('.world h3')).toHaveText([words.stage.unfixed(few), /^Fixed late/, words.stage.fromStart(enough)]);
     const { dialog, steps } = await expectShared(page);
     expect(dialog).toContain(omitted.flowPanels);
-    expect(steps).toMatchObject([{ summary: { scenario: 'poison', fixed: true } }]);
+    expect(steps).toMatchObject([{ summary: { scenario: 'idle-consumers', fixed: true } }]);
   });
+  await turnTo(page, POISON_FIXED);
   await test.step('an outage that starts at the end of the chart is announced, and has time to show', async () => {
     const before = await page.locator('.chart header').first().innerText();
     await press(page, words.stage.service(false));
@@ -165,19 +180,18 @@ test('each scene has its picture from the core, is mended where it plays, and is
     await expect(page.locator('.chart header').first()).not.toHaveText(before);
   });
   await test.step('a call rate is red only above the capacity of the API', async () => {
-    await choose(page, 'retry-storm');
+    await turnTo(page, '1.flow....retry-storm');
     await expect(page.locator('.event-chart')).toContainText(words.stage.capacity('150'));
     await expect(result(page)).toContainText('over the capacity of 150');
     await expect(page.locator('.world.wrong h3')).toHaveText(lessons['retry-storm'].worlds.slice(0, 1));
-    await forward(page).click();
     await time(page, '340');
     await expect(page.locator('.world.good')).toHaveCount(2);
   });
-  await choose(page, 'hot-key');
+  await choose(page, 'retention');
   await test.step('what only another world mends is played in that one', async () => {
     await time(page, '1000');
     const names = page.locator('.world h3');
-    const [wrong = '', good = ''] = lessons['hot-key'].worlds;
+    const [wrong = '', good = ''] = lessons.retention.worlds;
     await press(page, /^Fix:/);
     await expect(names).toHaveText([wrong, words.stage.rerun(good)]);
     await time(page, '437');
@@ -201,20 +215,18 @@ test('each scene has its picture from the core, is mended where it plays, and is
 
 /** What the broken and the fixed picture say. */
 const mechanisms: Partial<Record<Scene, [RegExp, RegExp]>> = {
-  'run-book': [/71 h 52 min.*first fired at 67 h.*nobody has looked/s, /first fired at 11 min.*100 reviewed/s],
-  'second-reader': [/the first 1,264 are gone/, /billing: offset 1,952.*still catching up.*the other 179/s],
   replay: [/1,247 processed twice/, /1,247 known IDs skipped/],
-  'hot-key': [/idle.*Hot key: A.*611 waiting.*stay in order/s, /Trade-off: message #1004 ran before #1003/],
   'more-partitions': [/maps to P4.*#6 ran before #1/s, /#1 #2 #3 #4 #5 #6/],
 };
 
-test('each scenario opens by its ID on the failure, which stays beside the fix, and ends with its takeaway', async ({ page, opened }) => {
+test('each scenario without a decision opens by its ID on the failure, which stays beside the fix, and ends with its takeaway', async ({ page, opened }) => {
   await page.setViewportSize(windows.phone);
   await opened('redrive');
   await expect(page.locator('.picker option')).toHaveCount(scenes.length);
   await expect(page.locator('.picker')).toHaveValue('redrive');
   for (const scene of outline.flatMap(([, listed]) => listed)) {
     const { worlds, fix, conclusion } = lessons[scene];
+    if (!conclusion) continue;
     await turnTo(page, scene);
     await expect(title(page)).toHaveText(lessons[scene].title);
     if (fix) {

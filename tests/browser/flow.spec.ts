@@ -71,7 +71,7 @@ test('a scene runs beside its twins with the figures that it has natively, and t
   await opened();
   // One for each kind of chart: the core's own tests in Chromium have the runs of all.
   for (const scene of firsts([...scenes], (scene) => [about[scene].chart])) {
-    await choose(page, scene);
+    await turnTo(page, `1.flow....${scene}`);
     const mine = vectors.filter(({ link }) => new RegExp(`\\.{3}${scene}~1~`).test(link)).map(({ digest }) => digest);
     // The hundred random scenarios bear the first scene's name, with other seeds.
     const expected = scene === 'second-reader' ? mine.slice(0, 2) : mine;
@@ -101,7 +101,7 @@ test('a scene runs beside its twins with the figures that it has natively, and t
 });
 
 test('what differs is told in words, the chart in a sentence, a table and a CSV, and an alert is tried on its line', async ({ page, opened }) => {
-  await opened();
+  await opened('1.flow....poison');
   await expect(told(page)).toContainText(words.names.greatest_lag);
   await expect(told(page)).toContainText(words.twins['in-place']);
   const [first, second] = await Promise.all([0, 1].map((line) => told(page).locator('p').nth(line).boundingBox()));

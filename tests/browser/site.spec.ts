@@ -185,7 +185,7 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
   expect(markdown).toContain(`- [ ] ${words.rows.age}\n  - ${words.answer}: \\<ledger> is never dropped\n`);
   expect(markdown).toContain(`- [ ] ${words.rows.idempotent}`);
   for (const [row, scenario] of [[words.rows.choice, 'second-reader'], [words.rows.age, 'useful-age']] as const) {
-    const href = `./flow.html#1.flow....${scenario}`;
+    const href = `./flow.html#${scenario}`;
     await expect(page.getByRole('listitem').filter({ hasText: row }).getByRole('link')).toHaveAttribute('href', href);
     expect(markdown).toContain(`(${new URL(href, page.url())})`);
   }

@@ -60,7 +60,7 @@ function itemsOf(site: SiteContext): Item[] {
   return (Object.keys(topics) as Row[]).map((row) => {
     const { topic, href } = review(topics[row]);
     const scenario = site.labs.includes('flow') ? scenarios[row] : undefined;
-    return { row, answer: answers.get(row) ?? '', topic, href: scenario ? `${site.href('flow')}#1.flow....${scenario}` : href };
+    return { row, answer: answers.get(row) ?? '', topic, href: scenario ? `${site.href('flow')}#${scenario}` : href };
   });
 }
 

@@ -2,8 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { KindCounts, PartitionBacklog, SampledMessage } from '../../../core/types/flow.ts';
 import { consumerLag, RESTART, USEFUL_FOR } from '../decisions.ts';
-import { finding, HOUR, legend, MINUTE, symbols, type Topic, toneOf } from './topic.ts';
 import { count } from './count.ts';
+import { finding, HOUR, legend, MINUTE, symbols, type Topic, toneOf } from './topic.ts';
 import type { DecisionText } from './words.en.ts';
 
 const KINDS = ['code', 'notification', 'ledger'] as const;

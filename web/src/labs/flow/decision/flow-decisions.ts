@@ -17,14 +17,15 @@ import { retryStormTopic } from './retry-storm.ts';
 import type { Topic } from './topic.ts';
 import { decisionTexts } from './words.en.ts';
 
-const topics: Topic<unknown>[] = [
+/** Each topic is only ever given the facts that it read itself. */
+const topics = [
   poisonTopic,
   retryStormTopic,
   monitoringTopic,
   queueOrLogTopic,
   hotPartitionTopic,
   consumerLagTopic,
-] as Topic<never>[] as Topic<unknown>[];
+] as unknown[] as Topic<unknown>[];
 
 const topicOf = ({ decision }: Choice) => topics.find((topic) => topic.decision === decision) as Topic<unknown>;
 

@@ -3,8 +3,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { PartitionBacklog, Snapshot } from '../../../core/types/flow.ts';
 import { hotPartition } from '../decisions.ts';
 import { percent } from '../mechanisms/picture.ts';
-import { finding, legend, MINUTE, range, type Topic, toneOf } from './topic.ts';
 import { count } from './count.ts';
+import { finding, legend, MINUTE, range, type Topic, toneOf } from './topic.ts';
 import type { DecisionText } from './words.en.ts';
 
 /** A longer wait is harm. */
@@ -31,7 +31,7 @@ function partitionsPicture(facts: HotFacts, text: DecisionText): TemplateResult 
   const width = (messages: number) => `width: ${percent(messages, payments / 2)}`;
   const row = ({ produced, waiting }: PartitionBacklog) => {
     const isHot = waiting > MAX_BACKLOG;
-    return html`<div class="lane ${isHot ? 'hot' : ''}">
+    return html`<div class="lane">
       <div class="track">
         <b class="accepted" .style=${width(produced - waiting)}></b><b class="refused" .style=${width(waiting)}></b>
         ${isHot ? html`<span class="tag bad">${words.hot(waiting)}</span>` : nothing}

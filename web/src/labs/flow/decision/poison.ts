@@ -2,8 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PartitionBacklog } from '../../../core/types/flow.ts';
 import { poison } from '../decisions.ts';
-import { finding, legend, MINUTE, symbols, type Topic, toneOf } from './topic.ts';
 import { count } from './count.ts';
+import { finding, legend, MINUTE, symbols, type Topic, toneOf } from './topic.ts';
 import type { DecisionText } from './words.en.ts';
 
 export interface PoisonFacts {

@@ -2,8 +2,8 @@
 import { html, nothing } from 'lit';
 import { queueOrLog } from '../decisions.ts';
 import { percent } from '../mechanisms/picture.ts';
-import { DAY, finding, legend, range, settingOf, symbols, type Topic, toneOf } from './topic.ts';
 import { count } from './count.ts';
+import { DAY, finding, legend, range, settingOf, symbols, type Topic, toneOf } from './topic.ts';
 
 const DAYS = 5;
 const BOXES = 60;
@@ -33,10 +33,12 @@ export const queueOrLogTopic: Topic<HistoryFacts> = {
   words: (text) => text.history,
   headline: ({ missing }, { history }) => ({ label: history.headline, value: count(missing), tone: toneOf(missing > 0) }),
   picture(facts, text) {
-    const { isLog, orders, missing } = facts;
+    const { isLog, retentionDays, orders, missing } = facts;
     const words = text.history;
     const deleted = Math.round((missing / orders) * BOXES);
-    const cause = isLog ? words.pastRetention(facts) : words.acknowledged;
+    // Until a longer retention has failed too, naming the ack would rule that option out.
+    const queueCause = retentionDays > DAYS ? words.acknowledged : words.gone;
+    const cause = isLog ? words.pastRetention(facts) : queueCause;
     return html`<p class="columns"><span>${words.billing(facts)}</span></p>
       <div class="history">
         ${symbols(deleted, 'deleted')}${symbols(BOXES - deleted, 'kept')}

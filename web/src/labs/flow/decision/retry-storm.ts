@@ -2,8 +2,8 @@
 import { html, nothing } from 'lit';
 import { retryStorm } from '../decisions.ts';
 import { percent } from '../mechanisms/picture.ts';
-import { finding, legend, range, SECOND, settingOf, type Topic, toneOf } from './topic.ts';
 import { count } from './count.ts';
+import { finding, legend, range, SECOND, settingOf, type Topic, toneOf } from './topic.ts';
 
 const SECONDS = 76;
 
@@ -67,7 +67,7 @@ export const retryStormTopic: Topic<StormFacts> = {
     return html`${finding(unconfirmed > 0, unconfirmed > 0 ? storm.harm(facts) : storm.healthy(facts))}
       <div class="chart">
         <div class="scale" aria-hidden="true">
-          <span style="bottom: 100%">${count(peak)}</span><span .style=${`bottom: ${height(limit)}`}>${count(limit)}</span>
+          ${[peak - (peak % 1000), limit].map((value) => html`<span .style=${`bottom: ${height(value)}`}>${count(value)}</span>`)}
         </div>
         <div class="plot bars" role="img" aria-label=${storm.description(facts)}>
           ${calls.map(bar)}<hr .style=${`bottom: ${height(limit)}`} />

@@ -172,6 +172,7 @@ const charts = css`
     width: 100%;
     height: 100%;
     fill: var(--tone);
+    fill-opacity: 0.8;
   }
   .plot .review {
     position: absolute;
@@ -287,13 +288,14 @@ const lanes = css`
   .thin .track {
     gap: 0;
     padding: 0;
+    overflow: visible;
     border-radius: 2px;
+  }
+  .thin .tag {
+    bottom: calc(100% + 2px);
   }
   .thin .track b {
     height: 100%;
-  }
-  .thin .hot {
-    flex: 1 0 2em;
   }
   .shared {
     height: calc(var(--height) * 0.45);

@@ -36,7 +36,8 @@ const poison: DecisionWords<PoisonFacts> = {
 
 const storm: DecisionWords<StormFacts> = {
   unfixed: 'Retrying at a fixed interval',
-  failure: ({ burst, limit }) => `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused.`,
+  failure: ({ burst, limit }) =>
+    `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused.`,
   question: 'How should they retry, to be confirmed within a minute?',
   result: ({ unconfirmed }) => count(unconfirmed),
   options: {
@@ -83,9 +84,9 @@ const monitoring: DecisionWords<MonitoringFacts> = {
 };
 
 const history: DecisionWords<HistoryFacts> = {
-  unfixed: 'A queue that billing consumes',
+  unfixed: 'A queue with 4-day retention',
   failure: ({ read, orders }) => `A new reporting service needs the past five days of orders. It finds ${count(read)} of ${count(orders)}.`,
-  question: 'Which setup would still have had them all?',
+  question: 'Which setup would have kept all five days?',
   result: ({ missing }) => count(missing),
   options: {
     queue: {
@@ -204,6 +205,7 @@ export const words = {
     ...history,
     headline: 'Orders missing from the report',
     billing: ({ orders }: HistoryFacts) => `The broker, after billing has processed ${count(orders)} orders`,
+    gone: 'Every order is already deleted',
     acknowledged: 'Deleted as soon as billing acked them',
     pastRetention: ({ retentionDays }: HistoryFacts) => `Deleted after ${retentionDays * 24} hours`,
     finding: ({ read, orders }: HistoryFacts) => `The new service can read ${count(read)} of ${count(orders)} orders`,
@@ -233,7 +235,7 @@ export const words = {
     oldest: ({ lagMinutes }: LagFacts) => `${lagMinutes} min old`,
     caughtUp: 'No backlog',
     idle: ({ idle }: LagFacts) => `${idle} idle`,
-    behind: ({ waiting }: LagFacts) => `${count(waiting)} messages wait, many of them already useless`,
+    behind: ({ waiting }: LagFacts) => `${count(waiting)} messages are still waiting`,
     idleFinding: ({ idle, waiting }: LagFacts) => `${idle} consumers have no partition; ${count(waiting)} messages still wait`,
     deleted: ({ discarded }: LagFacts) => `Deleted unread, including ${count(discarded.ledger)} ledger events`,
     skipped: ({ expired }: LagFacts) => `${count(expired)} stale messages skipped, and no ledger event`,

@@ -18,7 +18,7 @@ export const words: DecisionText = {
       restart: {
         label: 'Restart consumer ที่ค้างอยู่',
         verdict: 'ไม่ช่วย:',
-        why: () => 'หลัง restart ตัว consumer อ่านต่อจาก offset ที่ commit ไว้ จึงเจอออเดอร์ผิดรูปแบบตัวเดิมอีก',
+        why: () => 'หลัง restart ตัว consumer อ่านต่อจาก offset ที่ commit ไว้ จึงติดที่ออเดอร์เดิม',
       },
       skip: {
         label: 'ข้ามทุกข้อความที่ล้มเหลว',
@@ -107,9 +107,9 @@ export const words: DecisionText = {
     target: 'เป้าหมาย',
   },
   history: {
-    unfixed: 'Queue ที่ billing อ่านอยู่',
+    unfixed: 'Queue ที่มี retention 4 วัน',
     failure: ({ read, orders }) => `service รายงานตัวใหม่ต้องใช้ออเดอร์ย้อนหลังห้าวัน แต่อ่านได้ ${count(read)} จาก ${count(orders)} ออเดอร์`,
-    question: 'ถ้าใช้แบบไหนมาแต่แรก ออเดอร์จะยังอยู่ครบ?',
+    question: 'ถ้าใช้แบบไหนแต่แรก ออเดอร์จะอยู่ครบห้าวัน?',
     result: ({ missing }) => count(missing),
     options: {
       queue: {
@@ -130,6 +130,7 @@ export const words: DecisionText = {
     },
     headline: 'ออเดอร์ที่หายไปจากรายงาน',
     billing: ({ orders }) => `ใน broker หลังจาก billing ประมวลผล ${count(orders)} ออเดอร์`,
+    gone: 'ทุกออเดอร์ถูกลบไปแล้ว',
     acknowledged: 'ถูกลบทันทีที่ billing ตอบ ack',
     pastRetention: ({ retentionDays }) => `ถูกลบเมื่อครบ ${retentionDays * 24} ชั่วโมง`,
     finding: ({ read, orders }) => `service ใหม่อ่านได้ ${count(read)} จาก ${count(orders)} ออเดอร์`,
@@ -199,10 +200,10 @@ export const words: DecisionText = {
     oldest: ({ lagMinutes }) => `รอมา ${lagMinutes} นาที`,
     caughtUp: 'ไม่มีข้อความค้าง',
     idle: ({ idle }) => `ว่าง ${idle} ตัว`,
-    behind: ({ waiting }) => `ค้าง ${count(waiting)} ข้อความ และจำนวนมากเก่าเกินใช้แล้ว`,
+    behind: ({ waiting }) => `ยังค้างอยู่ ${count(waiting)} ข้อความ`,
     idleFinding: ({ idle, waiting }) => `${idle} ตัวไม่มี partition ให้อ่าน ยังค้าง ${count(waiting)} ข้อความ`,
     deleted: ({ discarded }) => `ถูกลบก่อนได้อ่าน รวม ledger event ${count(discarded.ledger)} รายการ`,
-    skipped: ({ expired }) => `ข้าม ${count(expired)} ข้อความ โดยไม่มี ledger event เลย`,
+    skipped: ({ expired }) => `ข้าม ${count(expired)} ข้อความ แต่ไม่ข้าม ledger event`,
     kinds: { code: 'OTP', notification: 'แจ้งเตือน', ledger: 'ledger event' },
     usefulFor: (kind, time) => `${kind}: ใช้ได้ ${time}`,
     alwaysNeeded: 'ledger event (รายการเงิน): ต้องครบ',

@@ -164,7 +164,8 @@ export const lessons: Lessons = {
     title: 'DLQ monitoring',
     setup: 'Messages reach the DLQ every day, but the alert fires only when there are more than 100.',
     worlds: ['Alert above 100', 'Alert above 0'],
-    summary: 'An unmonitored DLQ is silent data loss. Alert on the first message, and give the queue an owner and a runbook.',
+    summary:
+      'An unmonitored DLQ is silent data loss. Alert on the first message, and give the queue an owner and a runbook. If the alert fires often, fix the cause instead of raising the threshold.',
     systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
   },
   redrive: {

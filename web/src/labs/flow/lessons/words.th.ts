@@ -158,7 +158,8 @@ export const lessons: Lessons = {
     title: 'การเฝ้าระวัง DLQ',
     setup: 'มีข้อความเข้า DLQ ทุกวัน แต่ alert เตือนเมื่อเกิน 100 ข้อความเท่านั้น',
     worlds: ['เตือนเมื่อเกิน 100', 'เตือนตั้งแต่ข้อความแรก'],
-    summary: 'DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว ให้ตั้ง alert ตั้งแต่ข้อความแรก และกำหนดผู้รับผิดชอบพร้อม runbook',
+    summary:
+      'DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว ให้ตั้ง alert ตั้งแต่ข้อความแรก และกำหนดผู้รับผิดชอบพร้อม runbook ถ้า alert เตือนบ่อย ให้แก้ต้นเหตุแทนการขยับเกณฑ์ขึ้น',
     systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
   },
   redrive: {

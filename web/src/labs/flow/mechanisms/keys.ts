@@ -71,7 +71,6 @@ export const keyStyles = css`
 const scaleOf = ({ failing }: Picture): number =>
   Math.max(...Array.from({ length: failing.lanes }, (_, lane) => failing.peakBacklog(lane)));
 
-
 const processedChips = (processed: KeyFrame['processed']): TemplateResult[] =>
   processed.map(([number, overtook]) => html`<span class="chip ${overtook ? 'bad' : ''}">#${number}</span> `);
 

@@ -16,7 +16,7 @@ const scenes: Record<Lesson, [lab: LabId, link: string]> = {
   afterEffect: ['delivery', '1.delivery.s2~x~s3...at-least-once'],
   copies: ['cases', 'ten-reminders'],
   stale: ['cases', 'pending-approval'],
-  ttl: ['flow', '1.flow....useful-age'],
+  ttl: ['flow', 'useful-age'],
   remediation: ['lifecycle', 'story3'],
   canary: ['flow', '1.flow....redrive'],
   keys: ['refund', ''],
