@@ -254,7 +254,9 @@ test('in reveal.js a lab fits its slide, and the presenter keeps the keys that i
   });
 
   await test.step('a slider keeps its arrows, and follows the pointer on the scaled slide', async () => {
-    const slider = (await show('delivery')).getByRole('slider').first();
+    const lab = await show('delivery');
+    await lab.evaluate((element) => element.setAttribute('start', '1.delivery....at-least-once/v1~compare'));
+    const slider = lab.getByRole('slider').first();
     expect(await leaked(slider, ['ArrowRight', 'Home', 'n'])).toEqual(['n']);
     await slider.hover();
     await page.mouse.down();

@@ -51,11 +51,12 @@ test('a stop on the same page opens at its top, and Back, Previous and a reload 
   const expectStop = (entry: string) => expect(page.locator('select.picker')).toHaveValue(entry);
   await page.goto('./delivery.html#upsert');
   await whole(page);
-  await page.locator('.takeaway').scrollIntoViewIfNeeded();
+  await page.locator('details.experiment > summary').click();
+  await page.locator('.growth').scrollIntoViewIfNeeded();
   await openMenu(page);
   await page.locator('.pager [rel=next]').click();
   await expectStop('exactly-once');
-  await expect(page.locator('.run.current h3')).toBeInViewport();
+  await expect(page.locator('.headline h3')).toBeInViewport();
   await page.goBack();
   await expectStop('upsert');
   await page.goForward();
