@@ -48,11 +48,12 @@ test('a stop on the same page opens at its top, and Back, Previous and a reload 
   const expectStop = (entry: string) => expect(page.locator('select.picker')).toHaveValue(entry);
   await page.goto('./delivery.html#upsert');
   await whole(page);
-  await page.locator('.takeaway').scrollIntoViewIfNeeded();
+  await page.locator('details.experiment > summary').click();
+  await page.locator('.growth').scrollIntoViewIfNeeded();
   await openMenu(page);
   await page.locator('.pager [rel=next]').click();
   await expectStop('exactly-once');
-  await expect(page.locator('.run.current h3')).toBeInViewport();
+  await expect(page.locator('.headline h3')).toBeInViewport();
   await page.goBack();
   await expectStop('upsert');
   await page.goForward();
@@ -183,7 +184,7 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
   expect(markdown).toContain(`- [ ] ${words.rows.age}\n  - ${words.answer}: \\<ledger> is never dropped\n`);
   expect(markdown).toContain(`- [ ] ${words.rows.idempotent}`);
   for (const [row, scenario] of [[words.rows.choice, 'second-reader'], [words.rows.age, 'useful-age']] as const) {
-    const href = `./flow.html#1.flow....${scenario}`;
+    const href = `./flow.html#${scenario}`;
     await expect(page.getByRole('listitem').filter({ hasText: row }).getByRole('link')).toHaveAttribute('href', href);
     expect(markdown).toContain(`(${new URL(href, page.url())})`);
   }

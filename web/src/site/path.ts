@@ -66,8 +66,8 @@ export const path: Record<PartId, Stop[]> = {
       decisions: ['periodic-replicas', 'periodic-frozen'],
     },
     { id: 'timers', page: 'timers', entries: ['lease'], minutes: 2, decisions: ['timers'] },
-    { id: 'clocks', page: 'clocks', entries: ['skew'], minutes: 2, decisions: ['clocks'] },
-    { id: 'workflow', page: 'workflow', entries: ['crash'], minutes: 2, decisions: ['workflow'] },
+    { id: 'clocks', page: 'clocks', entries: ['skew'], minutes: 3, decisions: ['clocks'] },
+    { id: 'workflow', page: 'workflow', entries: ['crash'], minutes: 3, decisions: ['workflow'] },
   ],
   project: [
     { id: 'payments-v2', page: 'incident', entries: ['payments-v2'], minutes: 18 },
