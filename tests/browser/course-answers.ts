@@ -1,14 +1,12 @@
 // The reference answers of the path's stops, in order, each with the time that the course allows a learner for it.
 import type { Page } from '@playwright/test';
-import { words as scheduleEn } from '../../web/src/exercises/schedule/words.en.ts';
-import { words as scheduleTh } from '../../web/src/exercises/schedule/words.th.ts';
 import { words as patternsEn } from '../../web/src/labs/patterns/words.en.ts';
 import { words as patternsTh } from '../../web/src/labs/patterns/words.th.ts';
 import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { solutionOf } from './code-driver.ts';
 import { referenceLink } from './drill-reference.ts';
-import { expect, turnTo, whole } from './lab.ts';
+import { expect, turnTo } from './lab.ts';
 import { solveLessonExercise } from './lesson.ts';
 import { expectStopFits } from './stop-window.ts';
 
@@ -62,12 +60,6 @@ async function decideFirstDrill(page: Page): Promise<void> {
   await turnTo(page, await referenceLink(variant));
 }
 
-async function enter(page: Page, field: string, value: string): Promise<void> {
-  await page.locator(field).fill(value);
-  await page.locator(field).blur();
-  await whole(page);
-}
-
 async function crashRelay(page: Page): Promise<void> {
   for (const action of ['step', 'step', 'step', 'crash']) await press(page, action);
 }
@@ -80,22 +72,10 @@ async function fixRelay(page: Page, language: Language): Promise<void> {
   }
 }
 
-async function limitRedrive(page: Page): Promise<void> {
-  await page.locator('select.deed').selectOption('redrive_rate');
-  await enter(page, '.turns input', '1200');
-}
-
-async function drainBacklog(page: Page): Promise<void> {
-  await enter(page, '[name=code_age]', '2 min');
-  await enter(page, '[name=notice_age]', '1 h');
-  await enter(page, '.turns input', '4');
-}
-
-async function designWorkflow(page: Page, language: Language): Promise<void> {
-  const { claim, update, keys, recovery } = { en: scheduleEn, th: scheduleTh }[language].parts;
-  for (const name of [claim.options.lease, update.options.conditional, keys.options.keys, recovery.options.reconcile])
-    await page.getByRole('radio', { name }).check();
-}
+const redriveRate = (position: number): Answer => ({
+  seconds: SECONDS.decision,
+  give: (page) => page.locator('.rate input').fill(String(position)),
+});
 
 export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['hold', 'unchecked', 'hold', 'hold', 'hold'].map(decision),
@@ -107,8 +87,7 @@ export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   'pattern-exercises': [{ seconds: SECONDS.run, give: crashRelay }, design(fixRelay)],
   'expired-keys': [drill('expired-keys-7', SECONDS.shortDrill)],
   'agent-v2': [drill('agent-v2-7', SECONDS.shortDrill)],
-  'flow-levels': [design(limitRedrive)],
-  'drain-in-an-hour': [design(drainBacklog)],
-  'schedule-levels': [design(designWorkflow)],
+  // 65, 10 and 20 messages a second.
+  'flow-levels': [8, 3, 5].map(redriveRate),
   'payments-v2': [drill('payments-v2-7', SECONDS.drill)],
 };

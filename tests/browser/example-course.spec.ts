@@ -13,7 +13,7 @@ import { texts } from '../../web/src/ui/text/language.ts';
 import { launchFirefox, withoutFirefox } from './firefox.ts';
 import { archive } from './installed-package.ts';
 import { launchWebKit, withoutWebKit } from './webkit.ts';
-import { deliveryTexts, labWords, storiesOf, timersTexts, wallsTexts } from './words.ts';
+import { labWords, storiesOf, timersTexts, wallsTexts } from './words.ts';
 
 // One worker runs the whole file, so the course is built once.
 test.describe.configure({ mode: 'default' });
@@ -114,8 +114,8 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
 
   await test.step('labs start after client-side navigation', async () => {
     await site.click('a.next');
-    await lab('delivery').click('button', actions.crash);
-    await lab('delivery').shows(deliveryTexts.en.beside['paid_twice never_paid'] as string);
+    await lab('delivery').click('[data-option=ackFirst]');
+    await lab('delivery').shows('This is at-most-once');
     await lab('crash-levels').shows(storiesOf('crash-levels').en['second-time']?.title as string, 'h2');
     await site.click('a.next');
     await lab('flow').shows('poison message');
@@ -127,8 +127,8 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
 
   await test.step('the sandboxed frame loads its lab and fits it', async () => {
     await page(`document.querySelector('iframe').scrollIntoView()`);
-    await timers.click('button', actions.crash);
-    await timers.shows(timersTexts.en.stages.stuck.result);
+    await timers.click('[data-option=column]');
+    await timers.shows(timersTexts.en.decision.options.column.verdict);
     expect(await frame('origin')).toBe('null');
     await expect.poll(() => frame('Math.abs(innerHeight - document.documentElement.offsetHeight)')).toBeLessThanOrEqual(1);
   });
@@ -137,13 +137,13 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
     await site.click('.VPSwitchAppearance');
     await lab('flow').isDark();
     await timers.isDark();
-    await timers.shows(timersTexts.en.stages.stuck.result);
+    await timers.shows(timersTexts.en.decision.options.column.verdict);
   });
 
   await test.step('the language menu applies to both', async () => {
     await site.click('a', 'ไทย');
     await lab('flow-levels').shows(storiesOf('flow-levels').th['poison-in-the-way']?.title as string, 'h2');
-    await timers.shows(timersTexts.th.stages.claimed.result);
+    await timers.shows(timersTexts.th.decision.failure({ all: 2, lost: 2 }));
   });
 
   // A full page load would have discarded the list.

@@ -19,6 +19,8 @@ export interface Place {
 export interface Stop extends Place {
   /** `course.spec.ts` compares it with the stop's words, clicks and answers. */
   minutes: number;
+  /** The IDs of the decisions that finish it. */
+  decisions?: string[];
 }
 
 export const path: Record<PartId, Stop[]> = {
@@ -27,38 +29,45 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'lesson', page: 'lesson', minutes: 11 },
     { id: 'first-incident-v2', page: 'incident', entries: ['first-incident-v2'], minutes: 8 },
     { id: 'missing-row', page: 'incident', entries: ['missing-row'], minutes: 8 },
-    { id: 'dlq-recap', page: 'learn', entries: ['dlq-recap'], minutes: 3 },
   ],
   idempotency: [
-    { id: 'refund', page: 'refund', minutes: 4 },
-    { id: 'delivery', page: 'delivery', entries: ['crash'], minutes: 2 },
+    { id: 'refund', page: 'refund', minutes: 2, decisions: ['refund'] },
+    { id: 'delivery', page: 'delivery', entries: ['crash'], minutes: 2, decisions: ['crash'] },
     { id: 'handlers', page: 'code', entries: ['idempotency-key'], minutes: 8 },
-    { id: 'two-workers', page: 'delivery', entries: ['two-workers'], minutes: 3 },
+    { id: 'two-workers', page: 'delivery', entries: ['two-workers'], minutes: 2, decisions: ['two-workers'] },
     { id: 'inbox', page: 'code', entries: ['inbox'], minutes: 9 },
-    { id: 'outbox', page: 'delivery', entries: ['outbox'], needs: 'pattern-exercises', minutes: 3 },
+    { id: 'outbox', page: 'delivery', entries: ['outbox'], needs: 'pattern-exercises', minutes: 2, decisions: ['outbox'] },
     { id: 'pattern-exercises', page: 'pattern-exercises', entries: ['outbox-relay'], minutes: 6 },
-    { id: 'upsert', page: 'delivery', entries: ['upsert'], needs: 'pattern-exercises', minutes: 3 },
-    { id: 'exactly-once', page: 'delivery', entries: ['exactly-once'], needs: 'pattern-exercises', minutes: 2 },
+    { id: 'upsert', page: 'delivery', entries: ['upsert'], needs: 'pattern-exercises', minutes: 2, decisions: ['upsert'] },
+    {
+      id: 'exactly-once',
+      page: 'delivery',
+      entries: ['exactly-once'],
+      needs: 'pattern-exercises',
+      minutes: 3,
+      decisions: ['exactly-once-receipts', 'exactly-once-payments'],
+    },
     { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 8 },
     { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
-    { id: 'idempotency-recap', page: 'learn', entries: ['idempotency-recap'], minutes: 3 },
   ],
   streams: [
-    { id: 'flow', page: 'flow', entries: ['poison'], minutes: 1 },
-    { id: 'retry-storm', page: 'flow', entries: ['retry-storm'], minutes: 1 },
-    { id: 'run-book', page: 'flow', entries: ['run-book'], minutes: 1 },
-    { id: 'flow-levels', page: 'flow-levels', entries: ['ten-thousand-letters'], minutes: 5 },
-    { id: 'second-reader', page: 'flow', entries: ['second-reader'], minutes: 2 },
-    { id: 'hot-key', page: 'flow', entries: ['hot-key'], minutes: 1 },
-    { id: 'lag-in-time', page: 'flow', entries: ['lag-in-time'], minutes: 1 },
-    { id: 'useful-age', page: 'flow', entries: ['useful-age'], minutes: 1 },
-    { id: 'drain-in-an-hour', page: 'flow-levels', entries: ['drain-in-an-hour'], minutes: 5 },
-    { id: 'periodic', page: 'periodic', minutes: 7 },
-    { id: 'timers', page: 'timers', entries: ['lease'], minutes: 4 },
-    { id: 'clocks', page: 'clocks', entries: ['skew', 'concurrent'], minutes: 4 },
-    { id: 'workflow', page: 'workflow', entries: ['crash', 'timeout'], minutes: 5 },
-    { id: 'schedule-levels', page: 'schedule-levels', entries: ['what-must-be-written'], minutes: 5 },
-    { id: 'streams-recap', page: 'learn', entries: ['streams-recap'], minutes: 3 },
+    { id: 'flow', page: 'flow', entries: ['poison'], minutes: 2, decisions: ['poison'] },
+    { id: 'retry-storm', page: 'flow', entries: ['retry-storm'], minutes: 2, decisions: ['retry-storm'] },
+    { id: 'run-book', page: 'flow', entries: ['run-book'], minutes: 2, decisions: ['dlq-monitoring'] },
+    { id: 'flow-levels', page: 'flow-levels', entries: ['ten-thousand-letters'], minutes: 3 },
+    { id: 'second-reader', page: 'flow', entries: ['second-reader'], minutes: 2, decisions: ['queue-or-log'] },
+    { id: 'hot-key', page: 'flow', entries: ['hot-key'], minutes: 2, decisions: ['hot-partition'] },
+    { id: 'lag-in-time', page: 'flow', entries: ['useful-age'], minutes: 2, decisions: ['consumer-lag'] },
+    {
+      id: 'periodic',
+      page: 'periodic',
+      entries: ['every-replica', 'lead-lost'],
+      minutes: 4,
+      decisions: ['periodic-replicas', 'periodic-frozen'],
+    },
+    { id: 'timers', page: 'timers', entries: ['lease'], minutes: 2, decisions: ['timers'] },
+    { id: 'clocks', page: 'clocks', entries: ['skew'], minutes: 3, decisions: ['clocks'] },
+    { id: 'workflow', page: 'workflow', entries: ['crash'], minutes: 3, decisions: ['workflow'] },
   ],
   project: [
     { id: 'payments-v2', page: 'incident', entries: ['payments-v2'], minutes: 18 },
@@ -71,17 +80,26 @@ export const lessonExercises = ['last-tick', 'hold-note'];
 
 /** Listed under Go deeper, with the chapter's labs that have no stop. */
 export const furtherTopics: Record<ChapterId, Place[]> = {
-  dlq: [],
+  dlq: [{ id: 'dlq-recap', page: 'learn', entries: ['dlq-recap'] }],
   idempotency: [
+    { id: 'idempotency-recap', page: 'learn', entries: ['idempotency-recap'] },
     { id: 'rebalance', page: 'delivery', entries: ['rebalance'], needs: 'pattern-exercises' },
     { id: 'reordering', page: 'crash-levels', entries: ['order-stays-yours'] },
     { id: 'dlq-ack', page: 'crash-levels', entries: ['poison-gone'] },
   ],
   streams: [
+    { id: 'streams-recap', page: 'learn', entries: ['streams-recap'] },
+    { id: 'lag-metric', page: 'flow', entries: ['lag-in-time'] },
+    { id: 'drain', page: 'flow', entries: ['drain'] },
     { id: 'replay', page: 'flow', entries: ['replay'] },
     { id: 'retention', page: 'flow', entries: ['retention'] },
     { id: 'idle-consumers', page: 'flow', entries: ['idle-consumers'] },
     { id: 'more-partitions', page: 'flow', entries: ['more-partitions'] },
+    { id: 'retried', page: 'periodic', entries: ['retried'] },
+    { id: 'overrun', page: 'periodic', entries: ['overrun'] },
+    { id: 'on-the-hour', page: 'periodic', entries: ['on-the-hour'] },
+    { id: 'slow-job', page: 'timers', entries: ['slow-job'] },
+    { id: 'payout-timeout', page: 'workflow', entries: ['timeout'] },
   ],
 };
 
@@ -95,4 +113,10 @@ export const formerStops = new Map<string, StopId>([
   ['crash-levels', 'handlers'],
   ['agent', 'expired-keys'],
   ['payments', 'payments-v2'],
+  ['dlq-recap', 'refund'],
+  ['idempotency-recap', 'flow'],
+  ['useful-age', 'lag-in-time'],
+  ['drain-in-an-hour', 'lag-in-time'],
+  ['schedule-levels', 'payments-v2'],
+  ['streams-recap', 'payments-v2'],
 ]);

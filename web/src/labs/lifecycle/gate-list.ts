@@ -171,7 +171,7 @@ export function changedGate(last: Last): Gate | undefined {
 
 /** A prediction and a challenge need every gate's input. */
 const canFold = ({ isOnSite, hasColumns, showsNext }: LabContext, step: CaseStep | undefined): boolean =>
-  isOnSite && !hasColumns && showsNext && !step?.due;
+  isOnSite && !hasColumns && showsNext && (!step?.due || step.options !== undefined);
 
 /** Whether only the gate in question is listed. */
 export const isFolded = (context: LabContext, step: CaseStep | undefined): boolean => canFold(context, step) && !context.allGates.isOpen;
@@ -235,7 +235,8 @@ export function gateList(context: LabContext, step?: CaseStep, footer?: unknown)
   const [above, below] = notes(context, step);
   const folded = isFolded(context, step);
   const changed = changedGate(run.last);
-  const inView = folded ? (highlighted ?? changed) : run.predictions.question ? undefined : changed;
+  // Options leave no room for a gate.
+  const inView = step?.options || (!folded && run.predictions.question) ? undefined : folded ? (highlighted ?? changed) : changed;
   const toggle = html`<button class="all-gates" aria-expanded=${!folded} @click=${() => allGates.onToggle(folded)}>${words.allGates(screen.gates.length)}${icon(CHEVRON)}</button>`;
   const isIdle = (screen.task === 'receive' && !step?.result) || !canDecide;
   const rows = repeat(
