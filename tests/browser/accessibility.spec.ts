@@ -79,6 +79,7 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
   await expect(lab.task, 'a repeated Enter cannot choose an option').toBeFocused();
   await key(page.locator('[data-option=resend]'), 'Enter');
   await key(page.locator('[data-option=deploy]'), 'Enter');
+  await expect(page.locator('.experiment [data-action=hold]')).toHaveCount(0);
   await key(lab.move('hold'), 'Enter');
   await expect(lab.note.getByRole('heading')).toBeFocused();
   await key(lab.button(lab.text.note.back), 'Enter');

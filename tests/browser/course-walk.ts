@@ -14,7 +14,7 @@ export interface Effort {
   clicks: number;
   answerSeconds: number;
   /** Of each decision, the labels in the order shown, and the position of the right one. */
-  decisions: { labels: string[]; right: number }[];
+  questions: { labels: string[]; right: number }[];
 }
 
 /** Runs in the page: all the text of a page to read, or what a lab has in view. Numbers do not make a sentence a new one. */
@@ -39,7 +39,7 @@ async function chooseNext(page: Page, effort: Effort): Promise<void> {
   const id = await group.getAttribute('data-decision');
   const { options = {}, right = '' } = allDecisions.find((decision) => decision.id === id) ?? {};
   if ((await group.locator('.result').count()) === 0) {
-    effort.decisions.push({ labels: await group.getByRole('button').allInnerTexts(), right: Object.keys(options).indexOf(right) });
+    effort.questions.push({ labels: await group.getByRole('button').allInnerTexts(), right: Object.keys(options).indexOf(right) });
     effort.answerSeconds += SECONDS_PER_DECISION;
   }
   const wrong = group.locator(`button:not([data-option="${right}"], :has(.result))`);
@@ -56,7 +56,7 @@ export async function walkStop(
 ): Promise<Effort> {
   const forward = page.locator('[data-forward]');
   const answers = [...(referenceAnswers[stop.id] ?? [])];
-  const effort: Effort = { words: 0, clicks: 0, answerSeconds: answers.reduce((sum, { seconds }) => sum + seconds, 0), decisions: [] };
+  const effort: Effort = { words: 0, clicks: 0, answerSeconds: answers.reduce((sum, { seconds }) => sum + seconds, 0), questions: [] };
   const seen = new Set<string>();
   for (let action: string | undefined = ''; action !== 'next-page'; ) {
     await whole(page);

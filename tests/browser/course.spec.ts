@@ -36,7 +36,7 @@ async function checkMinutes(rows: (Stop & Effort)[]): Promise<void> {
 /** Every stop but the last asks for something, and neither position nor length gives half of the answers away. */
 function checkQuestions(rows: (Stop & Effort)[]): void {
   expect(rows.filter(({ answerSeconds }) => answerSeconds === 0).map(({ id }) => id)).toEqual(['end']);
-  const decisions = rows.flatMap((row) => row.decisions);
+  const decisions = rows.flatMap((row) => row.questions);
   expect(decisions).toHaveLength(allDecisions.length);
   const width = (label: string) => [...new Intl.Segmenter().segment(label)].length;
   const guesses: Record<string, (labels: string[]) => number> = {

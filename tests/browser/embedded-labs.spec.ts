@@ -49,11 +49,18 @@ const policy = (source: string) => ({
   'content-security-policy': `default-src 'none'; img-src data:; script-src ${source} 'wasm-unsafe-eval'; worker-src blob:; require-trusted-types-for 'script'; trusted-types lit-html dlq-lab`,
 });
 
+const OTHER_OPTION = '[data-option]:not([aria-current=true]), [data-action=others]';
+
 /** The main control of labs that do not start with an action in their control bar. */
 const controls: Partial<Record<LabName, string>> = {
   check: 'input[type=checkbox]:checked',
-  delivery: '[data-option]:not([aria-current=true]), [data-action=others]',
-  flow: '[data-option][aria-current=false]',
+  refund: OTHER_OPTION,
+  delivery: OTHER_OPTION,
+  flow: OTHER_OPTION,
+  periodic: OTHER_OPTION,
+  timers: OTHER_OPTION,
+  clocks: OTHER_OPTION,
+  workflow: OTHER_OPTION,
   bench: '[data-action=sample]',
   // The shared link has the fix applied, so only its questions are left.
   settings: '[data-action=apply], .results:not(:has(.findings)) summary',

@@ -91,7 +91,7 @@ function within(evaluate: Evaluate, scope: string) {
 }
 
 async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
-  const { actions, answer, moves } = texts.en;
+  const { answer, moves } = texts.en;
   const site = within(page, 'body');
   const lab = (name: string) => within(page, `dlq-lab-${name}`);
   const timers = within(frame, 'body');
@@ -118,7 +118,7 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
     await lab('delivery').shows('This is at-most-once');
     await lab('crash-levels').shows(storiesOf('crash-levels').en['second-time']?.title as string, 'h2');
     await site.click('a.next');
-    await lab('flow').shows('poison message');
+    await lab('flow').shows('malformed orders');
     await lab('flow-levels').set('place', { selectedIndex: 1 });
     await lab('flow-levels').set('budget', { value: '6' });
     await lab('flow-levels').click('[data-action=check]');

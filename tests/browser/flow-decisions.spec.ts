@@ -83,7 +83,7 @@ test('each broker still has the orders that its sentence says', async ({ page, o
   await opened('second-reader');
   const kept = '.history .kept';
   await expectOptions(page, queueOrLog, {
-    failure: { figure: '7,372', says: 'It finds 0 of 7,372', more: shows(page, 'already deleted', { [kept]: 0 }) },
+    failure: { figure: '7,372', says: 'and finds 0 of 7,372', more: shows(page, 'already deleted', { [kept]: 0 }) },
     queue: { figure: '7,372', says: 'No change', result: '7,372', more: shows(page, 'as soon as billing acked', { [kept]: 0 }) },
     shortLog: { figure: '5,902', says: '5,902 are gone', result: '5,902', more: shows(page, '1,470 of 7,372', { [kept]: 12 }) },
     log: { figure: '0', says: 'can read everything', more: shows(page, '7,372 of 7,372', { [kept]: 60 }) },

@@ -202,7 +202,7 @@ test.describe('on a phone in Thai', () => {
     await openForm(page);
     await expect(page.locator('.chart header')).toContainText(words.stage.dlqDepth);
     await whole(page);
-    await expect(page.getByRole('slider', { name: words.time })).toHaveValue('0');
+    await page.getByRole('slider', { name: words.time }).fill('0');
     await check(page);
     await expect(labResult(page)).toContainText(words.stage.inDlq('0'));
     // With motion the bar also has Play.

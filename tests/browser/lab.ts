@@ -257,7 +257,8 @@ export class Lab {
   /** Presses an action's button, or its shortcut where it has no enabled button. */
   async press(move: Move | 'hold'): Promise<void> {
     await whole(this.page);
-    const button = this.move(move).and(this.page.locator('[aria-disabled=false]'));
+    // Experiment is drawn a frame after the panel, so a button that moves to the panel is briefly in both.
+    const button = this.move(move).and(this.page.locator('[aria-disabled=false]')).last();
     if (await button.isVisible()) await button.click();
     else await this.key(keyOf(move));
   }

@@ -12,7 +12,7 @@ const test = testOf('refund');
 test('each fix of the refund pays what its sentence says', async ({ page, opened }) => {
   await opened();
   await expectOptions(page, refund, {
-    failure: { figure: '200 baht', says: 'The bank pays 200 baht' },
+    failure: { figure: '200 baht', says: 'The bank paid 200 baht instead of 100' },
     transaction: { figure: '200 baht', says: 'so it pays 200 baht', result: 'Pays 200' },
     marked: { figure: '0 baht', says: 'gets 0 baht', result: 'Pays 0' },
     keyed: { figure: '100 baht', says: 'pays 100 baht once' },

@@ -14,6 +14,10 @@ const SECOND: u32 = 1_000;
 const MINUTE: u32 = 60 * SECOND;
 const HOUR: u32 = 60 * MINUTE;
 
+/// How long a one-time code and a notification are of use, in milliseconds.
+pub(crate) const CODE_TTL: u32 = 2 * MINUTE;
+pub(crate) const NOTIFICATION_TTL: u32 = HOUR;
+
 const QUEUE: u32 = 0;
 const LOG: u32 = 1;
 
@@ -212,8 +216,8 @@ pub static SCENES: &[Scene] = &[
             (Parameter::CodeShare, 500_000),
             (Parameter::NoticeShare, 300_000),
             (Parameter::MoneyShare, 200_000),
-            (Parameter::CodeAge, 2 * MINUTE),
-            (Parameter::NoticeAge, HOUR),
+            (Parameter::CodeAge, CODE_TTL),
+            (Parameter::NoticeAge, NOTIFICATION_TTL),
             (Parameter::Service, 200_000),
             (Parameter::Partitions, 4),
         ],

@@ -2,6 +2,7 @@
 
 use crate::log::Partition;
 use crate::message::{Census, Message};
+use crate::scene::{CODE_TTL, NOTIFICATION_TTL};
 use crate::simulation::Simulation;
 use crate::world::{Kind, MILLI};
 use serde::Serialize;
@@ -43,6 +44,8 @@ pub struct SampledMessage {
     pub kind: &'static str,
     /// In milliseconds.
     pub age: u64,
+    /// Whether it is too old to use, by the TTLs of the scene `useful-age`, even if this run applies none.
+    pub is_stale: bool,
 }
 
 /// A partition's backlog.
@@ -64,14 +67,15 @@ impl PartitionBacklog {
     fn of(partition: &Partition, run: &Simulation) -> Self {
         let waiting = partition.unread();
         let count = waiting.min(SAMPLES);
-        let sampled = |message: &Message| SampledMessage {
-            kind: match message.kind {
-                Kind::Code => "code",
-                Kind::Notice => "notification",
-                Kind::Money => "ledger",
-                Kind::Other => "other",
-            },
-            age: (run.now - message.born) / MILLI,
+        let sampled = |message: &Message| {
+            let (kind, ttl) = match message.kind {
+                Kind::Code => ("code", Some(CODE_TTL)),
+                Kind::Notice => ("notification", Some(NOTIFICATION_TTL)),
+                Kind::Money => ("ledger", None),
+                Kind::Other => ("other", None),
+            };
+            let age = (run.now - message.born) / MILLI;
+            SampledMessage { kind, age, is_stale: ttl.is_some_and(|ttl| age >= u64::from(ttl)) }
         };
         let slots = (0..count).filter_map(|index| partition.at(partition.position + index * waiting / count));
         let in_flight = partition.position.checked_sub(1).filter(|_| partition.is_busy && run.is_blocked());

@@ -41,6 +41,10 @@ fn a_sample_runs_from_the_oldest_message_to_a_recent_one() {
     for partition in &now.partitions {
         assert!(partition.sample.is_sorted_by(|older, newer| older.age >= newer.age));
         assert!(partition.sample.last().unwrap().age < 5 * MINUTE);
+        for message in &partition.sample {
+            let is_old = message.age >= if message.kind == "code" { 2 * MINUTE } else { HOUR };
+            assert_eq!(message.is_stale, is_old && message.kind != "ledger");
+        }
     }
 }
 

@@ -393,6 +393,8 @@ export type SampledMessage = {
   kind: 'code' | 'notification' | 'ledger' | 'other';
   /** In milliseconds. */
   age: number;
+  /** Whether it is too old to use, by the TTLs of the scene `useful-age`, even if this run applies none. */
+  is_stale: boolean;
 };
 
 export const scenes = [

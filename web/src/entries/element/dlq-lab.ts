@@ -102,8 +102,8 @@ export class DlqLab extends LitElement {
   /** Called when `entry` changes, so that the site can find its stop of the course. */
   onEntry: (() => void) | undefined;
 
-  /** The site's window, for the lab that fills it. The site sets it before the lab loads. */
-  layout: StopLayout | undefined;
+  /** The site's window, for the lab that fills it. A lab that loaded before the site set it is loaded again. */
+  @state() layout: StopLayout | undefined;
 
   @state() private isComplete = false;
 
@@ -164,7 +164,7 @@ export class DlqLab extends LitElement {
     const previousLink = this.#exerciseLink;
     this.#exerciseLink = this.lab === 'levels' && !this.exercise && isExerciseLink(this.start) ? this.start : '';
     const isNew = changed.has('lab') || previous !== this.#exerciseSnapshot || previousLink !== this.#exerciseLink;
-    if (isNew) void track(this.#load());
+    if (isNew || (changed.has('layout') && this.within)) void track(this.#load());
     if (!this.within) return;
     const { language, compact, nextPage, python } = this;
     Object.assign(this.within, { text: texts[language], language, compact, nextPage, python, way: this.#way, story: this.story });

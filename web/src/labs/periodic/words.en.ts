@@ -32,7 +32,7 @@ export const words = {
     replicas: {
       unfixed: 'Every replica runs the billing job',
       failure: ({ duplicated }) => `A billing job runs every 5 minutes on all three replicas. Customers get ${duplicated} duplicate invoices in a day.`,
-      question: 'What sends each invoice once, even if a server dies for good?',
+      question: 'What runs each job on one replica, even if a server dies for good?',
       result,
       options: {
         single: {
@@ -69,7 +69,7 @@ export const words = {
           why: () => 'A frozen process renews nothing. Its lease still expires, and it still sends the invoice when it wakes.',
         },
         fenced: {
-          label: 'Number each leader’s writes',
+          label: 'Reject writes from older leaders',
           verdict: 'This is a fencing token.',
           why: () => 'Each new leader gets a higher number. The billing service checks it, and rejects the old leader’s write.',
         },

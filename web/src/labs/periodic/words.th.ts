@@ -9,7 +9,7 @@ export const words: PeriodicText = {
     replicas: {
       unfixed: 'ทุก replica รัน job ออกใบแจ้งหนี้',
       failure: ({ duplicated }) => `Job ออกใบแจ้งหนี้รันทุก 5 นาทีบน replica ทั้ง 3 ตัว ลูกค้าจึงได้ใบซ้ำ ${duplicated} ฉบับในวันเดียว`,
-      question: 'ทำอย่างไรให้ส่งรอบละฉบับ แม้มีเครื่องล่มถาวร?',
+      question: 'ทำอย่างไรให้รันรอบละตัวเดียว แม้มีเครื่องล่มถาวร?',
       result,
       options: {
         single: {
@@ -46,7 +46,7 @@ export const words: PeriodicText = {
           why: () => 'ตัวที่ค้างอยู่ต่ออายุไม่ได้ ดังนั้น lease ยังหมดอายุ และพอหายค้างก็ยังส่งซ้ำ',
         },
         fenced: {
-          label: 'ส่งเลขรุ่นของ leader ไปด้วย',
+          label: 'ปฏิเสธการเขียนจาก leader รุ่นเก่า',
           verdict: 'นี่คือ fencing token:',
           why: () => 'ตัวที่เป็น leader ใหม่ได้เลขสูงขึ้นเสมอ ระบบ billing ตรวจเลขนี้ แล้วปฏิเสธการเขียนของตัวเก่า',
         },
@@ -62,7 +62,7 @@ export const words: PeriodicText = {
     once: 'ส่งครบ รอบละฉบับเดียว',
     allSend: 'ทุก replica ที่ยังทำงานส่งใบเดียวกันซ้ำ',
     nobodyLeft: 'หลังเครื่องล่ม ไม่มีใครส่งใบแจ้งหนี้อีก',
-    sendsAgain: 'Leader ตัวเก่าหายค้างแล้วส่งใบเดิมซ้ำ',
+    sendsAgain: 'Leader ตัวเก่ากลับมาแล้วส่งใบเดิมซ้ำ',
     noLeader: ({ leaderless, missing }) => `ไม่มี leader นาน ${leaderless} ขาด ${missing} ฉบับ`,
     rejected: 'ใบแจ้งหนี้ของ leader ตัวเก่าถูกปฏิเสธ',
   },

@@ -14,8 +14,8 @@ export const words = {
   baht: (amount: number) => `${amount} baht`,
   decision: {
     unfixed: 'Call the bank, then save the result',
-    failure: ({ paid }: Payments) =>
-      `An AI agent refunds an order, crashes before saving the result, and retries. The bank pays ${paid} baht.`,
+    failure: ({ paid, owed }: Payments) =>
+      `An AI agent refunded an order, crashed before saving the result, and retried. The bank paid ${paid} baht instead of ${owed}.`,
     question: 'Which change pays once, wherever it crashes?',
     result: ({ paid }: Payments) => `Pays ${paid}`,
     options: {
@@ -26,7 +26,7 @@ export const words = {
           `The bank is outside the transaction. A rollback undoes the record but not the payment, so it pays ${paid} baht.`,
       },
       keyed: {
-        label: 'Give the bank a reference',
+        label: 'Give the bank the same reference',
         verdict: 'This is an idempotency key.',
         why: ({ paid }: Payments) =>
           `The bank recognizes the retry and pays ${paid} baht once. It works only if every attempt sends the same key and arguments.`,

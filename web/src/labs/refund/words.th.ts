@@ -7,7 +7,7 @@ export const words: RefundText = {
   baht: (amount) => `${amount} บาท`,
   decision: {
     unfixed: 'เรียกธนาคาร แล้วบันทึกผล',
-    failure: ({ paid }) => `AI agent คืนเงินให้ลูกค้า แต่ crash ก่อนบันทึกผล เมื่อ retry ธนาคารจึงจ่ายรวม ${paid} บาท`,
+    failure: ({ paid, owed }) => `AI agent คืนเงินให้ลูกค้า แต่ crash ก่อนบันทึกผล เมื่อ retry ธนาคารจึงจ่ายรวม ${paid} บาท แทนที่จะเป็น ${owed} บาท`,
     question: 'แก้อย่างไรให้จ่ายครั้งเดียว ไม่ว่า crash ตอนไหน?',
     result: ({ paid }) => `จ่าย ${paid}`,
     options: {
@@ -17,7 +17,7 @@ export const words: RefundText = {
         why: ({ paid }) => `ธนาคารอยู่นอก transaction การ rollback จึงลบแค่บันทึก แต่ไม่ดึงเงินกลับ ยอดจ่ายยังเป็น ${paid} บาท`,
       },
       keyed: {
-        label: 'ส่งเลขอ้างอิงให้ธนาคาร',
+        label: 'ส่งเลขอ้างอิงเดิมให้ธนาคารทุกครั้ง',
         verdict: 'นี่คือ idempotency key:',
         why: ({ paid }) => `ธนาคารรู้ว่าเป็น retry จึงจ่าย ${paid} บาทครั้งเดียว วิธีนี้ใช้ได้ก็ต่อเมื่อส่ง key และ argument เดิมทุกครั้ง`,
       },

@@ -20,7 +20,7 @@ export const words: TimersText = {
         why: () => 'เมื่อการจองหมดอายุ poll จะดึงแถวกลับมาทำใหม่ แต่ worker ที่แค่ช้าก็เสีย lease ได้ งานจึงต้อง idempotent',
       },
       column: {
-        label: 'เพิ่มคอลัมน์เวลาหมดอายุในตาราง',
+        label: 'เพิ่มคอลัมน์หมดอายุ ใช้ query เดิม',
         verdict: 'ไม่ช่วย:',
         why: ({ lost }) => `มีเวลาหมดอายุแล้ว แต่ poll ยังอ่านเฉพาะแถว PENDING ทั้ง ${lost} รายการจึงค้างเป็น CLAIMED`,
       },

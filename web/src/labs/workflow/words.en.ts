@@ -33,7 +33,7 @@ export const words = {
       keyed: {
         label: 'Send the bank a loan-and-step ID',
         verdict: 'This is an idempotent step.',
-        why: () => 'The ID is its idempotency key; this design also leases the row. An engine’s durable execution resumes for you, but still needs keys.',
+        why: () => 'The ID is its idempotency key, so the next worker can safely repeat the step. An engine’s durable execution needs such keys too.',
       },
       marked: {
         label: 'Mark each step before you start it',

@@ -16,7 +16,7 @@ export const words: WorkflowText = {
       keyed: {
         label: 'ส่งเลขสินเชื่อกับชื่อขั้นให้ธนาคาร',
         verdict: 'นี่คือขั้นที่ idempotent:',
-        why: () => 'ค่าที่ส่งคือ idempotency key และแบบนี้ยังจองแถวด้วย lease ส่วน engine ที่มี durable execution ช่วยทำต่อให้ แต่ก็ยังต้องมี key',
+        why: () => 'ค่าที่ส่งคือ idempotency key ตัว worker ถัดไปจึงทำขั้นนี้ซ้ำได้อย่างปลอดภัย แม้ใช้ engine ที่มี durable execution ก็ยังต้องมี key',
       },
       marked: {
         label: 'บันทึกว่า “กำลังทำ” ก่อนเริ่มทุกขั้น',

@@ -50,7 +50,7 @@ export const words: typeof en = {
     outbox: 'ปัญหา dual write',
     'pattern-exercises': 'แก้ relay ของ outbox',
     upsert: 'ข้อความเก่ามาถึงช้า',
-    'exactly-once': 'ขอบเขตของ exactly-once',
+    'exactly-once': 'Exactly-once จริงไหม',
     'idempotency-recap': 'สรุปบทที่ 2',
     flow: 'Poison message',
     'retry-storm': 'Retry storm',

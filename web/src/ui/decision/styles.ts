@@ -44,7 +44,7 @@ export const decisionStyles = css`
     background: none;
     border: 0;
   }
-  @container (width >= 720px) {
+  @container (width >= 560px) {
     .decision-options {
       grid-auto-columns: 1fr;
       grid-auto-flow: column;

@@ -63,9 +63,9 @@ export const words = {
           `Repeating a total adds nothing, but A’s late write replaces the newer ${expected} with ${balance}.`,
       },
       insert: {
-        label: 'Insert the ID, then pay',
-        verdict: 'A unique constraint decides.',
-        why: () => 'Only one insert can succeed. Still wrong: without a transaction, a crash right after the insert loses the payment.',
+        label: 'Insert a unique ID, then pay',
+        verdict: 'A unique constraint stops the race.',
+        why: () => 'Only one insert can succeed. Still wrong: a crash right after it loses the payment. Next, you add the transaction.',
       },
     },
   },

@@ -50,9 +50,9 @@ export const words: DecisionText = {
         why: ({ balance, expected }) => `เขียนยอดเดิมซ้ำแล้วเงินไม่เพิ่ม แต่ A ที่มาช้าเขียน ${balance} ทับยอดใหม่ ${expected}`,
       },
       insert: {
-        label: 'Insert ID ก่อนจ่าย',
-        verdict: 'ให้ unique constraint ตัดสิน:',
-        why: () => 'มีตัวเดียวที่ insert สำเร็จ แต่ยังเหลือปัญหา คือถ้าไม่มี transaction แล้ว crash ทันทีหลัง insert เงินจะไม่เข้าบัญชี',
+        label: 'Insert ID แบบ unique ก่อนจ่าย',
+        verdict: 'Unique constraint กัน race ได้:',
+        why: () => 'มีตัวเดียวที่ insert สำเร็จ แต่ถ้า crash ทันทีหลังจากนั้น เงินยังหายได้ ตอนถัดไปคุณจะเพิ่ม transaction',
       },
     },
   },

@@ -1,6 +1,6 @@
 // Consumer lag: three kinds of message greying with age in their partitions, and what was discarded.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { KindCounts, PartitionBacklog, SampledMessage } from '../../../core/types/flow.ts';
+import type { KindCounts, PartitionBacklog } from '../../../core/types/flow.ts';
 import { consumerLag, RESTART, USEFUL_FOR } from '../decisions.ts';
 import { count } from './count.ts';
 import { finding, HOUR, legend, MINUTE, symbols, type Topic, toneOf } from './topic.ts';
@@ -21,11 +21,9 @@ export interface LagFacts {
   discarded: Omit<KindCounts, 'poison'>;
 }
 
-const isStale = ({ kind, age }: SampledMessage): boolean => (kind === 'code' || kind === 'notification') && age >= USEFUL_FOR[kind];
-
 const row = ({ sample }: PartitionBacklog, index: number): TemplateResult =>
   html`<div class="lane">
-    <div class="track sampled">${sample.map((message) => html`<i class="${message.kind} ${isStale(message) ? 'stale' : ''}"></i>`)}</div>
+    <div class="track sampled">${sample.map((message) => html`<i class="${message.kind} ${message.is_stale ? 'stale' : ''}"></i>`)}</div>
     <span class="consumer">${index + 1}</span>
   </div>`;
 

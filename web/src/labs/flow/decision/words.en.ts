@@ -36,8 +36,8 @@ const poison: DecisionWords<PoisonFacts> = {
 
 const storm: DecisionWords<StormFacts> = {
   unfixed: 'Retrying at a fixed interval',
-  failure: ({ burst, limit }) =>
-    `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused.`,
+  failure: ({ burst, limit, maxAttempts }) =>
+    `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused, and each has ${maxAttempts} attempts.`,
   question: 'How should they retry, to be confirmed within a minute?',
   result: ({ unconfirmed }) => count(unconfirmed),
   options: {
@@ -85,7 +85,8 @@ const monitoring: DecisionWords<MonitoringFacts> = {
 
 const history: DecisionWords<HistoryFacts> = {
   unfixed: 'A queue with 4-day retention',
-  failure: ({ read, orders }) => `A new reporting service needs the past five days of orders. It finds ${count(read)} of ${count(orders)}.`,
+  failure: ({ read, orders }) =>
+    `Billing reads and acks every order. A new service needs the past five days of orders, and finds ${count(read)} of ${count(orders)}.`,
   question: 'Which setup would have kept all five days?',
   result: ({ missing }) => count(missing),
   options: {
@@ -133,12 +134,13 @@ const hot: DecisionWords<HotFacts> = {
 
 const lag: DecisionWords<LagFacts> = {
   unfixed: 'Processing every message',
-  failure: ({ lagMinutes }) => `An hour after a two-hour outage, the oldest waiting message is still ${lagMinutes} minutes old.`,
+  failure: ({ lagMinutes, partitions }) =>
+    `An hour after a two-hour outage, the oldest message in ${partitions.length} partitions is still ${lagMinutes} minutes old.`,
   question: 'How do you catch up without losing a ledger event?',
   result: ({ lost, lagMinutes }) => (lost > 0 ? `${count(lost)} lost` : `${lagMinutes} min`),
   options: {
     retention: {
-      label: 'Cut retention to ten minutes',
+      label: 'Shorten the topic’s retention',
       verdict: 'Caught up, at a loss.',
       why: ({ discarded }) => `Retention deletes by age alone, so ${count(discarded.ledger)} ledger events are gone for good.`,
     },
@@ -148,7 +150,7 @@ const lag: DecisionWords<LagFacts> = {
       why: ({ idle }) => `A partition has only one consumer in its group, so ${idle} of them have nothing to read.`,
     },
     expire: {
-      label: 'Skip what is too old to use',
+      label: 'Skip stale codes and notifications',
       verdict: 'This is a TTL per message type.',
       why: ({ catchUpMinutes }) => `Ledger events never expire, and the consumers catch up ${catchUpMinutes} minutes after the restart.`,
     },

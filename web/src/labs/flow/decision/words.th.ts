@@ -44,7 +44,8 @@ export const words: DecisionText = {
   },
   storm: {
     unfixed: 'Retry โดยรอเท่ากันทุกครั้ง',
-    failure: ({ burst, limit }) => `ช่วงลดราคามี ${count(burst)} ออเดอร์เข้ามาพร้อมกัน แต่ API รับได้วินาทีละ ${limit} และปฏิเสธที่เหลือ`,
+    failure: ({ burst, limit, maxAttempts }) =>
+      `ช่วงลดราคามี ${count(burst)} ออเดอร์เข้ามาพร้อมกัน แต่ API รับได้วินาทีละ ${limit} ที่เหลือถูกปฏิเสธ และลองได้ออเดอร์ละ ${maxAttempts} ครั้ง`,
     question: 'ควร retry อย่างไรให้ยืนยันครบในหนึ่งนาที?',
     result: ({ unconfirmed }) => count(unconfirmed),
     options: {
@@ -108,7 +109,8 @@ export const words: DecisionText = {
   },
   history: {
     unfixed: 'Queue ที่มี retention 4 วัน',
-    failure: ({ read, orders }) => `service รายงานตัวใหม่ต้องใช้ออเดอร์ย้อนหลังห้าวัน แต่อ่านได้ ${count(read)} จาก ${count(orders)} ออเดอร์`,
+    failure: ({ read, orders }) =>
+      `ระบบ billing อ่านและ ack ทุกออเดอร์ ส่วน service ตัวใหม่ต้องใช้ออเดอร์ย้อนหลังห้าวัน แต่อ่านได้ ${count(read)} จาก ${count(orders)} ออเดอร์`,
     question: 'ถ้าใช้แบบไหนแต่แรก ออเดอร์จะอยู่ครบห้าวัน?',
     result: ({ missing }) => count(missing),
     options: {
@@ -174,12 +176,13 @@ export const words: DecisionText = {
   },
   lag: {
     unfixed: 'ประมวลผลทุกข้อความ',
-    failure: ({ lagMinutes }) => `ระบบล่มสองชั่วโมง กลับมาได้หนึ่งชั่วโมงแล้ว แต่ข้อความที่เก่าสุดยังรอมา ${lagMinutes} นาที`,
+    failure: ({ lagMinutes, partitions }) =>
+      `ระบบล่มสองชั่วโมง กลับมาได้หนึ่งชั่วโมงแล้ว แต่ข้อความที่เก่าสุดใน ${partitions.length} partition ยังรอมา ${lagMinutes} นาที`,
     question: 'จะตามให้ทันอย่างไร โดย ledger event ไม่หาย?',
     result: ({ lost, lagMinutes }) => (lost > 0 ? `หาย ${count(lost)}` : `${lagMinutes} นาที`),
     options: {
       retention: {
-        label: 'ลด retention ให้เหลือ 10 นาที',
+        label: 'ลด retention ของ topic ลง',
         verdict: 'ทันแต่ข้อมูลหาย:',
         why: ({ discarded }) => `retention ลบตามอายุโดยไม่ดูชนิด ทำให้ ledger event หายถาวร ${count(discarded.ledger)} รายการ`,
       },
@@ -189,7 +192,7 @@ export const words: DecisionText = {
         why: ({ idle }) => `แต่ละ partition มี consumer ใน group อ่านได้ตัวเดียว อีก ${idle} ตัวจึงไม่มีอะไรให้อ่าน`,
       },
       expire: {
-        label: 'ข้ามข้อความที่เก่าเกินใช้',
+        label: 'ข้าม OTP และแจ้งเตือนที่หมดอายุ',
         verdict: 'นี่คือ TTL ตามชนิดข้อความ:',
         why: ({ catchUpMinutes }) => `ledger event ไม่มีวันหมดอายุ และ consumer ตามทันใน ${catchUpMinutes} นาทีนับจากระบบกลับมา`,
       },

@@ -15,7 +15,7 @@ export const decisions = {
       result: ({ orders }: Facts) => (orders > 0 ? 'No parcel' : 'No order'),
       options: {
         outbox: {
-          label: 'Save the event, publish later',
+          label: 'Save both, and publish later',
           verdict: 'This is a transactional outbox.',
           why: () =>
             'Order and event commit together, and a relay publishes later. Still wrong: if it crashes after publishing, the order ships twice.',
@@ -64,7 +64,7 @@ export const decisions = {
       unfixed: 'Kafka transactions are on',
       failure: ({ receipts, payments }: Facts) =>
         `A worker pays a bank and writes a receipt to Kafka, with exactly-once transactions on. One crash still gives ${receipts} receipts and ${payments} payments.`,
-      question: 'First, what leaves one receipt?',
+      question: 'First, what makes readers see one receipt?',
       result: ({ receipts }: Facts) => `Still ${receipts}`,
       options: {
         key: {

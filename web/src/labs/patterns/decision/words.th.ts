@@ -14,7 +14,7 @@ export const decisions: Shape<typeof english> = {
       result: ({ orders }) => (orders > 0 ? 'ไม่ได้ส่ง' : 'ไม่มีออเดอร์'),
       options: {
         outbox: {
-          label: 'บันทึก event ไว้ส่งทีหลัง',
+          label: 'บันทึก event คู่ออเดอร์ แล้วค่อยส่ง',
           verdict: 'นี่คือ transactional outbox:',
           why: () => 'บันทึกออเดอร์กับ event พร้อมกัน แล้วให้ relay นำไปส่ง แต่ถ้า relay crash หลัง publish ร้านจะยังส่งพัสดุซ้ำ',
         },
@@ -57,7 +57,7 @@ export const decisions: Shape<typeof english> = {
       unfixed: 'เปิด Kafka transaction แล้ว',
       failure: ({ receipts, payments }) =>
         `Worker สั่งธนาคารจ่ายเงิน แล้วเขียนใบเสร็จลง Kafka แบบ exactly-once แต่ crash ครั้งเดียวก็ได้ใบเสร็จ ${receipts} ใบ และจ่าย ${payments} ครั้ง`,
-      question: 'ข้อแรก แก้อย่างไรให้เหลือใบเสร็จใบเดียว?',
+      question: 'ข้อแรก แก้อย่างไรให้ปลายทางเห็นใบเสร็จใบเดียว?',
       result: ({ receipts }) => `${receipts} ใบ`,
       options: {
         key: {
@@ -66,7 +66,7 @@ export const decisions: Shape<typeof english> = {
           why: ({ payments, receipts }) => `ธนาคารจ่าย ${payments} ครั้ง แต่ปลายทางยังอ่านใบเสร็จได้ ${receipts} ใบ รวมใบที่ถูก abort`,
         },
         isolation: {
-          label: 'เปลี่ยน isolation level',
+          label: 'เปลี่ยน isolation level ฝั่งอ่าน',
           verdict: 'นี่คือ read_committed:',
           why: ({ payments }) => `เมื่อตั้งค่านี้ ฝั่งอ่านจะข้าม record ที่ถูก abort แต่ธนาคารยังจ่าย ${payments} ครั้ง`,
         },
