@@ -204,7 +204,7 @@ test.describe('on a phone in Thai', () => {
     await whole(page);
     await page.getByRole('slider', { name: words.time }).fill('0');
     await check(page);
-    await expect(labResult(page)).toContainText(words.stage.inDlq('0'));
+    await expect(page.locator('dlq-lab-flow-stage .banner')).toContainText(words.stage.inDlq('0'));
     // With motion the bar also has Play.
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.getByRole('slider', { name: words.time }).fill('500');

@@ -175,7 +175,7 @@ test('each letter does its action, and each prepared situation is one move befor
     await lab.page.keyboard.press('t');
     await expect(lab.gate('age')).toContainText(lab.text.facts.age(0, 12));
     await lab.close();
-    await lab.move('redrive').focus();
+    await lab.page.locator('dlq-panel [data-action=redrive]').focus();
     await lab.page.keyboard.press('?');
     const sheet = lab.page.getByRole('dialog', { name: lab.text.lab.keys });
     await expect(sheet).toBeVisible();
