@@ -1,7 +1,7 @@
 // The exhaustive check in Node and in Chromium beside the native one, of one model in one run. Results are asserted, times only printed.
 import { readFileSync } from 'node:fs';
 import { nativeNumbers, numbersIn, sized } from './benchmark.ts';
-import { expect, openExperiment, test } from './lab.ts';
+import { expect, openExperiment, test, whole } from './lab.ts';
 import { checkTexts } from './words.ts';
 import { target } from '../../web/build/target.ts';
 
@@ -39,6 +39,7 @@ test('the check in wasm beside the native one, and the page meanwhile', async ({
     new PerformanceObserver((list) => tasks.push(...list.getEntries().map(({ duration }) => duration))).observe({ type: 'longtask' });
     return tasks;
   });
+  await whole(page);
   await openExperiment(page);
   for (const [name = ''] of [words.variant.consume_returns, words.variant.resets_age]) await page.getByRole('checkbox', { name }).check();
   for (const bound of ['receives', 'redrives', 'ttl'] as const) await page.getByRole('slider', { name: words[bound] }).fill(String(bounds[bound]));

@@ -1,7 +1,6 @@
 //! A snapshot agrees with the simulation's own counts, and taking one changes no result.
 
 use flow::{Flow, Session, Simulation, Snapshot};
-use machine::Linked as _;
 
 const MINUTE: u64 = 60_000;
 const HOUR: u64 = 60 * MINUTE;

@@ -21,7 +21,7 @@ export class PeriodicEngine {
   }
 
   /** A scenario before any change, or the day of a link. The current session is not affected. */
-  preview(sceneOrLink: string): PeriodicView {
+  preset(sceneOrLink: string): PeriodicView {
     const lab = new PeriodicLab();
     if (!lab.begin(sceneOrLink)) lab.open(sceneOrLink);
     const view = lab.view() as PeriodicView;

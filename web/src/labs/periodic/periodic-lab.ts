@@ -172,7 +172,7 @@ export class PeriodicLabElement extends LabShell {
   /** A link can differ from its scenario, whose explanations then no longer apply. */
   #loadPreset(): void {
     const scene = this.view?.scene;
-    if (scene && !this.#presets.has(scene)) this.#core.ask((engine) => this.#presets.set(scene, engine.preview(decisionOf[scene]?.failure ?? scene)));
+    if (scene && !this.#presets.has(scene)) this.#core.ask((engine) => this.#presets.set(scene, engine.preset(decisionOf[scene]?.failure ?? scene)));
   }
 
   #begin(scene: string): void {
