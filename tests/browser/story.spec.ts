@@ -123,8 +123,9 @@ test('a case hides its gates until the choice; then they are live, and Redrive r
   await lab.press('redrive');
   await lab.expectState('HELD:unknown_effect');
   await expect(page.locator('body')).toContainClass('stepped');
-  await expect(page).toHaveURL(/#story4$/);
-  await page.reload();
+  await expect(page).toHaveURL(/#1\.lifecycle\..*~d$/);
+  await page.goto('about:blank');
+  await page.goto('./?lang=en#story4');
   await expect(lab.picker.locator(':checked'), 'only the first choice counts').toHaveText(/Case 2 of 6.*✓/);
   await turnTo(page, 'story-continue');
   await expectCase(page, 'no_effect');
