@@ -82,11 +82,11 @@ test('the first load of the main lab is at most 120 KB, a visit to a teaching pa
   }
 });
 
-test('the forms of one file are at most 470 KB by gzip, or 480 KB with the lesson, the whole course 3.4 MB, and the table of sizes names every file', () => {
+test('the forms of one file are at most 450 KB by gzip, or 480 KB with the lesson, the whole course 3.4 MB, and the table of sizes names every file', () => {
   for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js', 'dlq-lab-walls.js']) {
     const size = sizes.get(`/${file}`);
     expect(size?.gzip).toBe(gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length);
-    expect(size?.gzip).toBeLessThanOrEqual(file === 'dlq-lab.html' ? 480_000 : 470_000);
+    expect(size?.gzip).toBeLessThanOrEqual(file === 'dlq-lab.html' ? 480_000 : 450_000);
   }
   expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_400_000);
   const page = readFileSync(`${dist}/index.html`);
