@@ -78,7 +78,7 @@ test('the crash points lead to a run and back, and its questions are taken along
     await press(page, `+ ${words.column.ask_person}`);
     await expect(own.getByRole('alert')).toHaveText(agent.said.ownRefused);
     await page.locator('.picker').selectOption('crash');
-    await expect(page.getByRole('heading', { name: words.title })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'A consumer crashes', level: 1 })).toBeVisible();
     await expect(page.locator('.matrix .row')).toHaveCount(23);
   });
   await turnTo(page, start);
