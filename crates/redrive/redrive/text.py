@@ -11,12 +11,12 @@ TEXT: dict[str, tuple[str, str]] = {
     "would_send": ("to {queue}", "จะส่งไปยัง {queue}"),
     "summary": (
         "Sent: {sent}. Sent earlier: {earlier}. Held: {held}. Remaining: {remaining}.",
-        "ส่งแล้ว: {sent} ส่งไปก่อนหน้านี้: {earlier} พักไว้: {held} คงเหลือ: {remaining}",
+        "ส่งแล้ว: {sent} ส่งไปก่อนหน้านี้: {earlier} ถูก Hold: {held} คงเหลือ: {remaining}",
     ),
     "dry_run": (
         "Would send: {sent}. Sent earlier: {earlier}. Held: {held}. Remaining: {remaining}. This dry run received "
         "and sent nothing. Add --execute to redrive.",
-        "จะส่ง: {sent} ส่งไปก่อนหน้านี้: {earlier} พักไว้: {held} คงเหลือ: {remaining} นี่คือ dry run จึงไม่ได้รับหรือส่งข้อความใด เพิ่ม "
+        "จะส่ง: {sent} ส่งไปก่อนหน้านี้: {earlier} ถูก Hold: {held} คงเหลือ: {remaining} นี่คือ dry run จึงไม่ได้รับหรือส่งข้อความใด เพิ่ม "
         "--execute เพื่อ redrive จริง",
     ),
     "expired": (
@@ -38,17 +38,17 @@ TEXT: dict[str, tuple[str, str]] = {
     "not_found": (
         "Not received: it is gone, in flight, or behind a held FIFO message. Check --queue. After a crash on SQS, "
         "wait for the visibility timeout and run again.",
-        "ไม่พบข้อความ อาจถูกลบแล้ว อยู่ในสถานะ in flight หรือติดอยู่หลังข้อความ FIFO ที่พักไว้ ให้ตรวจ --queue หากเพิ่ง crash บน SQS "
+        "ไม่พบข้อความ อาจถูกลบแล้ว อยู่ในสถานะ in flight หรือติดอยู่หลังข้อความ FIFO ที่ Hold ไว้ ให้ตรวจ --queue หากเพิ่ง crash บน SQS "
         "ให้รอจนพ้น visibility timeout แล้วรันอีกครั้ง",
     ),
     "blocked": (
         "It is behind held message {blocker} in its FIFO group.",
-        "ติดอยู่หลังข้อความ {blocker} ที่พักไว้ใน FIFO group เดียวกัน",
+        "ติดอยู่หลังข้อความ {blocker} ที่ Hold ไว้ใน FIFO group เดียวกัน",
     ),
     "blocks_group": (
         "Held message {blocker} blocks FIFO group {group}. Redrive it, or remove it and run the plan again: {script} "
         "archive {plan} {options} --message {number} --who {who} --reason TEXT --execute",
-        "ข้อความ {blocker} ที่พักไว้ขวาง FIFO group {group} ให้ redrive หรือนำออกแล้วรันแผนอีกครั้ง: {script} archive {plan} "
+        "ข้อความ {blocker} ที่ Hold ไว้ขวาง FIFO group {group} ให้ redrive หรือนำออกแล้วรันแผนอีกครั้ง: {script} archive {plan} "
         "{options} --message {number} --who {who} --reason TEXT --execute",
     ),
     "send_failed": (
@@ -83,7 +83,7 @@ TEXT: dict[str, tuple[str, str]] = {
     ),
     "cleaned_up": (
         "Deleted {operation} from the DLQ. An earlier run sent it.",
-        "ลบ {operation} ออกจาก DLQ แล้ว ข้อความนี้ถูกส่งในการรันครั้งก่อน",
+        "ลบ {operation} ออกจาก DLQ แล้ว ข้อความนี้ถูกส่งในรอบก่อน",
     ),
     "left_behind": (
         "Operation {operation} was sent, but its copy in the DLQ could be a later arrival, so it was not deleted. "
@@ -238,7 +238,7 @@ TEXT: dict[str, tuple[str, str]] = {
     ),
     "cleaned_up_archived": (
         "Deleted {operation} from the DLQ. An earlier run archived it.",
-        "ลบ {operation} ออกจาก DLQ แล้ว ข้อความนี้ถูก archive ในการรันครั้งก่อน",
+        "ลบ {operation} ออกจาก DLQ แล้ว ข้อความนี้ถูก archive ในรอบก่อน",
     ),
     "retention": (
         "The broker deletes the first message that stays in the DLQ at {at}, in {hours} h. Redrive or archive it "
@@ -298,7 +298,7 @@ TEXT: dict[str, tuple[str, str]] = {
     ),
     "queue_type": (
         "Only one of {queue} and the DLQ is a FIFO queue. Choose a queue of the same type.",
-        "{queue} กับ DLQ เป็นคิว FIFO เพียงคิวเดียว ให้เลือกคิวชนิดเดียวกัน",
+        "{queue} กับ DLQ เป็นคนละชนิด คิวหนึ่งเป็น FIFO แต่อีกคิวไม่ใช่ ให้เลือกคิวชนิดเดียวกัน",
     ),
     "no_such_message": (
         "The plan has no message {selection}. Its numbers and IDs are in plan.json.",
@@ -306,7 +306,7 @@ TEXT: dict[str, tuple[str, str]] = {
     ),
     "no_such_cause": (
         "No message in the plan is held as {cause}. Use one of: {causes}.",
-        "ไม่มีข้อความในแผนที่พักไว้ด้วยสาเหตุ {cause} ให้ใช้ค่าใดค่าหนึ่งต่อไปนี้: {causes}",
+        "ไม่มีข้อความในแผนที่ Hold ไว้ด้วยสาเหตุ {cause} ให้ใช้ค่าใดค่าหนึ่งต่อไปนี้: {causes}",
     ),
     "shared_id": (
         "Several messages have the ID {selection}. Choose among them with --message {numbers}.",
@@ -352,7 +352,7 @@ TEXT: dict[str, tuple[str, str]] = {
     "reconciled": (
         "Exported: {total}. Sent: {sent}. Archived: {archived}. Held: {held}. Unresolved: {unresolved}. "
         "Failed again: {failed_again}. Not found: {not_found}. Not sent yet: {pending}.",
-        "export แล้ว: {total} ส่งแล้ว: {sent} archive แล้ว: {archived} พักไว้: {held} ยังไม่ทราบผล: {unresolved} "
+        "export แล้ว: {total} ส่งแล้ว: {sent} archive แล้ว: {archived} ถูก Hold: {held} ยังไม่ทราบผล: {unresolved} "
         "ล้มเหลวอีกครั้ง: {failed_again} ไม่พบ: {not_found} ยังไม่ได้ส่ง: {pending}",
     ),
     "queue_empty": ("The DLQ is empty.", "DLQ ว่างแล้ว"),
@@ -367,7 +367,7 @@ TEXT: dict[str, tuple[str, str]] = {
     "next_archive": (
         "Held messages ({count}) can stay. Archive them only if they must not be redriven: {script} archive {plan} "
         "{options} --held --who {who} --reason TEXT",
-        "ข้อความที่พักไว้ ({count}) อยู่ต่อได้ ให้ archive เฉพาะเมื่อไม่ควร redrive แล้ว: {script} archive {plan} {options} --held "
+        "ข้อความที่ Hold ไว้ ({count}) อยู่ต่อได้ ให้ archive เฉพาะเมื่อไม่ควร redrive แล้ว: {script} archive {plan} {options} --held "
         "--who {who} --reason TEXT",
     ),
     "next_run": (
@@ -448,7 +448,7 @@ TEXT: dict[str, tuple[str, str]] = {
     ),
     "name_queue": (
         "Held until you name their queue: {count}. {why} Pass --to QUEUE, or --reroute {answer}",
-        "พักไว้จนกว่าจะระบุคิว: {count} {why} ให้ระบุ --to QUEUE หรือ --reroute {answer}",
+        "Hold {count} ข้อความจนกว่าจะระบุคิว: {why} ให้ระบุ --to QUEUE หรือ --reroute {answer}",
     ),
     "origin conflict": ("Their headers disagree: {queues}.", "header ระบุคิวไม่ตรงกัน: {queues}"),
     "origin delay": (
@@ -502,7 +502,7 @@ TEXT: dict[str, tuple[str, str]] = {
     ),
     "state sent": ("Sent", "ส่งแล้ว"),
     "state archived": ("Archived", "archive แล้ว"),
-    "state held": ("Held in the DLQ", "พักไว้ใน DLQ"),
+    "state held": ("Held in the DLQ", "Hold ไว้ใน DLQ"),
     "state unresolved": ("Unresolved sends", "การส่งที่ยังไม่ทราบผล"),
     "state failed_again": ("Sent and failed again", "ส่งแล้วและล้มเหลวอีกครั้ง"),
     "state not_found": ("Not found", "ไม่พบ"),
@@ -523,7 +523,7 @@ TEXT: dict[str, tuple[str, str]] = {
     "range": ("expected a number from {low} to {high}", "ต้องเป็นตัวเลขตั้งแต่ {low} ถึง {high}"),
     "help": (
         "Export an SQS or RabbitMQ dead-letter queue, execute a redrive plan, and archive what is held.",
-        "export dead-letter queue ของ SQS หรือ RabbitMQ, redrive ตามแผน และ archive ข้อความที่พักไว้",
+        "export dead-letter queue ของ SQS หรือ RabbitMQ, redrive ตามแผน และ archive ข้อความที่ Hold ไว้",
     ),
     "help export": (
         "Save the messages with all attributes; they stay in the queue",
@@ -577,7 +577,7 @@ TEXT: dict[str, tuple[str, str]] = {
     "help --source": ("The evidence: a ticket or log query", "หลักฐาน เช่น ticket หรือ query ของ log"),
     "blank": ("must not be empty", "ต้องไม่เป็นค่าว่าง"),
     "select": ("select messages with one of {flags}", "ให้เลือกข้อความด้วยตัวเลือกใดตัวเลือกหนึ่ง: {flags}"),
-    "help archive": ("Move held messages from the DLQ to a private file", "ย้ายข้อความที่พักไว้จาก DLQ ไปเก็บในไฟล์ส่วนตัว"),
+    "help archive": ("Move held messages from the DLQ to a private file", "ย้ายข้อความที่ Hold ไว้จาก DLQ ไปเก็บในไฟล์ส่วนตัว"),
     "help restore": ("Put archived messages back into the DLQ", "นำข้อความใน archive กลับเข้า DLQ"),
     "help --message": ("Select messages by their numbers in the plan", "เลือกข้อความตามหมายเลขในแผน"),
     "help --reroute": ("Send the messages of ORIGIN to QUEUE; repeatable", "ส่งข้อความของ ORIGIN ไปยัง QUEUE ระบุซ้ำได้"),
@@ -587,11 +587,11 @@ TEXT: dict[str, tuple[str, str]] = {
     ),
     "help --held": (
         "Select every message that triage held, unless it only waits for an answer",
-        "เลือกทุกข้อความที่พักไว้ในขั้นคัดแยก ยกเว้นที่เพียงรอคำตอบ",
+        "เลือกทุกข้อความที่ Hold ไว้ในขั้นคัดแยก ยกเว้นที่เพียงรอคำตอบ",
     ),
     "help --cause": (
         "Select the messages held for this cause, such as duplicate or expired; repeatable",
-        "เลือกข้อความที่พักไว้ด้วยสาเหตุนี้ เช่น duplicate หรือ expired ระบุซ้ำได้",
+        "เลือกข้อความที่ Hold ไว้ด้วยสาเหตุนี้ เช่น duplicate หรือ expired ระบุซ้ำได้",
     ),
     "help --id": ("Select a message by its message ID; repeatable", "เลือกข้อความตาม message ID ระบุซ้ำได้"),
     "help --reason": ("Why the messages are not redriven, with the ticket", "เหตุผลที่ไม่ redrive ข้อความ พร้อม ticket"),

@@ -44,7 +44,7 @@ export const words: CheckText = {
   variant: {
     resets_age: ['redrive แล้วเริ่มนับอายุใหม่', 'ถ้า redrive ซ้ำไปเรื่อย ๆ ข้อความเก่าจะไม่หมดอายุ'],
     resets_total: ['redrive แล้วล้างยอดการรับทั้งหมด', 'จะไม่รู้ว่าที่จริงลองไปแล้วกี่ครั้ง'],
-    edits_body: ['เปลี่ยน body ตอน redrive ได้', 'กลายเป็นคำขออื่นที่ใช้ operation ID เดิม'],
+    edits_body: ['เปลี่ยน body ตอน redrive ได้', 'กลายเป็น request อื่นที่ใช้ operation ID เดิม'],
     consume_returns: ['consume ไม่สำเร็จแล้วกลับเข้า DLQ', 'นับจำนวนครั้งเพิ่ม แต่ไม่บันทึกเหตุผลที่ปฏิเสธ'],
   },
   noFinal: 'ข้าม final gate ทั้งหมด',
@@ -54,7 +54,7 @@ export const words: CheckText = {
   stop: 'หยุดตรวจ',
   again: 'ตรวจอีกครั้ง',
   stopped: 'หยุดก่อนตรวจเสร็จ จึงยังสรุปผลไม่ได้',
-  refused: 'ขอบเขตนี้กว้างเกินกว่าจะตรวจได้ โปรดลดค่าในส่วน “ปรับแบบจำลอง”',
+  refused: 'ขอบเขตนี้กว้างเกินกว่าจะตรวจได้ ให้ลดค่าในส่วน “ปรับแบบจำลอง”',
   holds: (states: string) => `ตรวจครบ ${states} สถานะ: invariant ของการ redrive เป็นจริงทุกข้อ`,
   verified: 'redrive จะไม่สำเร็จ หากยังไม่อนุมัติ หมดอายุ ถูกแก้ไข หรือยังไม่รู้ว่าเกิด side effect หรือไม่',
   stillHolds: 'invariant ยังเป็นจริงทุกข้อ',
@@ -112,13 +112,13 @@ export const words: CheckText = {
   edge: (from: string, move: string, result: string, count: string) => `${move} ขณะเป็น ${from}: ${result} (${count})`,
   unchanged: 'ไม่เปลี่ยนสถานะ',
   neverDecides: (gate: string) => `ภายใต้กฎชุดนี้ ไม่มีกรณีที่ ${gate} เป็น gate แรกที่ปฏิเสธ`,
-  neverRejects: 'handler ไม่เคยปฏิเสธข้อความที่ผ่าน final gate มาแล้ว',
+  neverRejects: 'handler จะไม่ปฏิเสธข้อความที่ผ่าน final gate มาแล้ว',
   nothingNever: 'ทุก gate ที่เปิดอยู่มีกรณีที่ปฏิเสธข้อความ และ handler อาจปฏิเสธข้อความที่ผ่าน final gate มาแล้วได้',
   footer: (states: string, transitions: string, depth: number, milliseconds: string) => `ตรวจ ${states} สถานะ และการเปลี่ยนสถานะ ${transitions} ครั้ง ถึงความลึก ${depth} ใน ${milliseconds} ms`,
   boundsSaid: (lastTick: number) => `แบบจำลองมีข้อความเดียวซึ่งเริ่มที่ READY นาฬิกาเดินจาก 0 ถึง ${lastTick} และลอง redrive เกินโควตาได้หนึ่งครั้ง ส่วน body, ID, side effect และ schema ที่รองรับเปลี่ยนได้ทุกเมื่อ`,
   proves: {
     holds: 'ผลนี้ใช้ได้กับแบบจำลองและขอบเขตนี้เท่านั้น ไม่ได้รับรอง broker หรือ consumer จริง',
-    breaks: 'แต่ละ counterexample สั้นที่สุดในแบบจำลอง ซึ่งนับการ redrive รวมกับการเตรียมคำขอเป็นครั้งเดียว ส่วน invariant ข้ออื่นเป็นจริงภายในขอบเขตนี้',
+    breaks: 'แต่ละ counterexample สั้นที่สุดในแบบจำลอง ซึ่งนับการ redrive รวมกับการเตรียม request เป็นครั้งเดียว ส่วน invariant ข้ออื่นเป็นจริงภายในขอบเขตนี้',
     unfinished: 'การตรวจถึงขีดจำกัดก่อนจะครบ สถานะที่ยังไม่ได้ตรวจอาจมีการเปลี่ยนสถานะหรือการละเมิดแบบอื่นอีก',
   },
 };

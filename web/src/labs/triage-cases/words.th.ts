@@ -2,7 +2,7 @@
 import type { CasesText } from './words.en.ts';
 
 export const words: CasesText = {
-  heading: 'ฝึกคัดแยก: hold หรือ redrive',
+  heading: 'ฝึกคัดแยก: Hold หรือ redrive',
   setup: (core) => `คุณเป็น on-call อ่านหลักฐานแล้วตัดสินใจ ทำ ${core} กรณีแรกก่อน ที่เหลือไว้ฝึกเพิ่ม`,
   reviewed: 'ทบทวนแล้ว',
   groups: { core: 'กรณีหลัก', more: 'ฝึกเพิ่มเติม' },
@@ -19,7 +19,7 @@ export const words: CasesText = {
     operation: 'ฟิลด์ operation ID',
   },
   statuses: { hidden: 'ผลของแต่ละ gate จะแสดงหลังคุณตอบ', passes: 'ผ่าน', fails: 'ไม่ผ่าน', unknown: 'ยังไม่ทราบ' },
-  prompt: 'คุณจะ hold หรือ redrive ข้อความนี้',
+  prompt: 'คุณจะ Hold หรือ redrive ข้อความนี้',
   stakes: {
     open: 'จะได้รหัสยืนยันเมื่อตอบถูกในครั้งแรกเท่านั้น',
     solved: 'คุณได้รหัสยืนยันของกรณีนี้แล้ว',
@@ -32,7 +32,7 @@ export const words: CasesText = {
   codeNote: 'ผู้สอนตรวจรหัสนี้ได้ที่หน้าสำหรับผู้สอน รหัสเก็บเฉพาะคำตอบ ไม่ได้ระบุตัวคุณ',
   correct: 'ตอบถูก:',
   incorrect: 'ยังไม่ถูก:',
-  hold: (gate, explanation) => `ต้อง hold เพราะไม่ผ่าน gate “${gate}” ${explanation}`,
+  hold: (gate, explanation) => `ต้อง Hold เพราะไม่ผ่าน gate “${gate}” ${explanation}`,
   redrive: 'ข้อความนี้ผ่านครบ 8 gate จึง redrive ได้',
   finished: (correct, total) => `ทำครบแล้ว ตอบถูก ${correct} จาก ${total} ข้อ`,
   triage: 'คัดแยก dead letter ของคุณเอง',

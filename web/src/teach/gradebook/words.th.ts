@@ -21,7 +21,7 @@ export const words: GradebookWords = {
         }`,
   failed: 'ตรวจรหัสไม่ได้ โปรดตรวจการเชื่อมต่อและดูว่าเบราว์เซอร์อนุญาต WebAssembly แล้วลองอีกครั้ง',
   refusals: (bytes, lines, students) => ({
-    too_large: `ข้อมูลใหญ่เกินไป จึงยังไม่ได้ตรวจ รับได้ไม่เกิน ${bytes / 1e6} MB, ${lines.toLocaleString('th')} บรรทัด และผู้เรียน ${students.toLocaleString('th')} คน โปรดแบ่งตรวจทีละห้อง`,
+    too_large: `ข้อมูลใหญ่เกินไป จึงยังไม่ได้ตรวจ รับได้ไม่เกิน ${bytes / 1e6} MB, ${lines.toLocaleString('th')} บรรทัด และผู้เรียน ${students.toLocaleString('th')} คน ให้แบ่งตรวจทีละห้อง`,
     workbook: 'ไฟล์นี้เป็นเวิร์กบุ๊กหรือไฟล์บีบอัด ให้คัดลอกเซลล์มาวางที่นี่ หรือบันทึกชีตเป็น CSV UTF-8',
     unknown_encoding: 'ไฟล์นี้ไม่ใช่ข้อความแบบ UTF-8, UTF-16 หรือ Windows-874 ให้บันทึกเป็น CSV UTF-8 หรือคัดลอกเซลล์มาวางที่นี่',
   }),
@@ -39,8 +39,8 @@ export const words: GradebookWords = {
   readAs: (format) => `อ่านเป็น: ${format}`,
   formats: {
     tabs: 'เซลล์จากสเปรดชีต',
-    commas: 'CSV คั่นด้วยจุลภาค',
-    semicolons: 'CSV คั่นด้วยอัฒภาค',
+    commas: 'CSV คั่นด้วย comma (,)',
+    semicolons: 'CSV คั่นด้วย semicolon (;)',
     line_export: 'ประวัติแชต LINE',
     line_desktop: 'แชต LINE บนคอมพิวเตอร์',
     whats_app: 'แชตแบบ WhatsApp',
@@ -52,7 +52,7 @@ export const words: GradebookWords = {
   guessedLead: (count) => `คะแนนรวม ${count} รายการที่มี “?” มาจากรหัสที่ไม่ระบุชื่อ ซึ่งเดาเจ้าของจากรูปแบบข้อความ รหัสที่ถูกอ้างถึงหรือส่งต่ออาจอ่านผิดคนได้`,
   guessed: (lines) => `เดาเจ้าของ: บรรทัด ${lines}`,
   confirm: 'เทียบบรรทัดเหล่านี้กับต้นฉบับแล้ว เจ้าของถูกต้อง',
-  inDoubt: 'โปรดดูรายการแถวหรือข้อความส่งงานด้านล่าง',
+  inDoubt: 'ให้ดูรายการแถวหรือข้อความส่งงานด้านล่าง',
   doubtsLead: 'แต่ละแถวคิดคะแนนแยกกันจนกว่าคุณจะรวม หากผู้เรียนใส่รหัสผู้เรียนตอนส่งงาน จะลดกรณีเหล่านี้ได้',
   doubts: {
     other_row: 'แถวนี้มีข้อความส่งงานที่ระบุรหัสผู้เรียนหรือชื่ออื่น คะแนนจึงเป็นของคนที่ระบุในข้อความส่งงาน',

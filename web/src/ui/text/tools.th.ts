@@ -32,7 +32,7 @@ export const words: ToolsWords = {
     notJudged: 'ยังไม่ได้ตัดสิน',
   },
   note: {
-    title: 'บันทึกการตัดสินใจ',
+    title: 'บันทึกการ Hold',
     none: 'ยังไม่มีการตัดสินใจ เมื่อกด Hold หรือ Redrive บันทึกจะแสดงที่นี่',
     back: 'กลับไปที่ gate',
     onHold: 'HOLD ข้อความยังอยู่ที่ QUARANTINED',
@@ -88,7 +88,7 @@ export const words: ToolsWords = {
   },
   tabs: {
     title: 'มุมมองอื่น',
-    names: { note: 'บันทึกการตัดสินใจ', record: 'รายละเอียด', source: 'โค้ด Rust', words: 'คำบรรยาย', about: 'ตัวเลือกและข้อจำกัด' },
+    names: { note: 'บันทึกการ Hold', record: 'รายละเอียด', source: 'โค้ด Rust', words: 'คำบรรยาย', about: 'ตัวเลือกและข้อจำกัด' },
   },
   twin: {
     where: (id: string, state: string, note: string) => `ข้อความ ${id} อยู่ที่ ${state} (${note})`,
