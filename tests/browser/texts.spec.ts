@@ -58,6 +58,30 @@ test('every language has the same members, none of them empty, and Thai is writt
   expect(plain(all.en).filter((word) => /[\u0e00-\u0e7f]/.test(word))).toEqual([]);
 });
 
+/** Each synonym, with the word to use. การรัน is not matched inside ต้องการรัน ("wants to run"). */
+const THAI_SYNONYMS: [RegExp, string][] = [
+  [/คำสั่งซื้อ|ออร์เดอร์/, 'ออเดอร์'],
+  [/พักไว้/, 'Hold'],
+  [/บันทึกการตัดสินใจ/, 'บันทึกการ Hold'],
+  [/(?<!ต้อง)การรัน/, 'รอบ, กรณี or run'],
+  [/ตัวแก้(?!ไข)/, 'โค้ดที่แก้แล้ว'],
+  [/กรุณา/, 'ให้'],
+];
+
+test('the Thai catalogs of the site and the CLI use one word for each term', () => {
+  const catalogs = ['web/src', 'crates/cli/messages', 'crates/report/messages'].flatMap((folder) =>
+    readdirSync(path(`../../${folder}`), { recursive: true, encoding: 'utf8' })
+      .filter((file) => /\bth\.(ts|json|md)$/.test(file))
+      .map((file) => `${folder}/${file}`),
+  );
+  expect(catalogs.length).toBeGreaterThan(50);
+  const found = [...catalogs, 'crates/redrive/redrive/text.py'].flatMap((file) => {
+    const text = readFileSync(path(`../../${file}`), 'utf8');
+    return THAI_SYNONYMS.flatMap(([synonym, term]) => text.match(synonym)?.map((word) => `${file}: replace ${word} with ${term}`) ?? []);
+  });
+  expect(found).toEqual([]);
+});
+
 test('one of a thing is no plural', () => {
   expect(toolsTexts.en.note.lefts({ receives: 1, redrives: 1, ticks: 2 })).toBe('1 receive in this cycle, 1 redrive, 2 ticks to live');
 });
