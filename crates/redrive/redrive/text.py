@@ -367,7 +367,8 @@ TEXT: dict[str, tuple[str, str]] = {
     "next_archive": (
         "Held messages ({count}) can stay. Archive them only if they must not be redriven: {script} archive {plan} "
         "{options} --held --who {who} --reason TEXT",
-        "ข้อความที่ Hold ไว้ ({count}) อยู่ต่อได้ ให้ archive เฉพาะเมื่อไม่ควร redrive แล้ว: {script} archive {plan} {options} --held "
+        "ข้อความที่ Hold ไว้ ({count}) อยู่ต่อได้ ให้ archive เฉพาะเมื่อไม่ควร redrive แล้ว: {script} archive {plan} "
+        "{options} --held "
         "--who {who} --reason TEXT",
     ),
     "next_run": (
