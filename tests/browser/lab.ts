@@ -308,7 +308,7 @@ export class Lab {
   /** A number moves the slider; a string is typed into the editor. */
   async clock(tick: number | string): Promise<void> {
     if (typeof tick === 'number') await this.gate('age').getByRole('slider').fill(String(tick));
-    else await this.#enter(this.page.getByRole('spinbutton', { name: this.text.controls.clock }), tick);
+    else await this.#enter(this.page.getByRole('textbox', { name: this.text.controls.clock }), tick);
   }
 
   async operationId(id: string): Promise<void> {

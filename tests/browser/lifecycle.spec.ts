@@ -210,7 +210,7 @@ test('what cannot be is refused where it was typed, and starting over forgets it
     }
     await lab.clock('3');
     await expect(alert).toHaveCount(0);
-    await expect(page.getByRole('spinbutton', { name: text.controls.clock })).toHaveValue('3');
+    await expect(page.getByRole('textbox', { name: text.controls.clock })).toHaveValue('3');
     await lab.operationId('ก'.repeat(100));
     await expect(alert).toContainText(text.errors.of.operation_id_too_long({ limit: 256 }));
     await lab.operationId('video-review-17');

@@ -12,6 +12,7 @@ import { type Copied, copy, toldCopied } from '../ui/clipboard.ts';
 import { snippet } from '../ui/embedding.ts';
 import { verificationForm } from '../ui/teacher.ts';
 import { levelsTexts } from '../ui/text/levels.ts';
+import { plainDigits } from '../ui/typed-number.ts';
 import { codeTitles } from './code-titles.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf } from './course.ts';
@@ -81,7 +82,12 @@ function drillLink({ language, href }: SiteContext, { drill, variant, copiedLink
   const link = new URL(`${href('incident')}#${drill}${variant && `-${variant}`}`, location.href).href;
   const chooseDrill = ({ target }: Event) => update({ drill: (target as HTMLSelectElement).value as DrillId, copiedLink: undefined });
   const typeVariant = ({ target }: Event) =>
-    update({ variant: (target as HTMLInputElement).value.replace(/\D/g, '').replace(/^0+(?=\d)/, ''), copiedLink: undefined });
+    update({
+      variant: plainDigits((target as HTMLInputElement).value)
+        .replace(/\D/g, '')
+        .replace(/^0+(?=\d)/, ''),
+      copiedLink: undefined,
+    });
   const option = (id: DrillId) => html`<option value=${id} ?selected=${id === drill}>${navigationTexts[language].drills[id]}</option>`;
   return html`<section class="site-card" id="drill">
     <h2>${words.assign}</h2>

@@ -28,10 +28,8 @@ export function field<Draft extends string>(
   return html`<label class="field line-field">
       <span>${label}</span>
       <input
-        type=${kind}
+        type="text"
         inputmode=${numeric ? 'numeric' : 'text'}
-        min=${numeric ? '0' : nothing}
-        step=${numeric ? '1' : nothing}
         autocomplete="off"
         spellcheck="false"
         dir="auto"

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { Alarms, FlowView } from '../../core/types/flow.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import type { FlowText } from './words.en.ts';
 import { worldNames } from './figures-panel.ts';
 import type { Units } from './units.ts';
@@ -15,7 +16,7 @@ export type Thresholds = Record<Watched, string>;
 export const firstThresholds: Thresholds = { lag: '40', depth: '1000' };
 
 /** As the core counts it: milliseconds, or messages. */
-export const thresholdText = (watched: Watched, typed: string): string => (watched === 'lag' ? `${typed.trim()}000` : typed.trim());
+export const thresholdText = (watched: Watched, typed: string): string => (watched === 'lag' ? `${plainDigits(typed)}000` : plainDigits(typed));
 
 export function alertPanel(
   view: FlowView,

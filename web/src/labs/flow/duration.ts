@@ -1,4 +1,5 @@
 // Durations are shown and entered with a unit; the core and its links count milliseconds.
+import { plainDigits } from '../../ui/typed-number.ts';
 import type { FlowText } from './words.en.ts';
 
 type UnitWords = Pick<FlowText, 'time_units' | 'timeUnitNames'>;
@@ -19,7 +20,7 @@ export function toDuration(milliseconds: number, words: UnitWords): string {
 
 /** Reads `4h`, `1.5 min` or `1 h 30 min`. Only 0 needs no unit. Anything else becomes empty, which the core rejects. */
 export function fromDuration(typed: string, words: UnitWords): string {
-  const text = typed.trim().toLowerCase();
+  const text = plainDigits(typed).toLowerCase();
   if (text === '0') return text;
   const terms = [...text.matchAll(/(\d+(?:\.\d+)?)\s*([^\d\s]+)\s*/gy)];
   let total = 0;

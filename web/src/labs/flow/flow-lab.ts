@@ -20,6 +20,7 @@ import { readView, ViewLink, withView } from '../../ui/link-view.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
 import type { Menu } from '../../ui/picker.ts';
 import { layoutOf } from '../../ui/stop-layout.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import { type FlowText, flowTexts } from './words.en.ts';
 import { alertPanel, firstThresholds, thresholdText, type Thresholds, type Watched } from './alert-panel.ts';
 import { type Chart, chartsPanel, tellingMoment } from './charts-panel.ts';
@@ -415,7 +416,7 @@ export class FlowLabElement extends LabShell {
   async #expect(growth?: Growth): Promise<void> {
     this.growth = growth;
     const asked = growth ?? (this.view ? growthOf(this.view) : undefined);
-    const plan = asked && (await this.#ask((flows) => flows.plan([asked[0], asked[1], asked[2], fromPercent(asked[3])])));
+    const plan = asked && (await this.#ask((flows) => flows.plan([plainDigits(asked[0]), plainDigits(asked[1]), plainDigits(asked[2]), fromPercent(asked[3])])));
     if (plan && growth === this.growth) this.plan = plan;
   }
 

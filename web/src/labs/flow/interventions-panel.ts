@@ -4,6 +4,7 @@ import { live } from 'lit/directives/live.js';
 import type { InterventionRefusal } from './flow-answers.ts';
 import type { FlowView, InterventionName, InterventionView } from '../../core/types/flow.ts';
 import { button } from '../../ui/controls.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import { fromDuration, toDuration } from './duration.ts';
 import { interventionText } from './flow-client.ts';
 import { fromPercent, toPercent } from './percent.ts';
@@ -47,7 +48,7 @@ export const formOf = (deed: InterventionName, isExercise: boolean): NextInterve
 
 /** A form's action in link syntax. */
 export function actionOf({ deed, numbers }: NextIntervention, at: number, words: FlowText): string {
-  const read = (typed: string, place: number) => (isDuration(deed, place) ? fromDuration(typed, words) : place === FAILURES ? fromPercent(typed) : typed.trim());
+  const read = (typed: string, place: number) => (isDuration(deed, place) ? fromDuration(typed, words) : place === FAILURES ? fromPercent(typed) : plainDigits(typed));
   return interventionText(deed, at, numbers.map(read));
 }
 

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { FlowView, Scene, SettingFaultView } from '../../core/types/flow.ts';
 import type { LabId } from '../../core/manifest.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import type { FlowText } from './words.en.ts';
 
 /** How far the run is. */
@@ -43,7 +44,7 @@ export function scenePanel(view: FlowView, seedFault: SettingFaultView | undefin
             autocomplete="off"
             aria-invalid=${seedFault ? 'true' : 'false'}
             .value=${String(view.seed)}
-            @change=${(event: Event) => on.seed((event.target as HTMLInputElement).value)}
+            @change=${(event: Event) => on.seed(plainDigits((event.target as HTMLInputElement).value))}
           />
         </label>
         <button @click=${() => on.seed(String((view.seed + 1) % 1_000_000))}>${words.nextSeed}</button>

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { FlowView, Parameter, ParameterView, SettingFaultView } from '../../core/types/flow.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import { fromDuration, toDuration } from './duration.ts';
 import { fromPercent, toPercent } from './percent.ts';
 import type { FlowText } from './words.en.ts';
@@ -77,7 +78,7 @@ function setting(
   const fault = draft?.fault;
   const changed = (event: Event) => {
     const typed = (event.target as HTMLInputElement | HTMLSelectElement).value;
-    set(code, unit === 'share' ? fromPercent(typed) : isDuration ? fromDuration(typed, words) : typed, typed);
+    set(code, unit === 'share' ? fromPercent(typed) : isDuration ? fromDuration(typed, words) : plainDigits(typed), typed);
   };
   const label = html`<span>${words.parameters[code]}${isBounded ? nothing : html` <code>${code}</code>`}${isBounded && typeof unit === 'string' && unit !== 'millis' ? html` ${words.upTo(units.count(max))}` : nothing}${isBounded || value === usual ? nothing : html` <span class="changed">≠</span>`}</span>`;
   if (typeof unit !== 'string') {

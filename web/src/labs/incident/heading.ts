@@ -3,6 +3,7 @@ import { css, html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { type Control, controlBar } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import type { DrillContext } from './context.ts';
 
 export const drillHeadingStyles = css`
@@ -44,7 +45,7 @@ export const drillHeadingStyles = css`
 
 export function variantField({ screen, words, open, explain }: DrillContext): TemplateResult {
   const openVariant = ({ target }: Event) => {
-    const number = (target as HTMLInputElement).value.trim();
+    const number = plainDigits((target as HTMLInputElement).value);
     if (/^\d{1,9}$/.test(number)) open(`${screen.drill}-${Number(number)}`);
     else explain(words.badVariant);
   };

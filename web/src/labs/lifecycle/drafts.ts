@@ -2,6 +2,7 @@
 import type { Refused } from '../../core/refused.ts';
 import type { Action, LabScreen } from '../../core/view.ts';
 import { type Acting, Desk, type Listener } from '../../ui/desk.ts';
+import { wholeNumber } from '../../ui/typed-number.ts';
 
 /** A control whose text is only used when the learner says so. */
 export type Draft = 'clock' | 'operation_id' | 'body' | 'candidate';
@@ -13,7 +14,7 @@ const encoder = new TextEncoder();
 /** Bytes for what a person typed as JSON, which JavaScript never parses. */
 const argument: Record<Draft, (text: string) => Action> = {
   // An empty or odd text becomes NaN, which the core refuses by its code.
-  clock: (text) => ({ clock: text.trim() === '' ? Number.NaN : Number(text) }),
+  clock: (text) => ({ clock: wholeNumber(text) }),
   operation_id: (operation_id) => ({ operation_id }),
   body: (text) => ({ body: encoder.encode(text) }),
   candidate: (text) => ({ candidate: encoder.encode(text) }),

@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { type FaultName, faults, type PeriodicView, type Refusal as InterventionRefusal } from '../../core/types/periodic.ts';
 import { button } from '../../ui/controls.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import type { PeriodicText } from './words.en.ts';
 import { clock, secondOf, type Units } from './units.ts';
 
@@ -32,7 +33,7 @@ const lasts = (fault: FaultName): boolean => fault === 'pause' || fault === 'cut
 /** As a link writes it; the core says whether the numbers are any. */
 export function faultText({ fault, replica, when, seconds }: NextFault, marked: number): string {
   const at = when === undefined ? marked : secondOf(when);
-  const numbers = [...(fault === 'store_down' ? [] : [replica]), ...(lasts(fault) ? [seconds.trim()] : [])];
+  const numbers = [...(fault === 'store_down' ? [] : [replica]), ...(lasts(fault) ? [plainDigits(seconds)] : [])];
   return [`${letters[fault]}${at ?? ''}`, ...numbers].join('-');
 }
 

@@ -17,6 +17,7 @@ import { LabShell } from '../../ui/lab-shell.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
 import type { Menu } from '../../ui/picker.ts';
 import { takeaway } from '../../ui/takeaway.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import { type PeriodicText, periodicTexts } from './words.en.ts';
 import { billingPicture, decisionWords, invoicesOf } from './billing-picture.ts';
 import { decisionOf, decisions, replicas as firstDecision } from './decisions.ts';
@@ -230,7 +231,7 @@ export class PeriodicLabElement extends LabShell {
   };
 
   #set(code: Parameter | 'seed', text: string): void {
-    const told = this.#core.ask((engine) => (code === 'seed' ? engine.setSeed(text) : engine.set(code, text)));
+    const told = this.#core.ask((engine) => (code === 'seed' ? engine.setSeed(plainDigits(text)) : engine.set(code, plainDigits(text))));
     const drafts = new Map(this.drafts);
     if (told) drafts.set(code, { text, fault: isRefused(told) ? 'not_a_value' : told.what });
     else drafts.delete(code);

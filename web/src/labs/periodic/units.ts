@@ -1,5 +1,6 @@
 // Times of the day and lengths of time in words; both are seconds.
 import type { Language } from '../../ui/text/language.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import type { PeriodicText } from './words.en.ts';
 
 export const DAY = 86_400;
@@ -35,6 +36,6 @@ export function clock(at: number, isWhole = false): string {
 
 /** The second that was typed as on a clock; none when it was not. */
 export function secondOf(typed: string): number | undefined {
-  const [, hours, minutes, seconds = '0'] = /^\s*(\d{1,2}):(\d{2})(?::(\d{2}))?\s*$/.exec(typed) ?? [];
+  const [, hours, minutes, seconds = '0'] = /^\s*(\d{1,2}):(\d{2})(?::(\d{2}))?\s*$/.exec(plainDigits(typed)) ?? [];
   return hours === undefined ? undefined : Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds);
 }

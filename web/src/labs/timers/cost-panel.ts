@@ -5,6 +5,7 @@ import { isRefused, type Refused } from '../../core/refused.ts';
 import type { IndexVisits } from '../../core/types/timers.ts';
 import '../../ui/chart.ts';
 import type { Language } from '../../ui/text/language.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import { timersTexts } from './words.en.ts';
 import { panelStyles } from './styles.ts';
 
@@ -30,7 +31,7 @@ export class CostPanelElement extends LitElement {
   protected override render(): TemplateResult {
     const words = this.#words;
     const { due, batch, workers } = this.typed;
-    const found = this.visits(due.trim(), batch.trim(), workers.trim());
+    const found = this.visits(plainDigits(due), plainDigits(batch), plainDigits(workers));
     const isOff = isRefused(found);
     return html`<section class="card" aria-label=${words.title}>
       <details>

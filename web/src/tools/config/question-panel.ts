@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Consequence, OpenQuestion } from '../../core/types/settings.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import { ruleTitle, type View } from './view.ts';
 
 function consequence(view: View, { answer, rules, threshold }: Consequence): TemplateResult {
@@ -19,10 +20,11 @@ function question(view: View, { id, kind, consequences }: OpenQuestion, index: n
     event.preventDefault();
     const form = event.currentTarget as HTMLFormElement;
     const [input, error] = [form.querySelector('input'), form.querySelector('.problem')];
-    const isValid = /^\s*\d{1,12}\s*$/.test(input?.value ?? '');
+    const digits = plainDigits(input?.value ?? '');
+    const isValid = /^\d{1,12}$/.test(digits);
     input?.setAttribute('aria-invalid', String(!isValid));
     error?.toggleAttribute('hidden', isValid);
-    if (isValid) answer(Number(input?.value));
+    if (isValid) answer(Number(digits));
   };
   const yesOrNo = html`<div class="buttons">
     <button @click=${() => answer(1)}>${words.yes}</button><button @click=${() => answer(0)}>${words.no}</button>

@@ -2,10 +2,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ConfigValue, Margins, QueueReport } from '../../core/types/settings.ts';
 import { fold } from '../../ui/fold.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
 import type { Project } from './project.ts';
 import type { View } from './view.ts';
-
-const MAX_HOURS = 9999;
 
 export function settingsTable({ words: { settings: words }, format }: View, { system, settings }: QueueReport): TemplateResult {
   const source = ({ origin }: ConfigValue) => {
@@ -25,11 +24,12 @@ function assumption({ session, words }: View, name: keyof Project['hours']): Tem
   const { hours } = session.project;
   const change = (event: Event) => {
     const input = event.target as HTMLInputElement;
-    if (input.reportValidity()) session.update({ hours: { ...hours, [name]: input.valueAsNumber } });
+    input.value = plainDigits(input.value);
+    if (input.reportValidity()) session.update({ hours: { ...hours, [name]: Number(input.value) } });
   };
   return html`<label class="field">
     <span>${words.assumptions.hours[name]}</span>
-    <input type="number" required min="0" max=${MAX_HOURS} .value=${String(hours[name])} @change=${change} />
+    <input inputmode="numeric" required pattern="[0-9]{1,4}" title="0–9999" .value=${String(hours[name])} @change=${change} />
   </label>`;
 }
 

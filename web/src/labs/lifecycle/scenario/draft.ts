@@ -1,6 +1,7 @@
 // What is typed into the scenario form, and what the core says about it.
 import { isRefused, type Refused } from '../../../core/refused.ts';
 import type { LabScreen, Start } from '../../../core/view.ts';
+import { wholeNumber } from '../../../ui/typed-number.ts';
 import { prepareRedrive, trial } from './trial.ts';
 
 export const FIELDS = ['operation_id', 'side_effect', 'body', 'receive_budget', 'redrive_budget', 'ttl', 'supported'] as const;
@@ -22,9 +23,6 @@ export interface Review {
 /** A link has at most 8,000 characters; the rest is left for the learner's steps. */
 const MAX_SCENARIO_LINK = 7000;
 
-/** Anything but digits becomes NaN, which the core refuses. */
-const integer = (text: string): number => (/^\d+$/.test(text.trim()) ? Number(text) : Number.NaN);
-
 /** Valid values for the parts of a policy that are not being validated. */
 const POLICY = { receive_budget: 1, redrive_budget: 1, ttl: 1 };
 
@@ -32,10 +30,10 @@ const STARTS: Record<Field, (text: string, policy?: Start['policy']) => Start> =
   operation_id: (text) => ({ operation_id: text.trim() }),
   side_effect: (text) => (text.trim() ? { side_effect: text.trim() } : {}),
   body: (text) => ({ body: new TextEncoder().encode(text) }),
-  receive_budget: (text, policy = POLICY) => ({ policy: { ...policy, receive_budget: integer(text) } }),
-  redrive_budget: (text, policy = POLICY) => ({ policy: { ...policy, redrive_budget: integer(text) } }),
-  ttl: (text, policy = POLICY) => ({ policy: { ...policy, ttl: integer(text) } }),
-  supported: (text) => ({ supported: (text.match(/[^\s,]+/g) ?? []).map((version) => integer(version.replace(/^v/i, ''))) }),
+  receive_budget: (text, policy = POLICY) => ({ policy: { ...policy, receive_budget: wholeNumber(text) } }),
+  redrive_budget: (text, policy = POLICY) => ({ policy: { ...policy, redrive_budget: wholeNumber(text) } }),
+  ttl: (text, policy = POLICY) => ({ policy: { ...policy, ttl: wholeNumber(text) } }),
+  supported: (text) => ({ supported: (text.match(/[^\s,]+/g) ?? []).map((version) => wholeNumber(version.replace(/^v/i, ''))) }),
 };
 
 /** The core reports only the first invalid value, so each field is validated alone. */
