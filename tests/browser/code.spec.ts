@@ -281,3 +281,13 @@ test('with blocked storage, the page warns and keeps drafts while it is open', a
   await turnTo(page, 'inbox');
   await expect(editor(page)).toHaveText('// mine');
 });
+
+test('on a phone the API reference is one tap from the first screen, and the code one tap back', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./code.html?lang=en#idempotency-key');
+  await page.getByRole('button', { name: 'API reference' }).click();
+  await expect(page.getByText('payments.refund(body, { key })')).toBeInViewport();
+  await page.locator('[data-action=edit]').click();
+  await expect(page.locator('.editor')).toBeInViewport();
+  await expect(page.locator('#editor-help')).toBeHidden();
+});

@@ -265,3 +265,8 @@ test('the redrive opens on all at once, and each release of its slider runs that
   await page.locator('[data-action=reset]').click();
   await expect(slider(page)).toHaveAttribute('aria-valuetext', 'All at once');
 });
+
+test('the drain exercise counts its goal from the restart, as its title does', async ({ page }) => {
+  await page.goto('./flow-levels.html?lang=en#drain-in-an-hour');
+  await expect(page.getByText(/Time until caught up: at most (1 h|60 min)/)).toBeVisible();
+});

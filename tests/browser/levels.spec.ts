@@ -170,13 +170,28 @@ test('a wrong way is told why, hints help, and a level can be begun again', asyn
   });
 });
 
+test('the TTL exercise highlights each button only after the clock has moved', async ({ page, level }) => {
+  const lab = await level('last-tick');
+  const highlighted = page.locator('.dock .primary');
+  for (const [action, tick, press] of [['redrive', 'n11', 'd'], ['consume', 't', 'k']] as const) {
+    await expect(due(page)).toHaveText(levelsTexts.en.clock[action]);
+    await expect(highlighted).toHaveCount(0);
+    await step(lab, tick);
+    await expect(highlighted).toHaveAttribute('data-action', action);
+    await step(lab, press);
+  }
+});
+
 test('what was done outlives a reload', async ({ page, level }) => {
   await test.step('a note has its facts filled in, is graded only by Check, and keeps its draft', async () => {
     await level('hold-note');
     await expect(page.locator('.note-form dl')).toContainText(/video-review-17.*29ccf525a210.*14 ticks \(TTL 12\)/);
     await expect(forward(page)).toHaveCount(0);
     await expect(due(page)).toHaveText(levelsTexts.en.completeNote);
-    await noteReason(page).selectOption('expired');
+    await check(page);
+    await expect(feedback(page)).toContainText(levelsTexts.en.incomplete);
+    await noteReason(page).selectOption({ label: '5. Age (expired)' });
+    await expect(due(page)).toHaveText(levelsTexts.en.completeEvidence);
     await noteEvidence(page).nth(2).check();
     await check(page);
     await expect(feedback(page)).toContainText(levelsTexts.en.wrongReason);

@@ -118,3 +118,19 @@ test('a claim is built from its choices: the SQL follows at once, and the outcom
   await check(page);
   await expect(codeField(page)).toHaveValue(/^dlq1\.a-claim-that-holds\.2\./);
 });
+
+for (const language of ['en', 'th'] as const) {
+  test(`no fixed position of the options solves a design exercise (${language})`, async ({ page }) => {
+    await page.goto(`./schedule-levels.html?lang=${language}`);
+    for (const name of [CLAIM, FINALE]) {
+      await turnTo(page, name);
+      const parts = page.locator('.builder .part');
+      await expect(parts).toHaveCount(4);
+      for (const position of [0, 1, -1]) {
+        for (const part of await parts.all()) await part.getByRole('radio').nth(position).check();
+        await check(page);
+        await expect(page.locator('.dock .feedback'), `${name}, position ${position}`).toContainText(levelsTexts[language].wrongWay);
+      }
+    }
+  });
+}

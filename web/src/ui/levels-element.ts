@@ -40,6 +40,8 @@ export interface Standing {
   check?: (() => void) | undefined;
   /** What to do now, where the first open goal does not say it. */
   due?: string | undefined;
+  /** Whether `due` asks for an input before any button, so that none is highlighted. */
+  isInputDue?: boolean | undefined;
   /** Buttons beside the forward button. */
   actions?: LabAction[] | undefined;
   /** Why what was done counts for nothing. */
@@ -229,7 +231,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const onward = this.#onward(present);
     const check = standing.check && !isPassed ? { name: 'check', label: this.text.actions.check, run: standing.check } : undefined;
     // Check or Next is the only highlighted button.
-    const plain = <Button extends Control>(button: Button): Button => (check || isPassed ? { ...button, isPrimary: false } : button);
+    const plain = <Button extends Control>(button: Button): Button =>
+      check || isPassed || standing.isInputDue ? { ...button, isPrimary: false } : button;
     const actions = [...(lab.forward ? [{ ...lab.forward, isPrimary: true }] : []), ...(lab.actions ?? []), ...(standing.actions ?? [])];
     return {
       forward: this.isNested ? undefined : isPassed ? onward : check,
@@ -251,7 +254,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     if (!this.layout) this.#prepareInPlace(lab);
     return {
       ...lab,
-      result: lab?.result,
+      // The lab's first line forecasts a press that should wait for the input.
+      result: standing.isInputDue && standing.isUntried ? undefined : lab?.result,
       count: lab?.count ?? 0,
       text: this.text,
       messages: [lab?.messages, feedbackLine(result, levelsTexts[this.language])],

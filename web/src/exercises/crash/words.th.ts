@@ -27,6 +27,6 @@ export const words: CrashLevelsText = {
   found: (runs) => `แผนภาพแสดงตัวอย่างที่ผิดพลาด ผลที่พบ: ${runs}`,
   run: (verdict, length) => `${verdict}ใน ${length} ขั้นตอน`,
   play: (verdict) => `ดูกรณี${verdict}`,
-  notReplayed: 'เล่นขั้นตอนเหล่านี้ซ้ำไม่ได้ โปรดเริ่มใหม่',
-  notAllowed: 'แบบฝึกหัดนี้ไม่อนุญาตให้ทำเช่นนั้น โปรดเริ่มใหม่',
+  notReplayed: 'เล่นขั้นตอนเหล่านี้ซ้ำไม่ได้ ให้กด “เริ่มใหม่”',
+  notAllowed: 'แบบฝึกหัดนี้ไม่อนุญาตให้ทำเช่นนั้น ให้กด “เริ่มใหม่”',
 };

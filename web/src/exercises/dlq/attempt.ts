@@ -56,6 +56,11 @@ export class Attempt {
     } else if (level.kind !== 'rules') this.#judge();
   }
 
+  /** What was done since the start, in link syntax. */
+  get steps(): string[] {
+    return this.#steps ? this.#steps.split('~') : [];
+  }
+
   /** A step of the lab: what was done since the start is judged anew. */
   hear({ link, predicted }: Step): void {
     if (this.level.kind !== 'play' && this.level.kind !== 'note') return;
@@ -95,9 +100,10 @@ export class Attempt {
     this.#showStart();
   }
 
-  /** Grades the note, or runs the model checker on the gates. */
+  /** Grades a complete note, or runs the model checker on the gates. */
   check(): void {
     this.isChecked = true;
+    if (this.note && !this.draft.isComplete) return;
     if (this.level.kind === 'rules') this.#showStart();
     this.#judge();
   }

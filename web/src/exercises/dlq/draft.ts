@@ -9,7 +9,7 @@ import type { Level } from './levels-client.ts';
 const COMMON = ['approval_required', 'unfixed', 'unknown_effect', 'expired'] as const;
 const ALL = ['not_quarantined', ...COMMON, 'operation_id_changed', 'body_changed', 'replay_limit'] as const;
 
-type Reason = (typeof ALL)[number];
+export type Reason = (typeof ALL)[number];
 
 export class NoteDraft {
   /** The reasons to choose from: the common ones, unless the solution needs another. */
@@ -28,6 +28,10 @@ export class NoteDraft {
     // Learners without an ID would share one key.
     this.#save = learner === '' ? keepInMemory : keepTexts;
     this.#load();
+  }
+
+  get isComplete(): boolean {
+    return this.reason !== '' && this.evidence.length > 0;
   }
 
   get isUnsaved(): boolean {

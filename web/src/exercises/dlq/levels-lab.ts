@@ -20,6 +20,7 @@ import { controlsOf, goalState, isNoteOnly } from './lab-setup.ts';
 import { noteForm } from './note-form.ts';
 import { counterexamples, ruleSwitches } from './rules-task.ts';
 import { styles } from './styles.ts';
+import { clockTask, noteTask } from './task.ts';
 import { tracePanel } from './trace.ts';
 import { storageKey } from './manifest.json';
 
@@ -101,15 +102,21 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const { grade, note, draft, trace, isChecked } = this.attempt;
     const words = levelsTexts[this.language];
     const outside = grade?.outside ?? 'not_replayed';
-    const canCheck = level.kind === 'rules' || (note && draft.reason && draft.evidence.length > 0);
+    const canCheck = level.kind === 'rules' || (note && draft.isComplete);
+    const check = () => this.#try((attempt) => attempt.check());
+    const isIncomplete = note !== null && !draft.isComplete;
+    const due = note ? noteTask(this.attempt, words) : trace?.question && words.trace;
     const missed = isChecked && !grade?.distractor ? grade?.rubric.find(({ met }) => !met)?.name : undefined;
+    const mistake = missed && `${words.wrongWay} ${missed === 'reason' ? words.wrongReason : words.wrongEvidence}`;
     return {
       // Without a lab, the note is the whole task.
       grade: grade && isNoteOnly(name) ? { ...grade, goals: grade.goals.map(() => grade.passed) } : grade,
       goals: this.#story(name)?.goals ?? [],
-      check: canCheck ? () => this.#try((attempt) => attempt.check()) : undefined,
-      due: note ? (canCheck ? '' : words.completeNote) : trace?.question && words.trace,
-      judging: missed && `${words.wrongWay} ${missed === 'reason' ? words.wrongReason : words.wrongEvidence}`,
+      check: canCheck ? check : undefined,
+      // Check is there from the start, and is highlighted once the note is complete.
+      actions: isIncomplete ? [{ name: 'check', label: this.text.actions.check, run: check }] : undefined,
+      ...(name === 'last-tick' ? clockTask(this.attempt, words) : { due }),
+      judging: isChecked && isIncomplete ? `${words.incomplete} ${due}` : mistake,
       score: this.#custom && grade && customWords[this.language].used(grade.used, level.par),
       isDraftUnsaved: draft.isUnsaved,
       hasOwnReset: level.kind !== 'trace',

@@ -6,7 +6,7 @@ import { checkbox } from '../../ui/controls.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';
-import type { NoteDraft } from './draft.ts';
+import type { NoteDraft, Reason } from './draft.ts';
 
 export const noteFormStyles = css`
   .card.note-form {
@@ -37,6 +37,10 @@ export const noteFormStyles = css`
     gap: 0.75rem;
     align-items: center;
   }
+  .note-form select {
+    flex: 1 1 60%;
+    width: 0;
+  }
   .note-form :is(.reason span, legend) {
     padding: 0;
     font-weight: 700;
@@ -56,6 +60,23 @@ export const noteFormStyles = css`
 `;
 
 const HASH_DIGITS = 12;
+
+/** The number and the name of the gate that gives each reason. */
+const GATES = {
+  not_quarantined: [1, 'quarantined'],
+  approval_required: [2, 'approval'],
+  unfixed: [3, 'remediation'],
+  unknown_effect: [4, 'known_effect'],
+  expired: [5, 'age'],
+  operation_id_changed: [6, 'identity'],
+  body_changed: [7, 'body'],
+  replay_limit: [8, 'redrive_budget'],
+} as const;
+
+function reasonLabel(code: Reason, text: Text): string {
+  const [number, gate] = GATES[code];
+  return `${number}. ${text.gates.names[gate]} (${code})`;
+}
 
 /** The side effect is left out: the learner infers it from the story. */
 function factList(note: NoteView, text: Text, { facts }: LevelsText): TemplateResult {
@@ -80,7 +101,7 @@ export function noteForm(note: NoteView, draft: NoteDraft, onChange: () => void,
       <label class="reason">
         <span>${words.reason}</span>
         <select @change=${({ target }: Event) => draft.setReason((target as HTMLSelectElement).value)}>
-          ${['', ...options].map((code) => html`<option value=${code} .selected=${live(code === reason)}>${code || words.choose}</option>`)}
+          ${(['', ...options] as const).map((code) => html`<option value=${code} .selected=${live(code === reason)}>${code ? reasonLabel(code, text) : words.choose}</option>`)}
         </select>
       </label>
       <fieldset>

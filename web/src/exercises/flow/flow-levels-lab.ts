@@ -162,7 +162,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     const [words, units] = [flowLevelsTexts[language], this.#units];
     const jobs = flowStories[language][name]?.jobs ?? {};
     const isStale = grade?.passed && !this.isChecked;
-    const goals = level.goal.map((goal, at) => goalWords(goal, grade?.measured[at] ?? [], jobs, words, flowTexts[language], units));
+    const goals = level.goal.map((goal, at) => goalWords(goal, grade?.measured[at] ?? [], level.from ?? 0, jobs, words, flowTexts[language], units));
     const refusal = grade?.outside === 'not_replayed' ? words.notReplayed : words.notAllowed;
     if (name === REDRIVE_EXERCISE) {
       const { redrive, text } = this;

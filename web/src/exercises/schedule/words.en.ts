@@ -27,14 +27,15 @@ export const words = {
     half_done: 'an inconsistent loan',
   } satisfies Record<End, string>,
   design: 'Your design',
+  // Options are shown in this order, which keeps the right ones in different positions.
   parts: {
     poll: { name: 'Poll for', options: { status: 'PENDING', expired: 'PENDING or lease expired', pending: 'PENDING and no live lease' } },
     order: { name: 'Mark DONE', options: { 'work-first': 'After the job', 'done-first': 'Before the job' } },
     effect: { name: 'Side effect', options: { plain: 'Plain insert', unique: 'Unique per timer' } },
     attempts: { name: 'Attempts', options: { unlimited: 'Until it succeeds', capped: 'At most 3' } },
-    claim: { name: 'Claim', options: { mark: 'Flag', reaper: 'Flag + reaper', lease: 'Lease' } },
+    claim: { name: 'Claim', options: { mark: 'Flag', lease: 'Lease', reaper: 'Flag + reaper' } },
     update: { name: 'Status update', options: { plain: 'Unconditional', conditional: 'Compare-and-set' } },
-    keys: { name: 'Idempotency key', options: { 'no-keys': 'None', keys: 'On every call' } },
+    keys: { name: 'Idempotency key', options: { keys: 'On every call', 'no-keys': 'None' } },
     recovery: { name: 'On a payout timeout', options: { compensate: 'Compensate', retry: 'Retry', reconcile: 'Reconcile' } },
   },
   table: 'Table',

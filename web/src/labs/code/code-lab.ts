@@ -67,7 +67,7 @@ export class CodeLabElement extends ToolShell {
   @state() private check: Check | undefined;
   @state() private panel: (typeof PANELS)[number] = 'instructions';
   @state() private selectedRun = 0;
-  /** Whether the site's window shows the result or the hint, and not the code. */
+  /** Whether the site's window shows one of the panels, and not the code. */
   @state() private isReading = false;
 
   #client!: CodeClient;
@@ -263,13 +263,15 @@ export class CodeLabElement extends ToolShell {
     if (!matchMedia('(pointer: coarse)').matches) editor.focus();
   };
 
-  #shortcut(panel: 'result' | 'hint'): LabAction {
+  #shortcut(panel: (typeof PANELS)[number]): LabAction {
     const run = () => {
       this.panel = panel;
       this.isReading = true;
       void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.panel')?.focus({ preventScroll: true }));
     };
-    return { name: panel, label: codeWords[this.language].panels[panel], run };
+    const { api, panels } = codeWords[this.language];
+    const isApi = panel === 'instructions' && this.#workspace.task !== 'state-machine';
+    return { name: panel, label: isApi ? api.title : panels[panel], run };
   }
 
   #dock(verdict: Verdict): unknown {
@@ -281,8 +283,9 @@ export class CodeLabElement extends ToolShell {
       void this.#focusOn('.task');
     };
     // In a host page the dock is between the code and the tabs, so it needs no way to either.
-    const isGuiding = this.layout !== undefined && verdict.kind === 'failed';
-    const elsewhere = (['result', 'hint'] as const).filter((panel) => !this.isReading || panel !== this.panel);
+    const isGuiding = this.layout !== undefined && verdict.kind !== 'passed' && verdict.kind !== 'running';
+    const useful: (typeof PANELS)[number][] = verdict.kind === 'failed' ? ['result', 'hint'] : ['instructions'];
+    const elsewhere = useful.filter((panel) => !this.isReading || panel !== this.panel);
     return verdictDock({
       language: this.language,
       verdict,
@@ -358,7 +361,7 @@ export class CodeLabElement extends ToolShell {
       },
     }));
     const content = {
-      instructions: () => instructions(task, words, language),
+      instructions: () => html`<div class="instructions" ${keepInView(this.isReading)}>${instructions(task, words, language)}</div>`,
       result: () => this.#result(verdict, words),
       hint: () => this.#hint(words),
     }[panel]();

@@ -39,9 +39,9 @@ interface DockView {
   /** Set while the editor's language is Python. */
   python: PythonLoader | undefined;
   onward: LabAction;
-  /** Set while the learner reads about a failure, away from the code. */
+  /** Set while the learner reads a panel, away from the code. */
   edit: (() => void) | undefined;
-  /** They lead to the failing run and the hint. */
+  /** They lead to the instructions or, after a failure, to the failing run and the hint. */
   shortcuts: LabAction[];
   check(): void;
   stop(): void;

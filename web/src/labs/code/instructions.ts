@@ -72,12 +72,12 @@ function pythonCalls(effect: Task['effect'], { api: { message, payments, calls }
 function apiReference(name: TaskName, words: CodeWords, language: CodeLanguage): TemplateResult {
   const { api, python } = words;
   const isPython = language === 'python';
-  return html`<h3>${api.rulesTitle}</h3>
-    <ul>${items(api.rules)}</ul>
-    <p>${name === 'no-keys' ? api.mayHold : api.mustFinish}</p>
-    <h3>${api.title}</h3>
+  return html`<h3>${api.title}</h3>
     <p>${withCode(isPython ? python.api.intro : api.intro)}</p>
-    ${definitions((isPython ? pythonCalls : javascriptCalls)(tasks[name].effect, words))}`;
+    ${definitions((isPython ? pythonCalls : javascriptCalls)(tasks[name].effect, words))}
+    <h3>${api.rulesTitle}</h3>
+    <ul>${items(api.rules)}</ul>
+    <p>${name === 'no-keys' ? api.mayHold : api.mustFinish}</p>`;
 }
 
 export const instructions = (name: TaskName, words: CodeWords, language: CodeLanguage = 'javascript'): TemplateResult =>

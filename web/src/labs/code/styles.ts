@@ -94,6 +94,11 @@ const layout = css`
   .compact #editor-help {
     display: none;
   }
+  @container (width < 480px) {
+    #editor-help {
+      display: none;
+    }
+  }
   @media (pointer: coarse) {
     /* iOS zooms in on a field with smaller text. */
     .editor {
@@ -144,6 +149,7 @@ const layout = css`
     flex: 1;
   }
   .panel,
+  .instructions,
   .hint-panel,
   .failing-run {
     position: relative;

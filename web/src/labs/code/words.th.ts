@@ -8,7 +8,7 @@ export const words: CodeWords = {
   messages,
   tasks,
   title: 'ตรวจโค้ดของคุณ',
-  unsaved: 'พื้นที่เก็บข้อมูลของเบราว์เซอร์ถูกปิดกั้นหรือเต็ม โปรดคัดลอกโค้ดไว้ก่อนปิดหรือโหลดหน้านี้ใหม่',
+  unsaved: 'พื้นที่เก็บข้อมูลของเบราว์เซอร์ถูกปิดกั้นหรือเต็ม ให้คัดลอกโค้ดไว้ก่อนปิดหรือโหลดหน้านี้ใหม่',
   solution: 'ดูเฉลย',
   line: (line) => `บรรทัด ${line}`,
   steps: 'ลำดับเหตุการณ์',
@@ -59,10 +59,10 @@ export const words: CodeWords = {
     example: "ตัวอย่างเช่น gate การอนุมัติเขียนว่า `if (!request.approved) return hold(record, 'approval_required');`",
     receive: [
       'ถ้าสถานะไม่ใช่ `READY` ไม่ต้องเปลี่ยนอะไร',
-      'ตรวจ `operation_id_changed` แล้วตามด้วย `body_changed` (ดูด้านล่าง) ถ้าเข้าเงื่อนไขให้ hold ฟังก์ชันนี้จะคืนเพียง `HELD` โดยไม่มีเหตุผลก็ได้',
+      'ตรวจ `operation_id_changed` แล้วตามด้วย `body_changed` (ดูด้านล่าง) ถ้าเข้าเงื่อนไขให้ Hold ฟังก์ชันนี้จะคืนเพียง `HELD` โดยไม่มีเหตุผลก็ได้',
       'ตั้ง `receives_this_cycle` เป็น 0 แล้วลองไม่เกิน `MAX_RECEIVES` ครั้ง แต่ละครั้งเพิ่มตัวนับการรับทั้งสองตัว ถ้ารองรับ schema ให้จบที่ `SUCCEEDED` ทันที มิฉะนั้นจบที่ `QUARANTINED`',
     ],
-    redrive: 'ตรวจตามลำดับนี้ และ hold ด้วยเหตุผลแรกที่เข้าเงื่อนไข',
+    redrive: 'ตรวจตามลำดับนี้ และ Hold ด้วยเหตุผลแรกที่เข้าเงื่อนไข',
     gates: {
       not_quarantined: '`record.state` ไม่ใช่ `QUARANTINED`',
       approval_required: '`request.approved` เป็น false',
@@ -118,11 +118,11 @@ export const words: CodeWords = {
     rulesTitle: 'สิ่งที่อาจเกิดขึ้น',
     rules: [
       'worker อาจ crash ที่คำสั่งใดก็ได้ และคำสั่งอาจ throw `TimeoutError` ไม่ว่าจะทำสำเร็จแล้วหรือไม่',
-      'ถ้า handler จบหรือ throw โดยไม่ ack หรือ hold ข้อความจะถูกส่งมาใหม่ เมื่อครบสามครั้งจะย้ายไป DLQ',
+      'ถ้า handler จบหรือ throw โดยไม่ได้ ack หรือ Hold ระบบจะส่งข้อความมาใหม่ เมื่อส่งครบ 3 ครั้งจะย้ายไป DLQ',
       'worker สองตัวอาจประมวลผลข้อความเดียวกันพร้อมกัน โดยใช้ฐานข้อมูลร่วมกัน แต่ไม่ใช้ตัวแปรร่วมกัน',
     ],
-    mustFinish: 'ทุกข้อความต้องมีผลครั้งเดียวและถูก ack รวมถึงข้อความซ้ำด้วย การ hold หรือปล่อยให้ไป DLQ ไม่นับเป็นการแก้',
-    mayHold: 'ให้ hold เฉพาะเมื่อยังไม่ทราบผล ถ้ารู้ได้ว่าจ่ายแล้วให้ ack',
+    mustFinish: 'ทุกข้อความต้องมีผลครั้งเดียวและถูก ack รวมถึงข้อความซ้ำด้วย การ Hold หรือปล่อยให้ไป DLQ ไม่นับเป็นการแก้',
+    mayHold: 'ให้ Hold เฉพาะเมื่อยังไม่ทราบผล ถ้ารู้ได้ว่าจ่ายแล้วให้ ack',
     title: 'คู่มือ API',
     intro: 'รับสิ่งที่ต้องใช้จาก argument ที่สองของ handler และใช้ `await` กับทุกคำสั่ง ยกเว้น `uuid` และ `now`',
     refundBody: '`{ refundId, orderId, account, amount }`',
@@ -130,10 +130,10 @@ export const words: CodeWords = {
     message: {
       'msg.id, msg.attempt': 'message ID ของ broker และจำนวนครั้งที่รับ ข้อความที่ producer ส่งซ้ำจะได้ ID ใหม่',
       'broker.ack()': 'ลบข้อความออกจากคิว',
-      'broker.hold(reason)': 'hold ข้อความไว้ให้ผู้ดูแลตรวจ ข้อความจะไม่ถูกส่งมาอีก',
+      'broker.hold(reason)': 'Hold ข้อความไว้ให้ผู้ดูแลตรวจ ข้อความจะไม่ถูกส่งมาอีก',
     },
     payments: {
-      'payments.refund(body, { key })': 'จ่ายเงินคืน `key` คือ idempotency key ซึ่งไม่ใส่ก็ได้ ถ้าผู้ให้บริการยังจำ key นี้ได้จะไม่จ่ายซ้ำ',
+      'payments.refund(body, { key })': 'จ่ายเงินคืน ส่วน `key` คือ idempotency key ซึ่งไม่ใส่ก็ได้ ถ้าผู้ให้บริการยังจำ key นี้ได้จะไม่จ่ายซ้ำ',
       'payments.find(refundId)': 'คืนค่าเป็นรายการจ่ายเงิน หรือ `undefined` ถ้ายังไม่มี',
     },
     calls: {
@@ -182,9 +182,9 @@ export const words: CodeWords = {
       'state-machine':
         'แต่ละ gate คือ `if` หนึ่งคำสั่งที่วางไว้ก่อนเปลี่ยนตัวนับ เช่น `if not approved: return self._hold("approval_required")` ลองเพิ่มทีละ gate แล้วตรวจใหม่ คอลัมน์ค่าที่ควรได้จะบอกว่าการเรียกนั้นควรให้ผลอย่างไร `redrive` กับ `consume` มี gate เหมือนกันสี่ตัว แต่ `redrive` ต้องตรวจ body ที่เสนอให้ส่งด้วย',
       'idempotency-key':
-        'ส่ง `key=...` ให้ `api.payments.refund` ค่าใดที่เหมือนเดิมทุกครั้งที่การคืนเงินรายการเดียวกันถูกส่งมา แต่ต่างกันระหว่างการคืนเงินสองรายการของ order เดียวกัน',
+        'ส่ง `key=...` ให้ `api.payments.refund` ค่าใดที่เหมือนเดิมทุกครั้งที่การคืนเงินรายการเดียวกันถูกส่งมา แต่ต่างกันระหว่างการคืนเงินสองรายการของออเดอร์เดียวกัน?',
       inbox:
-        '`tx.get` ไม่ lock แถว ทั้งสอง worker จึงเห็นว่าเป็นรายการใหม่ ส่วน `tx.insert` คืน `True` ให้เพียงตัวเดียว ให้เรียกใน transaction เดียวกับการเพิ่มเครดิต',
+        '`tx.get` ไม่ lock แถว ดังนั้น worker ทั้ง 2 ตัวจึงเห็นว่าเป็นรายการใหม่ ส่วน `tx.insert` คืน `True` ให้เพียงตัวเดียว ให้เรียกใน transaction เดียวกับการเพิ่มเครดิต',
       'lock-order': 'การเขียนจะ lock แถวไว้จนจบ transaction ให้ทุก worker แก้สองแถวตามลำดับเดียวกันไม่ว่าจะโอนทางใด โดยเรียงสองบัญชีด้วย `sorted`',
     },
   },
@@ -209,14 +209,14 @@ export const words: CodeWords = {
     worker: (number) => `Worker ${number}`,
     services: handler.services,
     violations: handler.violations,
-    ackTimedOut: 'ack timeout แต่ broker ลบข้อความไปแล้ว',
+    ackTimedOut: 'การ ack เกิด timeout แต่ broker ลบข้อความไปแล้ว',
     noFault: handler.no_fault,
     fault: (name) => `Fault: ${name}`,
     faults: handler.faults,
     events: {
       deliver: (subject, id, attempt) => `ส่ง ${subject} (ข้อความ ${id} ครั้งที่ ${attempt})`,
       duplicate: (subject, id) => `producer ส่ง ${subject} ซ้ำเป็นข้อความ ${id}`,
-      payment_lands: (subject) => `คำขอจ่าย ${subject} ที่ล่าช้าไปถึงผู้ให้บริการ`,
+      payment_lands: (subject) => `request จ่ายเงิน ${subject} ที่ล่าช้าไปถึงผู้ให้บริการ`,
       dead_letter: (id) => `ข้อความ ${id} ย้ายไป DLQ`,
       outage: 'บริการล่ม',
       notFound: 'ไม่พบ',
