@@ -62,7 +62,7 @@ test('each fix of the race leaves the balance that its sentence says', async ({ 
     failure: { figure: '2.00', says: 'both pay: 2.00', more: shows(check, check, ...paysTwice) },
     recheck: { figure: '2.00', says: 'either writes: 2.00', result: '2.00', more: shows(check, check, check, check, ...paysTwice) },
     total: { figure: '1.00', says: 'the newer 2.50 with 1.00', result: '1.00', more: shows('1.00', write, '2.50', writeNewer, overwrite, '1.00') },
-    insert: { figure: '1.00', says: 'a crash right after it loses the payment', more: shows(insert, skip, pay, '1.00') },
+    insert: { figure: '1.00', says: 'A crash right after the insert still loses the payment', more: shows(insert, skip, pay, '1.00') },
   });
   await turnTo(page, '1.delivery.s2~x~s3...record-then-apply');
   await expect(lane(page, 'record-then-apply')).toContainText(words.ending.never_paid);

@@ -42,7 +42,7 @@ test('each fix of the dual write ships what its sentence says', async ({ page, o
       result: 'No parcel',
       more: harms(page, crash, never(event), picture.nothingToDeduplicate),
     },
-    outbox: { figure: '1 Orders saved 1', says: 'the order ships twice', more: harms(page, crash) },
+    outbox: { figure: '1 Orders saved 1', says: 'a relay that crashes can publish twice', more: harms(page, crash) },
   });
   await openExperiment(page);
   await page.getByRole('button', { name: words.canFail }).click();

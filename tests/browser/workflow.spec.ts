@@ -49,7 +49,7 @@ test('only an idempotency key pays once and finishes the loan', async ({ page, o
     failure: { figure: '2', says: 'pays 2 times', more: paysTwice(text.skipped) },
     engine: { figure: '2', says: /does resume.*runs 2 times/, result: 'Paid 2 times', more: paysTwice(text.replayed) },
     marked: { figure: '1 Loan: stuck', says: 'Nothing is paid twice', result: 'Stuck', more: shows(text.marked, text.skipped, text.blocked, text.neverRuns, text.stuck) },
-    keyed: { figure: '1', says: /idempotency key.*durable execution/, more: shows(text.tagged, text.skipped, text.deduplicated, '✓ Done', text.complete) },
+    keyed: { figure: '1', says: /lease.*idempotency key.*Durable execution/, more: shows(text.tagged, text.skipped, text.deduplicated, '✓ Done', text.complete) },
   });
   await openExperiment(page);
   await unfold(page, words.whatItTakes);

@@ -15,7 +15,7 @@
     - img "7. เนื้อหา"
     - img "3. Schema"
     - text: READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD
-  - paragraph: /ระบบชำระเงิน ยอด \d+ บาท ยังไม่ได้ตัดเงิน/
+  - paragraph: /ผู้ให้บริการชำระเงิน ออเดอร์ \d+ บาท ยังไม่ได้ตัดเงิน/
   - term: Operation ID
   - definition: /video-review-\d+/
   - term: รับในรอบนี้
@@ -69,7 +69,7 @@
       - radiogroup "ID ของงาน":
         - radio "เดิม" [checked]
         - text: เดิม
-        - radio "เปลี่ยน"
+        - radio "ถูกแก้"
         - text: เปลี่ยน
     - listitem:
       - img "ผ่าน"
@@ -78,11 +78,11 @@
       - radiogroup "เนื้อหา":
         - radio "เดิม" [checked]
         - text: เดิม
-        - radio "เปลี่ยน"
+        - radio "ถูกแก้"
         - text: เปลี่ยน
     - listitem:
       - img "ผ่าน"
       - paragraph: 8. โควตา redrive ใช้ไป 0 จาก 1
-  - text: "งานของคุณ: 2–3 ต้องตรวจสอบ: 4 ข้อเท็จจริง: 5–8 ถ้าเปลี่ยนข้อเท็จจริงจะกลายเป็นอีกกรณี"
+  - text: "2–3 คุณต้องลงมือ · 4 ต้องตรวจสอบ · 5–8 เป็นข้อเท็จจริง ถ้าเปลี่ยนข้อเท็จจริงจะกลายเป็นอีกกรณี"
   - link "ลองข้าม gate":
     - /url: ./check.html?lang=th#1.lifecycle.c~s1-2~a~f~n12~d

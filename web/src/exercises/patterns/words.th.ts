@@ -3,7 +3,7 @@ import type { PatternExercisesText } from './words.en.ts';
 
 export const words: PatternExercisesText = {
   reproduces: 'จำลองปัญหาให้เกิด',
-  keeps: 'แก้การออกแบบจนไม่มีการรันใดผิด',
+  keeps: 'แก้การออกแบบจนถูกต้องทุกกรณี',
   maxOffsetCommits: (limit) => `commit offset ไม่เกิน ${limit} ครั้ง`,
   maxStoredIds: (limit) => `ครบหนึ่งปีเก็บ ID ไม่เกิน ${limit}`,
   nowFix: 'จำลองปัญหาได้แล้ว ต่อไปให้แก้การออกแบบ แล้วตรวจกับทุกการรัน',

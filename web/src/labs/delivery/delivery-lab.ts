@@ -19,6 +19,7 @@ import type { Announcement } from '../../ui/answer.ts';
 import type { Menu } from '../../ui/picker.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { headline } from '../../ui/decision/headline.ts';
+import { snippet } from '../../ui/decision/snippet.ts';
 import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
 import { type Choice, choiceAt, isRight } from '../../ui/decision/table.ts';
 import { dock } from '../../ui/dock.ts';
@@ -30,6 +31,7 @@ import { describeOmissions, isRefusal } from '../../ui/omitted/omitted.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { balanceOf, race } from './decision/picture.ts';
+import { ONE_TRANSACTION, UNIQUE_ID } from './decision/snippets.ts';
 import { decisionTexts } from './decision/words.en.ts';
 import { crash, decisions, twoWorkers } from './decisions.ts';
 import { Film } from './film.ts';
@@ -528,6 +530,7 @@ export class DeliveryLabElement extends LabShell {
       ? race(workers.statesTo(overlap), own, workers.words)
       : html`${stage({ runs, scenes, isOver: !isPlaying, bolt: undefined, arranging: undefined }, this.#words)}
           ${tone ? html`<p class="cause ${tone}" ${keepInView()}>${own.cause[option ?? 'failure']}</p>` : nothing}`;
+    const code = overlap ? html`<b>${own.completeFix}</b>${snippet(UNIQUE_ID)}` : snippet(ONE_TRANSACTION);
     const explore = () => {
       if (overlap) this.#openOther(bothReceived(overlap.strategy));
       else this.#compare();
@@ -535,7 +538,7 @@ export class DeliveryLabElement extends LabShell {
       void this.updateComplete.then(() => this.focus());
     };
     return html`<div class="simulation">
-        <div class="card decision">${headline({ ...figure, tone: tone === 'held' ? 'bad' : tone ? 'good' : undefined }, this.text)} ${picture}</div>
+        <div class="card decision">${headline({ ...figure, tone: tone === 'held' ? 'bad' : tone ? 'good' : undefined }, this.text)} ${picture} ${isRight(choice) ? code : nothing}</div>
         ${step.dock({ choice, words, facts, onward: this.onward(() => step.restart(decision)), share: this.share })}
       </div>
       ${this.#reference(html`<div class="buttons"><button @click=${explore}>${overlap ? own.stepWorkers : this.#words.moveBolt}</button></div>`, step.isAnswered(choice))}`;
@@ -576,7 +579,8 @@ export class DeliveryLabElement extends LabShell {
         <span role="status">${toldCopied(this.copied, words.copied, words.notCopied)}</span>
       </div>
       ${this.#rows.length > 0 ? [matrixPanel(this.#rows, (row, at) => this.#choose(row, at), this.#play, words), this.#isAgent ? this.#checks() : nothing] : nothing}`;
-    return html`${hasTakeaway ? takeaway(words.takeaway, this.text, this.#isAgent ? agentSources : consumerSources) : nothing}${experiment(tools, this.text, state)}`;
+    const summary = this.choice?.decision === twoWorkers ? decisionTexts[this.language].raceTakeaway : words.takeaway.summary;
+    return html`${hasTakeaway ? takeaway({ ...words.takeaway, summary }, this.text, this.#isAgent ? agentSources : consumerSources) : nothing}${experiment(tools, this.text, state)}`;
   };
 
   /** An agent's run, in the second before it refunds twice. */

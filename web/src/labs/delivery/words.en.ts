@@ -10,7 +10,7 @@ export const words = {
   stepThrough: 'Run step by step',
   edit: 'Edit the steps',
   takeaway: {
-    summary: 'Ack first (at-most-once) and a crash can lose the message. Ack last (at-least-once) and it can be processed twice. Use at-least-once delivery with an idempotent consumer: save the event ID in the same transaction as the change, under a unique key, and roll back if it is already there. Checking first is not enough, because two workers can both pass the check. A call to an external API needs its own idempotency key.',
+    summary: 'Ack first (at-most-once) and a crash can lose the message. Ack last (at-least-once) and it can be processed twice. Use at-least-once delivery with an idempotent consumer: save the event ID in the same transaction as the change, under a unique key, and roll back if it is already there. A call to an external API needs its own idempotency key.',
     systems: {
       SQS: 'DeleteMessage is the ack. Without it, the message is redelivered after the visibility timeout.',
       Kafka: 'Commit the offset after processing for at-least-once, before it for at-most-once.',

@@ -187,6 +187,7 @@ function periodPicture(view: PeriodicView, period: Period, words: PeriodicText, 
     `${billing.received}: ${slots.map(({ due, count }) => `${clock(due)} ×${count}`).join(', ')}`,
   ];
   return html`<div class="period">
+    ${isFirstDecision ? nothing : html`<b>${period === FREEZE ? billing.freezeTitle : billing.crashTitle}</b>`}
     <div class="tracks" role="img" aria-label=${description.join(' ')}>
       <span></span>
       <div class="track times">${times.map((time) => html`<span .style=${at(time)}>${clock(time)}</span>`)}</div>

@@ -78,6 +78,8 @@ export const words = {
   },
   billing: {
     headline: 'Duplicate or missing invoices a day',
+    freezeTitle: 'Noon: the leader freezes',
+    crashTitle: 'Evening: the leader crashes',
     received: 'Invoices',
     leader: (token: number | null) => (token === null ? 'leader' : `leader #${token}`),
     frozen: 'frozen',

@@ -55,6 +55,8 @@ export const words: PeriodicText = {
   },
   billing: {
     headline: 'ใบแจ้งหนี้ที่ซ้ำหรือขาดต่อวัน',
+    freezeTitle: 'ตอนเที่ยง: leader ค้าง',
+    crashTitle: 'ตอนเย็น: leader crash',
     received: 'ใบแจ้งหนี้',
     leader: (token) => (token === null ? 'leader' : `leader #${token}`),
     frozen: 'ค้าง',
@@ -102,7 +104,7 @@ export const words: PeriodicText = {
     summary:
       'Leader election ป้องกันไม่ให้หลาย replica รัน job เดียวกัน แต่ไม่รับประกันว่าจะรันครั้งเดียว เพราะ leader ที่ค้างอาจกลับมาทำงานต่อหลัง lease หมดอายุ fencing token คือเลขที่เพิ่มขึ้นทุกครั้งที่เลือก leader ปลายทางจึงใช้ปฏิเสธ request ของ leader ตัวเก่าได้ และยังต้องทำให้ job idempotent ด้วย สำหรับอีเมล ผู้ให้บริการต้องรองรับ idempotency key ไม่เช่นนั้น crash อาจทำให้อีเมลซ้ำหรือหาย จากนั้นกำหนด overrun policy สำหรับรอบที่รันนาน และเพิ่ม jitter เพื่อกระจายโหลด',
     systems: {
-      PostgreSQL: 'ใช้ pg_try_advisory_lock เลือกตัวที่จะรัน lock นี้ไม่หมดอายุเองแบบ lease แต่อยู่จนกว่าจะปลดหรือจบ session ส่วน UNIQUE constraint กันซ้ำได้เฉพาะการเขียนใน transaction เดียวกัน ไม่ครอบคลุมการเรียกระบบภายนอก',
+      PostgreSQL: 'ใช้ pg_try_advisory_lock เลือกตัวที่จะรัน โดย lock นี้ไม่หมดอายุเองแบบ lease แต่อยู่จนกว่าจะปลดหรือจบ session ส่วน UNIQUE constraint กันซ้ำได้เฉพาะการเขียนใน transaction เดียวกัน ไม่ครอบคลุมการเรียกระบบภายนอก',
       Resend: 'API ส่งอีเมลที่รองรับ header Idempotency-Key และจำ key ไว้ 24 ชั่วโมง',
       Kubernetes: 'ทำ leader election ด้วย Lease object ส่วน overrun policy ของ CronJob คือ concurrencyPolicy',
       Kafka: 'แต่ละ partition มี leader ตัวเดียว และใช้ leader epoch กัน leader ตัวเก่า',

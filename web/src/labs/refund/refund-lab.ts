@@ -2,8 +2,9 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { headline } from '../../ui/decision/headline.ts';
+import { snippet } from '../../ui/decision/snippet.ts';
 import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
-import type { Choice } from '../../ui/decision/table.ts';
+import { type Choice, isRight } from '../../ui/decision/table.ts';
 import { dock } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
@@ -17,6 +18,7 @@ import { DeliveryEngine } from '../delivery/index.ts';
 import { decisions, refund } from './decisions.ts';
 import { FAILURE, HOLD, HOLD_MOMENT, inBaht, type KeyVariant, keyVariants, type Moment, moments, runTo, type Step, steps } from './runs.ts';
 import { sequence } from './sequence.ts';
+import { KEYED_CALL } from './snippets.ts';
 import { sources } from './sources.ts';
 import { styles } from './styles.ts';
 import { type Payments, type RefundText, refundTexts } from './words.en.ts';
@@ -77,6 +79,7 @@ export class RefundLabElement extends LabShell {
       <div class="lab">
         <div class="card run">
           ${this.#headline(choice, payments, words)} ${sequenceDiagram(sequence(step, payments, words), text, true)}
+          ${choice && isRight(choice) ? snippet(KEYED_CALL) : nothing}
         </div>
         ${this.#dock(choice, payments, words)}
       </div>
@@ -124,16 +127,16 @@ export class RefundLabElement extends LabShell {
   /** Asks where to hold a call that cannot have an idempotency key. The correct answer links to the labs that show it. */
   #question(words: RefundText): TemplateResult {
     const { answer, way } = this;
-    const isRight = answer === HOLD_MOMENT;
+    const isCorrect = answer === HOLD_MOMENT;
     const option = (moment: Moment) =>
       html`<button aria-pressed=${moment === answer} @click=${() => (this.answer = moment)}>${words.options[moment]}</button>`;
     return html`<div class="card lab question">
       <h3>${words.fallback}</h3>
       <p id="question">${words.question}</p>
       <div class="buttons" role="group" aria-labelledby="question">${moments.map(option)}</div>
-      <p class=${isRight ? 'same' : 'problem'} aria-live="polite">${answer ? words.feedback[answer] : nothing}</p>
+      <p class=${isCorrect ? 'same' : 'problem'} aria-live="polite">${answer ? words.feedback[answer] : nothing}</p>
       ${
-        isRight && way
+        isCorrect && way
           ? html`<div class="buttons">
             <a href="${way('lifecycle')}#${HOLD}">${words.hold}</a>
             <a href="${way('delivery')}#${runTo({ variant: 'plain', moment: 'called' })}">${words.crashPoints}</a>

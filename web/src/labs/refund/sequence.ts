@@ -2,6 +2,7 @@
 import { html, nothing } from 'lit';
 import type { Sequence, SequenceRow, SequenceStep } from '../../ui/sequence.ts';
 import { moments, type Step, type Variant } from './runs.ts';
+import { REFUND_ID } from './snippets.ts';
 import type { Payments, RefundText } from './words.en.ts';
 
 const actors = ['database', 'agent', 'bank'] as const;
@@ -13,7 +14,7 @@ const RANDOM_KEYS = ['7f3a9c04…', 'c91e52b8…'];
 
 export function sequence({ variant, moment }: Step, { paid, owed }: Payments, { diagram: words }: RefundText): Sequence<Actor> {
   const call = (attempt: 0 | 1, label: string, tone?: 'good' | 'bad'): SequenceStep<Actor> => {
-    const keys: Partial<Record<Variant, string | undefined>> = { random: `key=${RANDOM_KEYS[attempt]}`, keyed: words.references[attempt] };
+    const keys: Partial<Record<Variant, string | undefined>> = { random: `key=${RANDOM_KEYS[attempt]}`, keyed: `key=${REFUND_ID}` };
     const key = keys[variant] ? html`<span class="key">${keys[variant]}</span>` : nothing;
     return { from: 'agent', to: 'bank', label: html`${key} ${label}`, tone };
   };

@@ -47,7 +47,6 @@ export const words = {
     paid: (amount: number) => `Pay ${amount} baht`,
     paidAgain: (amount: number) => `Retry: pays ${amount} again`,
     deduplicated: 'Retry: already paid',
-    references: ['Reference', 'Same reference'],
     mark: 'Mark refunded',
     skipped: 'Retry: marked, so skip',
     transaction: 'Transaction',

@@ -33,7 +33,7 @@ export const words = {
       keyed: {
         label: 'Send the bank a loan-and-step ID',
         verdict: 'This is an idempotent step.',
-        why: () => 'The ID is its idempotency key, so the next worker can safely repeat the step. An engine’s durable execution needs such keys too.',
+        why: () => 'A lease on the row expires, and the next worker repeats the step with the same idempotency key. Durable execution needs such keys too.',
       },
       marked: {
         label: 'Mark each step before you start it',

@@ -4,5 +4,5 @@ import type { BriefText } from './brief.ts';
 export const words: BriefText = {
   copy: 'คัดลอกโจทย์',
   copied: 'คัดลอกโจทย์แล้ว',
-  notCopied: 'คัดลอกอัตโนมัติไม่ได้ กรุณาคัดลอกข้อความที่เลือกไว้ให้',
+  notCopied: 'คัดลอกอัตโนมัติไม่ได้ โปรดคัดลอกข้อความที่เลือกไว้ให้',
 };

@@ -98,7 +98,7 @@ export const words = {
       choice: 'Kafka, because billing replays orders',
       idempotent: 'unique event ID (set by the producer, not the broker’s message ID)',
       outbox: 'outbox table and a polling relay',
-      exactlyOnce: 'the order ID is the bank’s idempotency key',
+      exactlyOnce: 'the refund ID is the bank’s idempotency key (an order can have several refunds)',
       upsert: 'IDs kept for 30 days; the DLQ keeps 14',
       rebalance: 'commit after each batch; handlers deduplicate',
       dead: 'owned by payments; alert at one message',
@@ -125,7 +125,11 @@ export const words = {
     dlq: { name: 'Dead-letter queue (DLQ)', definition: 'A separate queue that quarantines messages that have used up their attempts.' },
     redrive: { name: 'Redrive', definition: 'Sending a message from the DLQ back to a queue, to be processed again.' },
     consumer: { name: 'Consumer', definition: 'The program that receives messages and processes them.' },
-    gate: { name: 'Gate', definition: 'This course’s name for a precondition of a redrive. Final gates repeat the check at consume.' },
+    gate: {
+      name: 'Gate',
+      definition:
+        'This course’s name for a precondition of a redrive. Final gates repeat the check at consume. Gate 8 limits redrives with a budget.',
+    },
     hold: { name: 'Hold', definition: 'The decision to leave a message in the DLQ while you investigate.' },
     effect: {
       name: 'Side effect',

@@ -16,11 +16,11 @@ export const words: typeof en = {
       questions: [
         {
           question: 'แก้ consumer และอนุมัติแล้ว แต่การเรียกตัดเงินครั้งสุดท้าย timeout ควร redrive ไหม',
-          answer: 'ยังไม่ควร ให้ค้น operation ID ที่ผู้ให้บริการก่อน และ redrive เมื่อยืนยันได้ว่าไม่มีการตัดเงินและไม่มีคำขอค้างอยู่',
+          answer: 'ยังไม่ควร: ให้ค้น operation ID ที่ผู้ให้บริการก่อน และ redrive เมื่อยืนยันได้ว่าไม่มีการตัดเงินและไม่มีคำขอค้างอยู่',
         },
         {
           question: 'body ของ dead letter พิมพ์ผิด ควรแก้แล้ว redrive ไหม',
-          answer: 'ไม่ควร body ที่ถูกแก้ถือเป็นคำขอใหม่ ให้แก้ที่ producer แล้วส่งข้อความใหม่',
+          answer: 'ไม่ควร: เพราะ body ที่ถูกแก้ถือเป็นคำขอใหม่ ให้แก้ที่ producer แล้วส่งข้อความใหม่',
         },
         {
           question: 'คำขอชำระเงินกับ ledger event ค้างใน DLQ มาหนึ่งสัปดาห์ อย่างไหนหมดอายุได้',
@@ -38,15 +38,15 @@ export const words: typeof en = {
       questions: [
         {
           question: 'consumer ตรวจ event ID แล้วจ่ายเงิน จากนั้นจึงบันทึก ID แบบนี้จ่ายซ้ำได้ไหม',
-          answer: 'ได้ ถ้า crash ก่อนบันทึก ID หรือถ้าข้อความถูกส่งซ้ำไปยัง worker อีกตัวขณะที่ตัวแรกยังทำงานอยู่',
+          answer: 'ซ้ำได้: ถ้า crash ก่อนบันทึก ID หรือถ้าข้อความถูกส่งซ้ำไปยัง worker อีกตัวขณะที่ตัวแรกยังทำงานอยู่',
         },
         {
           question: 'เปิด exactly-once ใน Kafka แล้ว consumer ยังเรียกธนาคารซ้ำได้ไหม',
-          answer: 'ได้ การ abort transaction ไม่ได้ยกเลิกคำขอที่ส่งไปแล้ว จึงยังต้องส่ง idempotency key ให้ธนาคาร',
+          answer: 'ซ้ำได้: เพราะการ abort transaction ไม่ได้ยกเลิกคำขอที่ส่งไปแล้ว จึงยังต้องส่ง idempotency key ให้ธนาคาร',
         },
         {
-          question: 'service commit คำสั่งซื้อแล้ว crash ก่อน publish event จะป้องกัน event หายได้อย่างไร',
-          answer: 'ใช้ transactional outbox โดย commit event พร้อมคำสั่งซื้อ แล้วให้ relay publish อย่างน้อยหนึ่งครั้ง',
+          question: 'service commit ออเดอร์แล้ว crash ก่อน publish event เราจะป้องกันไม่ให้ event หายได้อย่างไร?',
+          answer: 'ใช้ transactional outbox โดย commit event พร้อมออเดอร์ แล้วให้ relay publish อย่างน้อยหนึ่งครั้ง',
         },
       ],
     },
@@ -60,7 +60,7 @@ export const words: typeof en = {
         },
         {
           question: 'cron job มี leader election แล้ว ลูกค้ายังได้อีเมลซ้ำได้ไหม',
-          answer: 'ได้ leader ที่ค้างไปอาจกลับมาทำต่อหลังมีตัวใหม่แล้ว จึงต้องส่ง idempotency key ที่บริการอีเมลรองรับ',
+          answer: 'ซ้ำได้: เพราะ leader ที่ค้างไปอาจกลับมาทำต่อหลังมีตัวใหม่แล้ว จึงต้องส่ง idempotency key ที่บริการอีเมลรองรับ',
         },
         {
           question: 'worker ค้างจน lease หมดอายุ และมีตัวอื่นรับงานต่อแล้ว อะไรกันไม่ให้ตัวแรกเขียนข้อมูลเมื่อกลับมาทำงาน',
@@ -69,7 +69,7 @@ export const words: typeof en = {
         },
         {
           question: 'ขั้นโอนเงินของ workflow เกิด timeout ควรคืนวงเงินที่กันไว้เลยไหม',
-          answer: 'ยังไม่ควร เงินอาจโอนสำเร็จแล้ว ให้ retry ด้วย idempotency key เดิม หรือกระทบยอดกับธนาคารก่อน',
+          answer: 'ยังไม่ควร: เงินอาจโอนสำเร็จแล้ว ให้ retry ด้วย idempotency key เดิม หรือกระทบยอดกับธนาคารก่อน',
         },
       ],
     },
@@ -98,10 +98,10 @@ export const words: typeof en = {
       choice: 'Kafka เพราะ billing ต้อง replay',
       idempotent: 'unique event ID (ที่ producer กำหนด ไม่ใช่ message ID ของ broker)',
       outbox: 'ตาราง outbox กับ polling relay',
-      exactlyOnce: 'ส่ง order ID เป็น key ให้ธนาคาร',
+      exactlyOnce: 'ส่ง refund ID เป็น idempotency key ให้ธนาคาร (ออเดอร์เดียวอาจคืนเงินหลายครั้ง)',
       upsert: 'เก็บ ID 30 วัน ส่วน DLQ เก็บ 14 วัน',
       rebalance: 'commit หลังจบ batch และ handler กันซ้ำ',
-      dead: 'ทีม payments ดูแล alert ตั้งแต่ข้อความแรก',
+      dead: 'ผู้ดูแลคือทีม payments และเตือนตั้งแต่ข้อความแรก',
       retry: 'ลองห้าครั้งแล้วย้ายเข้า DLQ',
       lag: 'alert เมื่อข้อความรอเกินห้านาที',
       partitions: '24 partition ใช้ order ID เป็น key',
@@ -121,12 +121,15 @@ export const words: typeof en = {
   },
   glossary: { title: 'คำศัพท์', lead: 'คำศัพท์ของคอร์สทั้งภาษาอังกฤษและไทย กดที่คำเพื่อดูตัวอย่างในแล็บ' },
   terms: {
-    dlq: { name: 'คิวพักข้อความที่ล้มเหลว', definition: 'คิวแยกสำหรับกักข้อความที่ retry ครบจำนวนแล้วยังไม่สำเร็จ' },
+    dlq: { name: 'คิวพักข้อความที่ล้มเหลว', definition: 'คิวแยกสำหรับกักกัน (quarantine) ข้อความที่ retry ครบจำนวนแล้วยังไม่สำเร็จ' },
     redrive: { name: 'การส่งกลับไปลองใหม่', definition: 'การส่งข้อความจาก DLQ กลับเข้าคิวเพื่อประมวลผลอีกครั้ง' },
     consumer: { name: 'ตัวประมวลผลข้อความ', definition: 'โปรแกรมที่รับข้อความจากคิวไปประมวลผล' },
-    gate: { name: 'เงื่อนไขที่ต้องผ่าน', definition: 'ชื่อที่คอร์สนี้ใช้เรียกเงื่อนไขก่อน redrive ส่วน final gate คือการตรวจซ้ำตอน consume' },
-    hold: { name: 'การพักไว้ตรวจสอบ', definition: 'การตัดสินใจเก็บข้อความไว้ใน DLQ ระหว่างหาหลักฐานเพิ่ม' },
-    effect: { name: 'ผลต่อระบบภายนอก', definition: 'การเปลี่ยนแปลงนอก consumer เช่น ตัดเงินหรือส่งอีเมล ถ้า timeout เราจะไม่รู้ว่าเกิดขึ้นแล้วหรือยัง' },
+    gate: {
+      name: 'เงื่อนไขที่ต้องผ่าน',
+      definition: 'ชื่อที่คอร์สนี้ใช้เรียกเงื่อนไขก่อน redrive ส่วน final gate คือการตรวจซ้ำตอน consume ทั้งนี้ gate 8 จำกัดโควตา redrive หรือ “งบ” (budget)',
+    },
+    hold: { name: 'การเก็บไว้รอตรวจสอบ', definition: 'การตัดสินใจเก็บข้อความไว้ใน DLQ ระหว่างหาหลักฐานเพิ่ม' },
+    effect: { name: 'ผลข้างเคียง', definition: 'การเปลี่ยนแปลงนอก consumer เช่น ตัดเงินหรือส่งอีเมล ถ้า timeout เราจะไม่รู้ว่าเกิดขึ้นแล้วหรือยัง' },
     reconciliation: { name: 'การกระทบยอด', definition: 'การเทียบข้อมูลของเรากับระบบปลายทางด้วย operation ID เพื่อดูว่า side effect ใดเกิดขึ้นจริง' },
     ttl: { name: 'อายุสูงสุดของข้อความ', definition: 'เมื่อข้อความมีอายุถึงค่านี้ จะถือว่าหมดอายุและไม่ควรประมวลผลอีก' },
     toctou: { name: 'เงื่อนไขเปลี่ยนหลังตรวจ', definition: 'race condition ที่เงื่อนไขเปลี่ยนไปหลังตรวจผ่าน แต่ก่อนลงมือทำจริง' },
@@ -146,7 +149,7 @@ export const words: typeof en = {
     relay: {
       name: 'ตัวส่ง event จาก outbox',
       definition:
-        'process ที่ publish event จาก outbox แบบ polling publisher จะ query ตาราง ส่วนแบบ log tailing จะอ่าน transaction log ของฐานข้อมูล ทั้งสองแบบ publish ซ้ำได้',
+        'process ที่ publish event จาก outbox มีสองแบบ คือแบบ polling publisher ซึ่ง query ตาราง ส่วนแบบ log tailing จะอ่าน transaction log ของฐานข้อมูล ทั้งสองแบบ publish ซ้ำได้',
     },
     publisherConfirm: { name: 'คำยืนยันจาก broker', definition: 'คำตอบจาก broker ว่ารับข้อความไว้แล้ว ถ้าไม่มี ผู้ส่งจะไม่รู้ว่าข้อความไปถึงหรือไม่' },
     dedupTable: {
@@ -165,7 +168,7 @@ export const words: typeof en = {
     kafkaTransaction: {
       name: 'transaction ของ Kafka',
       definition:
-        'commit record ขาออกพร้อม offset ขาเข้า หรือไม่ commit เลย consumer ที่ตั้ง isolation.level=read_committed จะข้าม record ที่ถูก abort',
+        'commit record ขาออกพร้อม offset ขาเข้า หรือไม่ commit เลย ส่วน consumer ที่ตั้ง isolation.level=read_committed จะข้าม record ที่ถูก abort',
     },
     effectivelyOnce: {
       name: 'ส่งซ้ำได้แต่มีผลครั้งเดียว',
@@ -198,6 +201,6 @@ export const words: typeof en = {
     skew: { name: 'นาฬิกาไม่ตรงกัน', definition: 'ผลต่างของเวลาบนนาฬิกาสองเครื่องในขณะเดียวกัน' },
     lww: { name: 'ยึดค่าที่ timestamp ล่าสุด', definition: 'การแก้ conflict โดยเก็บค่าที่ timestamp มากที่สุด ถ้ามี clock skew ค่าที่เขียนทีหลังอาจถูกทิ้ง' },
     durable: { name: 'ทำงานต่อได้หลัง crash', definition: 'การบันทึกผลของทุกขั้น เพื่อให้ workflow ทำต่อจากประวัติได้หลัง crash' },
-    saga: { name: 'การชดเชยขั้นที่ทำไปแล้ว', definition: 'ขั้นตอนที่ย้อนผลของงานที่ทำไปแล้ว เมื่อขั้นถัดมาล้มเหลวถาวร' },
+    saga: { name: 'การย้อนรายการ', definition: 'ขั้นตอนที่ย้อนผลของงานที่ทำไปแล้ว เมื่อขั้นถัดมาล้มเหลวถาวร' },
   },
 };

@@ -2,8 +2,10 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { keepInView } from '../stop-layout.ts';
 import type { Text } from '../text/en.ts';
+import { snippetStyles } from './snippet.ts';
 
 export const headlineStyles = css`
+  ${snippetStyles}
   .headline {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;

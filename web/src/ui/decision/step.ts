@@ -158,7 +158,7 @@ export class DecisionStep {
 function announcement<Facts>(choice: Choice, words: DecisionWords<Facts>, facts: Facts): Announcement {
   const chosen = words.options[choice.option ?? ''];
   if (!chosen) return { code: '', words: words.failure(facts), tone: '' };
-  return { code: '', verdict: chosen.verdict, words: chosen.why(facts), tone: isRight(choice) ? 'good' : 'held' };
+  return { code: '', verdict: chosen.verdict, words: chosen.why(facts), tone: chosen.isPartial ? '' : isRight(choice) ? 'good' : 'held' };
 }
 
 /** The picture's caption: the chosen option, or the unfixed design. */

@@ -27,6 +27,8 @@ export interface OptionWords<Facts> {
   readonly label: string;
   /** Such as "Worse." The right option's names the idea: "This is jitter." */
   readonly verdict: string;
+  /** The right option, if it leaves another failure. Its result is not shown as a success. */
+  readonly isPartial?: boolean;
   readonly why: (facts: Facts) => string;
 }
 

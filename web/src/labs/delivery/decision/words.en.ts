@@ -64,8 +64,10 @@ export const words = {
       },
       insert: {
         label: 'Insert a unique ID, then pay',
-        verdict: 'A unique constraint stops the race.',
-        why: () => 'Only one insert can succeed. Still wrong: a crash right after it loses the payment. Next, you add the transaction.',
+        verdict: 'Right, but a partial fix.',
+        isPartial: true,
+        why: () =>
+          'A unique constraint stops the race. A crash right after the insert still loses the payment, unless both are in one transaction.',
       },
     },
   },
@@ -82,6 +84,9 @@ export const words = {
     writeNewer: 'Newer update',
     overwrite: 'Late: erases the newer update',
   },
+  completeFix: 'The complete fix adds a transaction:',
+  raceTakeaway:
+    'A duplicate needs no crash: a slow worker is enough. A SELECT takes no lock, so two workers can both pass a check. Let the database decide with a unique constraint. Inside a transaction, the second INSERT waits for the first to commit, and then inserts nothing. A longer visibility timeout only makes the race rarer.',
   stepWorkers: 'Step the workers yourself',
 };
 

@@ -51,8 +51,9 @@ export const words: DecisionText = {
       },
       insert: {
         label: 'Insert ID แบบ unique ก่อนจ่าย',
-        verdict: 'Unique constraint กัน race ได้:',
-        why: () => 'มีตัวเดียวที่ insert สำเร็จ แต่ถ้า crash ทันทีหลังจากนั้น เงินยังหายได้ ตอนถัดไปคุณจะเพิ่ม transaction',
+        verdict: 'ถูก แต่แก้ได้บางส่วน:',
+        isPartial: true,
+        why: () => 'unique constraint กัน race ได้ แต่ถ้า crash หลัง insert เงินยังหาย เว้นแต่ทั้งสองขั้นอยู่ใน transaction เดียวกัน',
       },
     },
   },
@@ -68,5 +69,8 @@ export const words: DecisionText = {
     writeNewer: 'เขียนรายการใหม่',
     overwrite: 'มาช้า เขียนยอดเก่าทับรายการใหม่',
   },
+  completeFix: 'วิธีแก้ที่ครบต้องมี transaction ด้วย:',
+  raceTakeaway:
+    'ข้อความซ้ำเกิดได้แม้ไม่มี crash แค่ worker ช้าก็พอ คำสั่ง SELECT ไม่ถือ lock ดังนั้น worker 2 ตัวจึงตรวจผ่านพร้อมกันได้ ให้ฐานข้อมูลตัดสินด้วย unique constraint เมื่ออยู่ใน transaction คำสั่ง INSERT ตัวที่สองจะรอให้ตัวแรก commit แล้วไม่เพิ่มแถว ส่วนการยืด visibility timeout แค่ทำให้ race เกิดน้อยลง',
   stepWorkers: 'สลับรัน worker เอง',
 };

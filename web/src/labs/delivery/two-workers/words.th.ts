@@ -2,7 +2,7 @@
 import type { WorkersText } from './words.en.ts';
 
 export const words: WorkersText = {
-  title: 'สอง worker ได้ข้อความเดียวกัน',
+  title: 'Worker 2 ตัวได้ข้อความเดียวกัน',
   setup: 'worker A ทำงานช้าจนหมด visibility timeout ข้อความเดียวกันจึงถูกส่งให้ worker B โดยไม่มีใคร crash',
   kafkaSetup: 'worker A ทำงานช้าจนเกิด rebalance และ worker B ได้ partition ไปอ่าน record เดียวกัน โดยไม่มีใคร crash',
   table: 'ลำดับการสลับกันทำงาน (interleaving)',
@@ -45,7 +45,7 @@ export const words: WorkersText = {
     done: '',
     redelivered: '',
     not_found: 'ไม่พบว่าเคยทำมาก่อน จึงทำต่อ',
-    uncommitted: 'อีก worker จะยังไม่เห็นข้อมูลนี้จนกว่าจะ commit',
+    uncommitted: 'worker อีกตัวจะยังไม่เห็นข้อมูลนี้จนกว่าจะ commit',
     ignored: 'ปลายทางรู้ว่าเป็นรายการซ้ำหรือ version เก่า จึงไม่เปลี่ยนอะไร',
     skipped: 'มีบันทึกของงานนี้แล้ว จึงข้ามไป',
     rolled_back: 'มี ID นี้อยู่แล้ว จึง rollback แล้วข้ามไปที่ขั้น ack',
@@ -55,13 +55,13 @@ export const words: WorkersText = {
     held: 'งานถูก Hold ไว้รอตรวจสอบ',
   },
   start: 'รัน A เพื่อรับข้อความ แล้วรัน B เพื่อให้ข้อความถูกส่งซ้ำ',
-  challenge: 'ทั้งสอง worker ถือข้อความเดียวกัน ลองสลับรัน A กับ B ดูว่ามีลำดับไหนที่ทำให้ผลผิดหรือไม่',
+  challenge: 'worker ทั้ง 2 ตัวถือข้อความเดียวกัน ลองสลับรัน A กับ B ดูว่ามีลำดับไหนที่ทำให้ผลผิดหรือไม่',
   outcome: (ending, why) => `${ending}: ${why}`,
-  race: 'ทั้งสอง worker ตรวจผ่านก่อนที่อีกฝ่ายจะบันทึกผล นี่คือ race แบบ check-then-act',
+  race: 'worker ทั้ง 2 ตัวตรวจผ่านก่อนที่อีกฝ่ายจะบันทึกผล นี่คือ race แบบ check-then-act',
   explained: {
     paid_twice: 'ไม่มีอะไรหยุด worker ตัวที่สองก่อนเกิด side effect',
     old_value: 'worker ที่ช้าเขียนยอดเก่าทับยอดที่ใหม่กว่า',
-    dead_letter_twice: 'ทั้งสอง worker ย้ายข้อความเข้า DLQ และ DLQ ไม่มีการกันซ้ำ',
+    dead_letter_twice: 'worker ทั้ง 2 ตัวย้ายข้อความเข้า DLQ และ DLQ ไม่มีการกันซ้ำ',
   },
   uniqueKey: 'unique key บน ID ยอมให้ commit ได้ transaction เดียว อีกตัวต้อง rollback นี่คือ idempotent consumer ที่ปลอดภัยทุกลำดับ',
   safe: 'ลำดับอื่นทุกลำดับก็ปลอดภัยเช่นกัน',

@@ -66,6 +66,7 @@ export const consumerLagTopic: Topic<LagFacts> = {
     const { partitions, lagMinutes, idle } = facts;
     const words = text.lag;
     const isBehind = lagMinutes > 0;
+    const hasFreshCode = partitions.some(({ sample }) => sample.some(({ kind, is_stale }) => kind === 'code' && !is_stale));
     const ages = html`<span>${words.newest}</span><b class="bad">${words.oldest(facts)}</b>`;
     return html`<div class="backlog">
         <p class="columns">${isBehind ? ages : html`<span>${words.caughtUp}</span><span>${text.consumers}</span>`}</p>
@@ -76,10 +77,10 @@ export const consumerLagTopic: Topic<LagFacts> = {
       ${
         isBehind
           ? legend([
-              ['code', words.usefulFor(words.kinds.code, text.minutes(USEFUL_FOR.code / MINUTE))],
+              [hasFreshCode ? 'code' : 'code stale', words.usefulFor(words.kinds.code, text.minutes(USEFUL_FOR.code / MINUTE))],
               ['notification', words.usefulFor(words.kinds.notification, text.hours(USEFUL_FOR.notification / HOUR))],
               ['ledger', words.alwaysNeeded],
-              ['code stale', words.stale],
+              ['notification stale', words.stale],
             ])
           : nothing
       }`;

@@ -80,7 +80,7 @@ export const retryStormTopic: Topic<StormFacts> = {
       ${legend([
         ['accepted', storm.accepted],
         ['refused', storm.refused],
-        ['limit', storm.limit(facts)],
+        ['limit', `${storm.limit(facts)} (${storm.scale})`],
       ])}`;
   },
 };

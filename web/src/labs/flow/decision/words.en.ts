@@ -190,6 +190,7 @@ export const words = {
     deadline: '1 min later',
     accepted: 'calls accepted',
     refused: 'refused',
+    scale: 'square-root scale',
     limit: ({ limit }: StormFacts) => `API limit, ${limit}/s`,
   },
   monitoring: {
@@ -233,7 +234,7 @@ export const words = {
     ...lag,
     headline: 'Oldest message (lag)',
     lost: 'Lost',
-    newest: 'just arrived',
+    newest: 'one row per partition, newest first',
     oldest: ({ lagMinutes }: LagFacts) => `${lagMinutes} min old`,
     caughtUp: 'No backlog',
     idle: ({ idle }: LagFacts) => `${idle} idle`,
@@ -244,7 +245,7 @@ export const words = {
     kinds: { code: 'login code', notification: 'notification', ledger: 'ledger event' },
     usefulFor: (kind: string, time: string) => `${kind}: useful for ${time}`,
     alwaysNeeded: 'ledger event: always needed',
-    stale: 'grey: too old',
+    stale: 'grey: expired',
   },
 };
 

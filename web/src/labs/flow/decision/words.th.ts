@@ -45,7 +45,7 @@ export const words: DecisionText = {
   storm: {
     unfixed: 'Retry โดยรอเท่ากันทุกครั้ง',
     failure: ({ burst, limit, maxAttempts }) =>
-      `ช่วงลดราคามี ${count(burst)} ออเดอร์เข้ามาพร้อมกัน แต่ API รับได้วินาทีละ ${limit} ที่เหลือถูกปฏิเสธ และลองได้ออเดอร์ละ ${maxAttempts} ครั้ง`,
+      `ช่วงลดราคามี ${count(burst)} ออเดอร์เข้ามาพร้อมกัน แต่ API รับได้วินาทีละ ${limit} ส่วนที่เหลือถูกปฏิเสธ และลองได้ออเดอร์ละ ${maxAttempts} ครั้ง`,
     question: 'ควร retry อย่างไรให้ยืนยันครบในหนึ่งนาที?',
     result: ({ unconfirmed }) => count(unconfirmed),
     options: {
@@ -68,7 +68,7 @@ export const words: DecisionText = {
     headline: 'ออเดอร์ที่ยืนยันไม่ทันใน 1 นาที',
     harm: ({ failed, late }) =>
       late > 0
-        ? `retry มาเป็นระลอก: ล้มเหลว ${count(failed)} ออเดอร์ ช้าอีก ${count(late)}`
+        ? `retry มาเป็นระลอก: ล้มเหลว ${count(failed)} ออเดอร์ ช้าอีก ${count(late)} ออเดอร์`
         : `retry ถล่มเข้ามาพร้อมกัน: ล้มเหลว ${count(failed)} ออเดอร์`,
     healthy: ({ slowestSeconds }) => `retry กระจายตัว: ยืนยันครบภายใน ${slowestSeconds} วินาที`,
     description: ({ peak, limit }) => `จำนวน request ในแต่ละวินาที สูงสุด ${count(peak)} ขณะที่ API รับได้ ${limit}`,
@@ -76,6 +76,7 @@ export const words: DecisionText = {
     deadline: 'ครบ 1 นาที',
     accepted: 'request ที่รับ',
     refused: 'ถูกปฏิเสธ',
+    scale: 'แกนตั้งใช้สเกลรากที่สอง',
     limit: ({ limit }) => `API รับได้ ${limit}/วินาที`,
   },
   monitoring: {
@@ -169,7 +170,7 @@ export const words: DecisionText = {
     processed: 'รายการที่เสร็จแล้ว',
     waiting: 'ยังรออยู่',
     sharedQueue: 'คิวเดียว ไม่มีงานค้าง →',
-    reordered: ({ reordered }) => `${count(reordered)} รายการถูกรายการหลังของบัญชีเดียวกันแซง`,
+    reordered: ({ reordered }) => `มี ${count(reordered)} รายการที่เสร็จผิดลำดับภายในบัญชีเดียวกัน`,
     sent: (account) => `บัญชี ${account} ส่ง`,
     finished: 'ลำดับที่เสร็จ',
     payment: (number) => `รายการที่ ${number}`,
@@ -199,7 +200,7 @@ export const words: DecisionText = {
     },
     headline: 'อายุข้อความเก่าสุด (lag)',
     lost: 'หาย',
-    newest: 'เพิ่งเข้ามา',
+    newest: 'แถวละ 1 partition ใหม่สุดอยู่ซ้าย',
     oldest: ({ lagMinutes }) => `รอมา ${lagMinutes} นาที`,
     caughtUp: 'ไม่มีข้อความค้าง',
     idle: ({ idle }) => `ว่าง ${idle} ตัว`,
@@ -210,6 +211,6 @@ export const words: DecisionText = {
     kinds: { code: 'OTP', notification: 'แจ้งเตือน', ledger: 'ledger event' },
     usefulFor: (kind, time) => `${kind}: ใช้ได้ ${time}`,
     alwaysNeeded: 'ledger event (รายการเงิน): ต้องครบ',
-    stale: 'สีเทา: เก่าเกินใช้',
+    stale: 'สีเทา: หมดอายุแล้ว',
   },
 };

@@ -20,14 +20,14 @@ export const words: AgentWords = {
         unfixed: 'ยังไม่ได้ยืนยันว่าแก้ต้นเหตุแล้ว หรือ tool ไม่รองรับ argument นี้',
         unknown_effect: 'timeout หลัง tool เริ่มทำงาน จึงอาจคืนเงินไปแล้ว',
         expired: 'คำขอหมดอายุแล้ว การอนุมัติจึงใช้ไม่ได้',
-        operation_id_changed: 'operation ID เปลี่ยน ระบบชำระเงินจะถือว่าเป็นการคืนเงินรายการใหม่',
+        operation_id_changed: 'operation ID เปลี่ยน ผู้ให้บริการชำระเงินจะถือว่าเป็นการคืนเงินรายการใหม่',
         body_changed: 'argument ไม่ตรงกับที่อนุมัติไว้',
       },
       next: {
         not_quarantined: 'ตรวจว่า tool call อยู่ที่ไหนและใครเป็นผู้เรียก',
         approval_required: 'ขอให้คนอนุมัติ tool call นี้โดยเฉพาะ การอนุมัติทั้ง tool ยังไม่พอ',
         unfixed: 'แสดงว่าแก้อะไรไปแล้ว การถาม model ใหม่ไม่ใช่การแก้',
-        unknown_effect: 'ถามระบบชำระเงินว่ามีการคืนเงินของ operation ID นี้หรือไม่',
+        unknown_effect: 'ถามผู้ให้บริการชำระเงินว่ามีการคืนเงินของ operation ID นี้หรือไม่',
         expired: 'ตรวจว่าลูกค้ายังควรได้เงินคืนหรือไม่',
         operation_id_changed: 'หา ID ที่งานนี้ได้รับก่อนการเรียกครั้งแรก',
         body_changed: 'หา argument ที่อนุมัติไว้ แล้วส่ง tool call ที่เก็บไว้โดยไม่ถาม model ใหม่',
@@ -77,8 +77,8 @@ export const words: AgentWords = {
     inputs: { schemas: 'schema ของ argument ที่ tool รองรับ', edit: 'แก้ไข tool call' },
     effects: { unknown: 'อาจคืนเงินไปแล้ว', happened: 'คืนเงินไปแล้ว' },
     effectAdvice: {
-      none: 'ระบบชำระเงินยืนยันว่าไม่มีการคืนเงินรายการนี้ การ redrive จึงไม่ทำให้คืนเงินซ้ำ',
-      unknown: 'การเรียก timeout จึงอาจคืนเงินไปแล้ว ให้ค้น operation ID นี้ในระบบชำระเงิน',
+      none: 'ผู้ให้บริการชำระเงินยืนยันว่าไม่มีการคืนเงินรายการนี้ การ redrive จึงไม่ทำให้คืนเงินซ้ำ',
+      unknown: 'การเรียก timeout จึงอาจคืนเงินไปแล้ว ให้ค้น operation ID นี้ในผู้ให้บริการชำระเงิน',
       happened: 'คืนเงินไปแล้ว ถ้าเรียกอีกจะจ่ายซ้ำ',
     },
     attemptFailed: (attempt, budget) => `ครั้งที่ ${attempt} จาก ${budget} ล้มเหลว เพราะ tool ไม่รองรับ argument นี้ agent จะ retry`,
@@ -104,7 +104,7 @@ export const words: AgentWords = {
       stop: ['หยุดก่อน: เรียกตอนนี้อาจคืนเงินซ้ำ', 'gate 4 ป้องกันเฉพาะการ redrive ส่วนการเรียกตามปกติต้องใช้ idempotency key (บทที่ 2) ซึ่ง tool นี้ยังไม่มี'],
     },
     reasons: {
-      unknown: 'มีแต่ระบบชำระเงินที่รู้ว่าคืนเงินหรือยัง (gate 4) ต้องค้น operation ID ใน dashboard หรือ API ของระบบนั้น',
+      unknown: 'มีแต่ผู้ให้บริการชำระเงินที่รู้ว่าคืนเงินหรือยัง (gate 4) ต้องค้น operation ID ใน dashboard หรือ API ของระบบนั้น',
       happened: 'คืนเงินไปแล้ว (gate 4) จะแก้โค้ดหรืออนุมัติก็ย้อนไม่ได้',
       gates: {
         remediation: 'ไม่มี tool รุ่นใดรองรับ argument นี้ได้ (gate 3) agent ต้องเรียกใหม่ให้ถูกต้อง',

@@ -115,6 +115,7 @@ export class Attempt {
         result,
         evidence: exhibit(anchor ? name : 'timeout', screen.view, sentBody, words),
         due: words.prompt,
+        hidesTakeaway: true,
         actions: [
           { name: 'hold', label: words.actions.hold, run: to('hold') },
           { name: 'unchecked', label: words.actions.unchecked, run: to('redrive') },
@@ -123,7 +124,7 @@ export class Attempt {
     }
     const action = (stage: 'redrive' | 'gated' | 'recovered') => ({ name: `show-${stage}`, label: words.actions[stage], run: to(stage) });
     const next = this.#nextStage;
-    const step = { task: own.takeaway, forward: next ? action(next) : onward };
+    const step = { task: own.takeaway, forward: next ? action(next) : onward, hidesTakeaway: next !== undefined };
     if (this.isExploring) return step;
     const unchecked = this.#unchecked;
     const gate = unchecked && [...screen.gates, ...unchecked.gates].find(({ passes }) => !passes)?.gate;

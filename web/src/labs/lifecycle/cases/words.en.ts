@@ -148,7 +148,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
 export const words = {
   cases,
   first: {
-    question: 'The consumer reads only v1. How do you get this v2 order through, exactly as it was placed?',
+    question: 'The consumer reads only v1, which cannot hold this v2 order’s new field. How do you get it through?',
     options: { resend: 'Send it again unchanged', deploy: 'Add v2 to the consumer', rewrite: 'Rewrite the message as v1' },
     right: { verdict: 'Right: that is remediation.', words: 'A redrive must now pass eight checks (gates).' },
     wrong: {
@@ -160,7 +160,7 @@ export const words = {
       },
       rewrite: {
         verdict: 'Refused.',
-        why: 'The consumer could read it, but an edited body is a different order.',
+        why: 'The new field is lost, and an edited body is a different order.',
         result: 'Refused',
         harm: (): string => 'Not sent: the body was changed (gate 7)',
       },

@@ -25,7 +25,7 @@ export const words: GuideWords = {
     consume: ['ตอนนี้ไม่ปลอดภัยแล้ว', 'กด Consume แล้ว final gate จะปฏิเสธ'],
   },
   reasons: {
-    unknown: 'มีแต่ระบบชำระเงินที่รู้ว่าตัดเงินหรือยัง (gate 4) ต้องค้น operation ID ใน dashboard หรือ API ของระบบนั้น',
+    unknown: 'มีแต่ผู้ให้บริการชำระเงินที่รู้ว่าตัดเงินหรือยัง (gate 4) ต้องค้น operation ID ใน dashboard หรือ API ของระบบนั้น',
     happened: 'ลูกค้าถูกตัดเงินไปแล้ว (gate 4) จะแก้โค้ดหรืออนุมัติก็ย้อนไม่ได้',
     gates: {
       remediation: 'ไม่มี consumer ใดรองรับ body นี้ได้ (gate 3) producer ต้องส่ง body ที่ถูกต้องมาใหม่',
@@ -51,8 +51,8 @@ export const words: GuideWords = {
       SQS: 'Redrive policy กับ maxReceiveCount และ DLQ redrive (StartMessageMoveTask)',
       RabbitMQ: 'Dead letter exchange กับ delivery-limit ของ quorum queue',
       Kafka: 'Dead-letter topic ที่ consumer ของคุณหรือ sink ของ Kafka Connect เป็นผู้เขียน',
-      'Kafka Streams': 'ตั้งแต่ 4.2 exception handler เขียนลง DLQ topic ได้ (KIP-1034)',
-      'Kafka share groups': 'ตั้งแต่ 4.4 record ที่ถูก reject หรือส่งครบจำนวนครั้งแล้วย้ายไป DLQ topic ได้ (KIP-1191)',
+      'Kafka Streams': 'ตั้งแต่เวอร์ชัน 4.2 เป็นต้นไป exception handler เขียนลง DLQ topic ได้ (KIP-1034)',
+      'Kafka share groups': 'ตั้งแต่เวอร์ชัน 4.4 เป็นต้นไป record ที่ถูก reject หรือส่งครบจำนวนครั้งแล้วย้ายไป DLQ topic ได้ (KIP-1191)',
     },
   },
 };

@@ -1,9 +1,10 @@
 // The picture of a pattern's decision: one headline, above only those steps of the run that the question is about.
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { EventKind } from '../../../core/types/patterns.ts';
 import { type Figure, headline } from '../../../ui/decision/headline.ts';
+import { snippet } from '../../../ui/decision/snippet.ts';
 import { captionOf } from '../../../ui/decision/step.ts';
-import type { Choice, DecisionWords } from '../../../ui/decision/table.ts';
+import { type Choice, type DecisionWords, isRight } from '../../../ui/decision/table.ts';
 import { type Sequence, type SequenceRow, type SequenceStep, sequenceDiagram } from '../../../ui/sequence.ts';
 import type { Text } from '../../../ui/text/en.ts';
 import { outbox, payments, upsert } from '../decisions.ts';
@@ -11,6 +12,7 @@ import { sequence } from '../diagram/sequence.ts';
 import { endOf, eventsOf, type Run, uses } from '../run.ts';
 import type { PatternsText } from '../words.en.ts';
 import { type Facts, factsOf } from './facts.ts';
+import { snippets } from './snippets.ts';
 
 interface Picture {
   figure: Figure;
@@ -98,5 +100,6 @@ export function decisionPicture(run: Run, choice: Choice, words: PatternsText, t
   const caption = captionOf(choice, wordsOf(choice, words));
   return html`<div class="card decision">
     ${headline({ ...figure, also, caption }, text)} ${sequenceDiagram({ ...diagram, title: caption }, text, true)}
+    ${isRight(choice) ? snippet(snippets[choice.decision.id] ?? '') : nothing}
   </div>`;
 }

@@ -17,8 +17,9 @@ export const decisions = {
         outbox: {
           label: 'Save both, and publish later',
           verdict: 'This is a transactional outbox.',
+          isPartial: true,
           why: () =>
-            'Order and event commit together, and a relay publishes later. Still wrong: if it crashes after publishing, the order ships twice.',
+            'No event is lost, but the fix is partial: a relay that crashes can publish twice, so the consumer must skip duplicates.',
         },
         publishFirst: {
           label: 'Publish before the commit',

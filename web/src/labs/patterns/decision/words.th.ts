@@ -16,7 +16,8 @@ export const decisions: Shape<typeof english> = {
         outbox: {
           label: 'บันทึก event คู่ออเดอร์ แล้วค่อยส่ง',
           verdict: 'นี่คือ transactional outbox:',
-          why: () => 'บันทึกออเดอร์กับ event พร้อมกัน แล้วให้ relay นำไปส่ง แต่ถ้า relay crash หลัง publish ร้านจะยังส่งพัสดุซ้ำ',
+          isPartial: true,
+          why: () => 'ไม่มี event หายแล้ว แต่แก้ได้บางส่วน เพราะ relay ที่ crash อาจส่งซ้ำ ฝั่ง consumer จึงต้องข้ามตัวซ้ำ',
         },
         publishFirst: {
           label: 'Publish ก่อน commit',
@@ -107,7 +108,7 @@ export const decisions: Shape<typeof english> = {
     overwritten: (version) => `ที่อยู่เก่า (${city(version)}) เขียนทับ`,
     idDeleted: 'ID ถูกลบไปแล้ว',
     idFound: 'พบ ID จึงข้าม',
-    growing: (gigabytes) => `ตารางโตปีละ ${gigabytes} GB ไม่มีวันหยุด`,
+    growing: (gigabytes) => `ตารางโตปีละ ${gigabytes} GB และโตไปเรื่อย ๆ`,
     receipts: 'ใบเสร็จที่อ่านได้',
     payments: 'จำนวนครั้งที่จ่าย',
     readsAborted: (count) => `อ่านได้ ${count} ใบ รวมใบที่ถูก abort`,

@@ -19,7 +19,7 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'ข้อความเก่ามาถึงช้า',
     takeaway: {
       summary:
-        'upsert ด้วย business ID เหมาะกับข้อความที่มีสถานะใหม่ครบทั้งก้อน และต้องมี version guard กันข้อความซ้ำที่มาช้า ตาราง deduplication ใช้ได้กับการเขียนทุกแบบ รวมถึง “เพิ่ม ฿100” แต่ตารางจะโต และ ID ที่ลบไปแล้วป้องกันอะไรไม่ได้ ทั้งสองวิธีไม่ครอบคลุมการเรียกระบบภายนอก ซึ่งต้องใช้ idempotency key ที่ผู้ให้บริการรองรับ',
+        'upsert ด้วย business ID เหมาะกับข้อความที่มีสถานะใหม่ครบทั้งก้อน และต้องมี version guard กันข้อความซ้ำที่มาช้า ส่วนตาราง deduplication ใช้ได้กับการเขียนทุกแบบ รวมถึง “เพิ่ม ฿100” แต่ตารางจะโต และ ID ที่ลบไปแล้วป้องกันอะไรไม่ได้ ทั้งสองวิธีไม่ครอบคลุมการเรียกระบบภายนอก ซึ่งต้องใช้ idempotency key ที่ผู้ให้บริการรองรับ',
       systems: {
         PostgreSQL: 'INSERT … ON CONFLICT DO UPDATE … WHERE แถวที่ไม่ผ่านเงื่อนไขจะไม่ถูกแก้',
         Stripe: 'idempotency key อาจถูกลบเมื่ออายุครบ 24 ชั่วโมง จึงกันข้อความซ้ำที่มาช้ากว่านั้นไม่ได้',
@@ -31,9 +31,9 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'Exactly-once ครอบคลุมแค่ไหน',
     takeaway: {
       summary:
-        'Kafka transaction commit record ขาออกและ offset ขาเข้าพร้อมกัน exactly-once จึงเป็นจริงจาก topic ถึง topic สำหรับ consumer ที่ใช้ read_committed แต่โค้ดยังรันซ้ำหลัง crash รวมถึงทุกการเรียกที่อยู่นอก Kafka สิ่งที่รับประกันได้จริงแบบ end-to-end คือ effectively-once: การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent',
+        'Transaction ของ Kafka บันทึกผลลัพธ์ที่เขียนออกไปพร้อมกับตำแหน่งที่อ่านถึง (offset) ดังนั้น exactly-once จึงเป็นจริงจาก topic ถึง topic สำหรับ consumer ที่ใช้ read_committed แต่โค้ดยังรันซ้ำหลัง crash รวมถึงทุกการเรียกที่อยู่นอก Kafka สิ่งที่รับประกันได้จริงแบบ end-to-end คือ effectively-once: การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent',
       systems: {
-        Kafka: 'ตั้ง transactional.id ที่ producer และ isolation.level=read_committed ที่ consumer ค่าเริ่มต้นคือ read_uncommitted',
+        Kafka: 'ตั้ง transactional.id ที่ producer และ isolation.level=read_committed ที่ consumer เพราะค่าเริ่มต้นคือ read_uncommitted',
         SQS: 'FIFO deduplication ทิ้งการส่งซ้ำภายใน 5 นาที แต่ไม่ครอบคลุมสิ่งที่ consumer ทำ',
         Stripe: 'retry ด้วย Idempotency-Key และพารามิเตอร์เดิมจะได้ผลของครั้งแรก',
       },
@@ -45,7 +45,7 @@ export const lessons: Record<PatternName, Lesson> = {
     setup: 'Kafka มีรายการเติมเงิน record 0 ถึง 5 และจำว่าต้องอ่านต่อที่ใด (offset) เมื่อ rebalance จะเปลี่ยนตัวผู้อ่าน',
     takeaway: {
       summary:
-        'หลัง rebalance partition จะถูกอ่านต่อจาก offset ที่ commit ไว้ ทุกอย่างที่ประมวลผลหลัง commit ครั้งล่าสุดจึงถูกส่งซ้ำ แม้ไม่มีอะไร crash ถ้า commit ก่อนประมวลผล record จะหายแทน จึงควร commit หลังประมวลผลและทำ handler ให้ idempotent การ commit ตอนถูกถอน partition ช่วยได้ใน rebalance ที่วางแผนไว้ แต่ช่วยไม่ได้เมื่อ consumer poll ไม่ทันกำหนดไปแล้ว',
+        'หลัง rebalance ตัว consumer ใหม่จะอ่านต่อจาก offset ที่ commit ไว้ ทุกอย่างที่ประมวลผลหลัง commit ครั้งล่าสุดจึงถูกส่งซ้ำ แม้ไม่มีอะไร crash ถ้า commit ก่อนประมวลผล ข้อมูลจะหายแทน จึงควร commit หลังประมวลผลและทำ handler ให้ idempotent การ commit ตอนถูกถอน partition ช่วยได้ใน rebalance ที่วางแผนไว้ แต่ช่วยไม่ได้เมื่อ consumer poll ไม่ทันกำหนดไปแล้ว',
       systems: {
         Kafka: 'consumer ที่ไม่ poll ภายใน max.poll.interval.ms (ค่าเริ่มต้น 5 นาที) จะเสีย partition ไป',
       },
