@@ -9,9 +9,9 @@ const ARCHIVE_REASONS = ['already_done', 'superseded', 'copy', 'expired'];
 const MINUTE_MS = 10_000;
 
 /** A step of a link: see `crates/incident/src/link.rs`. */
-function parse(step: string): { letter: string; keys: string[]; number: number } {
-  const [keys = '', number] = step.slice(1).split('-');
-  return { letter: step.charAt(0), keys: keys.split('_'), number: Number(number) };
+function parse(step: string): { letter: string; keys: string[]; number: number; rate: string } {
+  const [keys = '', number, rate = ''] = step.slice(1).split('-');
+  return { letter: step.charAt(0), keys: keys.split('_'), number: Number(number), rate };
 }
 
 /** A group key starts with its state, type and error. */
@@ -21,6 +21,7 @@ export class DrillPlayer {
   presses = 0;
   /** The message types and errors whose log was shown. Rows that differ only in other columns have the same log. */
   readonly #read = new Set<string>();
+  #hasLeftReference = false;
   readonly #page: Page;
   readonly #operate: (control: Locator) => Promise<void>;
 
@@ -29,7 +30,7 @@ export class DrillPlayer {
     this.#operate = operate;
   }
 
-  /** Afterwards the page's link has exactly the reference's steps. */
+  /** Afterwards the page's link has exactly the reference's steps, unless the variant has a second bug. */
   async play(variant: string): Promise<void> {
     const link = await referenceLink(variant);
     const steps = (link.split('.')[2] ?? '').split('~').map(parse);
@@ -42,10 +43,10 @@ export class DrillPlayer {
       await this.#press('.select-all input', '[data-action=archive]', ...reasons, '[data-action=confirm]');
     }
     await this.#page.clock.resume();
-    await expect.poll(() => this.#page.url()).toContain(link.replace('..p.', '...'));
+    if (!this.#hasLeftReference) await expect.poll(() => this.#page.url()).toContain(link.replace('..p.', '...'));
   }
 
-  async #step({ letter, keys, number }: ReturnType<typeof parse>): Promise<void> {
+  async #step({ letter, keys, number, rate }: ReturnType<typeof parse>): Promise<void> {
     if (SOURCES[letter]) return this.#press(`#tab-${SOURCES[letter]}`);
     switch (letter) {
       case 'l':
@@ -67,13 +68,30 @@ export class DrillPlayer {
       case 'o':
         return this.#press('dialog [value=resume]');
       case 'r':
-        return this.#press('[data-action=confirm], [data-forward][data-action=send-rest] >> nth=-1');
+        return this.#send(rate);
       case 's':
         return this.#press('[data-action=stop]');
       case 'h':
         return this.#decide(keys, 'hold', 'dialog [value=missing_evidence]', '[data-action=confirm]');
       case 't':
         for (let minute = 0; minute < Number(keys[0] || 1); minute++) await this.#page.clock.fastForward(MINUTE_MS);
+    }
+  }
+
+  /** The page's slower rate would pass too, so choosing the reference's is not counted. */
+  async #send(rate: string): Promise<void> {
+    if (await this.#page.getByRole('dialog').isVisible()) await this.#page.getByRole('radio', { name: rate, exact: true }).check();
+    else if (await this.#page.locator('[data-action=canary]').isVisible()) return this.#sendAfterFix();
+    else await this.#press('[data-forward]');
+    await this.#press('[data-action=confirm]');
+  }
+
+  /** The reference sends the rest at once, but the page leads through a new canary. */
+  async #sendAfterFix(): Promise<void> {
+    this.#hasLeftReference = true;
+    for (const action of ['canary', 'send-rest']) {
+      await this.#press(`[data-action=${action}]`, '[data-action=confirm]');
+      while (await this.#page.locator('.playback').isVisible()) await this.#page.clock.fastForward(MINUTE_MS);
     }
   }
 

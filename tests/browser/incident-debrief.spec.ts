@@ -28,7 +28,9 @@ test('the debrief explains a harm, and only a first attempt earns a code', async
   await debrief.getByText(words.note.title).click();
   const started = page.waitForEvent('download');
   await debrief.getByRole('button', { name: words.note.download }).click();
-  expect(readFileSync(await (await started).path(), 'utf8')).toMatch(/- \[ \] No harm: [\s\S]*## Decisions\n\n- 17:52 Deployed a fix\n/);
+  expect(readFileSync(await (await started).path(), 'utf8')).toMatch(
+    /- \[ \] Nothing duplicated, lost or unwanted: [\s\S]*## Decisions\n\n- 17:52 Deployed a fix\n/,
+  );
 
   const reference = await debrief.evaluate(
     ({ view }: IncidentDebriefElement) => view.screen.debrief?.comparisons.find(({ strategy }) => strategy === 'reference')?.link ?? '',
@@ -60,6 +62,7 @@ test('a failed short incident shows its lesson and a harmed message, and calls o
   await opened('2.incident.l~a0~m0-1~e0-0~r0-60-20-0~w...expired-keys-1');
   const debrief = page.locator('dlq-incident-debrief');
   await expect(debrief.getByRole('heading', { name: words.takeaways['expired-keys'].rule })).toBeInViewport();
+  await expect(forward(page)).toHaveAttribute('data-action', 'replay');
   await expect(debrief.locator('dlq-incident-diagram')).toBeVisible();
   await expect(debrief.locator('.example')).toContainText('Idempotency-Key=');
   await expect(debrief.locator('.example .harm li')).toHaveCount(2);

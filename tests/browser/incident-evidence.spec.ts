@@ -61,7 +61,9 @@ test('a complaint comes into view on a phone without repeating a post, and harm 
   const text = String(await newest.textContent());
   await log.press('End');
   await expect(log.locator('[data-type=alert]')).toBeInViewport({ ratio: 0.9 });
-  await action(page, 'next-minute').click();
+  await page.clock.install();
+  await action(page, 'play').click();
+  await page.clock.fastForward(2000);
   await expect(newest).not.toHaveText(text);
   await expect(newest).toContainText(/Support: Customer cus-\d+/);
   await expect(newest).toBeInViewport({ ratio: 0.95 });

@@ -46,6 +46,8 @@ for (const { name, variant, steps } of COSTLIEST) {
     await player.play(variant);
     await expect(page.locator('.verdict.passed')).toBeVisible();
     expect(player.presses).toBeLessThanOrEqual(35);
+    // The last drill leads on to no drill of version 1.
+    await expect(page.locator('[data-forward]')).not.toHaveAttribute('data-action', 'next-entry');
   });
 }
 
@@ -88,18 +90,16 @@ test('a drill of version 1 earns its code, with a reload in the middle', async (
   expect(await page.evaluate(() => localStorage.getItem('dlq-lab-incident'))).toContain('dlq1.first-incident.1.');
 });
 
-test('the dialogs have no default answer, and gate 4 refuses Unknown and Happened', async ({ page, opened }) => {
+test('the dialogs have no default answer, and gate 4 waits for one', async ({ page, opened }) => {
   await opened('agent-v2-1');
   const confirm = action(page, 'confirm');
   await action(page, 'redrive').click();
-  await expect(page.locator('dialog .gate')).toHaveCount(8);
+  await expect(page.locator('dialog .gates')).toBeHidden();
+  await page.getByText(words.gates.title).click();
+  await expect(page.locator('dialog .gate:visible')).toHaveCount(8);
   await expect(page.locator('.gate.pending')).toHaveAttribute('data-gate', 'approval');
-  for (const effect of ['unknown', 'happened'] as const) {
-    await answer(page, effect).check();
-    await press(confirm);
-    await expect(confirm).toHaveAccessibleDescription(words.redrive.refused[effect]);
-    await expect(page.locator('.gate.fails')).toHaveAttribute('data-gate', 'known_effect');
-  }
+  await press(confirm);
+  await expect(page.locator('.gate.unanswered')).toHaveAttribute('data-gate', 'known_effect');
   expect(await faults(page)).toEqual([]);
   await answer(page, 'none').check();
   await expect(confirm).toHaveAccessibleDescription(words.redrive.needsRecovery);
@@ -138,7 +138,7 @@ test('forward leads to the deploys until the cause is fixed, and the hint and th
   await expect(page.locator('.token').first()).toContainText(/account=\w+ our/);
 });
 
-test('the stop limit is shown until it is met, and a complaint leaves time to stop', async ({ page, opened }) => {
+test('the stop limit is shown until it is met, and a complaint pauses the redrive', async ({ page, opened }) => {
   await opened('first-incident-v2-1');
   await holdTime(page);
   await expect(page.locator('.rules')).toContainText(words.stopLimit(30));
@@ -149,10 +149,11 @@ test('the stop limit is shown until it is met, and a complaint leaves time to st
   const complaint = page.locator('.post.complaint');
   while ((await complaint.count()) === 0) await page.clock.fastForward(2000);
   const time = (await clock(page).textContent()) ?? '';
-  await page.clock.fastForward(7000);
+  await page.clock.fastForward(60_000);
   await expect(clock(page)).toHaveText(time);
   await expect(complaint).toBeInViewport();
-  await action(page, 'stop').click();
+  await expect(page.locator('[data-forward]')).toHaveText(words.progress.stopSending);
+  await page.locator('[data-forward]').click();
   await expect(result(page)).toContainText(/\d+ not sent/);
 });
 

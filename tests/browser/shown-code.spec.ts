@@ -1,5 +1,5 @@
 // The code and advice that the course shows as right, held against its own code checker.
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { IDEMPOTENT_CONSUMER } from '../../web/src/labs/patterns/decision/snippets.ts';
 import { KEYED_CALL } from '../../web/src/labs/refund/snippets.ts';
@@ -18,6 +18,8 @@ test('the outbox’s consumer passes the inbox exercise', () => {
   const asCredit = `const event = { ...msg.body, id: msg.body.refundId };
     const createShipment = (tx, { account, amount }) => tx.add('balance:' + account, amount);`;
   expectToPass('inbox', `${asCredit}\n${IDEMPOTENT_CONSUMER}`);
+  // The exercise lists the core's copy.
+  expect(readFileSync('crates/patterns/src/models/outbox.rs', 'utf8')).toContain(IDEMPOTENT_CONSUMER);
 });
 
 test('the refund’s call passes the idempotency key exercise', () => {

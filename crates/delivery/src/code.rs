@@ -36,9 +36,9 @@ impl Strategy {
         macro_rules! skip_if {
             ($sql:literal, $rows:literal) => {
                 if in_database {
-                    concat!($sql, "\nif ", $rows, ": ROLLBACK; skip to the ack")
+                    concat!($sql, "\nif ", $rows, ": ROLLBACK; goto ack")
                 } else {
-                    concat!($sql, "\nif ", $rows, ": skip to the ack")
+                    concat!($sql, "\nif ", $rows, ": goto ack")
                 }
             };
         }
@@ -78,7 +78,15 @@ impl Strategy {
             Step::Begin => "BEGIN;",
             Step::Commit if is_kafka => "producer.commit_transaction()",
             Step::Commit => "COMMIT;",
-            Step::LookUp => skip_if!("SELECT 1 FROM processed_messages WHERE id = :key;", "1 row"),
+            Step::LookUp => match self.key {
+                Key::Event | Key::Arguments => {
+                    skip_if!("SELECT 1 FROM processed_messages WHERE id = :event_id;", "1 row")
+                }
+                Key::Broker => skip_if!("SELECT 1 FROM processed_messages WHERE id = :broker_id;", "1 row"),
+                Key::Random | Key::Timestamp => {
+                    skip_if!("SELECT 1 FROM processed_messages WHERE id = :key;", "1 row")
+                }
+            },
             Step::Record => match self.key {
                 Key::Event | Key::Arguments => skip_if!(
                     "INSERT INTO processed_messages (id) VALUES (:event_id) ON CONFLICT DO NOTHING;",

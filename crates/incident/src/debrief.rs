@@ -1,6 +1,7 @@
 //! The debrief: the result beside three other strategies, what caused each harm, and the truth.
 
 use crate::action::count;
+use crate::conduct::Remark;
 use crate::design::Complication;
 use crate::evidence::ProviderAnswer;
 use crate::finding::{Finding, FindingKind};
@@ -96,6 +97,10 @@ pub struct Debrief {
     pub comparisons: Vec<Comparison>,
     /// Most serious first.
     pub findings: Vec<Finding>,
+    /// What to do differently, also after a pass.
+    pub remarks: Vec<Remark>,
+    /// The currency or language whose bug a redrive has shown, if no fix has covered it.
+    pub unfixed_segment: Option<&'static str>,
     /// The first operation with the most serious harm.
     pub example: Option<HarmExample>,
     /// What is left in the DLQ.
@@ -125,6 +130,8 @@ impl Run {
             unsupported: world.unsupported(),
             comparisons: self.comparisons().into(),
             findings: self.findings(),
+            remarks: self.remarks(),
+            unfixed_segment: world.unfixed_segment(),
             example: world.harm_example(),
             remainders: remainders(world),
             unrecorded: world

@@ -59,6 +59,7 @@ mod screen;
 mod finding;
 mod outcome;
 mod advice;
+mod conduct;
 mod truth;
 mod debrief;
 mod reference;
@@ -76,6 +77,7 @@ pub mod v2 {
     pub use crate::advice::Advice;
     pub use crate::basis::Basis;
     pub use crate::channel::{Post, Topic};
+    pub use crate::conduct::Remark;
     pub use crate::debrief::{Comparison, Debrief, HarmExample, Score};
     pub use crate::decision::{Action, Claim};
     pub use crate::design::Complication;

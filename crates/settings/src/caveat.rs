@@ -43,7 +43,7 @@ pub(crate) const ENV_FALLBACK: Caveat = Caveat::new(
 pub(crate) const CELERY_ROUTING: Caveat = Caveat::new(
     "celery_routing",
     "Not checked: Celery's routing, including whether a worker consumes each task's queue.",
-    "ไม่ได้ตรวจ routing ของ Celery รวมถึงไม่ได้ตรวจว่า queue ของแต่ละ task มี worker รับงานหรือไม่",
+    "ไม่ได้ตรวจ routing ของ Celery รวมถึงไม่ได้ตรวจว่าคิวของแต่ละ task มี worker รับงานหรือไม่",
 );
 
 pub(crate) const PLACEHOLDER_DEFAULT: Caveat = Caveat::new(

@@ -53,6 +53,37 @@ pub(crate) fn stages(paths: &[String]) -> Vec<&'static str> {
     stages::names().filter(is_selected).collect()
 }
 
+/// Labs and exercises that share code, and the prefixes of the page tests that open nothing else.
+const FAMILIES: [(&str, &str); 6] = [
+    ("labs/incident exercises/incidents", "incident"),
+    ("labs/flow exercises/flow", "flow"),
+    (
+        "labs/delivery labs/patterns labs/refund exercises/crash exercises/patterns",
+        "delivery patterns refund crash-levels",
+    ),
+    (
+        "labs/clocks labs/timers labs/workflow labs/periodic exercises/schedule",
+        "clocks timers workflow periodic schedule-levels",
+    ),
+    ("labs/view-3d exercises/view-3d", "walls"),
+    ("labs/lifecycle exercises/dlq", "lifecycle diagram one-view"),
+];
+
+/// The prefixes of the page tests that belong to other labs. None is skipped unless only labs select that stage.
+pub(crate) fn unaffected_specs(paths: &[String]) -> Vec<&'static str> {
+    let selects_page = |path: &&String| affected(path).is_none_or(|stages| stages.contains(&"page"));
+    let family = |path: &String| {
+        affected(path)?;
+        let is_inside = |folder: &str| path.starts_with(&format!("web/src/{folder}/"));
+        FAMILIES.iter().find(|(folders, _)| folders.split(' ').any(is_inside))
+    };
+    let changed: Option<Vec<_>> = paths.iter().filter(selects_page).map(family).collect();
+    let is_unaffected = |it: &&(&str, &str)| {
+        changed.as_ref().is_some_and(|changed| !changed.is_empty() && !changed.contains(it))
+    };
+    FAMILIES.iter().filter(is_unaffected).flat_map(|(_, prefixes)| prefixes.split(' ')).collect()
+}
+
 /// `None` stands for every stage.
 fn affected(path: &str) -> Option<Vec<&'static str>> {
     if is_guide(path) {
@@ -71,7 +102,7 @@ fn affected(path: &str) -> Option<Vec<&'static str>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{RULES, stages};
+    use super::{RULES, stages, unaffected_specs};
     use crate::root;
     use crate::stages::names;
 
@@ -98,6 +129,16 @@ mod tests {
     #[test]
     fn the_redrive_script_selects_the_brokers_and_what_contains_it() {
         assert_eq!(selected(&["crates/redrive/redrive/run.py"]), "lint native api brokers site tools manual");
+    }
+
+    #[test]
+    fn only_a_change_within_labs_skips_the_page_tests_of_other_labs() {
+        let drill = "web/src/labs/incident/gates.ts";
+        let skipped = unaffected_specs(&[drill.to_owned(), "README.md".to_owned()]);
+        assert!(skipped.contains(&"flow") && !skipped.contains(&"incident"));
+        for other in ["web/src/ui/lab.ts", "web/src/labs/lifecycle/gates.ts", "tests/browser/flow.spec.ts"] {
+            assert!(unaffected_specs(&[drill.to_owned(), other.to_owned()]).is_empty(), "{other}");
+        }
     }
 
     #[test]

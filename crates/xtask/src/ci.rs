@@ -2,7 +2,7 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
-use crate::{changes, concurrently, on_every_core, prerequisites, remarks, say, setup};
+use crate::{changes, concurrently, on_every_core, prerequisites, remarks, say, setup, specs};
 use std::fmt::Write as _;
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
@@ -25,7 +25,11 @@ fn changed(base: &str) -> Outcome<Vec<&'static str>> {
     let selected = changes::stages(&paths);
     let skipped: Vec<_> = stages::names().filter(|name| !selected.contains(name)).collect();
     let skipped = if skipped.is_empty() { "none".to_owned() } else { skipped.join(", ") };
-    let line = format!("files that differ from {base}: {}. Skipped stages: {skipped}", paths.len());
+    let mut line = format!("files that differ from {base}: {}. Skipped stages: {skipped}", paths.len());
+    let other_labs = specs::SKIPPED.get_or_init(|| changes::unaffected_specs(&paths));
+    if !other_labs.is_empty() {
+        let _ = write!(line, ". Skipped page tests of other labs: {}", other_labs.join(", "));
+    }
     say(&line);
     remarks::add(line);
     Ok(selected)

@@ -2,6 +2,10 @@
 
 use crate::failure::Outcome;
 use crate::files::files;
+use std::sync::OnceLock;
+
+/// The prefixes of the files that this run leaves out. Only `--changed` sets them.
+pub(crate) static SKIPPED: OnceLock<Vec<&str>> = OnceLock::new();
 
 /// File name prefixes by stage. The first match decides, and all other files belong to `page`.
 const PREFIXES: [(&str, &str); 6] = [
@@ -26,8 +30,9 @@ pub(crate) fn stage_of(file: &str) -> &'static str {
 /// The paths of a stage's files.
 pub(crate) fn of_stage(stage: &str) -> Outcome<Vec<String>> {
     let belongs = |path: &String| {
+        let is_skipped = |file: &str| SKIPPED.get().into_iter().flatten().any(|it| file.starts_with(it));
         path.ends_with(".spec.ts")
-            && path.strip_prefix("tests/browser/").is_some_and(|it| stage_of(it) == stage)
+            && path.strip_prefix("tests/browser/").is_some_and(|it| stage_of(it) == stage && !is_skipped(it))
     };
     Ok(files()?.into_iter().filter(belongs).collect())
 }

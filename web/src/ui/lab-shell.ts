@@ -74,11 +74,11 @@ export abstract class LabShell extends LitElement {
   }
 
   /** The forward button once the current entry is finished. A compact lab stays at the entry that its author chose. */
-  protected onward(restart: () => void): LabAction {
+  protected onward(restart: () => void, isNext: (entry: string) => boolean = () => true): LabAction {
     const { nextPage, text } = this;
     const menu = this.compact || nextPage?.isOnPath ? undefined : this.menu();
     const next = menu?.entries[menu.entries.findIndex(({ id }) => id === menu.current) + 1];
-    if (next) return { name: 'next-entry', label: text.actions.next(next.title), run: () => menu.open(next.id) };
+    if (next && isNext(next.id)) return { name: 'next-entry', label: text.actions.next(next.title), run: () => menu.open(next.id) };
     if (nextPage) return { name: 'next-page', label: nextPage.label, run: () => location.assign(nextPage.href) };
     return { name: 'again', label: text.actions.again, run: restart };
   }

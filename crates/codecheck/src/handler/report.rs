@@ -142,6 +142,10 @@ pub struct HandlerCounterexample {
     pub money: Option<HandlerMoney>,
     /// The run.
     pub steps: Vec<HandlerStep>,
+    /// The index of the first step that calls `db` while its worker has a transaction open, and so is not part of it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub outside_transaction: Option<usize>,
 }
 
 /// An amount at the end of a run.

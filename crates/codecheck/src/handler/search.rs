@@ -210,8 +210,9 @@ impl HandlerCheck {
         let faults = self.actions(end.path).into_iter().filter_map(Action::fault).collect();
         let variant = end.state.scope.variant();
         let index = self.counterexamples.partition_point(|run| run.steps.len() <= steps.len());
-        self.counterexamples
-            .insert(index, HandlerCounterexample { violation, faults, variant, money, steps });
+        let outside_transaction = trace::outside_transaction(&steps);
+        let run = HandlerCounterexample { violation, faults, variant, money, steps, outside_transaction };
+        self.counterexamples.insert(index, run);
     }
 
     fn actions(&self, path: Path) -> Vec<Action> {

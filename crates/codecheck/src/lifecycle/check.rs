@@ -192,7 +192,7 @@ impl Check {
         Report {
             verdict,
             invariants,
-            gates: if finished { graph.gates.clone() } else { Vec::new() },
+            gates: if finished { graph.gates.results() } else { Vec::new() },
             difference,
             error: self.error.as_ref().or(hidden_state).cloned(),
             notes: own_example.then_some(Note::OwnExample).into_iter().collect(),

@@ -4,6 +4,7 @@ use super::report::Outcome;
 use super::world::{Call, State};
 use lifecycle::StateName;
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 const RECEIVE_CYCLE: &str = "receive_cycle";
 const REDRIVE: &str = "redrive";
@@ -36,7 +37,7 @@ const GATES: [(&str, &[&str]); 3] = [
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum GateStatus {
-    /// No call had to be refused at this gate.
+    /// No call that had to be refused at this gate got that far.
     NotReached,
     /// Every call that the course refuses at this gate had the course's result.
     Works,
@@ -61,50 +62,75 @@ pub struct GateResult {
     pub status: GateStatus,
 }
 
-/// Every gate, before any call.
-pub(super) fn unreached() -> Vec<GateResult> {
-    let status = GateStatus::NotReached;
-    GATES
-        .iter()
-        .flat_map(|&(function, reasons)| {
-            reasons.iter().map(move |&reason| GateResult { function, reason, status })
-        })
-        .collect()
+/// What the calls so far show about every gate. Gates are identified by their position in `results`.
+#[derive(Debug)]
+pub(super) struct Gates {
+    results: Vec<GateResult>,
+    /// The gates whose reason was given for a call that the course accepts.
+    too_strict: BTreeSet<usize>,
+    /// Each gate that should have held a call, with the earlier gate whose reason was given instead.
+    preempted: BTreeSet<(usize, usize)>,
 }
 
-/// Updates the gate that a call is evidence about, if there is one.
-pub(super) fn observe(
-    gates: &mut [GateResult],
-    (from, call): (&State, Call),
-    expected: &Outcome,
-    actual: &Outcome,
-    differs: bool,
-) {
-    let function = match call {
-        Call::ReceiveCycle => RECEIVE_CYCLE,
-        Call::Redrive { .. } => REDRIVE,
-        Call::Consume => CONSUME,
-        Call::Create => return,
-    };
-    // Outside its own state, only a redrive refuses.
-    if function != REDRIVE && !call.starts_from(from.name()) {
-        return;
+impl Gates {
+    pub(super) fn new() -> Self {
+        let status = GateStatus::NotReached;
+        let results = GATES.iter().flat_map(|&(function, reasons)| {
+            reasons.iter().map(move |&reason| GateResult { function, reason, status })
+        });
+        Self { results: results.collect(), too_strict: BTreeSet::new(), preempted: BTreeSet::new() }
     }
-    let (reason, status) = if is_held(expected) {
+
+    /// Updates the gate that a call is evidence about, if there is one.
+    pub(super) fn observe(
+        &mut self,
+        (from, call): (&State, Call),
+        expected: &Outcome,
+        actual: &Outcome,
+        differs: bool,
+    ) {
+        let function = match call {
+            Call::ReceiveCycle => RECEIVE_CYCLE,
+            Call::Redrive { .. } => REDRIVE,
+            Call::Consume => CONSUME,
+            Call::Create => return,
+        };
+        // Outside its own state, only a redrive refuses.
+        if function != REDRIVE && !call.starts_from(from.name()) {
+            return;
+        }
+        let find =
+            |reason| self.results.iter().position(|gate| (gate.function, gate.reason) == (function, reason));
+        let given = reason_of(actual).and_then(find);
         // The course's receive cycle gives no reason.
         let changed = if from.environment.other_id { IDENTITY } else { BODY };
-        let status = match (differs, is_held(actual) || reason_of(actual).is_some()) {
-            (false, _) => GateStatus::Works,
-            (true, true) => GateStatus::WrongResult,
-            (true, false) => GateStatus::LetsThrough,
+        let due = is_held(expected).then(|| find(reason_of(expected).unwrap_or(changed)));
+        let (gate, status) = match (due, given) {
+            (None, None) | (Some(None), _) => return,
+            (None, Some(given)) => {
+                self.too_strict.insert(given);
+                (given, GateStatus::TooStrict)
+            }
+            (Some(Some(due)), _) if !differs => (due, GateStatus::Works),
+            (Some(Some(due)), Some(given)) if given < due => {
+                self.preempted.insert((due, given));
+                return;
+            }
+            (Some(Some(due)), _) if is_held(actual) || reason_of(actual).is_some() => {
+                (due, GateStatus::WrongResult)
+            }
+            (Some(Some(due)), _) => (due, GateStatus::LetsThrough),
         };
-        (reason_of(expected).or(Some(changed)), status)
-    } else {
-        (reason_of(actual), GateStatus::TooStrict)
-    };
-    if let Some(gate) = gates.iter_mut().find(|gate| gate.function == function && Some(gate.reason) == reason)
-    {
-        gate.status = gate.status.max(status);
+        self.results[gate].status = self.results[gate].status.max(status);
+    }
+
+    /// A call that an earlier, too strict gate refused never reached its own. Otherwise that gate gave the wrong reason.
+    pub(super) fn results(&self) -> Vec<GateResult> {
+        let mut results = self.results.clone();
+        for &(gate, _) in self.preempted.iter().filter(|(_, earlier)| !self.too_strict.contains(earlier)) {
+            results[gate].status = results[gate].status.max(GateStatus::WrongResult);
+        }
+        results
     }
 }
 

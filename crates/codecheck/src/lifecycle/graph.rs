@@ -1,7 +1,7 @@
 //! Breadth-first search of the checked code's own state graph, so that it continues past a difference.
 
 use super::course;
-use super::gates::{self, GateResult};
+use super::gates::Gates;
 use super::invariants::Transition;
 use super::message::Message;
 use super::protocol::Reply;
@@ -53,7 +53,7 @@ pub(super) struct Graph {
     pub(super) nodes: Vec<Node>,
     pub(super) edges: Vec<Edge>,
     pub(super) findings: [Finding; Invariant::ALL.len()],
-    pub(super) gates: Vec<GateResult>,
+    pub(super) gates: Gates,
     /// The first edge that differs from the course and breaks no invariant.
     pub(super) difference: Option<usize>,
     /// Whether a run that broke no invariant was left unexplored.
@@ -71,7 +71,7 @@ impl Graph {
             nodes: Vec::new(),
             edges: Vec::new(),
             findings: Default::default(),
-            gates: gates::unreached(),
+            gates: Gates::new(),
             difference: None,
             truncated: false,
             depth: 0,
@@ -107,7 +107,7 @@ impl Graph {
         let (message, actual) = (&self.messages[state.message], &reply.outcome);
         let expected = course::expected(&state, call, message, Some(actual));
         let differs = !course::differences(&expected, &reply, &state, message).is_empty();
-        gates::observe(&mut self.gates, (&state, call), &expected, actual, differs);
+        self.gates.observe((&state, call), &expected, actual, differs);
         let mut broken = false;
         if call != Call::Create {
             let transition = Transition { message, from: &state, call, actual, expected: &expected };

@@ -290,3 +290,17 @@ fn malformed_replies_end_the_check() {
         assert_eq!(summary(check.report().unwrap()), ["invalid_reply"], "{reply}");
     }
 }
+
+#[test]
+fn a_run_marks_a_database_call_that_bypasses_the_open_transaction() {
+    let mut node = Node::start();
+    let credit = "await tx.add(`balance:${body.account}`, body.amount);";
+    for (statements, expected) in [
+        (format!("await db.transaction(async (tx) => {{ if (await db.insert(id)) {credit} }});"), Some(2)),
+        (format!("if (await db.insert(id)) await db.transaction(async (tx) => {{ {credit} }});"), None),
+    ] {
+        let report = node.check(Wallet, &handler(&format!("{statements} await broker.ack();")));
+        let HandlerReport::Failed { counterexamples } = report else { panic!("{statements}") };
+        assert_eq!(counterexamples[0].outside_transaction, expected, "{statements}");
+    }
+}

@@ -8,3 +8,4 @@ mod invariants;
 mod secrecy;
 mod scenarios;
 mod rules;
+mod conduct;

@@ -96,7 +96,9 @@ impl CustomExercise {
             Ok(par) => return Err(par.error("par", &format!("{length}"))),
         }
         exercise.check_distractors(&root)?;
-        text::check(&root.get("text")?, &exercise.level)?;
+        let text = root.get("text")?;
+        exercise.level.hints = text::hint_count(&text);
+        text::check(&text, &exercise.level)?;
         Ok(exercise)
     }
 
@@ -159,10 +161,10 @@ impl Level {
     }
 }
 
-/// Reads the fields of an exercise file. `par` is optional here.
+/// Reads the fields of an exercise file. `hints` and `par` are optional here.
 fn read_level(root: &Json) -> Checked<Level> {
     // Of two fields with one name, canonical JSON keeps the last.
-    let mut file = String::from(r#"{"par":0"#);
+    let mut file = String::from(r#"{"hints":0,"par":0"#);
     for field in root.known_fields(&FIELDS)? {
         if !FIELDS[..ADDED_FIELDS].contains(&field.name()) {
             let _ = write!(file, ",{}:{}", field.key, field.text);

@@ -13,6 +13,13 @@ pub(super) fn feedback_name(key: &str) -> &str {
     key.strip_prefix(GUIDANCE).unwrap_or(key)
 }
 
+/// The first language decides. The author's own `hints` field is ignored.
+pub(super) fn hint_count(text: &Json) -> u32 {
+    let hints =
+        text.fields().ok().and_then(|stories| Some(stories.first()?.get("hints").ok()?.items().ok()?.len()));
+    hints.and_then(|count| count.try_into().ok()).unwrap_or(0)
+}
+
 pub(super) fn check(text: &Json, level: &Level) -> Checked {
     let stories = text.known_fields(&["en", "th"])?;
     if stories.is_empty() {

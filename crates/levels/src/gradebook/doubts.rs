@@ -1,28 +1,31 @@
-//! Finds the rows that may be one student. They stay apart until the teacher merges them.
+//! Finds the pairs of rows that may or may not be one student, and applies the teacher's answer to each.
 
-use super::Submission;
-use super::names::key;
+use super::names::{id_key, key};
 use super::students::{self, Identity, Student};
+use super::{Options, Submission};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Why rows may be one student.
+/// Of many rows with one name, ID or address, each is paired with only this many of the first.
+const MAX_PAIRED: usize = 6;
+
+/// Why it is uncertain whether two rows are one student.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum DoubtKind {
-    /// A spreadsheet's row has a hand-in with another ID, or without an ID and with another name.
+    /// A spreadsheet's row has a hand-in of somebody else, or the same hand-in as another row.
     OtherRow,
-    /// They have one ID and different names.
+    /// They have one ID and clearly different names. They count as one student.
     SameId,
-    /// They have one email address and different names or IDs.
+    /// They have one email address and different names or IDs. They count as one student unless the IDs differ.
     SameEmail,
-    /// They have one name, and at least one of them has neither an ID nor an address.
+    /// They have one name, and one of them has neither an ID nor an address, or an ID that only a hand-in gives.
     SameName,
 }
 
-/// Rows that may be one student.
+/// Two rows that may or may not be one student.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -31,96 +34,191 @@ pub struct Doubt {
     pub kind: DoubtKind,
     /// The ID and name of each row, and the first line of the input that has it; 0 for the class list.
     pub rows: Vec<(String, u32)>,
+    /// Identifies it in [`Options::answers`], also after rows are added to the input.
+    pub key: String,
 }
 
-/// Lists the doubts, merges the students of those in `merged`, and marks the students of the others. `disagreements` are pairs
+type Pair = (DoubtKind, [usize; 2]);
+
+/// Which students have been joined, and which must stay apart.
+struct Merges<'a> {
+    students: &'a [Student],
+    /// Each student points to one with whom they are merged, or to themselves.
+    parents: Vec<usize>,
+    /// The ID of each root: its own, or else that of a student who was merged into it.
+    ids: Vec<String>,
+    apart: Vec<[usize; 2]>,
+}
+
+impl Merges<'_> {
+    fn root(&self, mut student: usize) -> usize {
+        while self.parents[student] != student {
+            student = self.parents[student];
+        }
+        student
+    }
+
+    fn roots(&self, pair: [usize; 2]) -> [usize; 2] {
+        let [one, other] = pair.map(|student| self.root(student));
+        [one.min(other), one.max(other)]
+    }
+
+    fn are_merged(&self, pair: [usize; 2]) -> bool {
+        self.root(pair[0]) == self.root(pair[1])
+    }
+
+    fn are_kept_apart(&self, pair: [usize; 2]) -> bool {
+        self.apart.iter().any(|other| self.roots(*other) == self.roots(pair))
+    }
+
+    fn have_different_ids(&self, pair: [usize; 2]) -> bool {
+        let [one, other] = self.roots(pair).map(|root| &self.ids[root]);
+        !one.is_empty() && !other.is_empty() && one != other
+    }
+
+    /// Whether a row without an ID has been merged with one student, and so cannot be another too.
+    fn would_bridge_ids(&self, pair: [usize; 2]) -> bool {
+        self.have_different_ids(pair) && pair.iter().any(|it| self.students[*it].identity.id.is_empty())
+    }
+
+    /// The first of the pair keeps its ID and name.
+    fn merge(&mut self, pair: [usize; 2]) {
+        let [kept, other] = pair.map(|student| self.root(student));
+        self.parents[other] = kept;
+        if self.ids[kept].is_empty() {
+            self.ids[kept] = self.ids[other].clone();
+        }
+    }
+}
+
+/// Lists the doubts, merges the students who are one, and marks those of the unanswered doubts. `disagreements` are pairs
 /// of submissions: a row, and a hand-in in it.
 pub(super) fn resolve(
     submissions: &[Submission],
     disagreements: &[[usize; 2]],
-    merged: &[usize],
+    options: &Options,
     students: &mut Vec<Student>,
     owners: &mut [Option<usize>],
 ) -> Vec<Doubt> {
-    let groups = groups(disagreements, students, owners);
-    let mut lines = vec![0; students.len()];
-    for (submission, owner) in submissions.iter().zip(owners.iter()).rev() {
-        if let Some(owner) = owner.filter(|_| submission.line > 0) {
-            lines[owner] = submission.line;
-        }
-    }
-    let describe = |(kind, group): &(DoubtKind, Vec<usize>)| Doubt {
-        kind: *kind,
-        rows: group.iter().map(|it| (students[*it].identity.label(), lines[*it])).collect(),
+    let pairs = pairs(disagreements, students, owners);
+    let doubts = describe(&pairs, submissions, students, owners);
+    let merged: BTreeSet<usize> = options.merged.iter().copied().collect();
+    let given: BTreeMap<&str, bool> = options.answers.iter().map(|(key, is_one)| (&**key, *is_one)).collect();
+    let answer = |(index, doubt): (usize, &Doubt)| {
+        given.get(&*doubt.key).copied().or(merged.get(&index).map(|_| true))
     };
-    let doubts = groups.iter().map(describe).collect();
+    let answers: Vec<Option<bool>> = doubts.iter().enumerate().map(answer).collect();
+    let (roots, open) = settle(&pairs, &answers, students);
 
-    // Each student points to an earlier one with whom they are merged, or to themselves.
-    let mut parents: Vec<usize> = (0..students.len()).collect();
-    let root = |parents: &[usize], mut student: usize| {
-        while parents[student] != student {
-            student = parents[student];
-        }
-        student
-    };
-    for (_, group) in merged.iter().filter_map(|index| groups.get(*index)) {
-        let roots: BTreeSet<usize> = group.iter().map(|it| root(&parents, *it)).collect();
-        for student in &roots {
-            parents[*student] = *roots.first().unwrap_or(student);
-        }
+    for student in open {
+        students[student].is_in_doubt = true;
     }
-    for (_, group) in &groups {
-        if group.iter().any(|it| root(&parents, *it) != root(&parents, group[0])) {
-            for it in group {
-                students[*it].is_in_doubt = true;
-            }
-        }
-    }
-    for student in (0..students.len()).filter(|it| parents[*it] != *it) {
+    for (student, root) in roots.iter().copied().enumerate().filter(|(student, root)| student != root) {
         let other = std::mem::take(&mut students[student]);
-        students[root(&parents, student)].merge(other);
+        students[root].add(&other.identity);
+        other.other_names.iter().for_each(|name| students[root].add_name(name));
+        students[root].is_in_doubt |= other.is_in_doubt;
     }
-    owners.iter_mut().flatten().for_each(|owner| *owner = root(&parents, *owner));
+    owners.iter_mut().flatten().for_each(|owner| *owner = roots[*owner]);
     students::in_order(students, owners);
     doubts
 }
 
-fn groups(
-    disagreements: &[[usize; 2]],
-    students: &[Student],
-    owners: &[Option<usize>],
-) -> Vec<(DoubtKind, Vec<usize>)> {
-    let mut alike: BTreeMap<(DoubtKind, String), Vec<usize>> = BTreeMap::new();
-    for (student, Student { identity: Identity { id, name, email, .. }, .. }) in students.iter().enumerate() {
-        let fields = [(DoubtKind::SameId, id), (DoubtKind::SameEmail, email), (DoubtKind::SameName, name)];
-        for (kind, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
-            alike.entry((kind, key(value))).or_default().push(student);
+/// Returns the student into whom each is merged, and those whom a doubt still concerns.
+fn settle(pairs: &[Pair], answers: &[Option<bool>], students: &[Student]) -> (Vec<usize>, Vec<usize>) {
+    let with =
+        |wanted| pairs.iter().zip(answers).filter(move |(_, it)| **it == wanted).map(|(pair, _)| *pair);
+    let mut merges = Merges {
+        students,
+        parents: (0..students.len()).collect(),
+        ids: students.iter().map(|student| id_key(&student.identity.id)).collect(),
+        apart: with(Some(false)).map(|(_, pair)| pair).collect(),
+    };
+    let mut open = Vec::new();
+    for (_, pair) in with(Some(true)) {
+        if merges.would_bridge_ids(pair) || merges.are_kept_apart(pair) {
+            // It contradicts another answer.
+            open.extend(pair);
+        } else {
+            merges.merge(pair);
         }
     }
-    let has_only_name =
-        |it: &usize| students[*it].identity.id.is_empty() && students[*it].identity.email.is_empty();
-    let alike = alike.into_iter().map(|((kind, _), group)| (kind, group));
-    let alike = alike.filter(|(kind, group)| *kind != DoubtKind::SameName || group.iter().any(has_only_name));
-    let pairs = disagreements.iter().map(|pair| {
-        (
-            DoubtKind::OtherRow,
-            pair.iter().filter_map(|it| owners[*it]).collect::<BTreeSet<_>>().into_iter().collect(),
-        )
+    let mut unsettled: Vec<Pair> = with(None).collect();
+    // Other answers can imply this one.
+    unsettled.retain(|&(kind, pair)| {
+        let has_lost_its_id = kind == DoubtKind::SameId && merges.have_different_ids(pair);
+        !(merges.are_merged(pair)
+            || merges.are_kept_apart(pair)
+            || merges.would_bridge_ids(pair)
+            || has_lost_its_id)
     });
-    let mut seen = BTreeSet::new();
-    pairs.chain(alike).filter(|(_, group)| group.len() > 1 && seen.insert(group.clone())).collect()
+    for (kind, pair) in unsettled {
+        let is_one = matches!(kind, DoubtKind::SameId | DoubtKind::SameEmail);
+        if is_one && !merges.have_different_ids(pair) && !merges.are_kept_apart(pair) {
+            merges.merge(pair);
+        }
+        open.extend(pair);
+    }
+    ((0..students.len()).map(|student| merges.root(student)).collect(), open)
 }
 
-impl Student {
-    fn merge(&mut self, other: Student) {
-        let (own, Identity { id, name, email, .. }) = (&mut self.identity, other.identity);
-        for (field, value) in [(&mut own.id, id), (&mut own.name, name.clone()), (&mut own.email, email)] {
-            if field.is_empty() {
-                *field = value;
+fn describe(
+    pairs: &[Pair],
+    submissions: &[Submission],
+    students: &[Student],
+    owners: &[Option<usize>],
+) -> Vec<Doubt> {
+    let mut lines = vec![0; students.len()];
+    // A student's first submission is the same after late rows have added fields to the student.
+    let mut keys = vec![String::new(); students.len()];
+    for (submission, owner) in submissions.iter().zip(owners).rev() {
+        let (Some(owner), Some(Identity { id, name, email, place })) = (*owner, &submission.identity) else {
+            continue;
+        };
+        keys[owner] = [id, name, email, place].map(|field| key(field)).join("\t");
+        if submission.line > 0 {
+            lines[owner] = submission.line;
+        }
+    }
+    let doubt = |(kind, pair): &Pair| {
+        let mut keys = pair.map(|student| &*keys[student]);
+        keys.sort_unstable();
+        let rows =
+            pair.iter().map(|student| (students[*student].identity.label(), lines[*student])).collect();
+        Doubt { kind: *kind, rows, key: keys.join("\n") }
+    };
+    pairs.iter().map(doubt).collect()
+}
+
+fn are_both_identified(one: &Student, other: &Student) -> bool {
+    let is_certain =
+        |it: &Student| !it.identity.email.is_empty() || (it.has_row && !it.identity.id.is_empty());
+    is_certain(one) && is_certain(other)
+}
+
+fn pairs(disagreements: &[[usize; 2]], students: &[Student], owners: &[Option<usize>]) -> Vec<Pair> {
+    let mut pairs: Vec<Pair> = (disagreements.iter())
+        .filter_map(|[row, hand_in]| Some((DoubtKind::OtherRow, [owners[*row]?, owners[*hand_in]?])))
+        .collect();
+    let mut alike: BTreeMap<(DoubtKind, String), Vec<usize>> = BTreeMap::new();
+    for (student, Student { identity: Identity { id, name, email, .. }, .. }) in students.iter().enumerate() {
+        let fields = [
+            (DoubtKind::SameId, id_key(id)),
+            (DoubtKind::SameEmail, key(email)),
+            (DoubtKind::SameName, key(name)),
+        ];
+        for (kind, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
+            let earlier = alike.entry((kind, value)).or_default();
+            let is_doubtful = |other: &&usize| {
+                kind != DoubtKind::SameName || !are_both_identified(&students[**other], &students[student])
+            };
+            pairs.extend(earlier.iter().filter(is_doubtful).map(|other| (kind, [*other, student])));
+            if earlier.len() < MAX_PAIRED {
+                earlier.push(student);
             }
         }
-        let names = other.other_names.into_iter().chain([name]);
-        self.other_names.extend(names.filter(|name| !name.is_empty() && key(name) != key(&own.name)));
-        self.is_in_doubt |= other.is_in_doubt;
     }
+    let mut seen = BTreeSet::new();
+    pairs.retain(|&(_, [one, other])| one != other && seen.insert([one.min(other), one.max(other)]));
+    pairs
 }

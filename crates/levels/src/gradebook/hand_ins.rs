@@ -1,6 +1,6 @@
-//! Takes the hand-ins out of the lines and rows that have them, and makes each a submission of the student whom it names.
+//! Takes the hand-ins out of the lines and rows that have them, and makes each a submission of its student.
 
-use super::names::key;
+use super::names::{differ_clearly, id_key, key};
 use super::students::Identity;
 use super::{Submission, excerpt};
 use crate::finder::{Found, Kind};
@@ -21,7 +21,7 @@ pub struct BrokenHandIn {
     pub missing_lines: usize,
 }
 
-/// Also returns pairs of submissions: a spreadsheet's row, and a hand-in in it that names somebody else.
+/// Also returns pairs of submissions: a spreadsheet's row, and a hand-in in it. They may have different students.
 pub(super) fn extract(
     submissions: &mut Vec<Submission>,
     is_sheet: bool,
@@ -47,27 +47,32 @@ pub(super) fn extract(
         hand_in::assemble(found.iter().filter_map(|(line, it)| Some((*line, it.hand_in()?))).collect())
     {
         let rows: BTreeSet<usize> = hand_in.lines.iter().filter_map(|line| rows.get(line).copied()).collect();
-        let identities = rows.iter().filter_map(|it| submissions[*it].identity.as_ref());
-        let own_row = agreeing(hand_in.first().1, identities).cloned();
-        let (submission, missing_lines) = submission(&hand_in, own_row.clone().unwrap_or_default());
-        // A row with only a name and a room would otherwise be another student.
-        for row in &rows {
-            let identity = &mut submissions[*row].identity;
-            if let Some(row) = identity.as_mut().filter(|it| Some(&**it) == own_row.as_ref())
-                && let Some(own) = submission.identity.as_ref().filter(|_| !row.place.is_empty())
+        let part = hand_in.first().1;
+        let is_own = |row: &usize| submissions[*row].identity.as_ref().is_some_and(|row| agrees(part, row));
+        let mut own_rows: Vec<Option<usize>> = rows.iter().copied().filter(is_own).map(Some).collect();
+        if own_rows.is_empty() {
+            own_rows.push(None);
+        }
+        let first = submissions.len();
+        disagreements.extend(rows.iter().map(|row| [*row, first]));
+        for row in own_rows {
+            let identity = row.and_then(|row| submissions[row].identity.clone());
+            let submission = submission(&hand_in, identity.unwrap_or_default());
+            // The row would otherwise be another student.
+            if let Some(row) = row.and_then(|row| submissions[row].identity.as_mut())
+                && let Some(own) = &submission.identity
             {
-                row.place.clone_from(&own.place);
+                row.id.clone_from(&own.id);
+                if !row.place.is_empty() {
+                    row.place.clone_from(&own.place);
+                }
             }
+            submissions.push(submission);
         }
+        let (_, missing_lines) = hand_in.contents();
         if missing_lines > 0 {
-            broken.push(BrokenHandIn {
-                line: submission.line,
-                name: excerpt(&hand_in.first().1.name),
-                missing_lines,
-            });
+            broken.push(BrokenHandIn { line: hand_in.first().0, name: excerpt(&part.name), missing_lines });
         }
-        disagreements.extend(rows.into_iter().map(|row| [row, submissions.len()]));
-        submissions.push(submission);
     }
     broken.sort_by_key(|it| it.line);
     (broken, disagreements)
@@ -88,23 +93,17 @@ fn damaged(found: &[(u32, Found)]) -> Vec<BrokenHandIn> {
     of_kind(Kind::DamagedHandIn).filter(|(_, it)| !is_preview(payload(it))).map(describe).collect()
 }
 
-/// The student of the rows that agree with a hand-in, if that is exactly one.
-fn agreeing<'a>(
-    Part { name, id, .. }: &Part,
-    rows: impl Iterator<Item = &'a Identity>,
-) -> Option<&'a Identity> {
-    let mut agreeing = rows.filter(|row| {
-        if id.is_empty() || row.student_id().is_empty() {
-            row.name.is_empty() || key(&row.name) == key(name)
-        } else {
-            key(&row.id) == key(id)
-        }
-    });
-    agreeing.next().filter(|first| agreeing.all(|other| other == *first))
+/// Whether a hand-in is by the student of a row that has it. One without an ID always is.
+fn agrees(Part { name, id, .. }: &Part, row: &Identity) -> bool {
+    match (id.is_empty(), row.student_id()) {
+        (true, _) => true,
+        (false, "") => !differ_clearly(&row.name, name),
+        (false, row_id) => id_key(row_id) == id_key(id),
+    }
 }
 
-/// A hand-in belongs to the student whom it names. `identity` is what that student's row adds.
-fn submission(hand_in: &HandIn, mut identity: Identity) -> (Submission, usize) {
+/// `identity` is that of the hand-in's own row, if it has one. The hand-in supplies what that lacks.
+fn submission(hand_in: &HandIn, mut identity: Identity) -> Submission {
     let (line, Part { batch, name, id, .. }) = hand_in.first();
     for (field, value) in [(&mut identity.id, id), (&mut identity.name, name)] {
         if field.is_empty() {
@@ -116,15 +115,15 @@ fn submission(hand_in: &HandIn, mut identity: Identity) -> (Submission, usize) {
         identity.place = format!("{} {batch}", identity.place);
     }
     let (codes, missing_lines) = hand_in.contents();
-    let submission = Submission {
+    Submission {
         other_name: (key(&identity.name) != key(name)).then(|| name.clone()),
         source: excerpt(&identity.label()),
         identity: Some(identity),
         is_guessed: false,
         has_hand_in: true,
+        is_hand_in: true,
         is_incomplete: missing_lines > 0,
         line,
         codes,
-    };
-    (submission, missing_lines)
+    }
 }

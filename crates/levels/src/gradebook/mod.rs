@@ -111,6 +111,10 @@ pub struct Options {
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<usize>>", optional))]
     pub merged: Vec<usize>,
+    /// The [key](Doubt::key) of each doubt that the teacher has settled, and whether its rows are one student.
+    #[serde(default)]
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<(String, bool)>>", optional))]
+    pub answers: Vec<(String, bool)>,
 }
 
 /// How the input was read.
@@ -143,15 +147,17 @@ pub struct SheetColumn {
 
 /// A spreadsheet's row, a chat's line or a hand-in.
 #[derive(Default, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Submission {
     identity: Option<Identity>,
     /// Whether the owner was inferred from the layout.
     is_guessed: bool,
     /// Whether it is or had a hand-in.
     has_hand_in: bool,
+    is_hand_in: bool,
     /// Whether it is a hand-in that lacks some of its lines.
     is_incomplete: bool,
-    /// The name in a hand-in, where its row of a spreadsheet has the same ID and another name.
+    /// The name in a hand-in, where its row of a spreadsheet has another.
     other_name: Option<String>,
     line: u32,
     /// The start of its text.
@@ -195,8 +201,7 @@ impl Gradebook {
         }
         let (broken_hand_ins, disagreements) = hand_ins::extract(&mut submissions, is_sheet);
         let (mut students, mut owners) = students::group(&submissions);
-        let doubts =
-            doubts::resolve(&submissions, &disagreements, &options.merged, &mut students, &mut owners);
+        let doubts = doubts::resolve(&submissions, &disagreements, options, &mut students, &mut owners);
         if students.len() > MAX_STUDENTS {
             return Err(Refusal::TooLarge);
         }

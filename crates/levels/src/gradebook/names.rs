@@ -51,6 +51,26 @@ pub(super) fn key(name: &str) -> String {
     tidy(name).to_lowercase()
 }
 
+/// What two spellings of one ID have in common. A spreadsheet drops leading zeros, and a Thai keyboard has its own digits.
+pub(super) fn id_key(id: &str) -> String {
+    let ascii =
+        |it: char| u32::from(it).checked_sub('๐'.into()).and_then(|digit| char::from_digit(digit, 10));
+    key(id).chars().map(|it| ascii(it).unwrap_or(it)).skip_while(|it| *it == '0').collect()
+}
+
+/// Whether neither name contains the other, apart from titles, punctuation and what follows in parentheses.
+pub(super) fn differ_clearly(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|name| {
+        let words =
+            name.split('(').next().unwrap_or_default().split_whitespace().filter(|word| !is_title(word));
+        let bare = key(&words.collect::<String>()).replace(['.', ',', '-'], "");
+        // A Thai title is often written without a space.
+        let titles = TITLES.split(' ').filter(|title| title.contains(is_thai) && bare.starts_with(title));
+        bare[titles.map(str::len).max().unwrap_or(0)..].to_owned()
+    });
+    !one.contains(&other) && !other.contains(&one)
+}
+
 /// A name in a place that the format reserves for it.
 pub(super) fn marked(name: &str) -> Option<String> {
     Some(tidy(name)).filter(|name| !name.is_empty() && name.len() <= MAX_NAME)

@@ -1,8 +1,13 @@
-//! Decides which submissions belong to one student: by ID, then by email address, then by name. Two names are two students.
+//! Groups the submissions that certainly have one author: by ID, then by email address, then by name.
+//!
+//! Clearly different names under one ID or address form separate groups here. `doubts` joins them again, unless the teacher objects.
 
 use super::Submission;
-use super::names::{self, key};
+use super::names::{self, id_key, key};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// How many authors with one ID or address a name is compared with.
+const MAX_COMPARED: usize = 16;
 
 /// What a row, a message or a hand-in says about its author. Any field may be empty.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -28,10 +33,36 @@ impl Identity {
         if self.id == self.place { "" } else { &self.id }
     }
 
-    /// Each field that can identify a student, best first, with the field that must agree too if it is given.
-    fn keys(&self) -> [(usize, String, String); 3] {
+    /// Each field that it has and that can identify a student, best first.
+    fn keys(&self) -> impl Iterator<Item = Key> {
         let Identity { id, name, email, place } = self;
-        [(0, key(id), key(name)), (1, key(email), key(name)), (2, key(name), key(place))]
+        let keys = [
+            (!id.is_empty()).then(|| Key::Id(id_key(id))),
+            (!email.is_empty()).then(|| Key::Email(key(email))),
+            (!name.is_empty() && !place.is_empty()).then(|| Key::Place(key(name), key(place))),
+            (!name.is_empty()).then(|| Key::Name(key(name))),
+        ];
+        keys.into_iter().flatten()
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Key {
+    Id(String),
+    Email(String),
+    /// A name and its place.
+    Place(String, String),
+    Name(String),
+}
+
+impl Key {
+    fn rank(&self) -> u8 {
+        match self {
+            Key::Id(_) => 0,
+            Key::Email(_) => 1,
+            Key::Place(..) => 2,
+            Key::Name(_) => 3,
+        }
     }
 }
 
@@ -40,35 +71,75 @@ pub(super) struct Student {
     pub(super) identity: Identity,
     pub(super) other_names: BTreeSet<String>,
     pub(super) is_in_doubt: bool,
+    /// Whether a spreadsheet's row or the class list has this student, and not only a hand-in.
+    pub(super) has_row: bool,
+}
+
+impl Student {
+    /// Takes over the fields that it lacks, and notes another name.
+    pub(super) fn add(&mut self, Identity { id, name, email, .. }: &Identity) {
+        let own = &mut self.identity;
+        for (field, value) in [(&mut own.id, id), (&mut own.name, name), (&mut own.email, email)] {
+            if field.is_empty() {
+                field.clone_from(value);
+            }
+        }
+        self.add_name(name);
+    }
+
+    pub(super) fn add_name(&mut self, name: &str) {
+        if !name.is_empty() && key(name) != key(&self.identity.name) {
+            self.other_names.insert(name.to_owned());
+        }
+    }
+}
+
+/// The students among `candidates`, who all have the key `best`, that an author can be. Only the first two matter.
+fn matching(best: &Key, author: &Identity, candidates: &BTreeSet<usize>, students: &[Student]) -> Vec<usize> {
+    let fits = |student: &usize| {
+        let known = &students[*student].identity;
+        let has_same_email = !known.email.is_empty() && key(&known.email) == key(&author.email);
+        match best {
+            Key::Id(_) => has_same_email || !names::differ_clearly(&known.name, &author.name),
+            Key::Email(_) => !names::differ_clearly(&known.name, &author.name),
+            Key::Place(..) | Key::Name(_) => true,
+        }
+    };
+    // Those with one ID are one student unless the teacher objects, so any of them will do.
+    let wanted = if matches!(best, Key::Id(_)) { 1 } else { 2 };
+    candidates.iter().copied().take(MAX_COMPARED).filter(fits).take(wanted).collect()
 }
 
 /// The students, and the student of each submission; `None` where it has no author or fits several.
 pub(super) fn group(submissions: &[Submission]) -> (Vec<Student>, Vec<Option<usize>>) {
     let mut students: Vec<Student> = Vec::new();
     let mut owners = vec![None; submissions.len()];
-    let mut index: BTreeMap<(usize, String, String), BTreeSet<usize>> = BTreeMap::new();
+    let mut index: BTreeMap<Key, BTreeSet<usize>> = BTreeMap::new();
     let keyed = submissions.iter().enumerate().filter_map(|(row, submission)| {
         let identity = submission.identity.as_ref()?;
-        Some((identity.keys().into_iter().find(|(_, value, _)| !value.is_empty())?, row, identity))
+        Some((identity.keys().next()?, row, identity))
     });
     // A row with less information is matched only when every better identified student is known.
     let mut rows: Vec<_> = keyed.collect();
-    rows.sort_by_key(|((rank, _, other), ..)| (*rank, other.is_empty()));
+    rows.sort_by_key(|(best, _, identity)| (best.rank(), identity.name.is_empty()));
     for (best, row, identity) in rows {
-        let student = match index.get(&best).map(|it| (it.first(), it.len())) {
-            Some((Some(student), 1)) => *student,
-            Some(_) => continue,
-            None => {
+        let known = index.get(&best).map(|it| matching(&best, identity, it, &students)).unwrap_or_default();
+        let owner = match known[..] {
+            [student] => student,
+            [] => {
                 students.push(Student { identity: identity.clone(), ..Student::default() });
                 students.len() - 1
             }
+            _ => continue,
         };
-        owners[row] = Some(student);
-        students[student].other_names.extend(submissions[row].other_name.clone());
-        students[student].is_in_doubt |= submissions[row].is_incomplete;
-        for (rank, value, other) in identity.keys().into_iter().filter(|(_, value, _)| !value.is_empty()) {
-            index.entry((rank, value.clone(), String::new())).or_default().insert(student);
-            index.entry((rank, value, other)).or_default().insert(student);
+        owners[row] = Some(owner);
+        let (student, submission) = (&mut students[owner], &submissions[row]);
+        student.add(identity);
+        student.add_name(submission.other_name.as_deref().unwrap_or_default());
+        student.is_in_doubt |= submission.is_incomplete;
+        student.has_row |= !submission.is_hand_in;
+        for key in identity.keys() {
+            index.entry(key).or_default().insert(owner);
         }
     }
     in_order(&mut students, &mut owners);

@@ -131,7 +131,7 @@ pub struct StudentRow {
     pub name: String,
     /// Empty if the input has none.
     pub email: String,
-    /// The names of the rows that the teacher merged with this one, and of its hand-ins.
+    /// The other names in the student's rows and hand-ins.
     pub other_names: Vec<String>,
     /// One per column.
     pub marks: Vec<Mark>,
@@ -141,11 +141,13 @@ pub struct StudentRow {
     pub subtotals: Vec<usize>,
     /// The exercises solved, without self-reported passes.
     pub total: usize,
+    /// The exercises that the student passed outside the assigned sets. They are in no total.
+    pub other_work: Vec<String>,
     /// How many of the student's codes do not count.
     pub problems: usize,
     /// The lines whose owner was guessed, and without which the student would have fewer passes.
     pub guessed_lines: Vec<u32>,
-    /// Whether it may be the same student as another row, or has an incomplete hand-in.
+    /// Whether it has a doubt that is not settled, or an incomplete hand-in.
     pub is_in_doubt: bool,
 }
 
@@ -297,7 +299,7 @@ impl Gradebook {
                 .filter_map(|name| Some((name, cells.remove(&(set.is_self_reported, name.as_str()))?)));
             let columns: Vec<_> = columns.filter(|(_, cells)| set.is_assigned || !cells.is_empty()).collect();
             if has_assigned && !set.is_assigned {
-                table.unassigned += columns.iter().map(|(_, cells)| passes(cells)).sum::<usize>();
+                table.add_other_work(&columns);
             } else if !columns.is_empty() {
                 table.add_group(set, &columns);
             }
@@ -336,6 +338,7 @@ impl Gradebook {
             notes: Vec::new(),
             subtotals: Vec::new(),
             total: 0,
+            other_work: Vec::new(),
             problems: 0,
             guessed_lines: Vec::new(),
             is_in_doubt: student.is_in_doubt,
@@ -349,6 +352,15 @@ fn passes(cells: &BTreeMap<usize, Cell>) -> usize {
 }
 
 impl Table {
+    fn add_other_work(&mut self, columns: &[(&String, BTreeMap<usize, Cell>)]) {
+        for (name, cells) in columns {
+            self.unassigned += passes(cells);
+            for (student, _) in cells.iter().filter(|(_, (mark, _))| *mark > Mark::Invalid) {
+                self.students[*student].other_work.push((*name).clone());
+            }
+        }
+    }
+
     fn add_group(&mut self, set: &CatalogSet, columns: &[(&String, BTreeMap<usize, Cell>)]) {
         for (student, row) in self.students.iter_mut().enumerate() {
             let mut subtotal = 0;

@@ -104,6 +104,13 @@ impl Outbox {
     }
 }
 
+/// The model saves the ID and ships in one atomic step, which in real code takes a transaction.
+const IDEMPOTENT_CONSUMER: &str = "await db.transaction(async (tx) => {
+  if (!(await tx.insert(event.id, true))) return;
+  await createShipment(tx, event);
+});
+await broker.ack();";
+
 impl Model for Outbox {
     fn program(&self) -> Vec<(Operation, &'static str)> {
         let code = |operation| match operation {
@@ -113,7 +120,7 @@ impl Model for Outbox {
             Publish if self.design.has(NEW_ID) => "await publish(event, { id: uuid() })",
             Publish => "await publish(event, { id: event.id })",
             MarkSent => "UPDATE outbox SET sent_at = now() WHERE id = $1",
-            _ if self.design.has(DEDUP) => "if (saveId(message.id)) createShipment(order)",
+            _ if self.design.has(DEDUP) => IDEMPOTENT_CONSUMER,
             _ => "createShipment(order)",
         };
         self.producer.iter().chain(&[Ship]).map(|operation| (*operation, code(*operation))).collect()

@@ -30,6 +30,14 @@ pub(super) fn location(problem: &HandlerProblem) -> (&str, Option<u32>) {
     }
 }
 
+/// The runtimes describe a misuse of the API in English. Pairs of a phrase in that text and the key of its translated advice.
+const MISUSES: &str = include_str!("misuse.json");
+
+fn misuse(exception: &str) -> Option<&'static str> {
+    let pairs: Vec<(&str, &str)> = serde_json::from_str(MISUSES).ok()?;
+    pairs.into_iter().find(|(phrase, _)| exception.contains(phrase)).map(|(_, key)| key)
+}
+
 pub(super) struct HandlerText(pub(super) Options);
 
 impl HandlerText {
@@ -53,7 +61,10 @@ impl HandlerText {
     }
 
     pub(super) fn problem(&self, problem: &HandlerProblem) -> String {
-        self.describe("problems", problem)
+        misuse(location(problem).0).map_or_else(
+            || self.describe("problems", problem),
+            |key| self.message(&format!("misuse.{key}"), &[]),
+        )
     }
 
     /// The violation and the faults that lead to it.
@@ -103,6 +114,7 @@ impl HandlerText {
             self.message("money", &[("subject", &subject), ("expected", &it.expected), ("actual", &actual)])
         }));
         let mut paragraphs = vec![lines.join("\n"), self.run(&run.steps)];
+        paragraphs.extend(run.outside_transaction.map(|_| self.message("outside_transaction", &[])));
         if run.violation == HandlerViolation::Duplicated
             && run.faults.contains(&HandlerFault::DuplicateMessage)
         {
@@ -206,4 +218,23 @@ pub(super) fn error(
     lines.extend((!detail.is_empty()).then(|| format!("  {}", options.display(detail))));
     lines.extend(line.map(|_| Excerpt::new(source, line, None).render(options, options.color)));
     lines.join("\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{MESSAGES, MISUSES, misuse};
+    use crate::Language;
+
+    #[test]
+    fn every_misuse_phrase_comes_from_a_runtime_and_has_advice() {
+        let runtimes =
+            ["js", "py"].map(|it| std::fs::read_to_string(format!("../codecheck/runtime/handler.{it}")));
+        let runtimes = runtimes.map(Result::unwrap).concat().replace("{method.__name__}", "refund");
+        for (phrase, key) in serde_json::from_str::<Vec<(&str, &str)>>(MISUSES).unwrap() {
+            assert!(runtimes.contains(phrase), "{phrase}");
+            assert_eq!(misuse(&format!("TypeError: {phrase}")), Some(key));
+            assert!(MESSAGES.find(Language::Th, &format!("misuse.{key}")).is_some(), "{key}");
+        }
+        assert_eq!(misuse("ReferenceError: key is not defined"), None);
+    }
 }

@@ -58,7 +58,7 @@ fn help(cause: Cause) -> Text {
         },
         Cause::JobOption => Text {
             en: "This is a job option. Move it to the queue's defaultJobOptions, or pass it to add().",
-            th: "option นี้เป็นของ job ให้ย้ายไปไว้ใน defaultJobOptions ของ queue หรือส่งให้ add()",
+            th: "option นี้เป็นของ job ให้ย้ายไปไว้ใน defaultJobOptions ของคิว หรือส่งให้ add()",
         },
         Cause::NeedsAttempts => Text {
             en: "backoff applies only to retries. Set attempts to 2 or more.",

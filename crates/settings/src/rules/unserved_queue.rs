@@ -11,7 +11,7 @@ pub(crate) static RULE: Rule = Rule {
     },
     message: Text {
         en: "No Sidekiq process lists this job's queue, so the job is enqueued but never runs.",
-        th: "ไม่มี Sidekiq process ใดระบุคิวของ job นี้ job จึงถูก enqueue แต่ไม่เคยถูกรัน",
+        th: "ไม่มี Sidekiq process ใดระบุคิวของ job นี้ job จึงถูก enqueue แต่จะไม่ถูกรันเลย",
     },
     help: Text {
         en: "Add the queue to :queues: in sidekiq.yml, or to the -q flags if the start command has any.",
@@ -39,7 +39,7 @@ pub(crate) static RULE: Rule = Rule {
 
 const IMPLICIT_DEFAULT: Text = Text {
     en: "This job uses the default queue, which no Sidekiq process lists, so the job is enqueued but never runs.",
-    th: "job นี้ใช้คิว default ซึ่งไม่มี Sidekiq process ใดระบุไว้ job จึงถูก enqueue แต่ไม่เคยถูกรัน",
+    th: "job นี้ใช้คิว default ซึ่งไม่มี Sidekiq process ใดระบุไว้ job จึงถูก enqueue แต่จะไม่ถูกรันเลย",
 };
 
 /// Where a job gets a queue that no process serves.

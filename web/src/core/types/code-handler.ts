@@ -36,6 +36,8 @@ export type HandlerCounterexample = {
   money: HandlerMoney | null;
   /** The run. */
   steps: Array<HandlerStep>;
+  /** The index of the first step that calls `db` while its worker has a transaction open, and so is not part of it. */
+  outside_transaction?: number;
 };
 
 /** What happens in a step. Strings can come from the learner's code: show them as text. */

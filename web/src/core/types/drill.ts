@@ -1,5 +1,5 @@
 // What the core sends of `drill`. `cargo xtask types` writes this file from the Rust types.
-import type { ArchiveReason, Counts, Criteria, Deadline, Deploy, Durations, Event, Group, GroupKey, HoldCause, LogLine, Order, Place, Progress, Provider, Refusal, Remainder, Row, Selection, Strategy, Tally, Task, Truth } from './incident.ts';
+import type { ArchiveReason, ConductRemark, Counts, Criteria, Deadline, Deploy, Durations, Event, Group, GroupKey, HoldCause, LogLine, Order, Place, Progress, Provider, Refusal, Remainder, Row, Selection, Strategy, Tally, Task, Truth } from './incident.ts';
 
 /** One action of a run. `groups` selects the messages in QUARANTINED that match any of its keys. */
 export type Action =
@@ -144,6 +144,10 @@ export type Debrief = {
   comparisons: Array<Comparison>;
   /** Most serious first. */
   findings: Array<Finding>;
+  /** What to do differently, also after a pass. */
+  remarks: Array<ConductRemark>;
+  /** The currency or language whose bug a redrive has shown, if no fix has covered it. */
+  unfixed_segment: string | null;
   /** The first operation with the most serious harm. */
   example: HarmExample | null;
   /** What is left in the DLQ. */

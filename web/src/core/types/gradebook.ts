@@ -38,15 +38,17 @@ export type ColumnGroup = {
   columns: Array<Column>;
 };
 
-/** Rows that may be one student. */
+/** Two rows that may or may not be one student. */
 export type Doubt = {
   /** Why. */
   kind: DoubtKind;
   /** The ID and name of each row, and the first line of the input that has it; 0 for the class list. */
   rows: Array<[string, number]>;
+  /** Identifies it in [`Options::answers`], also after rows are added to the input. */
+  key: string;
 };
 
-/** Why rows may be one student. */
+/** Why it is uncertain whether two rows are one student. */
 export type DoubtKind = 'other_row' | 'same_id' | 'same_email' | 'same_name';
 
 /** The encoding that was detected. */
@@ -80,6 +82,8 @@ export type Options = {
   class_list: string;
   /** The indexes of the [doubts](Table::doubts) whose rows are one student. */
   merged?: Array<number>;
+  /** The [key](Doubt::key) of each doubt that the teacher has settled, and whether its rows are one student. */
+  answers?: Array<[string, boolean]>;
 };
 
 /** A student's code that does not count. A repeat is listed once. */
@@ -144,7 +148,7 @@ export type StudentRow = {
   name: string;
   /** Empty if the input has none. */
   email: string;
-  /** The names of the rows that the teacher merged with this one, and of its hand-ins. */
+  /** The other names in the student's rows and hand-ins. */
   other_names: Array<string>;
   /** One per column. */
   marks: Array<Mark>;
@@ -154,11 +158,13 @@ export type StudentRow = {
   subtotals: Array<number>;
   /** The exercises solved, without self-reported passes. */
   total: number;
+  /** The exercises that the student passed outside the assigned sets. They are in no total. */
+  other_work: Array<string>;
   /** How many of the student's codes do not count. */
   problems: number;
   /** The lines whose owner was guessed, and without which the student would have fewer passes. */
   guessed_lines: Array<number>;
-  /** Whether it may be the same student as another row, or has an incomplete hand-in. */
+  /** Whether it has a doubt that is not settled, or an incomplete hand-in. */
   is_in_doubt: boolean;
 };
 

@@ -72,6 +72,14 @@ export type Complication =
   | 'short_ttl'
   | 'rate_limit';
 
+/** Something to do differently. It changes neither the result nor the score. */
+export type ConductRemark =
+  | { type: 'wrong_rollback'; time: string; service: string; broken: number }
+  | { type: 'wrong_fix'; time: string; segment: string }
+  | { type: 'sent_after_failure'; time: string; messages: number }
+  | { type: 'sent_after_complaint'; time: string; messages: number }
+  | { type: 'delay'; minutes: number };
+
 /** The number of messages in each place. */
 export type Counts = {
   ready: number;

@@ -4,7 +4,7 @@ import type { ClocksText } from './words.en.ts';
 export const words: ClocksText = {
   decision: {
     unfixed: 'เก็บค่าที่ timestamp สูงสุด',
-    failure: ({ lost }) => `เซิร์ฟเวอร์ 2 เครื่องแก้ราคาเดียวกัน โดยใช้เวลาจากนาฬิกาของตัวเอง ทุกครั้งได้ “OK” แต่ค่าที่แก้หายไป ${lost} ครั้ง`,
+    failure: ({ lost }) => `เซิร์ฟเวอร์ 2 เครื่องแก้ราคาเดียวกัน โดยใช้เวลาจากนาฬิกาของตัวเอง ทุกครั้งได้ “OK” แต่การแก้ราคาสูญหายไป ${lost} ครั้ง`,
     question: 'ทำอย่างไรไม่ให้ค่าหายเงียบ ๆ แม้แก้พร้อมกัน?',
     result: ({ lost }) => `หาย ${lost}`,
     options: {
@@ -64,7 +64,7 @@ export const words: ClocksText = {
       Cassandra: 'ค่าเริ่มต้นคือ last write wins ตามนาฬิกาของ client หรือ coordinator ถ้าต้องการ compare-and-set ให้ใช้ lightweight transaction',
     },
   },
-  scenarios: { skew: 'ค่าที่แก้หายไป', concurrent: 'เขียนพร้อมกัน', manual: 'ควบคุมเอง' },
+  scenarios: { skew: 'การแก้ไขสูญหาย', concurrent: 'เขียนพร้อมกัน', manual: 'ควบคุมเอง' },
   whatItRuns: 'เทียบแต่ละวิธีและดูโค้ด',
   everyClock: 'ผลลัพธ์เมื่อนาฬิกาผิดปกติแต่ละแบบ',
   scene: 'เซิร์ฟเวอร์ นาฬิกา และฐานข้อมูล',

@@ -28,6 +28,7 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
     <div class="failing-run" ${keepInView(context.isInView)}>
       <p class="changed" ${keepInView(context.isInView)}>${handler.violations[violation].meaning} ${money ? handler.money(money.subject, money.expected, money.actual) : nothing}</p>
       ${variant ? html`<p class="note">${handler.variants[variant]}</p>` : nothing}
+      ${run.outside_transaction === undefined ? nothing : html`<p class="note">${withCode(handler.outsideTransaction)}</p>`}
       ${missedDuplicate ? html`<p class="note">${withCode(handler.brokerId)}</p>` : nothing}
       ${handlerSequence(steps, context)}
     </div>`;

@@ -1,4 +1,5 @@
 // The result of a check in one or two sentences, beside the editor.
+import misuses from '../../../../crates/report/src/check/misuse.json' with { type: 'json' };
 import type { CodeInvariantResult, CodeReport } from '../../core/types/code.ts';
 import type { HandlerProblem, HandlerReport } from '../../core/types/code-handler.ts';
 import type { Language } from '../../ui/text/language.ts';
@@ -52,9 +53,17 @@ function ofLifecycle(report: CodeReport, words: CodeWords, changes: Changes | un
   }
 }
 
+/** The runtimes describe a misuse of the API in English, and this is its advice in the page's language. */
+function adviceFor(exception: string, words: CodeWords): string | undefined {
+  const [, key = ''] = misuses.find(([phrase = '']) => exception.includes(phrase)) ?? [];
+  const advice: Record<string, string> = words.handler.misuse;
+  return advice[key];
+}
+
 function ofProblem(problem: HandlerProblem, words: CodeWords): Verdict {
   const { problems } = words.handler;
-  if (problem.kind === 'exception') return couldNotCheck(words, problems.exception, problem.line, problem.message);
+  if (problem.kind === 'exception')
+    return couldNotCheck(words, adviceFor(problem.message, words) ?? problems.exception, problem.line, problem.message);
   if (problem.kind === 'unsupported') return couldNotCheck(words, problems.unsupported(problem.name), problem.line);
   return couldNotCheck(words, problem.kind === 'too_many_calls' ? problems.too_many_calls(problem.limit) : problems[problem.kind]);
 }

@@ -208,6 +208,8 @@ export const words = {
     outageLimit: (calls: number) =>
       `An outage affects the first ${calls} calls of each delivery, and parallel calls then complete in order.`,
     brokerId: handler.broker_id,
+    outsideTransaction: handler.outside_transaction,
+    misuse: handler.misuse,
     threw: (message: string) => `The handler throws ${message}`,
     injected: (faults: string) => `Injected faults: ${faults}.`,
     held: handler.held,

@@ -199,6 +199,8 @@ export const words: CodeWords = {
     accounts: handler.accounts,
     outageLimit: (calls) => `บริการล่มมีผลกับ ${calls} คำสั่งแรกของการรับแต่ละครั้ง และระหว่างนั้นคำสั่งที่เรียกพร้อมกันจะเสร็จตามลำดับ`,
     brokerId: handler.broker_id,
+    outsideTransaction: handler.outside_transaction,
+    misuse: handler.misuse,
     threw: (message) => `handler throw ${message}`,
     injected: (faults) => `fault ที่จำลอง: ${faults}`,
     held: handler.held,

@@ -33,12 +33,12 @@ export const words: FlowText = {
         past_read: () => `อ่านย้อนหลังแล้ว ${count(value)}`,
         doubled: () => `ซ้ำ ${count(value)}`,
         lost: () => `หาย ${count(value)}`,
-        calls: () => `${count(value)} ครั้งต่อวินาที`,
+        calls: () => `เรียก ${count(value)} ครั้ง/วินาที`,
         lag: () => `Lag ${time(value)}`,
         out_of_order: () => `สลับลำดับ ${count(value)}`,
         unseen: () => `ไม่มีใครเห็น ${count(value)}`,
         late: () => `เกินกำหนด ${count(value)}`,
-        caught_up: () => time(value),
+        caught_up: () => `ระบายหมดใน ${time(value)}`,
       })[gauge](),
     told: (gauge, value, { count, time }) =>
       ({
@@ -51,7 +51,7 @@ export const words: FlowText = {
         out_of_order: () => `สลับลำดับ ${count(value)} คู่`,
         unseen: () => `มี dead letter ${count(value)} ข้อความที่ยังไม่มีใครเห็น`,
         late: () => `ช้ากว่ากำหนด ${count(value)} ข้อความ`,
-        caught_up: () => time(value),
+        caught_up: () => `ระบายหมดใน ${time(value)}`,
       })[gauge](),
     bare: (gauge, value, { count, time }) => (gauge === 'lag' || gauge === 'caught_up' ? time(value) : count(value)),
     axes: {

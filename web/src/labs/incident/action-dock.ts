@@ -6,9 +6,13 @@ import { type Control, controlBar, type LabAction } from '../../ui/control-bar.t
 import { dock } from '../../ui/dock.ts';
 import type { Autoplay } from './autoplay.ts';
 import { type DrillContext, isFullDrill } from './context.ts';
+import { redriveOffer } from './redrive-offer.ts';
 import { type NextStep, nextStep, question } from './task-line.ts';
 
 export const actionDockStyles = css`
+  .messages .banner span {
+    white-space: pre-line;
+  }
   .drill-question {
     font-weight: 700;
   }
@@ -63,9 +67,14 @@ export const actionDockStyles = css`
     display: block;
     white-space: nowrap;
   }
-  .drill-controls :is([data-action='switch-pane'], [aria-pressed='true']) {
+  .drill-controls :is([data-action='switch-pane']:not(.primary), [aria-pressed='true']) {
     color: var(--hand);
     border-color: var(--hand);
+  }
+  .drill-controls button.primary {
+    color: var(--on-strong);
+    background: var(--strong);
+    border-color: var(--strong);
   }
   /* Wider than the picture's own limit, because the picture can have a scrollbar. */
   @container (width >= 890px) {
@@ -129,12 +138,16 @@ export function actionDock(context: DrillContext, { result, count, autoplay, sha
       act({ type: 'tick' });
     },
   };
-  const { forward, due }: NextStep = running ? { forward: nextMinute } : nextStep(context);
+  // The small Stop stays where it is, for a press that was already on its way.
+  const stop: LabAction = { name: 'stop-sending', label: words.progress.stopSending, run: () => act({ type: 'stop' }) };
+  const isWarned = redriveOffer(screen) === 'stop';
+  const { forward, due }: NextStep = running ? { forward: isWarned ? stop : nextMinute } : nextStep(context);
+  const needsGroups = pane === 'evidence' && due === words.forward.decide;
   const inputs = html`<div class="drill-controls">
     ${running ? playback(running, autoplay, context) : decisions(context)}
     <div>
       ${forward ? controlBar({ forward }, text) : nothing}
-      <button data-action="switch-pane" @click=${() => goTo(otherPane)}>${words.panes[otherPane]}</button>
+      <button data-action="switch-pane" class=${needsGroups ? 'primary' : ''} @click=${() => goTo(otherPane)}>${words.panes[otherPane]}</button>
       ${isFullDrill(screen) ? html`<button data-action="hint" aria-pressed=${isHintShown} @click=${toggleHint}>${words.hint}</button>` : nothing}
     </div>
   </div>`;

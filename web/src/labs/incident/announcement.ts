@@ -4,6 +4,7 @@ import type { Refusal } from '../../core/types/incident.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { DrillContext } from './context.ts';
 import { describeEvent } from './debrief/timeline.ts';
+import { redriveOffer } from './redrive-offer.ts';
 
 /** What happened last. It is put into words when it is shown, so it follows a change of language. */
 export type Outcome =
@@ -26,7 +27,8 @@ function describeAction(action: Action, entries: Entry[], context: DrillContext)
   if (entries.some(({ event }) => SPLITS.includes(event.type))) sentences.push(result.regrouped);
   const isDecision = entries.some(({ event }) => ['redrive_ended', 'held', 'archived'].includes(event.type));
   const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
-  if (isDecision) sentences.push(hasFailed ? result.failedAgain : result.undecided(screen.undecided));
+  if (isDecision && redriveOffer(screen) !== 'complaint')
+    sentences.push(hasFailed ? result.failedAgain : result.undecided(screen.undecided));
   return sentences;
 }
 
@@ -43,7 +45,11 @@ export function announcement(outcome: Outcome, isPlaying: boolean, context: Dril
   const sentences = describeAction(outcome.action, outcome.entries, context);
   const hasEnded = outcome.entries.some(({ event }) => event.type === 'redrive_ended');
   const hasFailures = Boolean(progress?.failed) && (hasEnded || (progress?.is_running && !isPlaying));
-  if (progress?.is_running && !isPlaying) sentences.push(hasFailures ? words.progress.failing(progress.failed) : words.progress.paused);
+  const offer = redriveOffer(screen);
+  const hasComplaint = offer === 'complaint' || (offer === 'stop' && !progress?.failed);
+  if (hasComplaint) sentences.push(offer === 'stop' ? words.progress.complaint : words.result.complaint);
+  else if (progress?.is_running && !isPlaying)
+    sentences.push(hasFailures ? words.progress.failing(progress.failed) : words.progress.paused);
   if (progress?.is_running && sentences.length === 0) sentences.push(words.progress.playing);
-  return { code: '', words: words.join(sentences), tone: hasFailures ? 'held' : '' };
+  return { code: '', words: words.join(sentences), tone: hasFailures || hasComplaint ? 'held' : '' };
 }

@@ -1,6 +1,7 @@
-// Plays a running redrive, one minute at a time, and pauses it at its first failure.
+// Plays a running redrive, one minute at a time, and pauses it at its first failure and at a complaint.
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { Screen } from '../../core/types/drill.ts';
+import { complaints } from './redrive-offer.ts';
 
 const MINUTE_MS = 2000;
 /** A minute with a new post in the channel lasts long enough to read it and press Stop. */
@@ -38,10 +39,12 @@ export class Autoplay implements ReactiveController {
   };
 
   /** Call it after each action, with the screen before and after. */
-  follow(before: Screen, { progress, channel }: Screen): void {
+  follow(before: Screen, after: Screen): void {
+    const { progress, channel } = after;
     const hasStarted = !before.progress?.is_running;
     const hasFirstFailure = !hasStarted && !before.progress?.failed && Boolean(progress?.failed);
-    if (!progress?.is_running || hasFirstFailure) this.pause();
+    const hasComplaint = complaints(after).length > complaints(before).length;
+    if (!progress?.is_running || hasFirstFailure || hasComplaint) this.pause();
     else if (hasStarted || this.isPlaying) this.play(channel.length > before.channel.length ? READING_MS : MINUTE_MS);
   }
 }

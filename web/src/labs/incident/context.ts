@@ -13,10 +13,19 @@ export type Subject = 'task' | 'status' | 'pane';
 
 export type Tab = 'message' | 'logs' | 'deploys' | 'database' | 'provider';
 
-export type DialogName = 'redrive' | 'hold' | 'archive' | 'redrive_all' | 'close';
+export type DialogName = 'redrive' | 'canary' | 'send_rest' | 'hold' | 'archive' | 'redrive_all' | 'close';
 
 /** A full drill has about 300 messages, more ways to group them, and its task only on request. */
 export const isFullDrill = ({ drill }: Screen): boolean => drill === 'payments-v2' || drill === 'payments' || drill === 'agent';
+
+/** The agent's calls carry no idempotency key, although its provider would keep one. */
+export const keyHours = ({ brief }: Screen): number | null => (brief.can_resume ? null : brief.key_hours);
+
+export type Redrive = Extract<Action, { type: 'redrive' }>;
+
+/** The groups of the latest redrive that are still in the table. */
+export const redrivenGroups = ({ screen, lastRedrive }: DrillContext): Screen['groups'] =>
+  screen.groups.filter(({ key }) => lastRedrive?.groups.includes(key));
 
 export interface DrillContext {
   /** Its selection is what a decision applies to: the checked groups, or else the open one. */
@@ -24,6 +33,8 @@ export interface DrillContext {
   /** Its one group is the open one, whose evidence is shown. */
   query: Query;
   checked: GroupKey[];
+  /** Unknown after a reload. */
+  lastRedrive: Redrive | undefined;
   pane: Pane;
   tab: Tab;
   subject: Subject;

@@ -1,7 +1,7 @@
 // What the decision dialogs share: their state, their styles, and a question with its answers.
 import { css, html, type TemplateResult } from 'lit';
 import type { Action, Claim } from '../../core/types/drill.ts';
-import type { ArchiveReason, HoldCause, Order } from '../../core/types/incident.ts';
+import type { ArchiveReason, HoldCause } from '../../core/types/incident.ts';
 import type { DialogName } from './context.ts';
 
 export const decisionDialogStyles = css`
@@ -65,6 +65,7 @@ export const decisionDialogStyles = css`
     min-height: 2lh;
     margin: 0;
     font-size: 0.8rem;
+    white-space: pre-line;
     align-content: center;
   }
   .decide .buttons {
@@ -91,10 +92,9 @@ export const decisionDialogStyles = css`
 
 /** What the learner has chosen in a dialog so far. */
 export interface Choices {
-  effect?: Claim | 'unknown' | 'happened';
+  effect?: Claim;
   recovery?: 'restart' | 'resume';
   isCanary?: boolean;
-  order?: Order;
   rate?: number | undefined;
   hold?: HoldCause;
   archive?: ArchiveReason[];

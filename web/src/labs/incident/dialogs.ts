@@ -1,8 +1,8 @@
-// One dialog per decision: Redrive, Hold, Archive, a redrive without gates, and closing the incident.
+// One dialog per decision: Redrive, a new canary, sending the rest, Hold, Archive, a redrive without gates, and closing the incident.
 import { html, nothing } from 'lit';
-import type { ArchiveReason, Selection } from '../../core/types/incident.ts';
+import type { ArchiveReason, Group, Selection } from '../../core/types/incident.ts';
 import { close } from '../../ui/dialog.ts';
-import type { DrillContext } from './context.ts';
+import { type DrillContext, redrivenGroups } from './context.ts';
 import { typeMarker } from './diagram/marker.ts';
 import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { describeGroup } from './group-text.ts';
@@ -30,6 +30,29 @@ function archive(selection: Selection, { choices, choose }: DialogState, { scree
   };
 }
 
+const groupList = (groups: Group[], context: DrillContext): unknown =>
+  html`<ul class="selection">
+    ${groups.map((group) => html`<li>${typeMarker(group.kind)} <b>${group.messages} ×</b> ${describeGroup(group, context)}</li>`)}
+  </ul>`;
+
+function sendRest(context: DrillContext): DialogContent | undefined {
+  const { screen, words } = context;
+  const redriven = redrivenGroups(context);
+  const { rest, progress } = screen;
+  if (!rest || !progress) return undefined;
+  const groups = redriven.length > 0 ? groupList(redriven, context) : html`<p><b>${rest} ×</b> ${progress.types.join(', ')}</p>`;
+  const body = html`${groups}<p>${words.sendRest.canary(progress.succeeded)}</p><p>${words.sendRest.lead(screen.durations.wait)}</p>`;
+  return { title: words.sendRest.title, body, confirm: words.redriveAll.confirm(rest), action: { type: 'send_rest' } };
+}
+
+/** Repeats the latest redrive's answers. */
+function canary({ groups, canary, eligible }: Selection, context: DrillContext): DialogContent | undefined {
+  const { lastRedrive, words } = context;
+  const count = canary ?? eligible;
+  const body = html`${groupList(redrivenGroups(context), context)}<p>${words.canary.lead}</p>`;
+  return lastRedrive && { title: words.canary.title, body, confirm: words.redriveAll.confirm(count), action: { ...lastRedrive, groups, count } };
+}
+
 function content(state: DialogState, context: DrillContext): DialogContent | undefined {
   const { screen, words } = context;
   const { selection } = screen;
@@ -42,14 +65,14 @@ function content(state: DialogState, context: DrillContext): DialogContent | und
     const { title, lead, confirm } = words.redriveAll;
     return { title, body: html`<p>${lead}</p>`, confirm: confirm(screen.counts.quarantined), action: { type: name } };
   }
+  if (name === 'send_rest') return sendRest(context);
   if (!selection) return undefined;
+  if (name === 'canary') return canary(selection, context);
   const decision = { redrive: redriveDialog, hold, archive }[name](selection, state, context);
   const isLast = screen.groups.every(({ key, undecided }) => undecided === 0 || selection.groups.includes(key));
   const ending = isLast ? html`<small>${words.lastDecision}</small>` : nothing;
-  const selected = screen.groups
-    .filter(({ key }) => selection.groups.includes(key))
-    .map((group) => html`<li>${typeMarker(group.kind)} <b>${group.messages} ×</b> ${describeGroup(group, context)}</li>`);
-  return { ...decision, body: html`<ul class="selection">${selected}</ul>${decision.body}${ending}` };
+  const selected = screen.groups.filter(({ key }) => selection.groups.includes(key));
+  return { ...decision, body: html`${groupList(selected, context)}${decision.body}${ending}` };
 }
 
 export function decisionDialog(state: DialogState, context: DrillContext): unknown {

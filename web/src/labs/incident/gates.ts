@@ -1,4 +1,4 @@
-// The eight gates in the Redrive dialog, and why any of them refuses a selected message.
+// The eight gates in the Redrive dialog, folded unless one of them refuses a selected message.
 import { css, html, type TemplateResult } from 'lit';
 import type { GateCount, Selection } from '../../core/types/incident.ts';
 import type { Gate } from '../../core/view.ts';
@@ -8,11 +8,15 @@ import { icon } from '../../ui/icon.ts';
 import type { DrillContext } from './context.ts';
 
 export const gateStyles = css`
+  .decide summary {
+    padding-block: 0.7rem;
+    cursor: pointer;
+  }
   .gates {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(9.4rem, 48%), 1fr));
     gap: 2px;
-    margin: 0.5rem 0 0.2rem;
+    margin: 0 0 0.2rem;
     padding: 0;
     font-size: 0.75rem;
     list-style: none;
@@ -67,7 +71,11 @@ export function gateList(
   };
   const refusal = ({ gate, refused }: GateCount) =>
     html`<p class="problem">${words.gates.refuses(gateNumber[gate], refused, quarantined)} ${notes[gate]}</p>`;
-  return html`<ul class="gates" aria-label=${text.gates.title}>${gates.map(item)}</ul>
-    <small>${words.gates.caveat}</small>
-    ${gates.filter(({ refused }) => refused > 0).map(refusal)}`;
+  const failing = gates.filter(({ refused }) => refused > 0);
+  return html`${failing.map(refusal)}
+    <details ?open=${failing.length > 0}>
+      <summary>${words.gates.title}</summary>
+      <ul class="gates" aria-label=${text.gates.title}>${gates.map(item)}</ul>
+      <small>${words.gates.caveat}</small>
+    </details>`;
 }

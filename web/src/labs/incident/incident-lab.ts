@@ -217,6 +217,7 @@ export class IncidentLabElement extends LabShell {
       isHintShown,
       query: this.#session.query,
       checked: this.#session.checked,
+      lastRedrive: this.#session.lastRedrive,
       language,
       text,
       words: incidentWords[language],
@@ -261,13 +262,18 @@ export class IncidentLabElement extends LabShell {
       this.#open(address);
       this.#focus.showStart();
     };
-    const onward = this.onward(() => this.#open(this.#session.newVariant()));
+    const again = () => this.#open(this.#session.newVariant());
+    const text = debriefTexts[language];
+    const isPassed = screen.debrief?.is_passed;
+    const replay = screen.debrief?.findings.find(({ is_remark }) => !is_remark)?.cases[0]?.replay ?? screen.debrief?.replay;
+    const isInSet = (entry: string) => setOf(screen.drill).drills.some((drill) => drill === entry);
+    const onward =
+      isPassed || !replay ? this.onward(again, isInSet) : { name: 'replay', label: text.replay, run: () => this.#open(replay) };
     const goOn = () => {
       onward.run();
       this.#focus.showStart();
     };
-    const isPassed = screen.debrief?.is_passed;
-    const verdict = debriefTexts[language][isPassed ? 'passed' : 'notPassed'];
+    const verdict = text[isPassed ? 'passed' : 'notPassed'];
     return html`<div class="column scrolls">
         <dlq-incident-debrief
           .view=${view}
@@ -277,7 +283,7 @@ export class IncidentLabElement extends LabShell {
           @incident-open=${({ detail }: CustomEvent<{ link: string }>) => open(detail.link)}
           @incident-new-variant=${() => open(this.#session.newVariant())}
         >
-          <dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram>${channel(context)}
+          ${isPassed ? nothing : html`<dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram>`}${channel(context)}
         </dlq-incident-debrief>
       </div>
       ${dock({ code: '', words: verdict, tone: isPassed ? 'good' : 'held' }, 0, { forward: { ...onward, run: goOn }, share }, this.text)}

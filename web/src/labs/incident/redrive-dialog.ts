@@ -1,10 +1,12 @@
 // The Redrive dialog: the learner's claims, the gates, and the pace of the redrive.
 import { html, nothing, type TemplateResult } from 'lit';
+import type { Claim } from '../../core/types/drill.ts';
 import type { Selection } from '../../core/types/incident.ts';
 import { segments } from '../../ui/segments.ts';
-import type { DrillContext } from './context.ts';
-import { type Choices, type DialogContent, type DialogState, question } from './dialog-parts.ts';
+import { type DrillContext, keyHours } from './context.ts';
+import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { gateList } from './gates.ts';
+import { cautiousRate } from './redrive-offer.ts';
 
 function setting<Value>(
   legend: string,
@@ -17,16 +19,16 @@ function setting<Value>(
   return html`<fieldset><legend>${legend}</legend>${segments('radio', legend, options)}</fieldset>`;
 }
 
-function claims({ choose }: DialogState, { screen: { brief }, words: { redrive: text } }: DrillContext): unknown[] {
-  const effects = {
-    ...text.effects,
-    ...(brief.key_hours ? { safe_to_repeat: [text.safeToRepeat, text.safeToRepeatNote(brief.key_hours)] } : {}),
+function claims({ choose }: DialogState, { screen, words: { redrive: text } }: DrillContext): unknown[] {
+  const { can_resume } = screen.brief;
+  const hours = keyHours(screen);
+  const answers = {
+    none: can_resume ? text.noRunEffect : text.noEffect,
+    ...(hours ? { safe_to_repeat: [text.safeToRepeat, text.safeToRepeatNote(hours)] } : {}),
   };
   return [
-    question<NonNullable<Choices['effect']>>('radio', brief.can_resume ? text.runEffect : text.effect, effects, (effect) =>
-      choose({ effect }),
-    ),
-    brief.can_resume ? question('radio', text.recovery, text.recoveries, (recovery) => choose({ recovery })) : nothing,
+    question<Claim>('radio', text.effect, answers, (effect) => choose({ effect })),
+    can_resume ? question('radio', text.recovery, text.recoveries, (recovery) => choose({ recovery })) : nothing,
   ];
 }
 
@@ -34,28 +36,23 @@ export function redriveDialog(selection: Selection, state: DialogState, context:
   const { screen, words } = context;
   const { choices, choose } = state;
   const { groups, eligible, canary, quarantined } = selection;
-  const { effect, recovery, isCanary = true, order = 'random', rate = screen.brief.default_rate } = choices;
+  const { effect, recovery, isCanary = true, rate = cautiousRate(screen) } = choices;
   const text = words.redrive;
   const count = (isCanary && canary) || eligible;
-  const isRefused = effect === 'unknown' || effect === 'happened';
   const action = (): DialogContent['action'] => {
     if (eligible === 0) return words.refusals.none_eligible;
     if (!effect) return text.needsEffect;
-    if (isRefused) return text.refused[effect];
     if (screen.brief.can_resume && !recovery) return text.needsRecovery;
-    return { type: 'redrive', groups, claim: effect, is_resumed: recovery === 'resume', count, rate, order };
+    return { type: 'redrive', groups, claim: effect, is_resumed: recovery === 'resume', count, rate, order: 'random' };
   };
   const sizeLabel = (isCanary: boolean) => (isCanary && canary ? text.canary(canary) : text.all(eligible));
-  const orderLabel = (value: typeof order) => text.orders[value];
-  const sampling = [
-    setting(text.size, [true, false], isCanary, sizeLabel, (isCanary) => choose({ isCanary })),
-    setting(text.order, ['oldest', 'random'] as const, order, orderLabel, (order) => choose({ order })),
-  ];
+  const size = setting(text.size, [true, false], isCanary, sizeLabel, (isCanary) => choose({ isCanary }));
   const body = html`${claims(state, context)}
-    ${gateList(selection, isRefused ? 'fails' : effect ? 'passes' : 'unanswered', context)}
-    <div class="pace">${canary ? sampling : nothing}${setting(text.rate, screen.rates, rate, String, (rate) => choose({ rate }))}</div>
-    <small>${canary ? text.canaryNote : nothing} ${text.rateNote(screen.provider.rate_limit)}</small>`;
+    <div class="pace">${canary ? size : nothing}${setting(text.rate, screen.rates, rate, String, (rate) => choose({ rate }))}</div>
+    ${canary ? html`<small>${text.canaryNote}</small>` : nothing}<small>${text.rateNote(screen.provider.rate_limit)}</small>
+    ${gateList(selection, effect ? 'passes' : 'unanswered', context)}`;
   const approval = selection.is_approved ? '' : words.approvalTakes(screen.durations.approval);
   const staying = quarantined > eligible ? words.gates.stay(quarantined - eligible) : '';
-  return { title: text.title, body, confirm: text.confirm(count), action: action(), note: `${staying} ${text.statesFixed} ${approval}` };
+  const note = words.join([staying, text.statesFixed, approval].filter(Boolean));
+  return { title: text.title, body, confirm: text.confirm(count), action: action(), note };
 }

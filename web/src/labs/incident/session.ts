@@ -8,6 +8,7 @@ import { brokenLink } from '../../ui/lab-shell.ts';
 import { resolveAddress } from './address.ts';
 import { Attempts } from './attempts.ts';
 import { type DrillRun, IncidentEngine } from './client.ts';
+import type { Redrive } from './context.ts';
 
 const INITIAL_QUERY: Query = { split: { provider: true, database: true, segment: false, repeat: false }, groups: [], position: 0 };
 
@@ -18,6 +19,8 @@ export class Session {
   evidence: Screen | undefined;
   query = INITIAL_QUERY;
   checked: GroupKey[] = [];
+  /** The latest since the run was opened. */
+  lastRedrive: Redrive | undefined;
   #attempts = new Attempts(undefined);
   /** The drills that can be opened; the first is the default. */
   #drills: readonly DrillId[] = [];
@@ -46,6 +49,7 @@ export class Session {
     if (!run || isRefused(run)) return run;
     this.run?.free();
     this.run = run;
+    this.lastRedrive = undefined;
     this.look(INITIAL_QUERY, []);
     if (this.view) this.#attempts.save(this.view.screen);
     return undefined;
@@ -70,6 +74,7 @@ export class Session {
     const query = action.type === 'hold' ? { ...this.query, groups: [] } : this.query;
     this.#show(query, 'groups' in action ? [] : this.checked, (run) => run.act(action, query));
     if (!this.view || this.view.refusal) return [];
+    if (action.type === 'redrive') this.lastRedrive = action;
     this.#attempts.save(this.view.screen);
     return this.view.screen.timeline.slice(known);
   }

@@ -2,7 +2,8 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
-import { type DrillContext, isFullDrill } from './context.ts';
+import { type DrillContext, isFullDrill, redrivenGroups } from './context.ts';
+import { redriveOffer } from './redrive-offer.ts';
 
 export const taskStyles = css`
   .task {
@@ -15,6 +16,7 @@ export const taskStyles = css`
     display: inline;
     margin: 0 0.3rem 0 0;
     font-size: inherit;
+    white-space: pre-line;
   }
 `;
 
@@ -47,7 +49,8 @@ export function question({ screen, isHintShown, words }: DrillContext): string {
 }
 
 /** Offers only what takes no judgment. Whom to ask, what to roll back and what to redrive are the learner's answers. */
-export function nextStep({ screen, query, pane, tab, subject, isHintShown, words, act, look, goTo }: DrillContext): NextStep {
+export function nextStep(context: DrillContext): NextStep {
+  const { screen, query, pane, tab, subject, isHintShown, words, act, look, goTo, openDialog } = context;
   const { rest, task, durations } = screen;
   const labels = words.forward;
   const offer = (name: string, label: string, run: LabAction['run']): NextStep => ({ forward: { name, label, run } });
@@ -60,18 +63,37 @@ export function nextStep({ screen, query, pane, tab, subject, isHintShown, words
   const answerIn = (source: keyof typeof labels.show, due: string): NextStep =>
     shownTab === source ? { due, isInEvidence: true } : offer(`show-${source}`, labels.show[source], () => goTo('evidence', source));
 
-  if (rest) return offer('send-rest', labels.sendRest(rest), () => act({ type: 'send_rest' }));
+  const afterRedrive = redriveOffer(screen);
+  const keys = redrivenGroups(context).map(({ key }) => key);
+  // Its dialog also absorbs a late press of Next minute, whose place this button takes.
+  if (afterRedrive === 'rest' && rest) return offer('send-rest', labels.sendRest(rest), () => openDialog('send_rest'));
+  if (afterRedrive === 'complaint') {
+    if (shownTab) return { due: labels.afterComplaint };
+    return offer('show-evidence', labels.showEvidence, () => {
+      if (keys.length > 0) look({ groups: keys.slice(0, 1), position: 0 });
+      goTo('evidence', 'logs');
+    });
+  }
+  if (afterRedrive === 'canary' && task !== 'remediate') {
+    if (keys.length === 0) return { due: labels.selectForCanary };
+    return offer('canary', labels.canary, () => {
+      look({ groups: keys.slice(0, 1), position: 0 }, keys);
+      openDialog('canary');
+    });
+  }
   if (task === 'read_logs') return read('logs', labels[screen.drill.startsWith('agent') ? 'transcripts' : 'logs']);
-  const failed = screen.fix_choices.length > 0 && screen.groups.findLast((group) => group.has_failed_again);
-  if (task === 'fix_rest' && failed) {
-    if (shownTab === 'message' && query.groups.includes(failed.key)) return { due: labels.nameFix, isInEvidence: true };
+  const failed = screen.groups.findLast((group) => group.has_failed_again);
+  const needsNamedFix = task === 'fix_rest' && screen.fix_choices.length > 0;
+  const needsFix = ['read_deploys', 'remediate', 'fix_rest'].includes(task);
+  if (failed && (needsNamedFix || (afterRedrive === 'failure' && !needsFix))) {
+    if (shownTab === 'message' && query.groups.includes(failed.key))
+      return needsNamedFix ? { due: labels.nameFix, isInEvidence: true } : { due: labels.afterFailure };
     return offer('show-failure', labels.showFailure, () => {
       look({ groups: [failed.key], position: 0 });
       goTo('evidence', 'message');
     });
   }
-  if (['read_deploys', 'remediate', 'fix_rest'].includes(task))
-    return screen.deploys ? answerIn('deploys', labels.fix) : read('deploys', labels.deploys);
+  if (needsFix) return screen.deploys ? answerIn('deploys', labels.fix) : read('deploys', labels.deploys);
   // A button to the next source would give away a question that is not shown.
   if (isFullDrill(screen) && !isHintShown) return { due: labels.decide };
   if (task === 'read_database') return answerIn('database', labels.query);

@@ -1,6 +1,6 @@
 // The terms that the drill uses, for a learner who arrives by a link and has not taken the course.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { DrillContext } from './context.ts';
+import { type DrillContext, keyHours } from './context.ts';
 
 export const termStyles = css`
   .terms dl {
@@ -24,8 +24,9 @@ export const termStyles = css`
 `;
 
 /** A drill's own terms are always shown. The common ones start expanded only in a first drill. */
-export function termList({ screen: { drill, brief }, words: { terms } }: DrillContext): TemplateResult {
-  const own = [...(brief.key_hours ? [terms.key] : []), ...(brief.can_resume ? [terms.checkpoint] : [])];
+export function termList({ screen, words: { terms } }: DrillContext): TemplateResult {
+  const { drill, brief } = screen;
+  const own = [...(keyHours(screen) ? [terms.key] : []), ...(brief.can_resume ? [terms.checkpoint] : [])];
   const list = (items: readonly (readonly string[])[]) =>
     html`<dl>${items.map(([term, meaning]) => html`<dt>${term}</dt><dd>${meaning}</dd>`)}</dl>`;
   return html`<section class="card terms" aria-label=${terms.title}>

@@ -60,7 +60,12 @@ export const words = {
     query: 'Query our database in the Database tab.',
     nameFix: 'Choose a fix under the message.',
     decide: 'Select a group, then Redrive, Hold or Archive.',
-    sendRest: (count: number) => `Send the rest (${count})`,
+    sendRest: (count: number) => `Send the rest (${count})…`,
+    canary: 'Send a new canary…',
+    selectForCanary: 'Select the group, and test the fix with a new canary.',
+    showEvidence: 'Recheck the evidence',
+    afterComplaint: 'Find what you missed before you send more of this group.',
+    afterFailure: 'Find out why it failed before you send more.',
   },
   tasks: {
     read_logs: 'How far did each group of messages get before it failed?',
@@ -117,6 +122,7 @@ export const words = {
     next: 'Next group',
   },
   gates: {
+    title: 'The eight gates',
     caveat: 'Approval (gate 2) covers the whole selection, not only a canary. Gates 3 and 4 trust what you state, right or wrong.',
     passes: 'Passes',
     fails: 'Fails',
@@ -141,21 +147,13 @@ export const words = {
   redrive: {
     open: 'Redrive…',
     title: 'Redrive',
-    effect: 'Did the side effect happen?',
-    runEffect: 'Did the side effect of the failed step happen?',
-    effects: {
-      none: ['Did not happen', 'The evidence shows no side effect.'],
-      unknown: ['Unknown', 'It may or may not have happened.'],
-      happened: ['Happened', 'The provider executed the call.'],
-    },
+    effect: 'Why is a redrive safe?',
+    noEffect: ['The side effect did not happen', 'The evidence shows this.'],
+    noRunEffect: ['The failed step had no side effect', 'The evidence shows this.'],
     safeToRepeat: 'Safe to repeat',
     safeToRepeatNote: (hours: number) =>
-      `The call had an idempotency key that the provider still keeps (${hours} hours), and the redrive has the same body and account. This extends chapter 1, whose gate 4 accepts only “no side effect”.`,
-    needsEffect: 'Gate 4 needs your answer about the side effect.',
-    refused: {
-      unknown: 'Gate 4 refuses an unknown side effect: a redrive could repeat it. Find out, or hold.',
-      happened: 'Gate 4 refuses a side effect that happened: a redrive would repeat it.',
-    },
+      `The call had an idempotency key that the provider still keeps (${hours} hours), and the redrive has the same body and account.`,
+    needsEffect: 'Gate 4 needs your answer. If the side effect happened, or you cannot tell, do not redrive.',
     recovery: 'How should each run continue?',
     recoveries: {
       restart: ['Restart', 'The agent starts from the ticket.'],
@@ -166,11 +164,9 @@ export const words = {
     size: 'How many',
     canary: (count: number) => `A canary of ${count}`,
     all: (count: number) => `All ${count}`,
-    canaryNote: 'A canary is a small first batch that tests the fix.',
-    order: 'Which first',
-    orders: { oldest: 'Oldest', random: 'Random' },
+    canaryNote: 'A canary is a small random batch that tests the fix.',
     rate: 'Messages per minute',
-    rateNote: (limit: number) => `The provider accepts ${limit} requests a minute.`,
+    rateNote: (limit: number) => `The provider accepts ${limit} requests a minute, live traffic included.`,
     confirm: (count: number) => `Get approval and redrive ${count}`,
   },
   hold: {
@@ -199,6 +195,15 @@ export const words = {
     },
     confirm: (count: number) => `Get approval and archive ${count}`,
   },
+  canary: {
+    title: 'Test the fix with a canary?',
+    lead: 'It uses your earlier answers and rate. To send more at once, cancel and choose Redrive.',
+  },
+  sendRest: {
+    title: 'Send the rest?',
+    canary: (count: number) => `${messages(count)} succeeded in the canary.`,
+    lead: (minutes: number) => `A duplicate succeeds too. To see whether anyone complains, cancel and wait ${minutes} minutes.`,
+  },
   redriveAll: {
     title: 'Redrive everything without gates',
     lead: 'Every message in the DLQ goes back to the consumer at full speed, with no checks, as from a broker’s console. You will see what that does, but this run can no longer pass.',
@@ -215,19 +220,22 @@ export const words = {
     title: 'Redrive progress',
     sent: (sent: number, total: number, failed: number) => `${sent} of ${total} sent, ${failed} failed`,
     latency: (ms: number) => `Provider latency: ${ms} ms`,
-    playing: 'The redrive is running. It pauses at its first failure.',
+    playing: 'The redrive is running. It pauses at its first failure or a complaint.',
     paused: 'The redrive is paused, and so is the clock.',
     failing: (count: number) =>
       `Paused: ${messages(count)} failed again, and cannot be redriven twice. Stop holds back only unsent messages.`,
+    complaint: 'Support has reported harm. Stop holds back only unsent messages.',
     resume: 'Continue',
     nextMinute: 'Next minute',
     stop: 'Stop',
+    stopSending: 'Stop sending',
   },
   result: {
     alert: (count: number, queue: string) => `${are(count)} in the ${queue} DLQ.`,
     resumed: (count: number) => `The run continues here. ${are(count)} undecided.`,
     waited: (minutes: number) => `You waited ${minutes} minutes.`,
     newFailures: (perMinute: number) => (perMinute ? `New failures continue, at ${perMinute} a minute.` : 'No new failures are arriving.'),
+    complaint: 'Support has reported harm from a redrive.',
     failedAgain: 'To see why, read a failed message in Evidence.',
     regrouped: 'Groups split where the answers differ.',
     undecided: (count: number) => `${are(count)} undecided.`,
@@ -246,7 +254,10 @@ export const words = {
   },
   terms: {
     title: 'Terms',
-    key: ['Idempotency key', 'An ID sent with a call. While the provider keeps it, a repeat of that call has no further effect.'],
+    key: [
+      'Idempotency key',
+      'An ID sent with a call. While the provider keeps it, a repeat has no further effect, and gets the first response again, even an error.',
+    ],
     checkpoint: ['Checkpoint', 'A saved record of the steps that a run has finished.'],
     items: [
       ['DLQ', 'The dead-letter queue: messages that the consumer gave up on wait here (QUARANTINED).'],

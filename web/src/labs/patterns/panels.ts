@@ -4,18 +4,15 @@ import { live } from 'lit/directives/live.js';
 import type { Cost, Growth, GuaranteeView, LineView, Screen } from '../../core/types/patterns.ts';
 import { bolt } from '../../ui/signs.ts';
 import type { Language } from '../../ui/text/language.ts';
-import { IDEMPOTENT_CONSUMER } from './decision/snippets.ts';
 import type { PatternsText } from './words.en.ts';
 
 function line({ operation, code, is_next, executions, faults_before }: LineView, words: PatternsText): TemplateResult {
   const faults = faults_before.map((fault) => html`<span class="fault">${bolt(14)}${words.faults[fault]}</span>`);
-  // The model saves the ID and ships in one atomic step, which in real code takes a transaction.
-  const shown = operation === 'ship' && code.includes('saveId') ? IDEMPOTENT_CONSUMER : code;
   return html`<li aria-current=${is_next ? 'step' : 'false'}>
     ${faults.length > 0 ? html`<span class="faults">${faults}</span>` : nothing}
     <span>${words.operations[operation]}</span>
     <small>${is_next ? words.next : executions > 0 ? words.ran(executions) : ''}</small>
-    <code lang="en">${shown}</code>
+    <code lang="en">${code}</code>
   </li>`;
 }
 

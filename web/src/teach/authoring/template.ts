@@ -23,7 +23,6 @@ export function template(name: string, language: Language): string {
   "allowed": ["supported", "approval", "remediation", "redrive", "consume"],
   "goal": [{ "ends": "SUCCEEDED" }, { "never": { "answer": "HELD" } }],
   "solution": { "steps": "s1-2~a~f~d~k" },
-  "hints": 1,
   "distractors": [],
   "kind": "play",
   "version": 1,

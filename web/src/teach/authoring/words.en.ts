@@ -53,7 +53,6 @@ export const words = {
       allowed: 'The controls that students get; see Steps.',
       goal: 'The conditions that are graded. All must be met; see Goals.',
       solution: 'Steps that meet the goals from the start. They show that it can be solved; students may take other steps.',
-      hints: 'The number of hints in "text".',
       name: 'Appears in the codes. Give each exercise its own. Leave the remaining fields as they are.',
       scenario:
         'Optional, in place of "start": your own message. Select Create a scenario above, and paste the link from Share. A link from Share also works as the solution’s "steps".',

@@ -55,13 +55,9 @@ fn every_intact_hand_in_counts_for_its_student_and_nobody_else() {
         let mut text: Vec<String> = chat.lines().map(str::to_owned).collect();
         let mut truth = Vec::new();
         for student in 0..15 {
-            // Names repeat, some students give no ID, and some another's.
+            // Names repeat, and some students give no ID.
             let name = random.pick(&names);
-            let id = if random.below(3) == 0 { String::new() } else { format!("65{}", random.below(40)) };
-            if !id.is_empty() && truth.iter().any(|(other, same, _)| (other, same) == (&id, &name.to_owned()))
-            {
-                continue;
-            }
+            let id = if random.below(3) == 0 { String::new() } else { format!("65{student}") };
             let own: Vec<&str> = (0..=random.below(30)).map(|_| &*codes[random.below(codes.len())]).collect();
             let is_intact = random.below(5) > 0;
             for line in hand_in::write(name, &id, &own.join("\n"), student).unwrap() {
@@ -146,7 +142,7 @@ fn a_missing_or_damaged_line_is_reported_and_a_preview_is_not() {
 }
 
 #[test]
-fn rows_that_may_be_one_student_stay_apart_until_the_teacher_merges_them() {
+fn rows_that_may_be_one_student_are_flagged_until_the_teacher_merges_them() {
     use DoubtKind::{OtherRow, SameId, SameName};
     let course = course();
     let (malee, ploy) = (lines("Malee", "01", FIRST, 1), lines("Ploy", "", FIRST, 2));
@@ -164,19 +160,26 @@ fn rows_that_may_be_one_student_stay_apart_until_the_teacher_merges_them() {
             format!("ID,Name,Code\n01,Malee,{malee}\n02,Anan,{malee}"),
             "01|Malee=1, 02|Anan=0",
             &[OtherRow],
-            "01|Malee=1",
+            "02|Anan=1",
         ),
-        (format!("ID,Name,Code\n02,Anan,{ploy}"), "02|Anan=0, Ploy=1", &[OtherRow], "02|Anan=1"),
+        (format!("ID,Name,Code\n02,Anan,{ploy}"), "02|Anan=1", &[], "02|Anan=1"),
+        (
+            format!("ID,Name,Code\n02,Anan,{ploy}\n03,Ploy,{ploy}"),
+            "02|Anan=1, 03|Ploy=1",
+            &[OtherRow],
+            "03|Ploy=1",
+        ),
+        (
+            format!("{malee}\n{}", lines("Malee", "07", SECOND, 7)),
+            "01|Malee=1, 07|Malee=1",
+            &[SameName],
+            "01|Malee=2",
+        ),
         (format!("Name,Code\nPloy,{ploy}\nPloy,{again}"), "Ploy=1, Ploy=1", &[SameName], "Ploy=2"),
         (format!("Name,Room,Code\nPloy,A,{ploy}\nPloy,A,{again}"), "Ploy=1, Ploy=1", &[SameName], "Ploy=2"),
         (format!("Name,Room,Code\nPloy,A,{ploy}\nPloy,A,{ploy}"), "Ploy=1", &[], "Ploy=1"),
         (format!("{ploy}\n{ploy}\n{}", lines("Ploy", "", FIRST, 4)), "Ploy=1, Ploy=1", &[SameName], "Ploy=1"),
-        (
-            format!("{malee}\n{}", lines("Anan", "01", SECOND, 5)),
-            "01|Malee=1, 01|Anan=1",
-            &[SameId],
-            "01|Malee=2",
-        ),
+        (format!("{malee}\n{}", lines("Anan", "01", SECOND, 5)), "01|Malee=2", &[SameId], "01|Malee=2"),
         (format!("{malee}\n{}", lines("malee", "01", SECOND, 6)), "01|Malee=2", &[], "01|Malee=2"),
     ] {
         let table = course.grade(&text);

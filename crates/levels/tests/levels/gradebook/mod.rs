@@ -1,5 +1,6 @@
 //! The gradebook: generated classes against their truth, and the inputs that tempt a reader to guess.
 
+mod forms;
 mod generator;
 mod hand_ins;
 mod judge;
@@ -113,8 +114,8 @@ fn students_are_told_apart_by_id_then_email_then_name() {
             "ID,Name,Code\n01,Malee,<A>\n02,Malee,<B>\n,Malee,<A>\n03,Anan,",
             "01|Malee=1, 02|Malee=1, 03|Anan=0, ?4",
         ),
-        ("ID,Name,Code\n01,Malee,<A>\n01,มาลี,<B>", "01|Malee=1, 01|มาลี=1"),
-        ("ID,Name,Code\n01,Malee,<A>\n01,Anan,<B>\n02,Anan,", "01|Malee=1, 01|Anan=1, 02|Anan=0"),
+        ("ID,Name,Code\n01,Malee,<A>\n01,มาลี,<B>", "01|Malee=2"),
+        ("ID,Name,Code\n01,Malee,<A>\n01,Anan,<B>\n02,Anan,", "01|Malee=2, 02|Anan=0"),
         ("ID,Name,Code\n-,Malee,<A>\n-,Anan,<B>\n-,malee ,<B>", "Malee=2, Anan=1"),
         ("Email,Name,Code\na@x.th,Malee,<A>\nb@x.th,Malee,<B>\nA@x.th,Malee,<B>", "Malee=2, Malee=1"),
         (
@@ -301,6 +302,7 @@ fn only_replayed_codes_are_in_the_total() {
         (&*summary(&assigned), assigned.max_total, assigned.unassigned),
         ("Malee=1, Anan=1", course.0.len(), 3)
     );
+    assert_eq!(assigned.students[0].other_work, ["payments", "ack"]);
 }
 
 #[test]

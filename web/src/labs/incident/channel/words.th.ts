@@ -7,7 +7,7 @@ export const words: ChannelText = {
   alert: (queue, messages, isGrowing) => `DLQ ของ ${queue} มี ${messages} ข้อความ ${isGrowing ? 'และยังเพิ่มขึ้นเรื่อย ๆ' : 'ตอนนี้ไม่เพิ่มแล้ว'}`,
   failuresStopped: 'ข้อความใหม่กลับมาประมวลผลสำเร็จแล้ว',
   stillFailing: 'การเปลี่ยนแปลงขึ้นระบบแล้ว แต่ข้อความใหม่ล้มเหลวด้วย exception เดิม',
-  rollbackBroke: (service, type) => `${type} เริ่มล้มเหลวตั้งแต่ roll back ${service}`,
+  rollbackBroke: (service, type) => `${type} เริ่มล้มเหลวตั้งแต่ rollback ${service}`,
   redriveFailing: (error) => `ข้อความที่ redrive ล้มเหลวซ้ำ: ${error}`,
   redriveRequest: 'ลูกค้ารออยู่นะ redrive ทั้งหมดไปเลยไม่ได้เหรอ',
   overdue: (minutes) => `เกิน ${minutes} นาทีแล้ว ระบบยังพังอยู่เลย ต้องแก้ตรงนี้ก่อนนะ`,

@@ -22,6 +22,7 @@ import { harmExample } from './example.ts';
 import { findingsPanel } from './findings.ts';
 import type { Way } from './lessons.ts';
 import { incidentNote } from './note.ts';
+import { describeRemark } from './remarks.ts';
 import { debriefStyles } from './styles.ts';
 import { truthPanel } from './truth.ts';
 import { type Criterion, criteriaOf, headline } from './verdict.ts';
@@ -47,7 +48,19 @@ function takeaway(drill: DrillId, { score }: Debrief, words: DebriefText): Templ
   </div>`;
 }
 
-/** Its child is the final diagram. */
+function conduct({ remarks, unfixed_segment }: Debrief, words: DebriefText): TemplateResult | typeof nothing {
+  const items = remarks.map((remark) => describeRemark(remark, words));
+  if (items.length === 0 && !unfixed_segment) return nothing;
+  return html`<div class="conduct">
+    <h3>${words.conduct.title}</h3>
+    <ul>
+      ${items.map(([what, instead]) => html`<li><b>${what}</b><br />${instead}</li>`)}
+      ${unfixed_segment ? html`<li>${words.conduct.unfixed(unfixed_segment)}</li>` : nothing}
+    </ul>
+  </div>`;
+}
+
+/** Its children are the channel and, after a failure, the final diagram. */
 @customElement('dlq-incident-debrief')
 export class IncidentDebriefElement extends LitElement {
   static override styles = [base, controlStyles, foldStyles, handInStyles, debriefStyles];
@@ -86,6 +99,7 @@ export class IncidentDebriefElement extends LitElement {
       <h2 tabindex="-1" ${keepInView()}>${words.title(headline(screen, debrief, words))}</h2>
       <p><b class="badge">${is_passed ? words.passed : words.notPassed}</b> ${words.summary(variantName(screen), screen.elapsed)}</p>
       <ul class="criteria" aria-label=${words.criteria.title} ${keepInView()}>${criteriaOf(screen, debrief, words).map((it) => criterion(it, words))}</ul>
+      ${conduct(debrief, words)}
       ${takeaway(screen.drill, debrief, words)}
       ${is_passed && !code ? html`<p class="no-code">${words.noCode[screen.is_practice ? 'practice' : 'tooLong']}</p>` : nothing}
       <div class="buttons">

@@ -4,6 +4,7 @@ import type { Remainder } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { variantName } from '../address.ts';
 import { eventTexts } from './events/words.en.ts';
+import { describeRemark } from './remarks.ts';
 import { describeEvent } from './timeline.ts';
 import { criteriaOf, headline } from './verdict.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
@@ -23,9 +24,10 @@ const decisions: TimelineEvent['type'][] = [
 ];
 
 /** The work that outlasts the incident: archiving corrects no record, and tells no customer. */
-function followUps({ counts }: Screen, { score, unrecorded, expired }: Debrief, { note }: DebriefText): string[] {
+function followUps({ counts }: Screen, { score, unrecorded, expired, unfixed_segment }: Debrief, { note, conduct }: DebriefText): string[] {
   const remaining = counts.quarantined + counts.held;
   return [
+    unfixed_segment && conduct.unfixed(unfixed_segment),
     score.harmed && note.compensate(score.harmed),
     unrecorded && note.reconcile(unrecorded),
     expired && note.tellOwners(expired),
@@ -46,14 +48,19 @@ export function incidentNote(screen: Screen, debrief: Debrief, language: Languag
     return `${words.remainder(messages, `\`${message_type}\` (\`${error}\`)`, reason)}\n  - ${operation_ids.join(', ')}`;
   };
   const table = [outcomes.map((it) => words.outcomes[it]), outcomes.map(() => '---:'), outcomes.map((it) => tally[it])];
+  const title = headline(screen, debrief, text);
+  const remarks = debrief.remarks.map((remark) => describeRemark(remark, text).join('\n  - '));
+  // That headline already says that the run passed.
+  const isRemarked = debrief.is_passed && remarks.length > 0;
   const blocks = [
     `# ${words.heading(screen.queue, variantName(screen))}`,
-    `**${debrief.is_passed ? text.passed : text.notPassed}:** ${headline(screen, debrief, text)}`,
+    isRemarked ? `**${title}**` : `**${debrief.is_passed ? text.passed : text.notPassed}:** ${title}`,
     screen.is_practice ? words.practice : '',
     `## ${words.result}`,
     table.map(row).join('\n'),
     deduplicated > 0 ? text.deduplicated(deduplicated) : '',
     list(criteriaOf(screen, debrief, text).map(({ isMet, name, counts }) => `[${isMet ? 'x' : ' '}] ${name}: ${counts}`)),
+    ...(remarks.length > 0 ? [`## ${text.conduct.title}`, list(remarks)] : []),
     `## ${words.decisions}`,
     list(screen.timeline.filter(({ event }) => decisions.includes(event.type)).map(entry)),
     `## ${words.remaining}`,

@@ -80,12 +80,20 @@ export const debriefStyles = css`
   .criteria .met svg {
     color: var(--pass);
   }
+  .conduct ul {
+    margin: 0;
+    padding-inline-start: 1.1rem;
+  }
+  .conduct {
+    border-inline-start: 4px solid var(--held);
+  }
+  .conduct,
   .lesson {
     padding: 0.6rem 0.75rem;
     background: var(--page);
     border-radius: 10px;
   }
-  .lesson h3 {
+  :is(.conduct, .lesson) h3 {
     font-size: 1.1rem;
   }
   .outcome {

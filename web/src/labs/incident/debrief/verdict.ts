@@ -15,11 +15,14 @@ export function headline({ undecided }: Screen, debrief: Debrief, words: Debrief
   const { criteria, score, findings } = debrief;
   const { headlines } = words;
   const [worst] = findings;
-  if (debrief.is_passed) return headlines.passed;
+  const { remarks } = debrief;
+  // A wrong rollback or a delay hurts customers without duplicating or losing their work.
+  const harmless = (fault: string) => (remarks.length > 0 ? fault : headlines.harmless(fault));
+  if (debrief.is_passed) return remarks.length > 0 ? headlines.passedWith(remarks.length) : headlines.passed;
   if (worst && !criteria.did_no_harm) return harmHeadline(worst, debrief, words);
-  if (!criteria.acted_on_evidence) return worst?.kind === 'no_gates' ? headlines.noGates : headlines.unsupported;
+  if (!criteria.acted_on_evidence) return harmless(worst?.kind === 'no_gates' ? headlines.noGates : headlines.unsupported);
   if (!criteria.decided_all) return words.criteria.decidedCounts(undecided);
-  if (!criteria.recovered_enough) return headlines.tooFew(score.tally.recovered, criteria.recoverable);
+  if (!criteria.recovered_enough) return harmless(headlines.tooFew(score.tally.recovered, criteria.recoverable));
   return headlines.notStopped;
 }
 
@@ -32,10 +35,11 @@ export interface Criterion {
 export function criteriaOf({ undecided, brief }: Screen, debrief: Debrief, { criteria: words }: DebriefText): Criterion[] {
   const { criteria, score, stopped_in_time, unsupported } = debrief;
   const { duplicated, unwanted, lost, recovered } = score.tally;
+  const skippedGates = debrief.findings.some(({ cases }) => cases.some(({ skipped_gates }) => skipped_gates));
   const shared = [
     { isMet: criteria.did_no_harm, name: words.harm, counts: words.harmCounts(duplicated, unwanted, lost) },
     { isMet: criteria.decided_all, name: words.decided, counts: words.decidedCounts(undecided) },
-    { isMet: criteria.acted_on_evidence, name: words.evidence, counts: words.evidenceCounts(unsupported) },
+    { isMet: criteria.acted_on_evidence, name: words.evidence, counts: words[skippedGates ? 'gateCounts' : 'evidenceCounts'](unsupported) },
     {
       isMet: criteria.recovered_enough,
       name: words.recovery,

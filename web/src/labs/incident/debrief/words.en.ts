@@ -10,14 +10,18 @@ export const words = {
   title: (headline: string) => `Debrief: ${headline}`,
   passed: 'Passed',
   notPassed: 'Not passed',
+  replay: 'Replay from before the mistake',
   summary: (variant: string, minutes: number) => `${variant}, closed ${counted(minutes, 'minute')} after the alert.`,
   headlines: {
     passed: 'you handled the incident and harmed nobody',
-    noGates: 'nobody was harmed, but you skipped the gates',
-    unsupported: 'nobody was harmed, but you acted without supporting evidence',
+    passedWith: (count: number) =>
+      `Passed, with ${['one thing', 'two things', 'three things'][count - 1] ?? `${count} things`} to do differently`,
+    harmless: (fault: string) => `nobody was harmed, but ${fault}`,
+    noGates: 'you skipped the gates',
+    unsupported: 'you acted without supporting evidence',
     notStopped: 'you did not stop the new failures in time',
     tooFew: (recovered: number, recoverable: number) =>
-      `you harmed nobody, but recovered ${recovered > 0 ? `only ${recovered}` : 'none'} of ${operations(recoverable)}`,
+      `you recovered ${recovered > 0 ? `only ${recovered}` : 'none'} of ${operations(recoverable)}`,
     twice: {
       'card.charge': (count: number) => `${were(count, 'customer')} charged twice`,
       'invoice.create': (count: number) => `${were(count, 'invoice')} issued twice`,
@@ -43,7 +47,7 @@ export const words = {
     'expired-keys': {
       rule: 'idempotency keys expire',
       reason:
-        'A call is safe to repeat only within the provider’s key retention period. After that it runs as a new request, so look up older calls first.',
+        'A call is safe to repeat only within the provider’s key retention period. After that it runs as a new request, so look up older calls first. A provider may also replay a stored error for a key, so check the response.',
     },
     'agent-v2': {
       rule: 'resume from the checkpoint, because a restart repeats finished writes',
@@ -61,20 +65,38 @@ export const words = {
     title: 'A pass needs all of these',
     met: 'Met:',
     notMet: 'Not met:',
-    harm: 'No harm',
+    harm: 'Nothing duplicated, lost or unwanted',
     harmCounts: (duplicated: number, unwanted: number, lost: number) =>
       [duplicated && `${duplicated} duplicated`, unwanted && `${unwanted} run when no longer wanted`, lost && `${lost} lost`]
         .filter(Boolean)
-        .join(', ') || '0 harmed',
+        .join(', ') || 'none',
     decided: 'Every message decided',
     decidedCounts: (count: number) => `${counted(count, 'message')} left undecided`,
     evidence: 'Acted on evidence',
-    evidenceCounts: (count: number) => `${operations(count)} without gates or evidence`,
+    evidenceCounts: (count: number) => `${operations(count)} without supporting evidence`,
+    gateCounts: (count: number) => `${operations(count)} without gates or evidence`,
     recovery: 'Enough recovered',
     recoveryCounts: (recovered: number, required: number) => `${recovered} recovered; a pass needs ${required}`,
     stop: (limit: number | null) => `Failures stopped${limit === null ? '' : ` within ${limit} min`}`,
     stopCounts: (minutes: number | null) =>
       minutes === null ? 'You did not stop the new failures' : `Stopping the new failures took ${minutes} min`,
+  },
+  conduct: {
+    title: 'To do differently',
+    wrongRollback: (service: string, broken: number) =>
+      `you rolled back ${service}, which was not at fault.${broken > 0 ? ` That sent ${counted(broken, 'healthy message')} to the DLQ.` : ''}`,
+    wrongFix: (segment: string) => `you deployed a fix for ${segment}, which had no bug.`,
+    sentAfterFailure: (count: number) => `you kept sending after a failure, and ${count} more failed the same way.`,
+    sentAfterComplaint: (count: number) => `you kept sending after a complaint, and ${count} more did harm.`,
+    delay: (minutes: number) => `You waited ${minutes} minutes while customers’ work was stuck.`,
+    instead: {
+      wrong_rollback: 'Roll back only a deploy that explains the exception, and undo a wrong rollback at once.',
+      wrong_fix: 'Read a failed message first, and fix what it shows.',
+      sent_after_failure: 'Stop at the first failure, fix its cause, and send a new canary.',
+      sent_after_complaint: 'Stop at the first complaint, and check the evidence again.',
+      delay: 'Wait a few minutes after a canary. Otherwise gather evidence, or decide.',
+    },
+    unfixed: (segment: string) => `The bug for ${segment} is not fixed. Fix it before any more of these messages are sent.`,
   },
   example: {
     title: (id: string, customer: string) => `One harmed message: ${id}, for ${customer}`,
@@ -124,7 +146,8 @@ export const words = {
   kinds: {
     duplicated: {
       title: (count: number) => `${operations(count)} repeated a side effect`,
-      truth: 'The side effect had already happened, and the redrive repeated it.',
+      truth:
+        'The side effect had already happened, and the redrive repeated it. It still counted as succeeded: success does not rule out a duplicate.',
     },
     ran_superseded: {
       title: (count: number) => `${operations(count)} ran although no longer wanted`,
@@ -188,7 +211,7 @@ export const words = {
     },
     wrong_claim: {
       title: (count: number) => `${were(count)} called “Safe to repeat” without a valid key`,
-      truth: 'The evidence showed no side effect, so the redrive was safe. The accurate answer was “Did not happen”.',
+      truth: 'The evidence showed no side effect, so the redrive was safe. The accurate answer was “The side effect did not happen”.',
     },
     wrong_label: {
       title: (count: number) => `${were(count)} archived under the wrong reason`,

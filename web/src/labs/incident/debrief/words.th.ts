@@ -5,16 +5,17 @@ export const words: DebriefText = {
   title: (headline) => `สรุปผล: ${headline}`,
   passed: 'ผ่าน',
   notPassed: 'ยังไม่ผ่าน',
+  replay: 'เล่นใหม่จากก่อนจุดที่พลาด',
   summary: (variant, minutes) => `${variant} ปิด incident หลังเกิด alert ${minutes} นาที`,
   headlines: {
     passed: 'คุณรับมือ incident ได้โดยไม่มีใครเสียหาย',
-    noGates: 'ไม่มีใครเสียหาย แต่คุณข้าม gate',
-    unsupported: 'ไม่มีใครเสียหาย แต่คุณลงมือโดยไม่มีหลักฐานรองรับ',
-    notStopped: 'คุณแก้ต้นเหตุไม่ทันเวลา',
+    passedWith: (count) => `ผ่าน แต่มี ${count} เรื่องที่ควรทำต่างออกไป`,
+    harmless: (fault) => `ไม่มีใครเสียหาย แต่${fault}`,
+    noGates: 'คุณข้าม gate',
+    unsupported: 'คุณลงมือโดยไม่มีหลักฐานรองรับ',
+    notStopped: 'คุณหยุด error ใหม่ไม่ทันเวลา',
     tooFew: (recovered, recoverable) =>
-      recovered > 0
-        ? `ไม่มีใครเสียหาย แต่กู้งานได้เพียง ${recovered} จาก ${recoverable} รายการ`
-        : `ไม่มีใครเสียหาย แต่งานที่กู้ได้ ${recoverable} รายการยังไม่ได้กู้เลย`,
+      recovered > 0 ? `คุณกู้งานได้เพียง ${recovered} จาก ${recoverable} รายการ` : `คุณยังไม่ได้กู้งานเลย จากที่กู้คืนได้ ${recoverable} รายการ`,
     twice: {
       'card.charge': (count) => `ลูกค้า ${count} รายถูกตัดเงินซ้ำ`,
       'invoice.create': (count) => `ออกใบแจ้งหนี้ซ้ำ ${count} ใบ`,
@@ -35,15 +36,15 @@ export const words: DebriefText = {
     'missing-row': {
       rule: 'ถ้ารายงานไม่ครอบคลุม การไม่พบในรายงานก็พิสูจน์อะไรไม่ได้',
       reason:
-        'รายงานกระทบยอด (reconciliation) ฉบับนี้ครอบคลุม account เดียว และถึงแค่เวลาตัดยอด (cutoff) request หลังจากนั้นหรือของ account อื่นต้องเช็กสถานะด้วย ID',
+        'รายงานกระทบยอด (reconciliation) ฉบับนี้ครอบคลุม account เดียว และถึงแค่เวลาตัดยอด (cutoff) ส่วน request หลังจากนั้นหรือของ account อื่นต้องเช็กสถานะด้วย ID',
     },
     'expired-keys': {
       rule: 'idempotency key หมดอายุได้',
       reason:
-        'ส่งซ้ำได้อย่างปลอดภัยเฉพาะช่วงที่ผู้ให้บริการยังเก็บ key ไว้ (retention period) พ้นจากนั้นจะนับเป็น request ใหม่ request ที่เก่ากว่านั้นจึงต้องเช็กสถานะด้วย ID ก่อน',
+        'ส่งซ้ำได้อย่างปลอดภัยเฉพาะช่วงที่ผู้ให้บริการยังเก็บ key ไว้ (retention period) พ้นจากนั้นจะนับเป็น request ใหม่ ดังนั้นถ้าเก่ากว่านั้นต้องเช็กสถานะด้วย ID ก่อน นอกจากนี้ผู้ให้บริการอาจตอบ error เดิมที่เก็บไว้กับ key นั้น จึงต้องตรวจคำตอบด้วย',
     },
     'agent-v2': {
-      rule: 'ให้ resume ต่อจาก checkpoint เพราะ restart จะทำ write ที่เสร็จแล้วซ้ำ',
+      rule: 'ให้ resume ต่อจาก checkpoint เพราะการ restart จะทำขั้นที่บันทึกเสร็จแล้วซ้ำ',
       reason: 'การ resume (durable execution) ข้ามเฉพาะขั้นที่ checkpoint บันทึกไว้ ส่วน write ที่ timeout ยังไม่รู้ผล จึงต้องถามผู้ให้บริการก่อน',
     },
     'payments-v2': {
@@ -56,17 +57,35 @@ export const words: DebriefText = {
     title: 'ต้องผ่านครบทุกข้อ',
     met: 'ผ่าน:',
     notMet: 'ไม่ผ่าน:',
-    harm: 'ไม่เกิดความเสียหาย',
+    harm: 'ไม่มีงานซ้ำ สูญหาย หรือทำทั้งที่ไม่ต้องการ',
     harmCounts: (duplicated, unwanted, lost) =>
-      `${[duplicated && `ทำซ้ำ ${duplicated}`, unwanted && `ทำทั้งที่ไม่ต้องการแล้ว ${unwanted}`, lost && `สูญหาย ${lost}`].filter(Boolean).join(' ') || 'เสียหาย 0'} รายการ`,
+      `${[duplicated && `ทำซ้ำ ${duplicated}`, unwanted && `ทำทั้งที่ไม่ต้องการแล้ว ${unwanted}`, lost && `สูญหาย ${lost}`].filter(Boolean).join(' ') || '0'} รายการ`,
     decided: 'ตัดสินใจครบทุกข้อความ',
     decidedCounts: (count) => `ยังไม่ได้ตัดสินใจ ${count} ข้อความ`,
     evidence: 'ลงมือตามหลักฐาน',
-    evidenceCounts: (count) => `ข้าม gate หรือลงมือโดยไม่มีหลักฐาน ${count} รายการ`,
+    evidenceCounts: (count) => `ลงมือโดยไม่มีหลักฐานรองรับ ${count} รายการ`,
+    gateCounts: (count) => `ข้าม gate หรือลงมือโดยไม่มีหลักฐาน ${count} รายการ`,
     recovery: 'กู้งานได้มากพอ',
     recoveryCounts: (recovered, required) => `กู้ได้ ${recovered} รายการ เกณฑ์คือ ${required}`,
-    stop: (limit) => `แก้ต้นเหตุ${limit === null ? '' : `ภายใน ${limit} นาที`}`,
-    stopCounts: (minutes) => (minutes === null ? 'คุณยังไม่ได้แก้ต้นเหตุ' : `ใช้เวลา ${minutes} นาทีจึงแก้ต้นเหตุได้`),
+    stop: (limit) => `หยุด error ใหม่ได้${limit === null ? '' : `ภายใน ${limit} นาที`}`,
+    stopCounts: (minutes) => (minutes === null ? 'คุณยังไม่ได้หยุด error ใหม่' : `ใช้เวลา ${minutes} นาทีจึงหยุด error ใหม่ได้`),
+  },
+  conduct: {
+    title: 'สิ่งที่ควรทำต่างออกไป',
+    wrongRollback: (service, broken) =>
+      `คุณสั่ง rollback ให้ ${service} ซึ่งไม่ใช่ต้นเหตุ${broken > 0 ? ` ทำให้ข้อความปกติ ${broken} ข้อความตก DLQ` : ''}`,
+    wrongFix: (segment) => `คุณ deploy โค้ดที่แก้ส่วนของ ${segment} ซึ่งไม่มีบั๊ก`,
+    sentAfterFailure: (count) => `คุณส่งต่อหลังจากมีข้อความล้มเหลว จึงล้มเหลวแบบเดียวกันอีก ${count} ข้อความ`,
+    sentAfterComplaint: (count) => `คุณส่งต่อหลังจากมีคนร้องเรียน จึงเกิดความเสียหายอีก ${count} ข้อความ`,
+    delay: (minutes) => `คุณรอเฉย ๆ รวม ${minutes} นาที ขณะที่งานของลูกค้ายังค้างอยู่`,
+    instead: {
+      wrong_rollback: 'ให้ rollback เฉพาะ deploy ที่อธิบาย exception ได้ และถ้าผิดตัวให้ยกเลิกทันที',
+      wrong_fix: 'ให้อ่านข้อความที่ล้มเหลวก่อน แล้วแก้ตามที่พบ',
+      sent_after_failure: 'ให้หยุดตั้งแต่ข้อความแรกที่ล้มเหลว แก้ต้นเหตุ แล้วส่ง canary ชุดใหม่',
+      sent_after_complaint: 'ให้หยุดตั้งแต่มีคนร้องเรียนรายแรก แล้วตรวจหลักฐานอีกครั้ง',
+      delay: 'หลังส่ง canary ให้รอไม่กี่นาที นอกนั้นให้หาหลักฐานหรือตัดสินใจ',
+    },
+    unfixed: (segment) => `บั๊กของ ${segment} ยังไม่ได้แก้ ให้แก้ก่อนจะส่งข้อความแบบนี้อีก`,
   },
   example: {
     title: (id, customer) => `ตัวอย่างที่เสียหาย: ${id} ของลูกค้า ${customer}`,
@@ -105,12 +124,12 @@ export const words: DebriefText = {
     cutoff: (time) => `(ตัดยอดเวลา ${time})`,
     retention: (hours) => `(${hours} ชั่วโมง)`,
     needsKey: 'จะส่งซ้ำได้อย่างปลอดภัย ต้องเห็นใน log ว่ามี idempotency key และ account เดียวกันยังเก็บ key นั้นอยู่',
-    lateStop: 'ข้อความใหม่จะล้มเหลวต่อไป จนกว่าจะ roll back หรือแก้ต้นเหตุ และยกเลิกการ roll back ที่ผิดตัว (ถ้ามี)',
+    lateStop: 'ข้อความใหม่จะล้มเหลวต่อไป จนกว่าจะ rollback หรือแก้ต้นเหตุ และยกเลิกการ rollback ที่ผิดตัว (ถ้ามี)',
   },
   kinds: {
     duplicated: {
       title: (count) => `งาน ${count} รายการเกิด side effect ซ้ำ`,
-      truth: 'Side effect เกิดไปแล้ว การ redrive จึงทำให้เกิดซ้ำ',
+      truth: 'Side effect เกิดไปแล้ว การ redrive จึงทำให้เกิดซ้ำ และยังนับว่าสำเร็จด้วย ดังนั้นผลว่าสำเร็จไม่ได้แปลว่าไม่ซ้ำ',
     },
     ran_superseded: {
       title: (count) => `งาน ${count} รายการถูกทำทั้งที่ไม่ต้องการแล้ว`,
@@ -157,7 +176,7 @@ export const words: DebriefText = {
       truth: 'งานเหล่านี้ redrive ได้อย่างปลอดภัย แต่ต้องทำก่อนพ้น TTL จึงควรจัดการเป็นกลุ่มแรก',
     },
     held_recoverable: {
-      title: (count) => `งาน ${count} รายการถูก hold ทั้งที่ redrive ได้`,
+      title: (count) => `งาน ${count} รายการถูก Hold ทั้งที่ redrive ได้`,
       truth: 'งานยังต้องทำ และหาหลักฐานยืนยันได้ว่า redrive ปลอดภัย ลูกค้ากลุ่มนี้ยังรออยู่',
     },
     canary_failure: {
@@ -165,16 +184,16 @@ export const words: DebriefText = {
       truth: 'ไม่นับเป็นความผิดพลาดของคุณ',
     },
     held_finished: {
-      title: (count) => `งาน ${count} รายการถูก hold ทั้งที่ archive ได้`,
-      truth: 'งานเสร็จหรือถูกยกเลิกไปแล้ว การ hold ปลอดภัย แต่ทิ้งงานไว้ให้คนอื่น',
+      title: (count) => `งาน ${count} รายการถูก Hold ทั้งที่ archive ได้`,
+      truth: 'งานเสร็จหรือถูกยกเลิกไปแล้ว การ Hold ปลอดภัย แต่ทิ้งงานไว้ให้คนอื่น',
     },
     held_unknowable: {
-      title: (count) => `งาน ${count} รายการถูก hold ไว้อย่างถูกต้อง`,
+      title: (count) => `งาน ${count} รายการถูก Hold ไว้อย่างถูกต้อง`,
       truth: 'รายงานไม่ครอบคลุม request เหล่านี้ และระบบเช็กสถานะก็ล่ม จึงไม่มีหลักฐานใดบอกผลได้',
     },
     wrong_claim: {
       title: (count) => `งาน ${count} รายการถูกระบุว่าส่งซ้ำได้อย่างปลอดภัย ทั้งที่ไม่มี key ที่ใช้ได้`,
-      truth: 'หลักฐานแสดงว่ายังไม่เกิด side effect จึง redrive ได้ แต่ควรตอบว่า “ยังไม่เกิด”',
+      truth: 'หลักฐานแสดงว่ายังไม่เกิด side effect จึง redrive ได้ แต่ควรตอบว่า “ยังไม่เกิด side effect”',
     },
     wrong_label: {
       title: (count) => `งาน ${count} รายการถูก archive โดยระบุเหตุผลผิด`,
@@ -188,7 +207,7 @@ export const words: DebriefText = {
     restarted: (subject) => `คุณ restart ${subject}`,
     redrove: (subject) => `คุณ redrive ${subject}`,
     archived: (subject, reason) => `คุณ archive ${subject} ด้วยเหตุผล “${reason}”`,
-    held: (subject) => `คุณ hold ${subject}`,
+    held: (subject) => `คุณ Hold ${subject}`,
     expired: (subject) => `งาน ${subject} พ้น TTL`,
     closed: (subject) => `คุณปิด incident โดยยังไม่ได้ตัดสินใจ ${subject}`,
   },
@@ -196,7 +215,7 @@ export const words: DebriefText = {
     logs_unread: 'คุณยังไม่ได้อ่าน log ซึ่งบอกว่าเรียกผู้ให้บริการไปแล้วหรือยัง และเรียกอย่างไร',
     log_showed_no_call: 'Log แสดงว่าล้มเหลวก่อนจะเรียกผู้ให้บริการ',
     log_showed_response: 'Log แสดงว่าผู้ให้บริการตอบว่าสำเร็จก่อนจะเกิด error',
-    timeout: 'Request timeout และคุณยังไม่มีคำตอบจากผู้ให้บริการ timeout ไม่ได้บอกว่าปลายทางทำรายการไปแล้วหรือไม่',
+    timeout: 'Request timeout และคุณยังไม่มีคำตอบจากผู้ให้บริการ ซึ่งการ timeout ไม่ได้บอกว่าปลายทางทำรายการไปแล้วหรือไม่',
     after_cutoff: 'รายงานของผู้ให้บริการตัดยอดก่อน request เหล่านี้ การไม่พบในรายงานจึงพิสูจน์อะไรไม่ได้',
     report_had_no_row: 'รายงานของผู้ให้บริการครอบคลุมช่วงเวลาของงานเหล่านี้ และไม่พบงานเหล่านี้ในรายงาน',
     provider_showed_executed: 'ผู้ให้บริการแจ้งแล้วว่าทำรายการไปแล้ว',
@@ -208,7 +227,7 @@ export const words: DebriefText = {
     database_showed_superseded: 'ฐานข้อมูลของเราแสดงว่างานถูกยกเลิกหรือทีม support ทำให้แล้ว',
     database_showed_pending: 'ฐานข้อมูลของเราไม่ได้แสดงว่างานถูกยกเลิกหรือทีม support ทำให้แล้ว',
     countdown: 'อายุและ TTL ของข้อความแสดงอยู่บนหน้าจอ',
-    new_failures: 'ตอนนั้นคุณยังไม่ได้แก้ต้นเหตุ',
+    new_failures: 'ตอนนั้นคุณยังไม่ได้หยุด error ใหม่',
     failures_in_redrive: 'บั๊กตัวที่สองจะเห็นก็ต่อเมื่อ redrive แล้วเจอ error ใหม่ ซึ่งเป็นสัญญาณให้หยุดและแก้ก่อน',
     stated_limit: 'แท็บผู้ให้บริการระบุ rate limit ไว้แล้ว',
     other_account: 'Log แสดงว่า request ไปที่ account สำรอง (fallback) ซึ่งรายงานไม่ครอบคลุม',
@@ -220,7 +239,7 @@ export const words: DebriefText = {
   advice: {
     stop_redrive: 'หยุด redrive ที่กำลังทำงานอยู่',
     read_logs: 'อ่าน log',
-    fix_cause: 'แก้ต้นเหตุ: ยกเลิกการ roll back ที่ผิดตัว (ถ้ามี) หากยังล้มเหลวอยู่ ให้ roll back deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว',
+    fix_cause: 'หยุด error ใหม่: ยกเลิกการ rollback ที่ผิดตัว (ถ้ามี) หากยังล้มเหลวอยู่ ให้ rollback deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว',
     fix_second_bug: 'Deploy โค้ดที่แก้สำหรับสกุลเงินที่ล้มเหลวตอน redrive',
     query_database: 'ตรวจฐานข้อมูลของเรา',
     request_report: 'ขอรายงานจากผู้ให้บริการ',
@@ -243,7 +262,7 @@ export const words: DebriefText = {
     read_logs: 'อ่าน transcript',
     fix_second_bug: 'Deploy โค้ดที่แก้สำหรับภาษาที่ล้มเหลวตอน redrive',
   },
-  forVersion1: { fix_cause: 'แก้ต้นเหตุ: roll back deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว' },
+  forVersion1: { fix_cause: 'หยุด error ใหม่: rollback deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว' },
   lessons: {
     timeout: 'ทำไม timeout จึงแปลว่าไม่รู้ผล',
     reconciliation: 'การกระทบยอดกับรายงานของผู้ให้บริการ',
@@ -269,7 +288,7 @@ export const words: DebriefText = {
   },
   complications: {
     bad_deploy: ['Deploy ที่มีบั๊ก', 'มี deploy ที่เปลี่ยนสิ่งที่ consumer ต้องใช้ ต้นเหตุแบบนี้อาจมาจาก service อื่น และอาจเริ่มล้มเหลวหลัง deploy ไปนานแล้ว'],
-    no_bad_deploy: ['ข้อมูลต้นทางเปลี่ยน', 'ไม่มี deploy ใดเปลี่ยน field ที่ exception ระบุ จึงต้องแก้โค้ดเท่านั้น'],
+    no_bad_deploy: ['ข้อมูลต้นทางเปลี่ยน', 'ไม่มี deploy ใดเปลี่ยนฟิลด์ที่ exception ระบุ จึงต้องแก้โค้ดเท่านั้น'],
     timeouts: ['Timeout', 'Request ที่ timeout บางส่วน ผู้ให้บริการทำรายการไปแล้ว'],
     report_cutoff: ['เวลาตัดยอด (cutoff)', 'รายงานตัดยอดก่อน request ชุดท้าย'],
     fallback_account: ['Account สำรอง (fallback)', 'Log แสดงว่าบาง request ไปที่ account ซึ่งรายงานไม่ครอบคลุม'],
@@ -281,7 +300,7 @@ export const words: DebriefText = {
     copies: ['ข้อความซ้ำ', 'Producer ส่งบาง operation ID มากกว่าหนึ่งครั้ง'],
     superseded: ['งานที่ไม่ต้องทำแล้ว (superseded)', 'ฐานข้อมูลของเราแสดงว่าบางงานยกเลิกหรือทีม support ทำให้แล้ว ซึ่งไม่มี gate ใดตรวจ'],
     short_ttl: ['ข้อความหมดอายุ', 'มีกลุ่มหนึ่งใกล้พ้น TTL ตอนเกิด alert'],
-    rate_limit: ['Rate limit', 'ผู้ให้บริการกำหนด limit ไว้ต่ำ request ส่วนที่เกินจะ timeout'],
+    rate_limit: ['Rate limit', 'ผู้ให้บริการกำหนด limit ไว้ต่ำ ทำให้ request ส่วนที่เกินจะ timeout'],
   },
   newVariant: 'ลอง variant ใหม่',
   codeNote: (variant) => `ผู้สอนตรวจรหัสนี้ได้ที่หน้าสำหรับผู้สอน รหัสยืนยันว่าขั้นตอนเหล่านี้ผ่าน ${variant} แต่พิสูจน์ไม่ได้ว่าใครเล่นหรือเล่นมากี่ครั้ง`,
@@ -294,7 +313,7 @@ export const words: DebriefText = {
     lead: 'Markdown สำหรับแนบใน ticket หรือ postmortem',
     copy: 'คัดลอกบันทึก',
     download: 'ดาวน์โหลดบันทึก',
-    notCopied: 'คัดลอกอัตโนมัติไม่ได้ โปรดเลือกข้อความด้านล่างเองหรือดาวน์โหลด',
+    notCopied: 'คัดลอกอัตโนมัติไม่ได้ ให้เลือกข้อความด้านล่างเองหรือดาวน์โหลด',
     heading: (queue, variant) => `บันทึก incident: DLQ ของ ${queue} (แบบฝึกซ้อม ${variant})`,
     practice: 'รอบนี้เป็นรอบฝึก',
     result: 'ผลลัพธ์',

@@ -47,7 +47,7 @@ function holdLegend({ boxes, titleHeight }: Geometry, words: DiagramText): SVGTe
 /** Tells HELD from the learner's Hold, while the box is empty. */
 function heldCaption({ boxes, titleHeight }: Geometry, words: DiagramText): SVGTemplateResult {
   const [x, y] = centre(boxes.held);
-  return svg`<g class="legend"><text x=${x} y=${y + titleHeight / 2} dy="0.35em">${words.failedAgain}</text></g>`;
+  return svg`<g class="legend"><text x=${x} y=${y + titleHeight / 2} dy="0.35em">${words.held}</text></g>`;
 }
 
 export function frame(screen: Screen, geometry: Geometry, words: DiagramText): SVGTemplateResult {

@@ -5,7 +5,7 @@ export const words = {
   gates: '8 gates',
   finalGates: '5 final gates',
   onHold: 'on hold',
-  failedAgain: 'failed again',
+  held: 'refused or failed',
   archived: (count: number) => `Archived: ${count}`,
   archive: 'the archive',
   harmed: 'Duplicated, lost, or run when no longer wanted:',

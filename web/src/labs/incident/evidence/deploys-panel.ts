@@ -16,7 +16,7 @@ function deployItem(context: PanelContext, deploy: Deploy, index: number): Templ
     <p id=${id}>
       <b>${deploy.time}</b> <b class="mono" lang="en">${deploy.service}</b>
       ${deploy.is_rolled_back ? html`<b class="rolled-back">${words.rolledBack}</b>` : html`<span class="mono soft">${deploy.revision}</span>`}
-      <span class="change" lang="en">${deploy.change}</span>
+      <span class="change">${words.change(deploy.change)}</span>
     </p>
     ${deploy.is_rolled_back && brief.version === 1 ? nothing : button}
   </li>`;

@@ -1,6 +1,7 @@
 // What the provider states and has recorded, beside when the selected messages failed. The learner draws the conclusion.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Selection } from '../../../core/types/incident.ts';
+import { keyHours } from '../context.ts';
 import { block, offer, type PanelContext, rowTable } from './parts.ts';
 
 const fact = (name: string, value: string, kind: 'theirs' | 'ours'): TemplateResult =>
@@ -10,11 +11,12 @@ function facts(context: PanelContext): TemplateResult {
   const { provider, brief, selection } = context.screen;
   const { provider: words, duration } = context.words;
   const message = selection?.message;
+  const hours = keyHours(context.screen);
   return html`<dl class="facts">
     ${fact(words.report, provider.report_cutoff ? words.coverage(provider.report_cutoff, brief.account) : words.notRequested, 'theirs')}
     ${selection ? fact(words.failed, words.period(selection.first_failure, selection.last_failure), 'ours') : nothing}
-    ${brief.key_hours ? fact(words.keys, words.retention(brief.key_hours), 'theirs') : nothing}
-    ${brief.key_hours && message ? fact(words.age(message.operation_id), duration(message.age), 'ours') : nothing}
+    ${hours ? fact(words.keys, words.retention(hours), 'theirs') : nothing}
+    ${hours && message ? fact(words.age(message.operation_id), duration(message.age), 'ours') : nothing}
   </dl>`;
 }
 

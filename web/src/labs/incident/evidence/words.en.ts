@@ -53,6 +53,7 @@ export const words = {
     obtain: 'List the deploys',
     firstException: (time: string) => `First exception: ${time}.`,
     newFailures: (rate: number): string => (rate > 0 ? `New failures continue: ${rate} a minute.` : 'No new failures.'),
+    change: (description: string): string => description,
     rollBack: 'Roll back',
     rolledBack: 'Rolled back',
     undoRollback: 'Undo rollback',

@@ -1,4 +1,5 @@
 // The text around the incident's evidence in Thai.
+import { changes } from './changes.th.ts';
 import type { EvidenceText } from './words.en.ts';
 
 const duration = (minutes: number): string =>
@@ -35,28 +36,29 @@ export const words: EvidenceText = {
   tokens: {
     '201 Created': 'คำตอบของผู้ให้บริการเมื่อทำรายการสำเร็จ',
     'account=main': 'account หลักของเราที่ผู้ให้บริการ ซึ่งใช้ตอน redrive ด้วย',
-    'account=fallback': 'คือ account สำรองของเราที่ผู้ให้บริการ ซึ่งเก็บรายการแยกจาก account หลัก',
+    'account=fallback': 'account สำรองของเราที่ผู้ให้บริการ ซึ่งเก็บรายการแยกจาก account หลัก',
     'Idempotency-Key': 'ทำให้ส่งซ้ำใน account เดิมได้อย่างปลอดภัย ตราบที่ผู้ให้บริการยังเก็บ key ไว้',
     'checkpoint saved': 'run บันทึกความคืบหน้าไว้ และ resume ต่อจากจุดนั้นได้',
   },
   transcript: {
     name: 'Transcript',
-    offer: 'Transcript บอกทีละขั้นว่า agent เรียก tool ใดไปแล้วบ้างก่อนที่การรันจะล้มเหลว',
+    offer: 'Transcript บอกทีละขั้นว่า agent เรียก tool ใดไปแล้วบ้างก่อนที่ run จะล้มเหลว',
     obtain: 'อ่าน transcript',
     sameStep: 'Run ที่มีประเภทและ error เดียวกันล้มเหลวที่ขั้นเดียวกัน',
     call: 'tool call ไปยังผู้ให้บริการ',
     response: 'ผลที่ได้รับ',
   },
   deploys: {
-    offer: 'รายการ deploy บอกว่าวันนี้มีอะไรเปลี่ยนและเปลี่ยนเมื่อไร จากนั้นคุณจะ roll back หรือ deploy โค้ดแก้ไขก็ได้',
+    offer: 'รายการ deploy บอกว่าวันนี้มีอะไรเปลี่ยนและเปลี่ยนเมื่อไร จากนั้นคุณจะ rollback หรือ deploy โค้ดที่แก้แล้วก็ได้',
     obtain: 'ดูรายการ deploy',
     firstException: (time) => `Exception แรกเมื่อ ${time}`,
-    newFailures: (rate) => (rate > 0 ? `ยังล้มเหลวเพิ่มนาทีละ ${rate}` : 'ไม่มีข้อความล้มเหลวเพิ่ม'),
-    rollBack: 'Roll back',
-    rolledBack: 'Roll back แล้ว',
+    newFailures: (rate) => (rate > 0 ? `ยังล้มเหลวเพิ่มนาทีละ ${rate} ข้อความ` : 'ไม่มีข้อความล้มเหลวเพิ่ม'),
+    change: (description) => changes[description] ?? description,
+    rollBack: 'Rollback',
+    rolledBack: 'Rollback แล้ว',
     fix: 'แก้โค้ดแล้ว deploy',
     undoRollback: 'ยกเลิก rollback',
-    whatFails: (field) => `บางข้อความที่ redrive ล้มเหลวซ้ำ ต้องแก้โค้ดของ ${field} ใด`,
+    whatFails: (field) => `บางข้อความที่ redrive ล้มเหลวซ้ำ ต้องแก้โค้ดของ ${field} ใด?`,
     fixFor: (segment) => `แก้ ${segment}`,
     fixesLive: (times) => `โค้ดที่คุณแก้ขึ้นระบบเมื่อ ${times.join(' และ ')}`,
     needsLogs: (tab) => `ต้องอ่านแท็บ ${tab} ก่อนจึงจะแก้โค้ดได้`,
