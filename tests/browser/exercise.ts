@@ -27,7 +27,7 @@ export const handIn = (place: Place): Locator => place.locator('.hand-in summary
 export const openHandIn = (place: Place): Promise<void> => handIn(place).press('Enter');
 
 /** It exists once there is a code, and is hidden until Hand in is opened. */
-export const codeField = (place: Place): Locator => place.locator('.hand-in input');
+export const codeField = (place: Place): Locator => place.locator('.hand-in input[readonly]');
 
 /** Everything in browser storage. On the course's path an exercise stores its code without showing it. */
 export const stored = (page: Page): Promise<string> => page.evaluate(() => Object.values({ ...localStorage }).join('\n'));

@@ -33,6 +33,7 @@ export async function gradeClass(page: Page, drillCode: string): Promise<void> {
       `0065\tMalee\t"${everything.join('\n')}"`,
     ];
     await card.getByRole('textbox', { name: words.field }).fill(rows.join('\n'));
+    await card.getByRole('combobox', { name: words.assign.label }).selectOption(words.assign.submitted);
     await button(words.grade).click();
     await expect(total('Malee')).toHaveText('47');
     await expect(total('=1+1')).toHaveText('2');

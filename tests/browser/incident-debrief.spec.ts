@@ -50,7 +50,7 @@ test('the debrief explains a harm, and only a first attempt earns a code', async
   await expect(page.locator('.picker')).toHaveValue('first-incident');
   await expect(forward(page)).toHaveAttribute('data-action', 'next-entry');
   await openHandIn(page);
-  await expect(debrief.getByRole('textbox')).toHaveValue(/^dlq1\.first-incident\./);
+  await expect(debrief.locator('input[readonly]')).toHaveValue(/^dlq1\.first-incident\./);
 
   await debrief.getByRole('button', { name: words.newVariant }).click();
   await expect(page).toHaveURL(/[#.]first-incident-(?!1$)\d+$/);

@@ -96,10 +96,9 @@ test('a complaint after a canary replaces "Send the rest" with the evidence', as
 });
 
 test('a pass after a wrong rollback and a long wait lists both, in the note too', async ({ page, opened }) => {
-  const steps = (await referenceLink('missing-row-1')).split('.')[2] ?? '';
+  const steps = (await referenceLink('missing-row-3')).split('.')[2] ?? '';
   // The rollback is undone at once, so the few messages that it broke can be held.
-  const [decisions = ''] = steps.split('~z');
-  await opened(`2.incident.d~u0~n0~w7~${decisions}~h0-3..p.missing-row-1`);
+  await opened(`2.incident.d~u-0~n-0~w7~${steps}~h0-3..p.missing-row-3`);
   const debrief = page.locator('dlq-incident-debrief');
   await expect(debrief.locator('h2')).toContainText(debriefWords.headlines.passedWith(2));
   await expect(debrief.locator('.conduct li b')).toHaveText([/not at fault\. That sent \d+ healthy message/, /You waited 35 minutes/]);

@@ -308,7 +308,7 @@ test('it works from a plain script tag, and through a bundler, whose one script 
   await leadToSuccess(page, 'en');
   expect(elsewhere.asked.filter((url) => url.startsWith(`${bundled}/assets/`))).toEqual([expect.stringMatching(/\.js$/)]);
   await new Lab(page, 'en').panel('share');
-  const code = page.getByRole('region', { name: toolsTexts.en.embed.title }).getByRole('textbox', { name: 'HTML' });
-  await expect(code).toHaveValue(/^<iframe src="https:\/\/lab\.example\/embed\.html\?lab=lifecycle/);
+  await expect(page.getByText(toolsTexts.en.embed.unpublished)).toBeVisible();
+  await expect(page.getByRole('textbox', { name: 'HTML' })).toHaveCount(0);
   await expectPackageToRun(project, page, elsewhere);
 });

@@ -5,8 +5,8 @@ import { words as overview } from '../../web/src/site/text/overview.en.ts';
 import { progressFragment } from '../../web/src/site/transfer/format.ts';
 import { words } from '../../web/src/site/transfer/words.en.ts';
 import { words as gradebook } from '../../web/src/teach/gradebook/words.en.ts';
+import { words as form } from '../../web/src/ui/hand-in-form/words.en.ts';
 import { faults } from './axe.ts';
-import { openHandIn } from './exercise.ts';
 
 const released: Record<string, string[]> = JSON.parse(readFileSync(new URL('../released/level-codes.json', import.meta.url), 'utf8'));
 const [FIRST = '', SECOND = '', THIRD = ''] = released['levels'] ?? [];
@@ -32,17 +32,20 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
   await expect(page).toHaveURL(/practice\.html\?lang=en$/);
 
   await page.evaluate(() => Object.assign(navigator.clipboard, { writeText: () => Promise.reject(new Error()) }));
-  await button(words.handIn).click();
-  await expect(status).toHaveText(words.needsName);
+  const result = card.locator('.hand-in-result');
+  await button(form.handIn).click();
+  await expect(result).toHaveText(form.needs.name);
   await page.keyboard.type('Malee\n');
-  await expect(status).toContainText(words.notCopied);
-  const all = card.getByRole('textbox', { name: words.fields.handIn });
+  await expect(result).toHaveText(form.needs.id);
+  await page.keyboard.type('6501\n');
+  await expect(result).toContainText(form.notCopied);
+  const all = card.getByRole('textbox', { name: form.field });
   await expect(all).toBeFocused();
   const [, payload = ''] = (await all.inputValue()).split('.');
   const unmarked = [FIRST, SECOND, CASE, CUSTOM].map((code) => code.split('.').slice(1, -1).join('.'));
   expect(Buffer.from(payload, 'base64url').toString().split('\n').slice(1)).toEqual([
     'Malee',
-    '',
+    '6501',
     ...unmarked,
     'dlqs1.ack-order.py.own',
     '',
@@ -71,20 +74,20 @@ test('hand-ins from one computer name their students, and the teacher settles wh
   await page.goto(`./levels.html?lang=en&solved=${FIRST}`);
   await expect(page.getByText('1 of 13 solved')).toBeVisible();
   await page.route('**/levels_bg-*.wasm', (route) => route.abort(), { times: 1 });
-  await openHandIn(page);
-  await page.getByRole('link', { name: 'Hand in with your name' }).click();
+  await page.goto('./practice.html?lang=en#codes');
   await page.getByRole('alert').getByRole('button', { name: overview.retry }).click();
   await expect(page.getByText('1 of 79 solved')).toBeVisible();
 
   const handIn = async (shown: string, name: string, id: string) => {
     await page.reload();
-    await expect(card.getByLabel(words.student.name)).toHaveValue(shown);
-    await card.getByLabel(words.student.name).fill(name);
-    await card.getByLabel(words.student.id).fill(id);
-    await card.getByRole('button', { name: words.handIn }).click();
-    return card.getByRole('textbox', { name: words.fields.handIn }).inputValue();
+    await expect(card.getByLabel(form.student.name)).toHaveValue(shown);
+    await card.getByLabel(form.student.name).fill(name);
+    await card.getByLabel(form.student.id).fill(id);
+    await card.getByRole('button', { name: form.handIn, exact: true }).click();
+    if (shown) await card.getByRole('button', { name: form.mine }).click();
+    return card.getByRole('textbox', { name: form.field }).inputValue();
   };
-  const lines = [await handIn('', 'มาลี', '6501'), await handIn('มาลี', 'Ploy', ''), await handIn('Ploy', 'Ploy', '')];
+  const lines = [await handIn('', 'มาลี', '6501'), await handIn('มาลี', 'Ploy', '6502'), await handIn('Ploy', 'Ploy', '6520')];
   expect(await faults(page)).toEqual([]);
 
   await page.goto('./teach.html?lang=en#codes');
@@ -92,6 +95,9 @@ test('hand-ins from one computer name their students, and the teacher settles wh
   await card.getByRole('textbox', { name: gradebook.field }).fill(chat.join('\n'));
   await card.getByRole('button', { name: gradebook.grade, exact: true }).click();
   const totals = card.locator('tbody td.total');
+  // Neither code is on the course's path.
+  await expect(card.locator('.other-work summary')).toHaveText(Array(4).fill(gradebook.otherWork(1)));
+  await card.getByRole('combobox', { name: gradebook.assign.label }).selectOption('DLQ exercises');
   await expect(card.locator('tbody th bdi')).toHaveText(['Anan', 'มาลี', 'Ploy', 'Ploy']);
   await expect(totals).toHaveText(['1?', '1', '1?', '1?']);
   await expect(card.getByRole('list', { name: gradebook.lists.broken })).toContainText('Line 5 · มาลี');
@@ -100,8 +106,12 @@ test('hand-ins from one computer name their students, and the teacher settles wh
   expect(readFileSync(await file.path(), 'utf8')).toContain(gradebook.guessed('4'));
 
   await card.getByLabel(gradebook.confirm).check();
-  const merge = card.getByLabel(gradebook.merge('Ploy (Line 2), Ploy (Line 3)'));
+  const merge = card.getByRole('radiogroup', { name: '6502 Ploy (Line 2), 6520 Ploy (Line 3)' }).getByLabel(gradebook.oneStudent);
   await merge.press('Space');
   await expect(totals).toHaveText(['1', '1', '1']);
   await expect(merge).toBeFocused();
+
+  await card.getByRole('textbox', { name: gradebook.field }).fill([`10:31\tKrit\t${SECOND}`, ...chat].join('\n'));
+  await card.getByRole('button', { name: gradebook.grade, exact: true }).click();
+  await expect(card.locator('tbody th bdi')).toHaveText(['Krit', 'Anan', 'มาลี', 'Ploy']);
 });

@@ -1,9 +1,9 @@
 // The links, page addresses, browser storage, hand-ins and SCORM data of release 49357560 open with the same facts.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { words as transfer } from '../../web/src/site/transfer/words.en.ts';
 import { words as authoring } from '../../web/src/teach/authoring/words.en.ts';
 import { words as gradebook } from '../../web/src/teach/gradebook/words.en.ts';
+import { words as transfer } from '../../web/src/ui/hand-in-form/words.en.ts';
 import { expect, test } from './elsewhere.ts';
 import { recordIn, serveCourse, versions } from './lms.ts';
 import { open } from './released-links.ts';
@@ -82,6 +82,7 @@ test.describe('the browser storage of 49357560', () => {
   test('grades the hand-ins with the teacher’s own exercise', async ({ page }) => {
     await openWithStorage(page, 'teach.html#codes');
     await page.getByRole('textbox', { name: gradebook.field }).fill(handIns.flatMap(({ lines }) => lines).join('\n'));
+    await page.getByRole('combobox', { name: gradebook.assign.label }).selectOption(gradebook.assign.submitted);
     await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
     const total = (name: string) => page.getByRole('row', { name }).getByRole('cell').first();
     await expect(total('มาลี ใจดี')).toHaveText('2');

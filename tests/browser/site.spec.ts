@@ -199,7 +199,8 @@ test('the last stop counts what the learner finished, and hands it in', async ({
   await page.evaluate((entries) => void Object.assign(localStorage, entries), stored);
   await page.goto('./learn.html#end');
   await expect(page.locator('.finished .badge')).toHaveText(['1 of 4', '1 of 11', '1 of 11', '1 of 2']);
-  await page.locator('.hand-in input').first().fill('Malee');
+  await page.locator('[name=name]').fill('Malee');
+  await page.locator('[name=id]').fill('6501');
   await page.getByRole('button', { name: 'Hand in' }).click();
   await expect(page.getByLabel('Your hand-in')).toHaveValue(/dlqh1/);
 });

@@ -61,6 +61,7 @@ function area(name: 'localStorage' | 'sessionStorage') {
         storage.setItem(key, typeof value === 'string' ? value : value(storage.getItem(key) ?? ''));
         return true;
       }, false),
+    remove: (key: string): void => attempt((storage) => storage.removeItem(key), undefined),
     keys: (): string[] => attempt(Object.keys, []),
   };
 }

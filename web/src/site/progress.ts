@@ -1,10 +1,10 @@
 // How far the learner is on the path and in each practice set, and where to continue.
 import { html, nothing, type TemplateResult } from 'lit';
 import { outline } from '../../build/outline.ts';
-import { Passes, type PassKind } from '../labs/code/passes.ts';
 import { isComplete, RESUME, savedAnswers } from '../labs/lifecycle/cases/progress.ts';
 import { CORE_CASES } from '../labs/triage-cases/core-cases.ts';
 import { FirstAnswers } from '../labs/triage-cases/first-answers.ts';
+import { Passes, type PassKind } from '../ui/code-passes.ts';
 import { type Completion, exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { type CourseStop, coursePath, type Link } from './course.ts';

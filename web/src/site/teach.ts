@@ -1,5 +1,5 @@
 // The Teach page, in the order of a teacher's work: prepare material, publish it, teach with it, and grade.
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { outline } from '../../build/outline.ts';
 import { form } from '../core/form.ts';
@@ -19,6 +19,7 @@ import { exerciseSetsOf } from './course.ts';
 import { namesIn } from './lab-names.ts';
 import { scormCard } from './scorm/teach-card.ts';
 import type { LabName } from './structure.ts';
+import { assignmentsOf } from './teach/assignments.ts';
 import { jumpLinks, materialCard } from './teach/cards.ts';
 import { navigationTexts } from './text/navigation.ts';
 import { overviewTexts } from './text/overview.ts';
@@ -70,7 +71,9 @@ function gradebook(site: SiteContext): TemplateResult {
     exercises: exercisesOf(site, name),
     verifier: verifierOf(name),
   }));
-  const course: Course = { sets, codingTasks: exercisesOf(site, 'code'), titled: codeTitles(site) };
+  const codingTasks = exercisesOf(site, 'code');
+  const assignments = assignmentsOf(site, [...sets, { name: 'code', exercises: codingTasks }]);
+  const course: Course = { sets, codingTasks, assignments, titled: codeTitles(site) };
   return html`<section class="site-card" id="codes"><dlq-gradebook .course=${course} .language=${site.language}></dlq-gradebook></section>`;
 }
 
@@ -122,6 +125,7 @@ function embedding({ language, labs }: SiteContext, { lab, kind, copied }: Teach
     <h2>${words.title}</h2>
     <p>${words.lead}</p>
     <div class="buttons">${select('lab', labOptions)}${select('kind', kindOptions)}</div>
+    ${kind === 'frame' ? html`<p class="note">${words.frameNote}</p>` : nothing}
     <label class="field"><span>HTML</span><textarea rows="4" readonly .value=${code}></textarea></label>
     <div class="buttons">
       <button @click=${async () => update({ copied: await copy(code) })}>${words.copy}</button>

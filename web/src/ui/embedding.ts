@@ -69,13 +69,14 @@ const keepWithin = (event: Event) => event.stopPropagation();
 export function embeddingPanel(embedding: Embedding, lab: LabId, link: string, language: Language, text: ToolsText): TemplateResult {
   const { kind, isCompact, isPreviewed, copied } = embedding;
   const { embed: words, share } = text;
+  if (!publishedFolder()) return html`<p class="note">${words.unpublished}</p>`;
   const press = (event: Event) => {
     const field = (event.currentTarget as HTMLElement).closest('.embedding')?.querySelector('textarea');
     if (field) embedding.copy(field);
   };
   return html`<section class="embedding" aria-label=${words.title}>
     <h3>${words.title}</h3>
-    <p class="note">${link ? words.lead : words.leadAtStart} ${publishedFolder() ? nothing : words.placeholder(PLACEHOLDER)}</p>
+    <p class="note">${link ? words.lead : words.leadAtStart}</p>
     <div class="buttons" role="group" aria-label=${words.form}>
       ${kinds.map(
         (it) => html`<button aria-pressed=${it === kind ? 'true' : 'false'} @click=${() => embedding.choose({ kind: it })}>${words.kinds[it]}</button>`,

@@ -1,22 +1,28 @@
-// The "Hand in" disclosure, which keeps a completion code out of the learner's way until they need it.
+// The "Hand in" disclosure, which keeps the form and a completion code out of the learner's way until they need them.
 import { css, html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
+import { track } from '../core/pending-work.ts';
 import { type Copied, copy, toldCopied } from './clipboard.ts';
+import type { HandInForm } from './hand-in-form/form.ts';
+import type { Language } from './text/language.ts';
 import type { LevelsText } from './text/levels.ts';
 
 export const handInStyles = css`
-  .hand-in summary,
-  .hand-in a {
+  .hand-in summary {
     display: flex;
     align-items: center;
     width: fit-content;
     min-height: 44px;
+    font-weight: 600;
     cursor: pointer;
   }
-  .hand-in summary {
-    font-weight: 600;
+  .hand-in .student .field {
+    flex: 1 1 10rem;
+    max-width: 20rem;
   }
-  .hand-in a {
-    color: var(--focus);
+  .hand-in-form {
+    display: grid;
+    gap: 0.4rem;
+    margin-block-end: 0.6rem;
   }
   .hand-in .buttons {
     align-items: end;
@@ -35,18 +41,37 @@ interface HandInView {
   note: string;
   /** How much of the set is solved. */
   count?: string | undefined;
-  /** Undefined in an embedded lab, which has no Practice page. */
-  way: ((page: 'practice') => string) | undefined;
+  /** The codes of the set, which storage lacks in a sandboxed frame or under a course platform. */
+  codes: string[];
+  isOnPlatform: boolean;
+  language: Language;
   footer?: unknown;
 }
 
 export class HandIn {
   readonly #host: ReactiveControllerHost;
+  #form: { form: HandInForm; storedEntries(): string[] } | undefined;
+  #hasFailed = false;
   #lastCopy: { code: string; result: Copied } | undefined;
 
   constructor(host: ReactiveControllerHost) {
     this.#host = host;
   }
+
+  /** The form's code is loaded when the box is first opened. */
+  readonly #load = async ({ target }: Event): Promise<void> => {
+    if (this.#form || !(target as HTMLDetailsElement).open) return;
+    const loading = import('./hand-in-form/form.ts').catch(() => undefined);
+    void track(loading);
+    const module = await loading;
+    const redraw = () => {
+      this.#host.requestUpdate();
+      return this.#host.updateComplete;
+    };
+    this.#hasFailed = !module;
+    if (module) this.#form ??= { form: new module.HandInForm(redraw), storedEntries: module.storedEntries };
+    this.#host.requestUpdate();
+  };
 
   async #copy(code: string, { target }: Event): Promise<void> {
     (target as Element).parentElement?.querySelector('input')?.select();
@@ -61,14 +86,16 @@ export class HandIn {
       <span role="status">${toldCopied(copied, words.copied, words.notCopied)}</span>`;
   }
 
-  render({ code, note, count, way, footer }: HandInView, words: LevelsText): TemplateResult | typeof nothing {
+  render({ code, note, count, codes, isOnPlatform, language, footer }: HandInView, words: LevelsText): TemplateResult | typeof nothing {
     if (!code && !count) return nothing;
-    return html`<details class="hand-in">
+    const loaded = this.#form;
+    const entries = () => [...(isOnPlatform ? [] : (loaded?.storedEntries() ?? [])), ...codes];
+    return html`<details class="hand-in" @toggle=${this.#load}>
       <summary>${count ? `${words.handIn} · ${count}` : words.handIn}</summary>
+      ${loaded?.form.render({ language, entries, isOnPlatform })}${this.#hasFailed ? html`<p class="problem">${words.formFailed}</p>` : nothing}
       <div class="buttons">
         ${code ? this.#field(code, words) : nothing}
         <p class="note">${code ? note : words.noCode}</p>
-        ${way ? html`<a href="${way('practice')}#codes">${words.allCodes}</a>` : nothing}
         ${footer}
       </div>
     </details>`;

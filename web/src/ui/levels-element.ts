@@ -179,6 +179,11 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     this.#set.pass(level, code);
   }
 
+  /** The host page chose this one exercise, and the learner could not come back to it. */
+  get #isPinned(): boolean {
+    return this.compact && Boolean(this.level) && this.learner === undefined;
+  }
+
   #isSolved(name: string): boolean {
     return this.#set.progress?.solved.has(name) ?? false;
   }
@@ -196,7 +201,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
 
   /** Without a next page, the last exercise leads back to a skipped one. A compact set continues too, since it has no picker. */
   #onward(present: Named<Level>): LabAction {
-    const entries = this.menu()?.entries ?? [];
+    const entries = this.#isPinned ? [] : (this.menu()?.entries ?? []);
     const index = entries.findIndex(({ id }) => id === present.name);
     const next = entries[index + 1] ?? entries.slice(0, index).find(({ id }) => !this.#isSolved(id));
     const action =
@@ -278,7 +283,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     // On the course's path, Practice has the codes.
     if ((this.isNested || this.nextPage?.isOnPath) && !isUnsaved(progress)) return nothing;
     const steps = grade?.passed ? (score ?? words.used(grade.used, Math.min(grade.used, level.par))) : '';
-    const view = { code: grade?.code ?? progress?.solved.get(name), note: `${steps} ${words.codeLead}`, way: this.way };
+    const own = { codes: [...(progress?.solved.values() ?? [])], isOnPlatform: this.learner !== undefined, language: this.language };
+    const view = { ...own, code: grade?.code ?? progress?.solved.get(name), note: `${steps} ${words.codeLead}` };
     if (this.compact) return this.#handIn.render(view, words);
     const footer = storageNote(progress, () => this.#set.forget(), words);
     return this.#handIn.render({ ...view, count: words.solvedOf(progress?.solved.size ?? 0, total), footer }, words);
@@ -304,6 +310,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
           ${isTitleInBar && !standing.dock ? html`<p>${story.story}</p>` : nothing}
         </section>
         ${storageWarning(this.#set.progress, standing.isDraftUnsaved ?? false, words)}
+        ${this.#isPinned && this.#isSolved(present.name) && result.tone !== 'good' ? html`<p class="note">${words.alreadySolved}</p>` : nothing}
         ${standing.dock ? nothing : goalList(standing.goals, standing.grade?.goals ?? [], story, words)}
         ${layout ? hints : nothing}
         <div class="played">${this.within(present)}</div>

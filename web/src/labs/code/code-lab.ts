@@ -2,7 +2,9 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
+import { type CodeLanguage, codeLanguages } from '../../core/code-language.ts';
 import type { CodeReport } from '../../core/types/code.ts';
+import { Passes } from '../../ui/code-passes.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
@@ -13,7 +15,6 @@ import { keepInView } from '../../ui/stop-layout.ts';
 import { ToolShell } from '../../ui/tool-shell.ts';
 import { type Changes, changesBetween } from './changes.ts';
 import { CodeClient } from './code-client.ts';
-import { type CodeLanguage, codeLanguages } from './code-language.ts';
 import { verdictDock } from './dock.ts';
 import { choices, notices, taskMenu, type View } from './editing/controls.ts';
 import { passNote } from './editing/pass-note.ts';
@@ -23,9 +24,9 @@ import { handlerResult } from './handler-result.ts';
 import { hint, instructions } from './instructions.ts';
 import { lifecycleResult } from './lifecycle-result.ts';
 import { readLink, writeLink } from './link.ts';
-import { Passes } from './passes.ts';
 import { PlatformPasses } from './platform-passes.ts';
 import { PythonLoader } from './python/loader.ts';
+import { pythonBaseUrl } from './sandbox/python-location.ts';
 import { styles } from './styles.ts';
 import type { Submission } from './submission.ts';
 import { solutionOf, type TaskName } from './tasks.ts';
@@ -61,6 +62,8 @@ export class CodeLabElement extends ToolShell {
   @property({ attribute: false }) learner: string | undefined;
   /** The pass tokens that the course platform has stored, one per line. */
   @property({ attribute: false }) solved = '';
+  /** The task to start with, when `start` names nothing. */
+  @property({ attribute: false }) level = '';
   /** The folder of a copy of the Python runtime, for a lab outside the site. */
   @property({ attribute: false }) python: string | undefined;
 
@@ -124,6 +127,7 @@ export class CodeLabElement extends ToolShell {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('level') && this.level && !this.start.link) this.openLink(this.level);
     const { task, drafts } = this.#workspace;
     if (!this.hasUpdated && !this.start.link) this.setLink(task);
     if (this.hasUpdated && changed.has('learner')) this.#workspace.open({ task, language: drafts.language });
@@ -312,7 +316,14 @@ export class CodeLabElement extends ToolShell {
   }
 
   get #view(): View {
-    return { workspace: this.#workspace, passes: this.#passes, words: codeWords[this.language], editing: editingWords[this.language] };
+    const hasPython = Boolean(pythonBaseUrl(this.python));
+    return {
+      workspace: this.#workspace,
+      passes: this.#passes,
+      hasPython,
+      words: codeWords[this.language],
+      editing: editingWords[this.language],
+    };
   }
 
   protected override menu(): Menu {

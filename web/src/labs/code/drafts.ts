@@ -2,9 +2,10 @@
 //
 // Format version 1 is a query string: `TASK=SOURCE` for JavaScript, `TASK.python=SOURCE`, and the chosen `language`. Until
 // the next edit, a second value holds the code that Reset, a file or shared code replaced.
+
+import type { CodeLanguage } from '../../core/code-language.ts';
 import { storageKeys } from '../../core/storage.ts';
 import { hasFailedWrite, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
-import type { CodeLanguage } from './code-language.ts';
 import { starterOf, type TaskName } from './tasks.ts';
 
 export interface Draft {

@@ -6,7 +6,7 @@ import { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from '
 import { EditorState, type Extension, StateEffect, StateField, type Transaction } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, highlightSpecialChars, keymap, lineNumbers, type ViewUpdate } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
-import type { CodeLanguage } from './code-language.ts';
+import type { CodeLanguage } from '../../core/code-language.ts';
 import type { Draft } from './drafts.ts';
 
 const theme = EditorView.theme({

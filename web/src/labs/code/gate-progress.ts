@@ -1,7 +1,7 @@
 // Which of the state machine's gates work, by function.
 import { html, nothing, type TemplateResult } from 'lit';
+import type { CodeLanguage } from '../../core/code-language.ts';
 import type { CodeGateResult, CodeReport } from '../../core/types/code.ts';
-import type { CodeLanguage } from './code-language.ts';
 import type { EditingWords } from './editing/words.en.ts';
 
 const countWorking = (gates: CodeGateResult[]): number => gates.filter(({ status }) => status === 'works').length;

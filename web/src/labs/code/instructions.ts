@@ -1,7 +1,7 @@
 // What a learner needs to solve a task: the specification or API reference, a hint and a solution.
 import { html, nothing, type TemplateResult } from 'lit';
+import type { CodeLanguage } from '../../core/code-language.ts';
 import { fold } from '../../ui/fold.ts';
-import type { CodeLanguage } from './code-language.ts';
 import { solutionOf, type Task, type TaskName, tasks } from './tasks.ts';
 import { withCode } from './texts.ts';
 import type { CodeWords } from './words.en.ts';

@@ -5,7 +5,7 @@
 // download the Python runtime. `SOURCE` is up to 64 KiB of UTF-8, as raw DEFLATE in unpadded base64url. Anyone with the link
 // can read the code. It opens read-only, runs only on Check, and changes no draft.
 import { deflateSync, inflateSync, strToU8 } from 'fflate';
-import { type CodeLanguage, codeLanguageIds } from './code-language.ts';
+import { type CodeLanguage, codeLanguageIds } from '../../core/code-language.ts';
 import { isTask, type TaskName } from './tasks.ts';
 
 const MAX_LINK_LENGTH = 8000;

@@ -1,8 +1,8 @@
 // Coding passes under a course platform. Only the platform's tokens and this session's passes count.
 //
 // The browser still remembers which solutions the learner viewed, so that a reload does not undo it.
-import type { CodeLanguage } from './code-language.ts';
-import { type Pass, Passes, type PassKind, passToken, readPassToken } from './passes.ts';
+import type { CodeLanguage } from '../../core/code-language.ts';
+import { type Pass, Passes, type PassKind, passToken, readPassToken } from '../../ui/code-passes.ts';
 import { isTask, taskNames } from './tasks.ts';
 
 export class PlatformPasses extends Passes {

@@ -1,8 +1,8 @@
 // What the two result panels receive from the lab, and the list with which both select a run.
 import { html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
+import type { CodeLanguage } from '../../core/code-language.ts';
 import type { Language } from '../../ui/text/language.ts';
-import type { CodeLanguage } from './code-language.ts';
 import type { CodeWords } from './words.en.ts';
 
 export interface ResultContext {

@@ -1,6 +1,7 @@
 // Plays a counterexample of the state machine step by step, and compares each call with the course's.
 import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import type { CodeLanguage } from '../../core/code-language.ts';
 import type { CodeCounterexample, CodeStep, CodeStepAction } from '../../core/types/code.ts';
 import { base } from '../../ui/base.ts';
 import { controlBar, controlBarStyles } from '../../ui/control-bar.ts';
@@ -10,7 +11,6 @@ import { narrow, wide } from '../../ui/diagram/geometry.ts';
 import { fold, foldStyles } from '../../ui/fold.ts';
 import { type Language, texts } from '../../ui/text/language.ts';
 import { labWords } from '../lifecycle/index.ts';
-import type { CodeLanguage } from './code-language.ts';
 import { animateStep, MOVE_MILLISECONDS, type RunView, runDiagram, stateAt } from './run-diagram.ts';
 import { withCode } from './texts.ts';
 import { type CodeWords, codeWords } from './words.en.ts';

@@ -1,7 +1,7 @@
 // The tasks in order. Their code comes from the files that the core's tests check.
 import javascriptLifecycle from '../../../../crates/codecheck/starters/lifecycle.js?raw';
 import pythonLifecycle from '../../../../crates/codecheck/starters/lifecycle.py?raw';
-import { type CodeLanguage, codeLanguages } from './code-language.ts';
+import { type CodeLanguage, codeLanguages } from '../../core/code-language.ts';
 import { withTodos } from './todos.ts';
 
 export interface Task {

@@ -1,5 +1,5 @@
 // Marks where the gates belong in the state machine's starter. Reason codes and field names need no translation.
-import { type CodeLanguage, codeLanguages } from './code-language.ts';
+import { type CodeLanguage, codeLanguages } from '../../core/code-language.ts';
 
 /** The values that each gate reads. */
 const inputs = {

@@ -1,8 +1,8 @@
 // Which code is in the editor: a task's draft in one language, or shared code. Pasted and opened code goes to its language's draft.
 
+import type { CodeLanguage } from '../../core/code-language.ts';
 import { readSource } from '../../core/source-file.ts';
 import type { CodeClient } from './code-client.ts';
-import type { CodeLanguage } from './code-language.ts';
 import { Drafts } from './drafts.ts';
 import { CodeEditor, type Paste } from './editor.ts';
 import type { CodeLink } from './link.ts';

@@ -280,6 +280,8 @@ export class IncidentLabElement extends LabShell {
           .language=${language}
           .run=${run}
           .way=${this.way}
+          .codes=${[...this.#completion.values()].flatMap(({ progress }) => [...(progress?.solved.values() ?? [])])}
+          .isOnPlatform=${this.learner !== undefined}
           @incident-open=${({ detail }: CustomEvent<{ link: string }>) => open(detail.link)}
           @incident-new-variant=${() => open(this.#session.newVariant())}
         >

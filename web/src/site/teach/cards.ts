@@ -7,7 +7,7 @@ import { words as th } from './words.th.ts';
 
 export type TeachWords = typeof en;
 
-const teachWords: Record<Language, TeachWords> = { en, th };
+export const teachWords: Record<Language, TeachWords> = { en, th };
 
 /** `cards` are the IDs of the cards on the page. */
 export function jumpLinks({ language }: SiteContext, cards: (keyof TeachWords['cards'])[]): TemplateResult {

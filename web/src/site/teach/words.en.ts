@@ -9,6 +9,8 @@ export const words = {
     codes: 'Gradebook',
     code: 'Check code',
   },
+  course: 'The course',
+  rubric: 'The course’s rubric',
   title: 'Your own scenario',
   scenario:
     'Start the main lab with a message from your own system, with its budgets, TTL and side effect. Share then turns the scenario into a link, an embedded lab or a class poll.',

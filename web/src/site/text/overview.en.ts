@@ -66,6 +66,8 @@ export const words = {
     lead: 'Paste this HTML into your own page. To embed a particular state, use Share in the lab.',
     lab: 'Lab',
     kind: 'Format',
+    frameNote:
+      'The iframe is sandboxed, so it cannot store anything: it shows a warning, and students must hand in before they reload or leave. The web component keeps their progress.',
     kinds: { frame: 'iframe', element: 'Web component' },
     copy: 'Copy HTML',
     copied: 'Copied.',

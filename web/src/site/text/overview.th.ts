@@ -64,6 +64,7 @@ export const words: typeof en = {
     lead: 'วาง HTML นี้ในหน้าเว็บของคุณ หากต้องการให้เริ่มที่สถานะใด ให้ใช้ปุ่มแชร์ในแล็บ',
     lab: 'แล็บ',
     kind: 'รูปแบบ',
+    frameNote: 'iframe นี้อยู่ใน sandbox จึงเก็บข้อมูลไม่ได้และจะแสดงคำเตือน ผู้เรียนต้องส่งงานก่อนโหลดหน้าใหม่หรือออกจากหน้า ส่วน web component เก็บความคืบหน้าได้',
     kinds: { frame: 'iframe', element: 'Web component' },
     copy: 'คัดลอก HTML',
     copied: 'คัดลอกแล้ว',

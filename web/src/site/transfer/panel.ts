@@ -4,11 +4,11 @@ import { track } from '../../core/pending-work.ts';
 import { readSource } from '../../core/source-file.ts';
 import { copy } from '../../ui/clipboard.ts';
 import { download } from '../../ui/download.ts';
+import { findEntries } from '../../ui/hand-in-form/client.ts';
+import { HandInForm } from '../../ui/hand-in-form/form.ts';
 import type { Completion } from '../completion.ts';
 import type { SiteContext } from '../context.ts';
-import { findEntries, writeHandIn } from './client.ts';
 import { progressFile, progressFragment, progressVersion } from './format.ts';
-import { handInForm, type Student } from './student.ts';
 import { type TransferText, transferTexts } from './words.en.ts';
 import { collectWork, type ImportResult, mergeWork } from './work.ts';
 
@@ -20,8 +20,6 @@ interface TransferHost {
 
 /** A function, so that the message follows a change of language. */
 type Message = (words: TransferText) => string;
-
-type ExportKind = 'handIn' | 'link';
 
 const describe =
   ({ added, known, rejected, pending, unsaved }: ImportResult): Message =>
@@ -37,12 +35,11 @@ const clearFragment = (): void => history.replaceState(history.state, '', locati
 export class TransferPanel {
   readonly #host: TransferHost;
   #message: Message | undefined;
-  #exported: { kind: ExportKind; text: string } | undefined;
+  #link: string | undefined;
   /** The entries of an opened progress link, until the learner accepts or declines them. */
   #offered: string[] | undefined;
   #isImporting = false;
-  /** Pressing Hand in twice gives the same lines, while another browser or visit gives others. */
-  readonly #seed = Math.floor(Math.random() * 2 ** 32);
+  readonly #form = new HandInForm(() => this.#host.redraw());
 
   constructor(host: TransferHost) {
     this.#host = host;
@@ -68,38 +65,21 @@ export class TransferPanel {
 
   #say(message: Message | undefined): void {
     this.#message = message;
-    this.#exported = undefined;
+    this.#link = undefined;
     this.#host.redraw();
     if (message) find('[role=status]')?.scrollIntoView({ block: 'nearest' });
-  }
-
-  async #handIn({ name, id }: Student, entries: string[]): Promise<void> {
-    if (entries.length === 0) return this.#say((words) => words.empty);
-    try {
-      const text = await writeHandIn(name, id, entries, this.#seed);
-      const student = `${name} ${id}`.trim();
-      if (text) return await this.#copy('handIn', text, (words) => words.handedIn(entries.length, student, text.split('\n').length));
-      this.#say((words) => (text === undefined ? words.needsName : words.empty));
-      find('.hand-in input')?.focus();
-    } catch {
-      this.#say((words) => words.failed);
-    }
   }
 
   async #copyLink(site: SiteContext, entries: string[]): Promise<void> {
     if (entries.length === 0) return this.#say((words) => words.empty);
     const link = `${new URL(site.href('practice'), location.href)}#${progressFragment(entries)}`;
-    await this.#copy('link', link, (words) => words.copiedLink(entries.length));
-  }
-
-  async #copy(kind: ExportKind, text: string, copied: Message): Promise<void> {
-    const isCopied = (await copy(text)) === 'copied';
-    const isLocal = kind === 'link' && location.protocol === 'file:';
-    this.#message = (words) => `${isCopied ? copied(words) : words.notCopied} ${isLocal ? words.localLink : ''}`;
-    this.#exported = { kind, text };
+    const isCopied = (await copy(link)) === 'copied';
+    const isLocal = location.protocol === 'file:';
+    this.#message = (words) => `${isCopied ? words.copiedLink(entries.length) : words.notCopied} ${isLocal ? words.localLink : ''}`;
+    this.#link = link;
     this.#host.redraw();
     if (isCopied) return;
-    const field = find<HTMLTextAreaElement>('textarea[readonly]');
+    const field = find<HTMLTextAreaElement>('textarea.link');
     field?.focus();
     field?.select();
   }
@@ -160,19 +140,20 @@ export class TransferPanel {
 
   render(site: SiteContext, completion: Completion | undefined): TemplateResult {
     const words = transferTexts[site.language];
-    const exported = this.#exported;
+    const entries = () => collectWork(completion);
+    const copyLink = () => this.#copyLink(site, entries());
     const importPasted = () => this.#import(find<HTMLTextAreaElement>('details textarea')?.value ?? '');
     return html`<section class="site-card transfer" id="codes">
       <h2 tabindex="-1">${words.title}</h2>
       <p class="note">${words.lead}</p>
       ${this.#offered ? this.#offer(this.#offered, words) : nothing}
-      ${handInForm((student) => this.#handIn(student, collectWork(completion)), words)}
+      ${this.#form.render({ language: site.language, entries, copyLink })}
       <div role="status">${this.#message?.(words)}</div>
-      ${exported ? html`<label class="field">${words.fields[exported.kind]}<textarea rows="3" readonly .value=${exported.text}></textarea></label>` : nothing}
+      ${this.#link ? html`<label class="field">${words.link}<textarea class="link" rows="3" readonly .value=${this.#link}></textarea></label>` : nothing}
       <p class="note">${words.move}</p>
       <div class="buttons">
-        <button @click=${() => this.#copyLink(site, collectWork(completion))}>${words.copyLink}</button>
-        <button @click=${() => this.#download(collectWork(completion))}>${words.download}</button>
+        <button @click=${copyLink}>${words.copyLink}</button>
+        <button @click=${() => this.#download(entries())}>${words.download}</button>
       </div>
       <details>
         <summary>${words.import}</summary>

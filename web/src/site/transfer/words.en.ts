@@ -4,16 +4,11 @@ import { translated } from '../../ui/text/language.ts';
 
 export const words = {
   title: 'Your codes',
-  lead: 'Hand in copies your codes with your name, to paste in your teacher’s form or chat. Check the name: this browser remembers the last one.',
-  student: { name: 'Name', id: 'Student ID (optional)' },
-  handIn: 'Hand in',
-  needsName: 'Enter your name, then select Hand in.',
-  handedIn: (count: number, student: string, lines: number) =>
-    `Copied ${counted(count, 'code')} for ${student}. Nothing was sent: paste ${lines > 1 ? `all ${lines} lines` : 'the line'} in your teacher’s form or chat.`,
+  lead: 'Hand in copies your codes with your name and ID, to paste in your teacher’s form or chat. On a shared computer, select Next student before you start and when you leave.',
   move: 'Move your progress to another device by link or file. Drafts are not included.',
   copyLink: 'Copy progress link',
   download: 'Download progress file',
-  fields: { handIn: 'Your hand-in', link: 'Your progress link' },
+  link: 'Your progress link',
   copiedLink: (count: number) => `Copied a link with ${counted(count, 'code')}. Anyone who has it can use them.`,
   localLink: 'It points to a file on this computer, so on another device paste it under Import progress.',
   notCopied: 'Copying is blocked here. The text below is selected; copy it manually.',

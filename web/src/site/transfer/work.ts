@@ -1,7 +1,7 @@
 // All of a learner's work in this browser: collects it, and merges work from elsewhere into it.
 import { outline } from '../../../build/outline.ts';
 import { exerciseOf } from '../../core/links.ts';
-import { Passes, passTokens, readPassToken } from '../../labs/code/passes.ts';
+import { Passes, passTokens, readPassToken } from '../../ui/code-passes.ts';
 import { Progress, storedCodes } from '../../ui/progress.ts';
 import type { Completion } from '../completion.ts';
 import { exerciseSets, storageKeyOf } from '../registry.ts';

@@ -1,6 +1,7 @@
 // Checks one file after another, each in a fresh sandbox, so that no file can affect the next.
+
+import type { CodeLanguage } from '../../core/code-language.ts';
 import { CodeClient } from '../../labs/code/code-client.ts';
-import type { CodeLanguage } from '../../labs/code/code-language.ts';
 import { pythonBaseUrl } from '../../labs/code/sandbox/python-location.ts';
 import type { TaskName } from '../../labs/code/tasks.ts';
 import type { CheckOutcome } from '../../labs/code/verdict.ts';

@@ -1,7 +1,7 @@
 // A class's files: what each one is, and which check it needs for the task that the teacher chose.
 
+import type { CodeLanguage } from '../../core/code-language.ts';
 import { type ReadProblem, readSource } from '../../core/source-file.ts';
-import type { CodeLanguage } from '../../labs/code/code-language.ts';
 import { isTask, type TaskName } from '../../labs/code/tasks.ts';
 import type { Selection } from '../../tools/config/selection.ts';
 import type { Checker, Job } from './checker.ts';

@@ -1,13 +1,11 @@
 // What the teacher should look at: rows that may be one student, broken hand-ins, unattributed codes, codes that do not count, and identical drill codes.
 import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
 import type { BrokenHandIn, Doubt, Problem, SharedCode, Table, Unattributed } from '../../core/types/gradebook.ts';
 import { studentLabel } from './grades-table.ts';
 import { type ListName, type Paging, paged } from './pages.ts';
-import { checkbox } from './reading.ts';
 import type { Titles } from './sets.ts';
 import type { GradebookWords } from './words.en.ts';
-
-const MAX_NAMES = 10;
 
 /** What can make a student's total too low and is not in its row. */
 export function warnings({ problems, unlisted, broken_hand_ins: broken }: Table, words: GradebookWords): unknown[] {
@@ -20,13 +18,19 @@ export function warnings({ problems, unlisted, broken_hand_ins: broken }: Table,
   return sentences.map((sentence) => (sentence ? html`<p role="alert">${sentence}</p>` : nothing));
 }
 
-/** The indexes of the doubts whose rows the teacher merged. */
+/** Whether the rows of each settled doubt are one student, by its key. */
 export interface Merging {
-  merged: number[];
-  change(merged: number[]): void;
+  answers: ReadonlyMap<string, boolean>;
+  change(answers: [string, boolean][]): void;
 }
 
-export function findings(table: Table, { merged, change }: Merging, paging: Paging, titles: Titles, words: GradebookWords): TemplateResult {
+export function findings(
+  table: Table,
+  { answers, change }: Merging,
+  paging: Paging,
+  titles: Titles,
+  words: GradebookWords,
+): TemplateResult {
   const section = <Item>(list: ListName, lead: string, all: Item[], item: (item: Item) => TemplateResult) => {
     if (all.length === 0) return nothing;
     const [items, pager] = paged(list, all, paging, words);
@@ -42,11 +46,15 @@ export function findings(table: Table, { merged, change }: Merging, paging: Pagi
       ${needs_exercise ? words.needsExercise : words.reasons[verdict as keyof GradebookWords['reasons']]} <code>${code}</code>`;
   const shared = ({ exercise, variant, students }: SharedCode) =>
     html`<b>${words.variantOf(titles.exercise(exercise), variant)}</b>: ${students.map((index) => studentLabel(table.students[index])).join(', ')}`;
-  const doubt = ([index, { kind, rows }]: [number, Doubt]) => {
-    const merge = (isMerged: boolean) => change(isMerged ? [...merged, index] : merged.filter((it) => it !== index));
-    const names = rows.slice(0, MAX_NAMES).map(([name, line]) => (line ? `${name} (${words.line(line)})` : name));
-    const label = `${names.join(', ')}${rows.length > MAX_NAMES ? ', …' : ''}`;
-    return html`${words.doubts[kind]} ${checkbox(words.merge(label), merged.includes(index), merge)}`;
+  const doubt = ([index, { kind, rows, key }]: [number, Doubt]) => {
+    const names = rows.map(([name, line]) => (line ? `${name} (${words.line(line)})` : name));
+    const option = (label: string, isOne: boolean) => html`<label class="check">
+      <input type="radio" name="doubt-${index}" .checked=${live(answers.get(key) === isOne)} @change=${() => change([...new Map(answers).set(key, isOne)])} />${label}
+    </label>`;
+    return html`<div role="radiogroup" aria-label=${names.join(', ')}>
+      <b><bdi>${names[0]}</bdi>, <bdi>${names[1]}</bdi></b><br />${words.doubts[kind]}
+      <div class="columns">${option(words.oneStudent, true)}${option(words.differentStudents, false)}</div>
+    </div>`;
   };
   const broken = ({ line, name, missing_lines }: BrokenHandIn) =>
     html`<b>${words.line(line)}</b> · ${name ? html`<bdi>${name}</bdi> · ` : nothing}${missing_lines ? words.missingLines(missing_lines) : words.damagedLine}`;

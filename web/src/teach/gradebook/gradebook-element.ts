@@ -8,6 +8,7 @@ import { download } from '../../ui/download.ts';
 import { fileButton } from '../../ui/file-button.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
+import { assignmentPanel } from './assignment.ts';
 import { findings, warnings } from './findings.ts';
 import { gradesCsv } from './grades-csv.ts';
 import { gradesTable } from './grades-table.ts';
@@ -21,7 +22,7 @@ import { type GradebookWords, gradebookWords } from './words.en.ts';
 /** A longer paste is kept like a file, because laying it out in the field would freeze the page. */
 const MAX_FIELD_LENGTH = 100_000;
 
-const DETECTED = { is_sheet: null, has_header: null, roles: [], merged: [] };
+const DETECTED = { is_sheet: null, has_header: null, roles: [] };
 
 @customElement('dlq-gradebook')
 export class GradebookElement extends LitElement {
@@ -32,7 +33,8 @@ export class GradebookElement extends LitElement {
   /** A file or a long paste, which replaces the field's text. */
   @state() private attachment: Blob | undefined;
   @state() private options: Options = { ...DETECTED, class_list: '' };
-  @state() private assigned: ReadonlySet<string> = new Set();
+  /** Undefined until the teacher chooses. */
+  @state() private assigned: ReadonlySet<string> | undefined;
   /** Whether the teacher has checked the owners that were guessed from this input. */
   @state() private isConfirmed = false;
   @state() private search = '';
@@ -55,10 +57,14 @@ export class GradebookElement extends LitElement {
     return gradedSets(this.course, this.#own.list, this.language);
   }
 
+  get #assigned(): ReadonlySet<string> {
+    return this.assigned ?? new Set(this.course.assignments[0]?.exercises);
+  }
+
   async #grade(): Promise<void> {
-    const { attachment, text, options, assigned } = this;
+    const { attachment, text, options } = this;
     const focused = document.activeElement;
-    await this.#grading.run({ input: attachment ?? text, options, assigned, sets: this.#sets, own: this.#own.list });
+    await this.#grading.run({ input: attachment ?? text, options, assigned: this.#assigned, sets: this.#sets, own: this.#own.list });
     await this.updateComplete;
     // The results are inert during a run, which takes the focus from their controls.
     if (focused instanceof HTMLElement && document.activeElement === document.body) focused.focus({ preventScroll: true });
@@ -95,9 +101,9 @@ export class GradebookElement extends LitElement {
   };
 
   readonly #correct = (change: Partial<Options>, regrades = true): void => {
+    this.options = { ...this.options, ...change };
     // Any other change gives other rows.
-    this.options = { ...this.options, merged: [], ...change };
-    this.isConfirmed &&= 'merged' in change;
+    this.isConfirmed &&= 'answers' in change;
     if (regrades) this.#grade();
   };
 
@@ -119,17 +125,12 @@ export class GradebookElement extends LitElement {
   }
 
   #assignment(words: GradebookWords): TemplateResult {
-    const assign = (name: string) => (isAssigned: boolean) => {
-      this.assigned = new Set(isAssigned ? [...this.assigned, name] : [...this.assigned].filter((it) => it !== name));
+    const assign = (assigned: ReadonlySet<string>) => {
+      this.assigned = assigned;
       this.#regrade();
     };
     const sets = this.#sets.filter(({ name }) => name !== 'own');
-    const chosen = sets.filter(({ name }) => this.assigned.has(name));
-    return html`<details>
-      <summary>${words.assigned(chosen.map(({ title }) => title))}</summary>
-      <p>${words.assignedLead}</p>
-      <div class="columns">${sets.map(({ name, title }) => checkbox(title, this.assigned.has(name), assign(name)))}</div>
-    </details>`;
+    return assignmentPanel(this.course.assignments, sets, this.#assigned, assign, words);
   }
 
   #actions(grades: Grades | undefined, words: GradebookWords): TemplateResult {
@@ -169,7 +170,7 @@ export class GradebookElement extends LitElement {
     const confirm = (isConfirmed: boolean) => {
       this.isConfirmed = isConfirmed;
     };
-    const merging = { merged: this.options.merged ?? [], change: (merged: number[]) => this.#correct({ merged }) };
+    const merging = { answers: new Map(this.options.answers), change: (answers: [string, boolean][]) => this.#correct({ answers }) };
     return html`${warnings(table, words)}
       ${guessed > 0 ? html`<p class="warning">${words.guessedLead(guessed)}</p>${checkbox(words.confirm, this.isConfirmed, confirm)}` : nothing}
       <div class="buttons">

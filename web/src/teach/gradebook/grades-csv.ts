@@ -34,5 +34,7 @@ export function gradesCsv({ groups, students, max_total }: Table, isConfirmed: b
   ];
   const toCheck = (student: StudentRow) => caveats(student, isConfirmed, words).join('; ');
   if (students.some(toCheck)) columns.push([words.csv.toCheck, toCheck]);
+  const otherWork = ({ other_work }: StudentRow) => asText(other_work.map((name) => titles.exercise(name)).join('; '));
+  if (students.some(otherWork)) columns.push([words.csv.otherWork, otherWork]);
   return csvText([columns.map(([heading]) => heading), ...students.map((student) => columns.map(([, cell]) => cell(student)))]);
 }

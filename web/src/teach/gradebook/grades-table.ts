@@ -20,14 +20,15 @@ function cell({ marks, notes }: StudentRow, { index }: Column, words: GradebookW
   return html`<td data-mark=${mark}><span role="img" aria-label=${words.marks[mark]}>${SIGNS[mark]}</span>${notes[index] ? html`<small>${notes[index]}</small>` : nothing}</td>`;
 }
 
-function row(student: StudentRow, { groups }: Table, isConfirmed: boolean, words: GradebookWords): TemplateResult {
+function row(student: StudentRow, { groups }: Table, isConfirmed: boolean, titles: Titles, words: GradebookWords): TemplateResult {
   const toCheck = caveats(student, isConfirmed, words);
-  const { id, name, email, other_names, subtotals, total } = student;
+  const { id, name, email, other_names, other_work, subtotals, total } = student;
   const identifier = id || (email === name ? '' : email);
   return html`<tr>
     <th scope="row">
       <bdi>${name}</bdi> ${identifier ? html`<small>${identifier}</small>` : nothing}
-      ${other_names.length > 0 ? html`<small class="warning">${words.otherNames(other_names.slice(0, 3).join(', '))}</small>` : nothing}
+      ${other_names.length > 0 ? html`<small>${words.otherNames(other_names.slice(0, 3).join(', '))}</small>` : nothing}
+      ${other_work.length > 0 ? html`<details class="other-work"><summary>${words.otherWork(other_work.length)}</summary><small>${other_work.map((it) => titles.exercise(it)).join(', ')}</small></details>` : nothing}
       ${toCheck.map((it) => html`<small class="warning">${it}</small>`)}
     </th>
     <td class="total ${toCheck.length > 0 ? 'warning' : ''}">${total}${toCheck.length > 0 ? '?' : ''}</td>
@@ -70,7 +71,7 @@ export function gradesTable(
   return html`<div class="grades" tabindex="0" role="region" aria-label=${words.lists.students}>
       <table>
         ${head(table, titles, words)}
-        <tbody>${students.map((student) => row(student, table, isConfirmed, words))}</tbody>
+        <tbody>${students.map((student) => row(student, table, isConfirmed, titles, words))}</tbody>
         <tfoot>
           <tr>
             <th scope="row">${words.passedBy}</th><td></td>

@@ -21,11 +21,22 @@ export interface GradedSet {
   verifier?: Verifier;
 }
 
+/** A coding task can have the name of an exercise. */
+export const exerciseKey = (set: string, exercise: string): string => `${set} ${exercise}`;
+
+export interface Assignment {
+  title: string;
+  /** By {@link exerciseKey}. */
+  exercises: string[];
+}
+
 /** What the site gives the gradebook, in the page's language. */
 export interface Course {
   sets: GradedSet[];
   codingTasks: GradedSet['exercises'];
   titled: Titled;
+  /** The first is the default. */
+  assignments: Assignment[];
 }
 
 /** In the order of their columns. */
@@ -39,14 +50,20 @@ export function gradedSets(course: Course, own: OwnExercise[], language: Languag
   return sets.filter(({ exercises }) => exercises.length > 0);
 }
 
+/** Each set is split into its assigned and its other exercises. With nothing assigned, whatever was submitted counts. */
 export const catalogOf = (sets: GradedSet[], assigned: ReadonlySet<string>): Catalog => ({
-  sets: sets.map(({ name, exercises }) => ({
-    name,
-    exercises: exercises.map((exercise) => exercise.name),
+  sets: sets.flatMap(({ name, exercises }) => {
     // The teacher added their own exercises in order to grade them.
-    is_assigned: assigned.has(name) || (name === 'own' && assigned.size > 0),
-    is_self_reported: name === 'code',
-  })),
+    const isAssigned = (exercise: string) => (name === 'own' ? assigned.size > 0 : assigned.has(exerciseKey(name, exercise)));
+    return [true, false]
+      .map((is_assigned) => ({
+        name,
+        exercises: exercises.map((exercise) => exercise.name).filter((exercise) => isAssigned(exercise) === is_assigned),
+        is_assigned,
+        is_self_reported: name === 'code',
+      }))
+      .filter((part) => part.exercises.length > 0);
+  }),
 });
 
 export interface Titles {

@@ -6,7 +6,7 @@ const counted = (count: number, noun: string) => `${count.toLocaleString('en')} 
 
 export const words = {
   title: 'Gradebook',
-  lead: 'Students select Hand in on the Practice page, and paste the result in your form or chat. Paste the spreadsheet or the chat here, or open its file, to get one row per student.',
+  lead: 'Students select Hand in on the Practice page or under an embedded exercise, and paste the result in your form or chat. Paste the spreadsheet or the chat here, or open its file, to get one row per student.',
   field: 'Spreadsheet, chat or list',
   placeholder: 'Student ID, Name, Codes\n6501234, Malee, dlq1.first-contact.1.c..tnD23tc',
   open: 'Open a CSV or chat file',
@@ -20,7 +20,7 @@ export const words = {
     found === 0
       ? 'No codes found. A hand-in starts with dlqh1, and a completion code with dlq1.'
       : `${counted(students.length, 'student')}, ${counted(found, 'code')}. Not counted: ${problems.length}. Unattributed: ${unattributed_codes}.${
-          unassigned > 0 ? ` Passes outside the assigned sets: ${unassigned}.` : ''
+          unassigned > 0 ? ` Passes outside the assignment: ${unassigned}.` : ''
         }`,
   failed: 'The codes could not be verified. Check your connection and that WebAssembly is allowed, then try again.',
   refusals: (bytes: number, lines: number, students: number): Record<Refusal, string> => ({
@@ -30,9 +30,16 @@ export const words = {
   }),
   limits:
     'Codes are replayed in your browser, and nothing is uploaded or stored. A code proves that its steps solve the exercise, not who took them. The name in a hand-in is what the student typed; it is not authenticated. The input limit is 10 MB.',
-  assigned: (sets: string[]) => `Assigned sets: ${sets.join(', ') || 'whatever was submitted'}`,
-  assignedLead:
-    'Select sets to get a column for each of their exercises, and to leave the other sets out of the total. Your own exercises always count.',
+  assign: {
+    label: 'Assigned',
+    lead: (titles: string[]) =>
+      `Graded: ${titles.join(' · ')}. Your own exercises count too. Other solved work is shown, but is in no total.`,
+    submitted: 'Whatever was submitted',
+    submittedLead: 'Every exercise that anybody submitted counts, so one keen student raises everyone’s maximum.',
+    custom: 'Your own selection',
+    more: 'Combine chapters, sets and single exercises',
+    wholeSet: 'The whole set',
+  },
   codingSet: 'Coding (self-reported, not in the total)',
   own: {
     set: 'Your exercises',
@@ -58,14 +65,15 @@ export const words = {
   guessed: (lines: string) => `Owner guessed: line ${lines}`,
   confirm: 'I compared these lines with the original, and the owners are right',
   inDoubt: 'Check the rows or hand-ins listed below',
-  doubtsLead: 'Each is graded separately until you merge them. Student IDs in hand-ins avoid most of these.',
+  doubtsLead: 'Answer each one. Your answers stay when you grade again, until you leave this page.',
   doubts: {
-    other_row: 'A row has a hand-in with another ID or name. It counts for the student whom it names.',
-    same_id: 'One ID was given with different names.',
-    same_email: 'One email address was given with different names or IDs.',
-    same_name: 'One name was given several times, and no ID tells them apart.',
+    other_row: 'A row has somebody else’s hand-in, or two rows have the same one. A hand-in with an ID counts for that ID.',
+    same_id: 'One ID was given with clearly different names. They count as one student, unless you say otherwise.',
+    same_email: 'One email address was given with different names or IDs. They count as one student only if the IDs do not differ.',
+    same_name: 'They have one name, and no certain ID tells them apart. They are graded separately, unless you say otherwise.',
   } satisfies Record<DoubtKind, string>,
-  merge: (rows: string) => `Merge as one student: ${rows}`,
+  oneStudent: 'One student',
+  differentStudents: 'Different students',
   broken: (count: number) => `Damaged or incomplete: ${counted(count, 'hand-in')}. See the list below the grades.`,
   brokenLead: 'Intact lines still count. Ask these students to paste their hand-in again.',
   damagedLine: 'This line was cut or changed, so its codes do not count and its name is not certain.',
@@ -99,6 +107,7 @@ export const words = {
   subtotal: (count: number) => `Set total / ${count}`,
   passedBy: 'Students who passed',
   otherNames: (names: string) => `Also submitted as ${names}`,
+  otherWork: (count: number) => `${count} more solved`,
   marks: {
     solved: 'Solved',
     invalid: 'Not counted',
@@ -139,6 +148,7 @@ export const words = {
     variant: (heading: string) => `${heading} (variant)`,
     problems: 'Codes not counted',
     otherNames: 'Other names',
+    otherWork: 'Other solved work',
     toCheck: 'To check',
   },
 };

@@ -167,7 +167,7 @@ export const words = {
     title: 'Embed in your page',
     lead: 'Paste this HTML into your page. The lab opens in its current state.',
     leadAtStart: 'Paste this HTML into your page.',
-    placeholder: (address: string) => `Replace ${address} with the folder where DLQ Lab is published.`,
+    unpublished: 'This copy has no web address to embed. Use Share on a published DLQ Lab site.',
     form: 'Embed as',
     kinds: { frame: 'Frame', element: 'Element', link: 'Link' },
     compact: 'Hide reference panels',

@@ -167,7 +167,7 @@ export const words: ToolsWords = {
     title: 'ใส่แล็บในหน้าเว็บของคุณ',
     lead: 'วาง HTML นี้ในหน้าเว็บของคุณ แล็บจะเปิดที่สถานะปัจจุบัน',
     leadAtStart: 'วาง HTML นี้ในหน้าเว็บของคุณ',
-    placeholder: (address: string) => `เปลี่ยน ${address} เป็นโฟลเดอร์ที่เผยแพร่ DLQ Lab ไว้`,
+    unpublished: 'สำเนานี้ไม่มีที่อยู่เว็บให้ฝัง ให้ใช้ปุ่มแชร์บนเว็บไซต์ DLQ Lab ที่เผยแพร่แล้ว',
     form: 'รูปแบบ',
     kinds: { frame: 'iframe', element: 'Element', link: 'ลิงก์' },
     compact: 'แบบย่อ: ไม่แสดงรายละเอียดประกอบ',

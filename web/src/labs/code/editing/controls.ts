@@ -1,9 +1,9 @@
 // The controls and notices above the editor: task, language, Open file, and where the code came from.
 import { html, nothing, type TemplateResult } from 'lit';
+import { type CodeLanguage, codeLanguageIds, codeLanguages } from '../../../core/code-language.ts';
+import type { Passes } from '../../../ui/code-passes.ts';
 import type { Menu } from '../../../ui/picker.ts';
 import { segments } from '../../../ui/segments.ts';
-import { type CodeLanguage, codeLanguageIds, codeLanguages } from '../code-language.ts';
-import type { Passes } from '../passes.ts';
 import { type TaskName, taskNames } from '../tasks.ts';
 import type { CodeWords } from '../words.en.ts';
 import type { Workspace } from '../workspace.ts';
@@ -12,6 +12,8 @@ import type { EditingWords } from './words.en.ts';
 export interface View {
   workspace: Workspace;
   passes: Passes;
+  /** Whether this copy of the lab has the Python runtime. */
+  hasPython: boolean;
   words: CodeWords;
   editing: EditingWords;
 }
@@ -41,13 +43,15 @@ function fileButton({ workspace, editing }: View): TemplateResult {
 }
 
 export function choices(picker: unknown, view: View): TemplateResult {
-  const { workspace, editing } = view;
+  const { workspace, editing, hasPython } = view;
+  // A link can bring Python code, and the learner needs a way back from it.
+  const hasChoice = hasPython || workspace.language === 'python';
   const segment = (language: CodeLanguage) => ({
     label: codeLanguages[language].name,
     isOn: language === workspace.language,
     select: () => workspace.chooseLanguage(language),
   });
-  return html`<div class="code-choices">${picker}${segments('radio', editing.language, codeLanguageIds.map(segment))}${fileButton(view)}</div>`;
+  return html`<div class="code-choices">${picker}${hasChoice ? segments('radio', editing.language, codeLanguageIds.map(segment)) : nothing}${fileButton(view)}</div>`;
 }
 
 function sharedNotice(source: string, { workspace, words }: View): TemplateResult {

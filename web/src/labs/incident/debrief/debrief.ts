@@ -69,6 +69,9 @@ export class IncidentDebriefElement extends LitElement {
   @property({ attribute: false }) language!: Language;
   @property({ attribute: false }) run!: DrillRun;
   @property({ attribute: false }) way: Way;
+  /** The completion codes of every drill that was passed. */
+  @property({ attribute: false }) codes: string[] = [];
+  @property({ attribute: false }) isOnPlatform = false;
 
   @state() private noteCopied: Copied;
 
@@ -105,7 +108,7 @@ export class IncidentDebriefElement extends LitElement {
       <div class="buttons">
         <button @click=${() => this.dispatchEvent(new CustomEvent('incident-new-variant'))}>${words.newVariant}</button>
       </div>
-      ${this.#handIn.render({ code: code ?? undefined, note: words.codeNote(variantName(screen)), way: this.way }, levelsTexts[this.language])}
+      ${this.#handIn.render({ code: code ?? undefined, note: words.codeNote(variantName(screen)), codes: this.codes, isOnPlatform: this.isOnPlatform, language: this.language }, levelsTexts[this.language])}
     </section>`;
   }
 

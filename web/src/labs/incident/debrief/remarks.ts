@@ -1,5 +1,5 @@
 // The core's remarks on the learner's conduct, in words. The page and the incident note both use them.
-import type { ConductRemark } from '../../../core/types/drill.ts';
+import type { ConductRemark } from '../../../core/types/incident.ts';
 import type { DebriefText } from './words.en.ts';
 
 /** What happened, and what to do instead. */

@@ -1,0 +1,56 @@
+// The choice of which exercises are in the total: a part of the course, whole sets, or single exercises.
+import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { checkbox } from './reading.ts';
+import { type Assignment, exerciseKey, type GradedSet } from './sets.ts';
+import type { GradebookWords } from './words.en.ts';
+
+type Assign = (assigned: ReadonlySet<string>) => void;
+
+const keysOf = ({ name, exercises }: GradedSet): string[] => exercises.map((exercise) => exerciseKey(name, exercise.name));
+
+function group({ title, exercises }: Assignment, assigned: ReadonlySet<string>, assign: Assign): TemplateResult {
+  const toggle = (isOn: boolean) =>
+    assign(new Set(isOn ? [...assigned, ...exercises] : [...assigned].filter((key) => !exercises.includes(key))));
+  return checkbox(
+    title,
+    exercises.every((key) => assigned.has(key)),
+    toggle,
+  );
+}
+
+/** `parts` are the course, its chapters and its rubric. */
+export function assignmentPanel(
+  parts: Assignment[],
+  sets: GradedSet[],
+  assigned: ReadonlySet<string>,
+  assign: Assign,
+  words: GradebookWords,
+): TemplateResult {
+  const wholeSet = (set: GradedSet): Assignment => ({ title: set.title, exercises: keysOf(set) });
+  const choices = [...parts, ...sets.map(wholeSet), { title: words.assign.submitted, exercises: [] }];
+  const chosen = choices.findIndex(({ exercises }) => exercises.length === assigned.size && exercises.every((key) => assigned.has(key)));
+  const choose = ({ target }: Event) => assign(new Set(choices[(target as HTMLSelectElement).selectedIndex]?.exercises ?? assigned));
+  const titles = sets
+    .flatMap(({ name, exercises }) => exercises.filter((it) => assigned.has(exerciseKey(name, it.name))))
+    .map(({ title }) => title);
+  const single = (set: GradedSet) => html`<details>
+    <summary>${set.title}</summary>
+    <div class="columns">
+      ${group({ ...wholeSet(set), title: words.assign.wholeSet }, assigned, assign)}
+      ${set.exercises.map(({ name, title }) => group({ title, exercises: [exerciseKey(set.name, name)] }, assigned, assign))}
+    </div>
+  </details>`;
+  return html`<label class="field"><span>${words.assign.label}</span>
+      <select @change=${choose}>
+        ${choices.map(({ title }, index) => html`<option .selected=${live(index === chosen)}>${title}</option>`)}
+        ${chosen < 0 ? html`<option selected>${words.assign.custom}</option>` : nothing}
+      </select>
+    </label>
+    <p class="note">${titles.length > 0 ? words.assign.lead(titles) : words.assign.submittedLead}</p>
+    <details class="assignment">
+      <summary>${words.assign.more}</summary>
+      <div class="columns">${parts.slice(1).map((part) => group(part, assigned, assign))}</div>
+      ${sets.map(single)}
+    </details>`;
+}
