@@ -193,7 +193,7 @@ export const words: CodeWords = {
     teachingTool: handler.teaching_tool,
     scope: (messages, faults) => `ทุกลำดับเหตุการณ์ที่มี ${messages} ข้อความ และ${faults === 0 ? 'ไม่มี fault' : ` fault ไม่เกิน ${faults} ครั้ง`}`,
     limits: (workers, deliveries, calls, states) =>
-      `worker ${workers} ตัว ส่งข้อความละไม่เกิน ${deliveries} ครั้ง ครั้งละไม่เกิน ${calls} คำสั่ง รวม ${states} สถานะ`,
+      `worker ${workers} ตัว แต่ละข้อความถูกส่งมาไม่เกิน ${deliveries} ครั้ง ครั้งละไม่เกิน ${calls} คำสั่ง รวม ${states} สถานะ`,
     variants: handler.variants,
     situations: handler.situations,
     accounts: handler.accounts,

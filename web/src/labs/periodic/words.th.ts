@@ -38,7 +38,7 @@ export const words: PeriodicText = {
         longer: {
           label: 'ยืดอายุ lease เป็น 1 ชั่วโมง',
           verdict: 'งานสะดุด:',
-          why: ({ missing }) => `ค้างครั้งนี้ไม่ซ้ำแล้ว แต่เมื่อ crash ตัวอื่นต้องรอจน lease หมดอายุ จึงขาดไป ${missing} รอบ`,
+          why: ({ missing }) => `ครั้งนี้ไม่ซ้ำเพราะ lease นานกว่าที่ค้าง แต่เมื่อ crash ตัวอื่นต้องรอจน lease หมดอายุ จึงขาดไป ${missing} รอบ`,
         },
         renew: {
           label: 'ต่ออายุ lease ให้บ่อยขึ้นเป็น 4 เท่า',

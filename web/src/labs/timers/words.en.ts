@@ -31,7 +31,7 @@ export const words = {
         why: () => 'a claim that expires, so the poll takes the row back. A slow worker can lose it too, so make the job idempotent.',
       },
       column: {
-        label: 'Add an expiry column, same query',
+        label: 'Add an expiry column to the table',
         verdict: 'No change.',
         why: ({ lost }) => `The claims now expire, but the poll still reads only PENDING rows. ${lost} reminders stay CLAIMED forever.`,
       },

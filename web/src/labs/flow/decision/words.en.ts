@@ -37,7 +37,7 @@ const poison: DecisionWords<PoisonFacts> = {
 const storm: DecisionWords<StormFacts> = {
   unfixed: 'Retrying at a fixed interval',
   failure: ({ burst, limit, maxAttempts }) =>
-    `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused, and each has ${maxAttempts} attempts.`,
+    `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused together, each with ${maxAttempts} attempts.`,
   question: 'How should they retry, to be confirmed within a minute?',
   result: ({ unconfirmed }) => count(unconfirmed),
   options: {
@@ -52,7 +52,7 @@ const storm: DecisionWords<StormFacts> = {
       why: () => 'It spreads the retries out. Combine it with exponential backoff, which handles a long outage.',
     },
     immediate: {
-      label: 'Retry without waiting',
+      label: 'Keep the instant retry',
       verdict: 'Worse.',
       why: ({ failed, maxAttempts }) => `${count(failed)} orders use up all ${maxAttempts} attempts while the API is still overloaded.`,
     },
@@ -96,7 +96,7 @@ const history: DecisionWords<HistoryFacts> = {
       why: () => 'A queue retains only unacknowledged messages. Billing’s ack deleted each order at once.',
     },
     shortLog: {
-      label: 'A log with 24-hour retention',
+      label: 'A Kinesis log, with its defaults',
       verdict: 'Only the last day.',
       why: ({ missing }) => `A log keeps orders after an ack, but only for its retention, so ${count(missing)} are gone.`,
     },
@@ -140,7 +140,7 @@ const lag: DecisionWords<LagFacts> = {
   result: ({ lost, lagMinutes }) => (lost > 0 ? `${count(lost)} lost` : `${lagMinutes} min`),
   options: {
     retention: {
-      label: 'Shorten the topic’s retention',
+      label: 'Let the old backlog age out',
       verdict: 'Caught up, at a loss.',
       why: ({ discarded }) => `Retention deletes by age alone, so ${count(discarded.ledger)} ledger events are gone for good.`,
     },

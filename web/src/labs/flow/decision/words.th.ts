@@ -45,7 +45,7 @@ export const words: DecisionText = {
   storm: {
     unfixed: 'Retry โดยรอเท่ากันทุกครั้ง',
     failure: ({ burst, limit, maxAttempts }) =>
-      `ช่วงลดราคามี ${count(burst)} ออเดอร์เข้ามาพร้อมกัน แต่ API รับได้วินาทีละ ${limit} ส่วนที่เหลือถูกปฏิเสธ และลองได้ออเดอร์ละ ${maxAttempts} ครั้ง`,
+      `ช่วงลดราคามี ${count(burst)} ออเดอร์เข้ามาพร้อมกัน แต่ API รับได้วินาทีละ ${limit} ที่เหลือถูกปฏิเสธพร้อมกัน และลองได้ออเดอร์ละ ${maxAttempts} ครั้ง`,
     question: 'ควร retry อย่างไรให้ยืนยันครบในหนึ่งนาที?',
     result: ({ unconfirmed }) => count(unconfirmed),
     options: {
@@ -60,7 +60,7 @@ export const words: DecisionText = {
         why: () => 'การสุ่มทำให้ retry กระจายออกไป ให้ใช้คู่กับ exponential backoff ซึ่งช่วยเมื่อระบบล่มนาน',
       },
       immediate: {
-        label: 'Retry ทันทีโดยไม่รอ',
+        label: 'ใช้ retry ทันทีตามเดิม',
         verdict: 'แย่ลง:',
         why: ({ failed, maxAttempts }) => `มี ${count(failed)} ออเดอร์ที่ลองครบ ${maxAttempts} ครั้งไปตั้งแต่ตอนที่ API ยังรับไม่ไหว`,
       },
@@ -121,7 +121,7 @@ export const words: DecisionText = {
         why: () => 'queue เก็บเฉพาะข้อความที่ยังไม่ ack เมื่อ billing ตอบ ack ออเดอร์นั้นก็ถูกลบทันที',
       },
       shortLog: {
-        label: 'Log ที่มี retention 24 ชั่วโมง',
+        label: 'Log ของ Kinesis ตามค่าเริ่มต้น',
         verdict: 'ได้แค่วันสุดท้าย:',
         why: ({ missing }) => `log ยังเก็บออเดอร์หลัง ack แต่เก็บแค่เท่า retention จึงหายไป ${count(missing)} ออเดอร์`,
       },
@@ -183,7 +183,7 @@ export const words: DecisionText = {
     result: ({ lost, lagMinutes }) => (lost > 0 ? `หาย ${count(lost)}` : `${lagMinutes} นาที`),
     options: {
       retention: {
-        label: 'ลด retention ของ topic ลง',
+        label: 'ปล่อยให้ backlog เก่าหมดอายุ',
         verdict: 'ทันแต่ข้อมูลหาย:',
         why: ({ discarded }) => `retention ลบตามอายุโดยไม่ดูชนิด ทำให้ ledger event หายถาวร ${count(discarded.ledger)} รายการ`,
       },

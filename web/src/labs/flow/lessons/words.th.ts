@@ -108,7 +108,7 @@ export const lessons: Lessons = {
     setup: 'แบ่ง partition ตามร้านค้า แต่ 40% ของข้อความมาจากร้าน A',
     worlds: ['มี hot key', 'Key กระจายเท่ากัน'],
     summary:
-      'ข้อความที่มี partition key เดียวกันไปลง partition เดียวกันเสมอ เพิ่ม partition จึงไม่ช่วย ให้เลือก key ที่ละเอียดขึ้น เช่น account ID โดยจะรับประกันลำดับได้เฉพาะภายใน key นั้น',
+      'ข้อความที่มี partition key เดียวกันไปลง partition เดียวกันเสมอ เพิ่ม partition จึงไม่ช่วยแก้ hot key ให้เลือก key ที่ละเอียดขึ้น เช่น account ID โดยจะรับประกันลำดับได้เฉพาะภายใน key นั้น',
     systems: { Kafka: 'Record key', SQS: 'FIFO: MessageGroupId', RabbitMQ: 'Consistent hash exchange: routing key' },
   },
   'more-partitions': {

@@ -149,7 +149,7 @@ export const words = {
   cases,
   first: {
     question: 'The consumer reads only v1, which cannot hold this v2 order’s new field. How do you get it through?',
-    options: { resend: 'Send it again unchanged', deploy: 'Add v2 to the consumer', rewrite: 'Rewrite the message as v1' },
+    options: { resend: 'Retry, in case it passes', deploy: 'Add v2 to the consumer', rewrite: 'Rewrite the message as v1' },
     right: { verdict: 'Right: that is remediation.', words: 'A redrive must now pass eight checks (gates).' },
     wrong: {
       resend: {

@@ -69,7 +69,7 @@ export const decisions: Shape<typeof english> = {
         isolation: {
           label: 'เปลี่ยน isolation level ฝั่งอ่าน',
           verdict: 'นี่คือ read_committed:',
-          why: ({ payments }) => `เมื่อตั้งค่านี้ ฝั่งอ่านจะข้าม record ที่ถูก abort แต่ธนาคารยังจ่าย ${payments} ครั้ง`,
+          why: ({ payments }) => `ค่านี้ซ่อน record ที่ถูก abort ซึ่งปกติฝั่งอ่านจะเห็น แต่ธนาคารยังจ่าย ${payments} ครั้ง`,
         },
       },
     },
