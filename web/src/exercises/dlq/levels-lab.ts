@@ -98,7 +98,8 @@ export class LevelsLabElement extends LevelsElement<Level> {
     this.attempt = new Attempt(chosen, this.#engine, this.learner, (name, code) => this.pass(name, code));
   }
 
-  protected standing({ name, level }: NamedLevel): Standing {
+  protected standing(chosen: NamedLevel): Standing {
+    const { name, level } = chosen;
     const { grade, note, draft, trace, isChecked } = this.attempt;
     const words = levelsTexts[this.language];
     const outside = grade?.outside ?? 'not_replayed';
@@ -106,6 +107,9 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const check = () => this.#try((attempt) => attempt.check());
     const isIncomplete = note !== null && !draft.isComplete;
     const due = note ? noteTask(this.attempt, words) : trace?.question && words.trace;
+    // The feedback names Reset, which a phone otherwise has only in the bar's menu.
+    const needsReset = name === 'last-tick' && Boolean(grade?.distractor?.startsWith('too-'));
+    const reset = { name: 'try-again', label: this.text.actions.reset, isPrimary: true, run: () => this.again(chosen) };
     const missed = isChecked && !grade?.distractor ? grade?.rubric.find(({ met }) => !met)?.name : undefined;
     const mistake = missed && `${words.wrongWay} ${missed === 'reason' ? words.wrongReason : words.wrongEvidence}`;
     return {
@@ -114,7 +118,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
       goals: this.#story(name)?.goals ?? [],
       check: canCheck ? check : undefined,
       // Check is there from the start, and is highlighted once the note is complete.
-      actions: isIncomplete ? [{ name: 'check', label: this.text.actions.check, run: check }] : undefined,
+      actions: isIncomplete ? [{ name: 'check', label: this.text.actions.check, run: check }] : needsReset ? [reset] : undefined,
       ...(name === 'last-tick' ? clockTask(this.attempt, words) : { due }),
       judging: isChecked && isIncomplete ? `${words.incomplete} ${due}` : mistake,
       score: this.#custom && grade && customWords[this.language].used(grade.used, level.par),

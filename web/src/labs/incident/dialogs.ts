@@ -50,7 +50,9 @@ function canary({ groups, canary, eligible }: Selection, context: DrillContext):
   const { lastRedrive, words } = context;
   const count = canary ?? eligible;
   const body = html`${groupList(redrivenGroups(context), context)}<p>${words.canary.lead}</p>`;
-  return lastRedrive && { title: words.canary.title, body, confirm: words.redriveAll.confirm(count), action: { ...lastRedrive, groups, count } };
+  return (
+    lastRedrive && { title: words.canary.title, body, confirm: words.redriveAll.confirm(count), action: { ...lastRedrive, groups, count } }
+  );
 }
 
 function content(state: DialogState, context: DrillContext): DialogContent | undefined {

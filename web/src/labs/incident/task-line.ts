@@ -97,7 +97,15 @@ export function nextStep(context: DrillContext): NextStep {
   // A button to the next source would give away a question that is not shown.
   if (isFullDrill(screen) && !isHintShown) return { due: labels.decide };
   if (task === 'read_database') return answerIn('database', labels.query);
-  if (task === 'request_report') return answerIn('provider', words.reportOrLookup);
+  if (task === 'request_report') {
+    if (shownTab === 'provider') return { due: words.reportOrLookup, isInEvidence: true };
+    return offer('show-provider', labels.show.provider, () => {
+      // The question is about these calls, whichever group was open.
+      const timedOut = screen.groups.find(({ error }) => error.includes('Timeout'));
+      if (timedOut) look({ groups: [timedOut.key], position: 0 });
+      goTo('evidence', 'provider');
+    });
+  }
   // A hint takes the room of this sentence.
   return isFullDrill(screen) ? {} : { due: labels.decide };
 }

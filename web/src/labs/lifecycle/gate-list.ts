@@ -235,8 +235,11 @@ export function gateList(context: LabContext, step?: CaseStep, footer?: unknown)
   const [above, below] = notes(context, step);
   const folded = isFolded(context, step);
   const changed = changedGate(run.last);
+  // An exercise about the TTL needs the clock again after the redrive.
+  const awaited = !step && screen.checkpoint === 'consume' && allows('clock') && !allows('approval') ? 'age' : undefined;
   // Options leave no room for a gate.
-  const inView = step?.options || (!folded && run.predictions.question) ? undefined : folded ? (highlighted ?? changed) : changed;
+  const inView =
+    step?.options || (!folded && run.predictions.question) ? undefined : folded ? (highlighted ?? changed ?? awaited) : changed;
   const toggle = html`<button class="all-gates" aria-expanded=${!folded} @click=${() => allGates.onToggle(folded)}>${words.allGates(screen.gates.length)}${icon(CHEVRON)}</button>`;
   const isIdle = (screen.task === 'receive' && !step?.result) || !canDecide;
   const rows = repeat(
