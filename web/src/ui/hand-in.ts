@@ -60,7 +60,8 @@ export class HandIn {
 
   /** The form's code is loaded when the box is first opened. */
   readonly #load = async ({ target }: Event): Promise<void> => {
-    if (this.#form || !(target as HTMLDetailsElement).open) return;
+    const box = target as HTMLDetailsElement;
+    if (!box.open) return;
     const loading = import('./hand-in-form/form.ts').catch(() => undefined);
     void track(loading);
     const module = await loading;
@@ -70,7 +71,8 @@ export class HandIn {
     };
     this.#hasFailed = !module;
     if (module) this.#form ??= { form: new module.HandInForm(redraw), storedEntries: module.storedEntries };
-    this.#host.requestUpdate();
+    await redraw();
+    box.scrollIntoView({ block: 'nearest' });
   };
 
   async #copy(code: string, { target }: Event): Promise<void> {

@@ -8,7 +8,7 @@ export const words = {
   title: 'Gradebook',
   lead: 'Students select Hand in on the Practice page or under an embedded exercise, and paste the result in your form or chat. Paste the spreadsheet or the chat here, or open its file, to get one row per student.',
   field: 'Spreadsheet, chat or list',
-  placeholder: 'Student ID, Name, Codes\n6501234, Malee, dlq1.first-contact.1.c..tnD23tc',
+  placeholder: 'Student ID, Name, Codes\n6501234, Malee, dlqh1.ZWZmZDRl…',
   open: 'Open a CSV or chat file',
   file: (name: string) => `Reading the file ${name}. Type or paste above to replace it.`,
   longPaste: 'Reading your paste, which is too long to show. Type or paste above to replace it.',

@@ -69,6 +69,7 @@ export class HandInForm {
     this.#question = question;
     await this.#redraw();
     if (focus) this.#find(focus)?.focus();
+    this.#find('.question')?.scrollIntoView({ block: 'nearest' });
   }
 
   async #handIn(view: HandInFormView, isOwnWork = false): Promise<void> {
