@@ -3,7 +3,7 @@ import { test as base, type Page } from '@playwright/test';
 import { type Action, drills, type Screen } from '../../web/src/core/types/drill.ts';
 import { headline } from '../../web/src/labs/incident/debrief/verdict.ts';
 import { words as debriefWords } from '../../web/src/labs/incident/debrief/words.en.ts';
-import { changes } from '../../web/src/labs/incident/evidence/changes.th.ts';
+import { words as thaiEvidence } from '../../web/src/labs/incident/evidence/words.th.ts';
 import { cautiousRate, redriveOffer } from '../../web/src/labs/incident/redrive-offer.ts';
 import { words } from '../../web/src/labs/incident/words.en.ts';
 import { openRun, referenceLink } from './drill-reference.ts';
@@ -70,7 +70,7 @@ for (const drill of drills) {
         seen.warned += Number(isWarned && Boolean(rest));
         seen.rest += Number(offer === 'rest');
         expect(cautiousRate(screen)).toBeLessThanOrEqual(screen.provider.rate_limit / 2);
-        for (const { change } of screen.deploys ?? []) expect(changes[change], change).toBeDefined();
+        for (const { change } of screen.deploys ?? []) expect(thaiEvidence.deploys.change(change)).not.toBe(change);
         if (debrief && channel.some(({ topic }) => topic.type === 'rollback_broke'))
           expect(headline(screen, debrief, debriefWords), `${link}`).not.toMatch(/nobody/);
       }

@@ -154,6 +154,7 @@ test('the submissions of 171afe9c give the same grades', async ({ page }) => {
   await open(page, 'teach.html');
   const card = page.locator('#codes');
   await card.getByRole('textbox', { name: gradebook.field }).fill(fixture('submissions.csv'));
+  await card.getByRole('combobox', { name: gradebook.assign.label }).selectOption(gradebook.assign.submitted);
   await button(page, gradebook.grade).click();
   const exercise = { name: 'exercise.json', mimeType: 'application/json', buffer: Buffer.from(fixture('exercise.json')) };
   await page.locator('#exercise input[type=file]').setInputFiles(exercise);

@@ -48,6 +48,11 @@ interface HandInView {
   footer?: unknown;
 }
 
+function reveal({ target }: Event): void {
+  const box = target as HTMLDetailsElement;
+  if (box.open) box.scrollIntoView({ block: 'nearest' });
+}
+
 export class HandIn {
   readonly #host: ReactiveControllerHost;
   #form: { form: HandInForm; storedEntries(): string[] } | undefined;
@@ -56,24 +61,20 @@ export class HandIn {
 
   constructor(host: ReactiveControllerHost) {
     this.#host = host;
+    void track(this.#load());
   }
 
-  /** The form's code is loaded when the box is first opened. */
-  readonly #load = async ({ target }: Event): Promise<void> => {
-    const box = target as HTMLDetailsElement;
-    if (!box.open) return;
-    const loading = import('./hand-in-form/form.ts').catch(() => undefined);
-    void track(loading);
-    const module = await loading;
+  /** The form's code is not needed for the first screen. */
+  async #load(): Promise<void> {
+    const module = await import('./hand-in-form/form.ts').catch(() => undefined);
     const redraw = () => {
       this.#host.requestUpdate();
       return this.#host.updateComplete;
     };
     this.#hasFailed = !module;
-    if (module) this.#form ??= { form: new module.HandInForm(redraw), storedEntries: module.storedEntries };
-    await redraw();
-    box.scrollIntoView({ block: 'nearest' });
-  };
+    if (module) this.#form = { form: new module.HandInForm(redraw), storedEntries: module.storedEntries };
+    this.#host.requestUpdate();
+  }
 
   async #copy(code: string, { target }: Event): Promise<void> {
     (target as Element).parentElement?.querySelector('input')?.select();
@@ -92,7 +93,7 @@ export class HandIn {
     if (!code && !count) return nothing;
     const loaded = this.#form;
     const entries = () => [...(isOnPlatform ? [] : (loaded?.storedEntries() ?? [])), ...codes];
-    return html`<details class="hand-in" @toggle=${this.#load}>
+    return html`<details class="hand-in" @toggle=${reveal}>
       <summary>${count ? `${words.handIn} · ${count}` : words.handIn}</summary>
       ${loaded?.form.render({ language, entries, isOnPlatform })}${this.#hasFailed ? html`<p class="problem">${words.formFailed}</p>` : nothing}
       <div class="buttons">

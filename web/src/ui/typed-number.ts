@@ -7,7 +7,7 @@ const GROUPED = /^[1-9]\d{0,2}([,\s])\d{3}(\1\d{3})*(\.\d+)?$/;
 export const plainDigits = (typed: string): string =>
   typed
     .trim()
-    .replace(/[๐-๙]/g, (digit) => String(digit.charCodeAt(0) - THAI_ZERO))
+    .replace(/[\u0e50-\u0e59]/g, (digit) => String(digit.charCodeAt(0) - THAI_ZERO))
     .replace(/[\d.,]+(\s[\d.,]+)*/g, (number) => (GROUPED.test(number) ? number.replace(/[,\s]/g, '') : number));
 
 /** NaN unless the text is one whole number. */

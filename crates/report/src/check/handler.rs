@@ -227,9 +227,11 @@ mod tests {
 
     #[test]
     fn every_misuse_phrase_comes_from_a_runtime_and_has_advice() {
-        let runtimes =
-            ["js", "py"].map(|it| std::fs::read_to_string(format!("../codecheck/runtime/handler.{it}")));
-        let runtimes = runtimes.map(Result::unwrap).concat().replace("{method.__name__}", "refund");
+        let runtimes = [
+            include_str!("../../../codecheck/runtime/handler.js"),
+            include_str!("../../../codecheck/runtime/handler.py"),
+        ];
+        let runtimes = runtimes.concat().replace("{method.__name__}", "refund");
         for (phrase, key) in serde_json::from_str::<Vec<(&str, &str)>>(MISUSES).unwrap() {
             assert!(runtimes.contains(phrase), "{phrase}");
             assert_eq!(misuse(&format!("TypeError: {phrase}")), Some(key));

@@ -111,7 +111,7 @@ export const words: PeriodicText = {
       systemd: 'RandomizedDelaySec เพิ่ม jitter ให้ timer',
     },
   },
-  stage: 'การรัน job ของแต่ละ replica',
+  stage: 'รอบการทำงานของ job ในแต่ละ replica',
   backToScene: 'กลับไปที่สถานการณ์ตั้งต้น',
   load: {
     heading: 'Job ตอนต้นชั่วโมงและ jitter',
@@ -132,7 +132,7 @@ export const words: PeriodicText = {
   scenes: {
     'every-replica': { name: 'Job รันซ้ำ', setup: 'Cron job ควรส่งใบแจ้งหนี้หนึ่งฉบับทุก 5 นาที แต่ service นี้รันอยู่สาม replica' },
     'lead-lost': { name: 'Replica ค้าง', setup: 'Leader เริ่มรันรอบ 12:00 แล้วค้างไป 2 นาที เช่น เมื่อเกิด GC pause นาน ๆ' },
-    overrun: { name: 'Overrun', setup: 'Job ตั้งให้รันทุก 5 นาที แต่การรันแต่ละรอบใช้เวลา 7 นาที' },
+    overrun: { name: 'Overrun', setup: 'Job ตั้งให้รันทุก 5 นาที แต่ละรอบกลับใช้เวลา 7 นาที' },
     'on-the-hour': { name: 'Thundering herd', setup: 'Job สิบตัวใช้ฐานข้อมูลเดียวกัน และทุกตัวตั้งให้เริ่มตอนต้นชั่วโมง' },
     'cut-off': { name: 'Split brain', setup: 'Network partition ทำให้ leader ต่ออายุ lease ไม่ได้ แต่ยังทำหน้าที่ leader ต่อไป' },
     retried: { name: 'Retry หลัง crash', setup: 'Leader ส่งใบแจ้งหนี้แล้ว crash ก่อนบันทึกผล leader ตัวใหม่จึง retry รอบเดิม' },
@@ -198,7 +198,7 @@ export const words: PeriodicText = {
   brokenOff: (who, slot) => `${who} รัน${slot} แต่หยุดก่อนส่งใบแจ้งหนี้`,
   effects: {
     none: 'แต่หยุดก่อนส่งใบแจ้งหนี้',
-    first: 'ใบแจ้งหนี้ถูกส่งในการรันครั้งนี้',
+    first: 'ใบแจ้งหนี้ถูกส่งในรอบนี้',
     again: 'ใบแจ้งหนี้จึงถูกส่งซ้ำ',
     known: 'แต่ระบบ billing พบ idempotency key เดิม จึงไม่ส่งซ้ำ',
     fenced: 'แต่ fencing token เป็นของ leader ตัวเก่า ใบแจ้งหนี้จึงถูกปฏิเสธ',

@@ -1,9 +1,38 @@
 // The text around the incident's evidence in Thai.
-import { changes } from './changes.th.ts';
 import type { EvidenceText } from './words.en.ts';
 
 const duration = (minutes: number): string =>
   minutes < 60 ? `${minutes} นาที` : `${Math.floor(minutes / 60)} ชม.${minutes % 60 ? ` ${minutes % 60} นาที` : ''}`;
+
+/** The deploys' descriptions, by the core's English text. They are the clue to the right rollback. */
+const changes: Record<string, string> = {
+  'Move tax_id to the billing profile': 'ย้าย tax_id ไปไว้ในโปรไฟล์การเรียกเก็บเงิน',
+  'Validate region against the new list': 'ตรวจค่า region กับรายการชุดใหม่',
+  'Make branch_id a required column': 'กำหนดให้ branch_id เป็นคอลัมน์ที่ต้องมีค่า',
+  'Split phone into country code and number': 'แยก phone เป็นรหัสประเทศกับหมายเลข',
+  'Add a trace ID to each step': 'เพิ่ม trace ID ให้ทุกขั้น',
+  'Add the holiday opening hours to the prompt': 'เพิ่มเวลาทำการวันหยุดลงใน prompt',
+  'Accept photo attachments': 'รับไฟล์แนบที่เป็นรูปภาพ',
+  'Record token usage per run': 'บันทึกจำนวน token ที่แต่ละ run ใช้',
+  'Read customer details from the new profile model': 'อ่านข้อมูลลูกค้าจากโมเดลโปรไฟล์แบบใหม่',
+  'Upgrade the ORM and the validation library': 'อัปเกรด ORM และไลบรารีตรวจข้อมูล',
+  'Move tax calculation into a shared module': 'ย้ายการคำนวณภาษีไปไว้ในโมดูลกลาง',
+  'Enable the flag profile_model_v2 in all regions': 'เปิด flag ชื่อ profile_model_v2 ในทุกภูมิภาค',
+  'Remove unused regional defaults': 'ลบค่าเริ่มต้นของภูมิภาคที่ไม่ได้ใช้',
+  'Switch branch lookups to the new directory': 'เปลี่ยนไปค้นหาสาขาจากทะเบียนชุดใหม่',
+  'Add the weekend promotion banner': 'เพิ่มแบนเนอร์โปรโมชันสุดสัปดาห์',
+  'Load product images lazily': 'โหลดรูปสินค้าเมื่อจะแสดงเท่านั้น',
+  'Fix the order of the address fields': 'แก้ลำดับฟิลด์ของที่อยู่',
+  'Route each step through the new model client': 'ส่งทุกขั้นผ่าน client ตัวใหม่ของโมเดล',
+  'Keep the whole conversation between steps': 'เก็บบทสนทนาทั้งหมดไว้ระหว่างขั้น',
+  'Stream tool arguments': 'ส่ง argument ของ tool แบบ stream',
+  'Update the prompts and tool definitions': 'ปรับ prompt และนิยามของ tool',
+  'Change the default model': 'เปลี่ยนโมเดลเริ่มต้น',
+  'Add the returns policy to the system prompt': 'เพิ่มนโยบายคืนสินค้าลงใน system prompt',
+  'Add the holiday opening hours': 'เพิ่มเวลาทำการวันหยุด',
+  'Improve article search': 'ปรับปรุงการค้นหาบทความ',
+  'Update the contact form': 'ปรับแบบฟอร์มติดต่อ',
+};
 
 export const words: EvidenceText = {
   title: 'หลักฐาน',

@@ -31,9 +31,6 @@ function isUndecided({ screen, run, hasCases, isNested }: PanelContext): boolean
   return hasCases && !isNested && entryOf(run) === FIRST_CASE && isOnlyReceived && !screen.is_holding;
 }
 
-const isUnderWay = ({ screen, run, hasCases, isNested }: PanelContext): boolean =>
-  hasCases && !isNested && entryOf(run) === FIRST_CASE && screen.view.record.state !== 'SUCCEEDED';
-
 export class FirstDecision {
   readonly #run: LabRun;
   readonly #tried = new Set<string>();
@@ -71,9 +68,8 @@ export class FirstDecision {
     const { option, copy } = this.#shown ?? {};
     if (context.screen.task === 'receive') this.#tried.clear();
     if (!context.showsNext) return advised;
-    const underWay = { ...advised, hidesTakeaway: isUnderWay(context) };
-    if (option === deadLetter.right) return { ...underWay, why: '', result: { code: 'QUARANTINED', ...first.right, tone: 'good' } };
-    if (!isUndecided(context)) return underWay;
+    if (option === deadLetter.right) return { ...advised, why: '', result: { code: 'QUARANTINED', ...first.right, tone: 'good' } };
+    if (!isUndecided(context)) return advised;
     if (context.screen.guide?.advice !== 'deploy') return { ...advised, hidesTakeaway: true };
     const buttons = Object.entries(first.options).map(([id, label]) => ({
       id,
