@@ -27,11 +27,8 @@ impl Strategy {
         listing
     }
 
-    /// A step's code inside a transaction (`is_open`) or outside one.
-    fn code_at(&self, step: Step, is_open: bool) -> &'static str {
-        let agent = self.agent.as_ref();
-        let is_kafka = self.bracket == Bracket::Broker;
-        let in_database = is_open && !is_kafka;
+    /// The code of [`Step::LookUp`] or [`Step::Record`].
+    fn deduplication_code(&self, step: Step, in_database: bool) -> &'static str {
         // A transaction that is left open would be committed with the next message on the connection.
         macro_rules! skip_if {
             ($sql:literal, $rows:literal) => {
@@ -42,6 +39,36 @@ impl Strategy {
                 }
             };
         }
+        match step {
+            Step::LookUp => match self.key {
+                Key::Event | Key::Arguments => {
+                    skip_if!("SELECT 1 FROM processed_messages WHERE id = :event_id;", "1 row")
+                }
+                Key::Broker => skip_if!("SELECT 1 FROM processed_messages WHERE id = :broker_id;", "1 row"),
+                Key::Random | Key::Timestamp => {
+                    skip_if!("SELECT 1 FROM processed_messages WHERE id = :key;", "1 row")
+                }
+            },
+            _ => match self.key {
+                Key::Event | Key::Arguments => skip_if!(
+                    "INSERT INTO processed_messages (id) VALUES (:event_id) ON CONFLICT DO NOTHING;",
+                    "0 rows"
+                ),
+                Key::Broker => skip_if!(
+                    "INSERT INTO processed_messages (id) VALUES (:broker_id) ON CONFLICT DO NOTHING;",
+                    "0 rows"
+                ),
+                Key::Random => "INSERT INTO processed_messages (id) VALUES (gen_random_uuid());",
+                Key::Timestamp => "INSERT INTO processed_messages (id) VALUES (clock_timestamp());",
+            },
+        }
+    }
+
+    /// A step's code inside a transaction (`is_open`) or outside one.
+    fn code_at(&self, step: Step, is_open: bool) -> &'static str {
+        let agent = self.agent.as_ref();
+        let is_kafka = self.bracket == Bracket::Broker;
+        let in_database = is_open && !is_kafka;
         match step {
             Step::Fetch if agent.is_some() => "run = runs.take()  // with the results that were saved",
             Step::AskModel => "call = model.next(conversation)  // new arguments and a new call.id each time",
@@ -78,27 +105,7 @@ impl Strategy {
             Step::Begin => "BEGIN;",
             Step::Commit if is_kafka => "producer.commit_transaction()",
             Step::Commit => "COMMIT;",
-            Step::LookUp => match self.key {
-                Key::Event | Key::Arguments => {
-                    skip_if!("SELECT 1 FROM processed_messages WHERE id = :event_id;", "1 row")
-                }
-                Key::Broker => skip_if!("SELECT 1 FROM processed_messages WHERE id = :broker_id;", "1 row"),
-                Key::Random | Key::Timestamp => {
-                    skip_if!("SELECT 1 FROM processed_messages WHERE id = :key;", "1 row")
-                }
-            },
-            Step::Record => match self.key {
-                Key::Event | Key::Arguments => skip_if!(
-                    "INSERT INTO processed_messages (id) VALUES (:event_id) ON CONFLICT DO NOTHING;",
-                    "0 rows"
-                ),
-                Key::Broker => skip_if!(
-                    "INSERT INTO processed_messages (id) VALUES (:broker_id) ON CONFLICT DO NOTHING;",
-                    "0 rows"
-                ),
-                Key::Random => "INSERT INTO processed_messages (id) VALUES (gen_random_uuid());",
-                Key::Timestamp => "INSERT INTO processed_messages (id) VALUES (clock_timestamp());",
-            },
+            Step::LookUp | Step::Record => self.deduplication_code(step, in_database),
             Step::Apply => match self.effect {
                 Effect::Set => "UPDATE accounts SET balance = :amount WHERE id = :account;",
                 Effect::GuardedSet => {
