@@ -89,8 +89,8 @@ export class DrillPlayer {
   /** The reference sends the rest at once, but the page leads through a new canary. */
   async #sendAfterFix(): Promise<void> {
     this.#hasLeftReference = true;
-    for (const action of ['canary', 'send-rest']) {
-      await this.#press(`[data-action=${action}]`, '[data-action=confirm]');
+    for (const actions of [['canary'], ['send-rest', 'confirm']]) {
+      await this.#press(...actions.map((action) => `[data-action=${action}]`));
       while (await this.#page.locator('.playback').isVisible()) await this.#page.clock.fastForward(MINUTE_MS);
     }
   }

@@ -83,6 +83,7 @@ test('the gradebook has columns for each set, and lists identical codes with the
   await open(page, 'teach.html');
   const card = page.locator('#codes');
   await card.getByRole('textbox', { name: gradebook.field }).fill(`Name\tCodes\nMalee\t${earlier} ${code}\nAnan\t${code}`);
+  await card.getByRole('combobox', { name: gradebook.assign.label }).selectOption(gradebook.assign.submitted);
   await card.getByRole('button', { name: gradebook.grade, exact: true }).click();
   await expect(card.getByRole('list', { name: gradebook.lists.shared })).toContainText('variant 7: Malee, Anan');
   const [file] = await Promise.all([page.waitForEvent('download'), card.getByRole('button', { name: gradebook.downloadGrades }).click()]);

@@ -13,7 +13,7 @@ export type Subject = 'task' | 'status' | 'pane';
 
 export type Tab = 'message' | 'logs' | 'deploys' | 'database' | 'provider';
 
-export type DialogName = 'redrive' | 'canary' | 'send_rest' | 'hold' | 'archive' | 'redrive_all' | 'close';
+export type DialogName = 'redrive' | 'send_rest' | 'hold' | 'archive' | 'redrive_all' | 'close';
 
 /** A full drill has about 300 messages, more ways to group them, and its task only on request. */
 export const isFullDrill = ({ drill }: Screen): boolean => drill === 'payments-v2' || drill === 'payments' || drill === 'agent';
@@ -33,7 +33,7 @@ export interface DrillContext {
   /** Its one group is the open one, whose evidence is shown. */
   query: Query;
   checked: GroupKey[];
-  /** Unknown after a reload. */
+  /** With the size of a canary. Unknown after a reload. */
   lastRedrive: Redrive | undefined;
   pane: Pane;
   tab: Tab;

@@ -1,4 +1,4 @@
-// One dialog per decision: Redrive, a new canary, sending the rest, Hold, Archive, a redrive without gates, and closing the incident.
+// One dialog per decision: Redrive, sending the rest, Hold, Archive, a redrive without gates, and closing the incident.
 import { html, nothing } from 'lit';
 import type { ArchiveReason, Group, Selection } from '../../core/types/incident.ts';
 import { close } from '../../ui/dialog.ts';
@@ -45,16 +45,6 @@ function sendRest(context: DrillContext): DialogContent | undefined {
   return { title: words.sendRest.title, body, confirm: words.redriveAll.confirm(rest), action: { type: 'send_rest' } };
 }
 
-/** Repeats the latest redrive's answers. */
-function canary({ groups, canary, eligible }: Selection, context: DrillContext): DialogContent | undefined {
-  const { lastRedrive, words } = context;
-  const count = canary ?? eligible;
-  const body = html`${groupList(redrivenGroups(context), context)}<p>${words.canary.lead}</p>`;
-  return (
-    lastRedrive && { title: words.canary.title, body, confirm: words.redriveAll.confirm(count), action: { ...lastRedrive, groups, count } }
-  );
-}
-
 function content(state: DialogState, context: DrillContext): DialogContent | undefined {
   const { screen, words } = context;
   const { selection } = screen;
@@ -69,7 +59,6 @@ function content(state: DialogState, context: DrillContext): DialogContent | und
   }
   if (name === 'send_rest') return sendRest(context);
   if (!selection) return undefined;
-  if (name === 'canary') return canary(selection, context);
   const decision = { redrive: redriveDialog, hold, archive }[name](selection, state, context);
   const isLast = screen.groups.every(({ key, undecided }) => undecided === 0 || selection.groups.includes(key));
   const ending = isLast ? html`<small>${words.lastDecision}</small>` : nothing;

@@ -78,7 +78,8 @@ export class IncidentLabElement extends LabShell {
   protected async boot(): Promise<void> {
     const sets = this.way ? [version2, version1] : [this.ownSet];
     const drills = sets.flatMap((set) => set.drills);
-    const engine = await this.#session.load(this.learner, drills);
+    // The debrief's Hand in form loads now, so that a run needs no network.
+    const [engine] = await Promise.all([this.#session.load(this.learner, drills), import('../../ui/hand-in-form/form.ts')]);
     for (const set of sets) {
       const progress = new SetProgress(this);
       this.#completion.set(set, progress);

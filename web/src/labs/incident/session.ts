@@ -19,7 +19,7 @@ export class Session {
   evidence: Screen | undefined;
   query = INITIAL_QUERY;
   checked: GroupKey[] = [];
-  /** The latest since the run was opened. */
+  /** The latest since the run was opened, reduced to the size of a canary. */
   lastRedrive: Redrive | undefined;
   #attempts = new Attempts(undefined);
   /** The drills that can be opened; the first is the default. */
@@ -70,11 +70,12 @@ export class Session {
   /** Does an action, and returns the timeline entries that it added. */
   act(action: Action): Entry[] {
     const known = this.view?.screen.timeline.length;
+    const canary = this.view?.screen.selection?.canary;
     // A group on hold stays in the table, so ask the core for the next one without a decision.
     const query = action.type === 'hold' ? { ...this.query, groups: [] } : this.query;
     this.#show(query, 'groups' in action ? [] : this.checked, (run) => run.act(action, query));
     if (!this.view || this.view.refusal) return [];
-    if (action.type === 'redrive') this.lastRedrive = action;
+    if (action.type === 'redrive') this.lastRedrive = { ...action, count: canary ?? action.count };
     this.#attempts.save(this.view.screen);
     return this.view.screen.timeline.slice(known);
   }

@@ -50,7 +50,7 @@ export function question({ screen, isHintShown, words }: DrillContext): string {
 
 /** Offers only what takes no judgment. Whom to ask, what to roll back and what to redrive are the learner's answers. */
 export function nextStep(context: DrillContext): NextStep {
-  const { screen, query, pane, tab, subject, isHintShown, words, act, look, goTo, openDialog } = context;
+  const { screen, query, lastRedrive, pane, tab, subject, isHintShown, words, act, look, goTo, openDialog } = context;
   const { rest, task, durations } = screen;
   const labels = words.forward;
   const offer = (name: string, label: string, run: LabAction['run']): NextStep => ({ forward: { name, label, run } });
@@ -75,11 +75,8 @@ export function nextStep(context: DrillContext): NextStep {
     });
   }
   if (afterRedrive === 'canary' && task !== 'remediate') {
-    if (keys.length === 0) return { due: labels.selectForCanary };
-    return offer('canary', labels.canary, () => {
-      look({ groups: keys.slice(0, 1), position: 0 }, keys);
-      openDialog('canary');
-    });
+    if (!lastRedrive || !rest) return { due: labels.selectForCanary };
+    return offer('canary', labels.canary(Math.min(lastRedrive.count, rest)), () => act(lastRedrive));
   }
   if (task === 'read_logs') return read('logs', labels[screen.drill.startsWith('agent') ? 'transcripts' : 'logs']);
   const failed = screen.groups.findLast((group) => group.has_failed_again);

@@ -61,7 +61,7 @@ export const words = {
     nameFix: 'Choose a fix under the message.',
     decide: 'Select a group, then Redrive, Hold or Archive.',
     sendRest: (count: number) => `Send the rest (${count})…`,
-    canary: 'Send a new canary…',
+    canary: (count: number) => `Send a new canary (${count})`,
     selectForCanary: 'Select the group, and test the fix with a new canary.',
     showEvidence: 'Recheck the evidence',
     afterComplaint: 'Find what you missed before you send more of this group.',
@@ -194,10 +194,6 @@ export const words = {
       expired: ['Expired', 'They are past their TTL.'],
     },
     confirm: (count: number) => `Get approval and archive ${count}`,
-  },
-  canary: {
-    title: 'Test the fix with a canary?',
-    lead: 'It uses your earlier answers and rate. To send more at once, cancel and choose Redrive.',
   },
   sendRest: {
     title: 'Send the rest?',

@@ -53,7 +53,7 @@ export const words: IncidentWords = {
     nameFix: 'เลือกสิ่งที่จะแก้ใต้ข้อความ',
     decide: 'เลือกกลุ่ม แล้วกด Redrive, Hold หรือ Archive',
     sendRest: (count) => `ส่งที่เหลือ (${count})…`,
-    canary: 'ส่ง canary ชุดใหม่…',
+    canary: (count) => `ส่ง canary ชุดใหม่ (${count})`,
     selectForCanary: 'เลือกกลุ่มเดิม แล้วทดสอบโค้ดที่แก้แล้วด้วย canary ชุดใหม่',
     showEvidence: 'ตรวจหลักฐานอีกครั้ง',
     afterComplaint: 'หาให้พบว่าพลาดตรงไหน ก่อนจะส่งกลุ่มนี้ต่อ',
@@ -180,10 +180,6 @@ export const words: IncidentWords = {
       expired: ['หมดอายุ', 'เกิน TTL แล้ว'],
     },
     confirm: (count) => `ขออนุมัติและ archive ${count} ข้อความ`,
-  },
-  canary: {
-    title: 'ทดสอบโค้ดที่แก้แล้วด้วย canary ไหม?',
-    lead: 'จะใช้คำตอบและอัตราการส่งเดิมของคุณ ถ้าจะส่งมากกว่านี้ ให้ยกเลิกแล้วกด Redrive',
   },
   sendRest: {
     title: 'ส่งที่เหลือเลยไหม?',

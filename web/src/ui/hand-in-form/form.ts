@@ -9,7 +9,6 @@ import { Passes, passTokens } from '../code-passes.ts';
 import { keepTexts, keptTexts } from '../kept-texts.ts';
 import { storedCodes } from '../progress.ts';
 import type { Language } from '../text/language.ts';
-import { writeHandIn } from './client.ts';
 import { clearLearner, isLearnersKey } from './next-student.ts';
 import { type HandInText, handInTexts } from './words.en.ts';
 
@@ -81,6 +80,7 @@ export class HandInForm {
     if (missing) return this.#show((words) => words.needs[missing], `[name=${missing}]`);
     if (last.id && last.id !== id && !isOwnWork) return this.#show(undefined, '.question b', 'whose');
     try {
+      const { writeHandIn } = await import('./client.ts');
       const lines = await writeHandIn(name, id, entries, this.#seed);
       if (!lines) return await this.#show((words) => (lines === undefined ? words.needs.name : words.empty));
       if (!view.isOnPlatform) keepTexts(storageKeys.handIn, { name: [name], id: [id] });
