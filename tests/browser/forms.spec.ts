@@ -103,6 +103,7 @@ withoutInitStorage('the course file, opened from disk: every lab, Practice and T
   await page.getByRole('link', { name: headerTexts.en.sections.teach, exact: true }).click();
   const codes = Object.values(released).map(([first]) => first);
   await page.getByRole('textbox', { name: gradebook.field }).fill(`Malee: ${codes.join(' ')}`);
+  await page.getByRole('combobox', { name: gradebook.assign.label }).selectOption(gradebook.assign.submitted);
   await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
   await expect(page.getByRole('row', { name: 'Malee' }).getByRole('cell').first()).toHaveText('5?');
   await expect(linksToOtherFiles).toHaveCount(0);

@@ -199,9 +199,9 @@ test('in Node a code of an author’s exercise counts only with that exercise', 
     const exercise = ${exercise};
     const codes = ['dlq1.custom-email-redrive-d9999b7232d0.1.s1-2~a~f~d~k..ovf5U6Y', 'dlq1.first-contact.1.c..tnD23tc'];
     for (const exercises of [[exercise], []]) console.log((await verifyCodes(codes, { exercises })).map(({ verdict }) => verdict).join(' '));
-    await verifyCodes(codes, { exercises: [{ ...exercise, hints: 2 }] }).catch(({ code, field }) => console.log(code, field));`,
+    await verifyCodes(codes, { exercises: [{ ...exercise, goal: exercise.goal.slice(0, 1) }] }).catch(({ code, field }) => console.log(code, field));`,
   );
-  expect(printed('custom.js')).toEqual(['right right', 'unknown_level right', 'bad_argument text.en.hints']);
+  expect(printed('custom.js')).toEqual(['right right', 'unknown_level right', 'bad_argument text.en.goals']);
 });
 
 test('a server that renders pages can import the element', () => {
