@@ -188,7 +188,7 @@ export class IncidentLabElement extends LabShell {
       this.subject = 'status';
       // In a host page, that would take Stop out of view.
       if (canScroll && (this.layout || this.compact)) this.#focus.reveal('status');
-    }
+    } else if (type === 'request_report' && this.layout) this.#focus.reveal('evidence');
     const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
     const failed = hasFailed && groups.findLast((group) => group.has_failed_again);
     if (!failed) return;

@@ -68,7 +68,7 @@ export class HandInForm {
     this.#question = question;
     await this.#redraw();
     if (focus) this.#find(focus)?.focus();
-    this.#find('.question')?.scrollIntoView({ block: 'nearest' });
+    this.#find('.hand-in-question')?.scrollIntoView({ block: 'nearest' });
   }
 
   async #handIn(view: HandInFormView, isOwnWork = false): Promise<void> {
@@ -78,7 +78,7 @@ export class HandInForm {
     if (entries.length === 0) return this.#show((words) => words.empty);
     const missing = name ? !id && 'id' : 'name';
     if (missing) return this.#show((words) => words.needs[missing], `[name=${missing}]`);
-    if (last.id && last.id !== id && !isOwnWork) return this.#show(undefined, '.question b', 'whose');
+    if (last.id && last.id !== id && !isOwnWork) return this.#show(undefined, '.hand-in-question b', 'whose');
     try {
       const { writeHandIn } = await import('./client.ts');
       const lines = await writeHandIn(name, id, entries, this.#seed);
@@ -96,10 +96,10 @@ export class HandInForm {
     }
   }
 
-  readonly #askToClear = (): Promise<void> => this.#show(this.#message, '.question b', 'clear');
+  readonly #askToClear = (): Promise<void> => this.#show(this.#message, '.hand-in-question b', 'clear');
 
   #whose(view: HandInFormView, words: HandInText): TemplateResult {
-    return html`<div class="question" role="group" aria-labelledby="hand-in-question">
+    return html`<div class="hand-in-question" role="group" aria-labelledby="hand-in-question">
       <p><b id="hand-in-question" tabindex="-1">${words.whose(label(lastStudent(view)))}</b></p>
       <div class="buttons">
         <button @click=${() => this.#handIn(view, true)}>${words.mine}</button><button @click=${this.#askToClear}>${words.theirs}</button>
@@ -113,7 +113,7 @@ export class HandInForm {
       // The page's labs still hold the work in memory.
       location.reload();
     };
-    return html`<div class="question" role="group" aria-labelledby="hand-in-question">
+    return html`<div class="hand-in-question" role="group" aria-labelledby="hand-in-question">
       <p><b id="hand-in-question" tabindex="-1">${words.clearTitle}</b></p>
       <p>${words.clearLead}</p>
       <div class="buttons">
