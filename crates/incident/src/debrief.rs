@@ -98,8 +98,10 @@ pub struct Debrief {
     /// Most serious first.
     pub findings: Vec<Finding>,
     /// What to do differently, also after a pass.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<Remark>>", optional))]
     pub remarks: Vec<Remark>,
     /// The currency or language whose bug a redrive has shown, if no fix has covered it.
+    #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub unfixed_segment: Option<&'static str>,
     /// The first operation with the most serious harm.
     pub example: Option<HarmExample>,

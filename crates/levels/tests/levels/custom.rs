@@ -135,7 +135,7 @@ fn an_error_names_the_field() {
         [{ "/distractors/0/example/steps": "a" }, "distractors[0].example example"],
         [{ "/distractors/0/key": "late" }, "text.en.wrong.late missing"],
         [{ "/text/en/wrong/late": "Too late." }, "text.en.wrong.late unused"],
-        [{ "/text/en/hints": ["One", "Two"] }, "text.th.hints count"],
+        [{ "/text/th": { "title": "a", "story": "a", "done": "a", "goals": ["a", "b"], "hints": [] } }, "text.th.hints count"],
         [{ "/text/en/goals": ["One"] }, "text.en.goals count"],
         [{ "/text/en/hints/0": ["Nested"] }, "text.en.hints[0] not_text"],
         [{ "/text/en/title": " " }, "text.en.title missing"],

@@ -145,9 +145,9 @@ export type Debrief = {
   /** Most serious first. */
   findings: Array<Finding>;
   /** What to do differently, also after a pass. */
-  remarks: Array<ConductRemark>;
+  remarks?: Array<ConductRemark>;
   /** The currency or language whose bug a redrive has shown, if no fix has covered it. */
-  unfixed_segment: string | null;
+  unfixed_segment?: string | null;
   /** The first operation with the most serious harm. */
   example: HarmExample | null;
   /** What is left in the DLQ. */

@@ -48,7 +48,7 @@ function takeaway(drill: DrillId, { score }: Debrief, words: DebriefText): Templ
   </div>`;
 }
 
-function conduct({ remarks, unfixed_segment }: Debrief, words: DebriefText): TemplateResult | typeof nothing {
+function conduct({ remarks = [], unfixed_segment }: Debrief, words: DebriefText): TemplateResult | typeof nothing {
   const items = remarks.map((remark) => describeRemark(remark, words));
   if (items.length === 0 && !unfixed_segment) return nothing;
   return html`<div class="conduct">

@@ -49,7 +49,7 @@ export function incidentNote(screen: Screen, debrief: Debrief, language: Languag
   };
   const table = [outcomes.map((it) => words.outcomes[it]), outcomes.map(() => '---:'), outcomes.map((it) => tally[it])];
   const title = headline(screen, debrief, text);
-  const remarks = debrief.remarks.map((remark) => describeRemark(remark, text).join('\n  - '));
+  const remarks = (debrief.remarks ?? []).map((remark) => describeRemark(remark, text).join('\n  - '));
   // That headline already says that the run passed.
   const isRemarked = debrief.is_passed && remarks.length > 0;
   const blocks = [

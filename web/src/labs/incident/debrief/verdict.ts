@@ -15,7 +15,7 @@ export function headline({ undecided }: Screen, debrief: Debrief, words: Debrief
   const { criteria, score, findings } = debrief;
   const { headlines } = words;
   const [worst] = findings;
-  const { remarks } = debrief;
+  const { remarks = [] } = debrief;
   // A wrong rollback or a delay hurts customers without duplicating or losing their work.
   const harmless = (fault: string) => (remarks.length > 0 ? fault : headlines.harmless(fault));
   if (debrief.is_passed) return remarks.length > 0 ? headlines.passedWith(remarks.length) : headlines.passed;
