@@ -2,7 +2,7 @@
 
 use crate::browsers::{self, Chromium};
 use crate::failure::{Failure, Outcome};
-use crate::process::{is_ci, npm_tool, run};
+use crate::process::{is_ci, npm_tool, output, run};
 use crate::serve::free_port;
 use crate::test::READ;
 use crate::{build, python, say, specs};
@@ -49,7 +49,13 @@ pub(crate) fn stage(name: &str) -> Outcome {
     let files = specs::of_stage(name)?;
     Chromium::find().map_or(Ok(()), |chromium| {
         // Playwright empties its output folder, which has the traces of an earlier stage.
-        run(command(&chromium, "page")?.arg(format!("--output=test-results/{name}")).args(files), READ)
+        let folder = format!("--output=test-results/{name}");
+        run(command(&chromium, "page")?.arg(&folder).args(&files), READ).or_else(|failure| {
+            // Later stages print thousands of lines, so the final report names the tests.
+            let list = [&folder, "--last-failed", "--list"];
+            let failed = output(command(&chromium, "page")?.args(list).args(&files), READ);
+            Err(failed.map_or(failure, |tests| Failure::new(tests.trim_end(), READ)))
+        })
     })
 }
 
