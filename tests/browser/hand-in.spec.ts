@@ -7,7 +7,7 @@ import { words } from '../../web/src/ui/hand-in-form/words.en.ts';
 import { words as levels } from '../../web/src/ui/text/levels.en.ts';
 import released from '../released/level-codes.json' with { type: 'json' };
 import { faults } from './axe.ts';
-import { openHandIn } from './exercise.ts';
+import { forward, openHandIn } from './exercise.ts';
 
 const LAST_TICK = released.levels.find((code) => code.includes('.last-tick.')) ?? '';
 
@@ -68,6 +68,16 @@ test('an embedded exercise shows that it is solved, and its hand-in is graded fo
   await page.getByRole('combobox', { name: gradebook.assign.label }).selectOption({ index: 1 });
   await expect(page.locator('thead .total small')).toHaveText('/ 4');
   await expect(page.getByRole('row', { name: 'Malee' }).getByRole('cell').first()).toHaveText('1');
+});
+
+test('a compact exercise that `level` names offers no way to another exercise', async ({ page }) => {
+  await page.goto('./embed.html?lab=levels&level=first-contact&compact&lang=en');
+  const title = await page.getByRole('heading').first().innerText();
+  await page.locator('[data-action=receive_cycle]').click();
+  await expect(forward(page)).toHaveAttribute('data-action', 'again');
+  await forward(page).click();
+  await expect(page.getByText(levels.alreadySolved)).toBeVisible();
+  await expect(page.getByRole('heading').first()).toHaveText(title);
 });
 
 test('an embedded editor opens the task that `level` names, and offers no Python without the runtime', async ({ page }) => {

@@ -53,11 +53,12 @@ pub(super) fn extract(
         if own_rows.is_empty() {
             own_rows.push(None);
         }
-        let first = submissions.len();
+        let (first, (codes, missing_lines)) = (submissions.len(), hand_in.contents());
         disagreements.extend(rows.iter().map(|row| [*row, first]));
         for row in own_rows {
             let identity = row.and_then(|row| submissions[row].identity.clone());
-            let submission = submission(&hand_in, identity.unwrap_or_default());
+            let submission =
+                submission(&hand_in, identity.unwrap_or_default(), codes.clone(), missing_lines > 0);
             // The row would otherwise be another student.
             if let Some(row) = row.and_then(|row| submissions[row].identity.as_mut())
                 && let Some(own) = &submission.identity
@@ -69,7 +70,6 @@ pub(super) fn extract(
             }
             submissions.push(submission);
         }
-        let (_, missing_lines) = hand_in.contents();
         if missing_lines > 0 {
             broken.push(BrokenHandIn { line: hand_in.first().0, name: excerpt(&part.name), missing_lines });
         }
@@ -103,7 +103,12 @@ fn agrees(Part { name, id, .. }: &Part, row: &Identity) -> bool {
 }
 
 /// `identity` is that of the hand-in's own row, if it has one. The hand-in supplies what that lacks.
-fn submission(hand_in: &HandIn, mut identity: Identity) -> Submission {
+fn submission(
+    hand_in: &HandIn,
+    mut identity: Identity,
+    codes: Vec<(u32, Found)>,
+    is_incomplete: bool,
+) -> Submission {
     let (line, Part { batch, name, id, .. }) = hand_in.first();
     for (field, value) in [(&mut identity.id, id), (&mut identity.name, name)] {
         if field.is_empty() {
@@ -114,7 +119,6 @@ fn submission(hand_in: &HandIn, mut identity: Identity) -> Submission {
     if identity.id.is_empty() {
         identity.place = format!("{} {batch}", identity.place);
     }
-    let (codes, missing_lines) = hand_in.contents();
     Submission {
         other_name: (key(&identity.name) != key(name)).then(|| name.clone()),
         source: excerpt(&identity.label()),
@@ -122,7 +126,7 @@ fn submission(hand_in: &HandIn, mut identity: Identity) -> Submission {
         is_guessed: false,
         has_hand_in: true,
         is_hand_in: true,
-        is_incomplete: missing_lines > 0,
+        is_incomplete,
         line,
         codes,
     }

@@ -58,17 +58,34 @@ pub(super) fn id_key(id: &str) -> String {
     key(id).chars().map(|it| ascii(it).unwrap_or(it)).skip_while(|it| *it == '0').collect()
 }
 
-/// Whether neither name contains the other, apart from titles, punctuation and what follows in parentheses.
-pub(super) fn differ_clearly(one: &str, other: &str) -> bool {
-    let [one, other] = [one, other].map(|name| {
-        let words =
-            name.split('(').next().unwrap_or_default().split_whitespace().filter(|word| !is_title(word));
-        let bare = key(&words.collect::<String>()).replace(['.', ',', '-'], "");
+/// A name's words in lowercase, without titles, punctuation and what follows in parentheses.
+fn bare_words(name: &str) -> Vec<String> {
+    let words = name.split('(').next().unwrap_or_default().split_whitespace().filter(|word| !is_title(word));
+    let mut words: Vec<String> =
+        words.take(2 * MAX_WORDS).map(|word| key(word).replace(['.', ',', '-'], "")).collect();
+    if let Some(first) = words.first_mut() {
         // A Thai title is often written without a space.
-        let titles = TITLES.split(' ').filter(|title| title.contains(is_thai) && bare.starts_with(title));
-        bare[titles.map(str::len).max().unwrap_or(0)..].to_owned()
-    });
-    !one.contains(&other) && !other.contains(&one)
+        let titles = TITLES.split(' ').filter(|title| title.contains(is_thai) && first.starts_with(title));
+        first.drain(..titles.map(str::len).max().unwrap_or(0));
+    }
+    words
+}
+
+/// Whether neither name is whole words of the other. Anan may be Anan Lee, but is not Ananda.
+pub(super) fn differ_clearly(one: &str, other: &str) -> bool {
+    let is_within = |part: &[String], whole: &[String]| {
+        let part = part.concat();
+        let starts_at = |start: usize| {
+            let mut rests = whole[start..].iter().scan(&*part, |rest, word| {
+                *rest = rest.strip_prefix(&**word)?;
+                Some(*rest)
+            });
+            rests.any(str::is_empty)
+        };
+        part.is_empty() || (0..whole.len()).any(starts_at)
+    };
+    let [one, other] = [one, other].map(bare_words);
+    !is_within(&one, &other) && !is_within(&other, &one)
 }
 
 /// A name in a place that the format reserves for it.

@@ -7,13 +7,15 @@ use levels::hand_in;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-const NAMES: [&str; 8] = [
+const NAMES: [&str; 10] = [
     "สมชาย ใจดี",
     "มาลี ศรีสุข",
     "ปกรณ์ แสงทอง",
     "นันทิดา บุญมา",
     "ณัฐนันท์ คำดี",
     "Anan Lee",
+    "Ananda",
+    "Anan",
     "Krit Lee",
     "José García",
 ];
@@ -75,6 +77,18 @@ fn nobody_gains_or_loses_a_code_without_a_flag_and_correct_ids_need_no_step() {
         flagged += table.doubts.len();
     }
     assert!(flagged > 30);
+}
+
+#[test]
+fn one_id_is_flagged_unless_one_name_is_whole_words_of_the_other() {
+    let is_flagged = |(one, other): (&str, &str)| {
+        answered(&format!("ID,Name,Code\n01,{one},{FIRST}\n01,{other},{SECOND}"), &[]).students[0].is_in_doubt
+    };
+    let different =
+        [("Anan", "Ananda"), ("Nan", "Anan Lee"), ("Anan Lee", "Anan Leelawat"), ("สม", "สมชาย ใจดี")];
+    assert_eq!(different.map(is_flagged), [true; 4]);
+    let same = [("Anan", "Mr. Anan Lee"), ("Lee", "ANAN LEE"), ("สมชายใจดี", "นายสมชาย ใจดี"), ("", "Anan")];
+    assert_eq!(same.map(is_flagged), [false; 4]);
 }
 
 #[test]
