@@ -1,6 +1,7 @@
 //! Acceptance tests of `dlq-lab check`. They need `python3` and `node`.
 
 mod bad_code;
+mod explanations;
 mod handlers;
 mod journey;
 mod judges;

@@ -1,0 +1,27 @@
+//! What the checker says about three typical mistakes.
+
+use crate::Project;
+
+fn path(name: &str) -> String {
+    format!("{}/../../tests/grades/{name}", env!("CARGO_MANIFEST_DIR"))
+}
+
+#[test]
+fn one_wrong_gate_is_the_only_gate_marked_wrong() {
+    let report = Project::new().check(&[&path("in-operator.js"), "--json"]).json(1).to_string();
+    let count = |status: &str| report.matches(&format!("\"status\":\"{status}\"")).count();
+    assert_eq!(["too_strict", "lets_through", "wrong_result", "not_reached"].map(count), [1, 0, 0, 6]);
+}
+
+#[test]
+fn a_database_call_beside_an_open_transaction_is_named() {
+    let run = Project::new().check(&[&path("inbox.db-in-transaction.py"), "--task=inbox"]);
+    run.assert_prints(1, &["outside the transaction"]);
+}
+
+#[test]
+fn advice_about_a_misnamed_option_is_translated() {
+    let file = path("idempotency-key.option-name.js");
+    let run = Project::new().check(&[&file, "--task=idempotency-key", "--lang=th"]);
+    run.assert_prints(2, &["ด้วยชื่อ key เท่านั้น"]);
+}
