@@ -59,7 +59,7 @@ export const words = {
     fix: 'Choose a rollback or a fix in the Deploys tab.',
     query: 'Query our database in the Database tab.',
     nameFix: 'Choose a fix under the message.',
-    decide: 'Select a group, then Redrive, Hold or Archive.',
+    decide: 'Redrive, Hold or Archive the highlighted group, or tick several.',
     sendRest: (count: number) => `Send the rest (${count})…`,
     canary: (count: number) => `Send a new canary (${count})`,
     selectForCanary: 'Select the group, and test the fix with a new canary.',

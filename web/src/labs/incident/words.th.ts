@@ -51,7 +51,7 @@ export const words: IncidentWords = {
     fix: 'เลือก rollback หรือแก้โค้ดในแท็บ Deploy',
     query: 'กด “Query ฐานข้อมูลของเรา” ในแท็บฐานข้อมูล',
     nameFix: 'เลือกสิ่งที่จะแก้ใต้ข้อความ',
-    decide: 'เลือกกลุ่ม แล้วกด Redrive, Hold หรือ Archive',
+    decide: 'กด Redrive, Hold หรือ Archive ให้กลุ่มที่ไฮไลต์ หรือติ๊กหลายกลุ่ม',
     sendRest: (count) => `ส่งที่เหลือ (${count})…`,
     canary: (count) => `ส่ง canary ชุดใหม่ (${count})`,
     selectForCanary: 'เลือกกลุ่มเดิม แล้วทดสอบโค้ดที่แก้แล้วด้วย canary ชุดใหม่',
