@@ -283,7 +283,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     // On the course's path, Practice has the codes.
     if ((this.isNested || this.nextPage?.isOnPath) && !isUnsaved(progress)) return nothing;
     const steps = grade?.passed ? (score ?? words.used(grade.used, Math.min(grade.used, level.par))) : '';
-    const own = { codes: [...(progress?.solved.values() ?? [])], isOnPlatform: this.learner !== undefined, language: this.language };
+    const own = { codes: this.#set.codes, isOnPlatform: this.learner !== undefined, language: this.language };
     const view = { ...own, code: grade?.code ?? progress?.solved.get(name), note: `${steps} ${words.codeLead}` };
     if (this.compact) return this.#handIn.render(view, words);
     const footer = storageNote(progress, () => this.#set.forget(), words);

@@ -25,6 +25,10 @@ export class SetProgress implements ReactiveController {
     return this.#progress;
   }
 
+  get codes(): string[] {
+    return [...(this.#progress?.solved.values() ?? [])];
+  }
+
   hostConnected(): void {
     addEventListener('storage', this.#sync);
   }
@@ -65,7 +69,7 @@ export class SetProgress implements ReactiveController {
   };
 
   #report(): void {
-    const codes = [...(this.#progress?.solved.values() ?? [])];
+    const { codes } = this;
     this.#host.requestUpdate();
     this.#emit('dlq-lab-progress', { solved: codes.length, total: this.#total, codes });
   }

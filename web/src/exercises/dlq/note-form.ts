@@ -3,6 +3,7 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { NoteView } from '../../core/view.ts';
 import { checkbox } from '../../ui/controls.ts';
+import { gateNumber } from '../../ui/gate-number.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';
@@ -61,21 +62,21 @@ export const noteFormStyles = css`
 
 const HASH_DIGITS = 12;
 
-/** The number and the name of the gate that gives each reason. */
+/** The gate that gives each reason. */
 const GATES = {
-  not_quarantined: [1, 'quarantined'],
-  approval_required: [2, 'approval'],
-  unfixed: [3, 'remediation'],
-  unknown_effect: [4, 'known_effect'],
-  expired: [5, 'age'],
-  operation_id_changed: [6, 'identity'],
-  body_changed: [7, 'body'],
-  replay_limit: [8, 'redrive_budget'],
+  not_quarantined: 'quarantined',
+  approval_required: 'approval',
+  unfixed: 'remediation',
+  unknown_effect: 'known_effect',
+  expired: 'age',
+  operation_id_changed: 'identity',
+  body_changed: 'body',
+  replay_limit: 'redrive_budget',
 } as const;
 
 function reasonLabel(code: Reason, text: Text): string {
-  const [number, gate] = GATES[code];
-  return `${number}. ${text.gates.names[gate]} (${code})`;
+  const gate = GATES[code];
+  return `${gateNumber[gate]}. ${text.gates.names[gate]} (${code})`;
 }
 
 /** The side effect is left out: the learner infers it from the story. */

@@ -281,7 +281,7 @@ export class IncidentLabElement extends LabShell {
           .language=${language}
           .run=${run}
           .way=${this.way}
-          .codes=${[...this.#completion.values()].flatMap(({ progress }) => [...(progress?.solved.values() ?? [])])}
+          .codes=${[...this.#completion.values()].flatMap(({ codes }) => codes)}
           .isOnPlatform=${this.learner !== undefined}
           @incident-open=${({ detail }: CustomEvent<{ link: string }>) => open(detail.link)}
           @incident-new-variant=${() => open(this.#session.newVariant())}

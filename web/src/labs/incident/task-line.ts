@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
-import { type DrillContext, isFullDrill, redrivenGroups } from './context.ts';
+import { type DrillContext, isFullDrill, keyHours, redrivenGroups } from './context.ts';
 import { redriveOffer } from './redrive-offer.ts';
 
 export const taskStyles = css`
@@ -40,7 +40,7 @@ export function question({ screen, isHintShown, words }: DrillContext): string {
   const hasMissingRows = groups.some(({ provider, undecided }) => provider === 'no_row' && undecided > 0);
   if (isFullDrill(screen) && hasMissingRows && (task === 'decide' || task === 'meet_deadline')) {
     const { call, time, accountAndTime, key } = words.noRow;
-    return [task === 'meet_deadline' && words.tasks[task], call, brief.account ? accountAndTime : time, brief.key_hours && key]
+    return [task === 'meet_deadline' && words.tasks[task], call, brief.account ? accountAndTime : time, keyHours(screen) && key]
       .filter(Boolean)
       .join(' ');
   }

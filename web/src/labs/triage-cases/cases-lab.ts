@@ -257,6 +257,6 @@ export class CasesLabElement extends ToolShell {
       </div>
       ${dock(this.#result(answer), this.answers.size, this.#controls(), text, { inputs, styles: questionStyles })}
       ${way && !compact ? html`<a class="triage" href=${way('bench')}>${words.triage}</a>` : nothing}
-      ${this.#handIn.render({ code: progress?.solved.get(current.name), note: words.codeNote, count, language, codes: [...(progress?.solved.values() ?? [])], isOnPlatform: this.learner !== undefined }, setWords)}`;
+      ${this.#handIn.render({ code: progress?.solved.get(current.name), note: words.codeNote, count, language, codes: this.#completion.codes, isOnPlatform: this.learner !== undefined }, setWords)}`;
   }
 }
