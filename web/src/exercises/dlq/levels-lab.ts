@@ -108,7 +108,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const isIncomplete = note !== null && !draft.isComplete;
     const due = note ? noteTask(this.attempt, words) : trace?.question && words.trace;
     // The feedback names Reset, which a phone otherwise has only in the bar's menu.
-    const needsReset = name === 'last-tick' && Boolean(grade?.distractor?.startsWith('too-'));
+    const needsReset = name === 'last-tick' && Boolean(this.layout && grade?.distractor?.startsWith('too-'));
     const reset = { name: 'try-again', label: this.text.actions.reset, isPrimary: true, run: () => this.again(chosen) };
     const missed = isChecked && !grade?.distractor ? grade?.rubric.find(({ met }) => !met)?.name : undefined;
     const mistake = missed && `${words.wrongWay} ${missed === 'reason' ? words.wrongReason : words.wrongEvidence}`;
