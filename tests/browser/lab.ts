@@ -30,7 +30,8 @@ function unfinished(): string[] {
 export async function whole(page: Page | Frame): Promise<void> {
   // A page that is reloading has no context to evaluate in.
   const read = () => page.evaluate(unfinished).catch((error: Error) => [error.message]);
-  await expect.poll(read, { intervals: [20, 50, 50, 100] }).toEqual([]);
+  // The pending work can be Python's start, which takes over 20 seconds on a busy machine.
+  await expect.poll(read, { intervals: [20, 50, 50, 100], timeout: 120_000 }).toEqual([]);
 }
 
 /** Leads an open page to another link or level, as a press on a link does; nothing is loaded anew. */
