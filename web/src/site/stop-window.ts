@@ -11,6 +11,9 @@ export const pictureElement = (): HTMLElement | null => document.querySelector('
 
 const panelElement = (): Panel | null => document.querySelector('dlq-panel');
 
+/** Below this height, in pixels, the panel is beside the picture. */
+const LOW_WINDOW = 520;
+
 const SCROLL_KEYS = /^(Arrow(Up|Down)|Page(Up|Down)|Home|End| )$/;
 
 function focusPicture(): void {
@@ -124,6 +127,10 @@ class StopWindow implements StopLayout {
       for (const element of this.#followed) if (!element.isConnected) this.#followed.delete(element);
       if (!this.#isFollowing || this.#followed.size === 0 || !picture || picture.scrollHeight <= picture.clientHeight) return;
       for (const element of this.#followed) element.scrollIntoView({ block: 'nearest' });
+      // If several cannot fit, the headline above them matters more than the legend below. A low window shows only the change.
+      if (this.#followed.size === 1 || innerHeight < LOW_WINDOW) return;
+      const top = Math.min(...[...this.#followed].map((element) => element.getBoundingClientRect().top));
+      picture.scrollTop -= Math.max(0, picture.getBoundingClientRect().top - top);
     });
   }
 }
