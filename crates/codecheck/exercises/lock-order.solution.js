@@ -2,7 +2,7 @@
 export async function handler(msg, { db, broker }) {
   const { transferId, from, to, amount } = msg.body;
   await db.transaction(async (tx) => {
-    if (!(await tx.insert(transferId, true))) return;
+    if (from === to || !(await tx.insert(transferId, true))) return;
     for (const account of [from, to].sort()) {
       await tx.add(`balance:${account}`, account === from ? -amount : amount);
     }

@@ -68,7 +68,7 @@ export const words = {
     summary:
       'Clocks on different machines never agree exactly (clock skew), so last write wins can silently discard the newer write. Do not order writes by wall-clock time. Use a version check (compare-and-set, or optimistic locking): a stale write is rejected and can be retried.',
     systems: {
-      PostgreSQL: 'UPDATE … WHERE version = :expected; zero rows updated means a conflict.',
+      PostgreSQL: 'UPDATE … SET version = version + 1 WHERE id = :id AND version = :expected; zero rows updated means a conflict.',
       Kafka: 'Offsets order a partition. CreateTime timestamps come from the producer’s clock.',
       DynamoDB: 'A conditional write on a version attribute.',
       Cassandra: 'Last write wins by default, using the client’s or the coordinator’s clock; lightweight transactions provide compare-and-set.',

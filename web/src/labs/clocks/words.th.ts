@@ -58,7 +58,7 @@ export const words: ClocksText = {
     summary:
       'นาฬิกาของแต่ละเครื่องคลาดเคลื่อนกันเสมอ (clock skew) last write wins จึงอาจทิ้งค่าที่ใหม่กว่าโดยไม่แจ้ง error อย่าใช้ wall clock ตัดสินลำดับการเขียน ให้ใช้ version check (compare-and-set หรือ optimistic locking) ซึ่งปฏิเสธการเขียนที่อิงข้อมูลเก่า เพื่อให้อ่านใหม่แล้ว retry ได้',
     systems: {
-      PostgreSQL: 'UPDATE … WHERE version = :expected ถ้าได้ 0 แถวแปลว่าเกิด conflict',
+      PostgreSQL: 'UPDATE … SET version = version + 1 WHERE id = :id AND version = :expected ถ้าได้ 0 แถวแปลว่าเกิด conflict',
       Kafka: 'ลำดับใน partition ดูจาก offset ส่วน timestamp แบบ CreateTime มาจากนาฬิกาของ producer',
       DynamoDB: 'ใช้ conditional write กับ attribute ที่เก็บ version',
       Cassandra: 'ค่าเริ่มต้นคือ last write wins ตามนาฬิกาของ client หรือ coordinator ถ้าต้องการ compare-and-set ให้ใช้ lightweight transaction',

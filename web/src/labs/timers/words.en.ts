@@ -165,7 +165,7 @@ export const words = {
   } satisfies Record<Verdict, string>,
   short: { open: 'unfinished', once: 'fired once', absorbed: 'duplicate skipped', dead_letter: 'in DLQ', silent: 'never fires', doubled: 'fired twice' } satisfies Record<Verdict, string>,
   sql: 'Worker SQL',
-  query: { poll: 'The polling query', mark: 'Mark the row, then send', work: 'The job’s side effect' },
+  query: { poll: 'Poll, and claim in the same transaction', mark: 'Mark the row, then send', work: 'The job’s side effect' },
   schema: 'Full SQL and monitoring',
   block: { poll: 'Poll', claim: 'Claim', work: 'Fire', mark: 'Done' } as Partial<Record<Next, string>>,
   purpose: { poll: 'lock the rows that are due', claim: 'take them and commit', work: 'run the job’s side effect', mark: 'record that the job is finished' } as Partial<Record<Next, string>>,

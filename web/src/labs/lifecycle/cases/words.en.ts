@@ -148,7 +148,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
 export const words = {
   cases,
   first: {
-    question: 'The consumer reads only v1, which cannot hold this v2 order’s new field. How do you get it through?',
+    question: 'The consumer reads only v1, and this order is v2. How do you get the same order through?',
     options: { resend: 'Retry, in case it passes', deploy: 'Add v2 to the consumer', rewrite: 'Rewrite the message as v1' },
     right: { verdict: 'Right: that is remediation.', words: 'A redrive must now pass eight checks (gates).' },
     wrong: {
@@ -160,7 +160,7 @@ export const words = {
       },
       rewrite: {
         verdict: 'Refused.',
-        why: 'The new field is lost, and an edited body is a different order.',
+        why: 'An edited body is no longer the order that the customer placed.',
         result: 'Refused',
         harm: (): string => 'Not sent: the body was changed (gate 7)',
       },

@@ -103,7 +103,7 @@ const cases: CasesText['cases'] = {
 export const words: CasesText = {
   cases,
   first: {
-    question: 'ตัว consumer อ่านได้แค่ v1 แต่ออเดอร์ v2 นี้มีฟิลด์ที่ v1 เก็บไม่ได้ ควรทำอย่างไร?',
+    question: 'ตัว consumer อ่านได้แค่ v1 แต่ออเดอร์นี้เป็น v2 ทำอย่างไรให้ออเดอร์เดิมผ่าน?',
     options: { resend: 'ลองส่งอีกครั้ง เผื่อจะผ่าน', deploy: 'ให้ consumer รองรับ v2', rewrite: 'แปลงเนื้อหาข้อความเป็น v1' },
     right: { verdict: 'ถูกต้อง นี่คือการแก้ต้นเหตุ', words: 'จากนี้ redrive ต้องผ่านด่านตรวจ (gate) 8 ด่าน' },
     wrong: {
@@ -115,7 +115,7 @@ export const words: CasesText = {
       },
       rewrite: {
         verdict: 'ถูกปฏิเสธ:',
-        why: 'ฟิลด์ใหม่หายไป และข้อความที่ถูกแก้ไม่ใช่ออเดอร์เดิมแล้ว',
+        why: 'ข้อความที่ถูกแก้ไม่ใช่ออเดอร์เดิมที่ลูกค้าสั่งแล้ว',
         result: 'ถูกปฏิเสธ',
         harm: () => 'ไม่ได้ส่ง เพราะเนื้อหาถูกแก้ (gate 7)',
       },

@@ -30,6 +30,12 @@ class RowBuilder {
     if (step) (this.#open?.steps ?? this.rows).push(step);
   }
 
+  /** Interrupts the open transaction's box, so that the step is drawn outside it. */
+  addOutside(step: Step | undefined): void {
+    if (step) this.rows.push(step);
+    if (this.#open) this.begin(this.#open.label, this.#open.covers);
+  }
+
   begin(label: string, covers: [Actor, Actor]): void {
     this.#open = { label, covers, steps: [] };
     this.rows.push(this.#open);
@@ -99,7 +105,8 @@ function upsert(run: Run, words: Words): Row[] {
       transaction_aborted: fault('consumer', words.crash),
       redriven: fault('consumer', words.redriven),
     };
-    builder.add(steps[kind]);
+    if (kind === 'sms_sent' || kind === 'key_recognized') builder.addOutside(steps[kind]);
+    else builder.add(steps[kind]);
     if (kind === 'transaction_aborted') builder.add(write(words.rollback));
     if (kind === 'received') builder.begin(label('open'), ['consumer', 'database']);
     if (kind === 'committed') builder.end(label('committed'));

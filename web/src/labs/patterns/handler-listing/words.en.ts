@@ -4,7 +4,8 @@ import { translated } from '../../../ui/text/language.ts';
 
 export const words = {
   title: 'A complete idempotent handler',
-  setup: 'It credits an account once per message ID, however often the message is delivered. The SQL tab has the PostgreSQL tables.',
+  setup:
+    'It credits an account once per event ID, which the producer sets, however often the message is delivered. The SQL tab has the PostgreSQL tables.',
   rules: [
     { rule: 'One transaction.', why: 'The ID and the credit commit together, so a crash leaves both or neither.' },
     { rule: 'Insert the ID first.', why: 'The primary key stops a concurrent duplicate. A SELECT before the write would not.' },

@@ -3,7 +3,7 @@ import type { ListingText } from './words.en.ts';
 
 export const words: ListingText = {
   title: 'Idempotent handler ฉบับสมบูรณ์',
-  setup: 'handler นี้เพิ่มเงินเข้าบัญชีเพียงครั้งเดียวต่อหนึ่ง message ID ไม่ว่าข้อความจะถูกส่งซ้ำกี่ครั้ง ตารางของ PostgreSQL อยู่ในแท็บ SQL',
+  setup: 'handler นี้เพิ่มเงินเข้าบัญชีเพียงครั้งเดียวต่อหนึ่ง event ID ที่ producer กำหนด ไม่ว่าข้อความจะถูกส่งซ้ำกี่ครั้ง ตารางของ PostgreSQL อยู่ในแท็บ SQL',
   rules: [
     { rule: 'ใช้ transaction เดียว', why: 'ID กับยอดเงิน commit พร้อมกัน ถ้า crash จึงได้ทั้งคู่หรือไม่ได้เลย' },
     { rule: 'INSERT ID ก่อน', why: 'primary key กันข้อความซ้ำที่มาพร้อมกันได้ ซึ่งการ SELECT ก่อนเขียนกันไม่ได้' },
