@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import { sized } from './benchmark.ts';
-import { expect, test, whole } from './lab.ts';
+import { expect, test, turnTo, whole } from './lab.ts';
 
 const window = (file: string) => `${target}/bindings/${file}`;
 
@@ -110,10 +110,14 @@ test('from action to paint, on a processor slowed four times', async ({ lab }) =
 test('from action to paint in the incident drill, while 300 messages are redriven', async ({ page }) => {
   // Every message is approved and stated as safe, and a redrive of 10 a minute has started.
   const steps = 'd~l~f~b~p~a0~m0-1~e0-0~r0-300-10-1';
-  await page.goto(`./incident.html?lang=en#2.incident.${steps}..p.payments-v2-6`);
+  await page.goto('./incident.html?lang=en');
   await whole(page);
-  const rounds = sized(25, 2);
-  const times = await paintTimes(page.locator('[data-action=next-minute]'), rounds);
-  await expect(page).toHaveURL(new RegExp(`${steps}~t${rounds}\\.`));
+  const times: number[] = [];
+  // A warning in the third minute turns the button into Stop, so the redrive is opened again after three.
+  for (let round = 0; round < sized(9, 1); round++) {
+    await turnTo(page, `2.incident.${steps}..p.payments-v2-6`);
+    times.push(...(await paintTimes(page.locator('[data-action=next-minute]'), 3)));
+    await expect(page).toHaveURL(new RegExp(`${steps}~t3\\.`));
+  }
   console.log(`incident drill, action to paint, CPU slowed 4x: ${spread(times)} ms (budget 33 / 50, and 1.2 times the main lab's median)`);
 });
