@@ -81,7 +81,7 @@ export const words: PatternsText = {
     'idempotent-handler': 'Idempotent',
   },
   guarantees: {
-    every_order_ships: { name: 'ออเดอร์ที่บันทึกแล้วต้องได้จัดส่งทุกรายการ', failure: 'บันทึกออเดอร์แล้ว แต่ร้านจะไม่ได้จัดส่ง' },
+    every_order_ships: { name: 'ออเดอร์ที่บันทึกแล้วต้องได้จัดส่งทุกรายการ', failure: 'มีออเดอร์แล้ว แต่ร้านจะไม่ได้จัดส่ง' },
     only_orders_ship: { name: 'ส่งของเฉพาะออเดอร์ที่บันทึกแล้ว', failure: 'พัสดุถูกส่งออกไปทั้งที่ไม่มีออเดอร์' },
     shipped_once: { name: 'ไม่ส่งของซ้ำ', failure: 'ร้านจัดส่งออเดอร์เดียวมากกว่าหนึ่งครั้ง' },
     newest_address: { name: 'ที่อยู่ล่าสุดไม่ถูกทับ', failure: 'ที่อยู่เก่าเขียนทับที่อยู่ใหม่' },

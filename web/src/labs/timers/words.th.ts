@@ -22,7 +22,7 @@ export const words: TimersText = {
       column: {
         label: 'เพิ่มคอลัมน์เวลาหมดอายุในตาราง',
         verdict: 'ไม่ช่วย:',
-        why: ({ lost }) => `มีเวลาหมดอายุแล้ว แต่ poll ยังอ่านเฉพาะแถว PENDING ทั้ง ${lost} รายการจึงค้างเป็น CLAIMED`,
+        why: ({ lost }) => `มีเวลาหมดอายุแล้ว แต่ poll ยังอ่านเฉพาะแถว PENDING ทำให้ทั้ง ${lost} รายการค้างเป็น CLAIMED`,
       },
       done: {
         label: 'บันทึกแถวเป็น DONE ก่อนส่ง',

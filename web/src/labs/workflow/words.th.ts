@@ -14,7 +14,7 @@ export const words: WorkflowText = {
         why: ({ payouts }) => `ตัว engine ทำต่อได้จริง และข้ามขั้นที่บันทึกแล้ว แต่ขั้นโอนเงินยังไม่ได้บันทึก จึงรัน ${payouts} ครั้ง`,
       },
       keyed: {
-        label: 'ส่ง ID ประจำขั้นให้ธนาคารด้วย',
+        label: 'ส่ง ID สินเชื่อและขั้นให้ธนาคาร',
         verdict: 'นี่คือขั้นที่ idempotent:',
         why: () => 'เมื่อ lease ของแถวหมดอายุ ตัวถัดไปจะทำซ้ำด้วย idempotency key เดิม แม้ใช้ durable execution ก็ยังต้องมี key',
       },

@@ -52,7 +52,7 @@ const storm: DecisionWords<StormFacts> = {
       why: () => 'It spreads the retries out. Combine it with exponential backoff, which handles a long outage.',
     },
     immediate: {
-      label: 'Keep the instant retry',
+      label: 'Retry without waiting',
       verdict: 'Worse.',
       why: ({ failed, maxAttempts }) => `${count(failed)} orders use up all ${maxAttempts} attempts while the API is still overloaded.`,
     },

@@ -60,7 +60,7 @@ export const words: DecisionText = {
         why: () => 'การสุ่มทำให้ retry กระจายออกไป ให้ใช้คู่กับ exponential backoff ซึ่งช่วยเมื่อระบบล่มนาน',
       },
       immediate: {
-        label: 'ใช้ retry ทันทีตามเดิม',
+        label: 'Retry ทันทีโดยไม่รอ',
         verdict: 'แย่ลง:',
         why: ({ failed, maxAttempts }) => `มี ${count(failed)} ออเดอร์ที่ลองครบ ${maxAttempts} ครั้งไปตั้งแต่ตอนที่ API ยังรับไม่ไหว`,
       },
@@ -104,7 +104,7 @@ export const words: DecisionText = {
     headline: 'เวลานานสุดที่ไม่มีใครเห็น',
     finding: ({ failed, reviews, longestHours }) =>
       reviews.length > 0 ? `ล้มเหลว ${failed} ออเดอร์ รอคนมาดูนานสุด ${longestHours} ชม.` : `ล้มเหลว ${failed} ออเดอร์ และไม่มีใครมาดูเลย`,
-    age: 'เวลารอของออเดอร์ที่เก่าสุด',
+    age: 'ออเดอร์เก่าสุดที่ไม่มีใครเห็น',
     review: 'มีคนมาดู',
     target: 'เป้าหมาย',
   },
@@ -149,7 +149,7 @@ export const words: DecisionText = {
       account: {
         label: 'แบ่ง partition ตามบัญชี',
         verdict: 'นี่คือ partition key ที่ละเอียดขึ้น:',
-        why: () => 'งานของ hot key กระจายไปทุก partition แต่จะรับประกันลำดับได้แค่ในบัญชี ไม่ใช่ทั้งร้าน',
+        why: () => 'งานของ hot key กระจายไปหลาย partition แต่จะรับประกันลำดับได้แค่ในบัญชี ไม่ใช่ทั้งร้าน',
       },
       double: {
         label: 'เพิ่ม partition, consumer เท่าตัว',

@@ -10,7 +10,7 @@ export const decisions: Shape<typeof english> = {
     outbox: {
       unfixed: 'บันทึกออเดอร์ แล้วจึง publish',
       failure: () => 'Service บันทึกออเดอร์ แล้วต้อง publish event เพื่อสั่งจัดส่ง แต่ crash ระหว่างการเขียนสองแห่งนี้ (dual write)',
-      question: 'แก้อย่างไรให้ส่งครบ และส่งเฉพาะออเดอร์ที่บันทึก?',
+      question: 'แก้อย่างไรให้จัดส่งครบ และเฉพาะออเดอร์ที่บันทึก?',
       result: ({ orders }) => (orders > 0 ? 'ไม่ได้ส่ง' : 'ไม่มีออเดอร์'),
       options: {
         outbox: {
@@ -40,7 +40,7 @@ export const decisions: Shape<typeof english> = {
         pruned: {
           label: 'จำ ID ของทุกข้อความไว้สี่วัน',
           verdict: 'นานไม่พอ:',
-          why: ({ gigabytes, version }) => `ตารางหยุดโตที่ราว ${gigabytes} GB แต่การ redrive จาก DLQ อาจมาช้ากว่านั้น ที่อยู่จึงกลับเป็น${city(version)}`,
+          why: ({ gigabytes, version }) => `ตารางหยุดโตที่ราว ${gigabytes} GB แต่การ redrive จาก DLQ อาจมาหลังลบ ID ที่อยู่จึงกลับเป็น${city(version)}`,
         },
         forever: {
           label: 'จำ ID ของทุกข้อความไว้ตลอดไป',
@@ -55,7 +55,7 @@ export const decisions: Shape<typeof english> = {
       },
     },
     'exactly-once-receipts': {
-      unfixed: 'เปิด Kafka transaction แล้ว',
+      unfixed: 'เปิดใช้ Kafka transaction',
       failure: ({ receipts, payments }) =>
         `Worker สั่งธนาคารจ่ายเงิน แล้วเขียนใบเสร็จลง Kafka แบบ exactly-once แต่ crash ครั้งเดียวก็ได้ใบเสร็จ ${receipts} ใบ และจ่าย ${payments} ครั้ง`,
       question: 'ข้อแรก แก้อย่างไรให้ปลายทางเห็นใบเสร็จใบเดียว?',

@@ -4,7 +4,7 @@ import type { EventsText } from './words.en.ts';
 export const words: EventsText = {
   alert: (count) => `Alert: มี ${count} ข้อความใน DLQ`,
   logs_read: 'เปิด log แล้ว',
-  deploys_read: 'ดูรายการ deploy',
+  deploys_read: 'ดูรายการ deploy แล้ว',
   database_read: 'ตรวจฐานข้อมูลของเรา',
   report_received: 'ได้รับรายงานจากผู้ให้บริการ',
   looked_up: (count) => `เช็กสถานะที่ผู้ให้บริการ ${count} ID`,
