@@ -288,7 +288,8 @@ export class CodeLabElement extends ToolShell {
     };
     // In a host page the dock is between the code and the tabs, so it needs no way to either.
     const isGuiding = this.layout !== undefined && verdict.kind !== 'passed' && verdict.kind !== 'running';
-    const useful: (typeof PANELS)[number][] = verdict.kind === 'failed' ? ['result', 'hint'] : ['instructions'];
+    const beside = this.isReading ? 'hint' : 'instructions';
+    const useful: (typeof PANELS)[number][] = verdict.kind === 'failed' ? ['result', beside] : ['instructions'];
     const elsewhere = useful.filter((panel) => !this.isReading || panel !== this.panel);
     return verdictDock({
       language: this.language,

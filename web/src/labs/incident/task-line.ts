@@ -1,8 +1,9 @@
 // The learner's task: the goal, the next question, which is never answered for them, and the forward button between redrives.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import type { Group } from '../../core/types/incident.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
-import { type DrillContext, isFullDrill, keyHours, redrivenGroups } from './context.ts';
+import { type DrillContext, isFullDrill, keyHours, redrivenGroups, type Tab } from './context.ts';
 import { redriveOffer } from './redrive-offer.ts';
 
 export const taskStyles = css`
@@ -54,14 +55,22 @@ export function nextStep(context: DrillContext): NextStep {
   const { rest, task, durations } = screen;
   const labels = words.forward;
   const offer = (name: string, label: string, run: LabAction['run']): NextStep => ({ forward: { name, label, run } });
+  // The provider's report is about the calls that timed out, and the deploys are about the exceptions, whichever group was open.
+  const show = (source: Tab) => {
+    const hasTimedOut = ({ error }: Group) => error.includes('Timeout');
+    const isAbout = (group: Group) => (source === 'provider' ? hasTimedOut(group) : source === 'deploys' && !hasTimedOut(group));
+    const groups = screen.groups.filter(isAbout).map(({ key }) => key);
+    if (groups.length > 0 && !groups.some((key) => query.groups.includes(key))) look({ groups: groups.slice(0, 1), position: 0 });
+    goTo('evidence', source);
+  };
   const read = (source: 'logs' | 'deploys', label: string) =>
     offer(`read-${source}`, `${label} (${words.minutes(durations[source])})`, () => {
-      goTo('evidence', source);
+      show(source);
       act({ type: `read_${source}` });
     });
   const shownTab = subject === 'pane' && pane === 'evidence' && tab;
   const answerIn = (source: keyof typeof labels.show, due: string): NextStep =>
-    shownTab === source ? { due, isInEvidence: true } : offer(`show-${source}`, labels.show[source], () => goTo('evidence', source));
+    shownTab === source ? { due, isInEvidence: true } : offer(`show-${source}`, labels.show[source], () => show(source));
 
   const afterRedrive = redriveOffer(screen);
   const keys = redrivenGroups(context).map(({ key }) => key);
@@ -94,15 +103,7 @@ export function nextStep(context: DrillContext): NextStep {
   // A button to the next source would give away a question that is not shown.
   if (isFullDrill(screen) && !isHintShown) return { due: labels.decide };
   if (task === 'read_database') return answerIn('database', labels.query);
-  if (task === 'request_report') {
-    if (shownTab === 'provider') return { due: words.reportOrLookup, isInEvidence: true };
-    return offer('show-provider', labels.show.provider, () => {
-      // The question is about these calls, whichever group was open.
-      const timedOut = screen.groups.find(({ error }) => error.includes('Timeout'));
-      if (timedOut) look({ groups: [timedOut.key], position: 0 });
-      goTo('evidence', 'provider');
-    });
-  }
+  if (task === 'request_report') return answerIn('provider', words.reportOrLookup);
   // A hint takes the room of this sentence.
   return isFullDrill(screen) ? {} : { due: labels.decide };
 }
