@@ -43,19 +43,18 @@ class Node:
     rabbitmqctl: Path
     environment: dict[str, str]
 
+    def control(self, *arguments: str) -> None:
+        command = [str(self.rabbitmqctl), *arguments]
+        subprocess.run(command, env=os.environ | self.environment, check=True, capture_output=True)
+
     @contextmanager
     def alarm(self) -> Iterator[None]:
         """Blocks every publisher, as a full disk does."""
-
-        def set_limit(limit: str) -> None:
-            command = [str(self.rabbitmqctl), "set_disk_free_limit", limit]
-            subprocess.run(command, env=os.environ | self.environment, check=True, capture_output=True)
-
-        set_limit("1000000GB")
+        self.control("set_disk_free_limit", "1000000GB")
         try:
             yield
         finally:
-            set_limit("1MB")
+            self.control("set_disk_free_limit", "1MB")
 
 
 @dataclass

@@ -13,9 +13,9 @@ from terminal import Terminal
 
 FACTS, NO_EFFECT, FIXED = ("Are these right", "y"), ("side effect", "n"), ("fix deployed", "y")
 AUTHOR = [("Who is answering", ""), ("Which ticket", "INC-1")]
-APPROVE, START, PROCESSED = ("Do you approve", "y"), ("Start sending", "y"), ("was processed?", "y")
-RESUME, REST = ("Continue with the export", "y"), ("Send the rest", "y")
-ORDINARY = [FACTS, NO_EFFECT, FIXED, *AUTHOR, APPROVE, START, PROCESSED]
+APPROVE, PROCESSED = ("Do you approve", "y"), ("was processed?", "y")
+RESUME, REST = ("Continue with the export", "y"), ("Send the rest (", "y")
+ORDINARY = [FACTS, NO_EFFECT, FIXED, *AUTHOR, APPROVE, PROCESSED]
 
 
 def names(count):
@@ -46,7 +46,7 @@ def folder_of(shell):
     return folder
 
 
-def test_fifty_messages_take_one_command_and_eight_prompts(shell, queues):
+def test_fifty_messages_take_one_command_and_seven_prompts(shell, queues):
     fail(queues, [order(name) for name in names(50)])
     terminal = Terminal(shell, queues, "--canary-wait", "1")
     terminal.answer(*ORDINARY[:-1])
@@ -54,7 +54,7 @@ def test_fifty_messages_take_one_command_and_eight_prompts(shell, queues):
     assert (queues.depth(queues.source), queues.depth(queues.dlq)) == (1, 49)
     terminal.process.sendline("y")
     output = terminal.finish(0)
-    assert (terminal.prompts, "The DLQ is empty." in output) == (8, True)
+    assert (terminal.prompts, "The DLQ is empty." in output) == (7, True)
     assert in_order(queues.drain(queues.source)) == names(50)
     files = [path for path in folder_of(shell).rglob("*") if path.is_file()]
     assert len(files) == 8
@@ -76,8 +76,8 @@ def test_an_interruption_at_each_prompt_and_during_a_send(shell, queues, phase):
             terminal.answer(*[RESUME][:number])
         if (question, answer) != PROCESSED:
             terminal.answer((question, answer))
-    terminal.answer((PROCESSED[0], "?"))
-    terminal.finish(1)
+    terminal.expect(PROCESSED[0])
+    terminal.interrupt()
     assert queues.depth(queues.source) == 1
 
     with Proxy(queues.port, queues.SEND, phase, nth=10) as proxy:
@@ -119,7 +119,7 @@ def test_each_group_has_its_own_answers_and_canary_and_the_order_is_kept(shell, 
     # Enter answers none of the three.
     terminal.answer(FACTS, ("side effect", ""), ("y yes", "n"), ("fix deployed", ""), ("y yes", "y"), NO_EFFECT, FIXED)
     terminal.answer(("type=pay", "?"), ("provider's or database's record", ""), AUTHOR[1], (APPROVE[0], ""))
-    terminal.answer(("y yes", "y"), START, ("Canary #1 ", "y"), ("Canary #5 ", "y"))
+    terminal.answer(("y yes", "y"), ("Canary #1 ", "y"), ("Canary #5 ", "y"))
     terminal.finish(1)
     assert in_order(rabbitmq.drain(rabbitmq.source)) == [f"{it}-{at}" for at, it in enumerate(kinds, 1) if it != "pay"]
     assert operations(rabbitmq.drain(rabbitmq.dlq)) == ["pay-3", "pay-7"]
@@ -132,23 +132,23 @@ def test_a_canary_that_comes_back_stops_its_group(shell, rabbitmq):
     terminal.expect(PROCESSED[0])
     rabbitmq.reject(1)
     terminal.process.sendline("w")
-    assert "failed again and is back" in terminal.finish(1)
+    terminal.answer(("failed again and is back", "n"))
+    terminal.finish(1)
     assert (rabbitmq.depth(rabbitmq.source), rabbitmq.depth(rabbitmq.dlq)) == (0, 3)
 
 
-@pytest.mark.parametrize("refusal", ["approval", "start", "ttl", "schema"])
+@pytest.mark.parametrize("refusal", ["approval", "ttl", "schema"])
 def test_a_no_or_a_changed_value_sends_nothing(shell, rabbitmq, refusal):
     fail(rabbitmq, [typed("a", "order", created_at="2020-01-01T00:00:00Z" if refusal == "ttl" else None)])
     terminal = Terminal(shell, rabbitmq)
     terminal.answer(
         *{
             "approval": [*ORDINARY[:5], (APPROVE[0], "n")],
-            "start": [*ORDINARY[:6], (START[0], "n")],
             "ttl": [
                 (FACTS[0], "3"),
                 ("still worth", "soon"),
                 ("Invalid duration", "2d"),
-                ("Hold 1. Gate 5", "y"),
+                ("Hold 1.", "y"),
                 *AUTHOR,
             ],
             "schema": [(FACTS[0], "8"), ("support their schema", "?"), ("would settle it", "y"), *AUTHOR],
@@ -167,7 +167,7 @@ def test_a_queue_in_doubt_is_shown_before_it_is_accepted(shell, rabbitmq):
         FACTS, (created[0], now), NO_EFFECT, FIXED, ("Which queue", "typo"), ("Cannot access", rabbitmq.source)
     )
     terminal.answer((f"Consumers: 0. A message that fails there goes to: {rabbitmq.dlq}", "y"))
-    terminal.answer((created[0], now), NO_EFFECT, FIXED, ("Which queue", "?"), *AUTHOR, APPROVE, START, PROCESSED)
+    terminal.answer((created[0], now), NO_EFFECT, FIXED, ("Which queue", "?"), *AUTHOR, APPROVE, PROCESSED)
     terminal.finish(1)
     assert [operations(rabbitmq.drain(it)) for it in (rabbitmq.source, rabbitmq.dlq)] == [["a", "b"], ["c"]]
 
@@ -176,7 +176,7 @@ def test_evidence_splits_a_group(shell, rabbitmq):
     fail(rabbitmq, [order(name) for name in "abc"])
     (shell.folder / "provider.csv").write_text("operation_id,status\na,declined\nb,charged\nc,declined\n")
     terminal = Terminal(shell, rabbitmq, "--join", "provider.csv")
-    terminal.answer(FACTS, ("status=declined", "n"), FIXED, ("status=charged", "y"), *AUTHOR, APPROVE, START, PROCESSED)
+    terminal.answer(FACTS, ("status=declined", "n"), FIXED, ("status=charged", "y"), *AUTHOR, APPROVE, PROCESSED)
     terminal.finish(1)
     assert operations(rabbitmq.drain(rabbitmq.source)) == ["a", "c"]
 
@@ -186,7 +186,7 @@ def test_a_later_fifo_round_is_confirmed_again(shell, fifo):
     terminal = Terminal(shell, fifo)
     terminal.answer(*ORDINARY, ("did not show: 2", "y"))
     assert fifo.depth(fifo.dlq) == 2
-    terminal.answer(FACTS, NO_EFFECT, FIXED, APPROVE, REST)
+    terminal.answer(FACTS, NO_EFFECT, FIXED, APPROVE)
     terminal.finish(0)
     assert fifo.depth(fifo.source) == 12
 
@@ -197,11 +197,11 @@ def test_a_held_fifo_message_blocks_its_group_until_it_is_archived(shell, fifo):
         message.extra = {"MessageGroupId": "g", "MessageDeduplicationId": str(number)}
     fail(fifo, messages)
     terminal = Terminal(shell, fifo)
-    terminal.answer(FACTS, NO_EFFECT, FIXED, NO_EFFECT, (FIXED[0], "n"), *AUTHOR, APPROVE)
+    terminal.answer(FACTS, NO_EFFECT, FIXED, NO_EFFECT, (FIXED[0], "n"), *AUTHOR)
     assert "--message 1 " in terminal.finish(1)
     shell.run(fifo, ARCHIVE[0], str(folder_of(shell) / "round-1"), *ARCHIVE[2:], "--message", "1")
     terminal = Terminal(shell, fifo)
-    terminal.answer(RESUME, START, PROCESSED)
+    terminal.answer(*ORDINARY)
     terminal.finish(0)
     assert in_order(fifo.drain(fifo.source)) == ["a", "b"]
 
@@ -211,17 +211,18 @@ def test_a_new_arrival_is_not_covered_by_earlier_answers(shell, rabbitmq):
     terminal = Terminal(shell, rabbitmq)
     terminal.answer(*ORDINARY[:5])
     fail(rabbitmq, [order("late")])
-    terminal.answer(APPROVE, START, PROCESSED, ("did not show: 1", "n"))
+    terminal.answer(APPROVE, PROCESSED, ("did not show: 1", "n"))
     terminal.finish(1)
     assert [operations(rabbitmq.drain(it)) for it in (rabbitmq.source, rabbitmq.dlq)] == [["a"], ["late"]]
 
 
-def test_the_printed_commands_do_the_same(shell, rabbitmq, cli):
+def test_the_commands_in_the_note_do_the_same(shell, rabbitmq, cli):
     fail(rabbitmq, [order(name) for name in "ab"])
     terminal = Terminal(shell, rabbitmq, before=["--lang", "th"])
-    terminal.answer(*((">", answer) for _, answer in ORDINARY[:6]), ("เริ่มส่ง", "n"))
+    terminal.answer(*((">", answer) for _, answer in ORDINARY[:6]), ("canary #1", "?"))
     assert "Messages exported" not in terminal.finish(1)
-    lines = [line for line in terminal.process.before.splitlines() if line.startswith(("  python3", "  dlq-lab"))]
+    note = (folder_of(shell) / "incident.md").read_text()
+    lines = [line for line in note.splitlines() if line.startswith(("    python3", "    dlq-lab"))]
     assert len(lines) == 4
     for program, *words in (shlex.split(line.replace("PASSWORD", "guest")) for line in lines):
         if program == "dlq-lab":

@@ -11,6 +11,7 @@ from unittest.mock import Mock
 import pytest
 
 from redrive.console import RedriveError
+from redrive.guided_text import GUIDED_TEXT
 from redrive.ledger import Ledger
 from redrive.management import delivery_limit
 from redrive.text import TEXT
@@ -70,7 +71,7 @@ def test_delivery_limit(version: str, queue: dict[str, Any], expected: object) -
 
 
 def test_both_languages_have_the_same_placeholders() -> None:
-    for code, (english, thai) in TEXT.items():
+    for code, (english, thai) in (*TEXT.items(), *GUIDED_TEXT.items()):
         assert set(re.findall(r"{\w+}", english)) == set(re.findall(r"{\w+}", thai)), code
         assert re.search("[ก-ฮ]", thai), code
 

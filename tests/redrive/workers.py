@@ -22,6 +22,8 @@ class Service:
     retries: bool
     follow_up_queue: str | None
     log: str
+    # A file without which Dramatiq's task fails, after one retry.
+    needs: str | None = None
 
     def record(self, operation):
         with Path(self.log).open("a") as log:
@@ -63,8 +65,12 @@ class Service:
 
         broker = RabbitmqBroker(url=self.url, middleware=[Retries(), CurrentMessage()], confirm_delivery=True)
 
-        @dramatiq.actor(broker=broker, actor_name="invoice", queue_name=self.queue, min_backoff=1, max_backoff=1)
+        retries = {"min_backoff": 1, "max_backoff": 1} | ({"max_retries": 1} if self.needs else {})
+
+        @dramatiq.actor(broker=broker, actor_name="invoice", queue_name=self.queue, **retries)
         def invoice(operation):
+            if self.needs and not Path(self.needs).exists():
+                raise ConnectionError(self.needs)
             message = CurrentMessage.get_current_message()
             if self.retries and not message.options.get("retries"):
                 raise dramatiq.Retry(delay=1)

@@ -143,12 +143,8 @@ impl<'a> Analysis<'a> {
 
     /// Rereads the message of the row at `index`.
     pub fn message(&self, index: usize) -> Option<Detail> {
-        let row = self.rows().get(index)?;
-        let number = row.place.number - self.results.records_before[row.input()];
-        let mut message = self.sources[row.input()].export.message_at(Place { number, ..row.place })?;
-        message.place = row.place;
-        let (settings, text) = (&self.settings, self.sources[row.input()].export.text());
-        settings.prepare(index, &mut message, text);
+        let (row, settings) = (self.rows().get(index)?, &self.settings);
+        let (message, text) = self.reread(index)?;
         let fields = settings.fields(&message, text);
         let shared = settings.rules.combine(&settings.rules.matching(&fields));
         let scope = settings.scope(index, &fields, &shared);
@@ -156,6 +152,17 @@ impl<'a> Analysis<'a> {
         let verdict =
             evaluate(&message, &settings.policy, &scope, ledger, row.context, row.profile.batch, true);
         Some(Detail { input: row.input(), message, verdict, inquiry: row.inquiry() })
+    }
+
+    /// The message of the row at `index`, and the text of its export.
+    pub(crate) fn reread(&self, index: usize) -> Option<(Message, &str)> {
+        let row = self.rows().get(index)?;
+        let export = &self.sources[row.input()].export;
+        let number = row.place.number - self.results.records_before[row.input()];
+        let mut message = export.message_at(Place { number, ..row.place })?;
+        message.place = row.place;
+        self.settings.prepare(index, &mut message, export.text());
+        Some((message, export.text()))
     }
 
     /// The indexes of the rows that reports cover.

@@ -6,7 +6,7 @@ import json
 import signal
 import sys
 import time
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from .archive import Archiver
@@ -18,6 +18,7 @@ from .export import export
 from .inspect_queue import inspect_queue
 from .ledger import Ledger
 from .plan import Plan
+from .publisher import NOT_FOUND
 from .rabbitmq import RabbitMq
 from .resolve import resolve
 from .restore import restore
@@ -25,19 +26,50 @@ from .run import Redrive
 from .scan import Queue
 from .sqs import Sqs
 
+# The clients' errors that `dlq-lab redrive` explains, by class name.
+CONNECTION_ERRORS = {
+    "ProbableAuthenticationError": "login_refused",
+    "ProbableAccessDeniedError": "login_refused",
+    "AMQPConnectionError": "unreachable",
+    "gaierror": "unreachable",
+    "EndpointConnectionError": "unreachable",
+    "QueueDoesNotExist": "no_such_queue",
+}
 
-def dispatch(options: argparse.Namespace, console: Console) -> int:
+
+def connect(options: argparse.Namespace, console: Console, stack: ExitStack, is_rabbitmq: bool) -> Broker:
+    try:
+        return RabbitMq(options, console, stack) if is_rabbitmq else Sqs(options, console, stack)
+    except Exception as error:
+        is_missing = getattr(error, "reply_code", None) == NOT_FOUND
+        code = "no_such_queue" if is_missing else CONNECTION_ERRORS.get(type(error).__name__)
+        if code and console.is_driven:
+            raise RedriveError(code, queue=options.queue) from error
+        raise
+
+
+def remove_unused_folder() -> None:
+    """Removes the folder that `dlq-lab redrive` made for this script, if nothing else is in it."""
+    script = Path(sys.argv[0])
+    with suppress(OSError):
+        if list(script.parent.iterdir()) == [script]:
+            script.unlink()
+            script.parent.rmdir()
+
+
+def dispatch(options: argparse.Namespace, console: Console, draft: bytes) -> int:
     is_rabbitmq = options.amqp_url is not None or options.management_url is not None
-    plan = Plan(options.plan, "rabbitmq" if is_rabbitmq else "sqs") if "plan" in options else None
+    plan = Plan(options.plan, "rabbitmq" if is_rabbitmq else "sqs", draft) if "plan" in options else None
     if options.command == "run" and plan and plan.manual and not plan.planned:
         raise RedriveError("unsupported", count=plan.manual)
     directory = options.state_dir or Path.home() / ".dlq-lab" / "ledgers"
     # The connection closes first, so held messages are back in the queue when the lock is released.
     with ExitStack() as files, ExitStack() as connection:
-        broker: Broker = RabbitMq(options, console, connection) if is_rabbitmq else Sqs(options, console, connection)
+        broker = connect(options, console, connection, is_rabbitmq)
         ledger = Ledger(directory.expanduser().absolute(), broker, files)
         console.say("ledger", path=ledger.path)
-        console.event("connected", ledger=ledger.path, dlq=[broker.identity, broker.cluster], **console.command)
+        dlq = [broker.identity, broker.cluster]
+        console.event("connected", ledger=ledger.path, dlq=dlq, broker=broker.description, **console.command)
         if ledger.cluster != broker.cluster:
             console.warn("shared_ledger", recorded=ledger.cluster, cluster=broker.cluster)
         queue = Queue(broker, ledger, Archive(ledger, broker, files), console)
@@ -65,14 +97,15 @@ def main() -> int:
     language.add_argument("--lang", default="en")
     # `dlq-lab redrive` passes the arguments on standard input, where no other process sees a password.
     is_driven = sys.argv[1:] == ["--driven"]
-    arguments, delay = json.loads(sys.stdin.buffer.readline()) if is_driven else (sys.argv[1:], 0)
+    # A draft is a plan that is not approved yet, for a dry run.
+    arguments, delay, draft = json.loads(sys.stdin.buffer.readline()) if is_driven else (sys.argv[1:], 0, "")
     console = Console(language.parse_known_args(arguments)[0].lang, is_driven)
     options = parse_arguments(arguments, console)
     console.command = command_parts(options)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         time.sleep(delay)
-        return dispatch(options, console)
+        return dispatch(options, console, draft.encode())
     except KeyboardInterrupt:
         console.warn("interrupted")
         return 130
@@ -82,6 +115,8 @@ def main() -> int:
         console.warn("dependency", name=error.name)
     except Exception as error:
         console.warn("stopped", kind=type(error).__name__, detail=error)
+    if is_driven:
+        remove_unused_folder()
     return 2
 
 

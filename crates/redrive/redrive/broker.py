@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, Protocol
 
+from .jobs import Job
 from .origin import Origin
 from .records import Json
 
@@ -34,6 +35,9 @@ class Message:
     # The new SQS message ID or the AMQP header that an earlier redrive would have given it.
     lineage: str | None = None
     sent_at: datetime | None = None
+    # When the broker dead-lettered it, if the broker records that.
+    died_at: datetime | None = None
+    job: Job | None = None
     # When the broker deletes it; or, if its arrival was not recorded, how long after that.
     retention: datetime | timedelta | None = None
     fifo_group: str | None = None
@@ -51,13 +55,23 @@ class Broker(Protocol):
     # The same for every spelling of the queue's address.
     identity: str
     cluster: str | None
+    # The broker for people, without a password.
+    description: str
     # Whether the broker gives each message its own ID.
     has_unique_ids: bool
+    # Whether `depth` can still count messages that were deleted.
+    has_lagging_depth: bool
     # Identifies this connection, if a send can still arrive while it is open.
     connection_name: str | None
 
     def check_readable(self) -> None:
         """Raises unless receiving leaves messages in the queue."""
+
+    def activity(self) -> Json:
+        """Returns the signs of a work queue: its `consumers`, and the exchange of its dead-letter `route`."""
+
+    def return_time(self, destination: str) -> timedelta | None:
+        """Returns how long a failing message stays in a queue with a prompt consumer, if the broker decides that."""
 
     def depth(self) -> int:
         """Counts the messages in the DLQ, including those that other clients hold. Call it before `receive`."""

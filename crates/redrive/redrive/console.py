@@ -6,6 +6,7 @@ import sys
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from .guided_text import GUIDED_TEXT
 from .text import TEXT
 
 MAX_LISTED = 20
@@ -37,7 +38,7 @@ class Console:
     is_closed: bool = False
 
     def text(self, code: str, **values: object) -> str:
-        english, thai = TEXT[code]
+        english, thai = GUIDED_TEXT[code] if self.is_driven and code in GUIDED_TEXT else TEXT[code]
         template = thai if self.language == "th" else english
         return template.format_map({name: printable(value) for name, value in (self.command | values).items()})
 
@@ -48,7 +49,8 @@ class Console:
 
     def progress(self, done: int, total: int, number: int, name: str, outcome: str, /, **values: object) -> None:
         text = self.text(outcome, **values)
-        facts = {"number": number, "operation": name, "outcome": outcome, "queue": values.get("queue")}
+        facts = {"number": number, "operation": name, "outcome": outcome}
+        facts |= {key: values.get(key) for key in ("queue", "fifo_group")}
         self.say("progress", done=done, total=total, text=text, **facts)
 
     def warn(self, code: str, **values: object) -> None:

@@ -18,19 +18,22 @@ class Destinations:
         self.broker, self.console, self.to = broker, console, to
         self.reroutes = {self.name(origin): queue for origin, queue in reroutes}
         self.addresses: dict[str, str] = {}
+        self.errors: dict[str, Exception] = {}
         self.described: set[str] = set()
 
     def name(self, queue: str) -> str:
         return self.broker.queue_name(queue) or queue
 
     def address(self, queue: str) -> str:
-        if queue not in self.addresses:
+        if queue not in self.addresses and queue not in self.errors:
             try:
                 self.addresses[queue] = self.broker.destination(queue)
             except RedriveError:
                 raise
             except Exception as error:
-                raise RedriveError("bad_source", queue=queue, detail=error) from error
+                self.errors[queue] = error
+        if queue in self.errors:
+            raise RefusalError("bad_source", queue=queue, detail=self.errors[queue])
         return self.addresses[queue]
 
     def describe(self, queue: str, origin: Origin | None) -> str:
@@ -46,7 +49,8 @@ class Destinations:
         for queue in self.reroutes.values():
             self.address(queue)
         unnamed = [entry for entry in entries if entry.source is None]
-        for entry in entries:
+        # `dlq-lab redrive` shows each refusal before it asks for the approval, and holds only those messages.
+        for entry in () if self.console.is_driven else entries:
             if entry.source:
                 address = self.address(self.reroutes.get(self.name(entry.source), entry.source))
                 if self.to and not unnamed and self.address(self.to) != address:

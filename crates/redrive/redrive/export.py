@@ -6,7 +6,7 @@ from pathlib import Path
 from .console import RedriveError
 from .destinations import doubts, reason_to_ask
 from .origin import Origin
-from .reconcile import say_retention
+from .reconcile import explained_by_lag, say_retention
 from .records import json_line
 from .scan import Queue
 
@@ -25,6 +25,8 @@ def export(queue: Queue, output: Path | None) -> int:
     for number, message in enumerate(messages, 1):
         origins[number] = origin = broker.origin(message)
         message.record["dlq_lab"]["origin"] = origin.to_json()
+        if attempt := queue.ledger.retried(message):
+            message.record["dlq_lab"]["retry_of"] = attempt.redrive_id
     for group in doubts(origins):
         origin, labels = next(iter(group.values())), {number: it.label for number, it in group.items()}
         # `dlq-lab redrive` fills in the labels of the messages that it asks about.
@@ -39,7 +41,10 @@ def export(queue: Queue, output: Path | None) -> int:
         sys.stdout.buffer.flush()
     console.say("exported", count=len(messages))
     say_retention(messages, console)
-    if len(messages) < depth:
+    lag = explained_by_lag(queue, depth - len(messages), messages, queue.ledger.recent_deletes())
+    if lag:
+        console.say("count_lags", count=lag)
+    if len(messages) < depth - lag:
         console.warn("incomplete", count=len(messages), depth=depth)
         console.say("incomplete_fifo" if any(it.fifo_group for it in messages) else "incomplete_in_flight")
         return 1

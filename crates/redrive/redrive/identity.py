@@ -1,15 +1,11 @@
 """The identity rule that the script shares with triage: which earlier sends count for a message."""
 
 from collections import Counter
-from datetime import timedelta
 
 from .broker import Broker, Message
 from .console import RefusalError
-from .ledger import Attempt, Ledger
+from .ledger import CLOCK_SKEW, Attempt, Ledger
 from .plan import LABEL_PREFIX, Planned
-
-# How far this machine's clock may be ahead of the broker's.
-CLOCK_SKEW = timedelta(minutes=1)
 
 
 class Identity:
@@ -26,7 +22,7 @@ class Identity:
 
     def parent(self, message: Message) -> Attempt | None:
         """Returns the send that a message came back from."""
-        if attempt := self.ledger.by_lineage.get(message.lineage):
+        if attempt := self.ledger.source_of(message):
             return attempt
         for attempt in reversed(self.untraceable.get(message.sha256, [])):
             is_later = message.sent_at is not None and message.sent_at >= attempt.at - CLOCK_SKEW
@@ -61,12 +57,14 @@ class Identity:
         attempts = self.ledger.by_operation[operation] if operation else []
         # Another plan may have sent this copy, or its parent, under a different operation ID.
         twins = self.ledger.by_fingerprint[message.fingerprint] if message else []
-        parent = self.ledger.by_lineage.get(message.lineage) if message else None
+        parent = self.ledger.source_of(message) if message else None
         related = [it for it in (*attempts[-1:], *twins[-1:], parent) if it]
         if any(it.event == "intent" for it in related):
             raise RefusalError("unknown_effect")
         own = [it for it in attempts if self.counts_for(it, entry.source, destination)]
-        if any(it.sha256 not in {None, entry.sha256} for it in own):
+        # A job's retries can rewrite its body. A dry run cannot tell, and leaves that to the run.
+        is_rewritten = self.ledger.retried(message) if message else any(it.job for it in own)
+        if not is_rewritten and any(it.sha256 not in {None, entry.sha256} for it in own):
             raise RefusalError("conflict")
         if len(own) < len(attempts) and not (entry.independent_queues or entry.idempotent_consumer):
             raise RefusalError("other_queue", queue=next(it.destination for it in attempts if it not in own))
@@ -81,5 +79,8 @@ class Identity:
     def came_back(self, message: Message, attempt: Attempt) -> bool:
         if parent := self.parent(message):
             return parent is attempt
+        # A recurring job has the same ID and body each time. It is no leftover copy if it failed after that send.
+        if attempt.event == "deleted" and message.died_at and message.died_at >= attempt.at:
+            return True
         # A consumer that sends its failures to the DLQ itself gives them a new ID.
         return message.sent_at is not None and message.sent_at >= attempt.at

@@ -4,16 +4,21 @@ import re
 from collections import defaultdict
 from contextlib import ExitStack
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Literal
 
-from .broker import Broker
+from .broker import Broker, Message
 from .console import RedriveError
+from .jobs import Job
 from .journal import Journal, lock, open_private
 from .records import Json, digest, optional, required, timestamp
 
 LEDGER_HEADER = {"format": "dlq-lab-redrive-ledger", "version": 1}
+# How far this machine's clock may be ahead of the broker's.
+CLOCK_SKEW = timedelta(minutes=1)
+# AWS documents that a queue's counts can lag for at least a minute.
+COUNT_LAG = timedelta(minutes=2)
 
 
 @dataclass(eq=False)
@@ -33,6 +38,7 @@ class Attempt:
     destination: str | None
     redrive_id: str
     connection: str | None
+    job: Job | None
     event: str = "intent"
     sent_id: str | None = None
 
@@ -50,6 +56,8 @@ class Ledger:
         self.by_fingerprint: dict[str, list[Attempt]] = defaultdict(list)
         self.by_body: dict[str | None, list[Attempt]] = defaultdict(list)
         self.by_lineage: dict[str | None, Attempt] = {}
+        self.by_job: dict[str, list[Attempt]] = defaultdict(list)
+        self.delete_times: list[datetime] = []
         name = re.sub(r"[^A-Za-z0-9_-]", "_", self.queue.rpartition(":")[2])[:80]
         self.path = directory / f"{name}-{digest(self.queue)[:16]}.jsonl"
         lock_file = stack.enter_context(open_private(self.path.with_suffix(".lock")))
@@ -69,7 +77,7 @@ class Ledger:
         redrive = required(record, "redrive", int)
         last = self.last(operation_id)
         if event == "intent":
-            fingerprint = required(record, "fingerprint", str)
+            fingerprint, job = required(record, "fingerprint", str), record.get("job")
             attempt = Attempt(
                 operation_id=operation_id,
                 redrive=redrive,
@@ -83,6 +91,7 @@ class Ledger:
                 destination=optional(record, "destination"),
                 redrive_id=optional(record, "redrive_id") or digest(self.queue, fingerprint, redrive),
                 connection=optional(record, "connection"),
+                job=Job(required(job, "id", str), required(job, "retries", int)) if job else None,
             )
             for index in self.indexes(attempt):
                 index.append(attempt)
@@ -95,6 +104,8 @@ class Ledger:
                 index.remove(last)
         elif (last.event, event) in {("intent", "sent"), ("sent", "deleted")}:
             last.event = event
+            if event == "deleted" and record.get("at"):
+                self.delete_times.append(timestamp(record, "at"))
             if sent_id := optional(record, "sent_id"):
                 last.sent_id = sent_id
                 self.by_lineage[sent_id] = last
@@ -106,11 +117,30 @@ class Ledger:
             self.by_operation[attempt.operation_id],
             self.by_fingerprint[attempt.fingerprint],
             self.by_body[attempt.sha256],
+            *([self.by_job[attempt.job.id]] if attempt.job else []),
         ]
 
     def last(self, operation_id: str) -> Attempt | None:
         attempts = self.by_operation.get(operation_id)
         return attempts[-1] if attempts else None
+
+    def retried(self, message: Message) -> Attempt | None:
+        """Returns the send of a job that then failed again, after its worker had retried it."""
+        if message.job and message.died_at:
+            for attempt in reversed(self.by_job.get(message.job.id, [])):
+                has_more_retries = attempt.job and message.job.retries > attempt.job.retries
+                if has_more_retries and message.died_at >= attempt.at - CLOCK_SKEW:
+                    return attempt
+        return None
+
+    def source_of(self, message: Message) -> Attempt | None:
+        """Returns the send that a message itself shows it came back from."""
+        return self.by_lineage.get(message.lineage) or self.retried(message)
+
+    def recent_deletes(self) -> int:
+        """How many messages a lagging count can have too many."""
+        since = datetime.now(UTC) - COUNT_LAG
+        return sum(at >= since for at in self.delete_times)
 
     def attempts(self) -> list[Attempt]:
         return [attempt for attempts in self.by_operation.values() for attempt in attempts]

@@ -117,7 +117,7 @@ class Matcher:
         return found if not others and (entry.message_id or is_in_body) else None
 
     def redrives(self, message: Message) -> int:
-        parent = self.ledger.by_lineage.get(message.lineage)
+        parent = self.ledger.source_of(message)
         return parent.redrive if parent else 0
 
     def assign(self, group: list[Entry], candidates: list[Message]) -> None:

@@ -58,13 +58,13 @@ class Planned(Entry):
 
 
 class Plan:
-    """plan.json, as it applies to one kind of broker."""
+    """plan.json, as it applies to one kind of broker. A `draft` replaces the file's contents."""
 
-    def __init__(self, path: Path, broker: str) -> None:
+    def __init__(self, path: Path, broker: str, draft: bytes = b"") -> None:
         self.path = path / "plan.json" if path.is_dir() else path
         self.entries: list[Entry] = []
         try:
-            data = self.path.read_bytes()
+            data = draft or self.path.read_bytes()
             self.id = hashlib.sha256(data).hexdigest()[:16]
             self.parse(json.loads(data), broker)
         except (OSError, ValueError) as error:

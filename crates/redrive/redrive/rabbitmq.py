@@ -2,7 +2,10 @@
 
 import argparse
 import base64
+import json
 import os
+import re
+import shlex
 import time
 import uuid
 import warnings
@@ -30,6 +33,7 @@ class RabbitMq:
     """A connection to one RabbitMQ queue."""
 
     has_unique_ids = False
+    has_lagging_depth = False
 
     def __init__(self, options: argparse.Namespace, console: Console, stack: ExitStack) -> None:
         import pika
@@ -62,6 +66,7 @@ class RabbitMq:
         self.identity = f"rabbitmq:{quote(vhost, safe='')}:{quote(self.queue, safe='')}"
         server = self.connection._impl.server_properties or {}  # pika has no public accessor.
         self.cluster: str | None = server.get("cluster_name")
+        self.description = f"RabbitMQ {self.cluster} ({parameters.host}:{parameters.port}, {vhost})"
         self.version = str(server.get("version"))
         # The body size of each unacknowledged message, by its delivery tag.
         self.held: dict[int, int] = {}
@@ -90,8 +95,26 @@ class RabbitMq:
         if limit == "unknown":
             raise RedriveError("limit_unknown", queue=self.queue, detail=f"type={queue.get('type')}")
         if limit != "unlimited":
+            if not self.version.startswith("3.") and "x-delivery-limit" not in dict(queue.get("arguments") or {}):
+                self.console.warn("lift_limit", command=self.lift_limit_command(queue))
             raise RedriveError("delivery_limit", queue=self.queue, limit=limit)
         self.is_quorum = queue.get("type") == "quorum"
+
+    def lift_limit_command(self, queue: Json) -> str:
+        """Only the policy with the highest priority applies to a queue, so this one repeats its present settings."""
+        definition = json.dumps(dict(queue.get("effective_policy_definition") or {}) | {"delivery-limit": -1})
+        scope = ["--vhost", self.management.vhost, "--apply-to", "quorum_queues", "--priority", "1000"]
+        names = [f"{self.queue}-unlimited", f"^{re.escape(self.queue)}$"]
+        return shlex.join(["rabbitmqctl", "set_policy", *scope, *names, definition])
+
+    def activity(self) -> Json:
+        route = None
+        with suppress(RedriveError):
+            route = queue_setting(self.management.queue(self.queue), "dead-letter-exchange")
+        return {"consumers": self.channel.queue_declare(self.queue, passive=True).method.consumer_count, "route": route}
+
+    def return_time(self, destination: str) -> timedelta | None:
+        return None
 
     def ready(self) -> int:
         return int(self.channel.queue_declare(self.queue, passive=True).method.message_count or 0)

@@ -2,11 +2,14 @@
 
 import base64
 import re
+from contextlib import suppress
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from typing import Any
 
 from .amqp import Properties
 from .broker import Message
+from .jobs import job_of
 from .records import Json, digest, to_json
 
 # Headers that change with each receive, and those that describe a failure.
@@ -58,8 +61,17 @@ class Delivery:
             raw=self,
             queues=(*reported_queues(headers), *(str(it.get("queue")) for it in deaths)),
             lineage=redrive_id if isinstance(redrive_id, str) else None,
+            died_at=time_of_death(deaths),
+            job=job_of(body, headers),
             is_dated=bool(deaths),
         )
+
+
+def time_of_death(deaths: list[Json]) -> datetime | None:
+    """An entry has the time of its first death, in whole seconds, so this can be too early but not too late."""
+    with suppress(LookupError, TypeError, ValueError, OverflowError, OSError):
+        return datetime.fromtimestamp(deaths[0]["time"], UTC)
+    return None
 
 
 def exchange_name(queue: str) -> str:

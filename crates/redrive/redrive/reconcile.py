@@ -10,6 +10,7 @@ from .broker import Message
 from .console import Console, printable
 from .history import fates
 from .identity import Identity
+from .ledger import Attempt
 from .plan import NOT_HELD, Entry, Plan
 from .records import rfc3339
 from .scan import Queue, Scan
@@ -55,6 +56,12 @@ def say_retention(messages: list[Message], console: Console) -> list[str]:
     return lines
 
 
+def explained_by_lag(queue: Queue, unread: int, remaining: list[Message], recent_deletes: int) -> int:
+    """Returns how many of the counted but unread messages may be deleted ones. A FIFO message can hide real ones."""
+    can_lag = queue.broker.has_lagging_depth and not any(message.fifo_group for message in remaining)
+    return max(0, min(unread, recent_deletes)) if can_lag else 0
+
+
 class Reconciliation:
     """The export compared with the ledger, the archive and the messages that a scan found in the DLQ."""
 
@@ -87,12 +94,15 @@ class Reconciliation:
     def report(self) -> None:
         console, scan = self.queue.console, self.scan
         counts = {state: self.counts[state] for state in STATES}
-        left = len(scan.remaining) + scan.unseen
-        others = len(self.strangers) + scan.unseen
+        lag = explained_by_lag(self.queue, scan.unseen, list(scan.remaining), scan.recent_deletes)
+        unseen = scan.unseen - lag
+        left, others = len(scan.remaining) + unseen, len(self.strangers) + unseen
         summary = [
             console.say("reconciled", total=len(self.accounts), **counts),
             console.say("queue_left" if left else "queue_empty", count=left, others=others),
-            *([console.say("queue_unseen", count=scan.unseen)] if scan.unseen else []),
+            *([console.say("queue_unseen", count=unseen)] if unseen else []),
+            *([console.say("count_lags", count=lag)] if lag else []),
+            *self.say_return_time(),
             *say_retention(list(scan.remaining), console),
         ]
         held = sum(
@@ -100,7 +110,7 @@ class Reconciliation:
             for entry, account in self.accounts.items()
         )
         states = {entry.number: account.state for entry, account in self.accounts.items()}
-        console.event("states", states=states, left=left, others=others)
+        console.event("states", states=states, left=left, others=others, unseen=unseen)
         for advice, count in (
             ("next_run", counts["pending"]),
             ("next_archive", held),
@@ -116,6 +126,16 @@ class Reconciliation:
             scan.warn("no_note", path=path, detail=error)
         else:
             console.say("note", path=path)
+
+    def say_return_time(self) -> list[str]:
+        """Prints and returns the line on until when a failure can still come back, if the broker decides that."""
+        latest: dict[str, datetime] = {}
+        for entry, fate in self.fates.items():
+            if isinstance(fate, Attempt) and fate.destination and self.accounts[entry].state == "sent":
+                latest[fate.destination] = max(fate.at, latest.get(fate.destination, fate.at))
+        ends = [at + time for queue, at in latest.items() if (time := self.queue.broker.return_time(queue))]
+        is_open = ends and max(ends) > datetime.now(UTC)
+        return [self.queue.console.say("may_return", at=rfc3339(max(ends)))] if is_open else []
 
     def note(self, summary: list[str]) -> str:
         text, queue = self.queue.console.text, self.queue

@@ -193,6 +193,7 @@ class Redrive:
             destination=destination,
             redrive_id=redrive_id,
             connection=self.broker.connection_name,
+            **({"job": message.job._asdict()} if message.job else {}),
         )
         try:
             sent_id = self.broker.send(message, destination, redrive_id)
@@ -212,6 +213,7 @@ class Redrive:
     def report(self, entry: Entry, outcome: str, **values: object) -> None:
         self.outcomes[entry] = outcome
         if outcome != "already_sent":
+            values["fifo_group"] = entry.fifo_group
             self.console.progress(len(self.outcomes), len(self.selected), entry.number, entry.name, outcome, **values)
 
     def warn_blocker(self, entry: Entry | None, message_id: str | None, group: str | None) -> None:

@@ -29,6 +29,7 @@ class Scan:
     def __init__(self, queue: Queue) -> None:
         self.broker, self.ledger, self.archive, self.console = queue.broker, queue.ledger, queue.archive, queue.console
         self.depth = self.broker.depth()
+        self.recent_deletes = self.ledger.recent_deletes()
         self.received = 0
         # Those that are still in the DLQ, and their number by fingerprint.
         self.remaining: dict[Message, Match] = {}

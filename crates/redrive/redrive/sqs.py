@@ -30,6 +30,7 @@ class Sqs:
     # Even a long poll can be empty while the queue is not.
     MAX_EMPTY_POLLS = 3
     has_unique_ids = True
+    has_lagging_depth = True
     connection_name: str | None = None
 
     def __init__(self, options: argparse.Namespace, console: Console, stack: ExitStack) -> None:
@@ -58,6 +59,7 @@ class Sqs:
         self.attributes = self.queues[self.url]
         self.identity: str = self.attributes["QueueArn"]
         self.cluster: str | None = None
+        self.description = f"SQS {self.identity} ({urlsplit(self.client.meta.endpoint_url).hostname})"
         # The latest receipt handle of each message that this connection holds; only that one is valid.
         self.handles: dict[str, str] = {}
         self.originals: dict[str | None, Json] = {}
@@ -82,6 +84,21 @@ class Sqs:
     def check_readable(self) -> None:
         if self.attributes.get("RedrivePolicy"):
             raise RedriveError("redrive_policy", queue=self.identity)
+
+    def activity(self) -> Json:
+        # SQS reports no consumers, and `check_readable` refuses a queue with a dead-letter route.
+        return {"consumers": 0, "route": None}
+
+    def return_time(self, destination: str) -> timedelta | None:
+        from botocore.exceptions import BotoCoreError, ClientError
+
+        try:
+            queue = self.queues.get(destination) or self.queues[self.describe(destination)]
+        except (BotoCoreError, ClientError):
+            return None
+        receives = int(json.loads(queue.get("RedrivePolicy") or "{}").get("maxReceiveCount", 0))
+        seconds = receives * int(queue["VisibilityTimeout"]) + int(queue.get("DelaySeconds", 0))
+        return timedelta(seconds=seconds) if receives else None
 
     def depth(self) -> int:
         states = "", "NotVisible", "Delayed"

@@ -198,8 +198,23 @@ TEXT: dict[str, tuple[str, str]] = {
         "statistics และ DLQ ต้องเป็นคิว classic หรือ quorum",
     ),
     "dependency": (
-        "{name} is not installed. Use uv run redrive.py, or pip install boto3 'pika>=1.5.2,<2'.",
-        "ยังไม่ได้ติดตั้ง {name} ให้ใช้ uv run redrive.py หรือ pip install boto3 'pika>=1.5.2,<2'",
+        "{name} is not installed. Use uv run redrive.py, or pip install boto3 'pika>=1.5.2,<1.6'.",
+        "ยังไม่ได้ติดตั้ง {name} ให้ใช้ uv run redrive.py หรือ pip install boto3 'pika>=1.5.2,<1.6'",
+    ),
+    "may_return": (
+        "A sent message that fails can still return until {at}: its queue's visibility timeout times its receives, "
+        "and later if the consumer is behind. Check the DLQ then.",
+        "ข้อความที่ส่งแล้วและล้มเหลวยังกลับมาได้จนถึง {at} (visibility timeout คูณจำนวนครั้งที่รับ) "
+        "หรือช้ากว่านั้นหาก consumer ตามไม่ทัน ให้ตรวจ DLQ อีกครั้งหลังเวลานั้น",
+    ),
+    "count_lags": (
+        "SQS still counts {count} that could not be read. Its counts lag, and the deletes of the last two minutes "
+        "explain them.",
+        "SQS ยังนับอีก {count} ข้อความที่อ่านไม่ได้ ตัวเลขนี้อัปเดตช้า และอธิบายได้ด้วยการลบในสองนาทีที่ผ่านมา",
+    ),
+    "lift_limit": (
+        "This policy lifts the limit, and keeps the queue's other policy settings: {command}",
+        "policy นี้ยกเลิก limit และคงค่าอื่นใน policy ของคิวไว้: {command}",
     ),
     "interrupted": ("Run the same command again to resume.", "รันคำสั่งเดิมอีกครั้งเพื่อทำต่อ"),
     "stopped": (

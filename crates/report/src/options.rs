@@ -1,5 +1,6 @@
 //! The output format, and the options that all reports share.
 
+use crate::redaction::secret_label;
 use crate::text::truncate;
 use crate::{Color, Language, printable, redact};
 use serde::Deserialize;
@@ -50,7 +51,7 @@ impl Default for Options {
 const MAX_SHOWN: usize = 300;
 
 /// How many are redacted first, so that truncation does not leave half a secret undetected.
-const MAX_SCANNED: usize = 4000;
+pub(crate) const MAX_SCANNED: usize = 4000;
 
 impl Options {
     /// A user's value as people read it: redacted if enabled, truncated, and on one line without control characters.
@@ -58,6 +59,13 @@ impl Options {
         let value = truncate(value, MAX_SCANNED);
         let value = if self.redact { redact(&value, self.language) } else { (*value).into() };
         printable(&truncate(&value, MAX_SHOWN)).into_owned()
+    }
+
+    /// Like [`Options::display`], and also hides any value of a field that is named like a secret.
+    #[doc(hidden)]
+    pub fn display_field(&self, path: &str, value: &str) -> String {
+        let label = secret_label(path, self.language).filter(|_| self.redact);
+        label.map_or_else(|| self.display(value), str::to_owned)
     }
 
     /// `text` in a color, if colors are enabled.

@@ -2,6 +2,8 @@
 
 use crate::{Catalog, Language};
 use regex_lite::Regex;
+use scanner::Scanner;
+use serde_json::Value;
 use std::borrow::Cow;
 use std::sync::OnceLock;
 
@@ -91,6 +93,63 @@ pub fn redact(text: &str, language: Language) -> Cow<'_, str> {
     let lowercase = text.to_ascii_lowercase();
     let candidates = DETECTORS.iter().zip(&COMPILED).filter(|(detector, _)| (detector.may_match)(&lowercase));
     candidates.fold(text.into(), |text, (detector, regex)| detector.apply(regex, text, language))
+}
+
+/// Parts of the names of fields that hold secrets, in lowercase and without separators.
+const SECRET_NAMES: [&str; 12] = [
+    "passw",
+    "pwd",
+    "secret",
+    "token",
+    "apikey",
+    "accesskey",
+    "privatekey",
+    "signature",
+    "authorization",
+    "cookie",
+    "credential",
+    "cvv",
+];
+
+/// The label that replaces any value at this path, if the path names a secret.
+pub(crate) fn secret_label(path: &str, language: Language) -> Option<&'static str> {
+    let name = path.to_ascii_lowercase().replace(['_', '-'], "");
+    contains_any(&name, &SECRET_NAMES).then(|| MESSAGES.get(language, "secret"))
+}
+
+/// Replaces the whole value of each JSON member that is named like a secret, also in JSON within a string. The rest keeps its bytes.
+pub(crate) fn hide_secret_fields(json: &str, language: Language) -> String {
+    let (mut scanner, mut hidden, mut copied) = (Scanner::of(json), String::new(), 0);
+    let mut replace = |start: usize, end: usize, text: &str| {
+        hidden.extend([&json[copied..start], &Value::from(text).to_string()]);
+        copied = end;
+    };
+    while let Some(byte) = scanner.peek() {
+        if byte != b'"' {
+            scanner.take(byte);
+            continue;
+        }
+        let start = scanner.at();
+        let Ok(literal) = scanner.value() else { break };
+        let (text, end) = (scanner::unescape(&literal[1..literal.len() - 1]).value, scanner.at());
+        if scanner.take(b':') {
+            let Some(label) = secret_label(&text, language) else { continue };
+            scanner.peek();
+            let start = scanner.at();
+            if scanner.value().is_err() {
+                replace(start, json.len(), label);
+                break;
+            }
+            replace(start, scanner.at(), label);
+        } else if text.starts_with(['{', '[']) {
+            // Each level doubles its backslashes, which bounds the recursion.
+            let inner = hide_secret_fields(&text, language);
+            if inner != *text {
+                replace(start, end, &inner);
+            }
+        }
+    }
+    hidden + &json[copied..]
 }
 
 impl Detector {

@@ -13,6 +13,9 @@ const MESSAGES_PER_PAGE: usize = 10;
 /// How many tool calls and unreadable records are listed. Reports have all of them.
 const MAX_LISTED: usize = 200;
 
+/// Comparing messages reads them again after every action, so a larger export compares only the expanded group.
+const MAX_COMPARED: usize = 10_000;
+
 /// The terms that the page shows.
 const TERMS: [&str; 28] = [
     "operation",
@@ -85,6 +88,8 @@ pub(crate) struct TriageScreen {
     ledger: Option<String>,
     /// The sentence for each notice of the overview, then those on held messages.
     notices: Vec<String>,
+    /// What differs within each group; null until it is expanded, if the export is large.
+    differences: Vec<Option<Vec<String>>>,
     /// The groups whose answer about the side effect is at odds with the evidence.
     doubts: Vec<EvidenceDoubt>,
     /// Each warning's sentence, field and number of messages.
@@ -132,18 +137,19 @@ struct GroupPage {
 impl TriageScreen {
     pub(super) fn new(analysis: &mut Analysis<'_>, expanded: Option<&GroupFilter>, options: Options) -> Self {
         let language = options.language;
+        let open_group = expanded.map(|filter| filter.group);
         let expanded = expanded.map(|filter| GroupPage::new(analysis, filter, options));
         let mut overview = analysis.overview();
         let doubts = doubts(&overview, options);
         for value in overview.groups.iter_mut().flat_map(|group| &mut group.values) {
-            value.value = value.value.as_deref().map(|value| options.display(value));
+            value.value = value.value.as_deref().map(|it| options.display_field(&value.path, it));
         }
         let selected = expanded.as_ref().and_then(|page| page.selected.as_ref()).map_or(0, |it| it.index);
         let stopped = analysis.rows().get(selected).and_then(Row::stopped);
         let terms = TERMS.into_iter().map(|name| (name, analysis.terms().values(name).join(",")));
         let rules = analysis.terms().rules().iter().map(|rule| RuleView {
             selector: rule.selector().clone(),
-            label: options.display(&rule.selector().to_string()),
+            label: options.display(&report::triage::describe_selector(rule.selector(), &options)),
             statements: rule.statements().map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
         });
         let notices = overview.notices.iter().map(|notice| {
@@ -173,6 +179,7 @@ impl TriageScreen {
             unreadable_count: analysis.unreadable().len(),
             calls: calls.iter().take(MAX_LISTED).map(|call| CallView::new(call, options)).collect(),
             call_count: calls.len(),
+            differences: differences(analysis, overview.groups.len(), open_group, options),
             expanded,
             doubts,
             overview,
@@ -221,6 +228,26 @@ impl GroupPage {
             selected: selected.and_then(|index| MessageView::new(analysis, index, options)),
         }
     }
+}
+
+fn differences(
+    analysis: &Analysis<'_>,
+    groups: usize,
+    expanded: Option<usize>,
+    options: Options,
+) -> Vec<Option<Vec<String>>> {
+    let is_small = analysis.rows().len() <= MAX_COMPARED;
+    let mut members: Vec<_> =
+        (0..groups).map(|group| (is_small || expanded == Some(group)).then(Vec::new)).collect();
+    for (index, row) in analysis.rows().iter().enumerate() {
+        if let Some(members) = &mut members[row.group()] {
+            members.push(index);
+        }
+    }
+    let describe = |members: Vec<usize>| {
+        report::triage::describe_differences(analysis, &analysis.differences(&members), &options)
+    };
+    members.into_iter().map(|it| it.map(describe)).collect()
 }
 
 fn warnings(analysis: &Analysis<'_>, options: Options) -> Vec<(String, String, usize)> {

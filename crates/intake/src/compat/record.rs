@@ -82,6 +82,8 @@ pub struct Record {
     #[serde(skip)]
     fingerprint: Option<String>,
     #[serde(skip)]
+    retry_of: Option<String>,
+    #[serde(skip)]
     exported_origin: Option<Box<crate::decide::route::ExportedOrigin>>,
     #[serde(skip)]
     has_only_expired: bool,
@@ -120,6 +122,7 @@ macro_rules! convert {
             earliest_time: $from.earliest_time,
             body_times: $from.body_times,
             fingerprint: $from.fingerprint,
+            retry_of: $from.retry_of,
             exported_origin: $from.exported_origin,
             has_only_expired: $from.has_only_expired,
         }

@@ -25,6 +25,8 @@ pub(crate) struct History<'a> {
     /// The operation ID of the attempt that it came back from, and the time of that operation's first send.
     pub(crate) lineage: Option<(&'a str, i64)>,
     has_similar_id: bool,
+    /// Whether its body was redriven to its queue under another operation ID.
+    pub(crate) has_same_body: bool,
 }
 
 impl<'a> History<'a> {
@@ -60,7 +62,8 @@ impl<'a> History<'a> {
         let (attempts, broker, queue) = (&ledger.attempts, message.broker(), message.queue_name());
         let is_here = |attempt: &Attempt| counts_for(attempt, broker, queue);
         let sqs_id = message.broker_id.as_ref().filter(|_| broker == Some(Broker::Sqs)).map(|it| &*it.value);
-        let source = sqs_id.or(message.redrive_id()).and_then(|id| attempts.that_produced(id));
+        let retried = message.retry_of.as_deref().and_then(|id| attempts.that_produced(id));
+        let source = sqs_id.or(message.redrive_id()).and_then(|id| attempts.that_produced(id)).or(retried);
         // Equal RabbitMQ messages share a fingerprint. Without an operation ID, a completed send was that of another one.
         let sent_as =
             match sqs_id {
@@ -75,13 +78,21 @@ impl<'a> History<'a> {
         let sent = || own().filter(|it| it.state != State::Failed);
 
         let entry = related().next().map(|_| Attempt::total(own()));
-        let digest = sent().next().and_then(|_| message.to_send().and_then(Body::digest));
-        let has_other_body = digest.is_some_and(|own| {
-            sent().filter_map(|it| it.sha256.as_ref()).any(|it| !it.eq_ignore_ascii_case(&own))
-        });
+        let digest = message.to_send().and_then(Body::digest);
+        // A job's retries rewrite its body.
+        let has_other_body = retried.is_none()
+            && digest.as_ref().is_some_and(|own| {
+                sent().filter_map(|it| it.sha256.as_ref()).any(|it| !it.eq_ignore_ascii_case(own))
+            });
+        let has_same_body = operation.is_some()
+            && sent().next().is_none()
+            && digest.is_some_and(|own| attempts.with_body(&own).any(is_here));
         let is_leftover = sent_as.is_some()
             || match source {
                 Some(source) => sent().any(|it| it.redrive > source.redrive || it.at > source.at),
+                None if broker == Some(Broker::RabbitMq) => {
+                    sent().max_by_key(|it| it.at).is_some_and(|last| !was_dead_lettered_after(message, last))
+                }
                 None => entry.is_some_and(|entry| predates(message, policy, entry)),
             };
         History {
@@ -90,6 +101,7 @@ impl<'a> History<'a> {
             is_leftover: is_leftover && !has_other_body,
             in_other_queue: operation.is_some() && related().any(|it| it.redrives() > 0 && !is_here(it)),
             has_other_body,
+            has_same_body,
             lineage: source.map(|it| (&*it.operation, sent().map(|it| it.at).fold(it.at, i64::min))),
             has_similar_id: entry.is_none() && operation.is_some_and(|id| ledger.has_similar(id, message)),
         }
@@ -119,6 +131,12 @@ fn counts_for(attempt: &Attempt, broker: Option<Broker>, queue: Option<&str>) ->
         Some(Broker::Sqs) => sqs_queue_name(address).is_none_or(|name| name == queue),
         _ => address == queue,
     })
+}
+
+/// Whether `RabbitMQ` dead-lettered the message after a send whose original is gone. A producer's timestamp proves nothing.
+fn was_dead_lettered_after(message: &Message, send: &Attempt) -> bool {
+    let time = message.clocks.dead_lettered.as_ref().filter(|it| it.source.contains("x-death"));
+    send.is_deleted && time.is_some_and(|it| it.micros_since_epoch >= send.at)
 }
 
 /// Whether every timestamp of the message is before its operation's last redrive.

@@ -67,7 +67,7 @@ pub(crate) fn candidate_at(message: &Message, path: &Path, value: String) -> Can
     let same = message.operations.iter().find(|it| it.value == value);
     let warning = match path.target {
         Target::MessageId => same.map_or(Some(Doubt::ChangesOnRedrive), |it| it.warning),
-        Target::Column { .. } | Target::Type | Target::Schema => None,
+        Target::Column { .. } | Target::Type | Target::Schema | Target::BodyHash => None,
         Target::Record if is_set_by_producer(&path.text) => same.and_then(|it| it.warning),
         _ => Some(Doubt::ChangesOnRedrive),
     };

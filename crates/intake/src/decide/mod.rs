@@ -147,12 +147,12 @@ pub(crate) fn evaluate(
     let (effect_known, effect_grounds) = effect(message, scope, history.is_pending);
     let was_sent_again = !history.is_leftover && matches!(redrives, Fact::Known(1..));
     let (age, ttl, age_grounds) = age_in_scope(message, policy, scope, was_sent_again);
-    let (redrives, budget_grounds) =
-        if ledger.is_some_and(|it| it.is_incomplete) && budget_grounds.why != Reason::BudgetUsedUp {
-            (Fact::Unknown, Grounds::shown(Reason::LedgerUnreadable, "ledger").of_unknown())
-        } else {
-            (redrives, budget_grounds)
-        };
+    let doubt = (ledger.is_some_and(|it| it.is_incomplete).then_some(Reason::LedgerUnreadable))
+        .or((history.has_same_body && !scope.counts_own_redrives).then_some(Reason::LedgerSameBody));
+    let (redrives, budget_grounds) = match doubt.filter(|_| budget_grounds.why != Reason::BudgetUsedUp) {
+        Some(why) => (Fact::Unknown, Grounds::shown(why, "ledger").of_unknown()),
+        None => (redrives, budget_grounds),
+    };
     let (intact_id, id_grounds) = match scope.idempotent.as_ref().filter(|_| is_own) {
         Some(idempotent) => (Fact::Known(true), Grounds::given(Reason::IdempotentConsumer, idempotent)),
         None => identity(operation.as_deref(), policy, said),

@@ -205,7 +205,10 @@ fn missing(
         Gate::RedriveBudget => [
             matches!(
                 reason,
-                Reason::RedrivesUnknown | Reason::LedgerBelowTheEvidence | Reason::LedgerUnreadable
+                Reason::RedrivesUnknown
+                    | Reason::LedgerBelowTheEvidence
+                    | Reason::LedgerUnreadable
+                    | Reason::LedgerSameBody
             )
             .then_some(Question::Redrives),
             policy.redrive_budget.is_none().then_some(Question::RedriveBudget),

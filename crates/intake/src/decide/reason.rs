@@ -142,6 +142,7 @@ reasons! {
         NotIndependent = "not_independent" => SecondCopy,
         IdempotentConsumer = "idempotent_consumer" => IdStays,
         LedgerOtherBody = "ledger_other_body" => TwoBodies,
+        LedgerSameBody = "ledger_same_body" => LedgerBelowTheEvidence,
         UnmatchedInput = "unmatched_input" => EffectUnknown,
         YoungSinceDeadLettered = "young_since_dead_lettered" => Young,
     }

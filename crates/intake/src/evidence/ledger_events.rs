@@ -12,6 +12,7 @@
 //! | | `origin`, `destination` | The source queue, which may be `null`, and the queue sent to. They differ after a reroute. |
 //! | | `redrive_id` | The copy's `x-dlq-lab-redrive-id`. If absent, it is the SHA-256 of Python's `json.dumps([queue, fingerprint, redrive])`, with the header's `queue`. |
 //! | | `connection` | The name of the RabbitMQ connection that sends it |
+//! | | `job` | A Celery or Dramatiq job's ID and retry count. A message with that ID and more retries came back from this send. |
 //! | `sent` | `sent_id` | The copy's SQS `MessageId` |
 
 use crate::evidence::ledger::Entry;
@@ -79,6 +80,8 @@ pub(crate) struct Attempt {
     /// The time of the intent: an operator or a resumed run can record the result much later.
     pub(crate) at: i64,
     pub(crate) state: State,
+    /// Whether the original is recorded to have left the DLQ.
+    pub(crate) is_deleted: bool,
     pub(crate) sha256: Option<String>,
     pub(crate) origin: Option<String>,
     pub(crate) destination: Option<String>,
@@ -109,6 +112,7 @@ pub(crate) struct Attempts {
     all: Vec<Attempt>,
     by_original: BTreeMap<String, Vec<usize>>,
     by_copy: BTreeMap<String, usize>,
+    by_body: BTreeMap<String, Vec<usize>>,
 }
 
 impl Attempts {
@@ -117,6 +121,9 @@ impl Attempts {
         for (index, attempt) in all.iter().enumerate().filter(|(_, it)| it.state != State::Failed) {
             for id in attempt.original_ids.iter().flatten() {
                 attempts.by_original.entry(id.clone()).or_default().push(index);
+            }
+            if let Some(sha256) = &attempt.sha256 {
+                attempts.by_body.entry(sha256.to_ascii_lowercase()).or_default().push(index);
             }
             attempts.by_copy.extend(attempt.copy_ids.iter().flatten().map(|id| (id.clone(), index)));
         }
@@ -141,6 +148,11 @@ impl Attempts {
         self.by_original.get(id).into_iter().flatten().map(|index| &self.all[*index])
     }
 
+    /// The attempts that sent, or may have sent, a body with this SHA-256.
+    pub(crate) fn with_body(&self, sha256: &str) -> impl Iterator<Item = &Attempt> + use<'_> {
+        self.by_body.get(sha256).into_iter().flatten().map(|index| &self.all[*index])
+    }
+
     /// The attempt whose copy has this redrive ID or SQS message ID.
     pub(crate) fn that_produced(&self, id: &str) -> Option<&Attempt> {
         self.by_copy.get(id).map(|index| &self.all[*index])
@@ -155,6 +167,7 @@ fn record(attempts: &mut Vec<Attempt>, event: Event, at: i64, dlq: Option<&str>)
         Kind::Sent | Kind::Deleted => State::Sent,
         Kind::Failed => State::Failed,
     };
+    let is_deleted = matches!(event.kind, Kind::Deleted);
     if state != State::Open {
         let mut open: Vec<_> = attempts.iter_mut().filter(|it| it.state == State::Open).collect();
         // The events were reordered, so the result could be that of another queue.
@@ -164,10 +177,11 @@ fn record(attempts: &mut Vec<Attempt>, event: Event, at: i64, dlq: Option<&str>)
             }
         }
         if let Some(attempt) = open.pop().filter(|it| it.redrive == redrive) {
-            (attempt.state, attempt.copy_ids[1]) = (state, event.sent_id);
+            (attempt.state, attempt.is_deleted, attempt.copy_ids[1]) = (state, is_deleted, event.sent_id);
             return;
         }
-        if attempts.iter().any(|it| it.state == State::Sent && it.redrive >= redrive) {
+        if let Some(sent) = attempts.iter_mut().rfind(|it| it.state == State::Sent && it.redrive >= redrive) {
+            sent.is_deleted |= is_deleted && sent.redrive == redrive;
             return;
         }
     }
@@ -178,6 +192,7 @@ fn record(attempts: &mut Vec<Attempt>, event: Event, at: i64, dlq: Option<&str>)
         redrive,
         at,
         state,
+        is_deleted,
         sha256: event.sha256,
         origin: event.origin.filter(|it| !it.is_empty()),
         destination: event.destination.filter(|it| !it.is_empty()),

@@ -3,6 +3,7 @@
 pub(crate) mod id_column;
 pub(crate) mod join;
 pub(crate) mod join_header;
+pub(crate) mod leaves;
 pub(crate) mod ledger;
 pub(crate) mod ledger_events;
 pub(crate) mod ledger_line;

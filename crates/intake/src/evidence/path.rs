@@ -4,6 +4,8 @@ use crate::decide::identity::operation_of;
 use crate::decide::resend::part;
 use crate::error::{Error, ErrorKind};
 use crate::evidence::join::{Join, MatchedRows};
+use crate::evidence::leaves::{self, embedded_json, is_metadata};
+use crate::read::body::Body;
 use crate::read::json::{Node, Object};
 use crate::{Candidate, Message, Part, Policy, System};
 use jiff::Timestamp;
@@ -13,6 +15,12 @@ use std::ops::Range;
 
 /// `has_row.provider` is `yes` or `no`.
 pub(crate) const HAS_ROW: &str = "has_row";
+
+/// The routing key that the producer used, which dead-lettering can replace.
+pub(crate) const ORIGINAL_ROUTING_KEY: &str = "original_routing_key";
+
+/// The names of a body's fields.
+pub(crate) const BODY_SHAPE: &str = "body_shape";
 
 /// The body fields that name a message's type, the likeliest first.
 const TYPE_FIELDS: [&str; 12] = [
@@ -51,6 +59,9 @@ pub(crate) enum Target {
     OperationId,
     MessageId,
     DeadLetterTime,
+    OriginalRoutingKey,
+    BodyShape,
+    BodyHash,
     HasRow { join: usize },
     Column { join: usize, column: usize },
     Body,
@@ -70,6 +81,9 @@ impl Path {
             "operation_id" => Target::OperationId,
             "message_id" => Target::MessageId,
             "dead_letter_time" => Target::DeadLetterTime,
+            ORIGINAL_ROUTING_KEY => Target::OriginalRoutingKey,
+            BODY_SHAPE => Target::BodyShape,
+            "body_sha256" => Target::BodyHash,
             _ if text.starts_with("body.") || text.starts_with("body[") => Target::Body,
             _ => Target::Record,
         };
@@ -164,6 +178,11 @@ impl<'a> Fields<'a> {
                 }
                 field => return field,
             },
+            Target::OriginalRoutingKey => part(message, Part::RoutingKey).map(Cow::from),
+            Target::BodyShape => {
+                Some(leaves::of_body(message).map_or(leaves::NOT_JSON.into(), |it| it.shape().into()))
+            }
+            Target::BodyHash => message.body().and_then(Body::digest).map(Cow::from),
             Target::HasRow { join } => {
                 Some(if self.rows[join].iter().all(Range::is_empty) { "no" } else { "yes" }.into())
             }
@@ -172,6 +191,11 @@ impl<'a> Fields<'a> {
             Target::Record => return self.in_record(&path.text),
         };
         Field::from(value)
+    }
+
+    /// The message as it was exported.
+    pub(crate) fn record_text(&self) -> &'a str {
+        self.text
     }
 
     pub(crate) fn cell(&self, join: usize, column: usize) -> Field<'a> {
@@ -213,7 +237,7 @@ impl<'a> Fields<'a> {
         match record.as_ref().and_then(|record| member(record, path)) {
             Some((node, rest)) => descend(node, rest).into(),
             // The first segment may name an evidence file that was not joined.
-            None if path.contains('.') => Field::NoRow,
+            None if path.split_once('.').is_some_and(|(first, _)| !is_metadata(first)) => Field::NoRow,
             None => Field::Absent,
         }
     }
@@ -283,8 +307,11 @@ fn member<'a, 'p>(object: &Object<'a>, path: &'p str) -> Option<(Node<'a>, &'p s
 
 fn descend<'a>(mut node: Node<'a>, mut path: &str) -> Option<Cow<'a, str>> {
     while !path.is_empty() {
+        if node.is_string() {
+            return Some(descend(embedded_json(&node.scalar()?)?, path)?.into_owned().into());
+        }
         (node, path) = if let Some(object) = node.object("") {
-            member(&object, path)?
+            member(&object, path).or_else(|| Some((object.get("StringValue")?, path)))?
         } else {
             let (index, rest) = path.strip_prefix('[')?.split_once(']')?;
             (*node.items()?.get(index.parse::<usize>().ok()?)?, rest)

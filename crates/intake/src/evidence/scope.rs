@@ -19,6 +19,8 @@ pub(crate) struct Scope {
     pub(crate) created_path: Option<Said<Path>>,
     /// Whether `statement.created` was read at `created_path`.
     pub(crate) is_created_from_path: bool,
+    /// Whether a rule that selects by `operation_id` states the redrive count. Only that settles [`Reason::LedgerSameBody`].
+    pub(crate) counts_own_redrives: bool,
     /// The gates whose evidence contradicts itself.
     pub(crate) conflicts: Vec<(Gate, Reason)>,
 }
@@ -47,6 +49,7 @@ impl Scope {
             (Gate::Body, conflicts(&mut self.unedited, rule.unedited.as_ref())),
             (Gate::RedriveBudget, conflicts(&mut own.redrives, other.redrives.as_ref())),
         ];
+        self.counts_own_redrives |= rule.counts_own_redrives;
         let gates = results.into_iter().filter_map(|(gate, is_conflict)| is_conflict.then_some(gate));
         self.conflicts.extend(gates.map(|gate| (gate, Reason::ConflictingRules)));
     }
@@ -144,7 +147,9 @@ impl RuleSet {
                 };
                 conditions.push((set.index_of(path), values));
             }
-            let scope = rule.terms.scope(options, now)?;
+            let mut scope = rule.terms.scope(options, now)?;
+            scope.counts_own_redrives =
+                scope.statement.redrives.is_some() && rule.selector.0.contains_key("operation_id");
             set.add_created_path(&scope);
             set.rules.push(CompiledRule { conditions, scope });
         }

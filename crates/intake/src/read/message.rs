@@ -124,6 +124,9 @@ pub struct Message {
     /// The fingerprint in an export of `redrive.py`.
     #[serde(skip)]
     pub(crate) fingerprint: Option<String>,
+    /// In an export of `redrive.py`, the redrive ID of the send whose job the consumer retried and republished as this message.
+    #[serde(skip)]
+    pub(crate) retry_of: Option<String>,
     /// The origin in an export of `redrive.py`.
     #[serde(skip)]
     pub(crate) exported_origin: Option<Box<crate::decide::route::ExportedOrigin>>,
@@ -239,6 +242,7 @@ impl Message {
             earliest_time: None,
             body_times: Vec::new(),
             fingerprint: None,
+            retry_of: None,
             exported_origin: None,
             has_only_expired: false,
         }

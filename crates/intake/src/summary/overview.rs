@@ -159,7 +159,7 @@ impl Analysis<'_> {
             likely_operation_path: results
                 .likely_operation_path()
                 .map(str::to_owned)
-                .or_else(|| self.id_like_path()),
+                .or_else(|| self.id_like_paths().into_iter().next()),
             operation_paths: self
                 .operation_paths()
                 .into_iter()
@@ -205,16 +205,32 @@ impl Analysis<'_> {
         &self.results.unconfirmed
     }
 
-    /// A body field that is named like an ID, and has mostly distinct values in the first messages.
-    fn id_like_path(&self) -> Option<String> {
-        let samples: Vec<_> =
-            (0..MAX_SAMPLES).filter_map(|index| Some(self.message(index)?.message)).collect();
-        body_paths(samples.first()?).into_iter().find(|path| {
+    /// The paths that may identify an operation, the likeliest first.
+    #[doc(hidden)]
+    pub fn operation_candidates(&self) -> Vec<String> {
+        let likely = self.results.likely_operation_path().map(str::to_owned);
+        let offered =
+            self.operation_paths().into_iter().map(|(path, _)| path).filter(|it| !is_deduplication_id(it));
+        let mut seen = BTreeSet::new();
+        likely
+            .into_iter()
+            .chain(offered)
+            .chain(self.id_like_paths())
+            .filter(|it| seen.insert(it.clone()))
+            .collect()
+    }
+
+    /// The body fields that are named like an ID, and have mostly distinct values in the first messages.
+    fn id_like_paths(&self) -> Vec<String> {
+        let samples: Vec<_> = (0..MAX_SAMPLES).filter_map(|index| Some(self.reread(index)?.0)).collect();
+        let mut paths = samples.first().map(body_paths).unwrap_or_default();
+        paths.retain(|path| {
             let word = path.rsplit(['.', '_', '-']).next().unwrap_or_default();
             let values = samples.iter().map(|it| in_json(it.body()?.text()?, &path["body".len()..]));
             (word.ends_with("Id") || ["id", "op", "operation", "uuid"].contains(&word))
                 && values.collect::<Option<BTreeSet<_>>>().is_some_and(|it| it.len() * 2 > samples.len())
-        })
+        });
+        paths
     }
 
     fn group(&self, key: &GroupKey, members: &[usize]) -> MessageGroup {

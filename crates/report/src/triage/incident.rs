@@ -2,7 +2,7 @@
 
 use super::note::{quote, timestamp, write_list};
 use super::summary::{MAX_GROUPS, abbreviate};
-use super::{Report, tool_calls};
+use super::{Report, describe_selector, tool_calls};
 use crate::markdown;
 use intake::{Cause, Overview, Row};
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,6 +35,7 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     let bases =
         bases.map(|(reason, count)| format!("{}: {}", report.count(*count), report.lookup("why", reason)));
     for (heading, items) in [
+        ("differences.heading", differences(report, &overview)),
         ("held.heading", report.held_alerts(&code)),
         ("incident.statements", statements(report, &overview)?),
         ("summary.evidence", report.evidence(&overview, &code)),
@@ -60,6 +61,16 @@ fn groups(report: &Report<'_>, overview: &Overview) -> String {
         ]
     }));
     markdown::table(&rows)
+}
+
+/// For each group that has any, the paths that differ and their counts.
+fn differences(report: &Report<'_>, overview: &Overview) -> Vec<String> {
+    let code = |value: &str| quote(report, value);
+    let describe = |(group, members): (_, Vec<usize>)| {
+        let lines = report.difference_counts(&report.analysis.differences(&members), &code);
+        (!lines.is_empty()).then(|| format!("{}: {}", report.group_name(group, &code), lines.join("; ")))
+    };
+    overview.groups.iter().zip(report.members(MAX_GROUPS)).filter_map(describe).collect()
 }
 
 fn policy(report: &Report<'_>) -> String {
@@ -109,7 +120,7 @@ fn statements(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String
             "incident.rule",
             &[
                 ("messages", &report.count(*matches)),
-                ("selector", &quote(report, &rule.selector().to_string())),
+                ("selector", &quote(report, &describe_selector(rule.selector(), report.options))),
                 ("statements", &assignments(report, rule.statements())),
             ],
         ));

@@ -2,6 +2,7 @@
 
 mod command;
 mod csv;
+mod differences;
 mod held;
 mod incident;
 mod json;
@@ -14,8 +15,9 @@ mod tool_calls;
 
 pub use command::{Unavailable, body, command};
 
+use crate::redaction::secret_label;
 use crate::{Catalog, Format, Language, Options, Table, printable};
-use intake::{Analysis, Detail, Error, MessageGroup, Reason, Row, System};
+use intake::{Analysis, Detail, Differences, Error, Message, MessageGroup, Reason, Row, Selector, System};
 use lifecycle::Gate;
 use serde::Serialize;
 use serde_json::Value;
@@ -92,6 +94,42 @@ pub fn ledger_summary(analysis: &Analysis<'_>, language: Language) -> Option<Str
 /// A group's size and name, and below them its ages and a sample, for a terminal.
 pub fn describe_group(analysis: &Analysis<'_>, group: &MessageGroup, options: &Options) -> String {
     text::group(&Report { analysis, options }, group, Table::default())
+}
+
+/// One line for each field of `differences`, in order, and then what was not compared.
+#[doc(hidden)]
+pub fn describe_differences(
+    analysis: &Analysis<'_>,
+    differences: &Differences,
+    options: &Options,
+) -> Vec<String> {
+    Report { analysis, options }.differences(differences)
+}
+
+/// The name of a group: the values that define it.
+#[doc(hidden)]
+pub fn group_name(analysis: &Analysis<'_>, group: &MessageGroup, options: &Options) -> String {
+    Report { analysis, options }.group_name(group, &|value| options.display(value))
+}
+
+/// A rule's `where` as JSON, without the values of fields that are named like secrets.
+#[doc(hidden)]
+pub fn describe_selector(selector: &Selector, options: &Options) -> String {
+    let mut json = serde_json::to_value(selector).unwrap_or_default();
+    for (path, value) in
+        json.as_object_mut().into_iter().flatten().filter(|(_, it)| options.redact && !it.is_null())
+    {
+        if let Some(label) = secret_label(path, options.language) {
+            *value = label.into();
+        }
+    }
+    json.to_string()
+}
+
+/// The first `max` characters of a body on one line, redacted by field name and by value.
+#[doc(hidden)]
+pub fn describe_body(message: &Message, options: &Options, max: usize) -> Option<String> {
+    differences::body(message, options, max)
 }
 
 /// The gate that holds a message, and why.

@@ -2,6 +2,7 @@
 
 use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, id};
+use crate::redaction::hide_secret_fields;
 use crate::{Color, Table, redact, shell_word, write_json};
 use intake::{Overview, Question, Reason};
 use lifecycle::Gate;
@@ -35,6 +36,9 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
             (Question::Effect, _) => {
                 (report.lookup("report", "confirm_effect"), effect_answer(report, &rules))
             }
+            (Question::Redrives, _) if has_only_same_bodies(report) => {
+                (report.lookup("answer", "ask_same_body"), report.lookup("answer", "same_body"))
+            }
             (_, "unedited") => (report.lookup("answer", "ask_unedited"), report.lookup("answer", "unedited")),
             (question, term) => {
                 (report.lookup("question", format!("{}.ask", id(question))), answer(report, overview, term))
@@ -50,13 +54,20 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
     }
     if !rules.is_empty() {
         let exact = format!("  {{\"rules\": [\n    {}\n  ]}}", rules.join(",\n    "));
-        let shown =
-            if report.options.redact { redact(&exact, report.options.language) } else { (&exact).into() };
+        let language = report.options.language;
+        let hidden = hide_secret_fields(&exact, language);
+        let shown = if report.options.redact { redact(&hidden, language) } else { (&exact).into() };
         lines.extend([String::new(), report.lookup("answer", "rules"), shown.to_string()]);
         lines.extend((shown != exact).then(|| report.lookup("answer", "redacted")));
         lines.extend(overview.joins.is_empty().then(|| report.lookup("answer", "join")));
     }
     Ok(lines)
+}
+
+/// Whether every open redrive count is that of a body that the ledger has under another ID. A flag cannot answer those.
+fn has_only_same_bodies(report: &Report<'_>) -> bool {
+    let mut open = report.rows().iter().filter(|row| row.inquiry().open.contains(&Question::Redrives));
+    open.all(|row| row.reason(Gate::RedriveBudget) == Some(Reason::LedgerSameBody))
 }
 
 fn answer(report: &Report<'_>, overview: &Overview, term: &str) -> String {

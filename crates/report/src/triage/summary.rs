@@ -67,7 +67,9 @@ impl Report<'_> {
             match (&it.value, &it.no_row_in) {
                 _ if it.is_conflict => parts.push(self.format("summary.conflict", &[("path", &path)])),
                 (_, Some(file)) => parts.push(self.format("summary.no_row", &[("file", &quote(file))])),
-                (Some(value), None) => parts.push(format!("{path}={}", quote(value))),
+                (Some(value), None) => {
+                    parts.push(format!("{path}={}", quote(&self.options.display_field(&it.path, value))));
+                }
                 (None, None) => {}
             }
         }

@@ -1,17 +1,17 @@
 //! The triage report for a terminal: what is in the export, why messages are held, and what to answer next.
 
 use super::summary::MAX_GROUPS;
-use super::{Report, questions, tool_calls};
-use crate::text::truncate;
+use super::{Report, differences, questions, tool_calls};
 use crate::{Color, Table};
 use intake::{Cause, MessageGroup, Overview};
 use std::io::{self, Write};
+use std::iter;
 
 /// Up to this many messages are also listed one by one.
 const MAX_ITEMIZED: usize = 10;
 
 /// How many characters of a sample body are shown.
-const MAX_SAMPLE: usize = 90;
+const MAX_SAMPLE: usize = 300;
 
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
     let overview = report.analysis.overview();
@@ -59,13 +59,22 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
 fn groups(report: &Report<'_>, overview: &Overview) -> Vec<String> {
     let options = report.options;
     let mut lines = Vec::new();
-    for group in overview.groups.iter().take(MAX_GROUPS) {
+    for (group, members) in overview.groups.iter().zip(report.members(MAX_GROUPS)) {
         let mut table = Table::default();
         if group.redrive > 0 {
             table.row(["", &options.paint(Color::Green, "REDRIVE"), &group.redrive.to_string()]);
         }
         if let Some(holds) = report.holds(&group.outcomes) {
             table.row(["", &options.paint(Color::Yellow, "HOLD"), &holds]);
+        }
+        let found = report.analysis.differences(&members);
+        let mut differences = report.differences(&found);
+        // What was not compared shares the last field's line, so that the questions stay on the screen.
+        let last = differences.split_off(found.fields.len().saturating_sub(1)).join(" · ");
+        differences.extend((!last.is_empty()).then_some(last));
+        let labels = [report.lookup("differences", "label")].into_iter().chain(iter::repeat(String::new()));
+        for (label, line) in labels.zip(differences) {
+            table.row(["", &label, &line]);
         }
         lines.push(self::group(report, group, table));
     }
@@ -87,12 +96,9 @@ pub(super) fn group(report: &Report<'_>, group: &MessageGroup, mut table: Table)
 /// The number of a group's sample message, and the start of its body or else its ID.
 fn sample(report: &Report<'_>, group: &MessageGroup) -> Option<String> {
     let message = report.analysis.message(group.sample)?.message;
-    let body = message
-        .body()
-        .and_then(intake::message::Body::text)
-        .map(|text| report.options.display(&text.split_whitespace().collect::<Vec<_>>().join(" ")));
+    let body = differences::body(&message, report.options, MAX_SAMPLE);
     let text = body.or_else(|| report.message_id(&report.analysis.rows()[group.sample])).unwrap_or_default();
-    Some(format!("#{} {}", message.place.number, truncate(&text, MAX_SAMPLE)))
+    Some(format!("#{} {text}", message.place.number))
 }
 
 fn decisions(report: &Report<'_>) -> Vec<String> {

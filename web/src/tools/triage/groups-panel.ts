@@ -36,6 +36,12 @@ const partLabel = ({ text, isEvidence }: Part, index: number): TemplateResult =>
 const doubtRow = ({ kind, file, evidence }: EvidenceDoubt, { doubts }: BenchText): TemplateResult =>
   html`<tr class="doubt"><td colspan="5"><p class="warning" role="alert"><b>${doubts.title}</b> ${doubts[kind](file, evidence)}</p></td></tr>`;
 
+function differencesRow(lines: string[] | null | undefined, { groups }: BenchText): unknown {
+  if (lines?.length === 0) return nothing;
+  const list = lines ? html`<ul aria-label=${groups.differs}>${lines.map((line) => html`<li>${line}</li>`)}</ul>` : groups.openToCompare;
+  return html`<tr class="differences"><td colspan="5"><b>${groups.differs}</b> ${list}</td></tr>`;
+}
+
 function question({ session, words }: Context, group: MessageGroup, term: keyof typeof answers, name: string): TemplateResult {
   const { selector } = group;
   if (!selector) return html`<td class="note">${words.groups.noRule}</td>`;
@@ -86,6 +92,7 @@ function row(context: Context, screen: TriageScreen, group: MessageGroup, index:
       ${question(context, group, 'fixed', name)}${question(context, group, 'effect', name)}
       <td>${result(context, screen, group, index)}</td>
     </tr>
+    ${differencesRow(screen.differences[index], words)}
     ${doubt ? doubtRow(doubt, words) : nothing}
     ${filter ? html`<tr><td colspan="5">${groupDetails(context, screen, group, filter)}</td></tr>` : nothing}`;
 }

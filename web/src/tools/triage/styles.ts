@@ -203,8 +203,17 @@ const triageStyles = css`
   tbody tr {
     border-block-start: 1px solid var(--line);
   }
-  tbody .doubt {
+  tbody :is(.doubt, .differences) {
     border: 0;
+  }
+  .differences td {
+    padding-top: 0;
+    font-size: 0.85rem;
+    overflow-wrap: anywhere;
+  }
+  .differences ul {
+    margin: 0;
+    padding-inline-start: 1.2rem;
   }
   mark {
     padding: 0.05rem 0.3rem;

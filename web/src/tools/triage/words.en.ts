@@ -104,6 +104,8 @@ export const words = {
     other: 'Other messages',
     noRow: (file: string) => `no row in ${file}`,
     conflict: (path: string) => `conflicting rows for ${path}`,
+    differs: 'Differs within this group',
+    openToCompare: 'Open the group to compare its messages.',
     noRule: 'Regroup or fix the evidence to answer.',
     ages: (range: string) => `${range} old`,
     redrive: (count: string) => `Redrive ${count}`,

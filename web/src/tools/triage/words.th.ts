@@ -101,6 +101,8 @@ export const words: BenchText = {
     other: 'ข้อความอื่น',
     noRow: (file) => `ไม่พบใน ${file}`,
     conflict: (path) => `ค่า ${path} ขัดแย้งกัน`,
+    differs: 'สิ่งที่ต่างกันภายในกลุ่มนี้',
+    openToCompare: 'เปิดกลุ่มเพื่อเปรียบเทียบข้อความ',
     noRule: 'จัดกลุ่มใหม่หรือแก้หลักฐานก่อนตอบ',
     ages: (range) => `อายุ ${range}`,
     redrive: (count) => `Redrive ${count}`,

@@ -1,57 +1,149 @@
 //! Finds out what became of each canary. The DLQ can show that one failed, but only the user can know that it was processed.
 
 use super::Incident;
+use super::folder::{Canary, Folder};
+use super::part::MAX_EXCERPT;
+use super::round::EXPORT_NAME;
 use super::send::Comparison;
-use super::terminal::Answer;
+use super::step::Step;
+use super::terminal::{Answer, YES_NO_UNKNOWN};
 use crate::command::Error;
+use intake::{Input, Options};
 use report::markdown::code;
+use report::triage::describe_body;
+use std::collections::BTreeSet;
 
 /// The result of a canary that is in the DLQ again. Any other result is the user's answer.
 const RETURNED: &str = "returned";
 
+/// How many canaries of one group can fail before its fix must be stated again.
+const MAX_FAILURES: u32 = 3;
+
+/// How the ID of a message without an operation ID starts. No consumer has seen it.
+const LABEL_PREFIX: &str = "message:";
+
 impl Incident<'_> {
-    /// Asks about each canary that was sent, after waiting for these seconds.
-    pub(super) fn check_canaries(&mut self, seconds: u32) -> Result<(), Error> {
-        let mut canaries: Vec<_> = self.folder.state.canaries.clone().into_iter().collect();
-        canaries
-            .retain(|(key, _)| !self.folder.progress.verified.contains(key) && !self.stopped.contains(key));
-        if canaries.is_empty() {
-            return Ok(());
-        }
-        canaries.sort_by_key(|(_, (number, _))| *number);
-        let (mut comparison, mut waited): (Comparison, _) = (self.look(seconds)?.one("states")?, seconds);
-        for (key, (number, operation)) in canaries {
-            let operation = self.context.options.display(&operation);
-            let result = loop {
-                if comparison.states.get(&number).is_some_and(|it| it == "failed_again") {
-                    break RETURNED;
-                }
-                let question = self.text(
-                    if waited > 0 { "canary.question" } else { "canary.earlier" },
-                    &[("number", &number), ("operation", &operation), ("seconds", &waited)],
-                );
-                match self.choose(&question, &[Answer::Yes, Answer::No, Answer::Unknown, Answer::Wait])? {
-                    Answer::Wait => {
-                        comparison = self.look(self.canary_seconds)?.one("states")?;
-                        waited += self.canary_seconds;
+    /// Asks about each unverified canary of the incident, after waiting for these seconds. `waiting` are the unsent messages.
+    pub(super) fn check_canaries(&mut self, seconds: u32, waiting: &[Step]) -> Result<(), Error> {
+        let mut canaries: Vec<_> = self.folder.progress.unverified.clone().into_iter().collect();
+        canaries.retain(|(key, _)| !self.deferred.contains(key));
+        canaries.sort_by_key(|(_, it)| (it.round, it.number));
+        for round in canaries.iter().map(|(_, it)| it.round).collect::<BTreeSet<_>>() {
+            let mut comparison: Comparison = self.look(round, seconds)?.one("states")?;
+            for (key, canary) in canaries.iter().filter(|(_, it)| it.round == round) {
+                let result = match comparison.states.get(&canary.number).map(String::as_str) {
+                    Some("sent" | "failed_again") => self.ask_canary(canary, &mut comparison, seconds)?,
+                    Some("unresolved") => Answer::Unknown.id(),
+                    // A refusal or an interruption came before its send.
+                    _ => {
+                        self.folder.progress.unverified.remove(key);
+                        continue;
                     }
-                    answer => break answer.id(),
-                }
-            };
-            let (who, round) = (code(&self.author()?.0), self.folder.progress.round);
-            let line = self.text(&format!("canary.log.{result}"), &[("number", &number), ("who", &who)]);
-            self.folder
-                .progress
-                .log
-                .push(self.text("canary.log.line", &[("round", &round), ("line", &line)]));
-            if result == Answer::Yes.id() {
-                self.folder.progress.verified.insert(key);
-            } else {
-                self.say(&format!("canary.{result}"), &[("number", &number)])?;
-                self.stopped.insert(key);
+                };
+                self.settle(key, canary, result, waiting)?;
             }
-            self.folder.save()?;
         }
-        Ok(())
+        self.folder.save()
+    }
+
+    fn ask_canary(
+        &self,
+        canary: &Canary,
+        comparison: &mut Comparison,
+        mut waited: u32,
+    ) -> Result<&'static str, Error> {
+        while !comparison.has_returned(canary.number) {
+            let key = if waited > 0 { "canary.not_back" } else { "canary.earlier" };
+            let state = self.text(key, &[("number", &canary.number), ("seconds", &waited)]);
+            let key = if canary.operation.starts_with(LABEL_PREFIX) {
+                "canary.question"
+            } else {
+                "canary.question_with_id"
+            };
+            let question = self.text(key, &[("state", &state), ("operation", &canary.operation)]);
+            self.print_question(&question)?;
+            self.show_body(canary)?;
+            match self.read_choice(&[Answer::Yes, Answer::No, Answer::Unknown, Answer::Wait])? {
+                Answer::Wait => {
+                    *comparison = self.look(canary.round, self.canary_seconds)?.one("states")?;
+                    waited += self.canary_seconds;
+                }
+                answer => return Ok(answer.id()),
+            }
+        }
+        Ok(RETURNED)
+    }
+
+    fn show_body(&self, canary: &Canary) -> Result<(), Error> {
+        let export =
+            self.context.read_file(&self.folder.file(&Folder::in_round(canary.round, EXPORT_NAME))).ok();
+        let body = export.and_then(|export| {
+            let line = export.bytes.split(|it| *it == b'\n').nth(canary.number.checked_sub(1)? as usize)?;
+            let analysis = intake::analyze(&[Input::new("", line)], &Options::default()).ok()?;
+            describe_body(&analysis.message(0)?.message, &self.context.options, MAX_EXCERPT)
+        });
+        body.iter().try_for_each(|body| self.print(&format!("  {body}")))
+    }
+
+    /// Records a canary's result, and decides whether its group goes on.
+    fn settle(&mut self, key: &str, canary: &Canary, result: &str, waiting: &[Step]) -> Result<(), Error> {
+        let has_group = waiting.iter().any(|step| step.key == key);
+        if result == Answer::Yes.id() {
+            self.folder.progress.verified.insert(key.to_owned());
+        } else if result == Answer::Unknown.id() {
+            self.say("canary.unknown", &[("number", &canary.number)])?;
+            self.deferred.insert(key.to_owned());
+            // Another export can group the same messages differently.
+            let is_regrouped = !has_group && canary.round != self.folder.progress.round;
+            self.deferred.extend(is_regrouped.then(|| canary.queue.clone()));
+        } else {
+            self.folder.progress.held_groups.extend(canary.fifo_group.clone());
+            // A later round has stated a new fix, and gets its own canary.
+            if canary.round == self.folder.progress.round
+                && !self.tries_another(key, canary, result, waiting)?
+            {
+                self.folder.state.stopped.insert(key.to_owned());
+            }
+        }
+        if result != Answer::Unknown.id() {
+            self.folder.progress.unverified.remove(key);
+        }
+        let who = code(&self.author()?.0);
+        let line = self.text(&format!("canary.log.{result}"), &[("number", &canary.number), ("who", &who)]);
+        self.folder
+            .progress
+            .log
+            .push(self.text("canary.log.line", &[("round", &canary.round), ("line", &line)]));
+        self.folder.save()
+    }
+
+    /// After a canary has failed: whether the operator blames the message, and not the fix.
+    fn tries_another(
+        &mut self,
+        key: &str,
+        canary: &Canary,
+        result: &str,
+        waiting: &[Step],
+    ) -> Result<bool, Error> {
+        self.print("")?;
+        self.say(&format!("canary.{result}"), &[("number", &canary.number)])?;
+        if result == RETURNED {
+            self.show_body(canary)?;
+        }
+        if let Some(group) = &canary.fifo_group {
+            self.say("canary.fifo", &[("group", &self.context.options.display(group))])?;
+        }
+        let mut others = waiting.to_vec();
+        self.remove_stopped(&mut others, false);
+        let failures = self.folder.state.failures.get(key).map_or(1, |it| it + 1);
+        let has_other = others.iter().any(|step| step.key == key);
+        let question = self.text("canary.is_bad", &[("count", &MAX_FAILURES.saturating_sub(failures))]);
+        let is_bad =
+            has_other && failures < MAX_FAILURES && self.choose(&question, YES_NO_UNKNOWN)? == Answer::Yes;
+        self.folder.state.failures.insert(key.to_owned(), failures);
+        if has_other && !is_bad {
+            self.say(if failures < MAX_FAILURES { "canary.stopped" } else { "canary.exhausted" }, &[])?;
+        }
+        Ok(is_bad)
     }
 }

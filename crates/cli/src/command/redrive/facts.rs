@@ -1,7 +1,7 @@
 //! The values and statements about all messages, which are proposed together and confirmed or edited at once.
 
 use super::Incident;
-use super::terminal::Answer;
+use super::terminal::{Answer, BACK};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
 use intake::{Overview, Question, Reason, Row};
@@ -32,7 +32,7 @@ impl Incident<'_> {
         for (term, proposed) in FACTS {
             let value = match (self.folder.state.answers.get(term), term) {
                 (Some(saved), _) => Some(saved.clone()).filter(|it| !it.is_empty()),
-                (None, "operation") => overview.likely_operation_path.clone(),
+                (None, "operation") => self.propose_operation(triage)?,
                 (None, "created") => propose_creation(triage, &overview).map_err(|it| self.invalid(&it))?,
                 (None, _) => proposed.map(str::to_owned),
             };
@@ -51,6 +51,7 @@ impl Incident<'_> {
                     let values =
                         FACTS.map(|(term, _)| (term.into(), terms.get(term).unwrap_or_default().into()));
                     self.folder.state.answers.extend(values);
+                    self.folder.progress.operation = terms.get("operation").map(str::to_owned);
                     return self.remember(CONFIRMED, Answer::Yes.id());
                 }
                 if let Some((term, _)) =
@@ -88,7 +89,7 @@ impl Incident<'_> {
         let held = rows
             .iter()
             .filter(|row| is_settled(row) && row.reason(Gate::Identity) != Some(Reason::IdNotThere));
-        triage.holds(held, self).iter().try_for_each(|line| self.print(line))
+        self.holds(held).iter().try_for_each(|line| self.print(line))
     }
 
     fn edit_fact(&mut self, triage: &mut Triage<'_>, term: &str, overview: &Overview) -> Result<(), Error> {
@@ -102,7 +103,9 @@ impl Incident<'_> {
         }
         self.print_question(&self.text(&format!("terms.{term}.question"), &[("paths", &paths.join(", "))]))?;
         let value = self.read_term(triage, None, term)?;
-        self.remember(term, value.as_deref().unwrap_or_default())
+        // Going back returns to the whole table, so this is not an answer of its own.
+        self.folder.state.answers.insert(term.to_owned(), value.unwrap_or_default());
+        self.folder.save()
     }
 
     /// Reads a term's value until triage accepts it. "I don't know" clears it, and names the evidence to look for.
@@ -114,10 +117,15 @@ impl Incident<'_> {
     ) -> Result<Option<String>, Error> {
         let is_statement = FACTS.contains(&(term, Some("yes")));
         loop {
-            let line =
-                self.read(&self.text(if is_statement { "statement_hint" } else { "value_hint" }, &[]))?;
+            let hint = self.text(if is_statement { "statement_hint" } else { "value_hint" }, &[]);
+            let line = self.read(&if selector.is_some() {
+                format!("{hint}, {}", self.labels(&[Answer::Back]))
+            } else {
+                hint
+            })?;
             let value = match Answer::parse(&line) {
                 Some(Answer::Unknown) => None,
+                Some(Answer::Back) if selector.is_some() => return Err(Error::new(BACK, "")),
                 Some(answer @ (Answer::Yes | Answer::No)) if is_statement => Some(answer.id()),
                 None if !is_statement && !line.is_empty() => Some(line.as_str()),
                 _ => continue,

@@ -1,13 +1,16 @@
 //! The folder of one incident, and the state from which an interrupted run resumes.
 
+use super::step::Step;
 use crate::command::{Context, Error};
+use report::triage::plan::SCRIPT_NAME;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
 
 const STATE_NAME: &str = "answers.json";
-const STATE_VERSION: u32 = 1;
+/// Version 1 kept canaries with their round, and resumed any plan that was not sent whole.
+const STATE_VERSION: u32 = 2;
 
 /// How many characters of the queue's name a folder's name has.
 const MAX_NAME: usize = 60;
@@ -31,6 +34,23 @@ pub(super) struct Group {
     pub(super) numbers: Vec<u32>,
 }
 
+/// The first message of a group and destination.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Canary {
+    pub(super) round: u32,
+    pub(super) number: u32,
+    pub(super) operation: String,
+    pub(super) queue: String,
+    pub(super) fifo_group: Option<String>,
+}
+
+impl Canary {
+    pub(super) fn new(round: u32, step: &Step) -> Self {
+        let Step { number, operation, queue, fifo_group, .. } = step.clone();
+        Canary { round, number, operation, queue, fifo_group }
+    }
+}
+
 /// What belongs to one export. Its answers cover no other messages.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Round {
@@ -41,8 +61,23 @@ pub(super) struct Round {
     pub(super) groups: Option<Vec<Group>>,
     /// Whether the plan has only messages that the script cannot send.
     pub(super) is_manual: bool,
-    /// The number and operation ID of the canary of each group and destination.
-    pub(super) canaries: BTreeMap<String, (u32, String)>,
+    /// The keys of `answers` in the order given, for going back.
+    #[serde(default)]
+    pub(super) order: Vec<String>,
+    /// The `--by` and `--join` flags. Version 1 did not save them.
+    pub(super) grouping: Option<Vec<String>>,
+    /// Whether the command ended by itself, so that the plan is not resumed.
+    #[serde(default)]
+    pub(super) is_ended: bool,
+    /// How many canaries of each group and destination have failed.
+    #[serde(default)]
+    pub(super) failures: BTreeMap<String, u32>,
+    /// The groups and destinations whose fix did not hold.
+    #[serde(default)]
+    pub(super) stopped: BTreeSet<String>,
+    /// Version 1's canaries, each with its number and operation ID.
+    #[serde(default, skip_serializing)]
+    canaries: BTreeMap<String, (u32, String)>,
 }
 
 impl Round {
@@ -52,6 +87,21 @@ impl Round {
 
     pub(super) fn has_answers(&self) -> bool {
         !self.answers.is_empty()
+    }
+
+    /// Whether these `--by` and `--join` flags are not the ones that the answers were given with.
+    pub(super) fn is_regrouped_by(&self, flags: &[String]) -> bool {
+        // The key of a version 1 group names each path and evidence file that defines it.
+        let is_in_a_key = |groups: &[Group], flag: &String| {
+            let file =
+                flag.strip_prefix("--join=").and_then(|it| it.rsplit(['/', '\\']).next()?.split('.').next());
+            groups.iter().any(|it| it.key.contains(file.unwrap_or(flag.trim_start_matches("--by="))))
+        };
+        match (&self.grouping, &self.groups) {
+            (Some(saved), _) => saved != flags,
+            (None, Some(groups)) => !flags.iter().all(|flag| is_in_a_key(groups, flag)),
+            (None, None) => false,
+        }
     }
 }
 
@@ -66,6 +116,20 @@ pub(super) struct Progress {
     pub(super) source: Option<String>,
     /// The groups and destinations whose canary was processed.
     pub(super) verified: BTreeSet<String>,
+    /// The sent canaries whose result is not known, by group and destination.
+    #[serde(default)]
+    pub(super) unverified: BTreeMap<String, Canary>,
+    /// The FIFO message groups of which a message came back, until the operator accepts their new order.
+    #[serde(default)]
+    pub(super) held_groups: BTreeSet<String>,
+    /// The confirmed field that identifies an operation.
+    pub(super) operation: Option<String>,
+    /// Whether the operator said that this is a DLQ, although it has a dead-letter route.
+    #[serde(default)]
+    pub(super) is_route_confirmed: bool,
+    /// The name and evidence of the previous run, which Enter repeats.
+    #[serde(default)]
+    pub(super) earlier_author: [Option<String>; 2],
     /// What was said about each canary, as lines of Markdown.
     pub(super) log: Vec<String>,
 }
@@ -75,6 +139,22 @@ struct Saved<P, R> {
     #[serde(flatten)]
     progress: P,
     current: R,
+}
+
+/// Moves version 1's unverified canaries to the incident, and finds its ID field.
+fn migrate(progress: &mut Progress, current: &mut Round) {
+    for (key, (number, operation)) in std::mem::take(&mut current.canaries) {
+        if !progress.verified.contains(&key) {
+            // A key is the group's selector as JSON, and then the queue.
+            let queue = key.rsplit('}').next().unwrap_or_default().to_owned();
+            progress
+                .unverified
+                .insert(key, Canary { round: progress.round, number, operation, queue, fifo_group: None });
+        }
+    }
+    if progress.operation.is_none() && current.groups.is_some() {
+        progress.operation = current.answers.get("operation").filter(|it| !it.is_empty()).cloned();
+    }
 }
 
 pub(super) struct Folder<'a> {
@@ -98,23 +178,30 @@ impl<'a> Folder<'a> {
             let saved: Saved<Progress, Round> = match context.host.read(Some(&file), usize::MAX) {
                 Ok(bytes) => serde_json::from_slice(&bytes)
                     .ok()
-                    .filter(|it: &Saved<Progress, Round>| it.progress.version == STATE_VERSION)
+                    .filter(|it: &Saved<Progress, Round>| (1..=STATE_VERSION).contains(&it.progress.version))
                     .ok_or_else(|| Error::new("bad_answers", &file))?,
                 Err(error) if error.kind() == ErrorKind::NotADirectory => continue,
                 Err(error) if error.kind() != ErrorKind::NotFound => {
                     return Err(Error::io("cannot_read", &file, &error));
                 }
                 // Somebody else's folder.
-                Err(_) if context.host.read_dir(&path).is_ok_and(|it| !it.is_empty()) => continue,
+                Err(_)
+                    if context
+                        .host
+                        .read_dir(&path)
+                        .is_ok_and(|it| it.iter().any(|(name, _)| name != SCRIPT_NAME)) =>
+                {
+                    continue;
+                }
                 Err(_) => Saved::default(),
             };
-            let Saved { mut progress, current } = saved;
+            let Saved { mut progress, mut current } = saved;
             let is_other = dlq.is_some_and(|dlq| !progress.dlq.is_null() && progress.dlq != *dlq);
             if !progress.is_finished && !is_other {
                 progress.dlq = dlq.cloned().unwrap_or(progress.dlq);
                 (progress.version, progress.round) = (STATE_VERSION, progress.round.max(1));
-                let folder = Folder { context, path, progress, state: current };
-                return folder.save().map(|()| folder);
+                migrate(&mut progress, &mut current);
+                return Ok(Folder { context, path, progress, state: current });
             }
         }
     }
@@ -150,9 +237,12 @@ impl<'a> Folder<'a> {
         self.write(STATE_NAME, &saved.map_err(|error| Error::io("cannot_write", STATE_NAME, &error.into()))?)
     }
 
-    /// Keeps only the record. What was said earlier may have been about another incident.
+    /// Starts with a new export. Somebody else may be answering now, and an earlier canary says nothing about today's consumer.
     pub(super) fn start_again(&mut self) -> Result<(), Error> {
-        (self.progress.who, self.progress.source) = (None, None);
+        let Progress { who, source, earlier_author, .. } = &mut self.progress;
+        for (current, earlier) in [who, source].into_iter().zip(earlier_author) {
+            *earlier = current.take().or(earlier.take());
+        }
         self.progress.verified.clear();
         if self.state.is_exported() { self.start_round() } else { self.save() }
     }

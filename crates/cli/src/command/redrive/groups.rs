@@ -2,11 +2,12 @@
 
 use super::Incident;
 use super::facts::lacks_creation;
-use super::terminal::{Answer, YES_NO_UNKNOWN};
+use super::part::Part;
+use super::terminal::{Answer, BACK, REPLAY};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
 use canonical::BodyHash;
-use intake::{Cause, Question, Reason, Row, Selector};
+use intake::{Cause, Differences, Question, Reason, Row, Selector};
 use lifecycle::Gate;
 use serde_json::json;
 
@@ -20,12 +21,20 @@ struct GroupQuestion {
 
 const STATEMENT: Option<[Option<&str>; 3]> = Some([Some("yes"), Some("no"), None]);
 
-const QUESTIONS: [GroupQuestion; 6] = [
+/// Whether a body that the ledger has under another ID is a different operation. Yes states its own redrive count.
+const SAME_BODY: &str = "same-body";
+
+const QUESTIONS: [GroupQuestion; 7] = [
     GroupQuestion { term: "idempotent-consumer", applies: lacks_operation, values: STATEMENT },
     GroupQuestion {
         term: "independent-queues",
         applies: |row| !is_settled(row) && row.reason(Gate::Identity) == Some(Reason::IndependenceUnknown),
         values: STATEMENT,
+    },
+    GroupQuestion {
+        term: SAME_BODY,
+        applies: |row| !is_settled(row) && row.reason(Gate::RedriveBudget) == Some(Reason::LedgerSameBody),
+        values: Some([Some("0"), None, None]),
     },
     GroupQuestion { term: "created", applies: lacks_creation, values: None },
     GroupQuestion {
@@ -47,7 +56,7 @@ fn lacks_operation(row: &Row) -> bool {
     matches!(
         row.reason(Gate::Identity),
         Some(Reason::IdNotChosen | Reason::IdNotThere | Reason::IdChangesOnRedrive)
-    )
+    ) && row.reason(Gate::RedriveBudget) != Some(Reason::BudgetUsedUp)
 }
 
 /// Whether the question is open, and no earlier one was left unanswered.
@@ -70,26 +79,35 @@ fn narrowed(selector: &Selector, rows: &[&Row]) -> Option<Selector> {
 }
 
 impl Incident<'_> {
-    /// Asks about the messages at these indexes, which `selector` selects, and says which of them stay held.
-    pub(super) fn ask_group(
+    /// Asks about a part, which is at `place` among them all, after showing what is in it.
+    pub(super) fn ask_part(
         &mut self,
         triage: &mut Triage<'_>,
-        selector: &Selector,
-        members: &[usize],
+        part: &Part,
+        place: (usize, usize),
     ) -> Result<(), Error> {
+        let Some(selector) = &part.selector else {
+            self.show_part(triage, part, place)?;
+            return self.say("no_selector", &[]);
+        };
+        let (mut differences, mut keys) = (None, Vec::new());
         for GroupQuestion { term, applies, values } in QUESTIONS {
             let rows: Vec<_> =
-                members.iter().map(|at| &triage.analysis.rows()[*at]).filter(|it| applies(it)).collect();
+                part.members.iter().map(|at| &triage.analysis.rows()[*at]).filter(|it| applies(it)).collect();
             if rows.is_empty() {
                 continue;
             }
+            let differences = match &differences {
+                Some(shown) => shown,
+                None => differences.insert(self.show_part(triage, part, place)?),
+            };
             let key = answer_key(term, rows.iter().map(|row| row.place().number));
             let question = self.text(&format!("terms.{term}.group_question"), &[("count", &rows.len())]);
             // A time or a count would make the group's other messages look older, or redriven.
-            let own =
-                (values.is_none() && rows.len() < members.len()).then(|| narrowed(selector, &rows)).flatten();
+            let is_own = term == SAME_BODY || values.is_none() && rows.len() < part.members.len();
+            let own = is_own.then(|| narrowed(selector, &rows)).flatten();
             let selector = own.as_ref().unwrap_or(selector);
-            let value = match (self.recall(&key, &question)?, values) {
+            let mut value = match (self.recall(&key, &question)?, values) {
                 (Some(saved), None) => Some(saved).filter(|it| it != Answer::Unknown.id()),
                 (None, None) => {
                     self.print_question(&question)?;
@@ -100,7 +118,7 @@ impl Incident<'_> {
                 (saved, Some([yes, no, unknown])) => {
                     let answer = match saved.as_deref().and_then(Answer::parse) {
                         Some(answer) => answer,
-                        None => self.choose(&question, YES_NO_UNKNOWN)?,
+                        None => self.ask_or_split(&question, triage, part, differences, &keys)?,
                     };
                     self.remember(&key, answer.id())?;
                     match answer {
@@ -111,9 +129,54 @@ impl Incident<'_> {
                     .map(str::to_owned)
                 }
             };
+            keys.push(key);
+            let term = if term == SAME_BODY {
+                value = value.map(|zero| triage.options.terms.get("redrives").map_or(zero, str::to_owned));
+                "redrives"
+            } else {
+                term
+            };
             triage.state(Some(selector), term, value.as_deref()).map_err(|error| self.invalid(&error))?;
         }
         Ok(())
+    }
+
+    /// Asks until the answer is yes, no or "I don't know". A split drops the part's answers so far, which have these `keys`.
+    fn ask_or_split(
+        &mut self,
+        question: &str,
+        triage: &Triage<'_>,
+        part: &Part,
+        differences: &Differences,
+        keys: &[String],
+    ) -> Result<Answer, Error> {
+        let choices = self.with_back(&[Answer::Yes, Answer::No, Answer::Unknown, Answer::Samples]);
+        let mut hint = self.labels(&choices);
+        if !differences.fields.is_empty() {
+            hint = self.text("part.split", &[("choices", &hint)]);
+        }
+        self.print_question(question)?;
+        loop {
+            let line = self.read(&hint)?;
+            let field = line.parse::<usize>().ok().and_then(|it| differences.fields.get(it.checked_sub(1)?));
+            match (Answer::parse(&line).filter(|it| choices.contains(it)), field) {
+                (Some(Answer::Samples), _) => {
+                    self.show_samples(triage, part, differences)?;
+                    self.print_question(question)?;
+                }
+                (Some(Answer::Back), _) => return Err(Error::new(BACK, "")),
+                (Some(answer), _) => return Ok(answer),
+                (None, Some(field)) if self.split(triage, part, &field.path).len() > 1 => {
+                    let state = &mut self.folder.state;
+                    state.answers.retain(|key, _| !keys.contains(key));
+                    state.order.retain(|key| !keys.contains(key));
+                    self.remember(&part.split_key(triage), &field.path)?;
+                    return Err(Error::new(REPLAY, ""));
+                }
+                (None, Some(_)) => self.say("part.cannot_split", &[])?,
+                (None, None) => self.say("not_an_answer", &[])?,
+            }
+        }
     }
 }
 

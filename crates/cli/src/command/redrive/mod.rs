@@ -2,16 +2,21 @@
 //!
 //! Triage decides and `redrive.py` talks to the broker. This module only asks, and passes the answers on.
 
+mod approval;
 mod canary;
 mod destinations;
+mod ending;
 mod facts;
 mod folder;
 mod groups;
 mod note;
+mod operation;
+mod part;
 mod resolve;
 mod round;
 mod script;
 mod send;
+mod step;
 mod terminal;
 mod triage;
 
@@ -20,9 +25,10 @@ use crate::host::Stream;
 use clap::{Arg, ArgAction};
 use folder::Folder;
 use report::{Catalog, Language};
-use script::{Connection, Script, Unresolved};
+use script::{Activity, Connection, Script, Unresolved};
+use std::cell::RefCell;
 use std::collections::BTreeSet;
-use terminal::Answer;
+use terminal::{Answer, YES_NO};
 
 const DEFAULT_CANARY_SECONDS: u32 = 10;
 
@@ -70,8 +76,10 @@ struct Incident<'a> {
     connection: Connection,
     folder: Folder<'a>,
     canary_seconds: u32,
-    /// The groups and destinations whose canary is not known to be processed, and that this run leaves alone.
-    stopped: BTreeSet<String>,
+    /// The groups or queues whose canary is not known to be processed, and that this round leaves alone.
+    deferred: BTreeSet<String>,
+    /// While saved answers are replayed, the lines of the current section. They are printed at its first open question.
+    replayed: RefCell<Option<Vec<String>>>,
 }
 
 fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
@@ -88,15 +96,21 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     options.extend(script_flags(arguments, &CONNECTION_FLAGS));
     options.extend((context.options.language == Language::Th).then(|| "--lang=th".to_owned()));
     let is_rabbitmq = arguments.has("amqp-url") || arguments.has("management-url");
+    let is_bare_name =
+        !queue.contains([':', '/']) && !arguments.has("region") && !arguments.has("endpoint-url");
+    if !is_rabbitmq && is_bare_name && context.host.env("DLQ_LAB_AMQP_URL").is_some_and(|it| !it.is_empty()) {
+        return Err(Error::new("unknown_broker", queue));
+    }
     let mut script = Script::find(context, is_rabbitmq, options)?;
 
     // Only the broker can say which DLQ this is, and the script needs a folder before that.
     script.install(&Folder::open(context, queue, None)?)?;
-    let (connection, unresolved) = script.inspect()?;
+    let (connection, activity, unresolved) = script.inspect()?;
     let folder = Folder::open(context, queue, Some(&connection.dlq))?;
     script.install(&folder)?;
-    Incident { arguments, context, script, connection, folder, canary_seconds, stopped: BTreeSet::new() }
-        .run(unresolved)
+    let (deferred, replayed) = Default::default();
+    Incident { arguments, context, script, connection, folder, canary_seconds, deferred, replayed }
+        .run(&activity, unresolved)
 }
 
 /// The given flags with these names, as the script's arguments.
@@ -105,20 +119,54 @@ fn script_flags(arguments: &Arguments, names: &[&str]) -> Vec<String> {
 }
 
 impl Incident<'_> {
-    fn run(mut self, unresolved: Vec<Unresolved>) -> Result<Status, Error> {
+    fn run(mut self, activity: &Activity, unresolved: Vec<Unresolved>) -> Result<Status, Error> {
+        if !self.is_dlq(activity)? {
+            return self.say("activity.not_read", &[]).map(|()| Status::Findings);
+        }
         self.say("welcome", &[("folder", &self.folder.path())])?;
-        let question = self.text("resume", &[("time", &self.folder.state.exported_at)]);
-        if !self.folder.state.has_answers()
-            || self.choose(&question, &[Answer::Yes, Answer::No])? == Answer::No
-        {
+        if !self.resumes()? {
             self.folder.start_again()?;
         }
         self.resolve_sends(unresolved)?;
         loop {
+            self.folder.state.grouping = Some(self.grouping_flags());
+            self.deferred.clear();
             if let Some(status) = self.round()? {
                 return Ok(status);
             }
             self.folder.start_round()?;
         }
+    }
+
+    /// Asks before reading a queue that looks like a work queue. Its route is confirmed once, and its consumers each time.
+    fn is_dlq(&mut self, Activity { consumers, route }: &Activity) -> Result<bool, Error> {
+        let has_route = route.is_some() && !self.folder.progress.is_route_confirmed;
+        let signs = [(*consumers > 0, "activity.consumers"), (has_route, "activity.route")];
+        let signs: Vec<_> =
+            signs.iter().filter(|it| it.0).map(|it| self.text(it.1, &[("count", consumers)])).collect();
+        if !signs.is_empty()
+            && self.choose(&self.text("activity.question", &[("signs", &signs.join(" "))]), YES_NO)?
+                == Answer::No
+        {
+            return Ok(false);
+        }
+        self.folder.progress.is_route_confirmed = route.is_some();
+        Ok(true)
+    }
+
+    fn grouping_flags(&self) -> Vec<String> {
+        script_flags(self.arguments, &["by", "join"])
+    }
+
+    /// Whether to go on with the saved export. Only an interruption leaves one to go on with.
+    fn resumes(&self) -> Result<bool, Error> {
+        let state = &self.folder.state;
+        if !state.has_answers() || state.is_ended {
+            return Ok(false);
+        }
+        if state.is_regrouped_by(&self.grouping_flags()) {
+            return self.say("regrouped", &[]).map(|()| false);
+        }
+        Ok(self.choose(&self.text("resume", &[("time", &state.exported_at)]), YES_NO)? == Answer::Yes)
     }
 }

@@ -9,9 +9,9 @@ use report::printable;
 use report::triage::plan::{NOTE_NAME, SCRIPT_NAME};
 
 impl Incident<'_> {
-    /// Joins the rounds' notes, the latest first.
-    pub(super) fn write_note(&self) -> Result<(), Error> {
-        let mut parts = Vec::new();
+    /// Joins the rounds' notes, the latest first. `status` comes before them, and is what an interruption leaves there.
+    pub(super) fn write_note(&self, status: Option<&str>) -> Result<(), Error> {
+        let mut parts = Vec::from_iter(status.map(|it| format!("**{it}**\n")));
         for round in (1..=self.folder.progress.round).rev() {
             let read = |name| self.context.read_file(&self.folder.file(&Folder::in_round(round, name))).ok();
             let notes = [FINAL_NOTE, NOTE_NAME].into_iter().filter_map(read);
@@ -24,11 +24,11 @@ impl Incident<'_> {
                 self.folder.progress.log.join("\n")
             ));
         }
+        parts.push(self.commands());
         self.folder.write(NOTE_NAME, parts.join("\n").as_bytes())
     }
 
-    /// The summary comes after the commands, where it is seen.
-    pub(super) fn print_ending(&self, summary: Option<&str>) -> Result<(), Error> {
+    fn commands(&self) -> String {
         let words =
             |words: &[String]| words.iter().flat_map(|it| [" ".into(), shell_word(it)]).collect::<String>();
         let program = if self.script.interpreter[0] == "uv" { "uv run" } else { self.script.interpreter[0] };
@@ -37,22 +37,19 @@ impl Incident<'_> {
             (self.folder.plan(), &self.connection.options, words(&self.send_flags()));
         let (joins, ledger) =
             (words(&script_flags(self.arguments, &["join"])), shell_word(&self.connection.ledger));
-        self.say("ending.commands", &[])?;
-        for line in [
+        let lines = [
             format!("{script} export {options} --output {EXPORT_NAME}"),
             format!(
                 "dlq-lab triage {EXPORT_NAME} --terms {plan}/{TERMS_NAME} --ledger {ledger}{joins} --plan plan"
             ),
             format!("{script} run plan {options}{flags} --execute --max 1"),
             format!("{script} run plan {options}{flags} --execute"),
-        ] {
-            self.print(&format!("  {}", printable(&line)))?;
-        }
-        if self.folder.state.answers.keys().any(|key| key.starts_with("destination:")) {
-            self.say("ending.destinations", &[])?;
-        }
-        summary.iter().try_for_each(|summary| self.print(summary))?;
-        self.say("ending.note", &[("path", &self.folder.file(NOTE_NAME))])?;
-        if self.folder.progress.is_finished { Ok(()) } else { self.say("ending.unfinished", &[]) }
+        ];
+        // Indented, so that no backtick in a queue's name can end the block.
+        let lines = lines.map(|line| format!("    {}\n", printable(&line))).concat();
+        let has_destinations = self.folder.state.answers.keys().any(|key| key.starts_with("destination:"));
+        let remark = if has_destinations { self.text("note.destinations", &[]) } else { String::new() };
+        let lead = [self.text("note.commands", &[]), remark].join(" ");
+        format!("# {}\n\n{}\n\n{lines}", self.text("note.heading", &[]), lead.trim_end())
     }
 }

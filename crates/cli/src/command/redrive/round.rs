@@ -1,16 +1,18 @@
 //! One round: an export, its questions, its plan and its sends.
 
 use super::Incident;
-use super::folder::{Folder, Group};
+use super::approval::ByNumber;
+use super::folder::Group;
 use super::groups::is_ready;
-use super::terminal::{Answer, YES_NO_UNKNOWN};
+use super::part::MAX_EXCERPT;
+use super::send::Resumed;
+use super::step::Step;
+use super::terminal::{BACK, REPLAY, wrap};
 use super::triage::Triage;
+use crate::command::context::Source;
 use crate::command::{Error, Status};
 use jiff::Timestamp;
-use report::triage::{describe_group, plan};
 use serde_json::json;
-use std::collections::BTreeMap;
-use std::io;
 
 pub(super) const EXPORT_NAME: &str = "export.json";
 pub(super) const TERMS_NAME: &str = "terms.json";
@@ -21,32 +23,51 @@ impl Incident<'_> {
         if !self.folder.state.is_exported() && !self.export()? {
             return Ok(Some(Status::Findings));
         }
-        if self.folder.state.groups.is_none() {
+        let is_resumed = self.folder.state.groups.is_some();
+        let mut steps = Vec::new();
+        if !is_resumed {
             let export = self.context.read_file(&format!("{}/{EXPORT_NAME}", self.folder.plan()))?;
             if export.bytes.is_empty() {
+                self.folder.progress.is_finished = self.folder.progress.round > 1;
+                self.folder.save()?;
                 return self.say("empty", &[]).map(|()| Some(Status::Success));
             }
-            self.decide(&mut Triage::new(&export, self)?)?;
-            self.write_note()?;
+            steps = self.interview(&export)?;
         }
-        let result = if self.folder.state.is_manual { Ok(None) } else { self.send() };
-        self.write_note()?;
-        let remaining = result?;
-        let is_complete = self.folder.state.is_manual || remaining.as_ref().is_some_and(|it| it.is_complete);
-        let summary = remaining.as_ref().map(|it| format!("\n{}", it.lines.join("\n")));
-        let others = remaining.as_ref().map(|it| it.others).filter(|others| is_complete && *others > 0);
-        if let Some(others) = others {
-            self.print(summary.as_deref().unwrap_or_default())?;
-            if self.choose(&self.text("next_round", &[("count", &others)]), &[Answer::Yes, Answer::No])?
-                == Answer::Yes
-            {
-                return Ok(None);
+        if self.folder.state.is_manual {
+            return self.end_without_sending();
+        }
+        if is_resumed {
+            steps = match self.resume_plan()? {
+                Resumed::Send(steps) => steps,
+                Resumed::Decline => return self.end_without_sending(),
+                Resumed::ExportAgain => return Ok(None),
+            };
+        }
+        let sent = self.send(steps.clone())?;
+        self.finish(&steps, sent)
+    }
+
+    fn end_without_sending(&mut self) -> Result<Option<Status>, Error> {
+        self.end_plan(false)?;
+        self.say_note().map(|()| Some(Status::Findings))
+    }
+
+    /// Asks every open question. After a split or a step back, starts again and replays the saved answers.
+    fn interview(&mut self, export: &Source) -> Result<Vec<Step>, Error> {
+        loop {
+            match self.decide(&mut Triage::new(export, self)?) {
+                Err(error) if error.code() == BACK => {
+                    let state = &mut self.folder.state;
+                    state.order.pop().and_then(|key| state.answers.remove(&key));
+                    self.folder.save()?;
+                }
+                Err(error) if error.code() == REPLAY => {}
+                result => return result,
             }
+            self.script.forget_lines();
+            self.replayed.replace(Some(Vec::new()));
         }
-        self.folder.progress.is_finished = is_complete;
-        self.folder.save()?;
-        self.print_ending(summary.filter(|_| others.is_none()).as_deref())?;
-        Ok(Some(Status::findings_if(!is_complete || remaining.is_none_or(|it| it.left > 0))))
     }
 
     /// Returns false if the DLQ has messages but none could be read.
@@ -65,8 +86,10 @@ impl Incident<'_> {
         let output = self.script.run(&command, 0, &mut |event| {
             event.map_or_else(|| self.text("progress.exporting", &[]), |it| it.text.clone())
         })?;
-        for event in output.events.iter().filter(|it| it.code.starts_with("retention")) {
-            self.print(&event.text)?;
+        for event in
+            output.events.iter().filter(|it| it.code.starts_with("retention") || it.code == "count_lags")
+        {
+            self.print(&wrap(&event.text))?;
         }
         let now = Timestamp::from_second(self.context.host.now() / 1_000_000).unwrap_or_default();
         self.folder.state.exported_at = now.to_string();
@@ -75,130 +98,41 @@ impl Incident<'_> {
         Ok(!output.events.iter().any(|it| it.code == "incomplete" && it.values["count"] == 0))
     }
 
-    /// Asks every open question, and writes the plan.
-    fn decide(&mut self, triage: &mut Triage<'_>) -> Result<(), Error> {
-        let options = self.context.options;
-        let groups = triage.analysis.overview().groups;
-        let describe = |triage: &Triage<'_>, index: usize| {
-            let group = describe_group(&triage.analysis, &groups[index], &options);
-            format!("\n[{}/{}] {}", index + 1, groups.len(), group.trim_end())
-        };
-        for index in 0..groups.len() {
-            self.print(&describe(triage, index))?;
-        }
+    fn decide(&mut self, triage: &mut Triage<'_>) -> Result<Vec<Step>, Error> {
+        self.print("")?;
+        self.show_sample(triage, 0, MAX_EXCERPT)?;
         for notice in triage.analysis.notices() {
-            let sentence =
-                report::triage::sentence("notice", notice.code, options.language).unwrap_or_default();
-            self.print(&report::interpolate(sentence, &[("subject", &options.display(&notice.subject))]))?;
+            let subject = self.context.options.display(&notice.subject);
+            self.print(&wrap(&report::interpolate(
+                self.sentence("notice", notice.code),
+                &[("subject", &subject)],
+            )))?;
         }
         self.ask_facts(triage)?;
 
-        let (mut destinations, mut counts, mut planned) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
-        for (index, group) in groups.iter().enumerate() {
-            let rows = triage.analysis.rows().iter().enumerate();
-            let members: Vec<usize> =
-                rows.filter(|(_, row)| row.group() == index).map(|(at, _)| at).collect();
-            if groups.len() > 1 {
-                self.print(&describe(triage, index))?;
-            }
-            match &group.selector {
-                Some(selector) => self.ask_group(triage, selector, &members)?,
-                None => self.say("no_selector", &[])?,
-            }
-            let numbers = members.iter().map(|at| triage.analysis.rows()[*at].place().number).collect();
-            let unnamed = sources(triage, &members).filter(|(_, source)| *source == Source::InDoubt);
-            destinations
-                .extend(self.ask_destinations(&unnamed.map(|(number, _)| number).collect::<Vec<_>>())?);
-            planned.push(Group { key: json!(group.selector).to_string(), numbers });
+        let (parts, mut destinations, mut groups) = (self.parts(triage), ByNumber::new(), Vec::new());
+        for (part, position) in parts.iter().zip(1..) {
+            self.ask_part(triage, part, (position, parts.len()))?;
+            destinations.extend(self.ask_destinations(&without_queue(triage, &part.members))?);
+            groups.push(Group {
+                key: json!(part.selector).to_string(),
+                numbers: part.numbers(triage).collect(),
+            });
         }
         let (who, source) = self.author()?;
-        triage.options.now = Some(self.context.host.now());
         for (term, value) in [("who", &who), ("source", &source)] {
             triage.state(None, term, Some(value)).map_err(|error| self.invalid(&error))?;
         }
-        let all: Vec<usize> = (0..triage.analysis.rows().len()).collect();
-        for (number, source) in sources(triage, &all) {
-            let source = destinations.get(&number).cloned().map_or(source, Source::Queue);
-            *counts.entry(source).or_default() += 1;
-        }
-        self.approve(triage, &counts)?;
-        self.write_plan(triage, &destinations)?;
-        self.folder.state.groups = Some(planned);
-        self.folder.save()
-    }
-
-    /// Shows what would be sent where and what is held, and asks for the approval.
-    fn approve(&self, triage: &mut Triage<'_>, counts: &BTreeMap<Source, usize>) -> Result<(), Error> {
-        self.print_question(&self.text("plan.heading", &[]))?;
-        for (source, count) in counts {
-            match source {
-                Source::Queue(queue) => self.say("plan.send", &[("count", count), ("queue", queue)])?,
-                Source::InDoubt => {
-                    self.say("held", &[("count", count), ("why", &self.text("plan.no_queue", &[]))])?;
-                }
-                Source::Manual => {
-                    self.say("plan.manual", &[("count", count), ("folder", &self.folder.plan())])?;
-                }
-            }
-        }
-        let held = triage.analysis.rows().iter().filter(|row| !is_ready(row));
-        triage.holds(held, self).iter().try_for_each(|line| self.print(line))?;
-        let count: usize =
-            counts.iter().filter(|(it, _)| **it != Source::InDoubt).map(|(_, count)| count).sum();
-        if count == 0 {
-            return Ok(());
-        }
-        let question = self.text("terms.approved.question", &[("count", &count)]);
-        match self.choose(&question, YES_NO_UNKNOWN)? {
-            Answer::Unknown => self.say("terms.approved.evidence", &[]),
-            answer => triage.state(None, "approved", Some(answer.id())).map_err(|error| self.invalid(&error)),
-        }
-    }
-
-    fn write_plan(
-        &mut self,
-        triage: &mut Triage<'_>,
-        destinations: &BTreeMap<u32, String>,
-    ) -> Result<(), Error> {
-        let (options, round) = (&self.context.options, self.folder.progress.round);
-        triage.options.draft = false;
-        triage.analysis.update(&triage.options).map_err(|error| self.invalid(&error))?;
-        self.folder.write(&Folder::in_round(round, TERMS_NAME), triage.options.terms.to_json().as_bytes())?;
-        let mut files = Vec::new();
-        let mut collect = |name: &str, bytes: &[u8]| {
-            files.push((name.to_owned(), bytes.to_vec()));
-            io::Result::Ok(())
-        };
-        let summary = plan::write_with_destinations(&triage.analysis, options, destinations, &mut collect)
-            .map_err(|error| Error::new("no_plan", error).explained_by("refused"))?;
-        // The script is one folder up, and only `commands.md` needs the bodies.
-        files.retain(|(name, _)| {
-            name != plan::SCRIPT_NAME && (summary.manual > 0 || !name.starts_with("bodies/"))
-        });
-        files
-            .iter()
-            .try_for_each(|(name, bytes)| self.folder.write(&Folder::in_round(round, name), bytes))?;
-        self.folder.state.is_manual = summary.manual > 0 && summary.scripted == 0;
-        Ok(())
+        self.approve(triage, groups, &destinations)
     }
 }
 
-/// Where a message would go.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Source {
-    Queue(String),
-    InDoubt,
-    /// The script cannot send it.
-    Manual,
-}
-
-/// The number and source of each message at these indexes that lacks only the approval.
-fn sources<'a>(triage: &'a Triage<'_>, indexes: &'a [usize]) -> impl Iterator<Item = (u32, Source)> + 'a {
+/// The numbers of the messages at these indexes that lack only the approval and a source queue.
+fn without_queue(triage: &Triage<'_>, indexes: &[usize]) -> Vec<u32> {
     let analysis = &triage.analysis;
-    indexes.iter().filter(|at| is_ready(&analysis.rows()[**at])).filter_map(|at| {
+    let number = |at: &usize| {
         let message = analysis.message(*at)?.message;
-        let route = message.route(analysis.sources()[0].export.text());
-        let source = route.map_or(Source::Manual, |it| it.source.map_or(Source::InDoubt, Source::Queue));
-        Some((message.place.number, source))
-    })
+        message.route(analysis.sources()[0].export.text())?.source.is_none().then_some(message.place.number)
+    };
+    indexes.iter().filter(|at| is_ready(&analysis.rows()[**at])).filter_map(number).collect()
 }

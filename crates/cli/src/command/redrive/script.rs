@@ -20,6 +20,8 @@ const PATIENCE: Duration = Duration::from_mins(1);
 /// How many seconds an interrupted script may take to release its lock.
 const LOCK_SECONDS: u32 = 5;
 
+const STOPPED: &str = "script_stopped";
+
 /// The events that are not printed as they arrive.
 const QUIET: &[&str] = &[
     "ledger",
@@ -34,17 +36,20 @@ const QUIET: &[&str] = &[
     "unsupported",
     "unchecked",
     "locked",
+    "reconciled",
+    "queue_left",
+    "exchange_permission",
 ];
 
 /// The printed events that end in a command, which must stay on one line.
-const HAS_COMMAND: &[&str] = &["blocks_group", "restore_pending"];
+const HAS_COMMAND: &[&str] = &["blocks_group", "restore_pending", "lift_limit"];
 
 /// The lines of a run's result, which only the last run of a round shows.
 pub(super) const RESULT: &[&str] = &[
-    "reconciled",
     "queue_empty",
-    "queue_left",
     "queue_unseen",
+    "count_lags",
+    "may_return",
     "retention",
     "retention_unknown",
     "next_archive",
@@ -64,8 +69,18 @@ pub(super) struct Connection {
     /// Identifies the queue and its cluster.
     pub(super) dlq: Value,
     pub(super) ledger: String,
+    /// The broker for people.
+    pub(super) broker: String,
     /// The queue's options as shell words, without a password.
     pub(super) options: String,
+}
+
+/// What suggests that the queue is a work queue.
+#[derive(Deserialize)]
+pub(super) struct Activity {
+    pub(super) consumers: u32,
+    /// Its dead-letter exchange.
+    pub(super) route: Option<String>,
 }
 
 /// A send that has no recorded result.
@@ -84,6 +99,10 @@ pub(super) struct Output {
 }
 
 impl Output {
+    fn complete(self) -> Result<Self, Error> {
+        if self.is_complete { Ok(self) } else { Err(stopped()) }
+    }
+
     /// The values of each event with this code.
     pub(super) fn all<T: DeserializeOwned>(&self, code: &str) -> Result<Vec<T>, Error> {
         let events = self.events.iter().filter(|event| event.code == code);
@@ -97,7 +116,7 @@ impl Output {
 
 /// The script has already said why.
 fn stopped() -> Error {
-    Error::new("script_stopped", "")
+    Error::new(STOPPED, "")
 }
 
 pub(super) struct Script<'a> {
@@ -118,10 +137,13 @@ impl<'a> Script<'a> {
         is_rabbitmq: bool,
         options: Vec<String>,
     ) -> Result<Self, Error> {
-        let (package, minimum) = if is_rabbitmq { ("pika", "1, 5, 2") } else { ("boto3", "1, 35") };
+        // The script uses private names of pika, which a minor release can change.
+        let (package, minimum, limit) =
+            if is_rabbitmq { ("pika", "1.5.2", "1.6") } else { ("boto3", "1.35", "2") };
         let probe = format!(
             "from importlib.metadata import version\n\
-             assert ({minimum}) <= tuple(map(int, version('{package}').split('.')[:3])) < (2,)"
+             parts = lambda text: tuple(map(int, text.split('.')[:3]))\n\
+             assert parts('{minimum}') <= parts(version('{package}')) < parts('{limit}')"
         );
         let works = |command: &[&str], arguments: &[&str]| {
             let child = Child::spawn(context.host, command[0], &[&command[1..], arguments].concat());
@@ -133,7 +155,7 @@ impl<'a> Script<'a> {
             .into_iter()
             .find(|python| works(python, &["-c", &probe]))
             .or_else(|| works(&["uv"], &["--version"]).then_some(&["uv", "run", "--quiet", "--script"]))
-            .ok_or_else(|| Error::new("no_python", package))?;
+            .ok_or_else(|| Error::new("no_python", format!("{package}>={minimum},<{limit}")))?;
         Ok(Script { context, interpreter, path: String::new(), options, shown: RefCell::default() })
     }
 
@@ -144,10 +166,12 @@ impl<'a> Script<'a> {
     }
 
     /// Connects, and lists the sends that have no result.
-    pub(super) fn inspect(&self) -> Result<(Connection, Vec<Unresolved>), Error> {
+    pub(super) fn inspect(&self) -> Result<(Connection, Activity, Vec<Unresolved>), Error> {
         let output =
-            self.run(&["inspect".to_owned()], 0, &mut |_| self.context.message("progress.connecting", &[]))?;
-        Ok((output.one("connected")?, output.all("unresolved")?))
+            self.run(&["inspect".to_owned()], 0, &mut |_| self.context.message("progress.connecting", &[]));
+        let output =
+            output.map_err(|it| if it.code() == STOPPED { it.explained_by("not_connected") } else { it })?;
+        Ok((output.one("connected")?, output.one("activity")?, output.all("unresolved")?))
     }
 
     /// Runs a command after `delay` seconds. `progress` gives the progress line, at first and for each progress event.
@@ -157,8 +181,17 @@ impl<'a> Script<'a> {
         delay: u32,
         progress: &mut dyn FnMut(Option<&Event>) -> String,
     ) -> Result<Output, Error> {
-        let output = self.attempt(command, delay, progress)?;
-        if output.is_complete { Ok(output) } else { Err(stopped()) }
+        self.attempt(command, delay, progress)?.complete()
+    }
+
+    /// Like [`Script::run`], with the contents of a plan that has no file.
+    pub(super) fn run_on_draft(
+        &self,
+        command: &[String],
+        draft: &str,
+        progress: &mut dyn FnMut(Option<&Event>) -> String,
+    ) -> Result<Output, Error> {
+        Self::wait_for_lock(0, &mut |delay| self.spawn(command, delay, draft, progress))?.complete()
     }
 
     /// Like [`Script::run`], for a command that the user can correct if it fails.
@@ -168,12 +201,19 @@ impl<'a> Script<'a> {
         delay: u32,
         progress: &mut dyn FnMut(Option<&Event>) -> String,
     ) -> Result<Output, Error> {
-        let mut output = self.spawn(command, delay, progress)?;
+        Self::wait_for_lock(delay, &mut |delay| self.spawn(command, delay, "", progress))
+    }
+
+    fn wait_for_lock(
+        delay: u32,
+        spawn: &mut dyn FnMut(u32) -> Result<Output, Error>,
+    ) -> Result<Output, Error> {
+        let mut output = spawn(delay)?;
         let lock =
             |output: &Output| output.events.iter().find(|it| it.code == "locked").map(|it| it.text.clone());
         for _ in 0..LOCK_SECONDS {
             if lock(&output).is_some() {
-                output = self.spawn(command, 1, progress)?;
+                output = spawn(1)?;
             }
         }
         lock(&output).map_or(Ok(output), |text| Err(Error::new("locked", text).explained_by("refused")))
@@ -188,6 +228,7 @@ impl<'a> Script<'a> {
         &self,
         command: &[String],
         delay: u32,
+        draft: &str,
         progress: &mut dyn FnMut(Option<&Event>) -> String,
     ) -> Result<Output, Error> {
         let (host, program) = (self.context.host, self.interpreter[0]);
@@ -195,7 +236,7 @@ impl<'a> Script<'a> {
         let arguments = [&self.interpreter[1..], &[&self.path, "--driven"]].concat();
         let mut child = Child::spawn(host, program, &arguments).map_err(failed)?;
         let words = [&command[..1], &self.options, &command[1..]].concat();
-        child.send(&[json!([words, delay]).to_string()]);
+        child.send(&[json!([words, delay, draft]).to_string()]);
         let (mut events, mut line) = (Vec::new(), progress(None));
         loop {
             host.progress(Some(&line));

@@ -1,7 +1,9 @@
-//! Sends a plan in its order, and stops after the first message of each group and destination: its canary.
+//! Sends a plan in its order: a canary for each group and destination, and then batches that double.
 
-use super::script::{Output, RESULT};
-use super::terminal::{Answer, wrap};
+use super::folder::{Canary, Folder};
+use super::script::Output;
+use super::step::{Outcome, Step, steps_of};
+use super::terminal::{Answer, YES_NO};
 use super::{Incident, script_flags};
 use crate::command::Error;
 use serde::Deserialize;
@@ -9,110 +11,139 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const BAR_WIDTH: usize = 24;
 
-/// What the script did, or would do, with one message.
-#[derive(Deserialize)]
-struct Outcome {
-    number: u32,
-    operation: String,
-    #[serde(rename = "outcome")]
-    code: String,
-    text: String,
-    queue: Option<String>,
-}
+/// The size of the batch after a canary.
+const FIRST_BATCH: usize = 2;
+
+/// The longest wait between two batches.
+const MAX_PAUSE_SECONDS: u32 = 3;
 
 /// The script's comparison of the export with the live queue.
 #[derive(Deserialize)]
 pub(super) struct Comparison {
     pub(super) states: BTreeMap<u32, String>,
-    left: usize,
-    others: usize,
-}
-
-/// How a round ended.
-pub(super) struct Remaining {
-    /// Whether every planned message was sent.
-    pub(super) is_complete: bool,
-    /// The messages in the DLQ, and those of them that the export did not have.
+    /// The messages in the DLQ, those of them that the export did not have, and those of them that could not be read.
     pub(super) left: usize,
     pub(super) others: usize,
-    /// The script's summary.
-    pub(super) lines: Vec<String>,
+    pub(super) unseen: usize,
 }
 
-/// A message to send, with the key of its group and destination.
-struct Step {
-    number: u32,
-    operation: String,
-    key: String,
+impl Comparison {
+    pub(super) fn has_returned(&self, number: u32) -> bool {
+        self.states.get(&number).is_some_and(|it| it == "failed_again")
+    }
+}
+
+/// What to do with a plan after an interruption.
+pub(super) enum Resumed {
+    Send(Vec<Step>),
+    Decline,
+    ExportAgain,
+}
+
+/// The sent messages that are watched for a return.
+#[derive(Default)]
+struct Watched {
+    steps: Vec<Step>,
+    returned: usize,
+    /// Whether the previous look found a return.
+    is_failing: bool,
 }
 
 impl Incident<'_> {
-    /// Returns `None` if the user chose not to send.
-    pub(super) fn send(&mut self) -> Result<Option<Remaining>, Error> {
-        self.stopped.clear();
-        self.print("")?;
-        let dry_run =
-            self.script.run(&self.plan_command(&[]), 0, &mut |_| self.text("progress.checking", &[]))?;
-        let outcomes: Vec<Outcome> = dry_run.all("progress")?;
-        self.show_refusals(&outcomes)?;
-        let groups = self.folder.state.groups.iter().flatten();
-        let keys: BTreeMap<_, _> =
-            groups.flat_map(|it| it.numbers.iter().map(|number| (*number, &it.key))).collect();
-        let mut steps: Vec<Step> = (outcomes.iter().filter(|it| it.code == "would_send"))
-            .filter_map(|it| {
-                Some(Step {
-                    number: it.number,
-                    operation: it.operation.clone(),
-                    key: format!("{}{}", keys.get(&it.number)?, it.queue.as_ref()?),
-                })
-            })
-            .collect();
-        let (total, mut sent) = (steps.len(), 0);
-        // A canary that the dry run does not list was sent before an interruption.
-        self.folder.state.canaries.retain(|_, (canary, _)| outcomes.iter().all(|it| it.number != *canary));
-        self.check_canaries(0)?;
-        steps.retain(|step| !self.stopped.contains(&step.key));
-        if let Some(first) = steps.first() {
-            let key =
-                if self.folder.progress.verified.contains(&first.key) { "send.rest" } else { "send.canary" };
-            if self.choose(&self.text(key, &[("count", &steps.len())]), &[Answer::Yes, Answer::No])?
-                == Answer::No
-            {
-                return Ok(None);
-            }
+    pub(super) fn resume_plan(&mut self) -> Result<Resumed, Error> {
+        let outcomes = self.dry_run("", false)?;
+        if outcomes.iter().any(|it| it.code == "expired") {
+            return self.say("plan.expired", &[]).map(|()| Resumed::ExportAgain);
         }
+        self.refusal_lines(&outcomes).iter().try_for_each(|line| self.print(line))?;
+        let steps = steps_of(&outcomes, self.folder.state.groups.as_deref().unwrap_or_default());
+        self.check_canaries(0, &steps)?;
+        let mut sendable = steps.clone();
+        self.remove_stopped(&mut sendable, false);
+        if !sendable.is_empty()
+            && self.choose(&self.text("send.rest", &[("count", &sendable.len())]), YES_NO)? == Answer::No
+        {
+            return Ok(Resumed::Decline);
+        }
+        Ok(Resumed::Send(steps))
+    }
+
+    /// Returns how many were sent.
+    pub(super) fn send(&mut self, mut steps: Vec<Step>) -> Result<usize, Error> {
+        self.remove_stopped(&mut steps, false);
+        let (total, mut sent, mut size, mut watched) = (steps.len(), 0, FIRST_BATCH, Watched::default());
         while let Some(first) = steps.first() {
             let verified = &self.folder.progress.verified;
             let (is_canary, mut seen) = (!verified.contains(&first.key), BTreeSet::new());
             let is_next = |it: &&Step| {
                 is_canary != verified.contains(&it.key) && (!is_canary || seen.insert(it.key.clone()))
             };
-            let batch: Vec<Step> = steps.drain(..steps.iter().take_while(is_next).count()).collect();
+            let count =
+                steps.iter().take_while(is_next).take(if is_canary { usize::MAX } else { size }).count();
+            let batch: Vec<Step> = steps.drain(..count).collect();
             if is_canary {
+                let round = self.folder.progress.round;
                 self.folder
-                    .state
-                    .canaries
-                    .extend(batch.iter().map(|it| (it.key.clone(), (it.number, it.operation.clone()))));
+                    .progress
+                    .unverified
+                    .extend(batch.iter().map(|it| (it.key.clone(), Canary::new(round, it))));
                 self.folder.save()?;
             }
+            self.write_note(Some(
+                &self.text("note.sending", &[("sent", &sent), ("total", &total), ("count", &count)]),
+            ))?;
             // After a refusal, the later messages would overtake that one.
             if !self.send_batch(&batch, &mut sent, total, is_canary)? {
                 break;
             }
             if is_canary {
-                self.check_canaries(self.canary_seconds)?;
-                steps.retain(|step| !self.stopped.contains(&step.key));
+                size = FIRST_BATCH;
+                self.check_canaries(self.canary_seconds, &steps)?;
+            } else if !steps.is_empty() {
+                size = size.saturating_mul(2);
+                watched.steps.extend(batch);
+                self.check_returns(&mut watched, count, &steps, sent)?;
             }
+            self.remove_stopped(&mut steps, false);
         }
-        self.finish(&outcomes, if sent > 0 { self.canary_seconds } else { 0 }).map(Some)
+        Ok(sent)
     }
 
-    /// `run` on this round's plan.
-    fn plan_command(&self, more: &[String]) -> Vec<String> {
-        let mut command = vec!["run".to_owned(), self.folder.plan()];
-        command.extend(self.send_flags());
-        command.extend_from_slice(more);
-        command
+    /// Looks for returns after a batch, and asks if they keep coming: in two looks running, or as a tenth of the batch.
+    fn check_returns(
+        &mut self,
+        watched: &mut Watched,
+        batch: usize,
+        waiting: &[Step],
+        sent: usize,
+    ) -> Result<(), Error> {
+        let comparison: Comparison = self
+            .look(self.folder.progress.round, self.canary_seconds.min(MAX_PAUSE_SECONDS))?
+            .one("states")?;
+        let returned: Vec<Step> =
+            watched.steps.extract_if(.., |it| comparison.has_returned(it.number)).collect();
+        self.folder.progress.held_groups.extend(returned.iter().filter_map(|it| it.fifo_group.clone()));
+        self.folder.save()?;
+        let keep_coming =
+            !returned.is_empty() && (watched.is_failing || returned.len() >= 2.max(batch.div_ceil(10)));
+        (watched.is_failing, watched.returned) = (!returned.is_empty(), watched.returned + returned.len());
+        let keys: BTreeSet<String> = returned.into_iter().map(|it| it.key).collect();
+        let count = waiting.iter().filter(|it| keys.contains(&it.key)).count();
+        if keep_coming && count > 0 {
+            let question = self
+                .text("send.returns", &[("returned", &watched.returned), ("sent", &sent), ("count", &count)]);
+            if self.choose(&question, YES_NO)? == Answer::No {
+                self.folder.state.stopped.extend(keys);
+                self.folder.save()?;
+            }
+        }
+        Ok(())
+    }
+
+    /// `run` on a round's plan.
+    pub(super) fn plan_command(&self, round: u32, more: &[String]) -> Vec<String> {
+        let plan = self.folder.file(Folder::in_round(round, "").trim_end_matches('/'));
+        [&["run".to_owned(), plan], &*self.send_flags(), more].concat()
     }
 
     pub(super) fn send_flags(&self) -> Vec<String> {
@@ -134,57 +165,26 @@ impl Incident<'_> {
         let mut selection = vec!["--execute".to_owned(), "--message".to_owned()];
         selection.extend(batch.iter().map(|step| step.number.to_string()));
         let before = *sent;
-        let output = self.script.run(&self.plan_command(&selection), 0, &mut |event| {
-            *sent += usize::from(event.is_some_and(|it| it.values["outcome"] == "sent"));
-            let filled = BAR_WIDTH * *sent / total;
-            let bar = format!("{}{}", "#".repeat(filled), "-".repeat(BAR_WIDTH.saturating_sub(filled)));
-            self.text("progress.sending", &[("bar", &bar), ("sent", sent), ("total", &total)])
-        })?;
+        let output =
+            self.script.run(&self.plan_command(self.folder.progress.round, &selection), 0, &mut |event| {
+                *sent += usize::from(event.is_some_and(|it| it.values["outcome"] == "sent"));
+                let filled = BAR_WIDTH * *sent / total;
+                let bar = format!("{}{}", "#".repeat(filled), "-".repeat(BAR_WIDTH.saturating_sub(filled)));
+                self.text("progress.sending", &[("bar", &bar), ("sent", sent), ("total", &total)])
+            })?;
         let outcomes: Vec<Outcome> = output.all("progress")?;
-        for it in outcomes.iter().filter(|it| is_canary && it.code == "sent") {
-            let (operation, queue) =
-                (self.context.options.display(&it.operation), it.queue.as_deref().unwrap_or_default());
-            self.say("canary.sent", &[("number", &it.number), ("operation", &operation), ("queue", &queue)])?;
+        let was_sent = |step: &&Step| outcomes.iter().any(|it| it.number == step.number && it.code == "sent");
+        for step in batch.iter().filter(|_| is_canary).filter(was_sent) {
+            self.say("canary.sent", &[("number", &step.number), ("queue", &step.queue)])?;
         }
-        if !is_canary {
-            self.say("send.sent", &[("sent", sent), ("total", &total)])?;
-        }
-        self.show_refusals(&outcomes)?;
+        self.refusal_lines(&outcomes).iter().try_for_each(|line| self.print(line))?;
         Ok(*sent - before == batch.len())
     }
 
-    /// One line for each reason, with the first message that has it.
-    fn show_refusals(&self, outcomes: &[Outcome]) -> Result<(), Error> {
-        let mut refusals: BTreeMap<&str, (usize, &Outcome)> = BTreeMap::new();
-        for it in outcomes.iter().filter(|it| !matches!(it.code.as_str(), "sent" | "would_send")) {
-            refusals.entry(&it.code).or_insert((0, it)).0 += 1;
-        }
-        refusals.values().try_for_each(|(count, first)| {
-            self.say("send.refused", &[("count", count), ("number", &first.number), ("why", &first.text)])
-        })
-    }
-
-    /// Waits while holding no message, then compares the export with the queue and sends nothing.
-    pub(super) fn look(&self, seconds: u32) -> Result<Output, Error> {
-        let command = self.plan_command(&["--execute".to_owned(), "--max=0".to_owned()]);
+    /// Waits while holding no message, then compares a round's export with the queue and sends nothing.
+    pub(super) fn look(&self, round: u32, seconds: u32) -> Result<Output, Error> {
+        let command = self.plan_command(round, &["--execute".to_owned(), "--max=0".to_owned()]);
         let key = if seconds > 0 { "progress.watching" } else { "progress.checking" };
         self.script.run(&command, seconds, &mut |_| self.text(key, &[("seconds", &seconds)]))
-    }
-
-    fn finish(&mut self, planned: &[Outcome], seconds: u32) -> Result<Remaining, Error> {
-        let output = self.look(seconds)?;
-        let Comparison { states, left, others } = output.one("states")?;
-        // A canary has turned out to be wrong, so the next round needs new ones.
-        if states.values().any(|state| state == "failed_again") {
-            self.folder.progress.verified.clear();
-        }
-        let is_done = |state: &String| matches!(state.as_str(), "sent" | "failed_again" | "archived");
-        let is_complete = planned.iter().all(|it| states.get(&it.number).is_some_and(is_done));
-        let result = output.events.into_iter().filter(|it| RESULT.contains(&it.code.as_str()));
-        let mut lines: Vec<_> = result.map(|it| it.text).collect();
-        if states.values().any(|state| state == "held") {
-            lines.push(wrap(&self.text("ending.held", &[])));
-        }
-        Ok(Remaining { is_complete, left, others, lines })
     }
 }

@@ -17,10 +17,18 @@ pub(super) enum Answer {
     No,
     Unknown,
     Wait,
+    Samples,
+    Back,
 }
 
 /// The choices at a question of fact.
 pub(super) const YES_NO_UNKNOWN: &[Answer] = &[Answer::Yes, Answer::No, Answer::Unknown];
+
+pub(super) const YES_NO: &[Answer] = &[Answer::Yes, Answer::No];
+
+/// The codes of the errors that ask the round's questions again: with its saved answers, or without the last.
+pub(super) const REPLAY: &str = "replay";
+pub(super) const BACK: &str = "back";
 
 impl Answer {
     pub(super) fn parse(text: &str) -> Option<Self> {
@@ -31,6 +39,8 @@ impl Answer {
                 Some(Answer::Unknown)
             }
             "w" | "wait" | "รอ" => Some(Answer::Wait),
+            "s" | "samples" => Some(Answer::Samples),
+            "b" | "back" | "ย้อน" => Some(Answer::Back),
             _ => None,
         }
     }
@@ -42,6 +52,8 @@ impl Answer {
             Answer::No => "no",
             Answer::Unknown => "unknown",
             Answer::Wait => "wait",
+            Answer::Samples => "samples",
+            Answer::Back => "back",
         }
     }
 }
@@ -77,7 +89,20 @@ impl Incident<'_> {
     }
 
     pub(super) fn print(&self, line: &str) -> Result<(), Error> {
-        print_line(self.context, line)
+        match self.replayed.borrow_mut().as_mut() {
+            Some(lines) => lines.push(line.to_owned()),
+            None => print_line(self.context, line)?,
+        }
+        Ok(())
+    }
+
+    /// During a replay, drops the lines of the previous section, whose questions are all answered.
+    pub(super) fn start_section(&self) {
+        self.replayed.borrow_mut().iter_mut().for_each(Vec::clear);
+    }
+
+    pub(super) fn stop_replay(&self) -> Result<(), Error> {
+        self.replayed.take().iter().flatten().try_for_each(|line| self.print(line))
     }
 
     pub(super) fn print_question(&self, question: &str) -> Result<(), Error> {
@@ -86,6 +111,7 @@ impl Incident<'_> {
 
     /// Reads one line after a hint on what to type.
     pub(super) fn read(&self, hint: &str) -> Result<String, Error> {
+        self.stop_replay()?;
         self.context
             .print(|output| write!(output, "  {} > ", self.context.options.paint(Color::Cyan, hint)))?;
         let line =
@@ -100,11 +126,33 @@ impl Incident<'_> {
     /// Asks until the answer is one of `choices`.
     pub(super) fn choose(&self, question: &str, choices: &[Answer]) -> Result<Answer, Error> {
         self.print_question(question)?;
-        let labels: Vec<_> =
-            choices.iter().map(|it| self.text(&format!("choices.{}", it.id()), &[])).collect();
+        self.read_choice(choices)
+    }
+
+    /// Like [`Incident::choose`], and the operator can also take back the previous answer.
+    pub(super) fn choose_or_go_back(&self, question: &str, choices: &[Answer]) -> Result<Answer, Error> {
+        match self.choose(question, &self.with_back(choices))? {
+            Answer::Back => Err(Error::new(BACK, "")),
+            answer => Ok(answer),
+        }
+    }
+
+    pub(super) fn with_back(&self, choices: &[Answer]) -> Vec<Answer> {
+        choices.iter().copied().chain((!self.folder.state.order.is_empty()).then_some(Answer::Back)).collect()
+    }
+
+    pub(super) fn labels(&self, choices: &[Answer]) -> String {
+        choices
+            .iter()
+            .map(|it| self.text(&format!("choices.{}", it.id()), &[]))
+            .collect::<Vec<_>>()
+            .join(", ")
+    }
+
+    pub(super) fn read_choice(&self, choices: &[Answer]) -> Result<Answer, Error> {
         loop {
             if let Some(answer) =
-                Answer::parse(&self.read(&labels.join(", "))?).filter(|it| choices.contains(it))
+                Answer::parse(&self.read(&self.labels(choices))?).filter(|it| choices.contains(it))
             {
                 return Ok(answer);
             }
@@ -121,20 +169,24 @@ impl Incident<'_> {
     }
 
     pub(super) fn remember(&mut self, key: &str, answer: &str) -> Result<(), Error> {
-        self.folder.state.answers.insert(key.to_owned(), answer.to_owned());
+        let state = &mut self.folder.state;
+        if state.answers.insert(key.to_owned(), answer.to_owned()).is_none() {
+            state.order.push(key.to_owned());
+        }
         self.folder.save()
     }
 
-    /// Who answers, and the ticket or other evidence. Both are asked once per incident.
+    /// Who answers, and the ticket or other evidence. Both are asked once per run.
     pub(super) fn author(&mut self) -> Result<(String, String), Error> {
+        let [earlier_who, earlier_source] = self.folder.progress.earlier_author.clone();
         if self.folder.progress.who.is_none() {
             let login = ["USER", "USERNAME"].iter().find_map(|name| self.context.host.env(name));
             self.folder.progress.who =
-                Some(self.read_words("who", login.filter(|it| !it.trim().is_empty()))?);
+                Some(self.read_words("who", login.filter(|it| !it.trim().is_empty()).or(earlier_who))?);
             self.folder.save()?;
         }
         if self.folder.progress.source.is_none() {
-            self.folder.progress.source = Some(self.read_words("source", None)?);
+            self.folder.progress.source = Some(self.read_words("source", earlier_source)?);
             self.folder.save()?;
         }
         let progress = &self.folder.progress;

@@ -1,12 +1,12 @@
 //! One export under triage, decided again after each answer.
 
-use super::Incident;
 use super::terminal::wrap;
+use super::{COMMAND, Incident};
 use crate::command::Error;
 use crate::command::context::Source;
 use crate::command::triage::{diagnostic, read_evidence};
 use intake::{Analysis, Ledger, Options, Row, Selector, Standing};
-use report::triage::explain;
+use report::triage::sentence;
 use std::collections::BTreeMap;
 
 pub(super) struct Triage<'a> {
@@ -55,22 +55,6 @@ impl<'a> Triage<'a> {
         self.options = options;
         Ok(())
     }
-
-    /// A line for each reason that holds some of these messages.
-    pub(super) fn holds<'r>(
-        &self,
-        rows: impl Iterator<Item = &'r Row>,
-        incident: &Incident<'_>,
-    ) -> Vec<String> {
-        let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-        for hold in rows.filter_map(Row::deciding) {
-            *counts.entry(explain(&self.analysis, hold, &incident.context.options)).or_default() += 1;
-        }
-        counts
-            .iter()
-            .map(|(why, count)| wrap(&incident.text("held", &[("count", count), ("why", why)])))
-            .collect()
-    }
 }
 
 /// Whether no further answer can release the message.
@@ -79,6 +63,26 @@ pub(super) fn is_settled(row: &Row) -> bool {
 }
 
 impl Incident<'_> {
+    /// A line for each reason that holds some of these messages.
+    pub(super) fn holds<'r>(&self, rows: impl Iterator<Item = &'r Row>) -> Vec<String> {
+        let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+        for (_, reason) in rows.filter_map(Row::deciding) {
+            *counts.entry(reason.id()).or_default() += 1;
+        }
+        counts.iter().map(|(reason, count)| self.hold_line(*count, self.sentence("why", reason))).collect()
+    }
+
+    pub(super) fn hold_line(&self, count: usize, why: &str) -> String {
+        wrap(&self.text("held", &[("count", &count), ("why", &why)]))
+    }
+
+    /// Triage's sentence for a code, unless it advises flags that this command lacks and so has one of its own.
+    pub(super) fn sentence(&self, kind: &str, code: &str) -> &'static str {
+        let language = self.context.options.language;
+        let own = COMMAND.messages.find(language, &format!("{kind}.{code}"));
+        own.or_else(|| sentence(kind, code, language)).unwrap_or_default()
+    }
+
     /// Triage's error as this command's.
     pub(super) fn invalid(&self, error: &intake::Error) -> Error {
         diagnostic(error, [], self.context)

@@ -202,6 +202,7 @@ pub(crate) fn warn_of_repeated(object: &Object<'_>, record: &mut Message) {
 fn read_script_fields(object: &Object<'_>, record: &mut Message) {
     let Some(fields) = object.object("dlq_lab") else { return };
     record.fingerprint = fields.found("fingerprint").map(|it| it.value);
+    record.retry_of = fields.found("retry_of").map(|it| it.value);
     record.exported_origin = fields.object("origin").map(|it| Box::new(ExportedOrigin::read(&it)));
     if let Some(ends) = fields.found("retention_ends") {
         match read_time(&ends.value) {

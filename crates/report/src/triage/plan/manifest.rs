@@ -13,7 +13,7 @@
 //! | `source` | The source queue's ARN or name; `null` if the export names none, or two that differ |
 //! | `fingerprint` | From the script's RabbitMQ export, or `null` |
 //! | `fifo_group` | The message group, only for an SQS FIFO queue |
-//! | `cause` | In `held`: the CSV report's `cause`, `not_selected`, or `no_source` if `dlq-lab redrive` got no queue for it |
+//! | `cause` | In `held`: the CSV report's `cause`, `not_selected`, or the code of a refusal that `dlq-lab redrive` found before the approval, such as `no_source` |
 //! | `unanswered` | In `held`: whether an answer could release it. If absent, that is assumed of the causes `unanswered`, `awaiting_approval` and `effect_unknown`. |
 //! | `size`, `origin` | In `messages`, for the dry run: the body's length, and `origin` from the script's export |
 //! | `destination` | In `messages`: the queue that was named in `dlq-lab redrive` |
@@ -37,17 +37,17 @@ use std::io;
 use std::ops::Not;
 
 #[derive(Serialize)]
-pub(super) struct Manifest {
+pub(super) struct Manifest<'a> {
     format: &'static str,
     version: u32,
     created_at: String,
     messages: Vec<Planned>,
-    held: Vec<Held>,
+    held: Vec<Held<'a>>,
 }
 
-impl Manifest {
+impl<'a> Manifest<'a> {
     /// Version 2 is written only if it is needed: an older script would ignore its statements.
-    pub(super) fn new(now: i64, messages: Vec<Planned>, held: Vec<Held>) -> io::Result<Self> {
+    pub(super) fn new(now: i64, messages: Vec<Planned>, held: Vec<Held<'a>>) -> io::Result<Self> {
         let has_statement = messages.iter().any(|it| it.independent_queues || it.idempotent_consumer);
         Ok(Manifest {
             format: "dlq-lab-redrive-plan",
@@ -93,15 +93,15 @@ impl Identity {
 
 /// A record that stays in the DLQ.
 #[derive(Serialize)]
-pub(super) struct Held {
+pub(super) struct Held<'a> {
     #[serde(flatten)]
     pub(super) identity: Identity,
-    pub(super) cause: &'static str,
+    pub(super) cause: &'a str,
     /// Whether an answer could still release it.
     pub(super) unanswered: bool,
 }
 
-impl Held {
+impl Held<'_> {
     pub(super) fn unreadable(number: u32) -> Self {
         Held { identity: Identity { number, ..Identity::default() }, cause: "unreadable", unanswered: false }
     }

@@ -51,7 +51,7 @@ pub struct Summary {
 /// # Errors
 /// When `emit` fails, or the analysis has [unconfirmed](Analysis::unconfirmed) files or paths.
 pub fn write(analysis: &Analysis<'_>, options: &Options, emit: &mut Emit<'_>) -> io::Result<Summary> {
-    write_plan(analysis, *options, None, emit)
+    write_plan(analysis, *options, None, &BTreeMap::new(), emit)
 }
 
 /// Like [`write()`], with the queues that the operator named for messages without a source queue, by message number. Any other
@@ -65,13 +65,29 @@ pub fn write_with_destinations(
     destinations: &BTreeMap<u32, String>,
     emit: &mut Emit<'_>,
 ) -> io::Result<Summary> {
-    write_plan(analysis, *options, Some(destinations), emit)
+    write_with_refusals(analysis, options, destinations, &BTreeMap::new(), emit)
+}
+
+/// Like [`write_with_destinations`], and holds the messages with these numbers, each with its cause.
+///
+/// # Errors
+/// As [`write()`].
+#[doc(hidden)]
+pub fn write_with_refusals(
+    analysis: &Analysis<'_>,
+    options: &Options,
+    destinations: &BTreeMap<u32, String>,
+    refusals: &BTreeMap<u32, String>,
+    emit: &mut Emit<'_>,
+) -> io::Result<Summary> {
+    write_plan(analysis, *options, Some(destinations), refusals, emit)
 }
 
 fn write_plan(
     analysis: &Analysis<'_>,
     options: Options,
     destinations: Option<&BTreeMap<u32, String>>,
+    refusals: &BTreeMap<u32, String>,
     emit: &mut Emit<'_>,
 ) -> io::Result<Summary> {
     if let Some(reason) = refusal(analysis, &options) {
@@ -93,8 +109,12 @@ fn write_plan(
             continue;
         }
         let destination = destinations.map(|named| named.get(&row.place().number).cloned());
-        if destination == Some(None) && route.as_ref().is_some_and(|route| route.source.is_none()) {
-            held.push(Held { identity, cause: "no_source", unanswered: true });
+        let is_unnamed =
+            destination == Some(None) && route.as_ref().is_some_and(|route| route.source.is_none());
+        if let Some(cause) =
+            refusals.get(&row.place().number).map(String::as_str).or(is_unnamed.then_some("no_source"))
+        {
+            held.push(Held { identity, cause, unanswered: true });
             continue;
         }
         let mut planned = Planned::new(&detail, identity, route.as_ref())?;

@@ -1,0 +1,75 @@
+//! How a round ends: what was sent, what is left, and what to do next.
+
+use super::Incident;
+use super::script::RESULT;
+use super::send::Comparison;
+use super::step::Step;
+use super::terminal::{Answer, YES_NO, wrap};
+use crate::command::{Error, Status};
+use report::printable;
+use report::triage::plan::NOTE_NAME;
+
+/// The states of exported messages, in the order of the summary.
+const STATES: [&str; 7] = ["sent", "archived", "held", "unresolved", "failed_again", "not_found", "pending"];
+
+impl Incident<'_> {
+    /// Compares the export with the queue. Returns the exit status, or `None` if the user wants another round.
+    pub(super) fn finish(&mut self, planned: &[Step], sent: usize) -> Result<Option<Status>, Error> {
+        let output = self.look(self.folder.progress.round, if sent > 0 { self.canary_seconds } else { 0 })?;
+        let comparison: Comparison = output.one("states")?;
+        let Comparison { states, left, others, unseen } = &comparison;
+        let count = |state: &str| states.values().filter(|it| *it == state).count();
+        let progress = &mut self.folder.progress;
+        let returned = planned.iter().filter(|it| comparison.has_returned(it.number));
+        progress.held_groups.extend(returned.filter_map(|it| it.fifo_group.clone()));
+        // A canary may have been wrong, so the next round needs new ones.
+        if count("failed_again") > 0 {
+            progress.verified.clear();
+        }
+        let is_done = |state: &String| matches!(state.as_str(), "sent" | "failed_again" | "archived");
+        let is_complete = count("pending") + count("unresolved") == 0
+            && planned.iter().all(|it| states.get(&it.number).is_some_and(is_done));
+        let is_finished = is_complete && *left == 0 && progress.unverified.is_empty();
+        self.end_plan(is_finished)?;
+
+        let counts = STATES.into_iter().map(|state| (state, count(state))).filter(|(_, count)| *count > 0);
+        let counts = [("exported", states.len())].into_iter().chain(counts);
+        let counts =
+            counts.map(|(state, count)| self.text(&format!("ending.counts.{state}"), &[("count", &count)]));
+        self.print(&format!("\n{}", wrap(&counts.collect::<Vec<_>>().join(" "))))?;
+        if *left > 0 {
+            self.say("ending.left", &[("count", left)])?;
+        }
+        let results = output.events.iter().filter(|it| RESULT.contains(&it.code.as_str()));
+        for event in results {
+            let text = printable(&event.text);
+            self.print(&if event.code == "next_archive" { text.into_owned() } else { wrap(&text) })?;
+        }
+        if sent > 0 && !output.events.iter().any(|it| it.code == "may_return") {
+            self.say("ending.may_return", &[])?;
+        }
+        // Unread messages come into view only after others have left.
+        let has_more = is_complete && *others > if sent > 0 { 0 } else { *unseen };
+        if has_more && self.choose(&self.text("next_round", &[("count", others)]), YES_NO)? == Answer::Yes {
+            return Ok(None);
+        }
+        if !is_complete {
+            self.say("ending.unfinished", &[])?;
+        } else if count("held") > 0 {
+            self.say("ending.held", &[])?;
+        }
+        self.say_note()?;
+        Ok(Some(Status::findings_if(!is_complete || *left > 0)))
+    }
+
+    /// From now on, the same command exports and asks again.
+    pub(super) fn end_plan(&mut self, is_finished: bool) -> Result<(), Error> {
+        (self.folder.state.is_ended, self.folder.progress.is_finished) = (true, is_finished);
+        self.folder.save()?;
+        self.write_note(None)
+    }
+
+    pub(super) fn say_note(&self) -> Result<(), Error> {
+        self.say("ending.note", &[("path", &self.folder.file(NOTE_NAME))])
+    }
+}

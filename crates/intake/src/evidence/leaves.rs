@@ -1,0 +1,118 @@
+//! Lists every scalar of a message's body, headers and attributes, with the path that selects it.
+
+use crate::Message;
+use crate::read::json::{Node, Object};
+use std::collections::{BTreeMap, BTreeSet};
+
+const MAX_DEPTH: usize = 8;
+
+/// How many items of each list are read.
+const MAX_ITEMS: usize = 20;
+
+/// How many scalars of one message are read.
+const MAX_LEAVES: usize = 1_000;
+
+/// The shape of a body that is text, binary or missing.
+pub(crate) const NOT_JSON: &str = "(not JSON)";
+
+/// The starts of the headers that the broker or the redrive script writes about a delivery.
+const DELIVERY_HEADERS: [&str; 6] =
+    ["x-death", "x-first-death-", "x-last-death-", "x-delivery-count", "x-acquired-count", "x-dlq-lab-"];
+
+#[derive(Default)]
+pub(crate) struct Leaves {
+    /// Null and empty containers have an empty value.
+    pub(crate) values: BTreeMap<String, String>,
+    pub(crate) is_incomplete: bool,
+}
+
+impl Leaves {
+    fn add(&mut self, node: Node<'_>, path: &str, depth: usize) {
+        if depth > MAX_DEPTH || self.values.len() == MAX_LEAVES {
+            self.is_incomplete = true;
+            return;
+        }
+        let before = self.values.len();
+        let scalar = node.scalar();
+        if let Some(object) = node.object("") {
+            // SQS wraps each message attribute in an object.
+            if let Some(value) = attribute_value(&object) {
+                return self.add(value, path, depth);
+            }
+            for (name, member) in object.members() {
+                if path.starts_with("body") || !DELIVERY_HEADERS.iter().any(|it| name.starts_with(it)) {
+                    self.add(member, &member_path(path, name), depth + 1);
+                }
+            }
+        } else if let Some(items) = node.items() {
+            self.is_incomplete |= items.len() > MAX_ITEMS;
+            for (index, item) in items.into_iter().take(MAX_ITEMS).enumerate() {
+                self.add(item, &format!("{path}[{index}]"), depth + 1);
+            }
+        } else if let Some(inner) = scalar.as_deref().and_then(embedded_json) {
+            self.add(inner, path, depth + 1);
+        }
+        if self.values.len() == before {
+            self.values.insert(path.to_owned(), scalar.unwrap_or_default().into_owned());
+        }
+    }
+
+    /// The names of a body's fields in order, without the indexes of lists.
+    pub(crate) fn shape(&self) -> String {
+        let name = |path: &String| {
+            let mut parts = path["body".len()..].trim_start_matches('.').split('[');
+            let first = parts.next().unwrap_or_default().to_owned();
+            parts.fold(first, |name, part| {
+                name + "[" + part.trim_start_matches(|it: char| it.is_ascii_digit())
+            })
+        };
+        let names: Vec<_> = self.values.keys().map(name).collect::<BTreeSet<_>>().into_iter().collect();
+        Some(names.join(", ")).filter(|it| !it.is_empty()).unwrap_or_else(|| "(no fields)".to_owned())
+    }
+}
+
+fn attribute_value<'a>(object: &Object<'a>) -> Option<Node<'a>> {
+    let is_attribute = object.get("DataType").or_else(|| object.get("dataType")).is_some();
+    object.get("StringValue").or_else(|| object.get("stringValue")).filter(|_| is_attribute)
+}
+
+fn member_path(path: &str, name: &str) -> String {
+    if name.is_empty() || name.contains(['.', '[']) {
+        format!("{path}['{name}']")
+    } else {
+        format!("{path}.{name}")
+    }
+}
+
+/// The object or list that a string contains, as in an envelope.
+pub(crate) fn embedded_json(text: &str) -> Option<Node<'_>> {
+    text.starts_with(['{', '[']).then(|| Node::of(text)).flatten()
+}
+
+/// `None` unless the body is JSON.
+pub(crate) fn of_body(message: &Message) -> Option<Leaves> {
+    let mut leaves = Leaves::default();
+    leaves.add(Node::of(message.body()?.text()?)?, "body", 0);
+    Some(leaves)
+}
+
+/// Whether a top-level field of an exported record has what the producer sent beside the body.
+pub(crate) fn is_metadata(name: &str) -> bool {
+    let lowercase = name.to_ascii_lowercase();
+    // SQS's own attributes are counters and times. Pub/Sub's `attributes` are the producer's.
+    name != "Attributes"
+        && !lowercase.starts_with("md5")
+        && ["header", "attributes", "properties"].iter().any(|it| lowercase.contains(it))
+}
+
+/// `record` is the message as it was exported.
+pub(crate) fn of_metadata(record: &str) -> Leaves {
+    let mut leaves = Leaves::default();
+    for (name, node) in Object::of(record, "").iter().flat_map(Object::members) {
+        let has_system_attributes = node.object("").is_some_and(|it| it.has("SentTimestamp"));
+        if is_metadata(name) && !has_system_attributes {
+            leaves.add(node, name, 0);
+        }
+    }
+    leaves
+}
