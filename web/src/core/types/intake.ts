@@ -1148,6 +1148,8 @@ export type TriageScreen = {
   ledger: string | null;
   /** The sentence for each notice of the overview, then those on held messages. */
   notices: Array<string>;
+  /** What differs within each group; null until it is expanded, if the export is large. */
+  differences: Array<Array<string> | null>;
   /** The groups whose answer about the side effect is at odds with the evidence. */
   doubts: Array<EvidenceDoubt>;
   /** Each warning's sentence, field and number of messages. */
