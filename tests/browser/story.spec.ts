@@ -59,7 +59,7 @@ test.describe('the decision of case 1', () => {
     await expect(lab.gate('redrive_budget')).toContainClass('fails');
 
     await choose(page, 'rewrite');
-    await expect(lab.answer).toContainText('an edited body is a different order');
+    await expect(lab.answer).toContainText('An edited body is no longer the order');
     await expect(state).toHaveText('HELD');
     await expect(lab.provider).toContainText('the body was changed (gate 7)');
     await expect(page.locator('.gate.fails')).toHaveAttribute('data-gate', 'body');

@@ -94,7 +94,7 @@ def test_the_canary_question_shows_the_body_and_the_exact_id(shell, rabbitmq):
 
 def test_a_dramatiq_canary_that_retries_is_a_return_and_can_be_sent_after_the_fix(shell, rabbitmq):
     url = rabbitmq.options()[3]
-    service = Service("dramatiq", url, f"{rabbitmq.source}-jobs", None, False, None, str(shell.folder / "log"))
+    service = Service("dramatiq", url, f"jobs-{rabbitmq.source}", None, False, None, str(shell.folder / "log"))
     service.needs = str(shell.folder / "fixed")
     service.publish(names(3))
     rabbitmq.delete_source()

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 const MAX_VALUE: usize = 60;
 
 /// The first `max` characters of the body, on one line; `None` unless it is text.
-pub(super) fn body(message: &Message, options: &Options, max: usize) -> Option<String> {
+pub(super) fn body(message: &Message, options: Options, max: usize) -> Option<String> {
     let mut text = message.body()?.text()?.split_whitespace().collect::<Vec<_>>().join(" ");
     if options.redact {
         let hidden = hide_secret_fields(&text, options.language);

@@ -129,7 +129,7 @@ pub fn describe_selector(selector: &Selector, options: &Options) -> String {
 /// The first `max` characters of a body on one line, redacted by field name and by value.
 #[doc(hidden)]
 pub fn describe_body(message: &Message, options: &Options, max: usize) -> Option<String> {
-    differences::body(message, options, max)
+    differences::body(message, *options, max)
 }
 
 /// The gate that holds a message, and why.

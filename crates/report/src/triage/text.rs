@@ -96,7 +96,7 @@ pub(super) fn group(report: &Report<'_>, group: &MessageGroup, mut table: Table)
 /// The number of a group's sample message, and the start of its body or else its ID.
 fn sample(report: &Report<'_>, group: &MessageGroup) -> Option<String> {
     let message = report.analysis.message(group.sample)?.message;
-    let body = differences::body(&message, report.options, MAX_SAMPLE);
+    let body = differences::body(&message, *report.options, MAX_SAMPLE);
     let text = body.or_else(|| report.message_id(&report.analysis.rows()[group.sample])).unwrap_or_default();
     Some(format!("#{} {text}", message.place.number))
 }
