@@ -13,7 +13,8 @@ import pytest
 from redrive.console import RedriveError
 from redrive.guided_text import GUIDED_TEXT
 from redrive.ledger import Ledger
-from redrive.management import delivery_limit
+from redrive.management import Management, delivery_limit
+from redrive.rabbitmq import RabbitMq
 from redrive.text import TEXT
 
 BROKER = Mock(identity="rabbitmq:%2F:orders", cluster=None)
@@ -90,3 +91,10 @@ def test_every_code_has_its_text(script):
     )
     assert set(used) - set(TEXT) == set()
     assert "queue_full" in used
+
+
+def test_totals_from_while_the_previous_command_held_the_messages_are_not_counted() -> None:
+    management = Management("http://127.0.0.1", "", "/", lambda _: None)
+    totals = [{"messages": 22, "messages_unacknowledged": held} for held in (22, 0)]
+    management.get = Mock(side_effect=totals)
+    assert RabbitMq.depth(Mock(management=management, ready=lambda: 22)) == 22

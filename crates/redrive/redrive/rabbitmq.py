@@ -121,7 +121,11 @@ class RabbitMq:
 
     def depth(self) -> int:
         # AMQP counts only ready messages. A quorum queue's totals lag, also behind this script's previous command.
-        queue = self.management.describe(self.queue, lambda it: it.get("messages", 0) <= self.ready(), TOTALS)
+        # Totals from while that command held the messages would count each of them twice.
+        def is_current(totals: Json) -> bool:
+            return not totals.get("messages_unacknowledged") and totals.get("messages", 0) <= self.ready()
+
+        queue = self.management.describe(self.queue, is_current, TOTALS)
         return self.ready() + int(queue.get("messages_unacknowledged", 0))
 
     def receive(self) -> list[Message]:
