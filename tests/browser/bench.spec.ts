@@ -254,3 +254,15 @@ test('a path that no message has and a copy in another queue hold until each is 
   expect(JSON.parse(strFromU8(files['redrive-plan/plan.json'] ?? new Uint8Array())).version).toBe(2);
   expect(strFromU8(files['redrive-plan/incident.md'] ?? new Uint8Array())).toContain('expect-unmatched=body.typ');
 });
+
+test('one charge among a thousand cache refreshes is listed under its group', async ({ page, opened }) => {
+  await opened();
+  const message = (id: number) => ({
+    MessageId: `m-${id}`,
+    Body: JSON.stringify({ id, job: { name: id === 500 ? 'charge' : 'refresh' } }),
+    Attributes: { SentTimestamp: '1773489600000' },
+  });
+  await drop(page, { 'export.json': Array.from({ length: 1000 }, (_, id) => JSON.stringify(message(id))).join('\n') });
+  await expect(page.getByRole('list', { name: words.groups.differs })).toContainText('body.job.name: refresh (999), charge (1)');
+  await expect(page.locator('.differences .brief'), 'nothing is cut off before the answers').toHaveCount(0);
+});

@@ -36,10 +36,10 @@ const partLabel = ({ text, isEvidence }: Part, index: number): TemplateResult =>
 const doubtRow = ({ kind, file, evidence }: EvidenceDoubt, { doubts }: BenchText): TemplateResult =>
   html`<tr class="doubt"><td colspan="5"><p class="warning" role="alert"><b>${doubts.title}</b> ${doubts[kind](file, evidence)}</p></td></tr>`;
 
-function differencesRow(lines: string[] | null | undefined, { groups }: BenchText): unknown {
+function differencesRow(lines: string[] | null | undefined, isBrief: boolean, { groups }: BenchText): unknown {
   if (lines?.length === 0) return nothing;
   const list = lines ? html`<ul aria-label=${groups.differs}>${lines.map((line) => html`<li>${line}</li>`)}</ul>` : groups.openToCompare;
-  return html`<tr class="differences"><td colspan="5"><b>${groups.differs}</b> ${list}</td></tr>`;
+  return html`<tr class="differences"><td colspan="5"><div class=${isBrief ? 'brief' : ''}><b>${groups.differs}</b> ${list}</div></td></tr>`;
 }
 
 function question({ session, words }: Context, group: MessageGroup, term: keyof typeof answers, name: string): TemplateResult {
@@ -84,6 +84,8 @@ function row(context: Context, screen: TriageScreen, group: MessageGroup, index:
   const name = `${index + 1}. ${parts.map(({ text }) => text).join(', ')}`;
   const doubt = screen.doubts.find(({ group }) => group === index);
   const filter = session.state.expanded?.group === index ? session.state.expanded : null;
+  // The differences matter before the answers. Afterwards they take one line, until the group is opened.
+  const isBrief = !filter && group.fixed !== null && group.effect !== null;
   const toggle = () => session.view(filter ? null : { group: index, cause: null, page: 0, message: null });
   const range = [group.min_age_seconds, group.max_age_seconds].flatMap((seconds) => (seconds === null ? [] : duration(seconds, words)));
   return html`<tr class="group">
@@ -92,7 +94,7 @@ function row(context: Context, screen: TriageScreen, group: MessageGroup, index:
       ${question(context, group, 'fixed', name)}${question(context, group, 'effect', name)}
       <td>${result(context, screen, group, index)}</td>
     </tr>
-    ${differencesRow(screen.differences[index], words)}
+    ${differencesRow(screen.differences[index], isBrief, words)}
     ${doubt ? doubtRow(doubt, words) : nothing}
     ${filter ? html`<tr><td colspan="5">${groupDetails(context, screen, group, filter)}</td></tr>` : nothing}`;
 }

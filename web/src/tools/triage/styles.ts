@@ -215,6 +215,19 @@ const triageStyles = css`
     margin: 0;
     padding-inline-start: 1.2rem;
   }
+  .differences .brief {
+    overflow: hidden;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+    contain: inline-size;
+  }
+  .differences .brief :is(ul, li) {
+    display: inline;
+    padding-inline: 0.25rem;
+  }
+  .differences td:has(.brief) {
+    padding-bottom: 0;
+  }
   mark {
     padding: 0.05rem 0.3rem;
     font-size: 0.88rem;
