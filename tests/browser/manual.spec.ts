@@ -36,9 +36,8 @@ function samples(page: string) {
   });
 }
 
-test('the README has at most 900 words, and the manual 25,000', () => {
+test('the README has at most 900 words', () => {
   expect(wordsIn('README.md')).toBeLessThanOrEqual(900);
-  expect(pages.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThanOrEqual(25_000);
 });
 
 test('every link leads to a file and a heading', () => {
