@@ -95,6 +95,7 @@ test("the element's example: its moment, its colours, its events, and the text i
   expect(await page.locator('dlq-lab').evaluate((lab) => getComputedStyle(lab).fontFamily)).toContain('Georgia');
   await lab.press('redrive');
   await expect(page).toHaveTitle(/approval_required/);
+  await expect(page).toHaveTitle(example('element-answer', course).trim());
   await expect(page.getByRole('group', { name: lab.text.tabs.title })).toHaveCount(0);
   await test.step('what the package says of the element is what the element has', async () => {
     const attributes = await page.evaluate(async () => ((await customElements.whenDefined('dlq-lab')) as unknown as { observedAttributes: string[] }).observedAttributes);
