@@ -1,55 +1,55 @@
-//! What an export counts; none of it is a number of redrives.
+//! The counters in an export, such as receive counts and retries. None of them counts redrives.
 
 use serde::Serialize;
 
-/// Something the export counts.
+/// A counter that the export reports for a message.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Count {
     /// The path of the field.
     pub path: String,
-    /// The number; below 2^53.
+    /// The counter's value, below 2^53.
     pub value: u64,
-    /// What is counted.
+    /// What the counter measures.
     pub meaning: Meaning,
-    /// Of what, where the record counts several: a queue and a reason.
+    /// The counter's scope if the message has several, such as a RabbitMQ queue and dead-letter reason.
     pub of: Option<String>,
 }
 
-/// What a count counts.
+/// What a [`Count`] measures.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Meaning {
-    /// Receives without a delete across all queues; a look at the dead-letter queue adds to it.
+    /// The receive count across all queues. Reading the message from the DLQ increments it too.
     ReceivesAcrossQueues,
-    /// Receives of the dead-letter queue itself; the consumer's tries are another count.
+    /// The receive count in the DLQ only. It does not include the consumer's attempts.
     ViewsOfTheDeadLetterQueue,
-    /// Retries after the first try.
+    /// Retries after the first attempt.
     Retries,
-    /// Runs, at least: manual retries are not counted.
+    /// A lower bound on the number of runs: manual retries are not counted.
     RunsAtLeast,
-    /// Runs, of which some exports say that it is approximate.
+    /// The number of runs. Some systems report it as approximate.
     Runs,
-    /// Deaths of one queue and reason; a lower bound.
+    /// A lower bound on how often the message was dead-lettered from one queue for one reason.
     DeathsAtLeast,
-    /// Deliveries by the source.
+    /// Deliveries from the source queue.
     Deliveries,
-    /// Deliveries, looks at the dead-letter queue among them; whether those of the queue before it are, differs by version.
+    /// Deliveries, including reads from the DLQ. Whether the source queue's deliveries are included depends on the broker version.
     DeliveriesWithLooks,
-    /// Deliveries by the dead-letter queue itself.
+    /// Deliveries from the DLQ only.
     DeliveriesByTheDeadLetterQueue,
-    /// Tries that ended.
+    /// Attempts that finished.
     AttemptsMade,
-    /// Tries that began.
+    /// Attempts that started.
     AttemptsStarted,
-    /// Tries whose worker went silent.
+    /// Attempts that stalled because the worker stopped responding.
     Stalls,
-    /// Retries that waited in a queue, after the immediate ones.
+    /// Delayed retries, which follow the immediate ones.
     DelayedRetries,
-    /// Errors that are listed.
+    /// The number of errors that the job lists.
     ErrorsListed,
-    /// The most tries that are allowed.
+    /// The configured attempt or retry limit.
     Limit,
     /// Messages in the batch that the record points to.
     BatchSize,

@@ -1,12 +1,12 @@
-//! The bytes of a body: each transport layer removed once and reported, and whether the export still holds the bytes.
+//! Message bodies: the decoded bytes, the encoding layers that were removed, and whether the bytes are still the original ones.
 //!
-//! A paste is read as bytes and never printed again. A body is what remains after each transport layer was removed. Base64 is decoded
-//! only where the format or a field declares it, never because a text looks like it.
+//! The export is read as bytes and never re-serialized. Each transport encoding is removed once. Base64 is decoded only if the
+//! format or a field declares it, never because a text looks like base64.
 //!
-//! Lost bytes are reported, not repaired. A body that a tool has parsed has no hash (`sha256`), at most the hash of its characters in
-//! the paste (`span_sha256`). A null value is no body. A cut body is incomplete.
+//! Data loss is reported, not repaired. A body that the export tool parsed has no `sha256`; at most it has `span_sha256`, the hash
+//! of its JSON text in the export. A null value means that there is no body. A truncated body is incomplete.
 //!
-//! Some tools print text and base64 alike. There a person says which it is ([`BodyEncoding`]), and until then the body has no hash.
+//! Some tools print either text or base64 without saying which. The body then has no hash until the user picks a [`BodyEncoding`].
 
 use crate::read::json::Node;
 use base64ct::{Base64, Encoding as _};
@@ -15,130 +15,130 @@ use serde::ser::SerializeStruct as _;
 use serde::{Deserialize, Serialize, Serializer};
 use sha2::{Digest as _, Sha256};
 
-/// A body's bytes, and how far they are those that were sent.
+/// A message body, and whether its bytes match what the producer sent.
 ///
-/// The bytes are not serialised: a page asks for them by themselves.
+/// The bytes are not serialized: the UI requests them separately.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Body {
-    /// The bytes after [`Body::layers`] were taken off.
+    /// The bytes after [`Body::layers`] were decoded.
     pub bytes: Vec<u8>,
-    /// The path of the field that holds them.
+    /// The path of the field that holds the body.
     pub path: String,
-    /// How many bytes there are.
+    /// The length in bytes.
     pub length: u64,
-    /// What was taken off, outermost first.
+    /// The encodings and envelopes that were removed, outermost first.
     pub layers: Vec<Layer>,
     /// The media type that the record declares.
     pub content_type: Option<String>,
-    /// Whether they are the bytes that were sent, byte for byte.
+    /// Whether the bytes are unaltered from what the producer sent.
     pub is_exact: bool,
-    /// Whether none are missing.
+    /// Whether the body is whole, not truncated.
     pub is_complete: bool,
-    /// Why they are not exact or not complete.
+    /// Why the body is inexact or incomplete.
     pub loss: Option<Loss>,
-    /// How the tool printed it, as a person says; absent where nobody was asked, or has answered.
+    /// The encoding that the user chose for an ambiguous body; `None` if the user has not chosen one.
     pub encoding: Option<BodyEncoding>,
     /// Whether the bytes are a JSON value copied from the export.
     pub(crate) is_span: bool,
 }
 
-/// One layer of transport.
+/// An encoding or envelope that was removed to get the body.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Layer {
-    /// The escapes of a JSON string.
+    /// JSON string escaping.
     JsonString,
     /// Base64, declared by the format or a field.
     Base64,
-    /// The message inside an SNS envelope.
+    /// An SNS notification envelope.
     SnsEnvelope,
-    /// The body inside an envelope of headers and body.
+    /// An envelope that contains headers and the body.
     HeadersEnvelope,
     /// A list of numbers, one for each byte.
     ByteList,
-    /// The characters of a JSON value inside the export.
+    /// The body is the source text of a JSON value in the export.
     JsonSpan,
-    /// Part of a line of text.
+    /// The body was extracted from a tool's line-based output.
     TextLine,
-    /// What follows the header lines of a text.
+    /// The body is the text that follows a block of header lines.
     TextAfterHeaders,
 }
 
-/// Why a body is not what was sent.
+/// Why a body may differ from what the producer sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Loss {
-    /// The tool parsed the body and printed it anew; export again with raw content.
+    /// The export tool parsed and re-serialized the body. Export it again as raw content.
     ParsedByTheTool,
-    /// The system keeps the arguments as data, not as text.
+    /// The system stores the arguments as structured data, so there are no original bytes.
     KeptAsData,
-    /// The characters are those of the paste, which may have been printed anew.
+    /// The body is JSON text copied from the export, which may have been reformatted.
     PastedSpan,
-    /// The export was told to cut the body.
+    /// The export contains only part of the body.
     Truncated,
-    /// It is not as long as the export says.
+    /// The body's length differs from the length that the export declares.
     LengthDiffers,
-    /// Half of a surrogate pair had to be replaced.
+    /// An unpaired UTF-16 surrogate was replaced with U+FFFD.
     LoneSurrogate,
-    /// The name stands twice in the record: which body was meant is not known.
+    /// The body's key occurs twice in the record, so the body is ambiguous.
     DuplicateMember,
-    /// The tool prints text and base64 alike, and does not say which this is.
+    /// The tool prints either text or base64, and does not say which.
     TextOrBase64,
-    /// The tool shows text; bytes that were no text are already replaced.
+    /// The tool printed the body as text, which may have altered it, for example by replacing invalid UTF-8.
     ShownAsText,
 }
 
-/// How a tool printed a body that it prints as text or as base64, without a word about which.
+/// The user's choice of encoding for a body that the export tool may have printed as either text or base64.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum BodyEncoding {
-    /// As the text that was sent.
+    /// The tool printed the original text.
     Text,
-    /// As base64 of the bytes that were sent.
+    /// The tool printed the original bytes as base64.
     Base64,
 }
 
-/// A digest that the export declares.
+/// A checksum of the body that the export declares, such as SQS's `MD5OfBody`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Digest {
-    /// Which digest.
+    /// The hash algorithm.
     pub algorithm: Algorithm,
-    /// Its text.
+    /// The digest as written in the export.
     pub value: String,
     /// The path of the field.
     pub path: String,
-    /// Whether the bytes have it.
+    /// Whether the body matches the digest.
     pub verdict: DigestVerdict,
 }
 
-/// Which digest an export declares.
+/// The hash algorithm of a declared digest.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Algorithm {
-    /// MD5: it shows an accident, not an attack.
+    /// MD5. It detects accidental corruption, not tampering.
     Md5,
 }
 
-/// Whether bytes have a declared digest.
+/// The result of checking a body against its declared digest.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum DigestVerdict {
-    /// They have it.
+    /// The body matches the digest.
     Matches,
-    /// They do not.
+    /// The body does not match the digest.
     DoesNotMatch,
-    /// There are no exact bytes to compare, or the text is no digest.
+    /// Not checked: the body is inexact or incomplete, or the digest is malformed.
     NotComputed,
 }
 
 impl Body {
-    /// Bytes that are what was sent.
+    /// A body with exactly the bytes that the producer sent.
     #[inline(never)] // A copy in every reader would enlarge the wasm module.
     pub(crate) fn exact(bytes: Vec<u8>, layers: Vec<Layer>) -> Self {
         Body {
@@ -155,7 +155,7 @@ impl Body {
         }
     }
 
-    /// The characters of a JSON value inside the export.
+    /// A body that is the source text of a JSON value, marked with `loss`.
     pub(crate) fn span(node: Node<'_>, loss: Loss) -> Self {
         let mut body = Body::exact(node.span().as_bytes().to_vec(), vec![Layer::JsonSpan]);
         body.is_span = true;
@@ -163,12 +163,12 @@ impl Body {
         body
     }
 
-    /// A string's value, or the span of what is no string.
+    /// The unescaped value of a JSON string. Any other JSON value falls back to [`Body::span`].
     pub(crate) fn string_or(node: Node<'_>, loss: Loss) -> Self {
         node.text().map_or_else(|| Body::span(node, loss), Body::decoded)
     }
 
-    /// A string's value.
+    /// A body from an unescaped JSON string.
     pub(crate) fn decoded(text: Text<'_>) -> Self {
         let mut body = Body::exact(text.value.into_owned().into_bytes(), vec![Layer::JsonString]);
         if text.is_lossy {
@@ -177,20 +177,20 @@ impl Body {
         body
     }
 
-    /// What a string that is declared as base64 holds; `None` when it is none.
+    /// Decodes a JSON string that is declared as base64; `None` if it is not valid base64.
     pub(crate) fn base64(node: Node<'_>) -> Option<Self> {
         let bytes = Base64::decode_vec(&node.text()?.value).ok()?;
         Some(Body::exact(bytes, vec![Layer::JsonString, Layer::Base64]))
     }
 
-    /// As [`Body::base64`], in either alphabet and with or without padding, as the JSON form of protobuf allows.
+    /// Like [`Body::base64`], but also accepts the URL-safe alphabet and missing padding, as protobuf's JSON mapping does.
     pub(crate) fn any_base64(node: Node<'_>) -> Option<Self> {
         let text = node.text()?.value;
         let bytes = any_base64(&text)?;
         Some(Body::exact(bytes, vec![Layer::JsonString, Layer::Base64]))
     }
 
-    /// Bytes that a script of Node printed: `{"type":"Buffer","data":[255,254]}`.
+    /// Decodes a Node.js `Buffer` in JSON: `{"type":"Buffer","data":[255,254]}`.
     pub(crate) fn buffer(node: Node<'_>) -> Option<Self> {
         let buffer = node.object("").filter(|it| it.value("type").as_deref() == Some("Buffer"))?;
         let bytes: Option<_> =
@@ -213,14 +213,14 @@ impl Body {
         self
     }
 
-    /// Takes back that the bytes are what was sent.
+    /// Marks the body as truncated or inexact, and records the reason.
     #[inline(never)] // A copy in every reader would enlarge the wasm module.
     pub(crate) fn lose(&mut self, loss: Loss) {
         match loss {
             Loss::Truncated => self.is_complete = false,
             _ => self.is_exact = false,
         }
-        // A person can answer this one, but not mend another beside it.
+        // The first loss is kept, except that any other replaces `TextOrBase64`: choosing an encoding resolves only that one.
         self.loss = self.loss.filter(|it| *it != Loss::TextOrBase64).or(Some(loss));
     }
 
@@ -229,16 +229,16 @@ impl Body {
         std::str::from_utf8(&self.bytes).ok()
     }
 
-    /// SHA-256 of the text with other line ends, in hexadecimal digits; `None` where it has none, or is no text.
+    /// The hex SHA-256 of the text with its line endings converted to `ends`; `None` if it is not UTF-8 or has no line break.
     pub(crate) fn with_line_ends(&self, ends: &str) -> Option<String> {
         let text = self.text().filter(|text| text.contains('\n'))?;
         let plain = text.replace("\r\n", "\n");
         Some(hexadecimal(&Sha256::digest(plain.replace('\n', ends))))
     }
 
-    /// What the bytes hold as base64, when a person says that they are it; `None` when they are none.
+    /// Decodes the body as base64; `None` if it is not valid base64.
     ///
-    /// Nothing here says so by looks: text can be base64 by accident.
+    /// Call this only at the user's request: plain text can be valid base64 by accident.
     pub fn as_base64(&self) -> Option<Body> {
         let mut body = self.decoded_from_base64()?;
         if let Some(loss) = self.loss {
@@ -253,7 +253,7 @@ impl Body {
         Some(Body::exact(standard_base64(self.text()?)?, layers).at(self.path.as_str()))
     }
 
-    /// The body with the bytes that were sent, when its tool printed it so; what is said to be base64 and is none keeps its loss.
+    /// The exact body, given the encoding that the tool used. If base64 decoding fails, the body keeps its bytes and its loss.
     pub(crate) fn printed_as(&self, encoding: BodyEncoding) -> Body {
         let exact = match encoding {
             BodyEncoding::Text => {
@@ -312,7 +312,7 @@ impl Digest {
 }
 
 pub(crate) fn any_base64(text: &str) -> Option<Vec<u8>> {
-    // Brought to one form, so that one decoder is enough.
+    // Convert to padded standard base64, so that one decoder is enough.
     let mut plain = if text.contains(['-', '_']) {
         if text.contains(['+', '/']) {
             return None;

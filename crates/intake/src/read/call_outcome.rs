@@ -1,4 +1,4 @@
-//! Holds tool calls that succeeded, were rejected or cancelled, or duplicate a call that succeeded.
+//! Classifies tool call results, so that calls that succeeded, were rejected or cancelled, or duplicate a success are not redriven.
 //!
 //! Some APIs have no error flag, so a result counts as a success unless it is flagged or worded as an error.
 
@@ -9,7 +9,7 @@ use crate::read::veto::Veto;
 use crate::{CallOutcome, Found};
 use std::collections::BTreeMap;
 
-/// How frameworks tell the model that a person refused a call.
+/// Phrases that frameworks send to the model when the user rejects a call.
 const REJECTIONS: [&str; 6] = [
     "was not approved",
     "user rejected",
@@ -22,13 +22,13 @@ const REJECTIONS: [&str; 6] = [
 const ERROR_PREFIXES: [&str; 8] =
     ["error", "an error occurred", "mcp error", "exception", "traceback", "failed", "timeout", "timed out"];
 
-/// How many wrappers around a result's text are opened.
+/// The maximum number of wrapper objects to unwrap around a result's text.
 const MAX_DEPTH: usize = 4;
 
 /// Members that hold a result's text, or a wrapper around it.
 const TEXT_FIELDS: [&str; 3] = ["output", "content", "text"];
 
-/// The same for a result whose outcome is stated. In other results these can be a successful tool's own data.
+/// [`TEXT_FIELDS`] plus fields that are read only if the result states its outcome. Otherwise they may be a tool's normal output.
 const ERROR_FIELDS: [&str; 7] = ["output", "content", "text", "errorText", "value", "reason", "result"];
 
 /// The outcome that a tool result shows, with its text unless it is a success.

@@ -34,7 +34,7 @@ pub struct Export<'a> {
     duplicates: BTreeMap<u32, Veto>,
 }
 
-/// What is known once an export has been read to its end.
+/// The layout and system of an export, known once all of it has been read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct ExportSummary {
@@ -140,7 +140,7 @@ impl<'a> Export<'a> {
             None if piece.text.starts_with('{') => Some(Object::of(&piece.text, "").ok_or(Flaw::NotJson)?),
             object => object,
         }
-        .map(lambda_event::spelled);
+        .map(lambda_event::ignore_case_if_camel);
         let carried = object.as_ref().and_then(sqs::wire_text);
         let item = match object {
             Some(object) => Item::from_json(object, carried.as_ref()),
@@ -149,18 +149,18 @@ impl<'a> Export<'a> {
         let (detection, family) = recognize(&item, self.system).ok_or(Flaw::NotRecognized)?;
         let mut message = (family.read)(&item, place).ok_or(Flaw::NotOfTheWantedFormat)?;
         if let Some(object) = item.json() {
-            families::warn_of_repeated(object, &mut message);
+            families::warn_duplicate_keys(object, &mut message);
             lambda_event::add_queue(object, &mut message);
         }
         if piece.is_damaged || self.source.invalid_at.is_some() && piece.text.contains('\u{fffd}') {
-            message.lose_replaced();
+            message.mark_replacement_loss();
         }
         families::interruption::check_failure(&mut message);
         if message.vetoed(Veto::NotDead).is_some() {
             message.put_aside = None;
         }
-        inside::look(&mut message, item.into_carried());
-        message.share_doubts();
+        inside::scan_body(&mut message, item.into_sqs_body());
+        message.propagate_id_warnings();
         if let Some(veto) = self.duplicates.get(&place.number) {
             message.veto(*veto, message.body().map(|body| body.path.clone()));
         }
@@ -183,7 +183,7 @@ impl<'a> Export<'a> {
                 .and_then(|range| leading_number(&self.text()[range.end..]))
                 .map(Into::into),
         };
-        score.is_some_and(|score| sidekiq::take_score(message, &score))
+        score.is_some_and(|score| sidekiq::apply_score(message, &score))
     }
 }
 

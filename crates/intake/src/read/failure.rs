@@ -1,25 +1,25 @@
-//! Why a message failed, as the export says.
+//! The failure details that an export reports for a message.
 
 use crate::read::found::Found;
 use serde::Serialize;
 
-/// Why the message failed, as the export says.
+/// Why the message failed, according to the export.
 #[derive(Clone, PartialEq, Eq, Default, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Failure {
-    /// A class, a code or a reason.
+    /// The exception class, error code or reason.
     pub class: Option<Found>,
-    /// Why no further try was made, or why the broker put it aside.
+    /// Why retries stopped, or why the broker dead-lettered the message.
     pub condition: Option<Found>,
-    /// Words of the failing program.
+    /// The error message.
     pub message: Option<Found>,
-    /// Its stack.
+    /// The stack trace.
     pub stack: Option<Found>,
-    /// Who says it.
+    /// The component that reported the failure.
     pub told_by: Option<Teller>,
 }
 
-/// Who says why a message failed.
+/// The component that reported a failure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -28,6 +28,6 @@ pub enum Teller {
     Consumer,
     /// The broker.
     Broker,
-    /// What carries messages from the broker to the consumer.
+    /// The service that delivers messages to the consumer, such as EventBridge.
     Transport,
 }

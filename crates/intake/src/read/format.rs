@@ -114,15 +114,15 @@ open_ids! {
     }
 }
 
-/// What kind of thing a record is.
+/// The kind of record: a message, a pointer to one, or other failure data.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Nature {
     /// A message or job.
     Message,
-    /// It only names where the messages are.
+    /// A reference to messages that are stored elsewhere.
     Pointer,
-    /// It tells of work that failed and is no message that could be sent again.
+    /// A report of failed work, such as a log line, that cannot be redriven.
     Related,
 }

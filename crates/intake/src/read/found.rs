@@ -1,19 +1,19 @@
-//! A text and the path of the field that holds it.
+//! Field values paired with the path where they were found.
 
 use crate::read::json::{Object, Scalar};
 use serde::Serialize;
 
-/// A text and the path of the field that holds it.
+/// A field's value and its path.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Found {
     /// The field's text.
     pub value: String,
-    /// The path of the field in the record; `body` begins a path inside the body.
+    /// The path of the field in the record. Paths inside the message body start with `body`.
     pub path: String,
 }
 
-/// Where a field stands.
+/// The part of a message that contains a field.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -27,7 +27,7 @@ pub enum FoundIn {
 }
 
 impl Object<'_> {
-    /// The text of a scalar that is not empty, with its path.
+    /// The value and path of the scalar member `name`; `None` if it is missing or empty.
     pub(crate) fn found(&self, name: &str) -> Option<Found> {
         self.scalar(name).filter(|scalar| !scalar.value.is_empty()).map(Found::from)
     }
@@ -37,7 +37,7 @@ impl Object<'_> {
         self.raw(name).filter(|node| node.is_null()).map(|_| self.path_of(name))
     }
 
-    /// As [`Object::found`], an empty text included.
+    /// Like [`Object::found`], but also returns an empty string.
     pub(crate) fn found_even_empty(&self, name: &str) -> Option<Found> {
         self.scalar(name).map(Found::from)
     }

@@ -1,6 +1,6 @@
-//! What a JSON body says of itself: names of the operation and of the schema, times, and names that stand twice.
+//! Scans a JSON body for operation IDs, schema names, timestamps and duplicate keys.
 //!
-//! One pass over the characters without recursion, so that neither size nor depth of a body costs more than its length.
+//! The scan is a single pass without recursion, so its cost is linear in the body's length at any nesting depth.
 
 use crate::decide::body_time::BodyTime;
 use crate::read::body::{Body, Loss};
@@ -8,13 +8,13 @@ use crate::read::json::{Node, Object, duplicates};
 use crate::read::local_time::Readings;
 use crate::read::message::Content;
 use crate::read::message::MIN_PLAUSIBLE_TIME;
-use crate::read::recognize::Carried;
+use crate::read::recognize::SqsBody;
 use crate::read::time::read_time;
 use crate::{Candidate, Doubt, Found, FoundIn, Message, Schema, System, WarningCode};
 use scanner::{Parts, Scanner, unescape};
 use std::borrow::Cow;
 
-/// Names of an operation, in lower case without `_` and `-`; the likelier first.
+/// Keys that may hold an operation ID, most likely first. They are in lowercase, without `_` and `-`.
 const OPERATIONS: [&str; 9] = [
     "operationid",
     "idempotencykey",
@@ -27,7 +27,7 @@ const OPERATIONS: [&str; 9] = [
     "id",
 ];
 
-/// Where the mere `id` stands among them.
+/// The index of the generic `id` key in [`OPERATIONS`].
 const ID: usize = OPERATIONS.len() - 1;
 
 const SCHEMAS: [&str; 5] = ["schema", "schemaversion", "schemaname", "eventtype", "messagetype"];
@@ -44,60 +44,60 @@ const TIMES: [&str; 9] = [
     "time",
 ];
 
-/// The longest name of a member that is looked at.
-const LONGEST_NAME: usize = 24;
+/// Longer keys are not matched against the tables.
+const MAX_KEY_BYTES: usize = 24;
 
-/// How deep a name may lie to be offered; a person can still choose a deeper one by its path.
-const DEEPEST: usize = 4;
+/// The maximum nesting depth of a suggested field. The user can still select a deeper field by its path.
+const MAX_FIELD_DEPTH: usize = 4;
 
-/// The most names that are offered, and the most doubled ones that are told.
-const MOST: usize = 16;
+/// The maximum number of findings of each kind: operation IDs, schemas, timestamps and duplicate keys.
+const MAX_FINDINGS: usize = 16;
 
-/// The most objects and lists that lie in one another and are looked through.
-const MOST_LEVELS: usize = 128;
+/// The scan stops at this nesting depth.
+const MAX_SCAN_DEPTH: usize = 128;
 
-/// The longest that all names of a path may be together.
-const LONGEST: usize = 512;
+/// The maximum total length of the keys in a reported path, in bytes.
+const MAX_PATH_BYTES: usize = 512;
 
-/// How deep a mere `id` may lie.
-const NEAR: usize = 2;
+/// The maximum nesting depth at which a generic `id` is suggested.
+const MAX_ID_DEPTH: usize = 2;
 
-/// The most of them.
-const FEW: usize = 4;
+/// The maximum number of generic `id` fields to suggest.
+const MAX_IDS: usize = 4;
 
-/// A body is sent a little after it is written; more than this is another clock.
-const A_MINUTE: i64 = 60_000_000;
+/// One minute in microseconds: the normal gap allowed between a timestamp in the body and the time the message was sent.
+const ONE_MINUTE: i64 = 60_000_000;
 
-/// Adds to a record what its body says. A body that is the `carried` text is not scanned again.
-pub(crate) fn look(record: &mut Message, carried: Option<Carried<'_>>) {
+/// Adds the body's operation IDs, schemas, timestamps and warnings to `record`. Reuses the scan of `carried` if it is the body.
+pub(crate) fn scan_body(record: &mut Message, carried: Option<SqsBody<'_>>) {
     let Content::Body(body) = &record.body else { return };
     let carried = carried.filter(|it| it.text.value.as_bytes() == body.bytes);
     let Some(text) = carried.as_ref().map(|it| &*it.text.value).or_else(|| body.text()) else {
         return record.warn(WarningCode::BODY_IS_NOT_UTF8, "body");
     };
     let has_replacements = text.contains('\u{fffd}');
-    let is_half_a_pair = body.loss == Some(Loss::LoneSurrogate);
-    let inside = carried.and_then(|it| it.inside).unwrap_or_else(|| Inside::of(text));
-    if is_half_a_pair {
+    let has_lone_surrogate = body.loss == Some(Loss::LoneSurrogate);
+    let inside = carried.and_then(|it| it.inside).unwrap_or_else(|| BodyScan::of(text));
+    if has_lone_surrogate {
         record.warn(WarningCode::LONE_SURROGATE, "body");
     } else if has_replacements {
         record.warn(WarningCode::REPLACEMENT_CHARACTERS, "body");
     }
-    for path in inside.doubled {
+    for path in inside.duplicate_paths {
         record.warn(WarningCode::DUPLICATE_MEMBER, path);
     }
-    let likelier = |mut list: Vec<(usize, usize, Found)>| {
+    let ranked = |mut list: Vec<(usize, usize, Found)>| {
         list.sort_by_key(|(first, second, _)| (*first, *second));
         list.into_iter().map(|(.., found)| found)
     };
-    let candidates = likelier(inside.operations).map(|found| Candidate {
+    let candidates = ranked(inside.operations).map(|found| Candidate {
         value: found.value,
         path: found.path,
         found_in: FoundIn::Body,
         warning: None,
     });
     record.operations.splice(0..0, candidates);
-    let schemas = likelier(inside.schemas).map(|found| Schema::of(found, FoundIn::Body));
+    let schemas = ranked(inside.schemas).map(|found| Schema::of(found, FoundIn::Body));
     record.schemas.splice(0..0, schemas);
     let created = record.clocks.created.as_ref();
     if let Some(created) = created.filter(|_| record.system == System::SQS)
@@ -105,7 +105,7 @@ pub(crate) fn look(record: &mut Message, carried: Option<Carried<'_>>) {
             .times
             .iter()
             .min_by_key(|it| it.earliest)
-            .filter(|it| it.earliest + A_MINUTE < created.micros_since_epoch)
+            .filter(|it| it.earliest + ONE_MINUTE < created.micros_since_epoch)
     {
         record.warn(WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY, time.path.clone());
     }
@@ -113,14 +113,14 @@ pub(crate) fn look(record: &mut Message, carried: Option<Carried<'_>>) {
     record.body_times.retain(|it| it.earliest >= MIN_PLAUSIBLE_TIME);
 }
 
-/// Whether an object has at its top what a program calls its operation or its schema: an export has that in its body only.
+/// Whether `text` looks like a bare message body. Export records never have an operation ID or schema key at the top level.
 pub(crate) fn is_body(text: &str) -> bool {
     let names = |name: &str| {
-        let name = Plain::of(name);
+        let name = NormalizedKey::of(name);
         name.among(&SCHEMAS).is_some() || name.among(&OPERATIONS).is_some_and(|rank| rank != ID)
     };
     let object = Node::first(text).ok().and_then(|(it, _)| it.object(""));
-    object.is_some_and(|object| object.members().any(|(name, _)| name.len() <= LONGEST_NAME && names(name)))
+    object.is_some_and(|object| object.members().any(|(name, _)| name.len() <= MAX_KEY_BYTES && names(name)))
 }
 
 /// The scalar at a path inside a JSON body, such as `detail.operation_id` or `[1].id`.
@@ -142,16 +142,15 @@ pub(crate) fn scalar_at(body: &Body, path: &str) -> Option<String> {
     node.scalar().map(Cow::into_owned)
 }
 
-/// A name of at most 64 bytes in lower case without `_` and `-`, as the tables have it; it is made of each member of each body, so
-/// it takes no memory of its own.
-struct Plain {
+/// A key in lowercase without `_` and `-`, cut to 64 bytes. One is built for every key in every body, so it avoids allocating.
+struct NormalizedKey {
     bytes: [u8; 64],
     length: usize,
 }
 
-impl Plain {
+impl NormalizedKey {
     fn of(name: &str) -> Self {
-        let mut plain = Plain { bytes: [0; 64], length: 0 };
+        let mut plain = NormalizedKey { bytes: [0; 64], length: 0 };
         let letters = name.bytes().filter(|it| !matches!(it, b'_' | b'-'));
         for (place, letter) in plain.bytes.iter_mut().zip(letters) {
             *place = letter.to_ascii_lowercase();
@@ -169,14 +168,14 @@ impl Plain {
     }
 }
 
-/// What a header or attribute that a program set says of the operation, the schema and the trace.
-pub(crate) fn look_at_header(record: &mut Message, name: &str, found: Found) {
-    // RabbitMQ's management interface was seen to print a null as this word.
+/// Records a producer's header or attribute if it holds an operation ID, a schema name or a trace ID.
+pub(crate) fn read_producer_header(record: &mut Message, name: &str, found: Found) {
+    // RabbitMQ's management API can print null as "undefined".
     if found.value.is_empty() || found.value == "undefined" || name.len() > 64 {
         return;
     }
-    let plain = Plain::of(name);
-    // `id` is what most brokers call their own.
+    let plain = NormalizedKey::of(name);
+    // Skip `id`: most brokers use that name for their own message ID.
     let offered = plain.among(&OPERATIONS).filter(|rank| *rank != ID);
     if plain.is("traceparent") || plain.is("diagnosticid") {
         record.trace_id.get_or_insert(found);
@@ -188,51 +187,51 @@ pub(crate) fn look_at_header(record: &mut Message, name: &str, found: Found) {
     }
 }
 
-/// What a body says.
+/// The results of scanning a body.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct Inside {
-    /// By the likelihood of the name, then by depth.
+pub(crate) struct BodyScan {
+    /// Operation ID candidates, each after its sort key: rank in [`OPERATIONS`], then depth.
     operations: Vec<(usize, usize, Found)>,
-    /// By depth, then by the likelihood of the name.
+    /// Schema names, each after its sort key: depth, then rank in [`SCHEMAS`].
     schemas: Vec<(usize, usize, Found)>,
     times: Vec<BodyTime>,
-    doubled: Vec<String>,
+    duplicate_paths: Vec<String>,
 }
 
-/// The pass over a body, and where in it the reading stands.
+/// The visitor that scans a body, with its current position.
 #[derive(Default)]
-struct Pass<'a> {
-    inside: Inside,
-    /// The objects and lists that are open.
+struct BodyVisitor<'a> {
+    inside: BodyScan,
+    /// The stack of open objects and arrays.
     levels: Vec<Level>,
-    /// The names so far in each object that is open, the outermost first.
+    /// The keys seen so far in all open objects, outermost first.
     names: Vec<Cow<'a, str>>,
-    /// It lay so deep that nothing further is looked at.
-    is_over: bool,
+    /// Whether the depth limit was reached. The rest of the body is then ignored.
+    is_too_deep: bool,
 }
 
-/// An object or list that is open, and where in it the reading stands.
+/// An open object or array, and the current position in it.
 struct Level {
     is_object: bool,
-    /// How many names there were before its own.
+    /// The index in `names` at which this level's keys start.
     names_before: usize,
-    /// Where the name of its present member stands among the names.
+    /// The index in `names` of the current member's key.
     name: usize,
     index: usize,
 }
 
-impl<'a> Parts<'a> for Pass<'a> {
+impl<'a> Parts<'a> for BodyVisitor<'a> {
     fn open(&mut self, is_object: bool) {
-        // So deep lies nothing that a person names, and each level costs memory.
-        self.is_over |= self.levels.len() == MOST_LEVELS;
-        if !self.is_over {
+        // Each level costs memory, and no useful field is nested this deep.
+        self.is_too_deep |= self.levels.len() == MAX_SCAN_DEPTH;
+        if !self.is_too_deep {
             let names = self.names.len();
             self.levels.push(Level { is_object, names_before: names, name: names, index: 0 });
         }
     }
 
     fn name(&mut self, raw: &'a str) {
-        if let Some(level) = self.levels.last_mut().filter(|_| !self.is_over) {
+        if let Some(level) = self.levels.last_mut().filter(|_| !self.is_too_deep) {
             level.name = self.names.len();
             self.names.push(unescape(raw).value);
         }
@@ -246,20 +245,21 @@ impl<'a> Parts<'a> for Pass<'a> {
 
     fn scalar(&mut self, raw: &'a str, is_string: bool) {
         let depth = self.levels.len();
-        let Some(level) = self.levels.last().filter(|it| depth <= DEEPEST && it.is_object && !self.is_over)
+        let Some(level) =
+            self.levels.last().filter(|it| depth <= MAX_FIELD_DEPTH && it.is_object && !self.is_too_deep)
         else {
             return;
         };
         let name = &self.names[level.name];
-        if name.len() > LONGEST_NAME || (!is_string && raw.starts_with(['t', 'f', 'n'])) {
+        if name.len() > MAX_KEY_BYTES || (!is_string && raw.starts_with(['t', 'f', 'n'])) {
             return;
         }
-        let name = Plain::of(name);
+        let name = NormalizedKey::of(name);
         let value = || if is_string { unescape(raw).value } else { Cow::Borrowed(raw) };
-        // A path is only written where it is offered: a long one, asked for again and again, would cost more than the body.
+        // Build the path only for a field that is kept. Building a long path for every field would make the scan quadratic.
         let found = |it: &Self| {
             let value = value();
-            let is_short = !value.is_empty() && value.len() <= 512 && it.is_near();
+            let is_short = !value.is_empty() && value.len() <= 512 && it.has_short_path();
             is_short.then(|| Found { value: value.into_owned(), path: it.path() })
         };
         if let Some(rank) = name.among(&OPERATIONS)
@@ -269,14 +269,14 @@ impl<'a> Parts<'a> for Pass<'a> {
             self.inside.operations.extend(found.map(|found| (rank, depth, found)));
         }
         if let Some(rank) = name.among(&SCHEMAS)
-            && self.inside.schemas.len() < MOST
+            && self.inside.schemas.len() < MAX_FINDINGS
         {
             let found = found(self);
             self.inside.schemas.extend(found.map(|found| (depth, rank, found)));
         }
         if name.among(&TIMES).is_some()
-            && self.inside.times.len() < MOST
-            && self.is_near()
+            && self.inside.times.len() < MAX_FINDINGS
+            && self.has_short_path()
             && let Some((earliest, latest)) = read_time(&value())
                 .map(|(at, _)| (at, at))
                 .or_else(|| Readings::of(&value()).map(|it| (it.earliest, it.latest)))
@@ -285,51 +285,58 @@ impl<'a> Parts<'a> for Pass<'a> {
         }
     }
 
-    /// Tells the names that stand in an object more than once.
+    /// Records the duplicate keys of the object that ends here.
     fn close(&mut self) {
-        let Some(level) = self.levels.pop_if(|_| !self.is_over) else { return };
+        let Some(level) = self.levels.pop_if(|_| !self.is_too_deep) else { return };
         let names = &self.names[level.names_before..];
         for name in duplicates(names, |name| name) {
-            if self.inside.doubled.len() < MOST && self.is_near() && name.len() <= LONGEST {
+            if self.inside.duplicate_paths.len() < MAX_FINDINGS
+                && self.has_short_path()
+                && name.len() <= MAX_PATH_BYTES
+            {
                 let path = format!("{}.{name}", self.path());
-                self.inside.doubled.push(path);
+                self.inside.duplicate_paths.push(path);
             }
         }
         self.names.truncate(level.names_before);
     }
 }
 
-impl Inside {
+impl BodyScan {
     /// Scans a JSON object once for both its members and its identifying fields.
     pub(crate) fn with_object<'a>(text: &'a str, path: &str) -> Option<(Self, Object<'a>)> {
-        let mut pass = Pass::default();
+        let mut pass = BodyVisitor::default();
         let object = Object::visiting(text, path.to_owned(), &mut pass)?;
         Some((pass.inside, object))
     }
 
-    /// Nothing, when the text is not JSON.
+    /// Scans `text`. The result is empty if `text` is not JSON.
     fn of(text: &str) -> Self {
-        let mut pass = Pass::default();
+        let mut pass = BodyVisitor::default();
         let mut scanner = Scanner::of(text);
         let is_json = scanner.parts(&mut pass).is_ok() && scanner.peek().is_none();
-        if is_json { pass.inside } else { Inside::default() }
+        if is_json { pass.inside } else { BodyScan::default() }
     }
 }
 
-impl Pass<'_> {
-    /// Whether one more candidate is taken: a mere `id` only near the top, so that many of them leave room for a better name.
+impl BodyVisitor<'_> {
+    /// Whether to keep another candidate. Generic `id` keys have their own limits, so they cannot crowd out a better key.
     fn has_room(&self, rank: usize, depth: usize) -> bool {
         let ids = self.inside.operations.iter().filter(|(it, ..)| *it == ID).count();
-        if rank == ID { depth <= NEAR && ids < FEW } else { self.inside.operations.len() - ids < MOST }
+        if rank == ID {
+            depth <= MAX_ID_DEPTH && ids < MAX_IDS
+        } else {
+            self.inside.operations.len() - ids < MAX_FINDINGS
+        }
     }
 
-    /// The names that lead here.
-    fn way(&self) -> impl Iterator<Item = &str> {
+    /// The keys on the path to the current value.
+    fn path_keys(&self) -> impl Iterator<Item = &str> {
         self.levels.iter().filter(|level| level.is_object).map(|level| self.names[level.name].as_ref())
     }
 
-    fn is_near(&self) -> bool {
-        self.way().map(str::len).sum::<usize>() <= LONGEST
+    fn has_short_path(&self) -> bool {
+        self.path_keys().map(str::len).sum::<usize>() <= MAX_PATH_BYTES
     }
 
     fn path(&self) -> String {

@@ -1,20 +1,20 @@
-//! JSON read one level at a time: each value is the exact span of the text it came from, and nothing is merged or rounded.
+//! A lazy JSON parser that reads one level at a time. Each value is a slice of the source text, so numbers are never rounded.
 //!
-//! It keeps duplicate names, and does not recurse, so no depth of a paste can use up the stack.
+//! Duplicate keys are kept. The parser does not recurse, so deep nesting cannot overflow the stack.
 
 use scanner::{Mistake, Parts, Scanner, Text, plain, unescape};
 use std::borrow::Cow;
 
-/// The most members among which the spelling of a name is searched for.
-const MOST_SEARCHED: usize = 64;
+/// In an object with more members than this, [`Object::path_of`] does not look up a key's original case.
+const MAX_SEARCHED_MEMBERS: usize = 64;
 
-/// One value: its characters as they stand in the text, without the white space around it.
+/// A JSON value: a slice of the source text, without surrounding whitespace.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Node<'a> {
     text: &'a str,
 }
 
-/// The members of one object in the order of the text, equal names included.
+/// A JSON object's members in source order, including duplicate keys.
 #[derive(Clone, Debug)]
 pub(crate) struct Object<'a> {
     members: Vec<(Cow<'a, str>, Node<'a>)>,
@@ -37,24 +37,24 @@ impl<'a> Node<'a> {
     pub(crate) const NULL: Node<'static> = Node { text: "null" };
     pub(crate) const TRUE: Node<'static> = Node { text: "true" };
 
-    /// The one value of a whole text; `None` when it is not JSON.
+    /// Parses `text` as exactly one JSON value; `None` if it is invalid.
     pub(crate) fn of(text: &'a str) -> Option<Self> {
         let mut scanner = Scanner::of(text);
         let value = scanner.value().ok()?;
         scanner.peek().is_none().then_some(Node { text: value })
     }
 
-    /// The value that a text begins with, and where it ends; another may follow.
+    /// Parses the first value in `text`, and returns it with its end offset. More text may follow.
     pub(crate) fn first(text: &'a str) -> Result<(Self, usize), Mistake> {
         scanner::first(text).map(|(value, end)| (Node { text: value }, end))
     }
 
-    /// The characters of the value.
+    /// The value's source text.
     pub(crate) fn span(self) -> &'a str {
         self.text
     }
 
-    /// Where the value begins in `text`, in bytes; `text` must be the one it was read from.
+    /// The value's byte offset in `text`, which must be the string that it was parsed from.
     pub(crate) fn offset_in(self, text: &str) -> usize {
         self.text.as_ptr() as usize - text.as_ptr() as usize
     }
@@ -71,7 +71,7 @@ impl<'a> Node<'a> {
         self.text.starts_with('"')
     }
 
-    /// A string's value.
+    /// The unescaped string; `None` if the value is not a string.
     pub(crate) fn text(self) -> Option<Text<'a>> {
         self.text.strip_prefix('"')?.strip_suffix('"').map(unescape)
     }
@@ -91,12 +91,12 @@ impl<'a> Node<'a> {
         Some(items)
     }
 
-    /// The members of an object that stands at `path`.
+    /// Parses the value as an object. `path` is its location, used as the prefix of its members' paths.
     pub(crate) fn object(self, path: impl Into<String>) -> Option<Object<'a>> {
         if !self.is_object() {
             return None;
         }
-        Object::begun(&mut Scanner::of(self.text), path.into(), &mut ()).ok()
+        Object::parse(&mut Scanner::of(self.text), path.into(), &mut ()).ok()
     }
 
     /// A string's value, a number's digits, `true` or `false`; `None` for null, an array or an object.
@@ -110,7 +110,7 @@ impl<'a> Node<'a> {
 }
 
 impl Node<'_> {
-    /// Writes the value as it stands, without the white space between its parts: every digit and escape stays.
+    /// Appends the value to `text` without whitespace between tokens. Digits and escapes are preserved.
     pub(crate) fn write(self, text: &mut String) {
         let mut rest = self.text;
         while let Some(at) = rest.find('"') {
@@ -128,7 +128,7 @@ impl Node<'_> {
     }
 }
 
-/// Writes a text as a JSON string.
+/// Appends `value` to `text` as a quoted, escaped JSON string.
 pub(crate) fn write_string(value: &str, text: &mut String) {
     text.push('"');
     let mut rest = value;
@@ -156,7 +156,7 @@ pub(crate) fn write_string(value: &str, text: &mut String) {
 }
 
 impl<'a> Object<'a> {
-    /// The object that is a whole text.
+    /// Parses `text` as exactly one JSON object, located at `path`.
     pub(crate) fn of(text: &'a str, path: impl Into<String>) -> Option<Self> {
         Object::visiting(text, path.into(), &mut ())
     }
@@ -164,19 +164,19 @@ impl<'a> Object<'a> {
     /// As [`Object::of`], and reports every nested value to `visitor` in the same pass.
     pub(crate) fn visiting(text: &'a str, path: String, visitor: &mut dyn Parts<'a>) -> Option<Self> {
         let mut scanner = Scanner::of(text);
-        let object = Object::begun(&mut scanner, path, visitor).ok()?;
+        let object = Object::parse(&mut scanner, path, visitor).ok()?;
         scanner.peek().is_none().then_some(object)
     }
 
-    /// The object that a text begins with, and where it ends; anything may follow.
+    /// Parses the object at the start of `text`, and returns it with its end offset. More text may follow.
     pub(crate) fn first(text: &'a str) -> Result<(Self, usize), Mistake> {
         let mut scanner = Scanner::of(text);
-        let object = Object::begun(&mut scanner, String::new(), &mut ())?;
+        let object = Object::parse(&mut scanner, String::new(), &mut ())?;
         Ok((object, scanner.at()))
     }
 
-    /// Reads an object and stops behind it.
-    fn begun(scanner: &mut Scanner<'a>, path: String, visitor: &mut dyn Parts<'a>) -> Result<Self, Mistake> {
+    /// Parses an object and leaves the scanner just after it.
+    fn parse(scanner: &mut Scanner<'a>, path: String, visitor: &mut dyn Parts<'a>) -> Result<Self, Mistake> {
         scanner.peek();
         let from = scanner.at();
         let mut members = Vec::with_capacity(8);
@@ -203,12 +203,12 @@ impl<'a> Object<'a> {
         Ok(Object { members, path, text: scanner.since(from), ignores_case: false, name_lengths })
     }
 
-    /// The same object, whose names are also found in other letters: some tools print a record's names in small ones.
+    /// Makes key lookups case-insensitive, because some tools change the case of field names.
     pub(crate) fn ignoring_case(self) -> Self {
         Object { ignores_case: true, ..self }
     }
 
-    /// Whether a name is there, in whatever letters.
+    /// Whether the object has the key `name`, ignoring ASCII case.
     pub(crate) fn has_in_any_case(&self, name: &str) -> bool {
         self.members.iter().any(|(it, _)| it.eq_ignore_ascii_case(name))
     }
@@ -222,13 +222,13 @@ impl<'a> Object<'a> {
         name == wanted || (self.ignores_case && name.eq_ignore_ascii_case(wanted))
     }
 
-    /// The path of a member, as the text spells its name.
+    /// The path of a member, with the key spelled as in the source text.
     pub(crate) fn path_of(&self, name: &str) -> String {
         let mut names = self.members.iter().rev().map(|(it, _)| it.as_ref());
-        // A path is asked for of each member: among many, each search would cost as much as all of them.
-        let is_searched = self.ignores_case && self.members.len() <= MOST_SEARCHED;
+        // Callers request the path of every member, so searching a large object each time would be quadratic.
+        let is_searched = self.ignores_case && self.members.len() <= MAX_SEARCHED_MEMBERS;
         let name = if is_searched { names.find(|it| self.is(it, name)).unwrap_or(name) } else { name };
-        // A name with a dot of its own would make the path ambiguous.
+        // Quote a key that contains a dot, which would make the path ambiguous.
         match self.path.as_str() {
             "" => name.to_owned(),
             path if name.bytes().any(|it| it == b'.') => format!("{path}['{name}']"),
@@ -246,12 +246,12 @@ impl<'a> Object<'a> {
         self.members.iter().map(|(name, node)| (name.as_ref(), *node))
     }
 
-    /// The member of this name that is not null; of equal names the last, which is the one that most parsers keep.
+    /// The member `name`, unless it is null. For duplicate keys the last one wins, as in most parsers.
     pub(crate) fn get(&self, name: &str) -> Option<Node<'a>> {
         self.raw(name).filter(|node| !node.is_null())
     }
 
-    /// As [`Object::get`], null included.
+    /// Like [`Object::get`], but also returns null.
     #[inline]
     pub(crate) fn raw(&self, name: &str) -> Option<Node<'a>> {
         if self.name_lengths & length_bit(name) == 0 {
@@ -270,7 +270,7 @@ impl<'a> Object<'a> {
         self.raw(name).is_some()
     }
 
-    /// A member that is an object.
+    /// The member `name`, if it is an object.
     pub(crate) fn object(&self, name: &str) -> Option<Object<'a>> {
         let object = self.get(name)?.object(self.path_of(name))?;
         Some(Object { ignores_case: self.ignores_case, ..object })
@@ -281,12 +281,12 @@ impl<'a> Object<'a> {
         Some(Scalar { value: node.scalar()?, path: self.path_of(name), is_string: node.is_string() })
     }
 
-    /// The value of a scalar that is not empty.
+    /// The value of the scalar member `name`; `None` if it is missing or empty.
     pub(crate) fn value(&self, name: &str) -> Option<Cow<'a, str>> {
         self.get(name)?.scalar().filter(|value| !value.is_empty())
     }
 
-    /// The names that stand more than once, each once.
+    /// The distinct keys that occur more than once.
     pub(crate) fn repeated(&self) -> Vec<&str> {
         duplicates(&self.members, |(name, _)| name)
     }
@@ -314,7 +314,7 @@ mod tests {
     use super::{Node, Object};
 
     #[test]
-    fn a_member_is_the_span_of_the_text_and_equal_names_stay() {
+    fn members_keep_source_text_and_duplicate_keys() {
         let object = Object::of(r#" {"a": 1.0, "b\u0020": {"x" : 1E400}, "a":-0 } "#, "").unwrap();
         let spans: Vec<_> = object.members().map(|(name, node)| (name.to_owned(), node.span())).collect();
         assert_eq!(spans, [("a".into(), "1.0"), ("b ".into(), r#"{"x" : 1E400}"#), ("a".to_owned(), "-0")]);
@@ -323,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_is_written_without_white_space_and_with_every_digit() {
+    fn write_drops_whitespace_and_keeps_every_digit() {
         let mut text = String::new();
         let pasted = "{ \"a b\" :\n [1.0, 9007199254740993],\t\"c\\\\\":\"x \\\" y\" }";
         Node::of(pasted).unwrap().write(&mut text);
@@ -331,7 +331,7 @@ mod tests {
     }
 
     #[test]
-    fn depth_costs_no_stack() {
+    fn deep_nesting_does_not_overflow_the_stack() {
         let deep = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));
         assert_eq!(Node::of(&deep).unwrap().items().unwrap()[0].span().len(), deep.len() - 2);
     }

@@ -1,4 +1,4 @@
-//! Values as Python, Ruby, JavaScript and Elixir print them, put as JSON: their texts are escaped, so that no byte of a body is lost.
+//! Converts Python, Ruby, JavaScript and Elixir literals to JSON. Their strings are escaped, so no byte of a body is lost.
 
 use crate::ReadErrorCode;
 use crate::read::json::write_string;
@@ -7,7 +7,7 @@ use crate::read::paste::{self, Piece};
 use crate::read::reading::{Flaw, Form};
 use std::borrow::Cow;
 
-/// The records of a printed value; `None` when the text is none, or a part of it was left out or cannot be put as JSON.
+/// The records in a printed literal; `None` if `text` is not a literal, has elided parts or cannot be converted to JSON.
 pub(crate) fn pieces(text: &str) -> Option<(Form, Vec<Piece<'_>>)> {
     let start = text.len() - text.trim_start().len();
     match value(text)? {
@@ -18,7 +18,7 @@ pub(crate) fn pieces(text: &str) -> Option<(Form, Vec<Piece<'_>>)> {
         | ReadErrorCode::ELIXIR_VALUE => {
             let json = json(&text[start..])?;
             let (form, pieces) = paste::split_json(&json);
-            // Where a record stands in the paste is known of the whole value only.
+            // Offsets in the converted JSON do not map back to the input, so each record gets the location of the whole literal.
             let own = |piece: Piece<'_>| Piece {
                 text: Cow::Owned(piece.text.into_owned()),
                 offset: start,
@@ -31,7 +31,7 @@ pub(crate) fn pieces(text: &str) -> Option<(Form, Vec<Piece<'_>>)> {
     }
 }
 
-/// The jobs of Sidekiq's entries, each with its score behind it, as redis-cli has them.
+/// Extracts each job, followed by its score, from inspected Sidekiq entries. This is the order that redis-cli prints.
 fn entries(text: &str) -> Option<Vec<Piece<'_>>> {
     const VALUE: &str = "@value=\"";
     let mut pieces = Vec::new();
@@ -50,7 +50,7 @@ fn entries(text: &str) -> Option<Vec<Piece<'_>>> {
     (!pieces.is_empty()).then_some(pieces)
 }
 
-/// A printed value as JSON; whether it is one is seen when it is read.
+/// Converts a literal to JSON, token by token. The result is not validated until it is parsed.
 fn json(text: &str) -> Option<String> {
     let mut json = String::with_capacity(text.len());
     let mut at = 0;
@@ -69,25 +69,25 @@ fn json(text: &str) -> Option<String> {
             }
             '(' => json.push('['),
             ')' => json.push(']'),
-            // Python ends a tuple of one so, and JavaScript a long list.
+            // Drop a trailing comma, as in a one-element Python tuple or a long JavaScript array.
             ',' if rest.trim_start().starts_with([')', ']', '}']) => {}
-            // A map of Elixir, or a struct with its name.
+            // An Elixir map, or a struct with its module name.
             '%' => {
                 let is_name = |end: &usize| rest[..*end].split('.').all(|it| word(it) == it.len());
                 at += rest.find('{').filter(is_name)?;
             }
-            // A time of Elixir, as `~U[2026-03-14 11:00:00Z]`.
+            // An Elixir time sigil, such as `~U[2026-03-14 11:00:00Z]`.
             '~' if rest.get(1..2) == Some("[") => {
                 let (value, _) = rest[2..].split_once(']')?;
                 write_string(value, &mut json);
                 at += value.len() + 3;
             }
-            // What Elixir cannot write as a value, as `#PID<0.1.0>`.
+            // An Elixir value that has no literal form, such as `#PID<0.1.0>`.
             '#' if rest.starts_with(|it: char| it.is_ascii_uppercase()) => {
                 json.push_str("null");
                 at += rest.find('>')? + 1;
             }
-            // A symbol of Ruby or Elixir.
+            // A Ruby symbol or an Elixir atom.
             ':' if rest.starts_with(|it: char| it.is_ascii_alphabetic()) => {
                 let length = word(rest);
                 quote(&rest[..length], &mut json);
@@ -101,12 +101,12 @@ fn json(text: &str) -> Option<String> {
                 let (word, after) = text[from..].split_at(length);
                 at = from + length;
                 match word {
-                    // Bytes of Python.
+                    // The prefix of a Python bytes literal.
                     "b" if after.starts_with(['"', '\'']) => {}
                     // The exponent of a number.
                     "e" => json.push('e'),
                     _ if after.starts_with(':') => quote(word, &mut json),
-                    // A name of Elixir can end in a question mark.
+                    // An Elixir key can end in a question mark.
                     _ if after.starts_with("?:") => {
                         quote(word, &mut json);
                         at += 1;
@@ -122,7 +122,7 @@ fn json(text: &str) -> Option<String> {
     Some(json)
 }
 
-/// How long a name is.
+/// The length of the identifier at the start of `text`.
 fn word(text: &str) -> usize {
     text.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || *byte == b'_').count()
 }
@@ -133,8 +133,8 @@ fn quote(word: &str, json: &mut String) {
     json.push('"');
 }
 
-/// A text up to its closing quote, and how long it is with its escapes; `None` where an escape stands for a byte that is no
-/// character.
+/// Unescapes a string up to its closing `quote`, and returns it with its length in the source. `None` if it is unterminated, or
+/// if an escape is invalid or may be a raw byte.
 fn string(text: &str, quote: char) -> Option<(String, usize)> {
     let mut value = String::new();
     let mut at = 0;
@@ -174,7 +174,7 @@ fn string(text: &str, quote: char) -> Option<(String, usize)> {
             }
         };
         let code = u32::from_str_radix(text.get(at..at + digits)?, 16).ok()?;
-        // Above 127 it is a letter in Python and JavaScript, and one byte of several in Ruby and in Python's bytes.
+        // Above 127, `\xHH` is a character in Python and JavaScript strings, but a raw byte in Ruby strings and Python bytes.
         if digits == 2 && code > 127 {
             return None;
         }

@@ -39,7 +39,7 @@ const TIMES: [(&str, bool); 5] = [
     ("%H%M%S", true),
 ];
 
-/// The years of the Thai calendar are this much higher.
+/// The offset in years of the Thai Buddhist calendar from the Gregorian one.
 const BUDDHIST_ERA: i16 = 543;
 
 /// The instants that a date can mean, in microseconds since the Unix epoch. A missing part has its latest value.
@@ -48,7 +48,7 @@ pub(crate) struct Readings {
     pub(crate) earliest: i64,
     /// Differs from `earliest` if day and month can be swapped.
     pub(crate) latest: i64,
-    /// How it was read, if it has one reading, to the second.
+    /// The timestamp format; `None` unless the text is unambiguous and precise to the second.
     unit: Option<Unit>,
 }
 

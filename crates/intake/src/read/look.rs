@@ -1,17 +1,17 @@
-//! What a text that is not JSON looks like: the tool or language that printed it, so that a refusal can name what prints JSON.
+//! Guesses which tool or language printed unreadable input, so that the error can suggest a command that exports JSON.
 
 use crate::ReadErrorCode;
 
-/// How much of a text is looked at, in bytes: its beginning tells the tool, whatever its length.
+/// How many leading bytes are inspected. The start of the input is enough to identify the tool.
 const HEAD: usize = 4096;
 
-/// What only one tool writes near the beginning of its text.
+/// Substrings that identify a tool when they occur near the start of its output.
 const MARKS: &[(&str, ReadErrorCode)] = &[
     ("ReceiptHandle", ReadErrorCode::SQS_TEXT),
     ("MESSAGES\t", ReadErrorCode::SQS_TEXT),
     ("ackId:", ReadErrorCode::GCLOUD_TEXT),
     ("ACK_ID", ReadErrorCode::GCLOUD_TEXT),
-    // What a program of Python prints of an answer.
+    // Python's printed form of a Pub/Sub pull response.
     ("received_messages {", ReadErrorCode::GCLOUD_TEXT),
     ("ack_id: \"", ReadErrorCode::GCLOUD_TEXT),
     (" on Subject ", ReadErrorCode::NATS_TEXT),
@@ -26,7 +26,7 @@ const MARKS: &[(&str, ReadErrorCode)] = &[
     ("*** 1. row ***", ReadErrorCode::DATABASE_TABLE),
 ];
 
-/// The look of a text in which no record was found; `None` when it is like none of these.
+/// The error code for input in which no record was found; `None` if the input matches no known format.
 pub(crate) fn detect(text: &str) -> Option<ReadErrorCode> {
     let head = head(text);
     let marked = || MARKS.iter().find(|(mark, _)| head.contains(mark)).map(|(_, look)| *look);
@@ -36,7 +36,7 @@ pub(crate) fn detect(text: &str) -> Option<ReadErrorCode> {
     })
 }
 
-/// The beginning of a text.
+/// The first [`HEAD`] bytes of `text` after leading whitespace.
 fn head(text: &str) -> &str {
     let text = text.trim_start();
     let mut end = text.len().min(HEAD);
@@ -46,7 +46,7 @@ fn head(text: &str) -> &str {
     &text[..end]
 }
 
-/// A value of a programming language: told by how it writes the first name.
+/// Detects a value printed by a programming language, mostly from the syntax of its first key.
 pub(crate) fn value(text: &str) -> Option<ReadErrorCode> {
     let head = head(text);
     if head.contains("#<Sidekiq::") {
@@ -63,11 +63,11 @@ pub(crate) fn value(text: &str) -> Option<ReadErrorCode> {
     if inside.strip_prefix('%').is_some_and(|map| map.trim_start_matches(is_part).starts_with('{')) {
         return Some(ReadErrorCode::ELIXIR_VALUE);
     }
-    // Google's kit for Python shows a message so, and no more than the beginning of its data.
+    // Google's Python SDK prints a message like this, and truncates its data.
     if head.starts_with("Message {\n  data: b") {
         return Some(ReadErrorCode::GCLOUD_TEXT);
     }
-    // `Job {` and the like: the class of what the console prints.
+    // The Node.js console prints the class name first, as in `Job {`.
     let class = head.lines().next().and_then(|line| line.strip_suffix(" {"));
     if class.is_some_and(|class| is_name(class) && class.starts_with(|it: char| it.is_ascii_uppercase())) {
         return Some(ReadErrorCode::JAVASCRIPT_VALUE);
@@ -80,7 +80,7 @@ pub(crate) fn value(text: &str) -> Option<ReadErrorCode> {
         return after.trim_start().starts_with("=>").then_some(ReadErrorCode::RUBY_VALUE);
     }
     if let Some(quoted) = inside.strip_prefix('\'') {
-        // JavaScript quotes a name only when it must, as `'$metadata'` in the answer of a cloud's kit.
+        // JavaScript quotes a key only when it must, such as `'$metadata'` in an AWS SDK response.
         let is_plain =
             quoted.split_once('\'').is_none_or(|(name, _)| is_name(name) && !name.starts_with('$'));
         let is_bare = |line: &str| line.trim_start().split_once(": ").is_some_and(|(name, _)| is_name(name));
@@ -92,7 +92,7 @@ pub(crate) fn value(text: &str) -> Option<ReadErrorCode> {
         });
     }
     let (name, after) = inside.split_once(':')?;
-    // From 3.4 on Ruby writes symbols so, too, but texts in double quotes.
+    // Ruby 3.4 and later also print keys as `name:`, but unlike JavaScript they use double quotes for strings.
     let is_ruby = after.starts_with(" \"");
     is_name(name).then_some(if is_ruby { ReadErrorCode::RUBY_VALUE } else { ReadErrorCode::JAVASCRIPT_VALUE })
 }
@@ -103,7 +103,7 @@ fn is_name(text: &str) -> bool {
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_$".contains(&byte))
 }
 
-/// A line that begins with a date, or with how bad it is.
+/// Detects a log line that starts with a date or a log level.
 fn log_line(head: &str) -> Option<ReadErrorCode> {
     let start = head.trim_start_matches('[');
     let date: Vec<u8> =
@@ -121,7 +121,7 @@ fn has_log_prefix(head: &str) -> bool {
         || ["time=", "ts=", "level="].iter().any(|key| line.starts_with(key))
 }
 
-/// The form by itself, where no mark tells the tool.
+/// Detects a generic layout, such as a table, CSV or YAML, when no marker identifies the tool.
 fn form(head: &str) -> Option<ReadErrorCode> {
     let mut lines = head.lines().filter(|line| !line.trim().is_empty());
     let first = lines.next()?;

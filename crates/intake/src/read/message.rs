@@ -1,10 +1,10 @@
-//! One dead letter in the form that is the same for every system: facts with the path of the field that states each.
+//! The system-independent form of a dead letter. Each value includes the path of the field that it came from.
 //!
-//! A missing fact stays missing. No count is a number of redrives, and unknown is not zero. The times (created, dead-lettered, last
-//! attempt, deleted by the broker) never replace each other.
+//! Missing values stay missing: unknown is not zero, and no attempt counter is a redrive count. The four timestamps (created,
+//! dead-lettered, last attempt, deleted by the broker) are never substituted for each other.
 //!
-//! A reader names the field that proves that a message was dead-lettered (`put_aside`). Where a live message looks the same, there is
-//! no such field, and a person says where the message was read.
+//! Each parser sets `put_aside` to the field that proves that the message was dead-lettered. If a live message would look the same,
+//! there is no such field, and the user must state which queue the export came from.
 
 use crate::decide::body_time::BodyTime;
 use crate::decide::resend::NoCommand;
@@ -29,87 +29,87 @@ use std::ops::Range;
 
 pub use crate::read::body::Body;
 
-/// The most warnings of one kind that a record has; a paste could make it repeat one without end.
-const MOST_ALIKE: usize = 16;
+/// The maximum number of warnings per code on one message. Crafted input could otherwise produce any number.
+const MAX_WARNINGS_PER_CODE: usize = 16;
 
-/// The most names that an operation may have.
-const MOST_OPERATIONS: usize = 64;
+/// The number of operation ID candidates at which [`Message::operation`] stops adding more.
+const MAX_OPERATIONS: usize = 64;
 
-/// The largest number that a screen's own numbers hold exactly.
+/// JavaScript's `Number.MAX_SAFE_INTEGER`: the largest integer that the UI can represent exactly.
 pub(crate) const LARGEST: u64 = (1 << 53) - 1;
 
 /// 2000-01-01 in microseconds. An earlier value is a duration or a placeholder, and no evidence of age.
 pub(crate) const MIN_PLAUSIBLE_TIME: i64 = 946_684_800_000_000;
 
-/// One dead letter as evidence.
+/// A dead letter, parsed from an export.
 ///
-/// It states what the paste says and where. It does *not* decide anything, and a fact that the paste does not hold is absent,
+/// It records what the export contains and where, and makes no redrive decision. A value that the export lacks is absent,
 /// never zero.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Message {
-    /// Where it stands in the paste.
+    /// The message's location in the export.
     pub place: Place,
     /// The system that wrote it.
     #[serde(rename = "format")]
     pub system: System,
-    /// Which of the system's forms it has.
+    /// The queue type, transport or export tool within that system.
     pub variant: VariantId,
-    /// What kind of thing it is.
+    /// Whether the record is a message, a pointer to one, or other failure data.
     pub nature: Nature,
-    /// What the business operation may be called; the person chooses a path once for each source.
+    /// Candidates for the business operation's ID (its idempotency key). The user selects one path per source.
     pub operations: Vec<Candidate>,
-    /// The broker's own id of the message.
+    /// The broker's message ID.
     pub broker_id: Option<Found>,
-    /// The kind of message, with its version where one is told.
+    /// The message types that the message declares, with their versions if present.
     pub schemas: Vec<Schema>,
     /// The body, or why there is none.
     #[cfg_attr(feature = "types", ts(as = "crate::Content"))]
     pub body: Content,
-    /// What a redrive must send, where that is more than the body.
+    /// The envelope around the body, if a redrive must send that instead.
     #[cfg_attr(feature = "types", ts(as = "Option<crate::Body>"))]
     pub envelope: Option<Body>,
-    /// A digest of the envelope's or else the body's bytes that the export declares.
+    /// The export's checksum of the envelope, or of the body if there is no envelope.
     pub declared_digest: Option<Digest>,
-    /// The path of the field that shows that it was put aside; absent where a message that is still live looks the same.
+    /// The path of the field that proves that the message was dead-lettered; absent if a live message would look the same.
     pub put_aside: Option<String>,
-    /// Four different times, never one.
+    /// The message's lifecycle timestamps.
     pub clocks: Clocks,
-    /// What the export counts, each with its meaning; none of it is a number of redrives.
+    /// Attempt and delivery counters, each with its meaning. None of them counts redrives.
     pub attempts: Vec<Count>,
-    /// What is known of earlier redrives.
+    /// Evidence of earlier redrives.
     pub redrives: Redrives,
-    /// Why it failed, as the export says.
+    /// Why the message failed, according to the export.
     pub failure: Failure,
-    /// Where it came from.
+    /// Where the message came from, such as its queue, topic or partition.
     pub source: Vec<Origin>,
-    /// What keeps it in order with others: a group, a session, a key.
+    /// The key that orders it with other messages: a message group, session or partition key.
     pub ordering_key: Option<Found>,
-    /// A trace that it belongs to.
+    /// The distributed tracing ID or context.
     pub trace_id: Option<Found>,
-    /// When its producer said that it would be of no more use.
+    /// The expiry time that the producer set.
     pub expires_at: Option<Time>,
-    /// What a person must know before trusting a field.
+    /// Warnings to review before relying on a field.
     pub warnings: Vec<MessageWarning>,
-    /// From when its queue counts how long it is kept.
+    /// When the queue's retention period started for this message.
     #[serde(skip)]
     pub(crate) kept_since: Option<Time>,
-    /// Whether the text around it is not shown, because it may hold secrets.
+    /// Whether excerpts omit the surrounding text, which may contain secrets.
     #[serde(skip)]
     pub(crate) is_shown_alone: bool,
-    /// Whether the key, too, is text or base64 and its tool does not say which.
+    /// Whether the ordering key, like the body, may be either text or base64.
     #[serde(skip)]
     pub(crate) is_key_in_question: bool,
-    /// What an answer of a person replaced.
+    /// The values from before the user chose a body encoding, kept so that the choice can be undone.
     #[serde(skip)]
     pub(crate) as_read: Option<Box<AsRead>>,
-    /// Properties or attributes as the command of its system takes them along; `None` where it cannot.
+    /// Extra data for the redrive command, usually properties or headers in its syntax; `None` if it cannot send them.
     #[serde(skip)]
     pub(crate) along: Option<String>,
-    /// Why no command of its system sends it as it was, whatever its gates say.
+    /// Why no command can redrive the message unchanged, even if it passes all gates.
     #[serde(skip)]
     pub(crate) no_command: Option<NoCommand>,
-    /// What the export shows against a redrive, each with the path of its field.
+    /// Evidence that forbids a redrive, each with the path of its field.
     #[serde(skip)]
     pub(crate) vetoes: Vec<(Veto, String)>,
     /// The outcome, if the message is a tool call.
@@ -135,7 +135,7 @@ pub struct Message {
     pub(crate) has_only_expired: bool,
 }
 
-/// What a record was before a person said how its tool printed it.
+/// The fields of a message as originally parsed, before the user chose a body encoding.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct AsRead {
     body: Body,
@@ -146,13 +146,13 @@ pub(crate) struct AsRead {
     warnings: Vec<MessageWarning>,
 }
 
-/// Where a record stands in the paste.
+/// The location of a record in the export.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Place {
-    /// Its number in the paste, from 1, broken ones counted.
+    /// The record's number, from 1. Unreadable records are counted too.
     pub number: u32,
-    /// Where it begins: UTF-8 bytes from the start of the paste, after a byte order mark.
+    /// The start offset in UTF-8 bytes, not counting a byte order mark.
     pub offset: u64,
     /// Its length in UTF-8 bytes.
     pub length: u64,
@@ -165,9 +165,9 @@ pub struct Place {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Content {
-    /// It is here, maybe of no bytes.
+    /// The body, which may be empty.
     Body(Body),
-    /// There is none.
+    /// The reason why there is no body.
     Absent(Absence),
 }
 
@@ -176,17 +176,17 @@ pub enum Content {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Absence {
-    /// The value is null: a deletion, which is not an empty body.
+    /// The value is null: a tombstone, which differs from an empty body.
     Tombstone,
-    /// The record only names where the message is.
+    /// The record only points to a message that is stored elsewhere.
     PointerOnly,
-    /// The export left it out.
+    /// The export omits the body.
     NotInTheExport,
-    /// It is declared as base64 and is none.
+    /// The body is declared as base64 but is not valid base64.
     NotBase64,
 }
 
-/// Four different times.
+/// The lifecycle timestamps of a message.
 #[derive(Clone, PartialEq, Eq, Default, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Clocks {
@@ -194,7 +194,7 @@ pub struct Clocks {
     pub created: Option<Time>,
     /// When it entered the dead-letter queue.
     pub dead_lettered: Option<Time>,
-    /// When it was last tried.
+    /// When the last attempt was made.
     pub last_attempt: Option<Time>,
     /// When the broker will delete it.
     pub broker_deletes: Option<Time>,
@@ -261,10 +261,10 @@ impl Message {
         self.envelope.as_ref().or(self.body())
     }
 
-    /// Gives the record the body and the key that it has when its tool printed them so, or again those that were read.
+    /// Applies the user's choice of encoding to the body and the ordering key. `None` restores the values as parsed.
     ///
-    /// It does nothing where the tool says itself how it prints. What is said to be base64 and is none stays as it is, and the body
-    /// keeps its loss.
+    /// Has no effect unless the body is ambiguous ([`Loss::TextOrBase64`]). A value that is not valid base64 stays unchanged, and
+    /// such a body keeps its loss.
     pub fn answer(&mut self, encoding: Option<BodyEncoding>) {
         if let Some(as_read) = self.as_read.take() {
             let AsRead { body, key, body_times, operations, schemas, warnings } = *as_read;
@@ -290,9 +290,9 @@ impl Message {
         }));
         if encoding == BodyEncoding::Base64 && body.is_exact {
             self.decode_key();
-            // Of its base64 the first look could see nothing.
-            inside::look(self, None);
-            self.share_doubts();
+            // Scan again: the first scan saw only base64.
+            inside::scan_body(self, None);
+            self.propagate_id_warnings();
         }
     }
 
@@ -314,7 +314,7 @@ impl Message {
         crate::summary::excerpt::excerpt(text, self, decision)
     }
 
-    /// A key that is no base64, or holds no text, stays as it is shown.
+    /// Decodes an ambiguous ordering key as base64. It stays unchanged if it does not decode to UTF-8.
     fn decode_key(&mut self) {
         let Some(key) = self.ordering_key.as_mut().filter(|_| self.is_key_in_question) else { return };
         let Some(text) = standard_base64(&key.value).and_then(|it| String::from_utf8(it).ok()) else {
@@ -329,13 +329,13 @@ impl Message {
     pub(crate) fn warn(&mut self, code: WarningCode, path: impl Into<String>) {
         let warning = MessageWarning { code, path: path.into() };
         let mut alike = self.warnings.iter().filter(|it| it.code == code);
-        if alike.clone().count() < MOST_ALIKE && !alike.any(|it| *it == warning) {
+        if alike.clone().count() < MAX_WARNINGS_PER_CODE && !alike.any(|it| *it == warning) {
             self.warnings.push(warning);
         }
     }
 
-    /// Takes back that a body is what was sent where bytes that were no text became U+FFFD.
-    pub(crate) fn lose_replaced(&mut self) {
+    /// Marks the body and the envelope as inexact if they contain U+FFFD, which replaces invalid UTF-8.
+    pub(crate) fn mark_replacement_loss(&mut self) {
         let body = match &mut self.body {
             Content::Body(body) => Some(body),
             Content::Absent(_) => None,
@@ -347,7 +347,7 @@ impl Message {
         }
     }
 
-    /// Reads a time whose format declares `unit`, or `None` where it declares a date.
+    /// Parses the timestamp in member `name`. `unit` is the format that the system documents, or `None` to accept any.
     pub(crate) fn time(
         &mut self,
         object: &Object<'_>,
@@ -370,7 +370,7 @@ impl Message {
     ) -> Option<Time> {
         let local = || Readings::of(&scalar.value);
         let Some((micros_since_epoch, unit)) = read_time(&scalar.value).or_else(|| local()?.exact()) else {
-            // Whichever reading is meant, the message is at least as old as the latest.
+            // An ambiguous date still bounds the age: the message is at least as old as the latest interpretation.
             if let Some(Readings { latest, .. }) = local() {
                 let source = scalar.path.clone();
                 self.bound_age(&Time {
@@ -434,14 +434,14 @@ impl Message {
 
     pub(crate) fn operation(&mut self, found: Option<Found>, found_in: FoundIn, warning: Option<Doubt>) {
         if let Some(Found { value, path }) = found
-            && self.operations.len() < MOST_OPERATIONS
+            && self.operations.len() < MAX_OPERATIONS
         {
             self.operations.push(Candidate { value, path, found_in, warning });
         }
     }
 
-    /// A name that the broker gives anew does so wherever it stands.
-    pub(crate) fn share_doubts(&mut self) {
+    /// If an ID changes on redrive, gives the same warning to other candidates that have the same value and no warning yet.
+    pub(crate) fn propagate_id_warnings(&mut self) {
         let changes = Some(Doubt::ChangesOnRedrive);
         for index in 0..self.operations.len() {
             let Candidate { value, warning, .. } = &self.operations[index];

@@ -1,4 +1,4 @@
-//! Reads exports into messages: the formats, one parser per system, and what a message has.
+//! Parses exports into messages: input formats, one parser per system, and the message model.
 
 pub(crate) mod attempts;
 pub(crate) mod body;

@@ -1,41 +1,41 @@
-//! The names that a business operation may have.
+//! Candidates for the ID of a message's business operation, which serves as its idempotency key.
 //!
-//! Reading decides nothing here: it offers candidates, and a person chooses the path.
+//! Parsing only suggests candidates. The user selects the path to use.
 
 use crate::read::found::FoundIn;
 use serde::Serialize;
 
-/// A name that the business operation may have.
+/// A field that may hold the business operation's ID.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Candidate {
-    /// The name.
+    /// The ID.
     pub value: String,
     /// The path of the field.
     pub path: String,
-    /// Where the field stands.
+    /// The part of the message that contains the field.
     pub found_in: FoundIn,
-    /// Why it may be the wrong one.
+    /// Why the field may be unsuitable as an operation ID.
     pub warning: Option<Doubt>,
 }
 
-/// Why a candidate may be the wrong name of an operation.
+/// Why a candidate may be unsuitable as an operation ID.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Doubt {
-    /// The broker gives a new one when the message is redriven.
+    /// A redriven message gets a new ID.
     ChangesOnRedrive,
-    /// A tool that edits and sends again gives a new one.
+    /// A tool that edits and resends the message assigns a new ID.
     ChangesOnEdit,
-    /// The move to the dead-letter queue replaced it.
+    /// The broker replaced the ID when it moved the message to the DLQ.
     ReplacedOnTheMove,
-    /// It is unique only together with the source.
+    /// The ID is unique only in combination with the event source.
     UniqueWithinTheSource,
-    /// It names this copy of the job, not the operation.
+    /// The ID identifies one job instance, not the business operation.
     NamesOneJob,
-    /// Several messages may share it.
+    /// Several messages may have the same ID.
     MayBeShared,
-    /// The field stands more than once, with other values: readers differ in which they take.
+    /// The field occurs more than once with different values, and parsers disagree on which one wins.
     StandsTwice,
 }

@@ -1,20 +1,20 @@
-//! Where a record came from, part by part.
+//! Where a message came from: its queue, topic, partition and so on.
 
 use serde::Serialize;
 
-/// One part of where a record came from.
+/// One component of a message's origin, such as its queue or partition.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Origin {
-    /// Which part.
+    /// The kind of component.
     pub part: Part,
-    /// Its text.
+    /// The component's name or number.
     pub value: String,
     /// The path of the field.
     pub path: String,
 }
 
-/// Which part of a record's origin it is.
+/// The kind of an [`Origin`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -39,7 +39,7 @@ pub enum Part {
     Project,
     /// A rule.
     Rule,
-    /// What should have received it.
+    /// The intended delivery target.
     Target,
     /// A function.
     Function,
@@ -47,23 +47,23 @@ pub enum Part {
     Stream,
     /// A shard.
     Shard,
-    /// The first of a range.
+    /// The first sequence number of a batch.
     RangeStart,
-    /// The last of a range.
+    /// The last sequence number of a batch.
     RangeEnd,
     /// A connector.
     Connector,
-    /// The stage at which it failed.
+    /// The Kafka Connect processing stage that failed.
     Stage,
     /// An endpoint or program.
     Endpoint,
-    /// A worker's class or task's name.
+    /// A worker class or task name.
     Worker,
     /// A workflow.
     Workflow,
     /// A run of a workflow.
     Run,
-    /// An event of a history.
+    /// An event in a workflow history.
     Event,
     /// The dead-letter topic, queue or exchange itself.
     DeadLetterPlace,

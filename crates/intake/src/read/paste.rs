@@ -1,6 +1,6 @@
-//! The paste: the spans of its records; a broken one costs only itself.
+//! Splits an export into records. A malformed record does not prevent the others from being read.
 //!
-//! Behind a broken record the text is read again. After eight times its length the rest is given up, so that the time stays linear.
+//! Recovering from a malformed record rescans text. To keep the time linear, recovery stops after eight times the input's length.
 
 use crate::read::families::{FAMILIES, celery::tasks_of, kafka, lambda_event, rabbitmq_page, redis_stream};
 use crate::read::json::{Node, Object};
@@ -12,7 +12,7 @@ use scanner::{Mistake, Scanner};
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
-/// Members that hold a list of records, where the answer to one request is pasted whole.
+/// Keys under which an API response lists its records.
 const LISTS: [&str; 10] = [
     "Messages",
     "receivedMessages",
@@ -26,22 +26,22 @@ const LISTS: [&str; 10] = [
     "$values",
 ];
 
-/// Those of them that no record has as its first member, so that the list can be read before the end of the response is known.
+/// The [`LISTS`] keys that are never a record's first key, so their list can be streamed without parsing the whole response.
 const RESPONSE_LISTS: [&str; 3] = ["Messages", "receivedMessages", "Records"];
 
-/// How often the text may be read again behind a broken record: it keeps the work within a small multiple of the length.
-const READ_AGAIN: usize = 8;
+/// The rescan budget for error recovery, as a multiple of the input's length.
+const RESCAN_FACTOR: usize = 8;
 
-/// A record, or what is wrong with it.
+/// The text and location of one record, with its flaw if it is malformed.
 #[derive(Clone, Debug)]
 pub(crate) struct Piece<'a> {
-    /// As it stands in the paste, or without the quotes of the tool that printed it.
+    /// A slice of the export, or owned text if the record had to be unquoted or converted to JSON.
     pub(crate) text: Cow<'a, str>,
     pub(crate) offset: usize,
-    /// How much of the paste it takes.
+    /// The record's length in the export, in bytes.
     pub(crate) length: usize,
     pub(crate) flaw: Option<Flaw>,
-    /// Bytes of it that are no UTF-8 became U+FFFD.
+    /// Whether invalid UTF-8 or an unpaired surrogate in the record was replaced with U+FFFD.
     pub(crate) is_damaged: bool,
 }
 
@@ -68,7 +68,7 @@ pub(crate) fn split_text(text: &str) -> Option<(Form, Vec<Piece<'_>>)> {
     lines.map(|pieces| (Form::TextLines, pieces)).or_else(|| literal::pieces(text))
 }
 
-/// The spans of all records of a text that is JSON.
+/// Splits JSON text into records.
 pub(crate) fn split_json(text: &str) -> (Form, Vec<Piece<'_>>) {
     let mut splitter = Splitter::new(text);
     let pieces = splitter.by_ref().map(|(piece, _)| piece).collect();
@@ -87,8 +87,8 @@ pub(crate) fn json_piece(node: Node<'_>, offset: usize) -> Piece<'_> {
     Piece::of(node.span(), offset, (!is_record).then_some(Flaw::NotAnObject))
 }
 
-/// The most broken pieces that are told one by one; what lies behind them is one more.
-const MOST_BROKEN: usize = 100_000;
+/// The maximum number of malformed top-level records to report individually. The rest of the input is reported as one more.
+const MAX_BROKEN: usize = 100_000;
 
 /// A piece, with its members if finding its end has already parsed them.
 pub(crate) type Scanned<'a> = (Piece<'a>, Option<Object<'a>>);
@@ -107,8 +107,8 @@ pub(crate) struct Splitter<'a> {
     has_multiline_piece: bool,
     /// The last well-formed object. Reading resumes at a record that starts like it.
     previous: &'a str,
-    again: usize,
-    /// How many pieces are no record.
+    rescan_budget: usize,
+    /// The number of malformed pieces so far.
     flaws: usize,
 }
 
@@ -161,7 +161,7 @@ impl<'a> Splitter<'a> {
             values: 0,
             has_multiline_piece: false,
             previous: "",
-            again: text.len().saturating_mul(READ_AGAIN),
+            rescan_budget: text.len().saturating_mul(RESCAN_FACTOR),
             flaws: 0,
         }
     }
@@ -218,7 +218,7 @@ impl<'a> Splitter<'a> {
     fn top_level(&mut self) -> Option<Scanned<'a>> {
         let (from, rest) = (self.at, self.rest());
         self.values += 1;
-        if self.flaws > MOST_BROKEN {
+        if self.flaws > MAX_BROKEN {
             return Some(self.flawed(from, self.text.len(), Flaw::NotAnObject));
         }
         if let Some((form, start)) = list_start(rest, &RESPONSE_LISTS)
@@ -228,11 +228,11 @@ impl<'a> Splitter<'a> {
             return None;
         }
         let read = if rest.starts_with('{') {
-            self.first(Object::first).map(|object| self.answer(object))
+            self.first(Object::first).map(|object| self.record_or_response(object))
         } else {
             self.value().map(|node| self.whole(node))
         };
-        read.unwrap_or_else(|flaw| self.broken(from, flaw))
+        read.unwrap_or_else(|flaw| self.recover(from, flaw))
     }
 
     fn enter(&mut self, form: Form, at: usize, state: State) {
@@ -256,7 +256,7 @@ impl<'a> Splitter<'a> {
         (Piece::of(node.span(), node.offset_in(self.text), None), Some(object))
     }
 
-    /// One JSON value from here; afterwards `at` is behind it.
+    /// Parses the JSON value at `at`, and advances past it.
     fn value(&mut self) -> Result<Node<'a>, Flaw> {
         self.first(Node::first)
     }
@@ -268,7 +268,7 @@ impl<'a> Splitter<'a> {
                 Ok(value)
             }
             Err(mistake) => {
-                self.again = self.again.saturating_sub(mistake.at);
+                self.rescan_budget = self.rescan_budget.saturating_sub(mistake.at);
                 Err(if mistake.is_cut { Flaw::EndsTooEarly } else { Flaw::NotJson })
             }
         }
@@ -282,8 +282,8 @@ impl<'a> Splitter<'a> {
         None
     }
 
-    /// An object: a record, or the answer to one request with its list of records.
-    fn answer(&mut self, object: Object<'a>) -> Option<Scanned<'a>> {
+    /// Returns a top-level object as a record. If it is an API response that wraps records, starts on those and returns `None`.
+    fn record_or_response(&mut self, object: Object<'a>) -> Option<Scanned<'a>> {
         if let Some(list) = list_of(&object) {
             self.enter(Form::JsonWrapped, list.offset_in(self.text) + 1, State::Wrapped { end: self.at });
         } else if let Some(items) = jobs_of(&object).or_else(|| tasks_of(&object)) {
@@ -295,20 +295,20 @@ impl<'a> Splitter<'a> {
         None
     }
 
-    /// A value that is broken somewhere: a list loses the broken elements only, anything else ends at its line.
-    fn broken(&mut self, from: usize, flaw: Flaw) -> Option<Scanned<'a>> {
+    /// Recovers from a malformed value. A list loses only its bad elements; otherwise reading resumes at the next JSON line.
+    fn recover(&mut self, from: usize, flaw: Flaw) -> Option<Scanned<'a>> {
         let rest = &self.text[from..];
         if let Some((form, start)) = list_start(rest, &LISTS) {
             self.enter(form, from + start, State::List);
             return None;
         }
-        // A line of a log that is the event of a function.
+        // A Lambda event after a log line's prefix.
         let line = rest.lines().next().unwrap_or_default();
         if let Some(start) = line.find(lambda_event::START).filter(|start| *start > 0) {
             self.at = from + start;
             return None;
         }
-        let next = if self.again == 0 { None } else { next_value_at_a_line_start(rest) };
+        let next = if self.rescan_budget == 0 { None } else { next_value_at_a_line_start(rest) };
         Some(self.flawed(from, from + next.unwrap_or(rest.len()), flaw))
     }
 
@@ -330,7 +330,7 @@ impl<'a> Splitter<'a> {
             _ => self.value().map(|node| self.piece(node)),
         };
         Some(read.unwrap_or_else(|flaw| {
-            let end = if self.again == 0 { self.text.len() } else { from + self.element_end(from) };
+            let end = if self.rescan_budget == 0 { self.text.len() } else { from + self.element_end(from) };
             self.flawed(from, end, flaw)
         }))
     }
@@ -348,8 +348,8 @@ impl<'a> Splitter<'a> {
             if name.is_ok_and(|name| RESPONSE_LISTS.contains(&name)) && scanner.take(b'[') {
                 return self.enter(Form::JsonWrapped, self.at + scanner.at(), State::List);
             }
-            if name.is_err() || self.again == 0 || scanner.value().is_err() {
-                self.again = self.again.saturating_sub(scanner.at());
+            if name.is_err() || self.rescan_budget == 0 || scanner.value().is_err() {
+                self.rescan_budget = self.rescan_budget.saturating_sub(scanner.at());
                 return;
             }
         }
@@ -358,18 +358,18 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    /// How long a broken element is: to the next that begins as others do, or to the bracket that closes it.
+    /// The length of a malformed element: up to its closing bracket, or else up to the next element that has the usual first key.
     fn element_end(&mut self, from: usize) -> usize {
         let rest = &self.text[from..];
         let next =
             head(self.previous).or_else(|| head(rest)).and_then(|head| Some(rest.get(1..)?.find(head)? + 1));
         let closed = balanced(&rest[..next.unwrap_or(rest.len())]);
-        self.again = self.again.saturating_sub(2 * next.unwrap_or(rest.len()));
+        self.rescan_budget = self.rescan_budget.saturating_sub(2 * next.unwrap_or(rest.len()));
         closed.or(next).unwrap_or(rest.len())
     }
 }
 
-/// Where the JSON that a text begins with has its mistake, in bytes from the start; `None` when it has none, or is no JSON.
+/// The byte offset of the syntax error in the first value of `text`; `None` if the value is valid or does not look like JSON.
 pub(crate) fn mistake(text: &str) -> Option<usize> {
     let inside = text.trim_start_matches(|it: char| "[{".contains(it) || it.is_whitespace());
     let is_json = text.starts_with(['{', '[']) && inside.starts_with('"');
@@ -377,14 +377,14 @@ pub(crate) fn mistake(text: &str) -> Option<usize> {
     Some(mistake.at.saturating_sub(1))
 }
 
-/// An object's start, its first name included.
+/// The start of an object, through its first key.
 fn head(text: &str) -> Option<&str> {
     let inside = text.strip_prefix('{')?.trim_start().strip_prefix('"')?;
     let end = inside.find(['"', '\n'])?;
     text.get(..text.len() - inside.len() + end)
 }
 
-/// The first list of records that an answer to one request holds.
+/// The list of records in an API response.
 fn list_of<'a>(object: &Object<'a>) -> Option<Node<'a>> {
     let list = LISTS.iter().find_map(|name| object.get(name).filter(|node| node.span().starts_with('[')))?;
     let has_records = list.span()[1..].trim_start().starts_with(['{', ']'])
@@ -392,12 +392,12 @@ fn list_of<'a>(object: &Object<'a>) -> Option<Node<'a>> {
     (has_records && !kafka::is_record(object)).then_some(list)
 }
 
-/// What bull-board answers: each queue with its jobs, or one job beside its status.
+/// The records in a bull-board response (queues with their jobs, or one job with its status) or in an `XREAD` reply.
 fn jobs_of<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
     if let Some(job) = object.get("job").filter(|job| job.is_object() && object.has("status")) {
         return Some(vec![job]);
     }
-    // What XREAD answers: each stream with its entries.
+    // An `XREAD` reply maps each stream to its entries.
     if let Some((_, stream)) = object.members().next()
         && let Some(entries) =
             stream.items().filter(|it| it.first().is_some_and(|it| redis_stream::is_entry(*it)))
@@ -409,7 +409,7 @@ fn jobs_of<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
     (!jobs.is_empty()).then(|| jobs.concat())
 }
 
-/// Where the first element of a list begins, told from the start of a text that may be broken later.
+/// The layout, and the offset just after a list's `[`. Reads only the start of `text`, so the rest may be malformed.
 fn list_start(text: &str, names: &[&str]) -> Option<(Form, usize)> {
     if text.starts_with('[') {
         return Some((Form::JsonArray, 1));
@@ -429,7 +429,7 @@ fn list_start(text: &str, names: &[&str]) -> Option<(Form, usize)> {
     Some((Form::JsonWrapped, at))
 }
 
-/// How long the text is to the bracket that closes its first one.
+/// The length of `text` through the bracket that closes its first bracket.
 fn balanced(text: &str) -> Option<usize> {
     let mut depth = 0_u32;
     let mut in_string = false;

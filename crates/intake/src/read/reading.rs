@@ -3,22 +3,22 @@
 use crate::read::message::Place;
 use serde::Serialize;
 
-/// How a text is encoded.
+/// The character encoding of an export.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Encoding {
     /// UTF-8.
     Utf8,
-    /// UTF-8 behind a byte order mark.
+    /// UTF-8 with a byte order mark.
     Utf8WithMark,
-    /// UTF-16, the low byte first, behind its mark.
+    /// UTF-16, little-endian.
     Utf16LittleEndian,
-    /// UTF-16, the high byte first, behind its mark.
+    /// UTF-16, big-endian.
     Utf16BigEndian,
 }
 
-/// How records stand in a paste.
+/// How the records of an export are laid out.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -27,41 +27,41 @@ pub enum Form {
     JsonObject,
     /// A JSON array.
     JsonArray,
-    /// A list inside the answer to one request.
+    /// A list inside an API response object.
     JsonWrapped,
-    /// One JSON value a line.
+    /// One JSON value per line.
     JsonLines,
     /// JSON values one after the other.
     JsonConcatenated,
-    /// Lines of the console consumer or of redis-cli.
+    /// A tool's line-based output, such as that of Kafka's console consumer or redis-cli.
     TextLines,
-    /// Lines of headers, and a body.
+    /// Header lines followed by a body.
     TextHeaders,
 }
 
-/// Something in a paste that is no readable record.
+/// A part of an export that could not be read as a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Broken {
-    /// Where it stands.
+    /// Its location in the export.
     pub place: Place,
-    /// What is wrong.
+    /// Why it could not be read.
     pub flaw: Flaw,
 }
 
-/// What is wrong with a piece of a paste.
+/// Why a record could not be read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Flaw {
-    /// It is not JSON.
+    /// The record is not valid JSON.
     NotJson,
-    /// The text ends within it.
+    /// The input ends in the middle of the record.
     EndsTooEarly,
-    /// It is JSON and not an object.
+    /// The record is valid JSON but not an object.
     NotAnObject,
-    /// It is of no system that is known here.
+    /// The record matches no supported system.
     NotRecognized,
-    /// It lacks what the system that was asked for always writes.
+    /// The record lacks a field that the selected or detected system always writes.
     NotOfTheWantedFormat,
 }

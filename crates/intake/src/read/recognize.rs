@@ -1,37 +1,37 @@
-//! Which system wrote a record, told by its content in a fixed order, and by which field it was told.
+//! Detects which system wrote a record by trying each parser in a fixed order, and reports the field that identified it.
 
 use crate::read::families::{FAMILIES, Family};
 use crate::read::format::System;
-use crate::read::inside::Inside;
+use crate::read::inside::BodyScan;
 use crate::read::json::Object;
 use scanner::Text;
 use serde::Serialize;
 use std::borrow::Cow;
 
-/// One record as it stands in the paste.
+/// One record of an export, ready for detection and parsing.
 #[derive(Clone, Debug)]
 #[expect(clippy::large_enum_variant, reason = "one exists at a time, and a box would allocate per message")]
 pub(crate) enum Item<'a> {
-    /// A JSON object, and what it carries.
+    /// A JSON object, with its nested SQS parts if it has any.
     Json(Object<'a>, SqsParts<'a>),
     /// Lines of text.
     Text(&'a str),
 }
 
-/// The text that SQS delivers as a body, read once for all the systems that may lie in it.
+/// The body of an SQS message, parsed once for all the formats that can be nested in it.
 #[derive(Clone, Debug)]
-pub(crate) struct Carried<'a> {
+pub(crate) struct SqsBody<'a> {
     pub(crate) text: &'a Text<'a>,
-    /// The object that it is; absent when it is none.
+    /// The body as a JSON object, if it is one.
     pub(crate) object: Option<Object<'a>>,
     /// The identifying fields of that object.
-    pub(crate) inside: Option<Inside>,
+    pub(crate) inside: Option<BodyScan>,
 }
 
 /// The nested parts of an SQS message, parsed once for all the readers that inspect them.
 #[derive(Clone, Debug)]
 pub(crate) struct SqsParts<'a> {
-    pub(crate) body: Option<Carried<'a>>,
+    pub(crate) body: Option<SqsBody<'a>>,
     pub(crate) attributes: Option<Object<'a>>,
     pub(crate) message_attributes: Option<Object<'a>>,
 }
@@ -40,8 +40,8 @@ impl<'a> Item<'a> {
     /// `body` is the unescaped body of an SQS message.
     pub(crate) fn from_json(object: Object<'a>, body: Option<&'a Text<'a>>) -> Self {
         let body = body.map(|text| {
-            let (inside, object) = Inside::with_object(&text.value, "Body").unzip();
-            Carried { text, object, inside }
+            let (inside, object) = BodyScan::with_object(&text.value, "Body").unzip();
+            SqsBody { text, object, inside }
         });
         let parts = SqsParts {
             body,
@@ -58,7 +58,7 @@ impl<'a> Item<'a> {
         }
     }
 
-    pub(crate) fn into_carried(self) -> Option<Carried<'a>> {
+    pub(crate) fn into_sqs_body(self) -> Option<SqsBody<'a>> {
         match self {
             Item::Json(_, parts) => parts.body,
             Item::Text(_) => None,
@@ -66,20 +66,20 @@ impl<'a> Item<'a> {
     }
 }
 
-/// Which kind of mark told a system.
+/// The kind of evidence that identified a system.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Mark {
-    /// Fields of these names are there.
+    /// The record has the system's characteristic fields.
     Fields,
-    /// A header of this name is there.
+    /// The record has one of the system's headers.
     Header,
     /// A field has a value that only this system writes.
     Value,
-    /// A line begins so.
+    /// A line starts with the system's characteristic prefix.
     LineStart,
-    /// The person named the system.
+    /// The user selected the system.
     Wanted,
 }
 

@@ -1,4 +1,4 @@
-//! What redis-cli prints: numbered and quoted lines on a terminal, or a hash as plain lines, put as the JSON that other tools print.
+//! Converts redis-cli output to JSON records: numbered, quoted lines from a terminal, or a hash printed as plain lines.
 
 use crate::read::families::redis_stream;
 use crate::read::json::{Node, write_string};
@@ -6,7 +6,7 @@ use crate::read::paste::Piece;
 use crate::read::reading::Flaw;
 use std::borrow::Cow;
 
-/// Fields of a job's hash in BullMQ: plain lines tell a name from a value only by what it is.
+/// The fields of a BullMQ job hash. In plain output, only this list distinguishes a field name from a line of a value.
 const JOB_FIELDS: [&str; 22] = [
     "name",
     "data",
@@ -32,7 +32,7 @@ const JOB_FIELDS: [&str; 22] = [
     "nrjid",
 ];
 
-/// One value of a reply and where it stands.
+/// One value of a reply, with its location in the export.
 struct Value<'a> {
     text: Cow<'a, str>,
     offset: usize,
@@ -40,7 +40,7 @@ struct Value<'a> {
     is_damaged: bool,
 }
 
-/// The records of a reply of redis-cli; `None` when the text is none.
+/// The records in redis-cli output; `None` if `text` is not such output.
 pub(crate) fn pieces(text: &str) -> Option<Vec<Piece<'_>>> {
     if let Some(entries) = redis_stream::numbered(text) {
         return Some(entries);
@@ -49,7 +49,7 @@ pub(crate) fn pieces(text: &str) -> Option<Vec<Piece<'_>>> {
     Some(replies.into_iter().flat_map(records).collect())
 }
 
-/// The records of one reply: its values, or the one job that they are together.
+/// The records of one reply: a single record if the values form a job hash, otherwise one per value.
 fn records(values: Vec<Value<'_>>) -> Vec<Piece<'_>> {
     match hash(&values) {
         Some(hash) => vec![hash],
@@ -57,7 +57,7 @@ fn records(values: Vec<Value<'_>>) -> Vec<Piece<'_>> {
     }
 }
 
-/// A value of a reply by itself.
+/// The piece for a single reply value. It has a flaw unless the value is a JSON object.
 pub(crate) fn piece(text: Cow<'_, str>, offset: usize, length: usize) -> Piece<'_> {
     let node = Node::of(&text);
     let flaw = match node {
@@ -74,7 +74,7 @@ impl<'a> From<Value<'a>> for Piece<'a> {
     }
 }
 
-/// Names and values by turns that are a failed job, as one object.
+/// Converts alternating field names and values to a JSON object, if they describe a failed BullMQ job.
 fn hash<'a>(values: &[Value<'_>]) -> Option<Piece<'a>> {
     let pairs = values.as_chunks::<2>().0;
     let has = |wanted: &str| pairs.iter().any(|[name, _]| name.text == wanted);
@@ -101,7 +101,7 @@ fn hash<'a>(values: &[Value<'_>]) -> Option<Piece<'a>> {
     })
 }
 
-/// Lines of `1) "value"`, maybe of several replies, each behind its prompt; a list in a list has two numbers.
+/// Parses `1) "value"` lines, grouped by reply. A prompt starts a new reply, and items of nested lists have two numbers.
 fn numbered(text: &str) -> Option<Vec<Vec<Value<'_>>>> {
     let mut replies = vec![Vec::new()];
     let mut at = 0;
@@ -130,7 +130,7 @@ fn numbered(text: &str) -> Option<Vec<Vec<Value<'_>>>> {
     replies.iter().any(|values| !values.is_empty()).then_some(replies)
 }
 
-/// Takes off the escapes of redis-cli, which writes each byte that is no printable ASCII as `\xHH`.
+/// Decodes redis-cli's escapes, such as `\xHH` for a non-printable byte. The flag is true if invalid UTF-8 was replaced.
 pub(crate) fn unquote(text: &str) -> (Cow<'_, str>, bool) {
     if !text.contains('\\') {
         return (Cow::Borrowed(text), false);
@@ -168,7 +168,7 @@ pub(crate) fn unquote(text: &str) -> (Cow<'_, str>, bool) {
     }
 }
 
-/// A job's hash as plain lines: a value may go over several, and one that holds a field's name leaves the rest in doubt.
+/// Parses a job hash printed as plain lines. A value may span lines, so a repeated field name is ambiguous and gives `None`.
 fn plain_hash(text: &str) -> Option<Vec<Value<'_>>> {
     let text = text.strip_suffix('\n').unwrap_or(text);
     let is_name = |line: &str| JOB_FIELDS.contains(&line);

@@ -1,17 +1,17 @@
-//! What an export knows of earlier redrives, which is hardly ever their number.
+//! Evidence of earlier redrives in an export. Exports rarely state how many there were.
 //!
-//! If the record shows signs of an earlier redrive and the ledger knows none, the count is unknown. Some consumers' own retries leave
-//! the same sign; a person can then say whose it is.
+//! If a message shows signs of a redrive that the ledger does not record, the count is unknown. Some consumers' own retries leave
+//! the same signs, and the user can then state which it was.
 
 use serde::Serialize;
 
-/// What is known of earlier redrives; an attempt is none.
+/// What is known about a message's earlier redrives. Ordinary retries are not redrives.
 #[derive(Clone, PartialEq, Eq, Default, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Redrives {
-    /// How many there were; absent when unknown, and unknown is not zero.
+    /// The number of earlier redrives; absent if unknown, which is different from zero.
     pub known: Option<u64>,
-    /// What speaks for one.
+    /// Signs that the message was redriven before.
     pub evidence: Vec<RedriveSign>,
 }
 
@@ -19,7 +19,7 @@ pub struct Redrives {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RedriveSign {
-    /// Which sign.
+    /// The kind of sign.
     pub sign: Sign,
     /// The path of the field.
     pub path: String,
@@ -27,33 +27,33 @@ pub struct RedriveSign {
     pub value: String,
 }
 
-/// Which sign of an earlier redrive it is.
+/// The kind of a [`RedriveSign`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Sign {
-    /// ServiceControl marks what it sends again.
+    /// The message has a header that ServiceControl adds when it retries a message.
     RetriedFromServiceControl,
-    /// A copy edited in ServicePulse.
+    /// The message is a copy that was edited in ServicePulse.
     EditedCopy,
-    /// A consumer counts how often it put the message back with a delay.
+    /// The message has a count of the consumer's delayed redeliveries.
     RedeliveryCounted,
-    /// The headers of the original place stand more than once.
+    /// The header that names the original topic occurs more than once.
     OriginalHeadersRepeated,
-    /// More tries began than ended or stalled.
+    /// More attempts started than finished or stalled.
     MoreStartsThanEnds,
-    /// A consumer's queue rejected it more than once.
+    /// The message was rejected more than once in the same queue.
     RejectedMoreThanOnce,
-    /// More tries ended than its limit allows: somebody had it tried again.
+    /// The job has more attempts than its limit allows, so it was retried manually.
     MoreTriesThanAllowed,
-    /// A shovel moved it from one queue to another.
+    /// A RabbitMQ shovel moved the message between queues.
     MovedByAShovel,
-    /// It is marked as a replay.
+    /// The message is marked as a replay.
     Replay,
 }
 
 impl Sign {
-    /// Whether the consumer's own retries leave the same: then a person can say that nobody redrove it.
+    /// Whether a consumer's own retries can leave this sign. If so, the user can state that there was no redrive.
     pub(crate) fn may_be_a_retry(self) -> bool {
         matches!(self, Sign::RedeliveryCounted | Sign::MoreStartsThanEnds | Sign::RejectedMoreThanOnce)
     }

@@ -1,9 +1,9 @@
-//! The kind of a message, with its version where a text tells one.
+//! Message types, split into a name and an optional version.
 
 use crate::read::found::{Found, FoundIn};
 use serde::Serialize;
 
-/// The kind of a message.
+/// A message's type or schema name.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Schema {
@@ -11,16 +11,16 @@ pub struct Schema {
     pub value: String,
     /// The name without the version.
     pub name: String,
-    /// The version, where the text tells one.
+    /// The version, if the value includes one.
     pub version: Option<String>,
     /// The path of the field.
     pub path: String,
-    /// Where the field stands.
+    /// The part of the message that contains the field.
     pub found_in: FoundIn,
 }
 
 impl Schema {
-    /// `payment.v2` is version 2 of `payment`; an assembly-qualified name and a URL end have theirs, too.
+    /// Splits off the version: `payment.v2` is version 2 of `payment`. Also handles .NET assembly-qualified names and URLs.
     pub(crate) fn of(found: Found, found_in: FoundIn) -> Self {
         let Found { value, path } = found;
         let (name, version) = versioned(&value);

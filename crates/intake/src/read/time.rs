@@ -1,14 +1,14 @@
-//! Points in time as exports write them: digits since 1970 of a guessed unit, RFC 3339, NServiceBus; integers only.
+//! Parses Unix, RFC 3339, .NET and NServiceBus timestamps, using only integer arithmetic.
 
 use jiff::fmt::temporal::Pieces;
 use jiff::tz::Offset;
 use serde::Serialize;
 use std::borrow::Cow;
 
-/// The last microsecond that a screen's own numbers hold exactly; in the year 2255.
-const LAST: i64 = (1 << 53) - 1;
+/// The latest timestamp in microseconds that a JavaScript number represents exactly. It falls in the year 2255.
+const MAX_MICROS: i64 = (1 << 53) - 1;
 
-/// A point in time that an export states.
+/// A timestamp from an export.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Time {
@@ -16,72 +16,72 @@ pub struct Time {
     pub micros_since_epoch: i64,
     /// The path of the field in the record.
     pub source: String,
-    /// How the field was read.
+    /// The format that the field was parsed as.
     pub unit: Unit,
     /// Why the field may not mean what its name says.
     pub trap: Option<Trap>,
 }
 
-/// How a field's text was read as a time.
+/// The format of a timestamp. The unit of a Unix timestamp is inferred from its magnitude.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Unit {
-    /// Digits since 1970, seconds by their number.
+    /// Seconds since the Unix epoch.
     EpochSeconds,
-    /// Digits since 1970, milliseconds by their number.
+    /// Milliseconds since the Unix epoch.
     EpochMilliseconds,
-    /// Digits since 1970, microseconds by their number.
+    /// Microseconds since the Unix epoch.
     EpochMicroseconds,
-    /// Digits since 1970, nanoseconds by their number.
+    /// Nanoseconds since the Unix epoch.
     EpochNanoseconds,
     /// A date and a time of day with `Z` or an offset.
     Rfc3339,
     /// As [`Unit::Rfc3339`], without a zone: read as UTC.
     DateWithoutZone,
-    /// A colon before the fraction, as NServiceBus writes it.
+    /// NServiceBus's format, which has a colon before the fractional seconds.
     #[serde(rename = "nservicebus")]
     NServiceBus,
 }
 
 impl Unit {
-    /// Whether it counts from 1970.
+    /// Whether the format counts from the Unix epoch.
     pub(crate) fn is_epoch(self) -> bool {
         !matches!(self, Unit::Rfc3339 | Unit::DateWithoutZone | Unit::NServiceBus)
     }
 }
 
-/// Why a time may not mean what the field's name says.
+/// A caveat on a timestamp: why it may not mean what its field name suggests.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Trap {
-    /// The digits speak of another unit than the one that the format declares.
+    /// The value's unit differs from the one that the system documents.
     UnitIsNotTheDeclaredOne,
-    /// No zone is written; read as UTC.
+    /// The timestamp has no time zone, so UTC is assumed.
     NoZone,
-    /// A queue that keeps order sets it anew on the move to the dead-letter queue: it is not the creation.
+    /// A FIFO queue resets the timestamp on the move to the DLQ, so it is not the creation time.
     ResetOnTheMove,
-    /// It is when a service published the message again, not when it was first published.
+    /// The time when the message was republished, not when it was first published.
     PublishedAgain,
-    /// It is the first death of this queue and reason, not the last.
+    /// The first time that the message was dead-lettered from this queue for this reason, not the latest.
     FirstOfItsKind,
-    /// The publishing program sets it; no broker vouches for it.
+    /// The producer set the timestamp, and the broker does not verify it.
     SetByTheProducer,
-    /// It is when the record was written to the dead-letter topic.
+    /// The time when the record was written to the dead-letter topic.
     WrittenToTheDeadLetterTopic,
-    /// It is when the failure was recorded.
+    /// The time when the failure was recorded.
     FailureTime,
-    /// The service set it when it accepted the message, maybe after another service had held it.
+    /// The time when the broker accepted the message, which may already have spent time in another service.
     AcceptedByTheBroker,
-    /// The time to live is not observed inside the dead-letter queue: the broker deletes nothing then.
+    /// The broker does not enforce the TTL in the DLQ, so it does not delete the message at this time.
     NotObservedInTheDeadLetterQueue,
 }
 
-/// Reads a time; `None` when the text is none, or lies before 1970 or after the year 2254.
+/// Parses a timestamp into microseconds since the Unix epoch; `None` if it is invalid, before 1970 or after early June 2255.
 ///
-/// Digits are seconds below 10^11, milliseconds below 10^14, microseconds below 10^17, else nanoseconds; a fraction is one of that
-/// unit. An exponent is refused: it was seen only where a program had damaged a timestamp.
+/// A number is seconds below 10^11, milliseconds below 10^14, microseconds below 10^17, and otherwise nanoseconds. It may have a
+/// fraction. Exponent notation is rejected, because in real exports it appears only in corrupted timestamps.
 ///
 /// ```
 /// use intake::{Unit, read_time};
@@ -94,7 +94,7 @@ pub enum Trap {
 pub fn read_time(text: &str) -> Option<(i64, Unit)> {
     let text = text.trim();
     let (micros, unit) = epoch(text).or_else(|| date(text)).or_else(|| dotnet_date(text))?;
-    (0..=LAST).contains(&micros).then_some((micros, unit))
+    (0..=MAX_MICROS).contains(&micros).then_some((micros, unit))
 }
 
 fn digits(text: &str) -> Option<i64> {
@@ -123,7 +123,7 @@ fn dotnet_date(text: &str) -> Option<(i64, Unit)> {
     Some((digits(&value[..length])?.checked_mul(1_000)?, Unit::EpochMilliseconds))
 }
 
-/// Billionths that the digits of a fraction make; further digits are dropped.
+/// Converts the digits after a decimal point to billionths. Digits after the ninth are dropped.
 fn nanoseconds(fraction: &str) -> Option<i64> {
     if fraction.is_empty() || !fraction.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
@@ -174,7 +174,7 @@ mod tests {
     use super::{Unit, read_time};
 
     #[test]
-    fn the_same_moment_in_every_form() {
+    fn parses_every_timestamp_format() {
         let now = 1_773_489_600_000_000;
         for (text, micros, unit) in [
             ("1773489600", now, Unit::EpochSeconds),
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_time_is_none() {
+    fn rejects_invalid_timestamps() {
         for text in [
             "",
             " ",

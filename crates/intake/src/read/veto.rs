@@ -1,10 +1,10 @@
-//! Evidence in an export that holds a message whatever an operator states.
+//! Evidence in an export that blocks a redrive, regardless of what the operator states.
 
 use crate::WarningCode;
 use crate::read::found::Found;
 use crate::read::message::Message;
 
-/// What the export shows against a redrive.
+/// A reason, found in the export, why a message must not be redriven.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Veto {
     /// The work finished, was cancelled or is still live.
@@ -38,7 +38,7 @@ impl Message {
         self.not_dead(field);
     }
 
-    /// Holds a job whose state is anything but its system's dead state.
+    /// Vetoes a job whose state is known and is not one of the `dead` states.
     pub(crate) fn require_state(&mut self, state: Option<Found>, dead: &[&str]) {
         const CANCELLED: [&str; 4] = ["cancelled", "canceled", "stopped", "deleted"];
         if state.as_ref().is_some_and(|it| CANCELLED.iter().any(|name| it.value.eq_ignore_ascii_case(name))) {

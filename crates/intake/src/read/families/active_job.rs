@@ -1,9 +1,9 @@
-//! What Rails' `ActiveJob` writes of a job, in whichever queue it lies.
+//! Parses Rails' `ActiveJob` payload, which several queue backends share.
 
 use crate::read::json::Object;
 use crate::{Count, Doubt, FoundIn, Meaning, Message, Part, WarningCode};
 
-/// Whether an object is a job that `ActiveJob` has written.
+/// Whether `object` is a serialized `ActiveJob` job.
 pub(super) fn is_job(object: &Object<'_>) -> bool {
     object.has("job_class") && object.has("job_id")
 }
@@ -13,7 +13,7 @@ pub(super) fn read(job: &Object<'_>, record: &mut Message) {
     record.schema(job.found("job_class"), FoundIn::Header);
     record.origin(Part::Worker, job.found("job_class"));
     let Some(before) = job.scalar("executions") else { return };
-    // It is written before the run that failed last.
+    // `executions` was serialized before the last run, so add that run.
     match before.value.parse::<u32>() {
         Ok(runs) => record.attempts.push(Count {
             value: u64::from(runs) + 1,
@@ -25,7 +25,7 @@ pub(super) fn read(job: &Object<'_>, record: &mut Message) {
     }
 }
 
-/// Whether it runs for the first time: each retry writes the job anew, and with it its times.
+/// Whether this is the job's first run. Each retry enqueues a new job, with new timestamps.
 pub(super) fn is_first_run(job: &Object<'_>) -> bool {
     job.value("executions").as_deref() == Some("0")
 }

@@ -1,8 +1,8 @@
-//! ActiveMQ, Classic and Artemis: a message as their management interface or `activemq browse` shows it.
+//! Parses ActiveMQ Classic and Artemis messages from the management API or `activemq browse`.
 
 use super::{Again, Family};
 use crate::read::body::{Body, Layer, Loss};
-use crate::read::inside::look_at_header;
+use crate::read::inside::read_producer_header;
 use crate::read::json::{Node, Object, write_string};
 use crate::read::message::Content;
 use crate::read::paste::Piece;
@@ -20,7 +20,7 @@ pub(super) const FAMILY: Family = Family {
     pieces: Some(pieces),
 };
 
-/// How `activemq browse` begins the line of a field: its place in the message, before its name.
+/// The prefixes of field lines in `activemq browse` output: header, custom property and body.
 const FIELDS: [&str; 3] = ["JMS_HEADER_FIELD:", "JMS_CUSTOM_FIELD:", "JMS_BODY_FIELD:"];
 
 /// One field of `activemq browse`. Its value ends where the next field begins.
@@ -31,7 +31,7 @@ struct Field<'t> {
     value: usize,
 }
 
-/// The messages of `activemq browse`, each put as the management interface has it. An empty line stands behind each message.
+/// Converts each message in `activemq browse` output to the management API's JSON. A blank line follows each message.
 fn pieces(text: &str) -> Option<Vec<Piece<'_>>> {
     if text.trim_start().starts_with(['{', '[']) {
         return None;
@@ -61,7 +61,7 @@ fn pieces(text: &str) -> Option<Vec<Piece<'_>>> {
         let line = line.strip_suffix('\n').unwrap_or(line);
         let line = line.strip_suffix('\r').unwrap_or(line);
         message.push((field, line));
-        // A text can end in an empty line of its own: the message goes on as long as a field is missing that each message has.
+        // A text body can itself end in a blank line, so after a body the message ends only if it has its required headers.
         let is_whole = || ["JMSMessageID", "JMSTimestamp"].iter().all(|name| is_named(message, name));
         is_over = line.ends_with('\n') && (field.kind != FIELDS[2] || is_whole());
     }
@@ -73,7 +73,7 @@ fn piece<'t>(message: &[(&Field<'_>, &str)], text: &'t str) -> Piece<'t> {
     let (mut json, mut properties) = (String::new(), String::new());
     for (at, (field, value)) in message.iter().enumerate() {
         let is_text = (field.kind, field.name) == (FIELDS[2], "JMSText");
-        // The tool prints as many zeros for the bytes of a body.
+        // Skip a binary body: the tool prints a zero for each byte.
         if field.kind == FIELDS[2] && !is_text {
             continue;
         }
@@ -110,7 +110,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
     record.operation(object.found("JMSCorrelationID"), FoundIn::Header, Some(Doubt::MayBeShared));
     record.schema(object.found("JMSType"), FoundIn::Header);
-    // A client sets it anew whenever it sends, and so for a message that it sends again.
+    // The client sets this timestamp on every send, including a resend.
     let sent = if is_classic { "JMSTimestamp" } else { "timestamp" };
     record.clocks.created = record.time(object, sent, None, Some(Trap::AcceptedByTheBroker));
     record.expires_at = expiry(object, if is_classic { "JMSExpiration" } else { "expiration" }, &mut record);
@@ -127,11 +127,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
                 record.failure.message = Some(found);
                 record.failure.told_by = Some(Teller::Broker);
             }
-            _ => look_at_header(&mut record, &name, found),
+            _ => read_producer_header(&mut record, &name, found),
         }
     }
     let place = object.found(if is_classic { "JMSDestination" } else { "address" });
-    // The original place stays with a message that was moved back to it.
+    // A message that was moved back keeps its original destination, so it is a dead letter only if the two differ.
     if let (Some(original), Some(place)) = (&original, &place)
         && original.value != place.value
     {
@@ -142,14 +142,14 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// Zero says that it never expires.
+/// The expiry time. Zero means that the message never expires.
 fn expiry(object: &Object<'_>, name: &str, record: &mut Message) -> Option<Time> {
-    // A table of numbers writes it as 0.0.
+    // Some exports write zero as `0.0`.
     let is_set = object.value(name).is_some_and(|it| !it.trim_end_matches(['0', '.']).is_empty());
     is_set.then(|| record.time(object, name, Some(Unit::EpochMilliseconds), None)).flatten()
 }
 
-/// The text properties, of which each is a value or a row of its name and its value.
+/// The string properties. Each is either a plain value or an object with a `value` member.
 fn properties(object: &Object<'_>) -> Vec<(String, Found)> {
     let Some(properties) = object.object("StringProperties") else { return Vec::new() };
     let found = |name: &str, node: Node<'_>| match node.object(properties.path_of(name)) {
@@ -167,7 +167,7 @@ fn body(object: &Object<'_>) -> Content {
         if ["[compressed]", "[large message]", "... Large message ..."].contains(&text) {
             return Content::Absent(Absence::NotInTheExport);
         }
-        // Artemis cuts a text at its limit, 256 characters by default, and says how many are missing.
+        // Artemis truncates text at a limit (256 characters by default) and appends ", + N more".
         let is_cut = text
             .strip_suffix(" more")
             .and_then(|it| it.rsplit_once(", + "))
@@ -189,7 +189,7 @@ fn body(object: &Object<'_>) -> Content {
     Content::Body(body)
 }
 
-/// Java's bytes go from -128 to 127.
+/// Parses a signed Java byte (-128 to 127).
 fn byte(node: Node<'_>) -> Option<u8> {
     node.span().parse::<i8>().ok().map(i8::cast_unsigned)
 }

@@ -18,10 +18,10 @@ const ID: &str = "toolCallId";
 /// Version 4 has `args`. Input that failed validation is `rawInput`.
 const ARGUMENTS: [&str; 3] = ["input", "args", "rawInput"];
 
-/// Call IDs by approval ID, which is all that a response names.
+/// Maps approval IDs to call IDs, because an approval response has only the approval ID.
 pub(super) type Approvals<'a> = BTreeMap<Cow<'a, str>, Cow<'a, str>>;
 
-/// What a part says about a call.
+/// The tool call events in a message part.
 pub(super) fn events<'a>(part: &Object<'a>, approvals: &mut Approvals<'a>) -> Option<Vec<Event<'a>>> {
     let id = part
         .value(ID)

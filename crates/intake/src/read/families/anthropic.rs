@@ -1,4 +1,4 @@
-//! A tool call as Anthropic's models write it: a block of a message, with the arguments as data.
+//! Parses Anthropic tool calls: `tool_use` content blocks, whose arguments are structured data.
 
 use super::tool_calls::{self, Call, Turn};
 use super::{Again, Family};
@@ -18,7 +18,7 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// What a block says of a call. Tools that the server runs have a word before these.
+/// The call or result in a content block, with its call ID. Server-side tools add a prefix to the block type.
 pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> {
     let kind = object.value("type")?;
     if kind.ends_with("tool_use") {

@@ -1,6 +1,6 @@
-//! An Asynq task of the archive: as a program of Go prints it, as its monitor shows it, or as old versions stored it.
+//! Parses archived Asynq tasks: Go's `TaskInfo` as JSON, the Asynqmon monitor's JSON, or the storage format of old versions.
 
-use super::{Again, Family, content, look_at_headers};
+use super::{Again, Family, content, read_producer_headers};
 use crate::decide::resend::{part, quoted};
 use crate::read::body::{Body, Layer, Loss};
 use crate::read::json::Object;
@@ -10,10 +10,16 @@ use crate::read::time::{Time, Unit};
 use crate::read::veto::Veto;
 use crate::{Console, Doubt, FoundIn, Meaning, Message, NoCommand, Part, Place, System, Teller, VariantId};
 
-pub(super) const FAMILY: Family =
-    Family { system: System::ASYNQ, name: "Asynq", recognizes, read, again: Again::Job(again), pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::ASYNQ,
+    name: "Asynq",
+    recognizes,
+    read,
+    again: Again::Job(retry_command),
+    pieces: None,
+};
 
-/// The names of one way to print a task.
+/// The field names in one of the task formats.
 struct Names {
     variant: VariantId,
     id: &'static str,
@@ -58,14 +64,14 @@ const SHOWN: Names = Names {
     state: "state",
 };
 
-/// What the monitor shows in place of bytes that are no text.
+/// The placeholder that the monitor shows for a binary payload.
 const NO_TEXT: &str = "non-printable bytes";
 
 fn names(object: &Object<'_>) -> Option<&'static Names> {
     [&PRINTED, &STORED, &SHOWN]
         .into_iter()
         .find(|names| [names.retried, names.limit, names.error].iter().all(|name| object.has(name)))
-        // Where no try failed there are no words of one.
+        // Fall back to the stored format when its retry limit is missing.
         .or_else(|| (object.has("ErrorMsg") && object.has("Retried")).then_some(&STORED))
 }
 
@@ -91,12 +97,12 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
             Content::Body(body)
         }
         Some(node) => content(Body::base64(node).map(|body| body.at(names.payload))),
-        // Go prints no bytes as null.
+        // Go serializes a nil byte slice as null.
         None => Content::Body(Body::exact(Vec::new(), vec![Layer::Base64]).at(names.payload)),
     };
     record.broker_id = object.found(names.id);
     record.operation(object.found(names.id), FoundIn::Header, Some(Doubt::NamesOneJob));
-    // The name of a lock, made of queue, type and payload unless the program says otherwise: equal orders share it.
+    // The uniqueness lock's key is built from queue, type and payload by default, so distinct tasks can share it.
     record.operation(object.found("UniqueKey"), FoundIn::Header, Some(Doubt::MayBeShared));
     record.schema(object.found(names.kind), FoundIn::Header);
     record.count(object, names.retried, Meaning::Retries);
@@ -115,12 +121,12 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.failure.message = object.found(names.error);
     record.failure.told_by = record.failure.message.is_some().then_some(Teller::Consumer);
     if let Some(headers) = object.object("Headers") {
-        look_at_headers(&mut record, &headers);
+        read_producer_headers(&mut record, &headers);
     }
     Some(record)
 }
 
-/// Seconds since 1970 or a date; zero, and the first day of Go's calendar, are none.
+/// Parses Unix seconds or an RFC 3339 date. `0`, `-` and Go's zero time mean that the field is not set.
 fn time(object: &Object<'_>, name: &str, record: &mut Message) -> Option<Time> {
     let text = object.value(name)?;
     let is_set = text != "0" && text != "-" && !text.starts_with("0001-01-01T");
@@ -128,8 +134,8 @@ fn time(object: &Object<'_>, name: &str, record: &mut Message) -> Option<Time> {
     is_set.then(|| record.time(object, name, Some(unit), None)).flatten()
 }
 
-/// Tries the task again where it lies.
-fn again(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
+/// The command that retries the task in place.
+fn retry_command(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let queue = part(record, Part::Queue).ok_or(NoCommand::NameMissing)?;
     let (queue, task) = quoted(queue).zip(quoted(id)).ok_or(NoCommand::UnsafeName)?;
     Ok((Console::Shell, format!("asynq task run --queue={queue} --id={task}")))

@@ -6,9 +6,9 @@
 //! | `Message` | `SystemProperties` | `UserProperties` | base64 |
 //! | `BrokeredMessage` | top level | `Properties` | absent |
 
-use super::{Again, Family, look_at_headers};
+use super::{Again, Family, read_producer_headers};
 use crate::read::body::{Body, Layer, Loss};
-use crate::read::inside::look_at_header;
+use crate::read::inside::read_producer_header;
 use crate::read::json::{Node, Object};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
@@ -26,7 +26,7 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// Event Grid's dead letters have a reason of the same name.
+/// Whether this is an Event Grid dead letter, which also has a `deadLetterReason`.
 fn is_event(object: &Object<'_>) -> bool {
     object.has("eventType") && object.has("eventTime") || object.has("lastDeliveryOutcome")
 }
@@ -154,10 +154,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         }
     }
     if let Some(annotations) = object.object("messageAnnotations") {
-        look_at_headers(&mut record, &annotations);
+        read_producer_headers(&mut record, &annotations);
     }
     if variant == VariantId::SERVICE_BUS_EXPLORER {
-        record.lose_replaced();
+        record.mark_replacement_loss();
     }
     Some(record)
 }
@@ -178,14 +178,14 @@ fn application_property(name: &str, found: Found, record: &mut Message) {
         // Newtonsoft's camel case resolver also changes dictionary keys.
         "DeadLetterReason" | "deadLetterReason" => &mut record.failure.class,
         "DeadLetterErrorDescription" | "deadLetterErrorDescription" => &mut record.failure.message,
-        _ => return look_at_header(record, name, found),
+        _ => return read_producer_header(record, name, found),
     };
     let path = found.path.clone();
     field.get_or_insert(found);
     record.warn(WarningCode::DEAD_LETTER_PROPERTIES_TRAVEL, path);
 }
 
-/// The kit hands out parsed JSON, so that even a string may have been one within the body.
+/// The body from the JavaScript SDK or Service Bus Explorer. The SDK parses JSON bodies, so even its strings may be inexact.
 fn body(node: Node<'_>, variant: VariantId) -> Body {
     if let Some(body) = Body::buffer(node) {
         return body;

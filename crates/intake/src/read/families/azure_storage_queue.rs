@@ -1,4 +1,4 @@
-//! A message of an Azure Storage queue, which has no dead letters of its own: a program puts them into another queue.
+//! Parses Azure Storage queue messages. The service has no built-in DLQ: applications move failed messages to another queue.
 
 use super::{Again, Family};
 use crate::read::body::{Body, Loss};
@@ -17,7 +17,7 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// The same field in the kits of JavaScript and .NET, of Python, and of the command line.
+/// Each of these lists has one field's names in the JavaScript, .NET and Python SDKs and the CLI.
 const TEXTS: [&str; 2] = ["messageText", "content"];
 const INSERTED: [&str; 4] = ["insertedOn", "inserted_on", "insertionTime", "insertion_time"];
 const EXPIRES: [&str; 4] = ["expiresOn", "expires_on", "expirationTime", "expiration_time"];
@@ -42,7 +42,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.body = Content::Body(body.at(object.path_of(text)));
     record.broker_id = object.found("messageId").or_else(|| object.found("id"));
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
-    // The program that put it aside sent it anew: it is the time of that, and no proof of youth.
+    // The application re-sent the message to move it here, so this is the dead-letter time. The message may be older.
     if let Some(inserted) = first(object, &INSERTED) {
         record.clocks.dead_lettered = record.time(object, inserted, None, Some(Trap::PublishedAgain));
     }

@@ -1,6 +1,6 @@
-//! A failed BullMQ job: the hash as Redis holds it, the row of its `PostgreSQL` store, or the answer of a board that has parsed it.
+//! Parses failed BullMQ jobs: a Redis hash, a `PostgreSQL` row, or a dashboard's API response.
 
-use super::{Again, Family, interruption, look_in_column};
+use super::{Again, Family, interruption, read_json_column};
 use crate::decide::resend::quoted_in_a_program;
 use crate::read::body::{Body, Loss};
 use crate::read::json::{Node, Object};
@@ -18,7 +18,7 @@ pub(super) const FAMILY: Family = Family {
     name: "BullMQ",
     recognizes,
     read,
-    again: Again::Job(again),
+    again: Again::Job(retry_command),
     pieces: None,
 };
 
@@ -59,7 +59,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let last_attempt = time(name("processedOn", "processed_at_ms"));
     let dead_lettered = time(name("finishedOn", "finished_at_ms"));
     record.clocks = Clocks { created, last_attempt, dead_lettered, broker_deletes: None };
-    // A job that waits for its next try has a reason, too, but has not finished.
+    // A job that awaits a retry also has a failure reason, so only the finish time shows that it is dead.
     record.put_aside = record.clocks.dead_lettered.as_ref().map(|time| time.source.clone());
     record.require_state(object.found("state").or_else(|| object.found("status")), &["failed"]);
     // A job that succeeded on a retry keeps the reason of its earlier failure.
@@ -84,7 +84,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         let path = begun.map_or_else(String::new, |it| it.path.clone());
         record.sign(Sign::MoreStartsThanEnds, path, started.to_string());
     }
-    // A failed job is given up at its limit, and a retry by hand keeps the count.
+    // Automatic retries stop at the limit, and a manual retry keeps the count. So a count above the limit shows a manual retry.
     let made = record.attempts.first().filter(|it| it.meaning == Meaning::AttemptsMade).cloned();
     if let Some(options) = object.get("opts") {
         let text = options.text().map(|text| text.value);
@@ -103,7 +103,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.schema(object.found("name"), FoundIn::Header);
     let queue = ["queueName", "queueQualifiedName", name("queueName", "queue")];
     record.origin(Part::Queue, queue.iter().find_map(|name| object.found(name)));
-    record.failure.message = shown(object, reason);
+    record.failure.message = unquoted(object, reason);
     record.failure.stack = stack(object);
     record.failure.told_by = Some(Teller::Consumer);
     if record.put_aside.is_some() && object.get("state").or_else(|| object.get("status")).is_none() {
@@ -112,7 +112,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// Holds a finished job that succeeded on a retry and returned nothing. Its state is in a separate Redis set.
+/// Detects a job that may have succeeded on a retry without a return value. The hash lacks the state, which is in a Redis set.
 fn infer_outcome(job: &Object<'_>, record: &mut Message) {
     let reason = job.value("failedReason").unwrap_or_default();
     // Only completion adds `returnvalue` to the hash. `Job.asJSON` always has it, and quotes the reason.
@@ -126,7 +126,7 @@ fn infer_outcome(job: &Object<'_>, record: &mut Message) {
         return;
     }
     let mut is_capped = false;
-    look_in_column(job, "opts", &mut |options| {
+    read_json_column(job, "opts", &mut |options| {
         is_capped = options.value("stackTraceLimit").and_then(|it| it.parse().ok()) == Some(traces);
     });
     if !is_capped && traces > 0 && traces + 1 == made {
@@ -152,14 +152,14 @@ fn read_options(options: &Object<'_>, record: &mut Message) {
     record.trace_id = trace.or(Some(telemetry));
 }
 
-/// A text that the hash holds as a JSON string within the string.
-fn shown(object: &Object<'_>, name: &str) -> Option<Found> {
+/// The member `name`, decoded once more if its value is itself a JSON-encoded string.
+fn unquoted(object: &Object<'_>, name: &str) -> Option<Found> {
     let found = object.found(name)?;
     let inner = Node::of(&found.value).and_then(Node::text).map(|text| text.value.into_owned());
     Some(Found { value: inner.unwrap_or(found.value), path: found.path })
 }
 
-/// The stack of the last try.
+/// The stack trace of the last attempt.
 fn stack(object: &Object<'_>) -> Option<Found> {
     let path = object.path_of("stacktrace");
     let node = object.get("stacktrace")?;
@@ -169,8 +169,8 @@ fn stack(object: &Object<'_>) -> Option<Found> {
     Some(Found { value, path })
 }
 
-/// Tries the job again where it lies.
-fn again(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
+/// The command that retries the job in place.
+fn retry_command(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let job = quoted_in_a_program(id).ok_or(NoCommand::UnsafeName)?;
     // Each queue numbers its jobs from 1, so on the wrong `queue` the same ID names another job.
     let guard = record.clocks.created.as_ref().map_or_else(String::new, |created| {

@@ -1,6 +1,6 @@
-//! A Celery task: its envelope in Redis or SQS, the same in RabbitMQ's headers, or what its monitor tells of it.
+//! Parses Celery tasks: an envelope in Redis or SQS, a RabbitMQ message with task headers, or a task from the Flower monitor.
 
-use super::{Again, Family, content, look_at_headers, rabbitmq, sqs};
+use super::{Again, Family, content, rabbitmq, read_producer_headers, sqs};
 use crate::read::body::{Body, Layer, Loss, standard_base64};
 use crate::read::json::{Node, Object};
 use crate::read::message::Content;
@@ -15,7 +15,7 @@ pub(super) const FAMILY: Family =
     Family { system: System::CELERY, name: "Celery", recognizes, read, again: Again::NoTool, pieces: None };
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
-    if let Some(headers) = rabbitmq::carries(item).and_then(rabbitmq::headers) {
+    if let Some(headers) = rabbitmq::as_message(item).and_then(rabbitmq::headers) {
         return is_task(&headers).then(|| DetectionReason::header("properties.headers.task"));
     }
     if let Some(carried) = item.carried() {
@@ -26,7 +26,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
         return is_here.then(|| DetectionReason::fields("Body.headers"));
     }
     let object = item.json()?;
-    if is_told(object) {
+    if is_monitor_task(object) {
         return Some(DetectionReason::fields("uuid"));
     }
     let has_encoding = object.object("properties").is_some_and(|it| it.has("body_encoding"));
@@ -44,7 +44,7 @@ fn is_envelope(object: &Object<'_>) -> bool {
     object.has("body") && object.object("headers").is_some_and(|it| is_task(&it))
 }
 
-/// The envelope as text: in SQS it is base64, or plain where a setting says so; `None` for what is neither.
+/// The envelope's JSON. In SQS it is base64, unless configured as plain text. `None` if it is neither.
 fn plain(text: &str) -> Option<Cow<'_, str>> {
     if text.starts_with('{') {
         return Some(Cow::Borrowed(text));
@@ -54,32 +54,33 @@ fn plain(text: &str) -> Option<Cow<'_, str>> {
     String::from_utf8(bytes).ok().map(Cow::Owned)
 }
 
-/// A task as the monitor tells of it: its arguments are cut text.
-fn is_told(object: &Object<'_>) -> bool {
+/// Whether `object` is a task from the monitor's API, which has the arguments only as truncated text.
+fn is_monitor_task(object: &Object<'_>) -> bool {
     ["uuid", "name", "state", "args", "kwargs"].iter().all(|name| object.has(name))
 }
 
-/// The tasks that the monitor answers: each under its id.
+/// The tasks in a monitor response, which maps task IDs to tasks.
 pub(crate) fn tasks_of<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
     let (id, first) = object.members().next()?;
-    let is_of_tasks =
-        first.object("").is_some_and(|task| is_told(&task) && task.value("uuid").as_deref() == Some(id));
+    let is_of_tasks = first
+        .object("")
+        .is_some_and(|task| is_monitor_task(&task) && task.value("uuid").as_deref() == Some(id));
     is_of_tasks.then(|| object.members().map(|(_, task)| task).collect())
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    if let Some(headers) = rabbitmq::carries(item).and_then(rabbitmq::headers) {
+    if let Some(headers) = rabbitmq::as_message(item).and_then(rabbitmq::headers) {
         let mut record = Message::new(place, System::CELERY, VariantId::IN_RABBITMQ);
-        rabbitmq::carry(object, &mut record)?;
+        rabbitmq::read_common(object, &mut record)?;
         task(&headers, &mut record);
         return Some(record);
     }
-    if sqs::carries(item).is_some() {
+    if sqs::as_message(item).is_some() {
         let wire = sqs::wire_body(item)?;
         let mut record = Message::new(place, System::CELERY, VariantId::IN_SQS);
-        sqs::carry(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
-        sqs::originate(item, &mut record);
+        sqs::read_common(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
+        sqs::read_origin(item, &mut record);
         let text = plain(wire.text()?)?;
         let layers: &[Layer] = if matches!(text, Cow::Owned(_)) {
             &[Layer::JsonString, Layer::Base64, Layer::HeadersEnvelope]
@@ -90,8 +91,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         record.envelope = Some(wire);
         return Some(record);
     }
-    if is_told(object) {
-        return Some(told(object, Message::new(place, System::CELERY, VariantId::MONITOR)));
+    if is_monitor_task(object) {
+        return Some(read_monitor_task(object, Message::new(place, System::CELERY, VariantId::MONITOR)));
     }
     let mut record = Message::new(place, System::CELERY, VariantId::IN_REDIS);
     envelope(object, &mut record, &[])?;
@@ -102,7 +103,7 @@ fn envelope(object: &Object<'_>, record: &mut Message, layers: &[Layer]) -> Opti
     let node = object.get("body")?;
     let properties = object.object("properties");
     let encoding = properties.as_ref().and_then(|it| it.value("body_encoding"));
-    // Only the field decides: text that looks like base64 may be the text itself.
+    // Rely only on `body_encoding`: plain text can look like base64.
     let body = if encoding.as_deref() == Some("base64") {
         Body::base64(node)
     } else {
@@ -125,7 +126,7 @@ fn envelope(object: &Object<'_>, record: &mut Message, layers: &[Layer]) -> Opti
     Some(())
 }
 
-fn told(object: &Object<'_>, mut record: Message) -> Message {
+fn read_monitor_task(object: &Object<'_>, mut record: Message) -> Message {
     record.nature = Nature::Pointer;
     record.body = Content::Absent(Absence::PointerOnly);
     record.warn(WarningCode::POINTER_ONLY, "args");
@@ -146,7 +147,7 @@ fn told(object: &Object<'_>, mut record: Message) -> Message {
     record
 }
 
-/// Each retry is a new message: what is told of its sending is no proof of youth.
+/// Reads the retry count. Each retry is a new message, so the send time is the creation time only if the count is zero.
 fn retries(object: &Object<'_>, record: &mut Message) {
     if record.count(object, "retries", Meaning::Retries) != Some(0) {
         record.clocks.created = None;
@@ -154,12 +155,12 @@ fn retries(object: &Object<'_>, record: &mut Message) {
 }
 
 fn task(headers: &Object<'_>, record: &mut Message) {
-    look_at_headers(record, headers);
+    read_producer_headers(record, headers);
     record.operation(headers.found("id"), FoundIn::Header, Some(Doubt::NamesOneJob));
     record.schema(headers.found("task"), FoundIn::Header);
     record.origin(Part::Worker, headers.found("task"));
     retries(headers, record);
-    // RabbitMQ's management interface was seen to print a null as this word.
+    // RabbitMQ's management API can print null as "undefined".
     if headers.value("expires").as_deref() != Some("undefined") {
         record.expires_at = record.time(headers, "expires", None, None);
     }

@@ -31,10 +31,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// What the attributes of an event say.
+/// Reads an event's data and attributes into `record`.
 pub(super) fn event(object: &Object<'_>, record: &mut Message) {
     record.body = data(object);
-    // Two events are one when both the source and the id are equal.
+    // Events are duplicates only if both `source` and `id` match.
     record.operation(object.found("id"), FoundIn::Header, Some(Doubt::UniqueWithinTheSource));
     record.broker_id = object.found("id");
     record.origin(Part::Endpoint, object.found("source"));
@@ -55,7 +55,7 @@ fn data(object: &Object<'_>) -> Content {
     }
     let Some(node) = object.raw("data") else { return Content::Absent(Absence::NotInTheExport) };
     let is_json = content_type.as_deref().is_none_or(|it| it.contains("json"));
-    // A string of another media type is the data itself; JSON is a value whose characters may have been printed anew.
+    // For a non-JSON media type, a string is the exact data. JSON data is embedded as a value and may have been reformatted.
     let body = if node.is_string() && !is_json {
         Body::string_or(node, Loss::PastedSpan)
     } else {

@@ -20,7 +20,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     item.has_all(&["handler", "run_at", "attempts"]).then(|| DetectionReason::fields("handler"))
 }
 
-/// What `ActiveJob` tries again is a new row; it counts in what it hands over, which is YAML.
+/// Whether the row is the job's first. An `ActiveJob` retry creates a new row, and counts `executions` in the YAML handler.
 fn is_first_row(handler: &str) -> bool {
     let mut lines = handler.lines();
     let is_wrapped = lines.next().is_some_and(|line| line.ends_with("::JobWrapper"));
@@ -36,7 +36,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let created = record.time(object, "created_at", None, None);
     record.clocks.created = created.filter(|_| record.body().and_then(Body::text).is_none_or(is_first_row));
     record.clocks.dead_lettered = record.time(object, "failed_at", None, None);
-    // A job that waits for its next try has an error, too, but no time of failure.
+    // A job that awaits a retry also has `last_error`, but no `failed_at`.
     record.put_aside = object.found("failed_at").map(|found| found.path);
     record.veto(Veto::NotDead, object.null_path("failed_at"));
     record.count(object, "attempts", Meaning::AttemptsMade);

@@ -1,4 +1,4 @@
-//! A Dramatiq message, whose whole JSON is what the broker holds.
+//! Parses Dramatiq messages. The whole JSON object is the body that the broker stores.
 
 use super::{Again, Family};
 use crate::read::body::{Body, Loss};
@@ -38,7 +38,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.count(&options, "retries", Meaning::Retries);
     record.count(&options, "max_retries", Meaning::Limit);
     if let Some(stack) = options.found("traceback") {
-        // The last line of a Python stack is the error itself.
+        // The last line of a Python traceback is the error message.
         let last = stack.value.trim_end().lines().next_back().unwrap_or_default().to_owned();
         record.failure.message = Some(Found { value: last, path: stack.path.clone() });
         record.failure.stack = Some(stack);

@@ -1,4 +1,4 @@
-//! An event that Azure Event Grid could not deliver, as it lies in a blob.
+//! Parses the undeliverable events that Azure Event Grid writes to blob storage.
 
 use super::{Again, Family, cloudevents};
 use crate::read::body::{Body, Loss};
@@ -17,7 +17,7 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// How a schema names what is said of the delivery.
+/// The names of the delivery fields in one event schema.
 struct Names {
     reason: &'static str,
     attempts: &'static str,
@@ -35,7 +35,7 @@ const OWN: Names = Names {
     published: "publishTime",
 };
 
-/// A CloudEvent, whose names have no capitals.
+/// The CloudEvents schema, whose attribute names are lowercase.
 const CLOUD_EVENT: Names = Names {
     reason: "deadletterreason",
     attempts: "deliveryattempts",
@@ -44,7 +44,7 @@ const CLOUD_EVENT: Names = Names {
     published: "publishtime",
 };
 
-/// A CloudEvent of a namespace, which stands beside what is said of it.
+/// An Event Grid namespace, which puts the delivery fields in `deadLetterProperties`, next to the event.
 const NAMESPACE: Names = Names {
     outcome: "deliveryresult",
     attempted: "deliveryattemptutc",
@@ -100,7 +100,7 @@ fn delivery(object: &Object<'_>, names: &Names, record: &mut Message) {
     record.put_aside = record.failure.condition.as_ref().map(|found| found.path.clone());
     record.failure.class = object.found(names.outcome);
     record.failure.told_by = Some(Teller::Transport);
-    // Who did not answer in time, or did not say that it was done, may have done it.
+    // A consumer that timed out or did not acknowledge may still have processed the event.
     let is_open = |outcome: &str| outcome == "TimedOut" || outcome.contains("not acknowledged");
     if record.failure.class.as_ref().is_some_and(|it| is_open(&it.value)) {
         record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, object.path_of(names.outcome));

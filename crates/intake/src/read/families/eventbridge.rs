@@ -1,4 +1,4 @@
-//! An event that Amazon EventBridge gave up, in SQS: the attributes say why, the body is the event.
+//! Parses Amazon EventBridge dead letters in SQS. The body is the event, and the message attributes describe the failure.
 
 use super::{Again, Family, sqs};
 use crate::read::body::Loss;
@@ -17,11 +17,12 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// Errors before the target could be called at all.
+/// Error codes that mean that the target was never invoked.
 const NOT_REACHED: [&str; 2] = ["NO_PERMISSIONS", "NO_RESOURCE"];
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
-    let attributes = sqs::carries(item).and(item.message_attributes()).filter(|_| !sqs::has_source(item))?;
+    let attributes =
+        sqs::as_message(item).and(item.message_attributes()).filter(|_| !sqs::has_source(item))?;
     let name = ["RULE_ARN", "TARGET_ARN", "SCHEDULE_ARN"].into_iter().find(|name| attributes.has(name))?;
     Some(DetectionReason::header(attributes.path_of(name)))
 }
@@ -30,7 +31,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let mut wire = sqs::wire_body(item)?;
     let mut record = Message::new(place, System::EVENTBRIDGE, VariantId::IN_SQS);
-    sqs::carry(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
+    sqs::read_common(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
     record.clocks.dead_lettered = sqs::sent(item, &mut record);
     let attribute = |name: &str| sqs::attribute(item, name);
     record.origin(Part::Rule, attribute("RULE_ARN").or_else(|| attribute("SCHEDULE_ARN")));

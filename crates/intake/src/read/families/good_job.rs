@@ -1,6 +1,6 @@
 //! A row of the table `good_jobs`, or a job as the GoodJob dashboard shows it.
 
-use super::{Again, Family, active_job, look_in_column};
+use super::{Again, Family, active_job, read_json_column};
 use crate::read::body::{Body, Loss};
 use crate::read::json::{Object, write_string};
 use crate::read::message::Content;
@@ -55,7 +55,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         read_params(root);
         dashboard_params(root)
     } else {
-        look_in_column(object, "serialized_params", &mut read_params);
+        read_json_column(object, "serialized_params", &mut read_params);
         Body::string_or(object.get("serialized_params")?, Loss::KeptAsData).at("serialized_params")
     };
     body.lose(Loss::KeptAsData);
@@ -69,7 +69,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         record.attempts.clear();
         record.count(object, "executions_count", Meaning::Runs);
     }
-    // A retry sets it anew.
+    // A retry resets `created_at`, so it is the creation time only on the first run.
     let created = record.time(object, "created_at", None, None);
     record.clocks.created = created.filter(|_| is_first_run);
     record.clocks.last_attempt = record.time(object, "performed_at", None, None);
@@ -80,7 +80,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.cancelled(object.found("error").filter(|it| it.value.contains("::DiscardJobError")));
     record.not_dead(object.found("retried_good_job_id"));
     if let Some(error) = object.found("error") {
-        // A job that waits for its next try has an error, too, but has not finished.
+        // A job that awaits a retry also has an error, but no `finished_at`.
         let finished = record.time(object, "finished_at", None, None);
         record.put_aside = finished.as_ref().map(|time| time.source.clone());
         record.clocks.dead_lettered = finished;

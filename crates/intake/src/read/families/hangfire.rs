@@ -1,6 +1,6 @@
-//! A Hangfire job: a row of its table `Job`, maybe with the data of its last state.
+//! Parses Hangfire jobs: a row of the `Job` table, optionally with the data of its latest state.
 
-use super::{Again, Family, look_in_column};
+use super::{Again, Family, read_json_column};
 use crate::read::body::{Body, Loss};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
@@ -16,7 +16,7 @@ pub(super) const FAMILY: Family = Family {
 };
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
-    // PostgreSQL has the same columns in small letters.
+    // In PostgreSQL the column names are lowercase.
     let object = item.json()?;
     let is_job = object.has_in_any_case("InvocationData") && object.has_in_any_case("Arguments");
     is_job.then(|| DetectionReason::fields("InvocationData"))
@@ -30,18 +30,18 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.broker_id = object.found("Id");
     record.operation(object.found("Id"), FoundIn::Broker, Some(Doubt::NamesOneJob));
     record.clocks.created = record.time(object, "CreatedAt", None, None);
-    // A job that waits for its next try is in the state «Scheduled».
+    // A job that awaits a retry is `Scheduled`, not `Failed`.
     record.put_aside = object.found("StateName").filter(|it| it.value == "Failed").map(|it| it.path);
     record.require_state(object.found("StateName"), &["Failed"]);
     record.failure.condition = object.found("Reason");
-    look_in_column(object, "InvocationData", &mut |call| {
-        // From version 1.7 on the names are single letters.
+    read_json_column(object, "InvocationData", &mut |call| {
+        // Version 1.7 and later use one-character keys.
         let class = call.found("Type").or_else(|| call.found("t"));
         record.schema(class.clone(), FoundIn::Header);
         record.origin(Part::Worker, class);
     });
     for name in ["Data", "StateData"] {
-        look_in_column(object, name, &mut |state| {
+        read_json_column(object, name, &mut |state| {
             record.clocks.dead_lettered = record.time(state, "FailedAt", None, None);
             record.not_dead(state.found("SucceededAt").or_else(|| state.found("DeletedAt")));
             record.failure.class = state.found("ExceptionType");

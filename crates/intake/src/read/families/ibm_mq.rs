@@ -1,4 +1,4 @@
-//! IBM MQ: messages as `dmpmqmsg` unloads them or `amqsbcg` browses them, with the header that a dead-letter queue adds.
+//! Parses IBM MQ messages from `dmpmqmsg` or `amqsbcg` output, including the dead-letter header (`MQDLH`).
 
 use super::{Again, Family};
 use crate::read::body::{Body, Layer, Loss};
@@ -21,17 +21,17 @@ pub(super) const FAMILY: Family = Family {
     pieces: Some(pieces),
 };
 
-/// What `amqsbcg` writes before each message.
+/// The line that `amqsbcg` prints before each message.
 const BROWSED: &str = "****Message descriptor****";
 
-/// How a file of `dmpmqmsg` begins: with its name, that of its forerunner, or the first attribute.
+/// The possible starts of a `dmpmqmsg` file: the tool's name, its predecessor's name, or the first attribute.
 const UNLOADED: [&str; 3] = ["* DMPMQMSG", "* QLOAD", "A VER "];
 
-/// Fields of the descriptor that are read: as `dmpmqmsg` names them, and as `amqsbcg` does.
+/// The message descriptor fields to read, as pairs of `dmpmqmsg` and `amqsbcg` names.
 const FIELDS: [(&str, &str); 5] =
     [("FMT", "Format"), ("MSI", "MsgId"), ("COI", "CorrelId"), ("BOC", "BackoutCount"), ("GRP", "GroupId")];
 
-/// How long the header is that a dead-letter queue adds.
+/// The length of the dead-letter header, in bytes.
 const HEADER: usize = 172;
 
 fn pieces(text: &str) -> Option<Vec<Piece<'_>>> {
@@ -57,7 +57,7 @@ fn pieces(text: &str) -> Option<Vec<Piece<'_>>> {
     )
 }
 
-/// Where messages begin: at an attribute that follows no other.
+/// The offset of each message in a `dmpmqmsg` file. A message starts with a run of attribute lines.
 fn unloaded_starts(text: &str) -> Vec<usize> {
     let mut starts = Vec::new();
     let mut is_in_attributes = false;
@@ -80,7 +80,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     [BROWSED, "A "].into_iter().find(|start| text.starts_with(start)).map(DetectionReason::line)
 }
 
-/// A message of either text.
+/// A message parsed from either tool's output.
 #[derive(Default)]
 struct Dump<'t> {
     fields: Vec<(&'static str, &'t str)>,
@@ -111,7 +111,7 @@ impl<'t> Dump<'t> {
                 }
                 "S" => message.add_quoted(rest.trim_start()),
                 "T" => {
-                    // Its line ends are those of the file, and what is no text is not in it.
+                    // Text lines are lossy: they use the file's line endings and omit non-text bytes.
                     if is_text {
                         message.data.push(b'\n');
                     }
@@ -125,7 +125,7 @@ impl<'t> Dump<'t> {
         message
     }
 
-    /// A text in quotes, where `~` stands before a quote or another `~`.
+    /// Appends a quoted string to the data. `~` escapes a quote or another `~`.
     fn add_quoted(&mut self, text: &str) {
         let mut characters = text.strip_prefix('"').unwrap_or_default().chars();
         while let Some(character) = characters.next() {
@@ -134,7 +134,7 @@ impl<'t> Dump<'t> {
                 '~' => characters.next(),
                 _ => Some(character),
             };
-            // Beyond ASCII the bytes depend on the code page.
+            // The bytes of a non-ASCII character depend on the code page.
             if character.is_none_or(|it| !it.is_ascii()) {
                 self.loss = Some(Loss::ShownAsText);
             }
@@ -158,7 +158,7 @@ impl<'t> Dump<'t> {
                 && offset.len() == 8
                 && let Ok(offset) = usize::from_str_radix(offset, 16)
             {
-                // A line that is missing, or was made unreadable by hand, must not move the others.
+                // Stop at a missing or corrupt line, so that later bytes do not end up at the wrong offset.
                 let digits = rest.split('\'').next().unwrap_or_default();
                 if offset != message.data.len() || !add_hexadecimal(digits, &mut message.data) {
                     message.loss = Some(Loss::Truncated);
@@ -172,7 +172,7 @@ impl<'t> Dump<'t> {
         message
     }
 
-    /// A field by the name that `amqsbcg` gives it; one of nothing but zeros is not set.
+    /// Looks up a descriptor field by its `amqsbcg` name. An empty value or an all-zero ID means that it is not set.
     fn field(&self, name: &str) -> Option<Found> {
         let (code, _) = FIELDS.iter().find(|(_, it)| *it == name)?;
         let (path, value) = self.fields.iter().find(|(it, _)| it == code || *it == name)?;
@@ -181,7 +181,7 @@ impl<'t> Dump<'t> {
     }
 }
 
-/// The value behind `NAME :` in a line that may have several: in quotes, or up to a space.
+/// The value after `name :` in a line that may have several fields. It is either quoted or ends at a space.
 fn value<'t>(line: &'t str, name: &str) -> Option<&'t str> {
     let (before, after) = line.split_once(name)?;
     let value = after.trim_start().strip_prefix(':')?.trim_start();
@@ -192,7 +192,7 @@ fn value<'t>(line: &'t str, name: &str) -> Option<&'t str> {
     quoted.map_or_else(|| value.split(' ').next(), |it| it.split('\'').next()).map(str::trim)
 }
 
-/// Adds the bytes of hexadecimal digits, between which there may be spaces; false when something else is among them.
+/// Decodes hex digits into `bytes`, ignoring spaces. Returns false on any other character or an odd number of digits.
 fn add_hexadecimal(text: &str, bytes: &mut Vec<u8>) -> bool {
     let mut digits = text.chars().filter(|it| *it != ' ').map(|it| it.to_digit(16));
     while let Some(high) = digits.next() {
@@ -202,21 +202,21 @@ fn add_hexadecimal(text: &str, bytes: &mut Vec<u8>) -> bool {
     true
 }
 
-/// A number of four bytes, in the order in which the version stands, which is small.
+/// Reads a `u32` at offset `at` of an MQ header. The byte order is inferred from the version field, which is a small number.
 fn number(bytes: &[u8], at: usize) -> Option<u32> {
     let four = |at: usize| bytes.get(at..)?.first_chunk::<4>().copied();
     let is_big_endian = four(4)?[0] == 0;
     four(at).map(if is_big_endian { u32::from_be_bytes } else { u32::from_le_bytes })
 }
 
-/// What stands before the message itself: properties, as JMS sends them.
+/// The length of the `MQRFH2` header, which holds JMS properties before the body; `None` if there is no such header.
 fn properties(data: &[u8]) -> Option<usize> {
     let is_there = data.starts_with(b"RFH ") && number(data, 4) == Some(2);
     let length = usize::try_from(number(data, 8).filter(|_| is_there)?).ok()?;
     (36..=data.len()).contains(&length).then_some(length)
 }
 
-/// A date and a time, both of eight digits, in Greenwich Mean Time.
+/// Converts MQ's `YYYYMMDD` date and `HHMMSSTH` time, both in GMT, to RFC 3339.
 fn time(date: &Found, time: &str) -> Option<Scalar<'static>> {
     let (date, path) = (date.value.as_str(), date.path.clone());
     if ![date, time].iter().all(|it| it.len() == 8 && it.bytes().all(|byte| byte.is_ascii_digit())) {
@@ -256,7 +256,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         return Some(record);
     }
     if !(data.len() >= HEADER && data.starts_with(b"DLH ") && number(&data, 4) == Some(1)) {
-        // On z/OS it is written in EBCDIC.
+        // The header may be in EBCDIC, as on z/OS.
         record.warn(WarningCode::HEADER_NOT_READABLE, "MQDLH");
         record.body = Content::Absent(Absence::NotInTheExport);
         return Some(record);
@@ -266,9 +266,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// Why a message was put aside, where it was to go, and when.
+/// Reads the reason, the original destination and the time from the dead-letter header.
 ///
-/// The descriptor's own time is not read: each program that puts the message again may set it anew, so it proves no youth.
+/// The message descriptor's put time is ignored: any program that puts the message again may reset it, which would hide its age.
 fn header(data: &[u8], record: &mut Message) {
     let text = |from: usize, length: usize, name: &str| {
         let text = std::str::from_utf8(&data[from..from + length]).ok()?.trim_end_matches([' ', '\0']);
@@ -296,7 +296,7 @@ fn take_body(data: Vec<u8>, loss: Option<Loss>, layers: &[Layer], record: &mut M
     record.body = Content::Body(match properties(&data) {
         Some(length) => {
             let inner = body(data[length..].to_vec(), &[layers, &[Layer::HeadersEnvelope]].concat());
-            // Without its properties a consumer would not know the message.
+            // A redrive must include the JMS properties, which the consumer needs to interpret the message.
             record.envelope = Some(body(data, layers));
             inner
         }

@@ -1,4 +1,4 @@
-//! AWS Lambda's failure records: a destination's, by itself or in SQS, a stream's pointer to a batch, and a function's own queue.
+//! Parses AWS Lambda failures: destination records (bare or in SQS), pointers to stream batches, and messages in a function's DLQ.
 
 use super::{Again, Family, sqs};
 use crate::read::body::{Body, Loss};
@@ -26,8 +26,8 @@ fn is_destination(object: &Object<'_>) -> bool {
     object.object("requestContext").is_some_and(|it| it.has("condition"))
 }
 
-/// A function's own dead-letter queue: the event as it came, with three attributes. SNS adds the same three, but its
-/// error code is a name, not an HTTP status.
+/// Whether the message is from a function's DLQ, which has the original event and three attributes. SNS adds the same
+/// attributes, but its error code is a name, not an HTTP status.
 fn is_function_queue(item: &Item<'_>) -> bool {
     item.message_attributes().is_some_and(|it| it.has("RequestID") && it.has("ErrorCode"))
         && sqs::attribute(item, "ErrorCode").is_none_or(|code| code.value.parse::<u16>().is_ok())
@@ -37,7 +37,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if item.json().is_some_and(is_destination) {
         return Some(DetectionReason::fields("requestContext.condition"));
     }
-    sqs::carries(item).filter(|_| !sqs::has_source(item))?;
+    sqs::as_message(item).filter(|_| !sqs::has_source(item))?;
     if is_function_queue(item) {
         return Some(DetectionReason::header("MessageAttributes.ErrorCode"));
     }
@@ -53,7 +53,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     }
     let wire = sqs::wire_body(item)?;
     let mut record = Message::new(place, System::LAMBDA, VariantId::IN_SQS);
-    sqs::carry(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
+    sqs::read_common(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
     record.clocks.dead_lettered = sqs::sent(item, &mut record);
     if is_function_queue(item) {
         let attribute = |name: &str| sqs::attribute(item, name);
@@ -64,7 +64,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         record.operation(attribute("RequestID"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
         record.body = Content::Body(wire);
     } else {
-        // What is around the event tells of its failure: the function is sent the event alone.
+        // The wrapper only describes the failure. A redrive sends just the event, so no envelope is kept.
         destination(&Object::of(wire.text()?, "Body")?, &mut record);
     }
     record.operation(object.found("MessageId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
@@ -77,7 +77,7 @@ fn destination(object: &Object<'_>, record: &mut Message) {
         record.operation(context.found("requestId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
         record.origin(Part::Function, context.found("functionArn"));
         record.failure.condition = context.found("condition");
-        // A destination for what succeeded has the same form.
+        // An on-success destination uses the same format.
         let given_up = record.failure.condition.as_ref().filter(|condition| condition.value != "Success");
         record.put_aside = given_up.map(|condition| condition.path.clone());
         record.not_dead(context.found("condition").filter(|it| it.value == "Success"));

@@ -59,7 +59,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(message)
 }
 
-/// A thread in which no call waits: it tells of work, and is no call that could be made again.
+/// The record for a thread with no pending call. It describes the run and cannot be redriven.
 fn state(object: &Object<'_>, place: Place) -> Message {
     let mut record = Message::new(place, System::LANGGRAPH, VariantId::PLAIN);
     record.nature = Nature::Related;

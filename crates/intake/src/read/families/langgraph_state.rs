@@ -73,7 +73,7 @@ impl<'a> State<'a> {
         })
     }
 
-    /// What the snapshots of one history have in common. A snapshot without a thread is in no history.
+    /// The thread and namespace that group snapshots into one history. A snapshot without a thread uses its own text instead.
     pub(super) fn key(&self) -> [Option<&'a str>; 2] {
         let [thread, namespace] = [THREAD, "checkpoint_ns"].map(|name| self.checkpoint.as_ref()?.get(name));
         [thread.or(self.record.as_ref().map(|it| it.node)).or(self.values), namespace]

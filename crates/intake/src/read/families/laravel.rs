@@ -16,7 +16,7 @@ pub(super) const FAMILY: Family = Family {
     name: "Laravel",
     recognizes,
     read,
-    // It puts the job back into its queue, with a new count, and deletes the row.
+    // `queue:retry` requeues the job with a reset attempt count, and deletes the row.
     // Artisan exits 0 when the job does not exist, so its output is checked too.
     again: Again::Row(
         Console::Shell,
@@ -44,11 +44,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.put_aside = object.found("failed_at").map(|found| found.path);
     record.origin(Part::Queue, object.found("queue"));
     record.origin(Part::Endpoint, object.found("connection"));
-    let is_given_up_unseen = failure(object, &mut record);
+    let failed_before_attempt = failure(object, &mut record);
     if let Some(payload) = body.text().and_then(|text| Object::of(text, "payload")) {
         record.schema(payload.found("displayName"), FoundIn::Header);
         record.origin(Part::Worker, payload.found("displayName"));
-        // Horizon sets its own time anew when the job is tried again by hand.
+        // Horizon resets `pushedAt` on a manual retry, so prefer `createdAt`.
         record.clocks.created = record
             .time(&payload, "createdAt", None, None)
             .or_else(|| record.time(&payload, "pushedAt", None, Some(Trap::AcceptedByTheBroker)));
@@ -57,10 +57,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
             ["retryUntil", "timeoutAt"].iter().find_map(|name| record.time(&payload, name, None, None));
         record.count(&payload, "maxTries", Meaning::Limit);
         if let Some(before) = payload.scalar("attempts") {
-            // The payload is that from before the last try, which did not begin where the job was given up at once.
+            // The payload's count excludes the last attempt. Add it, unless the job was failed before that attempt started.
             match before.value.parse::<u32>() {
                 Ok(tries) => record.attempts.push(Count {
-                    value: u64::from(tries) + u64::from(!is_given_up_unseen),
+                    value: u64::from(tries) + u64::from(!failed_before_attempt),
                     path: before.path,
                     meaning: Meaning::AttemptsMade,
                     of: None,
@@ -73,21 +73,21 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// What PHP prints of an exception: `Class: message in FILE:LINE`, then its stack. Says whether the job was given up before its
-/// last try began: then an earlier one ended without a word, and may have done its work.
+/// Parses PHP's `Class: message in FILE:LINE` and stack trace. Returns whether the job was failed before its last attempt
+/// started. In that case an earlier attempt ended without reporting a result, and its side effect may have happened.
 fn failure(object: &Object<'_>, record: &mut Message) -> bool {
     let Some(exception) = object.found("exception") else { return false };
     let Found { value, path } = &exception;
     let first = value.lines().next().unwrap_or_default();
     let (class, message) = first.split_once(": ").unwrap_or((first, ""));
     let of = |value: &str| Found { value: value.to_owned(), path: path.clone() };
-    let is_given_up = class.ends_with("MaxAttemptsExceededException");
-    if is_given_up || class.ends_with("TimeoutExceededException") {
+    let exceeded_max_attempts = class.ends_with("MaxAttemptsExceededException");
+    if exceeded_max_attempts || class.ends_with("TimeoutExceededException") {
         record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, path.as_str());
     }
     record.failure.class = Some(of(class));
     record.failure.message = (!message.is_empty()).then(|| of(message));
     record.failure.stack = value.contains('\n').then_some(exception);
     record.failure.told_by = Some(Teller::Consumer);
-    is_given_up
+    exceeded_max_attempts
 }

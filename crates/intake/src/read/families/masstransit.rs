@@ -1,6 +1,6 @@
-//! MassTransit in RabbitMQ or SQS: the body is its whole envelope, the headers say what failed.
+//! Parses MassTransit messages in RabbitMQ or SQS. The body is the whole envelope, and the headers describe the failure.
 
-use super::{Again, Family, look_at_headers, rabbitmq, sqs};
+use super::{Again, Family, rabbitmq, read_producer_headers, sqs};
 use crate::read::json::{Node, Object, Scalar};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
@@ -19,18 +19,18 @@ pub(super) const FAMILY: Family = Family {
 };
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
-    if let Some(object) = rabbitmq::carries(item) {
+    if let Some(object) = rabbitmq::as_message(item) {
         let properties = object.object("properties")?;
         let headers = properties.object("headers");
         let header = headers.as_ref().and_then(|headers| Some((headers, fault(headers)?)));
-        // Where the broker put it aside, only the type of its content tells.
+        // If the broker dead-lettered the message, only its content type identifies MassTransit.
         let is_typed = |name: &&str| properties.value(name).is_some_and(|it| it.contains("masstransit"));
         return header.map(|(headers, name)| DetectionReason::header(headers.path_of(name))).or_else(|| {
             let name = ["content_type", "contentType"].into_iter().find(is_typed)?;
             Some(DetectionReason::value(properties.path_of(name)))
         });
     }
-    let object = sqs::carries(item)?;
+    let object = sqs::as_message(item)?;
     let attributes = item.message_attributes();
     if let Some(name) = attributes.and_then(fault) {
         return Some(DetectionReason::header(object.path_of("MessageAttributes") + "." + name));
@@ -40,18 +40,18 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     kind.value.starts_with("urn:message:").then(|| DetectionReason::fields("Body.messageType"))
 }
 
-/// The name of a header that is set where a message fails.
+/// The name of the first MassTransit (`MT-`) header, such as those added on failure.
 fn fault<'o>(headers: &'o Object<'_>) -> Option<&'o str> {
     headers.members().map(|(name, _)| name).find(|name| name.starts_with("MT-"))
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
-    if let Some(object) = rabbitmq::carries(item) {
+    if let Some(object) = rabbitmq::as_message(item) {
         let mut record = Message::new(place, System::MASSTRANSIT, VariantId::IN_RABBITMQ);
-        rabbitmq::carry(object, &mut record)?;
+        rabbitmq::read_common(object, &mut record)?;
         let headers = rabbitmq::headers(object);
         if let Some(headers) = &headers {
-            look_at_headers(&mut record, headers);
+            read_producer_headers(&mut record, headers);
         }
         faults(&|name| headers.as_ref()?.found(name), &mut record);
         skipped(object, &mut record);
@@ -60,15 +60,15 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     }
     let wire = sqs::wire_body(item)?;
     let mut record = Message::new(place, System::MASSTRANSIT, VariantId::IN_SQS);
-    sqs::carry(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
-    sqs::originate(item, &mut record);
+    sqs::read_common(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
+    sqs::read_origin(item, &mut record);
     record.body = Content::Body(wire);
     faults(&|name| sqs::attribute(item, name), &mut record);
     enveloped(&mut record);
     Some(record)
 }
 
-/// What the headers of a failure say.
+/// Reads the `MT-` failure headers. `found` looks up a header by name.
 fn faults(found: &dyn Fn(&str) -> Option<Found>, record: &mut Message) {
     record.failure.condition = found("MT-Reason").or(record.failure.condition.take());
     record.failure.class = found("MT-Fault-ExceptionType");
@@ -114,7 +114,7 @@ fn enveloped(record: &mut Message) {
     }
 }
 
-/// What the envelope in the body says.
+/// The fields read from the MassTransit envelope in the body.
 struct Envelope {
     sent: Option<Time>,
     expires: Option<Time>,

@@ -1,4 +1,4 @@
-//! A tool call in a log of the Model Context Protocol: a request, and the answer of the same id.
+//! Parses tool calls in a Model Context Protocol log: a request, and the response with the same ID.
 
 use super::tool_calls::{self, CANCELLED, Call, TIME, Turn};
 use super::{Again, Family};
@@ -16,10 +16,10 @@ pub(super) const FAMILY: Family =
 
 const CALL: &str = "tools/call";
 
-/// How much of a text is looked at before it is taken for a log.
+/// How many leading bytes are searched for `"jsonrpc"` to detect a log.
 const HEAD: usize = 1 << 16;
 
-/// What a message says of a call. Its id counts within one connection, so other requests have the same ids.
+/// The event in a JSON-RPC message, with its ID. IDs are unique only per connection, so other requests can reuse them.
 pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> {
     if let Some(method) = object.value("method") {
         let params = object.object("params");
@@ -51,14 +51,14 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(tool_calls::record(object, place, System::MCP, object.found("id"), params.found("name"), body))
 }
 
-/// The messages in the lines of a log, each with the time of its line; `None` when the text has no call in such lines.
+/// Extracts the JSON-RPC messages from log lines, each with its line's timestamp; `None` if there is no tool call.
 fn pieces(text: &str) -> Option<Vec<Piece<'_>>> {
     let mut end = text.len().min(HEAD);
     while !text.is_char_boundary(end) {
         end -= 1;
     }
     let start = text.trim_start();
-    // A line that begins with a message is JSON, and read as that.
+    // Leave plain JSON input to the JSON splitter.
     if !text[..end].contains("\"jsonrpc\"") || start.starts_with('{') || is_list(start) {
         return None;
     }
@@ -91,7 +91,7 @@ fn is_list(text: &str) -> bool {
     text.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with('{'))
 }
 
-/// The time with which a line begins; its date may stand apart.
+/// The timestamp at the start of a line. A space may separate the date from the time.
 fn time(before: &str) -> Option<&str> {
     let before = before.trim_start_matches([' ', '[']);
     let mut ends = before.match_indices([' ', ']']).map(|(end, _)| &before[..end]).take(2);

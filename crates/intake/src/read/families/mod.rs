@@ -1,12 +1,12 @@
-//! The systems: one file for each, which says all that is known of it.
+//! One parser per supported system. Each defines a [`Family`]: how to detect, parse and redrive that system's messages.
 
 use crate::decide::route::ExportedOrigin;
 use crate::read::body::{Body, Loss};
-use crate::read::inside::look_at_header;
+use crate::read::inside::read_producer_header;
 use crate::read::json::{Node, Object};
 use crate::read::message::Content;
 use crate::read::paste::Piece;
-use crate::read::recognize::{Carried, DetectionReason, Item};
+use crate::read::recognize::{DetectionReason, Item, SqsBody};
 use crate::read::time::{Time, read_time};
 use crate::{Absence, Console, Found, Message, NoCommand, Place, Resend, System, WarningCode};
 
@@ -109,47 +109,47 @@ pub(crate) static FAMILIES: [Family; System::ALL.len()] = [
     opentelemetry::FAMILY,
 ];
 
-/// A system: how its records are known, read and sent again.
+/// The functions that detect, parse and redrive one system's messages.
 #[derive(Debug)]
 pub(crate) struct Family {
     pub(crate) system: System,
     /// The display name.
     pub(crate) name: &'static str,
-    /// Whether a record is of this system, and what tells it.
+    /// Returns the identifying evidence if a record is from this system.
     pub(crate) recognizes: fn(&Item<'_>) -> Option<DetectionReason>,
-    /// The record; `None` when it lacks what makes it one of this system.
+    /// Parses a record; `None` if it lacks a required field.
     pub(crate) read: fn(&Item<'_>, Place) -> Option<Message>,
     pub(crate) again: Again,
-    /// The records of a text in a form of its own; `None` where its tools print JSON.
+    /// The splitter for the system's own text format, if it has one.
     pub(crate) pieces: Option<Pieces>,
 }
 
-/// Finds the records of a whole paste; `None` when it is no such text.
+/// Splits a whole export into records; `None` if the text is in another format.
 type Pieces = fn(&str) -> Option<Vec<Piece<'_>>>;
 
-/// Where a command is run, and its text.
+/// The console in which to run a command, and the command's text.
 type Command = (Console, String);
 
-/// How a tool of the system sends a record again.
+/// How to build a system's redrive command.
 #[derive(Debug)]
 pub(crate) enum Again {
-    /// None is known.
+    /// No command is available.
     NoTool,
-    /// From a file that has the exact bytes.
+    /// Publishes a file that has the message's exact bytes.
     Bytes {
-        /// The command, from the record and the name of the file.
+        /// Builds the command from the message and the file name.
         command: fn(&Message, &str) -> Result<Resend, NoCommand>,
-        /// How the paths begin of what it takes along, or a person fills in.
+        /// Path prefixes of the fields that the command preserves, or that the user fills in.
         takes_along: &'static [&'static str],
     },
-    /// A job in its store, from the record and its id.
+    /// Retries a job in place. The function builds the command from the message and the job ID.
     Job(fn(&Message, &str) -> Result<Command, NoCommand>),
-    /// A row of a database: what stands before and behind its id.
+    /// Retries a database row. The strings are the command's text before and after the row ID.
     Row(Console, [&'static str; 2]),
 }
 
 impl<'a> Item<'a> {
-    /// The object of a record in JSON.
+    /// The record's object, if the record is JSON.
     pub(crate) fn json(&self) -> Option<&Object<'a>> {
         match self {
             Item::Json(object, _) => Some(object),
@@ -157,8 +157,8 @@ impl<'a> Item<'a> {
         }
     }
 
-    /// The text that SQS delivers as the body.
-    fn carried(&self) -> Option<&Carried<'a>> {
+    /// The body, if the record is an SQS message.
+    fn carried(&self) -> Option<&SqsBody<'a>> {
         self.sqs()?.body.as_ref()
     }
 
@@ -170,7 +170,7 @@ impl<'a> Item<'a> {
         self.sqs()?.message_attributes.as_ref()
     }
 
-    /// The object that lies in the body of SQS.
+    /// The body of an SQS message, if it is a JSON object.
     fn inner(&self) -> Option<&Object<'a>> {
         self.carried()?.object.as_ref()
     }
@@ -180,8 +180,8 @@ impl<'a> Item<'a> {
     }
 }
 
-/// Tells of members of the record itself that stand twice; a doubled body is not exact.
-pub(crate) fn warn_of_repeated(object: &Object<'_>, record: &mut Message) {
+/// Warns about duplicate top-level keys. If the body's or envelope's key is one of them, marks that as inexact.
+pub(crate) fn warn_duplicate_keys(object: &Object<'_>, record: &mut Message) {
     for name in object.repeated() {
         let path = object.path_of(name);
         if let Content::Body(body) = &mut record.body
@@ -198,7 +198,7 @@ pub(crate) fn warn_of_repeated(object: &Object<'_>, record: &mut Message) {
     }
 }
 
-/// What `redrive.py` adds to a record that it exports.
+/// Reads the `dlq_lab` fields that `redrive.py` adds to an exported record.
 fn read_script_fields(object: &Object<'_>, record: &mut Message) {
     let Some(fields) = object.object("dlq_lab") else { return };
     record.fingerprint = fields.found("fingerprint").map(|it| it.value);
@@ -215,17 +215,21 @@ fn read_script_fields(object: &Object<'_>, record: &mut Message) {
     }
 }
 
-/// Every scalar of an object of headers that a program sets.
-fn look_at_headers(record: &mut Message, headers: &Object<'_>) {
+/// Calls [`read_producer_header`] on each scalar in an object of producer headers.
+fn read_producer_headers(record: &mut Message, headers: &Object<'_>) {
     for (name, node) in headers.members() {
         if let Some(value) = node.scalar() {
-            look_at_header(record, name, Found { value: value.into_owned(), path: headers.path_of(name) });
+            read_producer_header(
+                record,
+                name,
+                Found { value: value.into_owned(), path: headers.path_of(name) },
+            );
         }
     }
 }
 
-/// Reads a column that holds JSON, as a text or as a tool has parsed it.
-fn look_in_column(object: &Object<'_>, name: &str, read: &mut dyn FnMut(&Object<'_>)) {
+/// Calls `read` with the JSON object in column `name`, which may be a nested object or a JSON-encoded string.
+fn read_json_column(object: &Object<'_>, name: &str, read: &mut dyn FnMut(&Object<'_>)) {
     let Some(node) = object.get(name) else { return };
     let text = node.text().map(|text| text.value);
     let inner = text.as_deref().map_or(Some(node), Node::of);
@@ -234,7 +238,7 @@ fn look_in_column(object: &Object<'_>, name: &str, read: &mut dyn FnMut(&Object<
     }
 }
 
-/// A body that is declared as base64, or that it is none.
+/// Wraps the result of base64 decoding: `None` becomes [`Absence::NotBase64`].
 fn content(body: Option<Body>) -> Content {
     body.map_or(Content::Absent(Absence::NotBase64), Content::Body)
 }

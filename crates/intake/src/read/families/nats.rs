@@ -1,9 +1,9 @@
-//! NATS JetStream: the advisory that a message is given up, and the stored message that it points to.
+//! Parses NATS JetStream advisories about failed messages, and the stored messages that they point to.
 
 use super::{Again, Family, content};
 use crate::decide::resend::{Caveat, NoCommand, Resend, part, quoted};
 use crate::read::body::{Body, Layer, standard_base64};
-use crate::read::inside::look_at_header;
+use crate::read::inside::read_producer_header;
 use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::paste::Piece;
@@ -25,10 +25,10 @@ pub(super) const FAMILY: Family = Family {
 
 const TYPE: &str = "io.nats.jetstream.";
 
-/// How the types end that tell of a message which is given up.
-const ENDS: [&str; 2] = [".max_deliver", ".terminated"];
+/// The suffixes of the advisory types that mean that delivery has stopped for good.
+const TERMINAL_SUFFIXES: [&str; 2] = [".max_deliver", ".terminated"];
 
-/// What the server adds when a stream takes a message from another one, or publishes it again.
+/// Headers that the server adds when a stream sources a message from another stream or republishes it.
 const COPIED: [&str; 2] = ["Nats-Stream-Source", "Nats-Time-Stamp"];
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
@@ -55,10 +55,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.nature = Nature::Pointer;
     record.body = Content::Absent(Absence::PointerOnly);
     record.broker_id = object.found("id");
-    // The others tell of a message that comes again, or that is done.
-    let is_over = object.value("type").is_none_or(|it| ENDS.iter().any(|end| it.ends_with(end)));
-    let told = record.time(object, "timestamp", Some(Unit::Rfc3339), None);
-    record.clocks.dead_lettered = told.filter(|_| is_over);
+    // Other advisory types are about a message that will be redelivered or was acknowledged.
+    let is_terminal =
+        object.value("type").is_none_or(|it| TERMINAL_SUFFIXES.iter().any(|end| it.ends_with(end)));
+    let timestamp = record.time(object, "timestamp", Some(Unit::Rfc3339), None);
+    record.clocks.dead_lettered = timestamp.filter(|_| is_terminal);
     record.count(object, "deliveries", Meaning::Deliveries);
     record.origin(Part::Stream, object.found("stream"));
     record.origin(Part::Group, object.found("consumer"));
@@ -97,7 +98,7 @@ fn subscription(text: &str) -> Option<Vec<Piece<'_>>> {
 }
 
 fn stored(message: &Object<'_>, mut record: Message) -> Message {
-    // Go leaves out what is empty.
+    // Go omits an empty `data` field.
     record.body = match message.get("data") {
         Some(node) => content(Body::base64(node).map(|body| body.at(message.path_of("data")))),
         None => Content::Body(Body::exact(Vec::new(), vec![Layer::Base64]).at(message.path_of("data"))),
@@ -120,26 +121,26 @@ fn stored(message: &Object<'_>, mut record: Message) -> Message {
     record
 }
 
-/// Lines of `Name: value` behind the line of the version.
+/// Parses the `Name: value` lines that follow the version line.
 fn headers(block: &str, path: &str, record: &mut Message) {
     for line in block.lines().skip(1) {
         let Some((name, value)) = line.split_once(':') else { continue };
         let found = Found { value: value.trim().to_owned(), path: format!("{path}.{name}") };
         if COPIED.contains(&name) {
-            // Stored anew, the message has the time of that.
+            // A copied message has the time of the copy, not of its creation.
             if let Some(time) = record.clocks.created.take() {
                 record.clocks.dead_lettered = Some(Time { trap: Some(Trap::PublishedAgain), ..time });
             }
         } else if name == "Nats-Msg-Id" {
             record.operation(Some(found), FoundIn::Header, None);
         } else {
-            look_at_header(record, name, found);
+            read_producer_header(record, name, found);
         }
     }
 }
 
-/// Waits until a stream has stored it, and sends the bytes as they are: without the option the tool fills in what stands in double
-/// braces.
+/// The redrive command. `-J` waits for the stream's acknowledgment, and `--no-templates` stops the CLI from expanding `{{...}}`
+/// in the body.
 fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
     let subject = part(record, Part::Topic).ok_or(NoCommand::NameMissing)?;
     let (subject, file) = quoted(subject).zip(quoted(file)).ok_or(NoCommand::UnsafeName)?;

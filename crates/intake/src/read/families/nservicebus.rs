@@ -1,8 +1,8 @@
-//! NServiceBus: headers beside the body, in an envelope of SQS, in RabbitMQ's headers, or as lines of text.
+//! Parses NServiceBus messages: a JSON envelope (bare or in SQS), a RabbitMQ message, or headers and a body as plain text.
 
 use super::{Again, Family, content, rabbitmq, sqs};
 use crate::read::body::{Body, Layer, Loss};
-use crate::read::inside::look_at_header;
+use crate::read::inside::read_producer_header;
 use crate::read::json::{Object, Scalar};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
@@ -24,7 +24,7 @@ pub(super) const FAMILY: Family = Family {
 
 const PREFIX: &str = "NServiceBus.";
 
-/// Whether a text begins with a line of a header of this system.
+/// Whether `text` is a block of `Name = value` lines with NServiceBus headers.
 pub(crate) fn is_header_text(text: &str) -> bool {
     let first = text.lines().next().unwrap_or_default();
     first.split_once(" = ").is_some_and(|(name, _)| {
@@ -46,11 +46,11 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if item.json().is_some_and(is_envelope) {
         return Some(DetectionReason::fields("Headers"));
     }
-    if let Some(headers) = rabbitmq::carries(item).and_then(rabbitmq::headers) {
+    if let Some(headers) = rabbitmq::as_message(item).and_then(rabbitmq::headers) {
         let (name, _) = headers.members().find(|(name, _)| name.starts_with(PREFIX))?;
         return Some(DetectionReason::header(headers.path_of(name)));
     }
-    sqs::carries(item)?;
+    sqs::as_message(item)?;
     if sqs::attribute(item, "NServiceBus.AmazonSQS.Headers").is_some() {
         return Some(DetectionReason::header("MessageAttributes['NServiceBus.AmazonSQS.Headers']"));
     }
@@ -70,13 +70,13 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     }
     if let Some(headers) = rabbitmq::headers(object) {
         let mut record = record(VariantId::IN_RABBITMQ);
-        rabbitmq::carry(object, &mut record)?;
+        rabbitmq::read_common(object, &mut record)?;
         read_headers(&Headers::of(&headers), &mut record);
         return Some(record);
     }
     let wire = sqs::wire_body(item)?;
     let mut record = record(VariantId::IN_SQS);
-    sqs::carry(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
+    sqs::read_common(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
     record.clocks.dead_lettered = sqs::sent(item, &mut record);
     if sqs::has_source(item) {
         sqs::source(item, &mut record);
@@ -103,7 +103,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// Headers and a body in base64, or a key to where a large body lies.
+/// Reads a JSON envelope: headers, and either a base64 body or the S3 key of a large body.
 fn envelope(object: &Object<'_>, record: &mut Message, layers: &[Layer]) {
     let body = object.get("Body").filter(|node| node.text().is_none_or(|text| !text.value.is_empty()));
     match (body, object.found("S3BodyKey")) {
@@ -126,8 +126,8 @@ fn envelope(object: &Object<'_>, record: &mut Message, layers: &[Layer]) {
     }
 }
 
-/// Lines of names and values, an empty line, the body; a line that is no header continues the value before it, and so does an empty one
-/// within the words of an exception.
+/// Parses `Name = value` lines, a blank line and the body. Any other line continues the previous value, as does a blank line
+/// inside an exception's text.
 fn text_record(text: &str, mut record: Message) -> Option<Message> {
     let mut headers: Vec<(Cow<'_, str>, Scalar<'_>)> = Vec::new();
     let mut rest = text;
@@ -156,7 +156,7 @@ fn text_record(text: &str, mut record: Message) -> Option<Message> {
     // Line breaks at the end belong to the text, not to the body.
     let body = rest.trim_end_matches(['\n', '\r']);
     let mut body = Body::exact(body.as_bytes().to_vec(), vec![Layer::TextAfterHeaders]).at("body");
-    // Headers behind a body are those of another message: where that begins nobody can tell.
+    // Headers after the body belong to another message, so the end of this body is unknown.
     if body.text().is_some_and(|text| text.contains('\u{fffd}') || text.contains("\nNServiceBus.")) {
         body.lose(Loss::ShownAsText);
     }
@@ -170,7 +170,7 @@ struct Headers<'a>(Vec<(Cow<'a, str>, Scalar<'a>)>);
 
 impl<'a> Headers<'a> {
     fn of(object: &Object<'a>) -> Self {
-        // Looked up by name, many headers would each be searched for among all.
+        // Iterate over the members: looking up each header by name would be quadratic.
         let headers = object.members().filter_map(|(name, node)| {
             let (value, is_string) = (node.scalar()?, node.is_string());
             Some((name.to_owned().into(), Scalar { value, path: object.path_of(name), is_string }))
@@ -210,7 +210,7 @@ fn read_headers(headers: &Headers<'_>, record: &mut Message) {
     record.operation(headers.found("NServiceBus.MessageId"), FoundIn::Header, Some(Doubt::ChangesOnEdit));
     record.operation(headers.found("NServiceBus.CorrelationId"), FoundIn::Header, Some(Doubt::MayBeShared));
     if let Some(types) = headers.found("NServiceBus.EnclosedMessageTypes") {
-        // The first is the type itself, those behind it are what it also is.
+        // The first entry is the concrete type. The rest are its base types and interfaces.
         let value = types.value.split(';').next().unwrap_or_default().trim().to_owned();
         record.schemas.push(Schema::of(Found { value, path: types.path }, FoundIn::Header));
     }
@@ -235,7 +235,7 @@ fn read_headers(headers: &Headers<'_>, record: &mut Message) {
             let sign = if rest == "EditOf" { Sign::EditedCopy } else { Sign::RetriedFromServiceControl };
             record.sign(sign, found.path, found.value);
         } else if !name.starts_with(PREFIX) {
-            look_at_header(record, name, found);
+            read_producer_header(record, name, found);
         }
     }
 }

@@ -1,6 +1,6 @@
-//! An Oban job as its table holds it.
+//! Parses rows of Oban's job table.
 
-use super::{Again, Family, interruption, look_at_headers};
+use super::{Again, Family, interruption, read_producer_headers};
 use crate::read::body::{Body, Loss};
 use crate::read::json::{Node, Object};
 use crate::read::message::Content;
@@ -10,8 +10,14 @@ use crate::{
     VariantId, WarningCode,
 };
 
-pub(super) const FAMILY: Family =
-    Family { system: System::OBAN, name: "Oban", recognizes, read, again: Again::Job(again), pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::OBAN,
+    name: "Oban",
+    recognizes,
+    read,
+    again: Again::Job(retry_command),
+    pieces: None,
+};
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     item.has_all(&["worker", "max_attempts", "errors"]).then(|| DetectionReason::fields("max_attempts"))
@@ -25,13 +31,13 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.body = Content::Body(body);
     record.broker_id = object.found("id");
     record.operation(object.found("id"), FoundIn::Broker, Some(Doubt::NamesOneJob));
-    // The table has no zone: its times are UTC.
+    // The table stores timestamps in UTC, without a zone.
     record.clocks.created = record.time(object, "inserted_at", None, None);
     record.clocks.last_attempt = record.time(object, "attempted_at", None, None);
     record.clocks.dead_lettered = record
         .time(object, "discarded_at", None, None)
         .or_else(|| record.time(object, "cancelled_at", None, None));
-    // A job that was tried again by hand keeps its old time of death: its state tells where it is now.
+    // A manually retried job keeps its old `discarded_at`, so rely on `state` if it is present.
     match object.found("state") {
         None => {
             record.cancelled(object.found("cancelled_at"));
@@ -48,7 +54,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.origin(Part::Worker, object.found("worker"));
     if let Some(meta) = object.object("meta") {
         interruption::check_count(meta.found("rescued"), &mut record);
-        look_at_headers(&mut record, &meta);
+        read_producer_headers(&mut record, &meta);
     }
     if let Some(errors) = object.get("errors").and_then(Node::items) {
         record.attempts.push(Count {
@@ -68,10 +74,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// Begins each stack of Python, of which the last is that of the error.
+/// The first line of a Python traceback. With chained exceptions, the last traceback is that of the final error.
 const TRACEBACK: &str = "Traceback (most recent call last):\n";
 
-/// The last error; Elixir prints the exception's name in brackets before its words, Python the words behind the stack.
+/// Parses the last error. Elixir prints `** (Class) message` before the stack trace; Python prints `Class: message` after it.
 fn failure(last: Option<&Object<'_>>, record: &mut Message) {
     let Some(error) = last.and_then(|it| it.found("error")) else { return };
     record.failure.told_by = Some(Teller::Consumer);
@@ -93,8 +99,8 @@ fn failure(last: Option<&Object<'_>>, record: &mut Message) {
     record.failure.stack = found(stack).filter(|it| !it.value.is_empty());
 }
 
-/// Tries the job again where it lies.
-fn again(_: &Message, id: &str) -> Result<(Console, String), NoCommand> {
+/// The command that retries the job in place.
+fn retry_command(_: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let is_number = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_digit());
     // `retry_job` returns `:ok` for a missing job, and would run a completed one again.
     let guard = format!("%{{state: \"discarded\"}} = Oban.Repo.get(Oban.config(), Oban.Job, {id})");

@@ -1,4 +1,4 @@
-//! A tool call as OpenAI's models write it, in either interface: the arguments are a text, so their bytes are known.
+//! Parses tool calls from OpenAI's Chat Completions and Responses APIs. Arguments are strings, so their exact bytes are known.
 
 use super::tool_calls::{self, Call, Turn};
 use super::{Again, Family};
@@ -12,17 +12,17 @@ use std::borrow::Cow;
 pub(super) const FAMILY: Family =
     Family { system: System::OPENAI, name: "OpenAI", recognizes, read, again: Again::NoTool, pieces: None };
 
-/// What names a call in the two interfaces, and in the agents' kit for JavaScript.
+/// The keys for a call ID in the two APIs and in the Agents SDK for JavaScript.
 const IDS: [&str; 3] = ["call_id", "callId", "id"];
 
-/// Where the arguments stand: a tool of one's own has free text.
+/// The keys for a call's arguments. Custom tools use `input`, which is free text.
 const ARGUMENTS: [&str; 2] = ["arguments", "input"];
 
 fn first<'a>(object: &Object<'_>, names: &[&'a str]) -> Option<&'a str> {
     names.iter().copied().find(|name| object.get(name).is_some())
 }
 
-/// What an item or a message says of a call.
+/// The call or result in an item or message, with its call ID.
 pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> {
     let id = |names: &[&str]| object.value(first(object, names)?);
     if let Some(function) = object.object("function") {
@@ -64,7 +64,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record(item, place, System::OPENAI)
 }
 
-/// A call, for the agents' kit, too.
+/// Reads a call as a message of `system`. The Agents SDK parser uses this too.
 pub(super) fn record(item: &Item<'_>, place: Place, system: System) -> Option<Message> {
     let object = item.json()?;
     recognizes(item)?;

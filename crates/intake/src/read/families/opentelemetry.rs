@@ -45,17 +45,17 @@ struct SpanCall {
     annotation: Option<&'static str>,
 }
 
-/// What chat and agent spans say about calls.
+/// The requested calls, responses and approvals found in chat and agent spans.
 #[derive(Default)]
 struct Chat {
     requests: Vec<SpanCall>,
     seen: BTreeSet<(String, Signature)>,
-    /// By call ID.
+    /// Tool responses by call ID.
     responses: BTreeMap<String, String>,
     needs_approval: BTreeSet<String>,
 }
 
-/// Each call's document, span and record.
+/// For each tool call: its document's index, its span, and its record as JSON.
 pub(super) fn calls<'a>(spans: &[(usize, Span<'a>)]) -> Vec<(usize, Node<'a>, String)> {
     let (mut chat, mut calls, mut seen) = (Chat::default(), Vec::new(), BTreeSet::new());
     for (at, (_, span)) in spans.iter().enumerate() {

@@ -1,6 +1,6 @@
 //! Google Cloud Pub/Sub: a message pulled from, or pushed by, a subscription of the dead-letter topic.
 
-use super::{Again, Family, content, look_at_headers};
+use super::{Again, Family, content, read_producer_headers};
 use crate::read::body::{Body, Layer};
 use crate::read::json::Object;
 use crate::read::message::Content;
@@ -17,7 +17,7 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// What the service adds when it forwards a message to the dead-letter topic.
+/// The prefix of the attributes that Pub/Sub adds when it forwards a message to the dead-letter topic.
 const DEAD: &str = "CloudPubSubDeadLetterSource";
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
@@ -41,7 +41,7 @@ fn client_marker(object: &Object<'_>) -> Option<&'static str> {
     object.has_in_any_case("attributes").then_some(name)
 }
 
-/// The member under either of its two spellings.
+/// The key to use for a member: `camel` if the message has it, otherwise `snake`.
 fn name<'n>(message: &Object<'_>, camel: &'n str, snake: &'n str) -> &'n str {
     if message.has(camel) { camel } else { snake }
 }
@@ -55,7 +55,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         VariantId::PUSH
     };
     let mut record = Message::new(place, System::PUBSUB, variant);
-    // Protobuf's JSON leaves out what is empty.
+    // Protobuf's JSON mapping omits an empty `data` field.
     record.body = match message.get("data") {
         Some(node) => content(
             Body::any_base64(node)
@@ -68,7 +68,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         message.found(name(&message, "messageId", "message_id")).or_else(|| message.found("id"));
     record.ordering_key = message.found(name(&message, "orderingKey", "ordering_key"));
     let attempt = name(object, "deliveryAttempt", "delivery_attempt");
-    // Zero says that the subscription counts none.
+    // Zero means that the subscription does not count delivery attempts.
     if object.value(attempt).is_some_and(|it| it != "0") {
         record.count(object, attempt, Meaning::DeliveriesByTheDeadLetterQueue);
     }
@@ -77,7 +77,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let attributes = message.object("attributes");
     let source = attributes.as_ref().filter(|it| it.members().any(|(name, _)| name.starts_with(DEAD)));
     if let Some(attributes) = &attributes {
-        look_at_headers(&mut record, attributes);
+        read_producer_headers(&mut record, attributes);
     }
     if let Some(source) = source {
         let named = |part: &str| format!("{DEAD}{part}");

@@ -1,8 +1,8 @@
-//! Apache Pulsar: what `pulsar-client consume` prints.
+//! Parses the output of Apache Pulsar's `pulsar-client consume`.
 
 use super::{Again, Family};
 use crate::read::body::{Body, Layer, Loss};
-use crate::read::inside::look_at_header;
+use crate::read::inside::read_producer_header;
 use crate::read::json::{Node, Scalar};
 use crate::read::message::Content;
 use crate::read::paste::Piece;
@@ -23,9 +23,9 @@ pub(super) const FAMILY: Family = Family {
 /// The line before each message.
 const BOUNDARY: &str = "----- got message -----";
 
-/// The messages of a text; `None` when it has none.
+/// Splits the output into messages; `None` if there are none.
 fn pieces(text: &str) -> Option<Vec<Piece<'_>>> {
-    // Before the first there may be lines of the client's log, but no JSON that holds such a text.
+    // Client log lines may precede the first message, but JSON that merely contains the boundary is another format.
     if text.trim_start().starts_with(['{', '[']) {
         return None;
     }
@@ -51,20 +51,20 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     matches!(item, Item::Text(text) if text.starts_with(BOUNDARY)).then(|| DetectionReason::line(BOUNDARY))
 }
 
-/// A time in brackets behind its name.
+/// Extracts the timestamp from `name:[timestamp]`.
 fn time<'t>(times: &'t str, name: &str) -> Option<&'t str> {
     times.split_once(name)?.1.strip_prefix(":[")?.split(']').next()
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let Item::Text(text) = item else { return None };
-    // A key or a property may hold a bracket of its own: what stands between them is looked for.
+    // Keys and properties may contain brackets, so split on the full separators.
     let (head, content) = text.strip_prefix(BOUNDARY)?.split_once("], content:")?;
     let (head, properties) = head.split_once("], properties:[")?;
     let (times, key) = head.split_once("key:[")?;
     let mut record = Message::new(place, System::PULSAR, VariantId::PLAIN);
     let mut body = Body::exact(content.as_bytes().to_vec(), vec![Layer::TextLine]).at("content");
-    // Further lines may be those of the client's log, and a record with a schema is printed anew.
+    // Extra lines may be client log output, and the tool reformats a message that has a schema.
     if content.contains('\n') || (content.starts_with('{') && Node::of(content).is_none()) {
         body.lose(Loss::ShownAsText);
     }
@@ -89,7 +89,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
             "RECONSUMETIMES" => {
                 record.count_of(&found, Meaning::Retries, None);
             }
-            _ => look_at_header(&mut record, name, found.into()),
+            _ => read_producer_header(&mut record, name, found.into()),
         }
     }
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));

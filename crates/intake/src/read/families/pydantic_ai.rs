@@ -20,7 +20,7 @@ pub(super) fn conversation<'a>(message: &Object<'a>) -> Option<Node<'a>> {
     message.get("conversation_id").filter(|_| message.has("parts"))
 }
 
-/// What a part in the list named `list` says about a call. Built-in tools have a prefix before the part's kind.
+/// The call or result in `part`, an element of the list named `list`. Built-in tools add a prefix to `part_kind`.
 pub(super) fn event<'a>(part: &Object<'a>, list: &str) -> Option<Event<'a>> {
     let kind = part.value("part_kind")?;
     let tool = part.get("tool_name")?;

@@ -1,6 +1,6 @@
-//! RabbitMQ as its management interface or a client prints it, with what Spring, Rebus and `EasyNetQ` add.
+//! Parses RabbitMQ messages from the management API or a Node.js client, including Spring, Rebus and `EasyNetQ` error details.
 
-use super::{Again, Family, content, look_at_headers, read_script_fields};
+use super::{Again, Family, content, read_producer_headers, read_script_fields};
 use crate::decide::resend::{Caveat, NoCommand, Resend, part, quoted};
 use crate::decide::route::{EXCHANGE_PREFIX, QUEUE_HEADER, REDRIVE_ID_HEADER};
 use crate::read::body::{Body, Layer, Loss};
@@ -20,11 +20,11 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// The deliveries that a quorum queue allows where nobody set another limit.
+/// A quorum queue's default delivery limit.
 const DEFAULT_DELIVERY_LIMIT: u64 = 20;
 
-/// What a message takes along when it is sent again, as the interface and as a client of Node calls it. Not among them: the time to
-/// live, after which it would die again at once, and the user, whose name only that user may send.
+/// The properties that a redrive preserves, as named by the management API and by the Node.js client. Two are left out:
+/// `expiration` would dead-letter the message again, and `user_id` must match the publishing user.
 const PROPERTIES: [(&str, &str); 9] = [
     ("content_type", "contentType"),
     ("content_encoding", "contentEncoding"),
@@ -37,8 +37,8 @@ const PROPERTIES: [(&str, &str); 9] = [
     ("priority", "priority"),
 ];
 
-/// Headers of a death, of a failure, and of further queues that would get a copy.
-const LEFT_BEHIND: [&str; 12] = [
+/// Headers that a redrive drops: dead-letter history, failure details, and `CC` and `BCC`, which route copies to other queues.
+const DROPPED_HEADERS: [&str; 12] = [
     "x-death",
     "x-first-death-",
     "x-last-death-",
@@ -54,18 +54,18 @@ const LEFT_BEHIND: [&str; 12] = [
 ];
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
-    let object = carries(item)?;
-    Some(DetectionReason::fields(if is_of_a_client(object) { "fields" } else { "payload_encoding" }))
+    let object = as_message(item)?;
+    Some(DetectionReason::fields(if is_node_message(object) { "fields" } else { "payload_encoding" }))
 }
 
-/// The record's object, when it is a message of RabbitMQ.
-pub(super) fn carries<'i, 'a>(item: &'i Item<'a>) -> Option<&'i Object<'a>> {
+/// The record's object, if it is a RabbitMQ message.
+pub(super) fn as_message<'i, 'a>(item: &'i Item<'a>) -> Option<&'i Object<'a>> {
     let object = item.json()?;
-    (item.has_all(&["payload", "payload_encoding"]) || is_of_a_client(object)).then_some(object)
+    (item.has_all(&["payload", "payload_encoding"]) || is_node_message(object)).then_some(object)
 }
 
-/// What a consumer of Node receives, printed as JSON.
-fn is_of_a_client(object: &Object<'_>) -> bool {
+/// Whether `object` is a message as the Node.js client delivers it.
+fn is_node_message(object: &Object<'_>) -> bool {
     object.has("content")
         && object.has("properties")
         && object.object("fields").is_some_and(|fields| fields.has("routingKey"))
@@ -77,11 +77,11 @@ pub(super) fn headers<'a>(object: &Object<'a>) -> Option<Object<'a>> {
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
-    let object = carries(item)?;
+    let object = as_message(item)?;
     let mut record = Message::new(place, System::RABBITMQ, VariantId::PLAIN);
-    carry(object, &mut record)?;
+    read_common(object, &mut record)?;
     if let Some(headers) = headers(object) {
-        look_at_headers(&mut record, &headers);
+        read_producer_headers(&mut record, &headers);
         republished(&headers, &mut record);
         rebus(&headers, &mut record);
     }
@@ -89,8 +89,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// What every message in RabbitMQ has, its body included.
-pub(super) fn carry(object: &Object<'_>, record: &mut Message) -> Option<()> {
+/// Reads the fields common to all RabbitMQ messages, including the body.
+pub(super) fn read_common(object: &Object<'_>, record: &mut Message) -> Option<()> {
     let properties = object.object("properties");
     let name = |(name, printed): (&'static str, &'static str)| {
         if properties.as_ref().is_some_and(|it| it.has(printed)) { printed } else { name }
@@ -102,14 +102,14 @@ pub(super) fn carry(object: &Object<'_>, record: &mut Message) -> Option<()> {
             "base64" => Body::base64(payload),
             _ => Some(Body::string_or(payload, Loss::ParsedByTheTool)),
         };
-        body.map(|body| measured(body.at("payload"), object, record))
+        body.map(|body| check_length(body.at("payload"), object, record))
     } else {
         let printed = object.get("content")?;
         let body = Body::buffer(printed).unwrap_or_else(|| Body::span(printed, Loss::ParsedByTheTool));
         Some(body.at("content"))
     };
     record.body = content(body.map(|body| body.typed(content_type)));
-    // The exchange without a name leads to the queue that the key names.
+    // The default exchange has no name, and routes to the queue that the routing key names.
     let place = match object.object("fields") {
         Some(fields) => fields.found("exchange").or_else(|| fields.found("routingKey")),
         None => object.found("exchange").or_else(|| object.found("routing_key")),
@@ -135,7 +135,7 @@ pub(super) fn carry(object: &Object<'_>, record: &mut Message) -> Option<()> {
     Some(())
 }
 
-/// The properties and headers as the interface takes them; `None` where a client printed a value that it does not take.
+/// The properties and headers to republish, as a JSON fragment; `None` if the management API cannot accept a header's value.
 fn along(properties: &Object<'_>) -> Option<String> {
     let mut text = String::new();
     for (name, printed) in PROPERTIES {
@@ -147,10 +147,10 @@ fn along(properties: &Object<'_>) -> Option<String> {
     }
     let mut separator = ",\"headers\":{";
     for (name, value) in properties.object("headers").iter().flat_map(Object::members) {
-        if LEFT_BEHIND.iter().any(|it| name == *it || it.ends_with('-') && name.starts_with(it)) {
+        if DROPPED_HEADERS.iter().any(|it| name == *it || it.ends_with('-') && name.starts_with(it)) {
             continue;
         }
-        // A date or bytes, as a client of Node prints them.
+        // A typed value, such as a timestamp, or a `Buffer` from the Node.js client.
         if value.object("").is_some_and(|it| it.has("!") || it.value("type").as_deref() == Some("Buffer")) {
             return None;
         }
@@ -166,8 +166,8 @@ fn along(properties: &Object<'_>) -> Option<String> {
     Some(text)
 }
 
-/// Compares the length with `payload_bytes`, which tells the size before the request's `truncate` cut it.
-fn measured(mut body: Body, object: &Object<'_>, record: &mut Message) -> Body {
+/// Checks the body's length against `payload_bytes`, which is the size before the request's `truncate` option was applied.
+fn check_length(mut body: Body, object: &Object<'_>, record: &mut Message) -> Body {
     let declared: Option<u64> = object.value("payload_bytes").and_then(|it| it.parse().ok());
     if let Some(declared) = declared.filter(|declared| *declared != body.length) {
         body.lose(if declared > body.length { Loss::Truncated } else { Loss::LengthDiffers });
@@ -176,7 +176,7 @@ fn measured(mut body: Body, object: &Object<'_>, record: &mut Message) -> Body {
     body
 }
 
-/// `x-death` has an entry for each queue and reason, the newest first; an entry's time is that of its first death.
+/// Reads `x-death`, which has one entry per queue and reason, newest first. An entry's time is that of its first occurrence.
 fn deaths(headers: &Object<'_>, record: &mut Message) {
     let path = headers.path_of("x-death");
     let entries = headers.get("x-death").and_then(Node::items).unwrap_or_default();
@@ -185,8 +185,8 @@ fn deaths(headers: &Object<'_>, record: &mut Message) {
         .enumerate()
         .filter_map(|(index, node)| node.object(format!("{path}[{index}]")))
         .collect();
-    // A message that waits for its next try, or for its hour, expires in a queue that nobody reads: it died where a consumer or a
-    // limit gave it up.
+    // Delayed retries and scheduled messages work by expiring in a queue without consumers. So prefer an entry with another
+    // reason: that is where the message failed.
     let has_expired = |reason: Option<&str>| reason == Some("expired");
     let died = entries.iter().find(|it| !has_expired(it.value("reason").as_deref())).or(entries.first());
     if let Some(died) = died {
@@ -214,7 +214,7 @@ fn deaths(headers: &Object<'_>, record: &mut Message) {
         record.warn(WarningCode::COUNT_RESTARTS_ON_REPUBLISH, path);
         let is_only = newest.value("count").as_deref() == Some("1");
         let trap = (!is_only).then_some(Trap::FirstOfItsKind);
-        // A client of Node prints `{"!":"timestamp","value":…}`.
+        // The Node.js client prints a time as `{"!":"timestamp","value":…}`.
         let printed = newest.object("time");
         let (time, name) = printed.as_ref().map_or((newest, "time"), |printed| (printed, "value"));
         record.clocks.dead_lettered = record.time(time, name, Some(Unit::EpochSeconds), trap);
@@ -245,9 +245,9 @@ fn redriven(headers: &Object<'_>, record: &mut Message) {
     }
 }
 
-/// Counts of the deliveries and of the deaths.
+/// Reads the delivery counts and the `x-death` counts.
 fn counts(headers: &Object<'_>, deaths: &[Object<'_>], record: &mut Message) {
-    // Up to version 3 the dead-letter queue counts from 0; since version 4 it goes on from the count of the queue before it.
+    // Up to RabbitMQ 3, the DLQ counts deliveries from 0. Since version 4, it continues the source queue's count.
     let is_dead = headers.has("x-death");
     let meaning = if is_dead { Meaning::DeliveriesWithLooks } else { Meaning::Deliveries };
     let deliveries = record.count(headers, "x-delivery-count", meaning);
@@ -263,7 +263,7 @@ fn counts(headers: &Object<'_>, deaths: &[Object<'_>], record: &mut Message) {
             record.sign(Sign::RejectedMoreThanOnce, scalar.path, count.to_string());
         }
     }
-    // Where both queues have one limit, a count that was carried along is above it: the next return deletes the message.
+    // If both queues have the same delivery limit, the carried-over count exceeds it, so the next requeue deletes the message.
     let at_a_limit = deaths.first().and_then(|it| it.value("reason")).as_deref() == Some("delivery_limit");
     let least = if at_a_limit { 1 } else { DEFAULT_DELIVERY_LIMIT };
     if is_dead && deliveries.is_some_and(|count| count >= least) {
@@ -271,7 +271,7 @@ fn counts(headers: &Object<'_>, deaths: &[Object<'_>], record: &mut Message) {
     }
 }
 
-/// What Spring's recoverer adds when it publishes the message anew.
+/// Reads the headers that Spring's `RepublishMessageRecoverer` adds.
 fn republished(headers: &Object<'_>, record: &mut Message) {
     let message = headers.found("x-exception-message");
     if message.is_some() || headers.has("x-exception-stacktrace") {
@@ -308,11 +308,11 @@ fn rebus(headers: &Object<'_>, record: &mut Message) {
     }
 }
 
-/// `EasyNetQ` puts a report into its error queue: the message lies inside, and so do its own properties. What stands around the report
-/// is the report's own.
+/// Unwraps an `EasyNetQ` error report, which contains the original message and its properties. The outer properties describe
+/// only the report, so they are discarded.
 fn easynetq(record: &mut Message) {
     let Some(text) = record.body().and_then(Body::text) else { return };
-    // Most bodies are looked at no further than this.
+    // A cheap check that avoids parsing most bodies.
     if !text.contains("\"BasicProperties\"") {
         return;
     }
@@ -355,9 +355,9 @@ fn easynetq(record: &mut Message) {
     record.body = crate::read::message::Content::Body(body);
 }
 
-/// To the queue whose consumer failed, and to no other: its exchange may have led to consumers that did their part. Through the
-/// interface that takes bytes: a shell's own substitution would drop line ends. The message is written by hand, for `jq` rounds
-/// large numbers among the headers.
+/// The redrive command. It publishes only to the queue that failed, because the original exchange may also route to consumers that
+/// succeeded. The body is sent as base64, because command substitution drops trailing newlines. The JSON is built without `jq`,
+/// which rounds large numbers in headers.
 fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
     let queue = part(record, Part::Queue).ok_or(NoCommand::NameMissing)?;
     if record.failure.condition.as_ref().is_some_and(|reason| reason.value == "expired") {

@@ -1,4 +1,4 @@
-//! What a person copies from the page of RabbitMQ's management plugin: written anew as its interface would answer.
+//! Converts text copied from RabbitMQ's management UI to the JSON that the management API returns.
 
 use crate::read::json::write_string;
 use crate::read::paste::Piece;
@@ -6,7 +6,7 @@ use std::borrow::Cow;
 
 const START: &str = "Exchange\t";
 
-/// The names of a death; a name that comes again begins the next death.
+/// The fields of an `x-death` entry. A repeated field starts the next entry.
 const DEATH: [&str; 7] =
     ["count", "exchange", "original-expiration", "queue", "reason", "routing-keys", "time"];
 
@@ -25,9 +25,9 @@ const PROPERTIES: [&str; 12] = [
     "user_id",
 ];
 
-/// The messages of such a text; `None` when it is none.
+/// The messages in text copied from the management UI; `None` for other input.
 pub(crate) fn pieces(text: &str) -> Option<Vec<Piece<'_>>> {
-    // Only what stands above the first message may come before it.
+    // The first message must start within the first few lines.
     let first = text.lines().take(8).any(|line| line.starts_with(START));
     if !first || !text.contains("\nEncoding: ") {
         return None;
@@ -49,19 +49,19 @@ fn next_start(text: &str, from: usize) -> Option<usize> {
     text[from..].find("\nExchange\t").map(|at| from + at + 1)
 }
 
-/// One message as JSON, and how much of the text it takes; `None` where it has no body.
+/// Converts one message to JSON, and returns it with the number of bytes consumed; `None` if it has no payload.
 fn message(text: &str) -> Option<(String, usize)> {
     let mut outside = String::from("{\"message_count\":0");
     let mut properties = String::new();
     let mut headers = String::new();
     let mut deaths = String::new();
     let mut death = String::new();
-    let mut of_the_death: Vec<&str> = Vec::new();
+    let mut entry_fields: Vec<&str> = Vec::new();
     let mut in_deaths = false;
     let mut at = 0;
     let mut bytes = None;
     for line in text.split_inclusive('\n') {
-        // The body may stand behind the encoding's name in the same line.
+        // The payload may follow the encoding on the same line.
         if let Some(rest) = line.strip_prefix("Encoding: ") {
             let end = rest.find(['\t', '\r', '\n']).unwrap_or(rest.len());
             at += line.len() - rest.len() + end;
@@ -73,7 +73,7 @@ fn message(text: &str) -> Option<(String, usize)> {
             let (payload, length) = payload(behind, encoding, bytes?);
             member(&mut outside, "payload_encoding", encoding, false);
             member(&mut outside, "payload", &payload, false);
-            bury(&mut deaths, &mut death);
+            finish_entry(&mut deaths, &mut death);
             if !deaths.is_empty() {
                 headers.push_str(",\"x-death\":[");
                 headers.push_str(&deaths[1..]);
@@ -87,7 +87,7 @@ fn message(text: &str) -> Option<(String, usize)> {
             return Some((outside, at + length));
         }
         at += line.len();
-        // A terminal or an editor may fill lines up with spaces.
+        // A terminal or editor may pad lines with spaces.
         let line = line.trim_end_matches(['\r', '\n', ' ']);
         if let Some(count) = line.strip_suffix(" bytes").and_then(|count| count.parse::<usize>().ok()) {
             bytes = Some(count);
@@ -101,11 +101,11 @@ fn message(text: &str) -> Option<(String, usize)> {
             (_, Some("headers") | None) => {}
             (_, Some("x-death")) => in_deaths = true,
             (_, Some(name)) if in_deaths && DEATH.contains(&name) => {
-                if of_the_death.contains(&name) {
-                    bury(&mut deaths, &mut death);
-                    of_the_death.clear();
+                if entry_fields.contains(&name) {
+                    finish_entry(&mut deaths, &mut death);
+                    entry_fields.clear();
                 }
-                of_the_death.push(name);
+                entry_fields.push(name);
                 if name == "routing-keys" {
                     death.push_str(",\"routing-keys\":[");
                     write_string(value, &mut death);
@@ -126,8 +126,8 @@ fn message(text: &str) -> Option<(String, usize)> {
     None
 }
 
-/// Puts a death that is read to the others.
-fn bury(deaths: &mut String, death: &mut String) {
+/// Appends the current `x-death` entry to the list, and clears it.
+fn finish_entry(deaths: &mut String, death: &mut String) {
     if !death.is_empty() {
         deaths.push_str(",{");
         deaths.push_str(&death[1..]);
@@ -136,7 +136,7 @@ fn bury(deaths: &mut String, death: &mut String) {
     }
 }
 
-/// A further member; digits stay bare where the interface has a number.
+/// Appends a comma and a JSON member. If `is_number` is set, a numeric value is written without quotes.
 fn member(to: &mut String, name: &str, value: &str, is_number: bool) {
     to.push(',');
     write_string(name, to);
@@ -148,11 +148,11 @@ fn member(to: &mut String, name: &str, value: &str, is_number: bool) {
     }
 }
 
-/// As many bytes as the page tells, and how much of the text they take. A browser copies each line end as one character: a text that
-/// does not end where its last line does is not what was sent, and stays too short.
+/// Reads a payload of the declared size, and returns it with the number of bytes consumed. Browsers normalize line endings when
+/// copying, so a text that does not end at a line end was altered. It is returned too short, which marks it as truncated.
 fn payload<'t>(text: &'t str, encoding: &str, bytes: usize) -> (Cow<'t, str>, usize) {
     if encoding == "base64" {
-        // The page breaks long lines.
+        // The UI wraps long base64 lines.
         let most = bytes.div_ceil(3).saturating_mul(4);
         let mut plain = String::new();
         let mut length = 0;
@@ -174,7 +174,7 @@ fn payload<'t>(text: &'t str, encoding: &str, bytes: usize) -> (Cow<'t, str>, us
         _ => {
             let end = next_start(text, 0).unwrap_or(text.len()).min(text.len());
             let body = text[..end].trim_end();
-            // One byte less than told is enough to be seen as cut.
+            // One byte less than the declared size is enough to mark the body as truncated.
             let cut = if body.len() >= bytes {
                 body.get(..bytes.saturating_sub(1)).unwrap_or_default()
             } else {
@@ -187,7 +187,7 @@ fn payload<'t>(text: &'t str, encoding: &str, bytes: usize) -> (Cow<'t, str>, us
 
 fn is_whole(body: &str, rest: &str) -> bool {
     let is_at_an_end = |rest: &str| rest.is_empty() || rest.starts_with(['\r', '\n']);
-    // Behind spaces that fill the line up, a last space of the body could be one of them.
+    // If the line is padded, a trailing space in the body cannot be distinguished from the padding.
     let is_filled_up = !body.ends_with(' ') && is_at_an_end(rest.trim_start_matches(' '));
     !body.ends_with('\n') && (is_at_an_end(rest) || is_filled_up)
 }

@@ -1,8 +1,8 @@
-//! An entry of a Redis stream: what a program put there when it gave a message up, as names and values of its own.
+//! Parses entries of a Redis stream that an application uses as a DLQ. The application defines the fields.
 
 use super::{Again, Family};
 use crate::read::body::{Body, Loss};
-use crate::read::inside::look_at_header;
+use crate::read::inside::read_producer_header;
 use crate::read::json::{Node, Scalar, write_string};
 use crate::read::message::Content;
 use crate::read::paste::Piece;
@@ -21,9 +21,9 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// Whether a list is an entry: its id, which is a time and a number, and its names and values.
+/// Whether `node` is a stream entry: a `<time>-<sequence>` ID and an array of field names and values.
 pub(crate) fn is_entry(node: Node<'_>) -> bool {
-    // Looked at before the list is read, for most are none.
+    // Check the prefix before parsing, because most arrays are not entries.
     let id = node.span().strip_prefix('[').and_then(|it| it.trim_start().strip_prefix('"'));
     id.is_some_and(|it| it.starts_with(|it: char| it.is_ascii_digit())) && entry(node).is_some()
 }
@@ -38,10 +38,10 @@ fn entry(node: Node<'_>) -> Option<(Cow<'_, str>, Node<'_>)> {
     (are_digits && fields.span().starts_with('[')).then_some((id, *fields))
 }
 
-/// Entries as redis-cli numbers them on a terminal, each as the list that it prints with `--json`; `None` when they are none.
+/// Converts entries in redis-cli's numbered terminal output to the arrays that `--json` prints; `None` for other input.
 pub(crate) fn numbered(text: &str) -> Option<Vec<Piece<'_>>> {
     let mut entries: Vec<Piece<'_>> = Vec::new();
-    // The bracket behind an entry's own number; those of its fields stand further right.
+    // The column of the `)` after an entry's number. The numbers of its fields are indented further.
     let mut column = None;
     let mut at = 0;
     for line in text.split_inclusive('\n') {
@@ -99,7 +99,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let mut record = Message::new(place, System::REDIS_STREAM, VariantId::PLAIN);
     let values = fields.items()?;
     let pairs = values.as_chunks::<2>().0;
-    // With several fields the message is all of them.
+    // A single field's value is the body. With several fields, the whole list is the body.
     record.body = Content::Body(match pairs {
         [[name, value]] => Body::string_or(*value, Loss::KeptAsData).at(name.text()?.value),
         _ => Body::span(fields, Loss::KeptAsData).at("fields"),
@@ -107,9 +107,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     for [name, value] in pairs {
         let (Some(name), Some(value)) = (name.text(), value.text()) else { continue };
         let path = name.value.clone().into_owned();
-        look_at_header(&mut record, &name.value, Found { value: value.value.into_owned(), path });
+        read_producer_header(&mut record, &name.value, Found { value: value.value.into_owned(), path });
     }
-    // The program that gave it up added it anew: it is the time of that, and no proof of youth.
+    // The ID has the time when the application added the entry to this stream. The message may be older.
     let time = id.split('-').next().unwrap_or_default();
     let time = Scalar { value: Cow::Borrowed(time), path: "id".to_owned(), is_string: true };
     let unit = Some(Unit::EpochMilliseconds);

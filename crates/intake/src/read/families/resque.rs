@@ -36,7 +36,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         let failed = Scalar { value: Cow::Owned(sortable(&failed.value)), ..failed };
         record.clocks.dead_lettered = record.time_of(&failed, None, None);
     }
-    // The list of failures has nothing else in it, and keeps a job that was sent again.
+    // The failed list contains only failures, but it keeps a job after a retry.
     record.put_aside = Some("failed_at".to_owned());
     if let Some(retried) = object.found("retried_at") {
         record.sign(Sign::Replay, retried.path, retried.value);
@@ -56,7 +56,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// `Thu, 12 Mar 2026 11:59:58 +0000` and `2026/03/12 11:59:58 UTC` with the year first, as every other format here has it.
+/// Converts `Thu, 12 Mar 2026 11:59:58 +0000` and `2026/03/12 11:59:58 UTC` to a year-first format that `read_time` accepts.
 fn sortable(text: &str) -> String {
     let parts: Vec<&str> = text.split_whitespace().collect();
     let [_, day, month, year, time, zone] = parts[..] else { return text.replace('/', "-") };

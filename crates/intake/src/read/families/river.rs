@@ -1,6 +1,6 @@
 //! A row of the table `river_job`.
 
-use super::{Again, Family, interruption, look_at_headers};
+use super::{Again, Family, interruption, read_producer_headers};
 use crate::read::body::{Body, Loss};
 use crate::read::json::Node;
 use crate::read::message::Content;
@@ -23,7 +23,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.clocks.created = record.time(object, "created_at", None, None);
     record.clocks.last_attempt = record.time(object, "attempted_at", None, None);
     record.clocks.dead_lettered = record.time(object, "finalized_at", None, None);
-    // A job that was done has a time of its end, too.
+    // A completed job also has `finalized_at`, so check the state.
     record.require_state(object.found("state"), &["discarded"]);
     record.failure.condition = object.found("state").filter(|it| it.value == "cancelled");
     let death = record.clocks.dead_lettered.as_ref().filter(|_| object.found("state").is_some());
@@ -37,7 +37,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     if let Some(metadata) = object.object("metadata") {
         record.cancelled(metadata.found("cancel_attempted_at"));
         interruption::check_count(metadata.found("river:rescue_count"), &mut record);
-        look_at_headers(&mut record, &metadata);
+        read_producer_headers(&mut record, &metadata);
     }
     let errors = object.get("errors").and_then(Node::items).unwrap_or_default();
     interruption::check_history(&errors, &mut record);

@@ -1,4 +1,4 @@
-//! The hash of an RQ job: its call is packed in bytes that are no text.
+//! Parses RQ job hashes. The function call is stored as binary data, which a text export does not preserve.
 
 use super::{Again, Family};
 use crate::decide::resend::{part, quoted};
@@ -10,8 +10,14 @@ use crate::{
     Console, Doubt, Found, FoundIn, Message, NoCommand, Part, Place, System, Teller, VariantId, WarningCode,
 };
 
-pub(super) const FAMILY: Family =
-    Family { system: System::RQ, name: "RQ", recognizes, read, again: Again::Job(again), pieces: None };
+pub(super) const FAMILY: Family = Family {
+    system: System::RQ,
+    name: "RQ",
+    recognizes,
+    read,
+    again: Again::Job(retry_command),
+    pieces: None,
+};
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     item.has_all(&["data", "origin", "description", "enqueued_at"]).then(|| DetectionReason::fields("origin"))
@@ -66,7 +72,7 @@ fn failure(stack: Found, record: &mut Message) {
 }
 
 /// Requeues the job from the failed job registry. The CLI can report a failure and exit 0, so its output is checked too.
-fn again(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
+fn retry_command(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let queue = part(record, Part::Queue).ok_or(NoCommand::NameMissing)?;
     let (queue, id) = quoted(queue).zip(quoted(id)).ok_or(NoCommand::UnsafeName)?;
     let command = format!(

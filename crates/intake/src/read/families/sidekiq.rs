@@ -1,4 +1,4 @@
-//! A Sidekiq job of the dead set.
+//! Parses jobs from Sidekiq's dead set.
 
 use super::{Again, Family, active_job, interruption};
 use crate::decide::resend::quoted_in_a_program;
@@ -18,7 +18,7 @@ pub(super) const FAMILY: Family = Family {
     name: "Sidekiq",
     recognizes,
     read,
-    again: Again::Job(again),
+    again: Again::Job(retry_command),
     pieces: None,
 };
 
@@ -26,17 +26,17 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     item.json().filter(|object| is_job(object)).map(|_| DetectionReason::fields("jid"))
 }
 
-/// A job of Faktory has a `jid`, too, and a `jobtype` where this system has a class.
+/// Whether `object` is a Sidekiq job. Faktory jobs also have a `jid`, but they have `jobtype` instead of `class`.
 fn is_job(object: &Object<'_>) -> bool {
     object.has("jid") && !object.has("jobtype")
 }
 
-/// A line of a log about a job: a job itself has no words and no severity.
+/// Whether `object` is a log line about a job. A job itself has no status, severity or message.
 fn is_log(object: &Object<'_>) -> bool {
     object.has("job_status") || object.has("severity") && object.has("message")
 }
 
-/// What `ActiveJob` tries again is a new job here. Before it counted, it did not try again by itself.
+/// Whether the job is not an `ActiveJob` retry, which is enqueued as a new job. Versions without `executions` did not retry.
 fn is_first_job(object: &Object<'_>) -> bool {
     let arguments = object.get("args").and_then(Node::items).unwrap_or_default();
     let job = arguments.first().and_then(|it| it.object("args[0]"));
@@ -56,18 +56,18 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.broker_id = object.found("jid");
     record.operation(object.found("jid"), FoundIn::Header, Some(Doubt::NamesOneJob));
     record.schema(object.found("wrapped").or_else(|| object.found("class")), FoundIn::Header);
-    // Version 8 writes milliseconds, those before it seconds with a fraction: the digits tell.
+    // Sidekiq 8 writes milliseconds and earlier versions write fractional seconds, so infer the unit.
     let created = record.time(object, "created_at", None, None);
     record.clocks.created = created.filter(|_| !is_wrapped || is_first_job(object));
     record.clocks.last_attempt = record
         .time(object, "retried_at", None, None)
         .or_else(|| record.time(object, "failed_at", None, None));
-    // It is not used, but a damaged one must be told: the same writer may have damaged others.
+    // Parsed only to warn if it is corrupt: the same writer may have corrupted other timestamps.
     record.time(object, "enqueued_at", None, None);
     record.expires_at = record.time(object, "expires_at", None, None);
     interruption::check_count(object.found("interrupted_count"), &mut record);
     if let Some(retries) = object.scalar("retry_count") {
-        // The first run is no retry.
+        // Add one for the first run, which is not a retry.
         match retries.value.parse::<u64>().ok().filter(|count| *count < LARGEST) {
             Some(count) => record.attempts.push(Count {
                 path: retries.path.clone(),
@@ -93,8 +93,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// Takes a number behind a job as its score in the sorted set, which is the time of its death.
-pub(crate) fn take_score(record: &mut Message, text: &str) -> bool {
+/// Parses `text` as the job's score in the dead set, which is its dead-letter time. Returns whether the score was used.
+pub(crate) fn apply_score(record: &mut Message, text: &str) -> bool {
     let is_free = record.system == System::SIDEKIQ && record.clocks.dead_lettered.is_none();
     let score = is_free.then(|| read_time(text)).flatten();
     if let Some((micros_since_epoch, unit)) = score {
@@ -104,9 +104,9 @@ pub(crate) fn take_score(record: &mut Message, text: &str) -> bool {
     score.is_some()
 }
 
-/// Tries the job again where it lies.
-fn again(_: &Message, id: &str) -> Result<(Console, String), NoCommand> {
+/// The command that retries the job from the dead set.
+fn retry_command(_: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let job = quoted_in_a_program(id).ok_or(NoCommand::UnsafeName)?;
-    // Without its page, a program has not loaded what knows the dead set.
+    // `Sidekiq::DeadSet` is not loaded by default in an application without the web UI.
     Ok((Console::Ruby, format!("require 'sidekiq/api'\nSidekiq::DeadSet.new.find_job({job}).retry")))
 }

@@ -2,7 +2,7 @@
 
 use super::{Again, Family, sqs};
 use crate::read::body::{Body, Layer, Loss};
-use crate::read::inside::look_at_header;
+use crate::read::inside::read_producer_header;
 use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
@@ -32,7 +32,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     }
     let wire = sqs::wire_body(item)?;
     let mut record = Message::new(place, System::SNS, sqs::variant(item));
-    sqs::carry(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
+    sqs::read_common(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
     let sent = sqs::sent(item, &mut record);
     record.clocks.dead_lettered = sent.filter(|_| record.variant == VariantId::FIFO);
     sqs::source(item, &mut record);
@@ -45,7 +45,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
 fn envelope(envelope: &Object<'_>, record: &mut Message, layers: &[Layer]) -> Option<()> {
     let body = Body::string_or(envelope.get("Message")?, Loss::ParsedByTheTool);
     record.body = Content::Body(body.with_layers(layers).at(envelope.path_of("Message")));
-    sqs::point(record);
+    sqs::warn_if_s3_pointer(record);
     record.clocks.created = record.time(envelope, "Timestamp", Some(Unit::Rfc3339), None);
     record.origin(Part::Topic, envelope.found("TopicArn"));
     record.operation(envelope.found("MessageId"), FoundIn::Broker, None);
@@ -53,7 +53,7 @@ fn envelope(envelope: &Object<'_>, record: &mut Message, layers: &[Layer]) -> Op
         for (name, node) in attributes.members() {
             let found = node.object(attributes.path_of(name)).and_then(|it| it.found("Value"));
             if let Some(found) = found {
-                look_at_header(record, name, found);
+                read_producer_header(record, name, found);
             }
         }
     }

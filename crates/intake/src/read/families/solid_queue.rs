@@ -1,6 +1,6 @@
-//! Solid Queue: a row of its jobs, maybe with the error of its failed execution, or that execution alone.
+//! Parses Solid Queue rows: a job, a failed execution, or the two joined.
 
-use super::{Again, Family, active_job, look_in_column};
+use super::{Again, Family, active_job, read_json_column};
 use crate::decide::resend::{quoted_in_a_program, row_id};
 use crate::read::body::{Body, Loss};
 use crate::read::json::Object;
@@ -17,7 +17,7 @@ pub(super) const FAMILY: Family = Family {
     name: "Solid Queue",
     recognizes,
     read,
-    again: Again::Job(again),
+    again: Again::Job(retry_command),
     pieces: None,
 };
 
@@ -28,11 +28,11 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     item.json().is_some_and(is_execution).then(|| DetectionReason::fields("job_id"))
 }
 
-/// A failed execution names its job and says why it failed.
+/// Whether `object` is a failed execution, which has a job ID and an error.
 fn is_execution(object: &Object<'_>) -> bool {
     let mut is_known = false;
     if object.has("job_id") && object.has("created_at") {
-        look_in_column(object, "error", &mut |error| is_known = error.has("exception_class"));
+        read_json_column(object, "error", &mut |error| is_known = error.has("exception_class"));
     }
     is_known
 }
@@ -40,7 +40,7 @@ fn is_execution(object: &Object<'_>) -> bool {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let mut record = Message::new(place, System::SOLID_QUEUE, VariantId::PLAIN);
-    look_in_column(object, "error", &mut |error| {
+    read_json_column(object, "error", &mut |error| {
         record.put_aside = Some("error".to_owned());
         record.failure.class = error.found("exception_class");
         record.failure.message = error.found("message");
@@ -61,7 +61,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.broker_id = job_id.or_else(|| object.found("id"));
     record.not_dead(object.found("finished_at"));
     record.veto(Veto::NotDead, object.null_path("error"));
-    look_in_column(object, "arguments", &mut |job| {
+    read_json_column(object, "arguments", &mut |job| {
         active_job::read(job, &mut record);
         record.clocks.created = created(object, job, &mut record);
     });
@@ -85,7 +85,7 @@ fn created(row: &Object<'_>, job: &Object<'_>, record: &mut Message) -> Option<T
 }
 
 /// Retries the failed execution. A bare `id` column is first checked against the job's Active Job ID.
-fn again(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
+fn retry_command(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let id = row_id(id)?;
     let retry = format!("SolidQueue::FailedExecution.find_by!(job_id: '{id}').retry");
     let Some(active_job_id) = &record.along else { return Ok((Console::Ruby, retry)) };

@@ -1,9 +1,9 @@
-//! Amazon SQS as `receive-message` answers, and what the systems that lie in its bodies take from it.
+//! Parses Amazon SQS `receive-message` output, and provides helpers for the formats that are nested in SQS messages.
 
 use super::{Again, Family, read_script_fields};
 use crate::decide::resend::{Caveat, NoCommand, Resend, quoted};
 use crate::read::body::{Body, Digest, Loss};
-use crate::read::inside::look_at_header;
+use crate::read::inside::read_producer_header;
 use crate::read::json::{Node, Object, write_string};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
@@ -23,15 +23,15 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// What else is there when `Body` is that of SQS.
+/// A record with `Body` is an SQS message if it also has one of these members.
 const MARKS: [&str; 5] = ["ReceiptHandle", "MD5OfBody", "MessageId", "Attributes", "MessageAttributes"];
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
-    carries(item).map(|_| DetectionReason::fields("Body"))
+    as_message(item).map(|_| DetectionReason::fields("Body"))
 }
 
-/// The record's object, when it is one of SQS.
-pub(super) fn carries<'i, 'a>(item: &'i Item<'a>) -> Option<&'i Object<'a>> {
+/// The record's object, if it is an SQS message.
+pub(super) fn as_message<'i, 'a>(item: &'i Item<'a>) -> Option<&'i Object<'a>> {
     item.json().filter(|object| is_message(object))
 }
 
@@ -39,7 +39,7 @@ fn is_message(object: &Object<'_>) -> bool {
     object.has("Body") && MARKS.iter().any(|mark| object.has(mark))
 }
 
-/// The text of the body of an object that is one of SQS.
+/// The unescaped `Body`, if `object` is an SQS message.
 pub(crate) fn wire_text<'a>(object: &Object<'a>) -> Option<Text<'a>> {
     if is_message(object) { object.get("Body")?.text() } else { None }
 }
@@ -54,7 +54,7 @@ pub(super) fn wire_body(item: &Item<'_>) -> Option<Body> {
     Some(body.at(object.path_of("Body")))
 }
 
-/// The text of an attribute that the sender set.
+/// The `StringValue` of a message attribute.
 pub(super) fn attribute(item: &Item<'_>, name: &str) -> Option<Found> {
     item.message_attributes()?.object(name)?.found("StringValue")
 }
@@ -62,11 +62,11 @@ pub(super) fn attribute(item: &Item<'_>, name: &str) -> Option<Found> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let mut record = Message::new(place, System::SQS, variant(item));
     let wire = wire_body(item)?;
-    carry(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
+    read_common(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
     record.body = Content::Body(wire);
-    point(&mut record);
-    originate(item, &mut record);
-    // With raw delivery, these attributes are all that shows that SNS could not deliver it.
+    warn_if_s3_pointer(&mut record);
+    read_origin(item, &mut record);
+    // With raw message delivery, these attributes are the only sign of an SNS delivery failure.
     match attribute(item, "RequestID").and(attribute(item, "ErrorCode")).filter(|_| !has_source(item)) {
         Some(code) => {
             record.put_aside = Some(code.path.clone());
@@ -79,22 +79,22 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// Whether SQS itself moved it to the DLQ. Its body and attributes are then a queue's message, whatever they describe.
+/// Whether SQS itself moved the message to the DLQ. If so, it failed in a queue, even if it looks like another service's failure.
 pub(super) fn has_source(item: &Item<'_>) -> bool {
     item.sqs_attributes().is_some_and(|it| it.has("DeadLetterQueueSourceArn"))
 }
 
-/// Where it came from, when, and the name that the service gave it.
-pub(super) fn originate(item: &Item<'_>, record: &mut Message) {
+/// Reads the send time and the source queue, and adds the message ID as an operation ID candidate.
+pub(super) fn read_origin(item: &Item<'_>, record: &mut Message) {
     let sent = sent(item, record);
-    let is_anew = variant(item) == VariantId::FIFO;
-    *(if is_anew { &mut record.clocks.dead_lettered } else { &mut record.clocks.created }) = sent;
+    let is_fifo = variant(item) == VariantId::FIFO;
+    *(if is_fifo { &mut record.clocks.dead_lettered } else { &mut record.clocks.created }) = sent;
     source(item, record);
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
 }
 
-/// An extended client stores a large body in S3 and sends a pointer to it. A redrive sends that pointer unchanged.
-pub(super) fn point(record: &mut Message) {
+/// Warns if the body is an extended client's pointer to a large payload in S3. A redrive sends the pointer unchanged.
+pub(super) fn warn_if_s3_pointer(record: &mut Message) {
     let Some(body) = record.body() else { return };
     let is_short_list = body.bytes.len() < 4096 && body.bytes.trim_ascii_start().starts_with(b"[");
     let text = is_short_list.then(|| body.text()).flatten();
@@ -105,20 +105,20 @@ pub(super) fn point(record: &mut Message) {
     }
 }
 
-/// Whether the queue keeps order.
+/// The queue type: FIFO or standard.
 pub(super) fn variant(item: &Item<'_>) -> VariantId {
     if item.sqs_attributes().is_some_and(keeps_order) { VariantId::FIFO } else { VariantId::STANDARD }
 }
 
-/// A group by itself does not tell, for standard queues have them, too.
+/// Whether the attributes show a FIFO queue. `MessageGroupId` is not enough, because standard queues support it too.
 fn keeps_order(attributes: &Object<'_>) -> bool {
     attributes.has("SequenceNumber")
         || attributes.has("MessageDeduplicationId")
         || attributes.value("DeadLetterQueueSourceArn").is_some_and(|arn| arn.ends_with(".fifo"))
 }
 
-/// When the message was sent; a queue that keeps order sets it anew on the move, every queue when it is sent again. Either way the
-/// deletion counts from it.
+/// Reads `SentTimestamp`, from which retention counts. A FIFO queue resets it on the move to the DLQ, and every queue resets it
+/// when the message is sent again.
 pub(super) fn sent(item: &Item<'_>, record: &mut Message) -> Option<Time> {
     let attributes = item.sqs_attributes()?;
     let trap = if keeps_order(attributes) { Trap::ResetOnTheMove } else { Trap::AcceptedByTheBroker };
@@ -137,8 +137,8 @@ pub(super) fn source(item: &Item<'_>, record: &mut Message) {
     }
 }
 
-/// What every message in SQS has, whatever its body is.
-pub(super) fn carry(item: &Item<'_>, wire: &Body, record: &mut Message, receives: Meaning) {
+/// Reads the fields common to all SQS messages, whatever format the body has.
+pub(super) fn read_common(item: &Item<'_>, wire: &Body, record: &mut Message, receives: Meaning) {
     let Some(object) = item.json() else { return };
     record.broker_id = object.found("MessageId");
     read_script_fields(object, record);
@@ -151,7 +151,7 @@ pub(super) fn carry(item: &Item<'_>, wire: &Body, record: &mut Message, receives
         None => record.warn(WarningCode::ATTRIBUTES_MISSING, object.path_of("Attributes")),
         Some(attributes) => {
             record.count(attributes, "ApproximateReceiveCount", receives);
-            // In a standard queue a group is a tenant that gets its fair part, and is not kept in order.
+            // In a standard queue, the group identifies a fair-queue tenant and does not imply ordering.
             record.ordering_key = attributes.found("MessageGroupId").filter(|_| keeps_order(attributes));
             record.trace_id = attributes.found("AWSTraceHeader");
             let deduplication = attributes.found("MessageDeduplicationId");
@@ -167,12 +167,12 @@ pub(super) fn carry(item: &Item<'_>, wire: &Body, record: &mut Message, receives
         let value = node.object(attributes.path_of(name)).map(Object::ignoring_case);
         let found = value.and_then(|it| it.found("StringValue"));
         if let Some(found) = found {
-            look_at_header(record, name, found);
+            read_producer_header(record, name, found);
         }
     }
 }
 
-/// The group and the attributes of the sender as a part of what is sent; `None` where one of these is no text.
+/// The message group and attributes to resend, as a JSON fragment; `None` if an attribute has no string value.
 fn along(attributes: Option<&Object<'_>>, own: Option<&Object<'_>>) -> Option<String> {
     let mut text = String::new();
     if let Some(group) = attributes.and_then(|it| it.scalar("MessageGroupId")) {
@@ -197,8 +197,8 @@ fn along(attributes: Option<&Object<'_>>, own: Option<&Object<'_>>) -> Option<St
     Some(text)
 }
 
-/// By way of a file in JSON: the tool reads a body from a plain file as text and changes its line ends, and in place of a value that
-/// looks like an address it sends what lies there.
+/// The redrive command. It uses `--cli-input-json`, because the AWS CLI changes the line endings of a plain body file, and
+/// replaces an argument that looks like a URL with the content at that URL.
 fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
     let is_fifo = record.variant == VariantId::FIFO;
     if is_fifo && record.ordering_key.is_none() {

@@ -1,6 +1,6 @@
 //! A row of the table `messenger_messages` of Symfony Messenger.
 
-use super::{Again, Family, look_in_column};
+use super::{Again, Family, read_json_column};
 use crate::decide::resend::{quoted, row_id};
 use crate::read::body::{Body, Loss};
 use crate::read::json::{Node, Object};
@@ -16,11 +16,11 @@ pub(super) const FAMILY: Family = Family {
     name: "Symfony Messenger",
     recognizes,
     read,
-    again: Again::Job(again),
+    again: Again::Job(retry_command),
     pieces: None,
 };
 
-/// The queue of failed messages that Symfony's own settings name.
+/// The name of the failure queue in Symfony's default configuration.
 const FAILED: &str = "failed";
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
@@ -35,31 +35,31 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.broker_id = object.found("id");
     record.operation(object.found("id"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
     record.put_aside = object.found("queue_name").filter(|it| it.value == FAILED).map(|it| it.path);
-    look_in_column(object, "headers", &mut |headers| {
+    read_json_column(object, "headers", &mut |headers| {
         record.schema(headers.found("type"), FoundIn::Header);
         for (name, node) in headers.members() {
             let path = headers.path_of(name);
             stamp(name, node, &path, &mut record);
         }
     });
-    // The move to the queue of failed messages is a new row.
+    // Moving a message to the failure queue inserts a new row, so `created_at` is then the dead-letter time.
     let created = record.time(object, "created_at", None, None);
     if record.put_aside.is_some() {
         record.clocks.dead_lettered = created;
         record.origin(Part::DeadLetterPlace, object.found("queue_name"));
     } else {
-        // So is each retry.
+        // Each retry also inserts a new row, so this is the creation time only before any retry.
         record.clocks.created = created.filter(|_| record.attempts.is_empty());
         record.origin(Part::Queue, object.found("queue_name"));
     }
     if record.failure.message.is_none() {
-        // The other way of writing a message keeps it in the body, as PHP writes objects.
+        // With the native PHP serializer, the error is inside the body, which is not parsed.
         record.warn(WarningCode::REASON_MISSING, "headers");
     }
     Some(record)
 }
 
-/// A header `X-Message-Stamp-…` has a list of stamps of one class as JSON; the last is the newest.
+/// Reads an `X-Message-Stamp-…` header: a JSON array of the stamps of one class, newest last.
 fn stamp(name: &str, node: Node<'_>, path: &str, record: &mut Message) {
     let Some(text) = node.text().map(|text| text.value) else { return };
     let last = || -> Option<Object<'_>> { Node::of(&text)?.items()?.last()?.object(path) };
@@ -98,10 +98,10 @@ fn redeliveries(json: &str, path: &str, record: &mut Message) {
     }
 }
 
-/// Handles the message in the command itself. In another failure transport, the same ID can be another message.
+/// The command that retries the message in its own process. It names the transport, because IDs are unique only within one.
 ///
 /// A transport is named after its queue by convention. For an unknown name, the command fails and lists the valid ones.
-fn again(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
+fn retry_command(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let queue = record.source.iter().find(|it| it.path == "queue_name").ok_or(NoCommand::NameMissing)?;
     let transport = quoted(&queue.value).ok_or(NoCommand::UnsafeName)?;
     let id = row_id(id)?;

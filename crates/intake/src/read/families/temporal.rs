@@ -1,4 +1,4 @@
-//! Temporal: the failure in a whole history, a failed activity alone, or a task of the server's own dead-letter queue; neither is a message to send again.
+//! Parses Temporal failures: a workflow history, a single event, or a task in the server's DLQ. None can be redriven as a message.
 
 use super::{Again, Family, content};
 use crate::read::body::{Body, Loss};
@@ -62,7 +62,7 @@ fn history<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
     first.starts_with("EVENT_TYPE_").then_some(events)
 }
 
-/// Looks from the end for what failed: an activity with its call, else the workflow with its own.
+/// Reads the last failed activity and its input, or else the workflow's failure and input.
 fn failure(events: &[Node<'_>], record: &mut Message) {
     let at = |index: usize| events[index].object(format!("events[{index}]"));
     let find = |ends: &[&str]| {
@@ -86,7 +86,7 @@ fn failure(events: &[Node<'_>], record: &mut Message) {
     let Some(failed) = failed else { return record.warn(WarningCode::REASON_MISSING, "events") };
     event(&failed, record);
     let id = |name: &str| attributes(&failed)?.value(name).map(Cow::into_owned);
-    // An activity names the event that ordered it; a workflow begins with the first one.
+    // An activity's input is in the event that scheduled it. A workflow's input is in the first event.
     let (ordered, call) = match by_id(id("scheduledEventId")) {
         Some(ordered) => {
             let call = attributes(&ordered);
@@ -97,7 +97,7 @@ fn failure(events: &[Node<'_>], record: &mut Message) {
     if let Some(ordered) = ordered {
         record.clocks.created = record.time(&ordered, "eventTime", Some(Unit::Rfc3339), None);
     }
-    // How often it ran stands where its last run began.
+    // The attempt count is in the event that started the last attempt.
     if let Some(started) = by_id(id("startedEventId")).and_then(|it| attributes(&it)) {
         record.count(&started, "attempt", Meaning::Runs);
     }
@@ -115,7 +115,7 @@ fn failure(events: &[Node<'_>], record: &mut Message) {
     record.body = input(&call);
 }
 
-/// What an activity or a workflow was called with: the bytes of its one argument, else the list as it stands.
+/// The input of an activity or workflow: the decoded bytes of a single argument, or else the payload list as JSON.
 fn input(call: &Object<'_>) -> Content {
     let Some(input) = call.object("input") else { return Content::Absent(Absence::NotInTheExport) };
     let Some(list) = input.get("payloads") else { return Content::Absent(Absence::NotInTheExport) };
@@ -129,7 +129,7 @@ fn input(call: &Object<'_>) -> Content {
     Content::Body(Body::span(list, Loss::PastedSpan).at(path))
 }
 
-/// What an event says besides its kind and its time.
+/// The event's `...EventAttributes` object.
 fn attributes<'a>(event: &Object<'a>) -> Option<Object<'a>> {
     let (name, node) = event.members().find(|(name, _)| name.ends_with("EventAttributes"))?;
     node.object(event.path_of(name))
@@ -144,7 +144,7 @@ fn event(object: &Object<'_>, record: &mut Message) {
     let failure = attributes.object("failure");
     let timeout = failure.as_ref().and_then(|it| it.object("timeoutFailureInfo")?.found("timeoutType"));
     if object.value("eventType").is_some_and(|it| it.ends_with("_TIMED_OUT")) {
-        // Only what waited too long for a worker never began.
+        // Only a schedule-to-start timeout shows that no worker started the task.
         let is_begun = timeout.as_ref().is_none_or(|it| !it.value.ends_with("SCHEDULE_TO_START"));
         let caution =
             if is_begun { WarningCode::CONSUMER_MAY_HAVE_RUN } else { WarningCode::CONSUMER_NOT_REACHED };

@@ -1,7 +1,7 @@
-//! A record that a tool prints as JSON: which tool, and how far what it prints is what was sent.
+//! Parses Kafka records exported as JSON: detects the export tool, and whether it preserved the original bytes.
 
 use super::header::{headers, is_decimal};
-use super::{Headers, Key, Shown, Stamp};
+use super::{ExportedRecord, Headers, Key, Stamp};
 use crate::read::body::{Body, Loss, standard_base64};
 use crate::read::json::{Node, Object};
 use crate::read::message::Content;
@@ -11,20 +11,20 @@ use crate::{Absence, Found, Message, Part, WarningCode};
 /// Which tool wrote the export.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Tool {
-    /// kcat, and kaf with one row for each record.
+    /// kcat, or kaf with its `json-each-row` output.
     Kcat,
     Kaf,
     RedpandaConsole,
-    /// kafka-ui, and kafkactl, which prints base64 for bytes that are no text.
+    /// kafka-ui, or kafkactl, which prints binary data as base64.
     KafkaUi,
     ConfluentCloud,
-    /// The REST proxy: text or base64, and it does not say which.
+    /// The REST Proxy, which prints either text or base64 without saying which.
     RestProxy,
     Akhq,
     Rpk,
 }
 
-/// The members that tell a tool, the likeliest mark first; a later row needs fewer.
+/// The members that identify each tool. The first matching row wins, so the more specific rows come first.
 const TOOLS: [(Tool, &[&str]); 10] = [
     (Tool::RedpandaConsole, &["partitionID", "offset", "value"]),
     (Tool::KafkaUi, &["Partition", "Offset", "Value"]),
@@ -39,29 +39,29 @@ const TOOLS: [(Tool, &[&str]); 10] = [
 ];
 
 impl Tool {
-    /// The tool that has these members, and the first of them.
+    /// Detects the tool, and returns it with the first of its identifying members.
     pub(super) fn of(object: &Object<'_>) -> Option<(Self, &'static str)> {
         let (tool, names) = TOOLS.iter().find(|(_, names)| names.iter().all(|name| object.has(name)))?;
         Some((*tool, names[0]))
     }
 
-    /// Whether it shows the bytes of a header as a number where they look like one.
+    /// Whether the tool may print a header's raw bytes as a number.
     pub(super) fn guesses_headers(self) -> bool {
         matches!(self, Tool::Akhq | Tool::KafkaUi)
     }
 
-    /// Whether it reads each key and value as JSON and prints that anew.
+    /// Whether the tool parses keys and values as JSON and re-serializes them.
     fn parses(self) -> bool {
         matches!(self, Tool::Kaf | Tool::ConfluentCloud)
     }
 }
 
-/// Whether an object is one record, so that a list in it is no list of records.
+/// Whether `object` is a single Kafka record. If so, an array in it is not a list of records.
 pub(crate) fn is_record(object: &Object<'_>) -> bool {
     Tool::of(object).is_some()
 }
 
-pub(super) fn read<'a>(object: &Object<'a>, record: &mut Message) -> Option<Shown<'a>> {
+pub(super) fn read<'a>(object: &Object<'a>, record: &mut Message) -> Option<ExportedRecord<'a>> {
     let (tool, _) = Tool::of(object)?;
     let (time, partition, offset) = match tool {
         Tool::RedpandaConsole => ("timestamp", "partitionID", "offset"),
@@ -71,10 +71,10 @@ pub(super) fn read<'a>(object: &Object<'a>, record: &mut Message) -> Option<Show
     };
     let is_number = object.get(time).is_some_and(|node| !node.is_string());
     let time = record.time(object, time, is_number.then_some(Unit::EpochMilliseconds), None);
-    // Most tools do not say who set the time.
+    // Most tools do not report whether the producer or the broker set the timestamp.
     let kind = object.value("tstype").or_else(|| object.value("timestampType"));
-    let is_of_the_producer = matches!(kind.as_deref(), Some("create" | "CREATE_TIME" | "CreateTime"));
-    // AKHQ's own page has an object here.
+    let is_producer_time = matches!(kind.as_deref(), Some("create" | "CREATE_TIME" | "CreateTime"));
+    // In AKHQ's web UI, `topic` is an object.
     let place = object.object("topic").map_or_else(|| object.found("topic"), |topic| topic.found("name"));
     record.origin(Part::DeadLetterPlace, place);
     record.origin(Part::DeadLetterPartition, object.found(partition));
@@ -84,14 +84,14 @@ pub(super) fn read<'a>(object: &Object<'a>, record: &mut Message) -> Option<Show
     if tool == Tool::KafkaUi {
         record.warn(WarningCode::HEADERS_WERE_MERGED, "Headers");
     }
-    Some(Shown {
+    Some(ExportedRecord {
         headers: headers(tool, object).map_or(Headers::NotShown, Headers::All),
         key: key(tool, object),
-        stamp: time.map(|time| Stamp { time, is_of_the_producer }),
+        stamp: time.map(|time| Stamp { time, is_producer_time }),
     })
 }
 
-/// The key obeys the same rule as the body: what a tool has decoded is not what was sent.
+/// Reads the record's key. Like a body, a key that the tool decoded no longer has its original bytes.
 fn key(tool: Tool, object: &Object<'_>) -> Key {
     let name = if tool == Tool::KafkaUi { "Key" } else { "key" };
     if object.get("key_error").is_some() {
@@ -111,13 +111,13 @@ fn key(tool: Tool, object: &Object<'_>) -> Key {
         || ["keySchemaId", "key_schema_id"].iter().any(is_schema)
         || tool.parses()
         || tool == Tool::RestProxy
-        // Its reader of the key is chosen on the page, and its name is not in the export.
+        // kafka-ui's key deserializer is selected in its UI, and the export does not say which one was used.
         || tool == Tool::KafkaUi
             && (is_decimal(&found.value)
                 || found.value.starts_with(['{', '[', '"'])
                 || found.value.ends_with('=') && is_maybe_base64(&found.value));
     match found.value.as_str() {
-        // kaf writes no key so.
+        // kaf prints a missing key as an empty string.
         "" if tool == Tool::Kcat && !object.has("ts") => Key::None,
         _ if is_lost => Key::Lost(Some(found)),
         _ => Key::of(found),
@@ -125,7 +125,7 @@ fn key(tool: Tool, object: &Object<'_>) -> Key {
 }
 
 impl Key {
-    /// Text, or bytes that only look like one.
+    /// Classifies a key as text, or as binary if it contains control characters.
     pub(super) fn of(found: Found) -> Self {
         if found.value.chars().any(char::is_control) { Key::Bytes(Some(found)) } else { Key::Text(found) }
     }
@@ -150,12 +150,12 @@ fn redpanda_key(key: &Object<'_>) -> Key {
     }
 }
 
-/// Whether a text can stand for bytes that are none: of any other bytes the tool prints the text itself.
+/// Whether `text` is base64 of invalid UTF-8. The tool uses base64 only for such bytes, and prints others as text.
 pub(super) fn is_maybe_base64(text: &str) -> bool {
     standard_base64(text).is_some_and(|bytes| std::str::from_utf8(&bytes).is_err())
 }
 
-/// The value; null is a deletion and not an empty body.
+/// Reads the record's value. Null is a tombstone, not an empty body.
 fn value(tool: Tool, object: &Object<'_>, record: &mut Message) -> Content {
     let name = match tool {
         Tool::Kcat | Tool::Kaf => "payload",
@@ -163,7 +163,7 @@ fn value(tool: Tool, object: &Object<'_>, record: &mut Message) -> Content {
         _ => "value",
     };
     let Some(node) = object.get(name) else {
-        // rpk leaves out what is null and what is empty alike.
+        // rpk omits both null and empty values, so they cannot be distinguished.
         let is_unread = object.get("payload_error").is_some() || tool == Tool::Rpk;
         return Content::Absent(if is_unread { Absence::NotInTheExport } else { Absence::Tombstone });
     };
@@ -176,7 +176,7 @@ fn value(tool: Tool, object: &Object<'_>, record: &mut Message) -> Content {
     if body.text().is_some_and(|text| text.contains('\u{fffd}')) {
         body.lose(Loss::ShownAsText);
     }
-    // A registered schema means that the tool decoded the bytes into text of its own.
+    // A schema ID means that the tool deserialized the bytes with the schema registry.
     let is_decoded = ["valueSchemaId", "value_schema_id"].iter().any(|it| object.get(it).is_some());
     if is_decoded || tool.parses() {
         body.lose(Loss::ParsedByTheTool);

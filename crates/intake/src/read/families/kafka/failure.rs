@@ -1,29 +1,29 @@
-//! What the headers of a dead letter say: where it came from, and why it was put aside.
+//! Reads a Kafka dead letter's origin and failure details from its headers.
 
 use super::header::{Header, first, found, number};
 use crate::read::json::Scalar;
 use crate::read::time::{Trap, Unit};
 use crate::{Found, Meaning, Message, Part, Sign, Teller, VariantId, WarningCode};
 
-/// What Spring's recoverer, its retry topics and the stream binder put before the same names.
-const SPRINGS: [&str; 3] = ["kafka_dlt-", "kafka_", "x-"];
+/// The header prefixes of Spring Kafka's recoverer, its retry topics, and the Spring Cloud Stream binder.
+const SPRING_PREFIXES: [&str; 3] = ["kafka_dlt-", "kafka_", "x-"];
 
 pub(super) fn read(headers: &[Header<'_>], record: &mut Message) {
     match record.variant {
-        VariantId::CONNECT => written_as_text("__connect.errors.", headers, record),
-        VariantId::STREAMS => written_as_text("__streams.errors.", headers, record),
-        VariantId::SHARE_GROUP => written_as_text("__dlq.errors.", headers, record),
-        // A program's own header may begin so, too; but Quarkus always names the place.
+        VariantId::CONNECT => read_text_headers("__connect.errors.", headers, record),
+        VariantId::STREAMS => read_text_headers("__streams.errors.", headers, record),
+        VariantId::SHARE_GROUP => read_text_headers("__dlq.errors.", headers, record),
+        // An application's own headers may have this prefix too, but Quarkus always includes the offset.
         VariantId::QUARKUS if first(headers, "dead-letter-", "offset").is_some() => {
-            written_as_text("dead-letter-", headers, record);
+            read_text_headers("dead-letter-", headers, record);
         }
         VariantId::SPRING_KAFKA | VariantId::SPRING_CLOUD_STREAM => spring(headers, record),
         _ => {}
     }
 }
 
-/// Connect, Streams, Quarkus and the broker write every value as text, numbers too.
-fn written_as_text(start: &str, headers: &[Header<'_>], record: &mut Message) {
+/// Reads the headers of Connect, Streams, Quarkus and share groups, which write all values as text, including numbers.
+fn read_text_headers(start: &str, headers: &[Header<'_>], record: &mut Message) {
     let found = |name: &str| found(headers, start, name);
     for (part, name) in [
         (Part::Topic, "topic"),
@@ -47,30 +47,31 @@ fn written_as_text(start: &str, headers: &[Header<'_>], record: &mut Message) {
         let count = Scalar { value: value.into(), path, is_string: true };
         record.count_of(&count, Meaning::Deliveries, None);
     }
-    look_for_repeated(start, "topic", headers, record);
+    detect_repeated_origin(start, "topic", headers, record);
 }
 
 fn spring(headers: &[Header<'_>], record: &mut Message) {
-    let told = |name: &str| SPRINGS.iter().find_map(|start| found(headers, start, name));
-    let numbered = |name: &str| SPRINGS.iter().find_map(|start| first(headers, start, name));
-    // A key that could not be read has names of its own.
-    record.failure.class = told("exception-cause-fqcn")
-        .or_else(|| told("exception-fqcn"))
-        .or_else(|| told("key-exception-fqcn"));
-    record.failure.message = told("exception-message")
-        .or_else(|| told("exception-cause-message"))
-        .or_else(|| told("key-exception-message"));
-    record.failure.stack = told("exception-stacktrace").or_else(|| told("key-exception-stacktrace"));
+    let text_header = |name: &str| SPRING_PREFIXES.iter().find_map(|start| found(headers, start, name));
+    let numbered = |name: &str| SPRING_PREFIXES.iter().find_map(|start| first(headers, start, name));
+    // Key deserialization failures use separate `key-exception-` headers.
+    record.failure.class = text_header("exception-cause-fqcn")
+        .or_else(|| text_header("exception-fqcn"))
+        .or_else(|| text_header("key-exception-fqcn"));
+    record.failure.message = text_header("exception-message")
+        .or_else(|| text_header("exception-cause-message"))
+        .or_else(|| text_header("key-exception-message"));
+    record.failure.stack =
+        text_header("exception-stacktrace").or_else(|| text_header("key-exception-stacktrace"));
     record.failure.told_by = Some(Teller::Consumer);
-    record.origin(Part::Topic, told("original-topic"));
+    record.origin(Part::Topic, text_header("original-topic"));
     for (part, name, width) in
         [(Part::Partition, "original-partition", 4), (Part::Offset, "original-offset", 8)]
     {
         let number = numbered(name).and_then(|header| number(header, width, record));
         record.origin(part, number.map(Found::from));
     }
-    record.origin(Part::Group, told("original-consumer-group"));
-    let by_broker = told("original-timestamp-type").is_some_and(|it| it.value == "LogAppendTime");
+    record.origin(Part::Group, text_header("original-consumer-group"));
+    let by_broker = text_header("original-timestamp-type").is_some_and(|it| it.value == "LogAppendTime");
     let time = numbered("original-timestamp")
         .and_then(|header| number(header, 8, record))
         .or_else(|| number(first(headers, "retry_topic-", "original-timestamp")?, 0, record));
@@ -80,7 +81,7 @@ fn spring(headers: &[Header<'_>], record: &mut Message) {
     }
     let attempts = first(headers, "retry_topic-", "attempts").and_then(|header| number(header, 4, record));
     if let Some(mut next) = attempts {
-        // It is the number of the try that would come next.
+        // The header has the number of the next attempt, so subtract one.
         let ended = next.value.parse::<u64>().map_or(0, |next| next.saturating_sub(1));
         next.value = ended.to_string().into();
         record.count_of(&next, Meaning::AttemptsMade, None);
@@ -90,13 +91,13 @@ fn spring(headers: &[Header<'_>], record: &mut Message) {
     if let Some(deliveries) = deliveries {
         record.count_of(&deliveries, Meaning::Deliveries, None);
     }
-    for start in SPRINGS {
-        look_for_repeated(start, "original-topic", headers, record);
+    for start in SPRING_PREFIXES {
+        detect_repeated_origin(start, "original-topic", headers, record);
     }
 }
 
-/// A header that names the original place stands once for each time that the record was put aside.
-fn look_for_repeated(start: &str, end: &str, headers: &[Header<'_>], record: &mut Message) {
+/// Records each repeat of an origin header as a sign of a redrive. The header is added each time the record is dead-lettered.
+fn detect_repeated_origin(start: &str, end: &str, headers: &[Header<'_>], record: &mut Message) {
     let places = headers.iter().filter(|header| header.name.strip_prefix(start) == Some(end));
     for again in places.skip(1) {
         if let Some(text) = again.text() {

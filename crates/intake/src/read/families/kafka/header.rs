@@ -1,4 +1,4 @@
-//! Headers in every form in which tools print them, and whose they are: of the producer, or of what put the record aside.
+//! Parses Kafka headers in each tool's format, and distinguishes dead-letter headers from the producer's own.
 
 use super::export::{Tool, is_maybe_base64};
 use crate::decide::resend::quoted;
@@ -7,7 +7,7 @@ use crate::read::json::{Node, Object, Scalar};
 use crate::{Found, Message, VariantId, WarningCode};
 use std::borrow::Cow;
 
-/// Starts of header names that only what puts a record aside writes.
+/// The header name prefixes that each framework uses when it dead-letters a record.
 const DEAD_LETTER: [(&str, VariantId); 13] = [
     ("__connect.errors.", VariantId::CONNECT),
     ("__streams.errors.", VariantId::STREAMS),
@@ -19,30 +19,30 @@ const DEAD_LETTER: [(&str, VariantId); 13] = [
     ("kafka_exception-", VariantId::SPRING_KAFKA),
     ("kafka_key-exception-", VariantId::SPRING_KAFKA),
     ("retry_topic-", VariantId::SPRING_KAFKA),
-    // RabbitMQ's binder has names like these, too, but not beside a partition and an offset.
+    // Spring's RabbitMQ binder uses these names too, but its messages have no partition or offset.
     ("x-original-", VariantId::SPRING_CLOUD_STREAM),
     ("x-exception-", VariantId::SPRING_CLOUD_STREAM),
     ("x-key-exception-", VariantId::SPRING_CLOUD_STREAM),
 ];
 
-/// The form of a record that has this header; plain where any program may have set it.
+/// The framework that writes the header `name`; `PLAIN` if it is not a dead-letter header.
 pub(super) fn variant(name: &str) -> VariantId {
     DEAD_LETTER.iter().find(|(start, _)| name.starts_with(start)).map_or(VariantId::PLAIN, |(_, it)| *it)
 }
 
-/// Whether a text holds such a name.
+/// Whether `text` contains the prefix of a dead-letter header.
 pub(super) fn has_dead_letter_header(text: &str) -> bool {
     DEAD_LETTER.iter().any(|(start, _)| text.contains(start))
 }
 
-/// Whether it tells of a failure: what is sent again goes without it.
+/// Whether the header describes a failure. A redrive omits such headers.
 pub(super) fn is_dead_letter(name: &str) -> bool {
     variant(name) != VariantId::PLAIN
         || name == "kafka_deliveryAttempt"
         || name.starts_with("springDeserializerException")
 }
 
-/// One header; a name may stand more than once.
+/// A record header. Several headers may have the same name.
 pub(super) struct Header<'a> {
     pub(super) name: Cow<'a, str>,
     pub(super) path: String,
@@ -50,19 +50,19 @@ pub(super) struct Header<'a> {
 }
 
 pub(super) enum Value<'a> {
-    /// Bytes, as they were sent.
+    /// The original bytes.
     Bytes(Vec<u8>),
-    /// Text, as it was sent.
+    /// The original text.
     Text(Cow<'a, str>),
-    /// Text of a tool that may show other bytes so.
+    /// Text that may be the tool's rendering of different bytes, such as a number or base64.
     Guess(Cow<'a, str>),
     Null,
-    /// The tool shows something else than a text.
+    /// The export does not have the value in a usable form.
     Lost,
 }
 
 impl Header<'_> {
-    /// The value as text, when it is one.
+    /// The value as text, if it is valid UTF-8.
     pub(super) fn text(&self) -> Option<&str> {
         match &self.value {
             Value::Text(text) | Value::Guess(text) => Some(text),
@@ -71,13 +71,13 @@ impl Header<'_> {
         }
     }
 
-    /// The option that sends it along; `None` where a command line cannot: it carries text or null, and no name with its mark.
+    /// The kcat `-H` option for this header; `None` if the value is binary or inexact, or the name is empty or contains `=`.
     pub(super) fn option(&self) -> Option<String> {
         let mut header = self.name.to_string();
         match &self.value {
             Value::Guess(_) | Value::Lost => return None,
             _ if self.name.is_empty() || self.name.contains('=') => return None,
-            // Without the mark the value is null.
+            // Without `=`, kcat sends a null value.
             Value::Null => {}
             _ => {
                 header.push('=');
@@ -88,18 +88,18 @@ impl Header<'_> {
     }
 }
 
-/// The headers of an export in JSON; `None` where it does not show them.
+/// The headers of a JSON record; `None` if the tool does not export headers.
 pub(super) fn headers<'a>(tool: Tool, object: &Object<'a>) -> Option<Vec<Header<'a>>> {
     let name = if tool == Tool::KafkaUi { "Headers" } else { "headers" };
     let Some(node) = object.get(name) else {
-        // A record without headers has no such member in most tools.
+        // Most tools omit the member when a record has no headers.
         return (tool != Tool::RestProxy).then(Vec::new);
     };
     let mut headers = Vec::new();
     if let Some(map) = node.object(name) {
         for (name, node) in map.members() {
             let path = map.path_of(name);
-            // kcat lists the values of one name.
+            // kcat groups the values of a repeated name in an array.
             let values = node.items().unwrap_or_else(|| vec![node]);
             headers.extend(values.into_iter().map(|node| Header {
                 name: name.to_owned().into(),
@@ -111,7 +111,7 @@ pub(super) fn headers<'a>(tool: Tool, object: &Object<'a>) -> Option<Vec<Header<
     }
     let items = node.items().unwrap_or_default();
     if items.first().is_some_and(|node| node.is_string()) {
-        // kcat: names and values by turns.
+        // kcat can also print a flat array of alternating names and values.
         for (index, [key, node]) in items.as_chunks::<2>().0.iter().enumerate() {
             let path = format!("{name}[{}]", index * 2 + 1);
             headers.extend(key.text().map(|key| Header { name: key.value, path, value: value(tool, *node) }));
@@ -137,18 +137,18 @@ fn value(tool: Tool, node: Node<'_>) -> Value<'_> {
     }
 }
 
-/// Whether a tool that prints numbers for bytes may have printed this for others than its own letters.
+/// Whether `text` may be a tool's decimal or hex rendering of raw bytes.
 fn is_maybe_a_number(text: &str) -> bool {
     is_decimal(text) || text.len().is_multiple_of(2) && text.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
-/// Whether it is a whole number in digits.
+/// Whether `text` is a decimal integer.
 pub(super) fn is_decimal(text: &str) -> bool {
     let digits = text.strip_prefix('-').unwrap_or(text);
     !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// One header as a key and a value, which is text or has its bytes beside it.
+/// Parses a `{key, value}` header. The value is either text or an object that may include the raw bytes.
 fn pair<'a>(tool: Tool, node: Node<'a>, path: &str) -> Option<Header<'a>> {
     let header = node.object(path)?;
     if tool == Tool::Kaf {
@@ -161,7 +161,7 @@ fn pair<'a>(tool: Tool, node: Node<'a>, path: &str) -> Option<Header<'a>> {
         let value = header.raw(member).map_or(Value::Lost, |node| value(tool, node));
         return Some(Header { name, path: at(member), value });
     };
-    // The bytes are what was sent, what is shown beside them a guess.
+    // Prefer the raw bytes: `payload` is only the tool's interpretation of them.
     if let Some(bytes) = shown.value("rawPayload").and_then(|raw| standard_base64(&raw)) {
         return Some(Header { name, path: shown.path_of("rawPayload"), value: Value::Bytes(bytes) });
     }
@@ -175,7 +175,7 @@ fn pair<'a>(tool: Tool, node: Node<'a>, path: &str) -> Option<Header<'a>> {
     Some(Header { name, path: shown.path_of("payload"), value })
 }
 
-/// kaf prints a value as base64, and older ones the name, too.
+/// Parses a kaf header. The value is base64, and in older versions so is the name.
 fn coded<'a>(header: &Object<'a>) -> Option<Header<'a>> {
     let name = header.get("Key")?.text()?.value;
     let known = any_base64(&name).and_then(|name| String::from_utf8(name).ok());
@@ -184,7 +184,7 @@ fn coded<'a>(header: &Object<'a>) -> Option<Header<'a>> {
     Some(Header { name, path: header.path_of("Value"), value: value.map_or(Value::Null, Value::Bytes) })
 }
 
-/// The header with this start and end of its name; of equal names the first: recoverers append, so that it is the oldest.
+/// The first header named `start` + `end` that has a value. Recoverers append headers, so the first is the oldest.
 pub(super) fn first<'h, 'a>(headers: &'h [Header<'a>], start: &str, end: &str) -> Option<&'h Header<'a>> {
     headers.iter().find(|header| {
         header.name.strip_prefix(start) == Some(end) && !matches!(header.value, Value::Null | Value::Lost)
@@ -197,9 +197,9 @@ pub(super) fn found(headers: &[Header<'_>], start: &str, end: &str) -> Option<Fo
     (!value.is_empty()).then(|| Found { value, path: header.path.clone() })
 }
 
-/// A number that was sent as big-endian bytes of `width`, or of as few as it needs when that is 0.
+/// Parses a big-endian integer header of `width` bytes. A `width` of 0 means a variable length.
 ///
-/// A tool that shows bytes as text guesses: four printable bytes are a number that looks like another.
+/// Text that is exactly `width` bytes long may be either digits or raw bytes, so it adds a warning.
 pub(super) fn number<'a>(header: &Header<'a>, width: usize, record: &mut Message) -> Option<Scalar<'a>> {
     let value = match &header.value {
         Value::Bytes(bytes) => big_endian(bytes),
@@ -212,7 +212,7 @@ pub(super) fn number<'a>(header: &Header<'a>, width: usize, record: &mut Message
             match (is_decimal, is_as_wide) {
                 (true, _) => text.parse().ok(),
                 (false, true) => big_endian(text.as_bytes()),
-                // kafkactl prints base64 for bytes that are no text.
+                // kafkactl prints binary data as base64.
                 (false, false) => {
                     standard_base64(text).filter(|it| it.len() == width).and_then(|it| big_endian(&it))
                 }
@@ -227,7 +227,7 @@ pub(super) fn number<'a>(header: &Header<'a>, width: usize, record: &mut Message
     Some(Scalar { value: value.to_string().into(), path: header.path.clone(), is_string: false })
 }
 
-/// At most eight bytes; a negative number is none of those that are sent here.
+/// Decodes up to eight big-endian bytes. Returns `None` for a negative number, which no header here should have.
 fn big_endian(bytes: &[u8]) -> Option<u64> {
     let is_negative = bytes.first()? >= &0x80;
     (bytes.len() <= 8 && !is_negative)

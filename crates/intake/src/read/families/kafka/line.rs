@@ -1,10 +1,10 @@
-//! The lines of the console consumer: what it was asked for about a record, then its headers, key and value, with tabs between.
+//! Parses `kafka-console-consumer` output: optional metadata, then headers, key and value, separated by tabs.
 //!
-//! A header's value, a key and a value may hold tabs, commas and line ends of their own. Where that leaves more than one way to
-//! read a line, its facts are read, but neither key nor body counts as what was sent.
+//! Headers, keys and values may themselves contain tabs, commas and line breaks. If that makes a line ambiguous, its metadata is
+//! still read, but the key and the body are marked as inexact.
 
 use super::header::{Header, Value, is_decimal, variant};
-use super::{Headers, Key, Shown, Stamp};
+use super::{ExportedRecord, Headers, Key, Stamp};
 use crate::read::body::{Body, Layer, Loss};
 use crate::read::json::{Node, Scalar};
 use crate::read::message::Content;
@@ -12,21 +12,21 @@ use crate::read::time::Unit;
 use crate::{Found, Message, Part, VariantId, WarningCode};
 use std::borrow::Cow;
 
-/// What the tool says about a record, in its order: a number stands behind a colon.
-const ABOUT: [&str; 7] =
+/// The metadata labels, in the order that the tool prints them. A number follows each colon.
+const METADATA_LABELS: [&str; 7] =
     ["CreateTime:", "LogAppendTime:", "NO_TIMESTAMP", "Partition:", "Offset:", "Delivery:", "Epoch:"];
 
 const NO_HEADERS: &str = "NO_HEADERS";
 
-/// Starts of other header names that end the value before them, for values hold commas, too.
+/// Prefixes of other known headers. Values can contain commas, so a comma separates headers only before a known name.
 const OTHER_HEADERS: [&str; 5] = ["kafka_", "traceparent", "tracestate", "ce_", "__TypeId__"];
 
-/// What follows the tab at the start of a line of a stack.
+/// The prefixes of Java stack trace lines, after their leading tab.
 const STACK_LINES: [&str; 6] = ["at ", "... ", "Suppressed: ", "Caused by: ", "[CIRCULAR REFERENCE", "\t"];
 
-/// By what a text is known as a record of this tool; `None` where it is none.
+/// The marker that identifies `text` as a console consumer record; `None` if it is not one.
 pub(super) fn start(text: &str) -> Option<&'static str> {
-    let about = ABOUT.iter().find(|name| {
+    let about = METADATA_LABELS.iter().find(|name| {
         let is_number = |rest: &str| rest.starts_with(|it: char| it.is_ascii_digit() || it == '-');
         text.strip_prefix(**name).is_some_and(|rest| !name.ends_with(':') || is_number(rest))
     });
@@ -38,12 +38,13 @@ pub(super) fn start(text: &str) -> Option<&'static str> {
     is_header.then_some("headers")
 }
 
-/// The records of a text of this tool with the place of each; `None` where it is none. Each begins as the first one does.
+/// Splits the output into records with their offsets; `None` for other input. Every record must start like the first one.
 pub(crate) fn records(text: &str) -> Option<Vec<(usize, &str)>> {
-    // The time of one may be of another kind than the time of the next.
-    let kind = |start: &'static str| ABOUT.iter().position(|about| *about == start).map(|at| at.max(2));
+    // Treat the three timestamp labels as one, because records in one topic can have different timestamp types.
+    let kind =
+        |start: &'static str| METADATA_LABELS.iter().position(|about| *about == start).map(|at| at.max(2));
     let first = kind(start(text.trim_start())?);
-    let text = without_the_count(text);
+    let text = strip_message_count(text);
     let mut starts = Vec::new();
     let mut at = 0;
     for line in text.split_inclusive('\n') {
@@ -61,8 +62,8 @@ pub(crate) fn records(text: &str) -> Option<Vec<(usize, &str)>> {
     Some(records.collect())
 }
 
-/// The text without the blank lines of a paste and what the tool says at its end.
-fn without_the_count(text: &str) -> &str {
+/// Removes trailing blank lines and the tool's closing message count.
+fn strip_message_count(text: &str) -> &str {
     let end = |text: &str| text.trim_end_matches(['\n', '\r']).len();
     let text = &text[..end(text)];
     match text.rsplit_once('\n') {
@@ -71,18 +72,18 @@ fn without_the_count(text: &str) -> &str {
     }
 }
 
-/// Whether a line is what the tool says after the last record.
+/// Whether `line` is the message count that the tool prints after the last record.
 pub(super) fn is_count(line: &str) -> bool {
     let line = line.trim().trim_start_matches("^C");
     line.starts_with("Processed a total of ") && line.ends_with(" messages")
 }
 
-/// The record; `None` where another separator than the tab stands between its fields.
-pub(super) fn read<'a>(text: &'a str, record: &mut Message) -> Option<Shown<'a>> {
+/// Parses one record; `None` if its fields are not separated by tabs.
+pub(super) fn read<'a>(text: &'a str, record: &mut Message) -> Option<ExportedRecord<'a>> {
     let mut rest = text.trim_start();
     start(rest)?;
     let mut stamp = None;
-    while let Some(about) = ABOUT.iter().find(|about| rest.starts_with(**about)) {
+    while let Some(about) = METADATA_LABELS.iter().find(|about| rest.starts_with(**about)) {
         let (value, after) = rest[about.len()..].split_once('\t')?;
         if !value.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte)) {
             return None;
@@ -93,7 +94,7 @@ pub(super) fn read<'a>(text: &'a str, record: &mut Message) -> Option<Shown<'a>>
             "CreateTime:" | "LogAppendTime:" => {
                 let scalar = Scalar { value: value.into(), path: name.to_owned(), is_string: false };
                 let time = record.time_of(&scalar, Some(Unit::EpochMilliseconds), None);
-                stamp = time.map(|time| Stamp { time, is_of_the_producer: *about == "CreateTime:" });
+                stamp = time.map(|time| Stamp { time, is_producer_time: *about == "CreateTime:" });
             }
             "Partition:" => record.origin(Part::DeadLetterPartition, Some(found)),
             "Offset:" => record.origin(Part::DeadLetterOffset, Some(found)),
@@ -101,59 +102,59 @@ pub(super) fn read<'a>(text: &'a str, record: &mut Message) -> Option<Shown<'a>>
         }
         rest = after;
     }
-    let Parts { headers, rest, mut is_apart } = parts(rest)?;
-    let (key, value) = key_and_value(rest, &mut is_apart);
+    let Parts { headers, rest, mut is_unambiguous } = parts(rest)?;
+    let (key, value) = key_and_value(rest, &mut is_unambiguous);
     let mut body = Body::exact(value.as_bytes().to_vec(), vec![Layer::TextLine]).at("value");
-    // The tool prints null for a deletion and for these four letters alike.
-    if value == "null" || value.contains('\u{fffd}') || !is_apart {
+    // The tool prints `null` both for a tombstone and for the text "null".
+    if value == "null" || value.contains('\u{fffd}') || !is_unambiguous {
         body.lose(Loss::ShownAsText);
     }
-    if !is_apart {
+    if !is_unambiguous {
         record.warn(WarningCode::FIELDS_NOT_APART, "value");
     }
     record.body = Content::Body(body);
-    Some(Shown { headers, key: key.map_or(Key::None, |key| key_of(key, is_apart)), stamp })
+    Some(ExportedRecord { headers, key: key.map_or(Key::None, |key| key_of(key, is_unambiguous)), stamp })
 }
 
-fn key_of(text: &str, is_apart: bool) -> Key {
+fn key_of(text: &str, is_unambiguous: bool) -> Key {
     let found = Found { value: text.to_owned(), path: "key".to_owned() };
     match text {
         "null" => Key::None,
-        // A number may be what a deserializer made of other bytes.
-        _ if !is_apart || text.contains('\u{fffd}') || is_decimal(text) => Key::Lost(Some(found)),
+        // A numeric key may be a deserializer's rendering of raw bytes.
+        _ if !is_unambiguous || text.contains('\u{fffd}') || is_decimal(text) => Key::Lost(Some(found)),
         _ => Key::of(found),
     }
 }
 
-/// A line behind what is said about the record.
+/// The part of a line after the metadata, split into the headers and the rest.
 struct Parts<'a> {
     headers: Headers<'a>,
     rest: &'a str,
-    /// Whether there is one way only to read it.
-    is_apart: bool,
+    /// Whether the split is unambiguous.
+    is_unambiguous: bool,
 }
 
 fn parts(text: &str) -> Option<Parts<'_>> {
     if let Some(rest) = text.strip_prefix(NO_HEADERS) {
         let rest = rest.strip_prefix('\t')?;
-        return Some(Parts { headers: Headers::All(Vec::new()), rest, is_apart: true });
+        return Some(Parts { headers: Headers::All(Vec::new()), rest, is_unambiguous: true });
     }
     let mark = if text.find([':', '=']).is_some_and(|at| text[at..].starts_with('=')) { '=' } else { ':' };
-    let (end, is_apart) = if starts_header(text, mark) {
+    let (end, is_unambiguous) = if starts_header(text, mark) {
         headers_end(text, mark)?
     } else {
-        // One field before the value may as well be a key with a colon.
+        // A single field before the value could be a key that contains a colon, so require two fields.
         let mut tabs = inner_tabs(text);
         match (tabs.next(), tabs.next()) {
             (Some(end), Some(_)) if is_header_name(text, mark) => (end, true),
-            _ => return Some(Parts { headers: Headers::NotShown, rest: text, is_apart: true }),
+            _ => return Some(Parts { headers: Headers::NotShown, rest: text, is_unambiguous: true }),
         }
     };
     let headers = split(&text[..end], mark)?;
-    Some(Parts { headers: Headers::InText(headers), rest: &text[end + 1..], is_apart })
+    Some(Parts { headers: Headers::InText(headers), rest: &text[end + 1..], is_unambiguous })
 }
 
-/// Where the headers end, and whether they can end nowhere else.
+/// The offset of the tab that ends the headers, and whether that choice is unambiguous.
 fn headers_end(text: &str, mark: char) -> Option<(usize, bool)> {
     let last = commas(text, mark).last().map_or(0, |at| at + 1);
     let is_stack = text[last..].split(mark).next().is_some_and(|name| name.ends_with("stacktrace"));
@@ -161,12 +162,12 @@ fn headers_end(text: &str, mark: char) -> Option<(usize, bool)> {
         |at: usize| text[..at].ends_with('\n') && STACK_LINES.iter().any(|it| text[at + 1..].starts_with(it));
     let mut tabs = text[last..].match_indices('\t').map(|(at, _)| last + at);
     let end = tabs.by_ref().find(|at| !is_of_a_stack(*at))?;
-    // A stack ends with its line, another value does not; and behind its end there is none of its lines.
-    let is_apart = if is_stack { !tabs.any(is_of_a_stack) } else { !text[..end].ends_with('\n') };
-    Some((end, is_apart))
+    // The split is ambiguous if stack trace lines follow it, or if a header other than a stack trace ends in a line break.
+    let is_unambiguous = if is_stack { !tabs.any(is_of_a_stack) } else { !text[..end].ends_with('\n') };
+    Some((end, is_unambiguous))
 }
 
-/// The commas behind which a known header begins.
+/// The offsets of the commas that are followed by a known header name.
 fn commas(text: &str, mark: char) -> impl Iterator<Item = usize> {
     text.match_indices(',').map(|(at, _)| at).filter(move |at| starts_header(&text[at + 1..], mark))
 }
@@ -176,19 +177,19 @@ fn starts_header(text: &str, mark: char) -> bool {
         && is_header_name(text, mark)
 }
 
-/// Whether a text begins with a name and the mark behind it.
+/// Whether `text` starts with a header name followed by the separator `mark`.
 fn is_header_name(text: &str, mark: char) -> bool {
     let end = text.find(|it: char| !it.is_ascii_alphanumeric() && !"_-.".contains(it)).unwrap_or(text.len());
     end > 0 && text[end..].starts_with(mark)
 }
 
-/// `name:value,name:value`; kcat's `%h` writes `name=value`. `None` where another separator than the comma stands between them.
+/// Splits `name:value,name:value`, or `name=value` from kcat's `%h`. `None` if the headers are not separated by commas.
 fn split(text: &str, mark: char) -> Option<Vec<Header<'_>>> {
     let mut headers = Vec::new();
     let mut from = 0;
     for end in commas(text, mark).chain([text.len()]) {
         let (name, value) = text[from..end].split_once(mark).unwrap_or((&text[from..end], ""));
-        // No topic has such letters: the next header is in it.
+        // An invalid topic name means that the value includes the next header, so the separator is not a comma.
         let is_topic =
             |value: &str| value.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-".contains(&it));
         if name.ends_with("topic") && !is_topic(value) {
@@ -206,13 +207,13 @@ fn inner_tabs(text: &str) -> impl Iterator<Item = usize> {
     text.match_indices('\t').map(|(at, _)| at).filter(|at| !text[..*at].ends_with('\n'))
 }
 
-/// The key, where one was printed, and the value.
-fn key_and_value<'a>(text: &'a str, is_apart: &mut bool) -> (Option<&'a str>, &'a str) {
+/// Splits off the key, if one was printed, from the value. Clears the flag if the split is ambiguous.
+fn key_and_value<'a>(text: &'a str, is_unambiguous: &mut bool) -> (Option<&'a str>, &'a str) {
     let is_json = |text: &str| text.starts_with(['{', '[']) && Node::of(text).is_some();
     let mut tabs = inner_tabs(text);
     let Some(tab) = tabs.next().filter(|_| !is_json(text)) else { return (None, text) };
     let (key, value) = (&text[..tab], &text[tab + 1..]);
-    // A value may hold tabs of its own; and old versions print the partition behind it.
-    *is_apart &= (tabs.next().is_none() || is_json(value)) && !(is_json(key) && is_decimal(value));
+    // The split is ambiguous if the value has more tabs, or if it may be the partition, which old versions print last.
+    *is_unambiguous &= (tabs.next().is_none() || is_json(value)) && !(is_json(key) && is_decimal(value));
     (Some(key), value)
 }

@@ -1,7 +1,7 @@
-//! A Kafka record as a console, a command line or a REST proxy shows it, put aside by Connect, Spring, Quarkus, Streams, a share group or a program.
+//! Parses Kafka dead letters from Connect, Spring, Quarkus, Streams, share groups or applications, as various tools export them.
 
 use super::{Again, Family};
-use crate::read::inside::look_at_header;
+use crate::read::inside::read_producer_header;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::{
@@ -31,35 +31,35 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// What an export shows of a record, before anybody asks what put it aside.
-struct Shown<'a> {
+/// A record's headers, key and timestamp as exported, before the dead-letter headers are interpreted.
+struct ExportedRecord<'a> {
     headers: Headers<'a>,
     key: Key,
     stamp: Option<Stamp>,
 }
 
-/// The headers, or that the export does not show them.
+/// A record's headers, if the export includes them.
 enum Headers<'a> {
     All(Vec<Header<'a>>),
-    /// In a line of text, where the value of an unknown header cannot be told from the header behind it.
+    /// Parsed from a text line, where an unknown header cannot be separated from the previous header's value.
     InText(Vec<Header<'a>>),
     NotShown,
 }
 
-/// The key, and whether a command can send it.
+/// A record's key. The redrive command can send only a text key.
 enum Key {
     None,
     Text(Found),
-    /// Its bytes are known and no text.
+    /// A binary key.
     Bytes(Option<Found>),
-    /// The tool shows something else than its bytes.
+    /// A key whose original bytes the export tool did not preserve.
     Lost(Option<Found>),
 }
 
-/// The record's own time, and who set it.
+/// The record's timestamp, and whether the producer set it.
 struct Stamp {
     time: Time,
-    is_of_the_producer: bool,
+    is_producer_time: bool,
 }
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
@@ -69,8 +69,8 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     };
     let (tool, mark) = Tool::of(object)?;
     let headers = header::headers(tool, object).unwrap_or_default();
-    let telling = headers.into_iter().find(|header| variant(&header.name) != VariantId::PLAIN);
-    Some(telling.map_or_else(
+    let identifying = headers.into_iter().find(|header| variant(&header.name) != VariantId::PLAIN);
+    Some(identifying.map_or_else(
         || DetectionReason::fields(mark),
         |header| DetectionReason::header(header.name.into_owned()),
     ))
@@ -78,7 +78,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let mut record = Message::new(place, System::KAFKA, VariantId::PLAIN);
-    let Shown { headers, key, stamp } = match item {
+    let ExportedRecord { headers, key, stamp } = match item {
         Item::Text(text) => line::read(text, &mut record)?,
         Item::Json(object, _) => export::read(object, &mut record)?,
     };
@@ -89,19 +89,19 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         Key::Lost(key) => (Some(NoCommand::KeyLost), key),
     };
     record.ordering_key = key;
-    let (headers, are_apart) = match headers {
+    let (headers, are_unambiguous) = match headers {
         Headers::All(headers) => (headers, true),
         Headers::InText(headers) => (headers, false),
         Headers::NotShown => (Vec::new(), false),
     };
-    let telling = headers.iter().map(|header| variant(&header.name)).find(|it| *it != VariantId::PLAIN);
-    record.variant = telling.unwrap_or(VariantId::PLAIN);
+    let identifying = headers.iter().map(|header| variant(&header.name)).find(|it| *it != VariantId::PLAIN);
+    record.variant = identifying.unwrap_or(VariantId::PLAIN);
     failure::read(&headers, &mut record);
     if record.variant == VariantId::SHARE_GROUP && obstacle.is_none() && record.ordering_key.is_none() {
-        look_for_a_pointer(&mut record);
+        detect_pointer(&mut record);
     }
-    stamp_with(stamp, &mut record);
-    // Retry topics have the same headers as the one for dead letters, and those of their own.
+    apply_timestamp(stamp, &mut record);
+    // Records in retry topics have the failure headers too, so exclude them by their retry headers.
     let is_retried = headers
         .iter()
         .any(|header| ["retry_topic-", "delayed-retry-"].iter().any(|it| header.name.starts_with(it)));
@@ -111,12 +111,12 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         record.warn(WarningCode::REASON_MISSING, "headers");
         record.warn(WarningCode::SOURCE_MISSING, "headers");
     }
-    // A share group copies the key and the value at most.
-    let mut along = (are_apart && record.variant != VariantId::SHARE_GROUP).then(String::new);
+    // A share group copies at most the key and the value, so the original headers are unknown.
+    let mut along = (are_unambiguous && record.variant != VariantId::SHARE_GROUP).then(String::new);
     for header in headers.into_iter().filter(|header| !is_dead_letter(&header.name)) {
         if let Some(text) = header.text() {
             let found = Found { value: text.to_owned(), path: header.path.clone() };
-            look_at_header(&mut record, &header.name, found);
+            read_producer_header(&mut record, &header.name, found);
         }
         match (&mut along, header.option()) {
             (Some(along), Some(option)) => along.push_str(&option),
@@ -125,13 +125,13 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     }
     record.along = along;
     record.no_command = resend::obstacle(&record).or(obstacle);
-    // Some topics are keyed by the operation, most by what keeps its order.
+    // Some topics use the operation ID as the key, but most use a partition key that many records share.
     record.operation(record.ordering_key.clone(), FoundIn::Header, Some(Doubt::MayBeShared));
     Some(record)
 }
 
-/// A share group writes neither key nor value by default: what looks like a deletion then says only where the record lies.
-fn look_for_a_pointer(record: &mut Message) {
+/// By default a share group copies neither key nor value, so an apparent tombstone is a pointer to the original record.
+fn detect_pointer(record: &mut Message) {
     let is_null = match &record.body {
         Content::Absent(_) => true,
         Content::Body(body) => !body.is_exact && body.bytes == b"null",
@@ -143,12 +143,12 @@ fn look_for_a_pointer(record: &mut Message) {
     }
 }
 
-/// Connect and Streams hand the time of the original on; the others write the record with a time of its own.
-fn stamp_with(stamp: Option<Stamp>, record: &mut Message) {
-    let Some(Stamp { mut time, is_of_the_producer }) = stamp else { return };
-    // Whoever set it: the topic's retention counts from there.
+/// Applies the record's timestamp. Connect and Streams keep the original one; other frameworks set the dead-letter time.
+fn apply_timestamp(stamp: Option<Stamp>, record: &mut Message) {
+    let Some(Stamp { mut time, is_producer_time }) = stamp else { return };
+    // Topic retention counts from this timestamp, regardless of its type.
     record.kept_since = Some(time.clone());
-    if is_of_the_producer && matches!(record.variant, VariantId::CONNECT | VariantId::STREAMS) {
+    if is_producer_time && matches!(record.variant, VariantId::CONNECT | VariantId::STREAMS) {
         record.clocks.created = Some(time);
     } else {
         time.trap.get_or_insert(Trap::WrittenToTheDeadLetterTopic);
@@ -156,7 +156,7 @@ fn stamp_with(stamp: Option<Stamp>, record: &mut Message) {
     }
 }
 
-/// The part of the record's origin, where a header tells it.
+/// The value and path of one component of the record's origin.
 fn part(record: &Message, part: Part) -> Option<(&str, &str)> {
     let origin = record.source.iter().find(|origin| origin.part == part)?;
     Some((&origin.value, &origin.path))

@@ -1,13 +1,13 @@
-//! Texts of Kafka's tools that hold no record as it was sent: each is known by its look, and its code says what to run instead.
+//! Recognizes Kafka tool output that cannot be parsed reliably, so that the error can suggest a better export command.
 
 use super::header::has_dead_letter_header;
 use super::line::{is_count, start};
 use crate::{Export, ReadErrorCode, System};
 
-/// How much of a text is looked at, in bytes: enough for its first record.
+/// How many leading bytes are inspected: enough for the first record.
 const HEAD: usize = 16_384;
 
-/// What a text is of which no record was read; `None` where it is of no tool of Kafka's.
+/// The error code for input in which no record was read; `None` if it does not look like the output of a Kafka tool.
 pub(crate) fn unsupported_output(text: &str, wanted: Option<System>) -> Option<ReadErrorCode> {
     let head = text[..text.floor_char_boundary(HEAD)].trim_start();
     if head.contains("ConsumerRecord(topic") {
@@ -18,16 +18,16 @@ pub(crate) fn unsupported_output(text: &str, wanted: Option<System>) -> Option<R
     }
     let is_labelled =
         |label: &str| head.match_indices(label).any(|(at, _)| is_number(&head[at + label.len()..]));
-    // What ksqlDB's PRINT shows.
+    // The output of ksqlDB's `PRINT`.
     if head.contains("rowtime: ") && head.contains(", value: ") {
         return Some(ReadErrorCode::KAFKA_FIELDS_LABELLED);
     }
     let is_json = head.starts_with(['{', '[']);
-    // The second is the example in kcat's own help.
+    // "] at offset " comes from the example format in kcat's help.
     if !is_json && is_labelled("ffset") && (is_labelled("artition") || head.contains("] at offset ")) {
         return Some(ReadErrorCode::KAFKA_FIELDS_LABELLED);
     }
-    // Where nothing stands before the headers, the first of them may be any.
+    // Without a metadata prefix, the line may start with any header, so search all of it.
     if !is_json && has_dead_letter_header(head) {
         return Some(ReadErrorCode::KAFKA_FIELDS_NOT_APART);
     }
@@ -38,7 +38,7 @@ pub(crate) fn unsupported_output(text: &str, wanted: Option<System>) -> Option<R
     is_alone.then_some(ReadErrorCode::KAFKA_VALUES_ONLY)
 }
 
-/// Whether a number stands behind a label, whatever stands between them.
+/// Whether `text` starts with a digit after any separators.
 fn is_number(text: &str) -> bool {
     text.trim_start_matches([' ', ':', '=', '\t']).starts_with(|it: char| it.is_ascii_digit())
 }

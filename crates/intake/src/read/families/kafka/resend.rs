@@ -1,10 +1,10 @@
-//! The command that sends a record to its topic again with its key and its producer's headers, or what stands against one.
+//! Builds the kcat command that redrives a record to its original topic, with its key and the producer's headers.
 
 use super::part;
 use crate::decide::resend::{Caveat, NoCommand, Resend, quoted};
 use crate::{Message, Part, WarningCode};
 
-/// Why kcat could not send the record, whatever its key and headers are.
+/// Why kcat cannot send the record, apart from problems with its key or headers.
 pub(super) fn obstacle(record: &Message) -> Option<NoCommand> {
     if part(record, Part::Topic).is_none() {
         return Some(NoCommand::NameMissing);
@@ -12,7 +12,7 @@ pub(super) fn obstacle(record: &Message) -> Option<NoCommand> {
     record.body().filter(|body| body.bytes.is_empty()).map(|_| NoCommand::EmptyBody)
 }
 
-/// The command; `file` is the name under which the exact bytes were saved.
+/// The redrive command. `file` is the file that has the body's exact bytes.
 pub(super) fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
     if let Some(reason) = record.no_command {
         return Err(reason);
@@ -21,7 +21,7 @@ pub(super) fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> 
     let (topic, _) = part(record, Part::Topic).ok_or(NoCommand::NameMissing)?;
     let mut command = "kcat -P -b \"$BROKERS\" -t ".to_owned();
     command += &word(topic)?;
-    // kcat would choose another partition for a key than a producer in Java: its order would be lost for good.
+    // kcat's default partitioner differs from Java's, which would break per-key ordering. So set the partition or the partitioner.
     let is_sure = |(number, path): &(&str, &str)| {
         let guess = |warning: &crate::MessageWarning| {
             warning.code == WarningCode::BINARY_HEADER_IS_A_GUESS && warning.path == *path

@@ -59,13 +59,13 @@ pub(super) const MAX_SHARED_BYTES: usize = 512;
 /// A member that is added to a call.
 pub(super) type Annotation<'a> = (&'static str, Node<'a>);
 
-/// A call ID and what an object says about it.
+/// A call ID and one mention of it.
 pub(super) type Event<'a> = (Cow<'a, str>, Turn<'a>);
 
 /// A hash of a tool's name and arguments that ignores key order and white space.
 pub(super) type Signature = [u8; 32];
 
-/// What an object says about a call.
+/// One mention of a call in a conversation: the call itself, its result, or a note about it.
 #[derive(Clone, Debug)]
 pub(super) enum Turn<'a> {
     /// A tool is called.
@@ -144,7 +144,7 @@ pub(super) fn shared<'a>(name: &'static str, node: Option<Node<'a>>) -> Option<A
 
 /// Whether to search an export for tool calls, judging by its first well-formed record.
 pub(crate) fn may_have_calls(first: &Piece<'_>) -> bool {
-    first.text.starts_with('{') && !is_of_a_queue(&first.text)
+    first.text.starts_with('{') && !is_queue_record(&first.text)
 }
 
 /// Whether a text is a state or history that Python serialized as tuples, whose elements are not records.
@@ -162,7 +162,7 @@ pub(crate) fn is_tuple_dump(text: &str) -> bool {
 pub(crate) fn paired<'a>(pieces: &[Piece<'a>], json: Option<&'a str>) -> Option<Vec<Piece<'a>>> {
     let (mut others, mut searched): (Vec<_>, Vec<_>) = pieces
         .iter()
-        .partition(|it| it.flaw.is_some() || Node::of(&it.text).is_none() || is_of_a_queue(&it.text));
+        .partition(|it| it.flaw.is_some() || Node::of(&it.text).is_none() || is_queue_record(&it.text));
     let is_verbatim = pieces.iter().all(|it| matches!(it.text, Cow::Borrowed(_)));
     let whole = json.filter(|it| is_verbatim && (others.is_empty() || is_tuple_dump(it))).and_then(documents);
     if let Some(documents) = &whole {
@@ -192,8 +192,8 @@ fn documents(text: &str) -> Option<Vec<Piece<'_>>> {
 }
 
 /// Whether a broker's or job queue's reader recognizes the record.
-fn is_of_a_queue(text: &str) -> bool {
-    let Some(object) = Object::of(text, "").map(lambda_event::spelled) else { return false };
+fn is_queue_record(text: &str) -> bool {
+    let Some(object) = Object::of(text, "").map(lambda_event::ignore_case_if_camel) else { return false };
     let carried = sqs::wire_text(&object);
     let item = Item::from_json(object, carried.as_ref());
     recognize(&item, None).is_some_and(|(known, _)| !SYSTEMS.contains(&known.system))

@@ -16,7 +16,7 @@ const TIME_FIELDS: [&str; 5] = [TIME, "created_at", "createdAt", "created", "sta
 /// Lists of one message's parts. Any other list may be a copy of the conversation.
 const PART_LISTS: [&str; 2] = ["content", "parts"];
 
-/// Each level of nesting scans its text again.
+/// The maximum nesting depth to search. It bounds the cost, because each level rescans its text.
 const MAX_DEPTH: usize = 18;
 
 /// What a value inherits from the values around it.
@@ -128,7 +128,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// What an object itself says about calls, and the transcript that it belongs to.
+    /// The tool call events in `object` itself, not its children, and the transcript that they belong to.
     fn events(&mut self, object: &Object<'a>, context: Context<'a, '_>) -> Option<(Vec<Event<'a>>, usize)> {
         let of_framework = langchain::events(object)
             .or_else(|| pydantic_ai::event(object, context.member).map(|it| vec![it]))
