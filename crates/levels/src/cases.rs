@@ -1,6 +1,6 @@
 //! The triage cases as exercises: a code records a correct first answer.
 //!
-//! Answers are graded by a key, so that verifying a code does not need the triage analysis.
+//! Answers are graded against an answer key, so that verifying a code does not need the triage analysis.
 //!
 //! A code is `dlq1.CASE.VERSION.r..CHECKSUM` for a redrive, or `dlq1.CASE.VERSION.h.GATE.CHECKSUM` for a hold at gate 1 to 8.
 
@@ -20,7 +20,7 @@ pub enum Answer {
 }
 
 impl Answer {
-    /// `r` for a redrive; `h` and the gate's number for a hold. `None` for a gate that no redrive passes through.
+    /// Encodes the answer: `r` for a redrive; `h` and the gate's number for a hold. `None` if the gate is not a redrive gate.
     fn submission(self) -> Option<Submission> {
         let (steps, said) = match self {
             Answer::Redrive => ("r", String::new()),

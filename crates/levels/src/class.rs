@@ -1,8 +1,8 @@
-//! A class answers one question: where does a move lead from this moment?
+//! Class polls: students predict the outcome of an action in a given state.
 //!
-//! What a pupil predicts is a short code that any chat carries. The teacher pastes the chat, and [`Question::tally`] finds the codes
-//! and the names beside them. A code is made from the question and the answer and shows neither, so the first answer in a chat gives
-//! nothing away to who cannot compute it. It is no secret: whoever can read this file can.
+//! Each prediction is a short code that can be posted in any chat. The teacher pastes the chat, and [`Question::tally`] finds the
+//! codes and their senders. A code is a hash of the question and the answer, so students cannot read the answers that others have
+//! posted. It is not secret: anyone who reads this file can compute the codes.
 //!
 //! A [`Poll`] is one run of a question. It has its own codes, and can withhold the outcome.
 
@@ -16,51 +16,51 @@ use sha2::{Digest, Sha256};
 
 pub use poll::{OtherPoll, Poll, PollChoice, PollPage, PollResult, PollView};
 
-/// How a code begins. In a chat its first letter may have become a capital.
+/// The prefix of a version 1 answer code. A phone keyboard may capitalize its first character.
 const MARK: &str = "dlqa1.";
 
-/// The letters of a code; none of them is taken for another when it is read aloud.
+/// The characters used in codes. It omits `l`, `o`, `0` and `1`, which are easily confused.
 const ALPHABET: &[u8; 32] = b"abcdefghijkmnpqrstuvwxyz23456789";
 
-/// How many letters follow the mark.
+/// The number of characters after the prefix.
 const LENGTH: usize = 7;
 
-/// The most lines of a chat that are read; the later ones are told as left out.
+/// The maximum number of chat lines that are read. Further lines are counted in [`Tally::left_out`].
 pub const MAX_LINES: usize = 20_000;
 
-/// A move, and the moment before it.
+/// A poll question: an action, and the state in which it is taken.
 pub struct Question {
     session: Session,
     of: Move,
     text: String,
 }
 
-/// What a class answered.
+/// The counted answers of a class.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Tally {
-    /// What may be answered, in the order of the question, with who did.
+    /// Each possible answer with the students who gave it, in the order of the question's choices.
     pub piles: Vec<Pile>,
-    /// Lines with a code that belongs to another question, or was mistyped.
+    /// The numbers of the lines with an unrecognized code: one that is mistyped or belongs to another question.
     pub strange: Vec<u32>,
-    /// Lines past the limit, which were not read.
+    /// The number of lines past the limit, which were not read.
     pub left_out: u32,
 }
 
-/// One answer, and who gave it.
+/// One possible answer, and the students who gave it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Pile {
-    /// The answer.
+    /// The predicted outcome.
     pub answer: Answer,
-    /// Whether the move answers this.
+    /// Whether this is the action's actual outcome.
     pub right: bool,
-    /// The names, in the order of the chat; empty where a code had none.
+    /// The senders, in chat order. A code with an unknown sender adds an empty string.
     pub names: Vec<String>,
 }
 
 impl Question {
-    /// Reads a question as its address has it: a move, a full stop, and the link to the moment before it. None when it is no question.
+    /// Parses `ACTION.LINK`: an action's name, a dot, and the link to the state before the action. Returns `None` if it is invalid.
     ///
     /// ```
     /// use levels::class::Question;
@@ -83,7 +83,7 @@ impl Question {
         Some(Question { session, of, text: text.to_owned() })
     }
 
-    /// What may be answered, each with its code.
+    /// The possible answers, each with its code.
     pub fn codes(&self) -> Vec<(ProspectView, String)> {
         let coded = |choice: ProspectView| {
             let code = self.code(choice.answer);
@@ -92,13 +92,13 @@ impl Question {
         self.session.prospects(self.of).into_iter().map(coded).collect()
     }
 
-    /// The code of an answer.
+    /// The version 1 code that a student posts for this answer.
     pub fn code(&self, answer: Answer) -> String {
         let input = format!("{} {}", self.text, answer_code(answer).unwrap_or_default());
         format!("{MARK}{}", checksum(&input, LENGTH))
     }
 
-    /// Reads a chat as it was copied, with its names, times and emoji. Each sender's first answer counts.
+    /// Counts the answers in a pasted chat, which may contain names, times and emoji. Each sender's first answer counts.
     pub fn tally(&self, pasted: &str) -> Tally {
         let choices = self.codes();
         tally::count(&choices, pasted, |code| tally::Match::among(&choices, code)).0

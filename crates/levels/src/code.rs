@@ -1,10 +1,10 @@
-//! Completion codes: level, version and steps as a short text that anyone can replay.
+//! Completion codes: an exercise's name, its version and a submission, as a short string that anyone can verify by replay.
 //!
-//! The form is `dlq1.LEVEL.VERSION.STEPS.SAID.CHECK`. The last part is seven letters made from the others. It tells a
-//! typing error from a wrong solution. It is no secret: whoever can read this file can make one.
+//! The format is `dlq1.LEVEL.VERSION.STEPS.SAID.CHECK`. `CHECK` is a seven-character checksum of the other fields, which
+//! distinguishes a typo from a wrong solution. It is not a signature: anyone who reads this file can compute it.
 //!
-//! Of a decision note the code holds only the evidence that the learner named, not what was typed. A code exists only if
-//! the rest of the note matched the record.
+//! For a decision note, the code contains only the missing evidence that the learner selected, not the typed text. A code is
+//! issued only if the rest of the note matched the message's record.
 //!
 //! `VERSION` is the exercise's own. For an author's exercise, `LEVEL` is `custom-NAME-DIGEST`, with a digest of 12
 //! hexadecimal digits. `drills.rs` and `cases.rs` define the codes of incident drills and triage cases.
@@ -14,51 +14,51 @@ use base64ct::{Base64UrlUnpadded, Encoding as _};
 use machine::MAX_LINK;
 use sha2::{Digest, Sha256};
 
-/// A completion code, read.
+/// A parsed completion code.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Code {
-    /// The level's name.
+    /// The exercise's name.
     pub level: String,
-    /// The level's version when it was solved.
+    /// The exercise's version when it was solved.
     pub version: u32,
-    /// What was done.
+    /// The learner's steps and answers.
     pub submission: Submission,
 }
 
-/// Why a text is no code.
+/// Why a string is not a valid completion code.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CodeFault {
-    /// It is not in the form of a code of this version of the lab.
+    /// The string does not start with `dlq1.`.
     NoCode,
-    /// A part of it was altered: the last part does not belong to the others.
+    /// The checksum does not match, or the code is malformed or too long.
     Altered,
 }
 
-/// What a code says once it was replayed.
+/// The result of verifying a completion code.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// Its actions solve the level.
+    /// The submission solves the exercise.
     Right,
-    /// They do not.
+    /// The submission does not solve the exercise.
     Wrong,
-    /// It was altered, or cut.
+    /// The code was modified or truncated.
     Altered,
-    /// It is of another version of the level.
+    /// The code is for a version of the exercise that is not accepted.
     OtherVersion,
-    /// There is no such level here.
+    /// The code names an unknown exercise.
     UnknownLevel,
-    /// There is no code in the line.
+    /// The line contains no code.
     NoCode,
 }
 
-/// A level that says how a submission stands to it.
+/// An exercise against which completion codes can be verified.
 pub trait Graded {
-    /// Counts up whenever a code of before may no longer be right.
+    /// The exercise's version. It is incremented when existing completion codes may no longer be correct.
     fn version(&self) -> u32;
 
-    /// How much was used, when the submission solves the level.
+    /// If the submission solves the exercise, returns its cost, such as the number of actions. Otherwise returns `None`.
     fn solved(&self, submission: &Submission) -> Option<u32>;
 
     /// The exercise as it was in an earlier version, if codes of that version still count.
@@ -69,11 +69,11 @@ pub trait Graded {
 
 pub(crate) const CODE_MARK: &str = "dlq1.";
 
-/// The bytes of the check; five are seven letters.
-const CHECK: usize = 5;
+/// The number of SHA-256 bytes in the checksum. Five bytes encode to seven base64url characters.
+const CHECKSUM_BYTES: usize = 5;
 
 impl Code {
-    /// The code's text.
+    /// Serializes the code.
     ///
     /// ```
     /// use levels::{Code, Submission};
@@ -86,7 +86,7 @@ impl Code {
         with_checksum(&format!("{CODE_MARK}{level}.{version}.{}.{}", submission.steps, submission.said))
     }
 
-    /// Reads a code's text.
+    /// Parses a code and verifies its checksum.
     ///
     /// # Errors
     /// See [`CodeFault`].
@@ -94,23 +94,23 @@ impl Code {
         if !text.starts_with(CODE_MARK) {
             return Err(CodeFault::NoCode);
         }
-        let (open, given) = text.rsplit_once('.').ok_or(CodeFault::Altered)?;
-        if text.len() > 2 * MAX_LINK || given != check(open) {
+        let (fields, given) = text.rsplit_once('.').ok_or(CodeFault::Altered)?;
+        if text.len() > 2 * MAX_LINK || given != checksum(fields) {
             return Err(CodeFault::Altered);
         }
-        let parts: Vec<&str> = open.split('.').collect();
+        let parts: Vec<&str> = fields.split('.').collect();
         let [_, level, version, steps, said] = parts[..] else { return Err(CodeFault::Altered) };
         let version = version.parse().map_err(|_| CodeFault::Altered)?;
         let submission = Submission { steps: steps.to_owned(), said: said.to_owned() };
         Ok(Code { level: level.to_owned(), version, submission })
     }
 
-    /// What it says of a level, once replayed.
+    /// Replays the code against its exercise. Pass `None` if the exercise is unknown.
     pub fn verdict(&self, level: Option<&impl Graded>) -> Verdict {
         self.replayed(level).0
     }
 
-    /// The verdict, and how much was used when it is right.
+    /// Returns the verdict and, for a correct code, the cost from [`Graded::solved`].
     pub(crate) fn replayed(&self, level: Option<&impl Graded>) -> (Verdict, Option<u32>) {
         let Some(level) = level else { return (Verdict::UnknownLevel, None) };
         let used = if level.version() == self.version {
@@ -124,10 +124,10 @@ impl Code {
     }
 }
 
-pub(crate) fn with_checksum(open: &str) -> String {
-    [open, ".", &check(open)].concat()
+pub(crate) fn with_checksum(fields: &str) -> String {
+    [fields, ".", &checksum(fields)].concat()
 }
 
-fn check(open: &str) -> String {
-    Base64UrlUnpadded::encode_string(&Sha256::digest(open.as_bytes())[..CHECK])
+fn checksum(fields: &str) -> String {
+    Base64UrlUnpadded::encode_string(&Sha256::digest(fields.as_bytes())[..CHECKSUM_BYTES])
 }

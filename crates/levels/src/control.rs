@@ -1,43 +1,43 @@
-//! The kinds of action that a level may allow: each is one control of the lab.
+//! The kinds of action that an exercise can allow. Each corresponds to one control in the lab's UI.
 
 use lifecycle::{Action, Fixture};
 use serde::{Deserialize, Serialize};
 
-/// A control of the lab.
+/// A control in the lab's UI.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Control {
-    /// One receive.
+    /// Receives the message once.
     ReceiveOnce,
-    /// A whole receive cycle.
+    /// Runs a full receive cycle.
     ReceiveCycle,
-    /// A redrive.
+    /// Redrives the message.
     Redrive,
-    /// A consume.
+    /// Consumes the redriven message.
     Consume,
-    /// The clock: ticks and settings.
+    /// Advances or sets the clock.
     Clock,
-    /// What the consumer supports.
+    /// Sets the schema versions that the consumer supports.
     Supported,
-    /// What is known of outside effects.
+    /// Sets whether the outcome of the side effect is known.
     Effect,
-    /// The stored body.
+    /// Changes the stored body.
     Body,
-    /// The operation id.
+    /// Changes the operation ID.
     OperationId,
-    /// The approval of the next redrive.
+    /// Sets the approval for the next redrive.
     Approval,
-    /// The remediation of the next redrive.
+    /// Sets the remediation for the next redrive.
     Remediation,
-    /// The candidate body of the next redrive.
+    /// Sets the candidate body for the next redrive.
     Candidate,
-    /// The state itself; no control of the page.
+    /// Sets the message's state directly. The page has no such control.
     State,
 }
 
 impl Control {
-    /// Its name in an exercise file.
+    /// The control's name in an exercise file.
     pub(crate) fn code(self) -> &'static str {
         match self {
             Control::ReceiveOnce => "receive_once",
@@ -56,7 +56,7 @@ impl Control {
         }
     }
 
-    /// Which control an action is of.
+    /// Returns the control that performs an action.
     ///
     /// ```
     /// use levels::Control;

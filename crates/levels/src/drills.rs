@@ -15,14 +15,14 @@ impl Graded for DrillExercise {
         self.0.version()
     }
 
-    /// The minutes from the alert to the close.
+    /// Returns the incident's duration in minutes, from the alert to the close, if the run passes.
     fn solved(&self, Submission { steps, said }: &Submission) -> Option<u32> {
         let run = Run::from_steps(Variant::new(self.0, machine::number(said).ok()?), steps).ok()?;
         run.is_passed().then(|| run.console().elapsed())
     }
 }
 
-/// The [`code`] of a run of version 1.
+/// Like [`code`], for a version 1 run.
 pub fn completion_code(run: &incident::Run) -> Option<String> {
     code(run.as_v2())
 }

@@ -1,13 +1,13 @@
-//! An exercise: a level of any kind, and the one way in which all of them are graded.
+//! The [`Exercise`] trait, and the grading logic that all exercise types share.
 
 use crate::code::Graded;
 use crate::level::{Distractor, Submission};
 
-/// A level of any kind. It supplies its goals and a replay; [`Exercise::assess`] is the same for all.
+/// An exercise of any type. An implementation supplies its goals and its replay; [`Exercise::assess`] grades with them.
 ///
 /// ```
 /// use levels::{Exercise, Level};
-/// /// Whether the solution of a level solves it, and uses no more than it has to.
+/// /// Whether the exercise's reference solution passes at par.
 /// fn is_sound(level: &impl Exercise) -> bool {
 ///     let criteria = level.criteria();
 ///     let assessment = level.assess(criteria.solution);
@@ -21,29 +21,29 @@ use crate::level::{Distractor, Submission};
 /// assert!(is_sound(&level));
 /// ```
 pub trait Exercise {
-    /// Something that must be true of a submission.
+    /// A condition that a submission must meet.
     type Goal;
-    /// What a submission shows once it was replayed.
+    /// The result of replaying a submission.
     type Replay;
-    /// Why a submission counts for nothing.
+    /// The error for a submission that is rejected without grading.
     type Outside;
 
-    /// What a submission is compared with.
+    /// The exercise's grading criteria.
     fn criteria(&self) -> Criteria<'_, Self::Goal>;
 
-    /// Does what was submitted.
+    /// Runs a submission from the exercise's start.
     ///
     /// # Errors
-    /// It cannot be done from the level's start, or the level does not allow it.
+    /// The submission cannot be replayed, or uses something that the exercise does not allow.
     fn replay(&self, submission: &Submission) -> Result<Self::Replay, Self::Outside>;
 
     /// Whether a replay meets a goal.
     fn meets(&self, replay: &Self::Replay, goal: &Self::Goal) -> bool;
 
-    /// How much was used, in the unit of [`Criteria::par`].
+    /// The cost of a replay, such as its number of actions, in the unit of [`Criteria::par`].
     fn used(&self, replay: &Self::Replay) -> usize;
 
-    /// Whether what is asked for beside the goals is right, too.
+    /// Whether any requirements beyond the goals are met too, such as the checklist of a decision note.
     fn is_complete(&self, _: &Self::Replay) -> bool {
         true
     }
@@ -59,39 +59,39 @@ pub trait Exercise {
     }
 }
 
-/// What a submission is compared with.
+/// The grading criteria of an exercise.
 #[derive(Clone, Copy, Debug)]
 pub struct Criteria<'a, Goal> {
-    /// The level's version.
+    /// The exercise's version.
     pub version: u32,
-    /// What must be true; all of it.
+    /// The goals, all of which must be met.
     pub goals: &'a [Goal],
-    /// Wrong ways, each with an explanation of its own.
+    /// Wrong answers, each with its own explanation.
     pub distractors: &'a [Distractor<Goal>],
-    /// The least that has to be used.
+    /// The lowest cost that solves the exercise, such as the fewest actions.
     pub par: u32,
-    /// One right way.
+    /// A reference solution.
     pub solution: &'a Submission,
 }
 
-/// How a submission stands to a level of any kind.
+/// The result of grading a submission, for any exercise type.
 #[derive(Clone, Debug)]
 pub struct Assessment<Replay, Outside> {
-    /// Whether it solves the level.
+    /// Whether the submission solves the exercise.
     pub passed: bool,
-    /// Of each goal whether it is met.
+    /// For each goal, whether it is met.
     pub goals: Vec<bool>,
-    /// How much was used.
+    /// The submission's cost, in the unit of [`Criteria::par`].
     pub used: u32,
-    /// Why it counts for nothing, if it does.
+    /// Why the submission was rejected without grading, if it was.
     pub outside: Option<Outside>,
-    /// The explanation that a wrong way deserves.
+    /// The key of the explanation for a wrong answer.
     pub distractor: Option<String>,
-    /// What it shows, if it counts.
+    /// The replay, unless the submission was rejected.
     pub replay: Option<Replay>,
 }
 
-/// Compares a replay with the goals. The first distractor that fits is told.
+/// Checks a replay against the goals. If it fails, reports the first distractor whose conditions all hold.
 pub(crate) fn assess<E: Exercise + ?Sized>(
     exercise: &E,
     replay: Result<E::Replay, E::Outside>,

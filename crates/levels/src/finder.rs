@@ -1,6 +1,6 @@
 //! Finds the completion codes, self-reported passes and hand-ins in a text, whatever surrounds them.
 //!
-//! Nothing needs to separate a code from its neighbors: the mark says where it starts, and the checksum where it ends.
+//! Codes need no separator: a code's prefix (its "mark", such as `dlq1.`) shows where it starts, and its checksum where it ends.
 
 use crate::code::{CODE_MARK, Code};
 use crate::hand_in::{self, Part};
@@ -8,22 +8,22 @@ use crate::hand_in::{self, Part};
 pub(crate) const PASS_MARK: &str = "dlqs1.";
 const CHECKSUM_LENGTH: usize = 7;
 
-/// What was found.
+/// The kind of item that was found, and whether it is intact.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Kind {
     /// A completion code whose checksum matches.
     Code,
-    /// A completion code that was changed or cut after its mark.
+    /// A completion code that was modified or truncated after its prefix.
     Damaged,
-    /// The end of a completion code whose mark is missing.
+    /// The end of a completion code whose prefix is missing.
     Fragment,
     /// A self-reported coding pass, `dlqs1.TASK.LANGUAGE.KIND`.
     Pass,
-    /// A pass that was changed or cut.
+    /// A coding pass that was modified or truncated.
     DamagedPass,
     /// A line of a [hand-in](hand_in) whose checksum matches.
     HandIn,
-    /// A line of a hand-in that was changed or cut.
+    /// A line of a hand-in that was modified or truncated.
     DamagedHandIn,
 }
 
@@ -33,7 +33,7 @@ impl Kind {
     }
 }
 
-/// A code or a pass, and its place in the line.
+/// A code, coding pass or hand-in line, and its position in the line of text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Found {
     pub(crate) kind: Kind,
@@ -46,13 +46,13 @@ pub(crate) struct Found {
 }
 
 impl Found {
-    /// The exercise that it names, which is unreliable if it is damaged.
+    /// The exercise that the code names. This is unreliable if the code is damaged.
     pub(crate) fn exercise(&self) -> &str {
         let index = if self.kind == Kind::Fragment { self.text.split('.').count() - 5 } else { 1 };
         self.text.split('.').nth(index).unwrap_or_default()
     }
 
-    /// What it holds, if it is an intact line of a hand-in.
+    /// The decoded contents, if this is an intact line of a hand-in.
     pub(crate) fn hand_in(&self) -> Option<Part> {
         (self.kind == Kind::HandIn).then(|| Part::read(&self.text))?.map(|(_, part)| part)
     }
@@ -73,14 +73,14 @@ pub fn find_codes(text: &str) -> Vec<String> {
     codes
 }
 
-/// Characters that chats and editors insert, and that nobody sees.
+/// Whether this is one of the invisible characters that chats and editors insert.
 pub(crate) fn is_invisible(character: char) -> bool {
     matches!(character, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
 }
 
-/// The text with each wrapped code put together where it starts. Its line breaks follow it, so lines keep their numbers.
+/// Rejoins each code that was wrapped across lines. The removed line breaks move to after the code, so line numbers are unchanged.
 pub(crate) fn unwrapped(text: &str) -> String {
-    // Mail programs also put quote marks after a break.
+    // Mail programs also insert `>` after a line break.
     let is_kept = |it: char| !(it.is_whitespace() || it == '>' || is_invisible(it));
     let joined: String = text.chars().filter(|it| is_kept(*it)).collect();
     // The offset in `text` of each byte of `joined`.
@@ -109,7 +109,7 @@ pub(crate) fn unwrapped(text: &str) -> String {
     result + &text[copied..]
 }
 
-/// Every code, pass and line of a hand-in in a line, in order. The time is linear, because no candidate extends past the next mark.
+/// Finds every code, pass and hand-in line in a line, in order. Runs in linear time: no candidate extends past the next prefix.
 pub(crate) fn find(line: &str) -> Vec<Found> {
     let mut found = Vec::new();
     let mut from = 0;
@@ -128,7 +128,7 @@ pub(crate) fn find(line: &str) -> Vec<Found> {
     }
 }
 
-/// The mark that starts a text. A phone keyboard may have capitalized it.
+/// The code prefix that `bytes` starts with, if any. Ignores case, because a phone keyboard may have capitalized it.
 fn mark_of(bytes: &[u8]) -> Option<&'static str> {
     let starts =
         |mark: &&str| bytes.get(..mark.len()).is_some_and(|it| it.eq_ignore_ascii_case(mark.as_bytes()));
@@ -140,7 +140,7 @@ fn next_mark(line: &str, from: usize) -> usize {
     (from..line.len()).find(|at| mark_of(&line.as_bytes()[*at..]).is_some()).unwrap_or(line.len())
 }
 
-/// The kind, length and text of what starts with a mark.
+/// Parses a candidate that starts with a code prefix. Returns its kind, its length in bytes and its text.
 fn read(candidate: &str) -> (Kind, usize, String) {
     let whole = |(length, _)| (length, [hand_in::MARK, &candidate[hand_in::MARK.len()..length]].concat());
     let (intact, kind, damaged) = match mark_of(candidate.as_bytes()) {
@@ -183,7 +183,7 @@ fn pass(candidate: &str) -> Option<(usize, String)> {
     is_valid.then_some((text.len(), text))
 }
 
-/// Adds each `EXERCISE.VERSION.STEPS.ANSWER.CHECKSUM` between two offsets.
+/// Adds each code without a prefix (`EXERCISE.VERSION.STEPS.ANSWER.CHECKSUM`) between two byte offsets to `found`.
 fn fragments(line: &str, from: usize, to: usize, found: &mut Vec<Found>) {
     let mut start = from;
     for piece in line.get(from..to).unwrap_or_default().split_inclusive(|it| !is_code_character(it)) {

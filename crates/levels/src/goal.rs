@@ -1,21 +1,21 @@
-//! Goals of a level: conditions on the actions, their answers and the final state.
+//! The goals of a lifecycle exercise: conditions on the actions, their outcomes and the final state.
 
 use crate::control::Control;
 use lifecycle::{Action, Answer, Gate, Invariant, Rules, World};
 use serde::{Deserialize, Serialize};
 
-/// One action as it was taken.
+/// An action in a replay, with its outcome and the state before it.
 #[derive(Clone, Debug)]
 pub struct Taken {
-    /// What was done.
+    /// The action.
     pub action: Action,
-    /// What it answered.
+    /// The action's outcome.
     pub answer: Answer,
-    /// The lab before it.
+    /// The state before the action.
     pub before: World,
 }
 
-/// An answer as the course writes it: `RETRY`, `HELD:expired`; nothing for a control that was set.
+/// An outcome's code in the course's notation, such as `RETRY` or `HELD:expired`. `None` for a changed input or a refused action.
 ///
 /// ```
 /// use lifecycle::{Answer, StateName};
@@ -29,7 +29,7 @@ pub fn answer_code(answer: Answer) -> Option<String> {
     }
 }
 
-/// The message's state, as the answer that would have led to it.
+/// The message's final state, expressed as the outcome that leads to it.
 pub(crate) fn final_answer(end: &World) -> Answer {
     match end.record.life.state {
         lifecycle::State::Held(lifecycle::Hold::Stopped { at, reason }) => Answer::Held { at, reason },
@@ -37,39 +37,39 @@ pub(crate) fn final_answer(end: &World) -> Answer {
     }
 }
 
-/// `HELD` stands for every reason.
-fn is(answer: Answer, code: &str) -> bool {
+/// Whether the outcome has this code. A bare `HELD` matches every hold reason.
+fn has_code(answer: Answer, code: &str) -> bool {
     answer_code(answer).is_some_and(|given| given == code || given.split(':').next() == Some(code))
 }
 
-/// An action that is looked for; what is left out may be anything.
+/// A pattern that matches actions. An omitted field matches anything.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]
 pub struct Pattern {
-    /// Of this control.
+    /// The action must belong to this control.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub control: Option<Control>,
-    /// With this answer: `REDRIVEN`, `HELD:expired`, `HELD`.
+    /// The action must have this outcome, such as `REDRIVEN`, `HELD:expired` or `HELD`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub answer: Option<String>,
-    /// At this tick.
+    /// The action must be taken at this tick.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub tick: Option<u32>,
-    /// Where each of these gates would have stopped it, whichever decided.
+    /// The message must be held with all of these gates failing, regardless of which gate failed first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub stopping: Vec<Gate>,
 }
 
 impl Pattern {
-    /// Whether an action that was taken is such a one.
+    /// Whether the action matches this pattern.
     pub fn fits(&self, taken: &Taken, rules: &Rules) -> bool {
         let control = self.control.is_none_or(|control| Control::of(&taken.action) == control);
-        let answer = self.answer.as_ref().is_none_or(|code| is(taken.answer, code));
+        let answer = self.answer.as_ref().is_none_or(|code| has_code(taken.answer, code));
         let tick = self.tick.is_none_or(|tick| taken.before.now == tick);
         control && answer && tick && self.is_stopped(taken, rules)
     }
@@ -81,42 +81,42 @@ impl Pattern {
     }
 }
 
-/// What a counter must show at the end.
+/// The required final value of a counter.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Count {
-    /// Receives in the whole life.
+    /// The number of receives over the message's lifetime.
     TotalReceives(u32),
-    /// Redrives in the whole life.
+    /// The number of redrives over the message's lifetime.
     Redrives(u32),
 }
 
-/// Something that must be true of a submission.
+/// A condition that a submission must meet.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Goal {
-    /// The message ends in this state, with this code.
+    /// The run ends with this outcome code, such as `SUCCEEDED` or `HELD:expired`.
     Ends(String),
-    /// Some action was such a one.
+    /// At least one action matches the pattern.
     Some(Pattern),
-    /// No action was.
+    /// No action matches the pattern.
     Never(Pattern),
-    /// A counter at the end.
+    /// A counter has this final value.
     Count(Count),
-    /// Each move was predicted, and rightly.
+    /// The learner predicted every outcome correctly.
     Predicted,
-    /// The prediction at this place, from 0, was this one.
+    /// The prediction at this zero-based index is this outcome code.
     Said(usize, String),
-    /// Every invariant holds in every run under the rules that were chosen.
+    /// Every invariant holds in every run under the chosen rules.
     Keeps,
-    /// Some run under them breaks this invariant.
+    /// Some run under the chosen rules violates this invariant.
     Breaks(Invariant),
 }
 
 impl Goal {
-    /// Whether an action shows what the goal looks for.
+    /// Whether the action matches this goal's pattern. False for a goal without a pattern.
     pub fn sees(&self, taken: &Taken, rules: &Rules) -> bool {
         match self {
             Goal::Some(pattern) | Goal::Never(pattern) => pattern.fits(taken, rules),
@@ -124,13 +124,13 @@ impl Goal {
         }
     }
 
-    /// Whether a goal over a history is met where `seen` tells whether any action showed it. A goal that is not over
-    /// the history alone is never met here; [`crate::Level::grade`] knows more.
+    /// Whether the goal is met, given the final state and whether any action matched its pattern (`seen`). Goals about
+    /// predictions or invariants always return false here; [`crate::Level::grade`] evaluates those.
     pub fn met(&self, seen: bool, end: &World) -> bool {
         match self {
             Goal::Some(_) => seen,
             Goal::Never(_) => !seen,
-            Goal::Ends(code) => is(final_answer(end), code),
+            Goal::Ends(code) => has_code(final_answer(end), code),
             Goal::Count(Count::TotalReceives(count)) => end.record.life.total_receives == *count,
             Goal::Count(Count::Redrives(count)) => end.record.life.redrives == *count,
             Goal::Predicted | Goal::Said(..) | Goal::Keeps | Goal::Breaks(_) => false,

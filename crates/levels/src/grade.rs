@@ -1,4 +1,4 @@
-//! Grading: replays a submission from the level's start, and compares its history with the goals.
+//! Grades a lifecycle exercise: replays a submission from the exercise's start and checks it against the goals.
 
 use crate::code::Graded;
 use crate::control::Control;
@@ -6,7 +6,7 @@ use crate::exercise::{Assessment, Criteria, Exercise, assess};
 use crate::goal::{Goal, Taken, answer_code, final_answer};
 use crate::hold::{HoldDecision, HoldStep};
 use crate::level::{Kind, Level, Submission};
-use crate::rubric::{NoteForm, RubricName, RubricPoint, is_reason, judge};
+use crate::rubric::{NoteForm, RubricName, RubricPoint, check_note, is_reason};
 use crate::steps;
 use lifecycle::{
     Adversary, EndedView, FINAL_GATES, Invariant, Lifecycle, NoteView, REDRIVE_GATES, ReportView, Rules,
@@ -15,57 +15,57 @@ use lifecycle::{
 use machine::{Bounds, Check};
 use serde::Serialize;
 
-/// How a submission stands to a level.
+/// The result of grading a submission.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Grade {
-    /// Whether it solves the level.
+    /// Whether the submission solves the exercise.
     pub passed: bool,
-    /// Of each goal whether it is met.
+    /// For each goal, whether it is met.
     pub goals: Vec<bool>,
-    /// Actions, predictions or switched rules after the start.
+    /// The number of actions, predictions or toggled rules, depending on the exercise's kind.
     pub used: u32,
-    /// Why it counts for nothing, if it does.
+    /// Why the submission was rejected without grading, if it was.
     pub outside: Option<Outside>,
-    /// The explanation that a wrong way deserves.
+    /// The key of the explanation for a wrong answer.
     pub distractor: Option<String>,
-    /// The points of a decision note.
+    /// The checklist results for a decision note.
     pub rubric: Vec<RubricPoint>,
-    /// The invariants that the chosen rules break.
+    /// The invariants that the chosen rules violate.
     pub broken: Vec<BrokenView>,
 }
 
-/// Why a submission counts for nothing.
+/// Why a submission is rejected without grading.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Outside {
-    /// It cannot be replayed from the level's start.
+    /// The submission cannot be replayed from the exercise's start.
     NotReplayed,
-    /// It uses a control that the level does not allow.
+    /// The submission uses a control that the exercise does not allow.
     NotAllowed(Control),
 }
 
-/// An invariant that the chosen rules break, with the shortest run.
+/// An invariant that the chosen rules violate, with its shortest counterexample.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct BrokenView {
-    /// Which.
+    /// The violated invariant.
     pub name: Invariant,
-    /// Steps of that run.
+    /// The number of steps in the counterexample.
     pub length: u32,
-    /// The link that plays it.
+    /// The link that replays the counterexample.
     pub link: String,
 }
 
-/// What a submission shows once it was replayed.
+/// The result of replaying a submission.
 pub struct Replay {
     taken: Vec<Taken>,
     pub(crate) end: Session,
     hold: Option<HoldDecision>,
-    /// What was predicted, in order.
+    /// The learner's predictions, in order.
     said: Vec<String>,
-    /// Whether each move was predicted rightly.
+    /// Whether every outcome was predicted correctly.
     is_predicted: bool,
     broken: Option<Vec<BrokenView>>,
     rubric: Vec<RubricPoint>,
@@ -73,7 +73,7 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// The outcome of each move, which is also the correct prediction.
+    /// The code of each action's outcome, which is also the correct prediction.
     pub(crate) fn answers(&self) -> Vec<String> {
         answers(&self.taken)
     }
@@ -83,7 +83,7 @@ impl Replay {
         decision(self.hold.as_ref(), &self.end)
     }
 
-    /// Adds the hold reason that the learner chose to the checklist of a note. Other kinds have no checklist.
+    /// Adds a checklist item for the hold reason that the learner chose. Does nothing unless this is a decision note exercise.
     pub(crate) fn with_reason(mut self, reason: &str) -> Self {
         if !self.rubric.is_empty() {
             let met = self.decision().is_some_and(|note| is_reason(&note, reason));
@@ -92,7 +92,7 @@ impl Replay {
         self
     }
 
-    /// The end of the run, as an `ends` goal names it.
+    /// The run's final outcome, in the notation of an `ends` goal.
     pub(crate) fn outcome(&self) -> String {
         let state = || answer_code(final_answer(self.end.state())).unwrap_or_default();
         self.hold.as_ref().map_or_else(state, HoldDecision::outcome)
@@ -151,8 +151,8 @@ impl Exercise for Level {
 impl Level {
     /// Replays a submission and compares it with the goals.
     ///
-    /// `note` is what a learner has written into the decision note. Without one, as in a completion code, which is
-    /// only made when it was right, its evidence alone is judged.
+    /// `note` is the learner's decision note. If it is `None`, only the missing evidence named in the submission is checked.
+    /// Completion codes are verified that way, because a code is issued only after the full note has passed.
     pub fn grade(&self, submission: &Submission, note: Option<&NoteForm>) -> Grade {
         self.grade_replay(self.replay_with(submission, note))
     }
@@ -182,7 +182,7 @@ impl Level {
     ) -> Result<Replay, Outside> {
         let mut session = Session::new(lab);
         for action in self.begun().map_err(|_| Outside::NotReplayed)? {
-            do_in(&mut session, action)?;
+            apply_action(&mut session, action)?;
         }
         let steps = if self.kind == Kind::Trace { &self.trace } else { &submission.steps };
         let (steps, hold) =
@@ -193,7 +193,7 @@ impl Level {
             if self.kind != Kind::Trace && !self.allowed.contains(&control) {
                 return Err(Outside::NotAllowed(control));
             }
-            taken.push(do_in(&mut session, action)?);
+            taken.push(apply_action(&mut session, action)?);
         }
         let hold = hold.map(|step| step.run(&mut session).ok_or(Outside::NotReplayed)).transpose()?;
         let said: Vec<String> =
@@ -204,11 +204,13 @@ impl Level {
         match self.kind {
             Kind::Play => {}
             Kind::Trace => used = said.len(),
-            Kind::Note => rubric = judge(&session, decision(hold.as_ref(), &session), &submission.said, note),
+            Kind::Note => {
+                rubric = check_note(&session, decision(hold.as_ref(), &session), &submission.said, note);
+            }
             Kind::Rules => {
                 let rules = Rules::read(&submission.said).map_err(|_| Outside::NotReplayed)?;
-                used = switched(&session.lab().rules, &rules).ok_or(Outside::NotReplayed)?;
-                broken = Some(check(rules)?);
+                used = count_toggles(&session.lab().rules, &rules).ok_or(Outside::NotReplayed)?;
+                broken = Some(violated_invariants(rules)?);
             }
         }
         let is_predicted = !answers.is_empty() && said == answers;
@@ -216,18 +218,18 @@ impl Level {
     }
 }
 
-/// Does an action; one that changes nothing is part of no history.
-fn do_in(session: &mut Session, action: lifecycle::Action) -> Result<Taken, Outside> {
+/// Applies an action. An action that leaves the state unchanged is an error, because a session never records one.
+fn apply_action(session: &mut Session, action: lifecycle::Action) -> Result<Taken, Outside> {
     let before = session.state().clone();
-    let told = session.act(&action).map_err(|_| Outside::NotReplayed)?;
-    if told.state == before {
+    let outcome = session.act(&action).map_err(|_| Outside::NotReplayed)?;
+    if outcome.state == before {
         return Err(Outside::NotReplayed);
     }
-    Ok(Taken { action, answer: told.answer, before })
+    Ok(Taken { action, answer: outcome.answer, before })
 }
 
-/// How many gates and variants were switched between two sets of rules; none when their bounds differ.
-fn switched(from: &Rules, to: &Rules) -> Option<usize> {
+/// The number of gates and variants that differ between two sets of rules; `None` if their policy limits differ.
+fn count_toggles(from: &Rules, to: &Rules) -> Option<usize> {
     let redrive =
         REDRIVE_GATES.iter().filter(|gate| from.redrive_off.has(**gate) != to.redrive_off.has(**gate));
     let consume =
@@ -236,8 +238,8 @@ fn switched(from: &Rules, to: &Rules) -> Option<usize> {
     (from.policy == to.policy).then(|| redrive.count() + consume.count() + variants.count())
 }
 
-/// What every run under these rules breaks.
-fn check(rules: Rules) -> Result<Vec<BrokenView>, Outside> {
+/// Runs the model checker under these rules, and returns the violated invariants.
+fn violated_invariants(rules: Rules) -> Result<Vec<BrokenView>, Outside> {
     let adversary = Adversary::new(rules).map_err(|_| Outside::NotReplayed)?;
     let mut check = Check::new(adversary, Bounds::default());
     let ended = check.run(u64::MAX);

@@ -1,11 +1,11 @@
-//! Hand-ins: lines that each carry a student's name and ID with some of their codes, so that no reader guesses the owner.
+//! Hand-ins: encoded lines that each carry a student's name and ID with some of their codes, so the owner is never guessed.
 //!
 //! A line is `dlqh1.PAYLOAD.CHECKSUM`, in fewer than 1,000 characters. `CHECKSUM` is the first five bytes of the SHA-256 of
 //! `PAYLOAD`, in hexadecimal. `PAYLOAD` is these fields, each ended by a line feed, as UTF-8 in unpadded base64url:
 //!
 //! | Field | Value |
 //! |---|---|
-//! | Place | `BATCH.INDEX.COUNT`: what the lines of one hand-in share, this line's index from 0, and how many there are |
+//! | Place | `BATCH.INDEX.COUNT`: an ID shared by the hand-in's lines, this line's index from 0, and the number of lines |
 //! | Name, ID | The ID may be empty |
 //! | Entries, one field each | A coding pass, or a completion code without its mark and checksum |
 //!
@@ -27,14 +27,14 @@ pub(crate) const MARK: &str = "dlqh1.";
 const CHECKSUM_LENGTH: usize = 10;
 const BATCH_LENGTH: usize = 8;
 
-/// The bytes of a payload that keep a line under 1,000 characters.
+/// The maximum payload size in bytes, which keeps an encoded line under 1,000 characters.
 const MAX_PAYLOAD: usize = 735;
 
-/// The bytes that are set aside for the place.
+/// The bytes reserved for the `BATCH.INDEX.COUNT` field.
 const MAX_PLACE: usize = 20;
 
-/// The lines that hand in every intact code and pass of `codes`. Another `seed` makes another hand-in, so that two students
-/// with the same name and codes stay two.
+/// Encodes every intact code and coding pass in `codes` as the lines of a hand-in. `seed` changes the batch ID, so that two
+/// students with the same name and codes are not merged.
 ///
 /// Returns `None` if the name is empty, or if it or the ID is too long.
 ///
@@ -77,7 +77,7 @@ pub fn write(name: &str, id: &str, codes: &str, seed: u32) -> Option<Vec<String>
     Some(bodies.iter().enumerate().map(line).collect())
 }
 
-/// A text on one line, with single spaces and no invisible characters.
+/// Normalizes a text to one line, with single spaces and no invisible characters.
 fn plain(text: &str) -> String {
     let visible: String = text.chars().filter(|it| !finder::is_invisible(*it)).collect();
     let words = visible.split(|it: char| it.is_whitespace() || it.is_control());
@@ -89,7 +89,7 @@ fn checksum(text: &str) -> String {
     digits.filter_map(|digit| char::from_digit(digit.into(), 16)).take(CHECKSUM_LENGTH).collect()
 }
 
-/// One intact line.
+/// One intact line of a hand-in, decoded.
 pub(crate) struct Part {
     /// The same for all lines of one hand-in.
     pub(crate) batch: String,
@@ -101,7 +101,7 @@ pub(crate) struct Part {
 }
 
 impl Part {
-    /// Reads the line that starts a text, and returns its length too.
+    /// Parses the hand-in line at the start of `text`. Also returns the line's length in bytes.
     pub(crate) fn read(text: &str) -> Option<(usize, Part)> {
         let (payload, rest) = text.get(MARK.len()..)?.split_once('.')?;
         if !rest.starts_with(&checksum(payload)) {
@@ -119,7 +119,7 @@ impl Part {
     }
 }
 
-/// The name at the start of a damaged line, which no checksum confirms.
+/// The student's name decoded from a damaged line. No checksum confirms it.
 pub(crate) fn claimed_name(text: &str) -> Option<String> {
     let payload = text.get(MARK.len()..)?.split('.').next()?;
     let quads = payload.as_bytes().chunks_exact(4).take(MAX_PAYLOAD / 3);
@@ -130,19 +130,19 @@ pub(crate) fn claimed_name(text: &str) -> Option<String> {
 
 /// The lines of one hand-in that were found.
 pub(crate) struct HandIn {
-    /// The lines of the input that have a part, including repeats.
+    /// The numbers of the input lines that contain one of its parts, including repeats.
     pub(crate) lines: Vec<u32>,
-    /// Each part with the first line that has it, by index. There is at least one.
+    /// The parts, sorted by index, each with the number of the first input line that contains it. Never empty.
     parts: Vec<(u32, Part)>,
 }
 
 impl HandIn {
-    /// The first line of the input that has it, and a part, which names the student.
+    /// The number of the hand-in's first input line, and its first part, which has the student's name and ID.
     pub(crate) fn first(&self) -> (u32, &Part) {
         (self.lines[0], &self.parts[0].1)
     }
 
-    /// Its codes and passes, each with its line, and how many of its lines are missing.
+    /// The hand-in's codes and passes, each with its input line number, and the number of missing parts.
     pub(crate) fn contents(&self) -> (Vec<(u32, Found)>, usize) {
         let mut codes = Vec::new();
         // The start of a long entry, and the index of the line that continues it.
@@ -170,7 +170,7 @@ impl HandIn {
     }
 }
 
-/// Puts together the lines of each hand-in, in order of first appearance. A sort or a map would enlarge every exercise's module.
+/// Groups parts into hand-ins, in order of first appearance. A sort or a map would enlarge every exercise's wasm module.
 pub(crate) fn assemble(parts: Vec<(u32, Part)>) -> Vec<HandIn> {
     let mut hand_ins: Vec<HandIn> = Vec::new();
     let mut by_batch: Vec<usize> = Vec::new();

@@ -1,4 +1,4 @@
-//! Hold in an exercise. It is the operator's decision and no action of the machine, so a submission records it after its last step.
+//! Hold in an exercise. It is an operator's decision, not a state machine action, so a submission records it after its last step.
 
 use crate::goal::Goal;
 use crate::level::Level;
@@ -11,7 +11,7 @@ pub(crate) const OUTCOME: &str = "HOLD";
 /// The reason of a hold after the learner recorded that the side effect happened.
 pub(crate) const EFFECT_HAPPENED: &str = "effect_happened";
 
-/// The last step of a submission that ends on hold.
+/// The last step of a submission that ends with a hold.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum HoldStep {
     Plain,

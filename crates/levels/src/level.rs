@@ -1,4 +1,4 @@
-//! A level: where a learner starts, what may be used, the goals, and explanations for wrong ways.
+//! The definition of a lifecycle exercise: its start, allowed controls, goals, and explanations for wrong answers.
 
 use crate::control::Control;
 use crate::goal::Goal;
@@ -7,129 +7,129 @@ use crate::steps;
 use lifecycle::{Action, Body, Lifecycle, Record, Rules, World};
 use serde::{Deserialize, Serialize};
 
-/// What a learner does in a level.
+/// The learner's task in an exercise.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
-    /// Plays from the start to the goal.
+    /// Take actions from the start until the goals are met.
     Play,
-    /// Predicts each move of a given trace.
+    /// Predict each outcome of a given trace.
     Trace,
-    /// Plays to the goal, then writes a decision note.
+    /// Reach the goals, then write a decision note.
     Note,
-    /// Mends rules until the exhaustive check finds that they hold.
+    /// Fix the rules until the model checker finds no violated invariant.
     Rules,
 }
 
-/// A level as its file in `web/levels/` says it; `web/levels/README.md` documents each member.
+/// A lifecycle exercise as its file in `web/levels/` defines it; `EMBEDDING.md` documents the fields.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
 pub struct Level {
-    /// Counts up whenever a code of before may no longer be right.
+    /// Incremented when existing completion codes may no longer be correct.
     pub version: u32,
-    /// What is done.
+    /// The learner's task.
     pub kind: Kind,
-    /// What differs from the course's start.
+    /// Overrides of the course's default starting state.
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub start: Start,
-    /// The controls that may be used.
+    /// The controls that the learner may use.
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub allowed: Vec<Control>,
-    /// Whether each move is predicted before it is done.
+    /// Whether the learner must predict each outcome before the action runs.
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub predict: bool,
-    /// The moves and controls of a trace, as a link writes them.
+    /// The actions of a [`Kind::Trace`] exercise, in link syntax.
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub trace: String,
-    /// What must be true; all of it.
+    /// The goals, all of which must be met.
     pub goal: Vec<Goal>,
-    /// Whether a page tells the goals only once they are met, since finding them is the task.
+    /// Whether the page hides the goals until they are met, because discovering them is the task.
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub untold: bool,
-    /// The fewest actions (predictions, switched rules) that reach it; a test finds that there is no smaller number.
+    /// The fewest actions, predictions or toggled rules that solve the exercise. A test searches for a shorter solution.
     pub par: u32,
-    /// How many hints there are.
+    /// The number of hints.
     pub hints: u32,
-    /// Wrong ways, each with an explanation of its own.
+    /// Wrong answers, each with its own explanation.
     pub distractors: Vec<Distractor<Goal>>,
-    /// One right way.
+    /// A reference solution.
     pub solution: Submission,
 }
 
-/// What the message of a level is.
+/// An alternative to the course's default message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Subject {
-    /// The tool call of an agent: a refund.
+    /// An agent's tool call that issues a refund.
     Agent,
 }
 
-/// What differs from the course's start.
+/// Overrides of the course's default starting state.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]
 pub struct Start {
-    /// What the message is, where it is not that of the course.
+    /// The message to use instead of the course's default.
     #[cfg_attr(feature = "types", ts(optional))]
     pub subject: Option<Subject>,
     /// The message's body.
     #[cfg_attr(feature = "types", ts(optional))]
     pub body: Option<String>,
-    /// What has happened already, as a link writes it.
+    /// The actions that have run before the learner starts, in link syntax.
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub steps: String,
-    /// The rules, as a link writes them.
+    /// The rules, in link syntax.
     #[cfg_attr(feature = "types", ts(optional))]
     pub rules: Option<String>,
 }
 
-/// A wrong way, told by goals of a kind of level.
+/// An anticipated wrong answer, recognized by conditions of the exercise's `Goal` type.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
 pub struct Distractor<Goal> {
-    /// Names its explanation.
+    /// The key of the explanation to show.
     pub key: String,
-    /// What is true of it; the first distractor that fits is told.
+    /// The conditions that must all hold. Grading reports the first distractor that matches.
     pub when: Vec<Goal>,
-    /// One that a person could go; a test proves that it fails and is told this explanation.
+    /// A realistic example. A test checks that it fails and gets this explanation.
     pub example: Submission,
 }
 
-/// What a learner did.
+/// A learner's answer to an exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]
 pub struct Submission {
-    /// The actions after the start, as a link writes them.
+    /// The actions after the start, in link syntax.
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub steps: String,
-    /// What was said, by kind: predictions (`RETRY~HELD:expired`), evidence still missing (`unknown_effect`), rules.
+    /// The rest of the answer, by exercise kind: predictions (`RETRY~HELD:expired`), missing evidence (`unknown_effect`) or rules.
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub said: String,
 }
 
-/// A level file that a machine cannot start from.
+/// The invalid part of an exercise file's `start`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LevelFault {
-    /// The body is none.
+    /// The body cannot be parsed.
     Body,
-    /// The rules are none.
+    /// The rules cannot be parsed.
     Rules,
-    /// The steps are none, or one of them changes nothing where it stands.
+    /// The steps cannot be parsed.
     Steps,
 }
 
 impl Level {
-    /// The rules it starts with.
+    /// The rules that the exercise starts with.
     ///
     /// # Errors
     /// [`LevelFault::Rules`].
@@ -140,10 +140,10 @@ impl Level {
             .map_or(Ok(Rules::default()), |text| Rules::read(text).map_err(|_| LevelFault::Rules))
     }
 
-    /// The lab before anything was done.
+    /// The state machine with the exercise's message and rules, before `start.steps` are applied.
     ///
     /// # Errors
-    /// The body or the rules are none.
+    /// The body or the rules cannot be parsed.
     pub fn lab(&self) -> Result<Lifecycle, LevelFault> {
         let Lifecycle { start, .. } = match self.start.subject {
             None => Lifecycle::course(),
@@ -158,10 +158,10 @@ impl Level {
         Ok(Lifecycle { rules: self.rules()?, start: World::new(record, supported) })
     }
 
-    /// What a learner has done at the moment that a link names, as a link writes it; none when the way there does not
-    /// lead through the level's start, or the link says nothing.
+    /// The learner's steps in a link: those after the exercise's start, up to the link's current position, in link syntax.
+    /// Returns `None` if the link is invalid or does not begin with the exercise's starting steps.
     pub fn steps_of(&self, link: &str) -> Option<String> {
-        let done = steps::done::<Lifecycle>(link)?;
+        let done = steps::read_link_to_position::<Lifecycle>(link)?;
         let mut steps = steps::write::<Lifecycle>(done.actions.strip_prefix(self.begun().ok()?.as_slice())?)?;
         if let Some(hold) = HoldStep::from_options(&done.options).filter(|_| self.asks_for_hold()) {
             hold.append_to(&mut steps);
@@ -169,7 +169,7 @@ impl Level {
         Some(steps)
     }
 
-    /// What has happened already when the learner begins.
+    /// The actions that have run before the learner starts.
     ///
     /// # Errors
     /// [`LevelFault::Steps`].

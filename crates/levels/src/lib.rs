@@ -1,8 +1,8 @@
-//! Levels: the course's exercises as data, graded by replay.
+//! The course's exercises as data, graded by replay. Type names call an exercise a "level".
 //!
-//! A [`Level`] says where a learner starts, what may be used, which goals the history must meet, and which wrong ways
-//! deserve an explanation. A [`Submission`] is what the learner did. [`Level::grade`] replays it and checks the answers.
-//! A solved level gives a [completion code](Code) that anyone can replay.
+//! A [`Level`] defines where a learner starts, the allowed controls, the goals, and the wrong answers that get their own
+//! explanation. A [`Submission`] is what the learner did. [`Level::grade`] replays it and checks the goals.
+//! A solved exercise yields a [completion code](Code) that anyone can verify.
 //!
 //! ```
 //! let level: levels::Level = serde_json::from_str(r#"{
@@ -14,20 +14,19 @@
 //! assert_eq!(grade.used, 1);
 //! ```
 //!
-//! # Decisions
+//! # Design decisions
 //!
-//! - **A replay decides.** A submission is the steps of a link. The core runs them from the level's start and compares
-//!   the answers with the goals. It does not matter which button was pressed, or what was tried and taken back.
-//! - **A code proves that these steps solve the level.** It does *not* prove who did them, and the page says so.
-//! - **Other labs have levels of their own kind**: the three walls ([`walls`]), crashes ([`crash`]), queues and logs
+//! - **Grading is by replay.** A submission is a list of steps in link syntax. The core runs them from the exercise's start
+//!   and checks the outcomes against the goals. It does not matter which button was pressed, or what was undone.
+//! - **A code proves that its steps solve the exercise.** It does *not* prove who took them, and the page says so.
+//! - **Other labs have their own exercise types**: the 3D view ([`walls`]), consumer crashes ([`crash`]), queues and logs
 //!   ([`flow`]), timers, clocks and workflows ([`schedule`]), and messaging patterns ([`patterns`](mod@crate::patterns)).
-//!   A kind supplies its goals and its replay. Grading ([`Exercise`]), codes and a
-//!   teacher's list are the same for all.
-//! - **A repaired consumer is tried in every run of the level's world** ([`crash`]). A repaired flow is judged by runs
-//!   from seeds that the learner does not see ([`flow`]), so that luck solves nothing.
-//! - **A drill has no exercise file** ([`drills`]). Its variant and pass rule are the `incident` crate's.
-//! - **A class may predict together** ([`class`]): its answers are codes in a chat, and no server counts them.
-//! - **The core refuses what a level does not allow.** The page only hides it.
+//!   Each type supplies its goals and its replay. Grading ([`Exercise`]), completion codes and the [`roster()`] are shared.
+//! - **A lucky run does not pass.** A fixed consumer is model-checked under the exercise's faults ([`crash`]). A fixed queue
+//!   or log is simulated with several seeds, including ones that the learner does not see ([`flow`]).
+//! - **A drill has no exercise file** ([`drills`]). The `incident` crate defines its variants and its pass rule.
+//! - **A class poll needs no server** ([`class`]): students post their answers as codes in a chat.
+//! - **The core rejects actions that an exercise does not allow.** The page only hides their controls.
 
 #![forbid(unsafe_code)]
 

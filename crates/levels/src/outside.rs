@@ -1,14 +1,14 @@
-//! Why a submission counts for nothing: it cannot be replayed, or uses what the level does not allow.
+//! The reasons for rejecting a submission, shared by all exercise types except the lifecycle's.
 
 use serde::Serialize;
 
-/// Why a submission counts for nothing.
+/// Why a submission is rejected without grading.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Outside {
-    /// It cannot be replayed.
+    /// The submission cannot be replayed.
     NotReplayed,
-    /// It does what the level does not allow.
+    /// The submission uses something that the exercise does not allow.
     NotAllowed,
 }

@@ -7,7 +7,7 @@ use crate::steps;
 use patterns::{Action, Design, Guarantee};
 use serde::{Deserialize, Serialize};
 
-/// Something that must be true of a submission. All but the first are about the chosen design.
+/// A condition that a submission must meet. All variants but the first are about the chosen design.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -35,7 +35,7 @@ pub struct PatternExercise {
     pub version: u32,
     /// The faulty design that the learner starts with.
     pub design: String,
-    /// What must be true; all of it.
+    /// The goals, all of which must be met.
     pub goal: Vec<Goal>,
     /// The fewest actions that reproduce the failure.
     pub par: u32,
@@ -58,15 +58,15 @@ pub struct Grade {
     pub goals: Vec<bool>,
     /// Whether its steps reproduce the failure, so that the fix is next.
     pub is_reproduced: bool,
-    /// Actions until the failure appeared.
+    /// The number of actions until the failure appeared, or of all actions if it did not.
     pub used: u32,
-    /// Why it does not count, if it does not.
+    /// Why the submission was rejected without grading, if it was.
     pub outside: Option<Outside>,
     /// The key of the explanation for a wrong answer.
     pub distractor: Option<String>,
 }
 
-/// A submission that has been read.
+/// A parsed submission: the faulty design, the actions run in it, and the learner's fixed design.
 pub struct Replay {
     faulty: Design,
     actions: Vec<Action>,
@@ -86,7 +86,7 @@ impl Exercise for PatternExercise {
     fn replay(&self, submission: &Submission) -> Result<Replay, Outside> {
         let faulty = Design::parse(&self.design).ok_or(Outside::NotReplayed)?;
         let actions =
-            steps::read::<Design>(&submission.steps).and_then(|actions| steps::go(&faulty, &actions));
+            steps::read::<Design>(&submission.steps).and_then(|actions| steps::replay(&faulty, &actions));
         let fixed =
             if submission.said.is_empty() { Some(faulty.clone()) } else { Design::parse(&submission.said) };
         let fixed = fixed.filter(|fixed| fixed.pattern_name() == faulty.pattern_name());
@@ -124,7 +124,7 @@ impl PatternExercise {
 
     /// The steps and the design of a link; none if it is not a link of the patterns lab.
     pub fn done(&self, link: &str) -> Option<Submission> {
-        let link = steps::done::<Design>(link)?;
+        let link = steps::read_link_to_position::<Design>(link)?;
         Some(Submission {
             steps: steps::write::<Design>(&link.actions)?,
             said: link.rules.unwrap_or_default().to_string(),

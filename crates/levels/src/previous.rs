@@ -1,6 +1,6 @@
 //! Earlier versions of the exercises whose goals changed. Their completion codes still count, by the goals of that version.
 //!
-//! An exercise does not know its own name, so each is recognized by its version and its solution.
+//! An exercise struct has no name field, so each exercise is identified by its version and its solution.
 
 use crate::{Control, Goal, Level, Pattern, Start, Submission, crash, walls};
 
@@ -38,7 +38,7 @@ pub(crate) fn lifecycle(current: &Level) -> Option<Level> {
     }
 }
 
-/// `asked-too-late` had no crash, and accepted the approval at any position.
+/// Version 1 of `asked-too-late` had no crash, and accepted the approval at any position.
 pub(crate) fn crash(current: &crash::Level) -> Option<crash::Level> {
     (identity(current.version, &current.solution) == (2, "", "node-from-first-line_fwnpyk_")).then(|| {
         crash::Level {
@@ -52,7 +52,7 @@ pub(crate) fn crash(current: &crash::Level) -> Option<crash::Level> {
     })
 }
 
-/// `yes-then-no` accepted a refusal for any reason.
+/// Version 1 of `yes-then-no` accepted a refusal for any reason.
 pub(crate) fn walls(current: &walls::Level) -> Option<walls::Level> {
     (identity(current.version, &current.solution) == (2, "d~s1~k", "")).then(|| walls::Level {
         version: 1,

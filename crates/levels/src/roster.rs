@@ -1,36 +1,36 @@
-//! A teacher's list: lines with a name and a completion code, each code replayed.
+//! Verifies a class roster: a text with a name and a completion code on each line.
 
 use crate::code::{Code, Graded, Verdict};
 use crate::finder::{self, Found, Kind};
 use crate::hand_in;
 use serde::Serialize;
 
-/// The most lines that are read; a larger class is two lists.
+/// The maximum number of non-empty lines that are read. Split a larger class into two lists.
 pub const MAX_ROWS: usize = 2_000;
 
-/// One line of the list.
+/// The result for one line of the roster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Row {
-    /// Its number in the text, from 1.
+    /// The line number, from 1.
     pub line: u32,
-    /// What stands beside the code.
+    /// The student's name: the rest of the line, or the ID and name in a hand-in.
     pub name: String,
-    /// The level that the code names; empty when there is no code.
+    /// The exercise that the code names; empty when there is no code.
     pub level: String,
-    /// What the code says once replayed.
+    /// The result of verifying the code.
     pub verdict: Verdict,
-    /// Actions that were used, when it is right.
+    /// The solution's cost, such as the number of actions, if the code is correct.
     pub used: Option<u32>,
-    /// The code.
+    /// The completion code.
     pub code: String,
 }
 
-/// Reads a list: a line holds one code and, before or after it, a name. Empty lines are left out; a line without a code
-/// is kept and says so. At most [`MAX_ROWS`] lines are read.
+/// Verifies a roster in which each line has a code and, before or after it, a name. Empty lines are skipped; a line without
+/// a code gets [`Verdict::NoCode`]. At most [`MAX_ROWS`] lines are read.
 ///
-/// A row describes the first code of its line. If that is right but a further one is damaged or fails, the row describes
-/// that one. [`gradebook`](crate::gradebook) reports every code.
+/// A row describes the first code of its line. If that code is correct but a later one is damaged or fails, the row describes
+/// the later one. [`gradebook`](crate::gradebook) reports every code.
 ///
 /// A [hand-in](hand_in) gives a row for each of its codes, under the name that it carries, after the other rows. A damaged or
 /// missing line of one is an altered code.
@@ -43,7 +43,7 @@ pub struct Row {
 pub fn roster<'a, L: Graded + 'a>(text: &str, level: &dyn Fn(&str) -> Option<&'a L>) -> Vec<Row> {
     let text = finder::unwrapped(text);
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
-    // A class hands in the same few codes: each is replayed once. Sorted by code.
+    // A cache sorted by code. Many students submit the same code, so each distinct code is replayed once.
     let mut replayed: Vec<Row> = Vec::new();
     let mut verify = |found: &Found| {
         let index = replayed.binary_search_by(|row| row.code.cmp(&found.text)).unwrap_or_else(|index| {
@@ -96,7 +96,7 @@ fn without_code() -> Row {
 fn replay<'a, L: Graded + 'a>(found: &Found, level: &dyn Fn(&str) -> Option<&'a L>) -> Row {
     let row = Row { code: found.text.clone(), ..without_code() };
     let Ok(code) = Code::read(&found.text) else {
-        // Cut or mistyped, it may still say which level it was of.
+        // A truncated or mistyped code may still name its exercise.
         let named = Some(found.exercise()).filter(|name| level(name).is_some()).unwrap_or_default();
         return Row { level: named.to_owned(), verdict: Verdict::Altered, ..row };
     };

@@ -1,58 +1,58 @@
-//! The checklist of a decision note: compares each field that the course requires with the record. Free text is not judged.
+//! The checklist of a decision note: compares each required field with the message's record. Free text is not graded.
 
 use lifecycle::{NoteView, Session, StateName};
 use serde::{Deserialize, Serialize};
 use std::fmt::Write as _;
 
-/// What a learner writes into a note, field by field, as typed.
+/// The fields of a decision note, as the learner typed them.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]
 pub struct NoteForm {
-    /// Which operation.
+    /// The message's operation ID.
     pub operation_id: String,
-    /// Which body: its SHA-256, or at least the first eight digits.
+    /// The body's SHA-256, or at least its first eight hexadecimal digits.
     pub body_hash: String,
-    /// Why it is held: a code.
+    /// The code of the hold reason.
     pub reason: String,
-    /// How many receives.
+    /// The number of receives.
     pub receives: String,
-    /// Which schema versions the consumer supported that failed: `1`, `1, 2`.
+    /// The schema versions that the failing consumer supported, such as `1` or `1, 2`.
     pub consumer: String,
-    /// Which remediation.
+    /// A description of the remediation.
     pub remediation: String,
-    /// Who decides.
+    /// The person who made the decision.
     pub decided_by: String,
-    /// How many redrives are left.
+    /// The number of redrives left.
     pub redrives_left: String,
-    /// Anything else.
+    /// Free-text remarks.
     pub remarks: String,
 }
 
-/// What a point of the checklist asks for.
+/// The requirement that a checklist item checks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum RubricName {
-    /// The operation.
+    /// The operation ID is correct.
     OperationId,
-    /// The body's hash.
+    /// The body's hash is correct.
     BodyHash,
-    /// The code of the hold.
+    /// The hold reason is that of the first failing gate.
     Reason,
-    /// How many receives there were.
+    /// The receive count is correct.
     Receives,
-    /// What the consumer supported.
+    /// The consumer's supported schema versions are correct.
     Consumer,
-    /// A remediation.
+    /// A remediation is given.
     Remediation,
-    /// Who decided.
+    /// The person who decided is named.
     DecidedBy,
-    /// How many redrives are left.
+    /// The number of redrives left is correct.
     RedrivesLeft,
-    /// No value of the body stands in the note.
+    /// The note leaks no string value from the message body.
     NoBodyValue,
-    /// The evidence that is still missing.
+    /// The note names exactly the evidence that is still missing.
     Evidence,
 }
 
@@ -74,22 +74,22 @@ impl RubricName {
     }
 }
 
-/// One point of the checklist.
+/// The result for one checklist item.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RubricPoint {
-    /// Which.
+    /// The requirement that was checked.
     #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub name: RubricName,
-    /// Whether the note has it.
+    /// Whether the note meets the requirement.
     pub met: bool,
 }
 
-/// The fewest digits of a hash that say which body it is.
+/// The minimum length of a hash prefix that identifies a body, in hexadecimal digits.
 const HASH_DIGITS: usize = 8;
 
-/// The points of a note on the decision that a session stands on.
-pub(crate) fn judge(
+/// Checks a note against the decision's facts. Without a `form`, checks only the evidence. Without a `decision`, the note fails.
+pub(crate) fn check_note(
     session: &Session,
     decision: Option<NoteView>,
     evidence: &str,
@@ -106,7 +106,7 @@ pub(crate) fn judge(
     points
 }
 
-/// The first point that even a note with the record's own facts fails; `None` if a learner can get all of them.
+/// The first checklist item that fails even for a note filled in from the record; `None` if a learner can meet all of them.
 pub(crate) fn unattainable_point(
     session: &Session,
     decision: Option<NoteView>,
@@ -130,7 +130,10 @@ pub(crate) fn unattainable_point(
             remarks: String::new(),
         }
     });
-    judge(session, decision, evidence, form.as_ref()).iter().find(|point| !point.met).map(|point| point.name)
+    check_note(session, decision, evidence, form.as_ref())
+        .iter()
+        .find(|point| !point.met)
+        .map(|point| point.name)
 }
 
 fn fields(note: &NoteView, form: &NoteForm, body: &str) -> Vec<RubricPoint> {
@@ -149,7 +152,7 @@ fn fields(note: &NoteView, form: &NoteForm, body: &str) -> Vec<RubricPoint> {
         &form.remarks,
     ];
     let has = |text: &str, value: &str| text.as_bytes().windows(value.len()).any(|it| it == value.as_bytes());
-    let leaks = values(body).iter().any(|value| typed.iter().any(|text| has(text, value)));
+    let leaks = string_values(body).iter().any(|value| typed.iter().any(|text| has(text, value)));
     let points = [
         (RubricName::OperationId, form.operation_id.trim() == note.original_operation_id),
         (RubricName::BodyHash, typed_hash.len() >= HASH_DIGITS && hash.starts_with(&typed_hash)),
@@ -181,7 +184,7 @@ fn numbers(text: &str) -> Option<Vec<u32>> {
     Some(all)
 }
 
-/// Whether exactly the evidence that is missing was named, in any order.
+/// Whether `evidence` lists exactly the missing evidence, in any order.
 fn names_all(evidence: &str, note: &NoteView) -> bool {
     let mut named: Vec<&str> = evidence.split('~').collect();
     let mut needed: Vec<&str> = note.evidence_needed.iter().map(|reason| reason.code()).collect();
@@ -190,8 +193,8 @@ fn names_all(evidence: &str, note: &NoteView) -> bool {
     named == needed
 }
 
-/// The texts in a canonical body that are values, not names; those of one or two characters could be anywhere.
-fn values(canonical: &str) -> Vec<String> {
+/// The string values in a canonical JSON body, without its keys. Skips strings under three characters, which match by chance.
+fn string_values(canonical: &str) -> Vec<String> {
     let mut values = Vec::new();
     let mut rest = canonical;
     while let Some((_, inside)) = rest.split_once('"') {
@@ -212,11 +215,11 @@ fn values(canonical: &str) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::values;
+    use super::string_values;
 
     #[test]
-    fn the_values_of_a_body_are_found_and_its_names_are_not() {
+    fn finds_the_string_values_of_a_body_but_not_its_keys() {
         let body = r#"{"card":"4111 1111","list":["one","x",{"deep":"a\"b:"}],"n":12}"#;
-        assert_eq!(values(body), ["4111 1111", "one", r#"a\"b:"#]);
+        assert_eq!(string_values(body), ["4111 1111", "one", r#"a\"b:"#]);
     }
 }

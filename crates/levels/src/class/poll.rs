@@ -28,18 +28,18 @@ use machine::LinkFault;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// The most characters in a teacher's note.
+/// The maximum length of a teacher's note, in characters.
 const MAX_NOTE: usize = 200;
 
-/// The characters in a poll's ID.
+/// The length of a poll's ID, in characters.
 const ID_LENGTH: usize = 4;
 
-/// In a teacher's link, asks for a new ID.
+/// The placeholder in a teacher's link that requests a new ID.
 const NEW_ID: &str = "new";
 
 const CODE_PREFIX: &str = "dlqa2.";
 
-/// The characters of a code after the poll's ID.
+/// The number of characters after the poll's ID in an answer code.
 const CHECKSUM_LENGTH: usize = 6;
 
 /// The page that a poll's link opens.
@@ -56,7 +56,7 @@ pub enum PollPage {
     Reveal,
 }
 
-/// A question as one class is asked it.
+/// One run of a [`Question`] in a class.
 ///
 /// ```
 /// use levels::class::Poll;
@@ -72,7 +72,7 @@ pub enum PollPage {
 pub struct Poll {
     page: PollPage,
     question: Question,
-    /// None in version 1.
+    /// `None` in version 1.
     id: Option<String>,
     withholds: bool,
     note: String,
@@ -95,7 +95,7 @@ pub struct PollView {
     pub note: String,
     /// The rules that differ from the course's, apart from gates that are off.
     pub variants: Vec<Variant>,
-    /// The answers on offer.
+    /// The possible answers.
     pub choices: Vec<PollChoice>,
     /// The link to the page that was opened.
     pub link: String,
@@ -105,25 +105,25 @@ pub struct PollView {
     pub reveal_link: Option<String>,
 }
 
-/// An answer on offer.
+/// A possible answer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct PollChoice {
     /// The predicted outcome.
     pub answer: Answer,
-    /// What a student posts for it.
+    /// The code that a student posts to give this answer.
     pub code: String,
 }
 
-/// The answers in a chat.
+/// The answers counted in a chat.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct PollResult {
     /// Each sender's first answer, and every answer whose sender is unknown.
     pub tally: Tally,
-    /// The answers that were not counted because their sender had already answered.
+    /// The number of answers that were not counted because their sender had already answered.
     pub ignored: u32,
     /// The other polls on this question whose codes are in the chat, latest first. Those codes are not counted.
     pub other_polls: Vec<OtherPoll>,
@@ -134,7 +134,7 @@ pub struct PollResult {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct OtherPoll {
-    /// Its ID.
+    /// The poll's ID.
     pub id: String,
     /// How many of its codes are in the chat.
     pub codes: u32,
@@ -248,14 +248,14 @@ impl Poll {
         PollResult { tally, ignored, other_polls }
     }
 
-    /// The note and the feedback setting are left out, so changing them does not invalidate posted codes.
+    /// The code of an answer. It does not depend on the note or the feedback setting, so changing those keeps posted codes valid.
     fn code(&self, id: &str, answer: Answer) -> String {
         let input = format!("{id} {} {}", self.question.text, answer_code(answer).unwrap_or_default());
         format!("{CODE_PREFIX}{id}{}", checksum(&input, CHECKSUM_LENGTH))
     }
 }
 
-/// A link without its page name.
+/// A version 2 link without its leading page name.
 fn version_2_link(question: &str, id: &str, withholds: bool, note: &str) -> String {
     let note: String = note.trim().chars().take(MAX_NOTE).collect();
     let feedback = if withholds { 'w' } else { 's' };
@@ -266,10 +266,10 @@ fn is_id(text: &str) -> bool {
     text.len() == ID_LENGTH && text.bytes().all(|byte| ALPHABET.contains(&byte))
 }
 
-/// Reads `ACTION.LINK`, or says what is wrong with it.
+/// Parses `ACTION.LINK`, or returns the reason why it is invalid.
 fn question(text: &str) -> Result<Question, LinkFault> {
     Question::read(text).ok_or_else(|| {
-        // A link that is cut inside its lab's name is not one of another lab.
+        // A link truncated inside its lab's name is reported as broken, not as another lab's link.
         let link = text.split_once('.').map(|(_, link)| link).filter(|link| link.split('.').count() > 2);
         link.and_then(|link| Link::read(link).err()).unwrap_or(LinkFault::Broken)
     })

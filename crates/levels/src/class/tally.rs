@@ -62,7 +62,7 @@ pub(super) fn count(
     (Tally { piles, strange, left_out }, ignored)
 }
 
-/// Each `dlqa` with a version digit, a dot and the letters and digits after it. A phone may have capitalized it.
+/// The byte range of each code: `dlqa`, a version digit, a dot, then alphanumerics. Ignores case, since phones capitalize.
 fn find_codes(line: &str) -> impl Iterator<Item = Range<usize>> {
     const PREFIX_LENGTH: usize = "dlqa1.".len();
     let bytes = line.as_bytes();

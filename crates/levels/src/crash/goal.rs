@@ -1,29 +1,29 @@
-//! Goals of a level on crashes: about a run, or about a consumer in every run.
+//! The goals of a crash exercise: conditions on one run, or on all runs of a consumer.
 
 use delivery::Verdict;
 use serde::{Deserialize, Serialize};
 
-/// Something that must be true of a submission.
+/// A condition that a submission must meet.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Goal {
     /// The run ends with this verdict.
     Ends(Verdict),
-    /// An action of this letter was taken.
+    /// The run contains an action with this one-character code.
     Takes(char),
-    /// No action of this letter was.
+    /// The run contains no action with this one-character code.
     Never(char),
-    /// Every run in the level's world ends exactly once in effect.
+    /// Every run under the exercise's faults applies the side effect exactly once.
     Keeps,
-    /// No run in the level's world ends with one of these verdicts.
+    /// No run under the exercise's faults ends with one of these verdicts.
     Avoids(Vec<Verdict>),
-    /// The order has steps of these letters, one behind the other; others may stand between them.
+    /// The consumer has the steps with these codes in this order, not necessarily adjacent.
     Steps(String),
-    /// Some run in the level's world ends with this verdict.
+    /// At least one run under the exercise's faults ends with this verdict.
     Breaks(Verdict),
-    /// The strategy is one of these.
+    /// The chosen strategy is one of these.
     Chosen(Vec<String>),
-    /// The strategy and the reason that was given are one of these pairs.
+    /// The chosen strategy and the learner's reason form one of these pairs.
     Because(Vec<(String, String)>),
 }

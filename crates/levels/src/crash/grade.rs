@@ -1,4 +1,4 @@
-//! Grading: a run is replayed, a consumer is tried in every run of the level's world.
+//! Grades a crash exercise: replays one run, or model-checks a consumer under the exercise's faults.
 
 use super::goal::Goal;
 use super::level::{Kind, Level, has};
@@ -10,25 +10,25 @@ use crate::steps;
 use delivery::{Delivery, Run, Strategy, Verdict, runs_within, step_letters};
 use serde::Serialize;
 
-/// How a submission stands to a level.
+/// The result of grading a submission.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Grade {
-    /// Whether it solves the level.
+    /// Whether the submission solves the exercise.
     pub passed: bool,
-    /// Of each goal whether it is met.
+    /// For each goal, whether it is met.
     pub goals: Vec<bool>,
-    /// Actions of the run, or steps of the order; 1 where another strategy was chosen.
+    /// The number of actions in the run, or of steps in the consumer. When choosing a strategy: 0 for the first, 1 for any other.
     pub used: u32,
-    /// Why it counts for nothing, if it does.
+    /// Why the submission was rejected without grading, if it was.
     pub outside: Option<Outside>,
-    /// The explanation that a wrong way deserves.
+    /// The key of the explanation for a wrong answer.
     pub distractor: Option<String>,
-    /// The shortest run to each end of which there should be none.
+    /// The counterexamples: the shortest run to each unwanted verdict.
     pub broken: Vec<Run>,
 }
 
-/// What a submission shows once it was replayed.
+/// The result of replaying a submission.
 pub struct Replay {
     strategy: Strategy,
     reason: Option<String>,
@@ -55,12 +55,12 @@ impl Exercise for Level {
         let is_reason = reason.as_ref().is_none_or(|reason| self.reasons.contains(reason));
         let strategy = self.strategy(text).filter(|_| is_reason).ok_or(Outside::NotAllowed)?;
         let actions = steps::read::<Delivery>(&submission.steps).ok_or(Outside::NotReplayed)?;
-        let letters: Vec<char> = actions.iter().filter_map(steps::letter::<Delivery>).collect();
+        let letters: Vec<char> = actions.iter().filter_map(steps::action_code::<Delivery>).collect();
         if !letters.iter().all(|letter| has(&self.moves, *letter)) {
             return Err(Outside::NotAllowed);
         }
         let lab = Delivery { strategy };
-        let end = steps::go(&lab, &actions).ok_or(Outside::NotReplayed)?;
+        let end = steps::replay(&lab, &actions).ok_or(Outside::NotReplayed)?;
         let verdict = lab.ledger(&end).verdict;
         let runs = match self.kind {
             Kind::Run => Vec::new(),

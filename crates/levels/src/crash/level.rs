@@ -1,4 +1,4 @@
-//! A level on crashes: the consumers to choose from, what may happen, and the goals.
+//! The definition of a crash exercise: the consumer strategies on offer, the allowed actions and faults, and the goals.
 
 use super::goal::Goal;
 use crate::level::{Distractor, Submission};
@@ -7,61 +7,60 @@ use delivery::{Delivery, Link, Strategy, Within};
 use machine::Linked as _;
 use serde::{Deserialize, Serialize};
 
-/// What a learner does in a level.
+/// The learner's task in an exercise.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
-    /// Leads a consumer to an end.
+    /// Step a consumer to a given outcome.
     Run,
-    /// Puts a consumer right, so that every run keeps what is promised.
+    /// Fix a consumer so that it is correct in every run.
     Mend,
 }
 
-/// A level as its file in `web/levels/crash/` says it; `web/levels/README.md` documents each member.
+/// An exercise as its file in `web/levels/crash/` defines it; `web/levels/README.md` documents each field.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
 pub struct Level {
-    /// Counts up whenever a code of before may no longer be right.
+    /// Incremented when existing completion codes may no longer be correct.
     pub version: u32,
-    /// What is done.
+    /// The learner's task.
     pub kind: Kind,
-    /// The strategies that may be chosen, by name; the level begins with the first.
+    /// The names of the strategies to choose from. The exercise starts with the first.
     pub strategies: Vec<String>,
-    /// The letters of what may be done in a run.
+    /// The one-character codes of the actions allowed in a run.
     pub moves: String,
-    /// The letters of the steps that an order of one's own may have; where there are none the steps stay as they are.
+    /// The one-character codes of the steps from which the learner can build a consumer. If empty, the steps are fixed.
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub order: String,
-    /// The world in which every run is tried.
+    /// The faults that the model checker explores.
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub world: Within,
-    /// The reasons among which one is given; none: no reason is asked for.
+    /// The reasons from which the learner picks one. If empty, no reason is asked for.
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub reasons: Vec<String>,
-    /// What must be true; all of it.
+    /// The goals, all of which must be met.
     pub goal: Vec<Goal>,
-    /// The fewest actions of a run, or steps of an order, that reach it; 1 where a strategy is chosen.
+    /// The fewest actions in a run, or steps in a consumer, that solve the exercise; 1 if the task is to choose a strategy.
     pub par: u32,
-    /// How many hints there are.
+    /// The number of hints.
     pub hints: u32,
-    /// Wrong ways, each with an explanation of its own.
+    /// Wrong answers, each with its own explanation.
     pub distractors: Vec<Distractor<Goal>>,
-    /// One right way: the steps of a run, and in `said` the strategy as a link writes it, then `~` and the reason.
+    /// A reference solution. `steps` is the run; `said` is the strategy in link syntax, optionally followed by `~` and the reason.
     pub solution: Submission,
 }
 
-/// Whether a letter stands among these.
 pub(super) fn has(letters: &str, letter: char) -> bool {
     letters.chars().any(|it| it == letter)
 }
 
 impl Level {
-    /// The strategy that a text names, when the level allows it.
+    /// Parses a strategy in link syntax. Returns `None` if it is invalid or the exercise does not allow it.
     pub(super) fn strategy(&self, text: &str) -> Option<Strategy> {
         let strategy = Delivery::read_rules(text).ok()?;
         let named = Delivery::named(strategy.name)?.strategy;
@@ -71,13 +70,12 @@ impl Level {
         (is_offered && may_order).then_some(strategy)
     }
 
-    /// What was done at the moment that a link names, and the strategy that it was done with; none when the link says
-    /// nothing.
+    /// Builds a submission from a link's strategy and its actions up to the current position. Returns `None` for an invalid link.
     pub fn done(&self, link: &str) -> Option<Submission> {
-        let Link { actions, rules, .. } = steps::done(link)?;
+        let Link { actions, rules, .. } = steps::read_link_to_position(link)?;
         let steps = match self.kind {
             Kind::Run => steps::write::<Delivery>(&actions)?,
-            // What is judged is the consumer, however it was led meanwhile.
+            // Only the consumer is graded, not the actions that the learner tried it with.
             Kind::Mend => String::new(),
         };
         Some(Submission { steps, said: delivery::strategy_text(&rules.unwrap_or_default()) })

@@ -1,4 +1,4 @@
-//! Levels on crashes: lead a consumer to an end, or repair it so that every run of a bounded world ends well.
+//! Crash exercises: step a consumer to a given outcome, or fix it so that every run under bounded faults is correct.
 //!
 //! ```
 //! let level: levels::crash::Level = serde_json::from_str(r#"{

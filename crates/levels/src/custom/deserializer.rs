@@ -19,7 +19,7 @@ impl<'a> Json<'a> {
         Children { rest: children.into_iter(), current: self.clone() }
     }
 
-    /// The field's name as a value; a value that is no field is its own name.
+    /// The field's name as a JSON string, or the value itself if it is not a field.
     fn tag(&self) -> Self {
         Json { text: if self.key.is_empty() { self.text } else { self.key }, ..self.clone() }
     }
@@ -39,7 +39,7 @@ impl<'a> Json<'a> {
     }
 }
 
-/// Defines methods that read a value in the same way.
+/// Defines `Deserializer` methods that share one body.
 macro_rules! read {
     ($($method:ident)+ => |$json:ident, $visitor:ident| $read:expr) => {$(
         fn $method<V: Visitor<'de>>(self, $visitor: V) -> Checked<V::Value> {

@@ -1,9 +1,9 @@
-//! Why an author's exercise is refused: the field at fault, and a code for the page's sentence.
+//! Why an author's exercise is rejected: the invalid field, and an error code that the page translates.
 
 use std::fmt;
 
 /// The first problem that was found in an exercise.
-// Boxed, because every step of the reader returns one.
+// Boxed to keep `Result` small, because every step of the deserializer returns one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ExerciseError(Box<Problem>);
 
@@ -21,7 +21,7 @@ impl ExerciseError {
         Self(Box::new(Problem { field: field.into(), is_located: true, code, detail: detail.into() }))
     }
 
-    /// An error from serde, which does not know where it is. `field` is relative to the value being read.
+    /// An error from serde, which has no path yet. `field` is relative to the value being read.
     #[inline(never)]
     fn relative(field: &str, code: &'static str, names: &[&str]) -> Self {
         let mut error = Self::new(field, code, &names.join(", "));
@@ -49,7 +49,7 @@ impl ExerciseError {
         self.0.code
     }
 
-    /// What the fix needs: the valid names, a limit or the expected value. May be empty.
+    /// Details for the error message: the valid names, a limit or the expected value. May be empty.
     pub fn detail(&self) -> &str {
         &self.0.detail
     }
@@ -70,7 +70,7 @@ impl fmt::Display for ExerciseError {
 
 impl std::error::Error for ExerciseError {}
 
-/// Ignores serde's own messages: the code that formats them is 11 KB of a wasm module.
+/// Ignores serde's own messages, because the code that formats them would add 11 KB to a wasm module.
 impl serde::de::Error for ExerciseError {
     fn custom<T: fmt::Display>(_: T) -> Self {
         Self::relative("", "missing", &[])

@@ -1,4 +1,4 @@
-//! Checks the values that are well typed but that the lab cannot offer, or that would silently never match.
+//! Rejects values that have the right type but that the lab does not support, or that would silently never match.
 
 use super::json::{Checked, Json};
 use super::text::feedback_name;
@@ -10,7 +10,7 @@ use lifecycle::{HoldReason, StateName};
 
 const MAX_NAME: usize = 40;
 
-/// The most goals, distractors, or conditions of one distractor.
+/// The maximum number of goals, of distractors, and of conditions in one distractor.
 const MAX_ITEMS: usize = 20;
 
 /// A name is part of a completion code, so it has only characters that survive a chat or a URL.

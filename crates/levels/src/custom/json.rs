@@ -6,7 +6,7 @@ use scanner::Scanner;
 
 pub(super) type Checked<T = ()> = Result<T, ExerciseError>;
 
-/// The largest exercise, in bytes.
+/// The maximum size of an exercise, in bytes.
 pub const MAX_BYTES: usize = 65_536;
 
 /// The canonical text of a JSON object.
@@ -86,7 +86,7 @@ impl<'a> Json<'a> {
             return Err(self.error(otherwise, ""));
         }
         let mut children = Vec::new();
-        // The syntax is valid, so only the closing bracket is not a value.
+        // The text is valid JSON, so `value` fails only at the closing bracket.
         while let Ok(first) = scanner.value() {
             let is_field = scanner.take(b':');
             children.push(if is_field {
@@ -104,7 +104,7 @@ impl<'a> Json<'a> {
     }
 }
 
-/// Without the brackets or quotes around it.
+/// Strips the enclosing brackets or quotes.
 fn inside(text: &str) -> &str {
     text.get(1..text.len().saturating_sub(1)).unwrap_or_default()
 }

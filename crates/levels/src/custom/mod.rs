@@ -59,7 +59,7 @@ const ADDED_FIELDS: usize = 4;
 
 const DIGEST_BYTES: usize = 6;
 
-/// An exercise whose solution was replayed, and whose text matches it.
+/// A validated custom exercise: its solution passes, and its text covers every goal, hint and distractor.
 #[derive(Clone, Debug)]
 pub struct CustomExercise {
     id: String,
@@ -77,7 +77,7 @@ impl CustomExercise {
     pub fn load(source: &[u8]) -> Result<Self, ExerciseError> {
         let json = json::canonical(source)?;
         let root = Json::root(&json);
-        // First, so that a later format's fields are not reported as unknown.
+        // Check the format first, so that a later format's fields are not reported as unknown.
         if !root.get("format").is_ok_and(|format| format.text == "1") {
             return Err(root.field_error("format", "format", ""));
         }
@@ -102,12 +102,12 @@ impl CustomExercise {
         Ok(exercise)
     }
 
-    /// The name in its completion codes: `custom-NAME-DIGEST`. The digest covers what decides a grade, and not the text.
+    /// The exercise's name in completion codes: `custom-NAME-DIGEST`. The digest covers what affects grading, but not the text.
     pub fn id(&self) -> &str {
         &self.id
     }
 
-    /// The link to its start.
+    /// The link to the exercise's starting state.
     pub fn home(&self) -> &str {
         &self.home
     }
@@ -163,7 +163,7 @@ impl Level {
 
 /// Reads the fields of an exercise file. `hints` and `par` are optional here.
 fn read_level(root: &Json) -> Checked<Level> {
-    // Of two fields with one name, canonical JSON keeps the last.
+    // The defaults come first, because canonical JSON keeps the last of two duplicate keys.
     let mut file = String::from(r#"{"hints":0,"par":0"#);
     for field in root.known_fields(&FIELDS)? {
         if !FIELDS[..ADDED_FIELDS].contains(&field.name()) {

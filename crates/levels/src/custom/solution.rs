@@ -12,7 +12,7 @@ use crate::steps;
 use lifecycle::{Action, FINAL_GATES, Fixture, Lifecycle, REDRIVE_GATES, Rules};
 
 impl CustomExercise {
-    /// Returns the length of the solution.
+    /// Checks that the solution passes and that the starting state does not. Returns the length of the solution.
     pub(super) fn check_solution(&self, root: &Json) -> Checked<u32> {
         let level = &self.level;
         if level.kind == Kind::Trace {

@@ -1,4 +1,4 @@
-//! Where an author's exercise starts, and links from Share in place of steps.
+//! Resolves the starting state of an author's exercise, and converts links from the Share button into steps.
 
 use super::error::ExerciseError;
 use super::json::{Checked, Json};
@@ -7,7 +7,7 @@ use crate::steps;
 use lifecycle::operator::{Command, HAPPENED_OPTION, Operator};
 use lifecycle::{Lifecycle, Rules, Session, VariantSet};
 
-/// The link option of an agent's tool call.
+/// The link option that makes the message an agent's tool call.
 const AGENT_OPTION: char = 'a';
 
 /// The positions of the fields in `VERSION.LAB.STEPS.POSITION.OPTIONS.RULES.START`.
@@ -20,7 +20,7 @@ fn fragment(url: &str) -> &str {
     url.rsplit_once('#').map_or(url, |(_, link)| link).trim()
 }
 
-/// The lab of a link, before its steps; `None` if the link does not replay.
+/// The initial state and rules of a link, before its steps; `None` if the link does not replay.
 fn open(link: &str) -> Option<Lifecycle> {
     let mut session = Session::new(Lifecycle::course());
     Operator::default().run(&mut session, &Command::Open(link.to_owned()), "").ok()?;
@@ -47,7 +47,8 @@ pub(super) fn resolve(root: &Json, level: &mut Level) -> Checked<(Lifecycle, Str
     }
     let url = scenario.string()?;
     let link = fragment(&url);
-    let done = steps::done::<Lifecycle>(link).and_then(|done| steps::write::<Lifecycle>(&done.actions));
+    let done = steps::read_link_to_position::<Lifecycle>(link)
+        .and_then(|done| steps::write::<Lifecycle>(&done.actions));
     let (lab, done) = open(link).zip(done).ok_or_else(|| scenario.error("link", ""))?;
     let home = with_steps(link, &done);
     level.start.steps = done;

@@ -6,14 +6,14 @@ use crate::level::Level;
 const MAX_TITLE: usize = 120;
 const MAX_PARAGRAPH: usize = 2_000;
 
-/// Starts the key of a distractor that is shown as guidance; its text is listed without it.
+/// The key prefix of a distractor that is shown as guidance, not as a mistake. The key under `wrong` omits the prefix.
 const GUIDANCE: &str = "next:";
 
 pub(super) fn feedback_name(key: &str) -> &str {
     key.strip_prefix(GUIDANCE).unwrap_or(key)
 }
 
-/// The first language decides. The author's own `hints` field is ignored.
+/// The number of hints in the first language's text. The author's own `hints` field is ignored.
 pub(super) fn hint_count(text: &Json) -> u32 {
     let hints =
         text.fields().ok().and_then(|stories| Some(stories.first()?.get("hints").ok()?.items().ok()?.len()));

@@ -1,65 +1,66 @@
-//! Goals of a level on queues and logs: about the figures of every run, or about an answer.
+//! The goals of a queue or log exercise: limits on the metrics of every run, or an expected answer.
 
 use flow::Figures;
 use serde::{Deserialize, Serialize};
 
-/// Something that must be true of a submission.
+/// A condition that a submission must meet.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Goal {
-    /// In each run the figure is at most this; one that did not come to be within the run is not.
+    /// In every run, the metric has a value and it is at most this.
     AtMost(Figure, u64),
-    /// In each run it is at least this, or did not come to be.
+    /// In every run, the metric is at least this or has no value.
     AtLeast(Figure, u64),
-    /// Of this job, this was said: `n` nothing, `o` others will read it, `p` it will be read back, `b` both.
+    /// The answer about this job: `o` other consumers need its messages, `p` they will be replayed, `b` both, `n` neither.
     ///
-    /// In a run exercise, whether a condition holds (`y` or `n`): `auto-paused`, that every run's redrive paused itself;
-    /// or a parameter's code, that it has the solution's value.
+    /// In a [`Run`](super::Kind::Run) exercise, whether a condition holds (`y` or `n`): `auto-paused` (the redrive paused itself
+    /// in every run), `only-poison` (no healthy message ended in the DLQ), `human-response` (the response time is at least
+    /// 5 minutes), or a parameter's code (the parameter has the solution's value).
     Says(String, char),
 }
 
-/// A figure of a run. Times are milliseconds.
+/// A metric of a simulation run. Times are in milliseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Figure {
-    /// Messages that are handled.
+    /// Messages that were processed.
     Done,
-    /// Messages that are gone without it.
+    /// Messages that were lost without being processed.
     Lost,
-    /// Effects that came a second time.
+    /// Duplicated side effects.
     Doubled,
-    /// Messages that were read again.
+    /// Messages that were read again from a log.
     ReadAgain,
-    /// Messages done later than promised.
+    /// Messages that missed their processing deadline.
     Late,
-    /// The greatest age of an unread message.
+    /// The maximum consumer lag: the greatest age of an unread message.
     GreatestLag,
-    /// When nothing was unread any more.
+    /// The time at which the backlog was first drained.
     Drained,
-    /// Messages that were put aside.
+    /// Moves to the DLQ. A message counts each time it is moved.
     Died,
-    /// Letters that were sent again.
+    /// Dead letters that were redriven.
     Redriven,
-    /// Letters that died again.
+    /// Redriven messages that returned to the DLQ.
     DiedAgain,
-    /// How long sending them took.
+    /// The duration of the first redrive.
     RedriveTook,
-    /// Calls that were refused, since there were too many.
+    /// Attempts that failed because the dependency was overloaded.
     Overloaded,
-    /// Messages handled after a later one of their key.
+    /// Messages processed out of order: after a later message with the same partition key.
     Overtaken,
-    /// Workers that never worked.
+    /// Consumers that never received a message.
     IdleWorkers,
-    /// Dead letters that nobody has looked at.
+    /// Dead letters that no operator has inspected.
     Unseen,
-    /// The longest that one lay until somebody looked.
+    /// The longest time that a dead letter waited for an operator to inspect it.
     UnseenMax,
 }
 
 impl Figure {
-    /// What it is in a run; none where it did not come to be.
+    /// The metric's value in a run; `None` if it has none, such as the drain time of a backlog that never drained.
     pub(super) fn of(self, figures: &Figures) -> Option<u64> {
         let Figures { totals, census, .. } = figures;
         Some(match self {

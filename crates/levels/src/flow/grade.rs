@@ -1,4 +1,4 @@
-//! Grading: the repaired world runs from each of the level's seeds, so that luck solves nothing.
+//! Grades a queue or log exercise: simulates the learner's fix with each of the exercise's seeds, so one lucky run does not pass.
 
 use super::goal::Goal;
 use super::level::{Kind, Level};
@@ -10,35 +10,35 @@ use crate::steps;
 use flow::{Figures, Flow, Parameter, Setting, Settings};
 use serde::Serialize;
 
-/// The fastest that a person responds to an alert, in milliseconds.
+/// The shortest realistic time for a person to respond to an alert, in milliseconds.
 const MIN_RESPONSE: u32 = 5 * 60_000;
 
-/// How a submission stands to a level.
+/// The result of grading a submission.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Grade {
-    /// Whether it solves the level.
+    /// Whether the submission solves the exercise.
     pub passed: bool,
-    /// Of each goal whether it is met.
+    /// For each goal, whether it is met.
     pub goals: Vec<bool>,
-    /// Of each goal its figure in each run; absent where it did not come to be.
+    /// For each goal, the value of its metric in each run; `None` where the metric has no value.
     pub measured: Vec<Vec<Option<u64>>>,
-    /// Settings that were changed, and interventions; of a choice, the jobs.
+    /// The number of changed settings plus interventions; in a [`Kind::Choose`] exercise, the number of jobs.
     pub used: u32,
-    /// Why it counts for nothing, if it does.
+    /// Why the submission was rejected without grading, if it was.
     pub outside: Option<Outside>,
-    /// The explanation that a wrong way deserves.
+    /// The key of the explanation for a wrong answer.
     pub distractor: Option<String>,
 }
 
-/// What a submission shows once it was replayed.
+/// The result of replaying a submission.
 #[derive(Default)]
 pub struct Replay {
     runs: Vec<Figures>,
     /// Messages that ended in the DLQ although they are not poison, in all runs together.
     healthy_dead_letters: usize,
     settings: Settings,
-    /// Of each job what was said.
+    /// The learner's answer for each job.
     said: Vec<char>,
     used: usize,
 }
@@ -94,7 +94,7 @@ impl Exercise for Level {
 }
 
 impl Level {
-    /// Runs what was submitted and compares it with the goals.
+    /// Replays a submission and compares it with the goals.
     pub fn grade(&self, submission: &Submission) -> Grade {
         let Assessment { passed, goals, used, outside, distractor, replay } = self.assess(submission);
         let measured = |replay: Replay| self.goal.iter().map(|goal| replay.measured(goal)).collect();
@@ -110,7 +110,7 @@ impl Level {
             "human-response" => replay.settings.get(Parameter::Response) >= MIN_RESPONSE,
             code => {
                 let parameter = Parameter::from_code(code)?;
-                let solution = self.begin()?.settings.with_letters(&self.solution.said)?;
+                let solution = self.initial_setting()?.settings.with_letters(&self.solution.said)?;
                 replay.settings.get(parameter) == solution.get(parameter)
             }
         })
@@ -124,17 +124,17 @@ impl Level {
     }
 
     fn run(&self, submission: &Submission) -> Result<Replay, Outside> {
-        let begin = self.begin().ok_or(Outside::NotReplayed)?;
+        let begin = self.initial_setting().ok_or(Outside::NotReplayed)?;
         let settings = begin.settings.clone().with_letters(&submission.said).ok_or(Outside::NotReplayed)?;
         settings.check().map_err(|_| Outside::NotReplayed)?;
         let changed = settings.changed(&begin.settings);
         let lab = Flow { setting: Setting { settings, ..begin } };
-        let interventions =
-            steps::read::<Flow>(&submission.steps).and_then(|interventions| steps::go(&lab, &interventions));
+        let interventions = steps::read::<Flow>(&submission.steps)
+            .and_then(|interventions| steps::replay(&lab, &interventions));
         let interventions = interventions.ok_or(Outside::NotReplayed)?;
         let is_allowed =
             changed.iter().all(|parameter| self.may_set(*parameter, lab.setting.settings.get(*parameter)))
-                && interventions.iter().all(|intervention| self.may_do(intervention));
+                && interventions.iter().all(|intervention| self.may_intervene(intervention));
         if !is_allowed {
             return Err(Outside::NotAllowed);
         }

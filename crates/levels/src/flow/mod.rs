@@ -1,4 +1,4 @@
-//! Levels on queues and logs: repair a world by settings and interventions. Its runs from several seeds are judged.
+//! Queue and log exercises: fix a scenario with settings and interventions. The fix is graded on runs with several seeds.
 //!
 //! ```
 //! let level: levels::flow::Level = serde_json::from_str(r#"{
@@ -6,7 +6,7 @@
 //!     "goal": [{ "at_most": ["doubled", 0] }], "par": 0, "hints": 0, "distractors": [],
 //!     "solution": {}
 //! }"#).unwrap();
-//! // Nobody has moved an offset back here, so nothing doubles.
+//! // No offset is rewound here, so no side effect is duplicated.
 //! assert!(level.grade(&level.solution).passed);
 //! ```
 

@@ -1,4 +1,4 @@
-//! Reads a chat or a plain list, and gives each line its sender where that is certain.
+//! Parses a chat or a plain list, and attributes each line to its sender where the sender is certain.
 
 use super::Format;
 use super::headers::{self, Header};
@@ -20,7 +20,7 @@ pub(crate) struct ChatLine<'a> {
     pub(crate) may_be_quotation: bool,
 }
 
-/// A chat that was read.
+/// A parsed chat.
 pub(crate) struct Chat<'a> {
     /// The format of most messages.
     pub(crate) format: Format,
@@ -37,8 +37,8 @@ struct Line<'a> {
     header: Header<'a>,
 }
 
-/// Reads `text`. `codes` locates the codes of a line. `class_list` may be empty; if it is not, a name that the format
-/// does not mark must be in it.
+/// Parses `text`. `codes` locates the codes in a line. If `class_list` is not empty, a name that the format does not
+/// delimit must be in that list.
 pub(crate) fn read<'a>(text: &'a str, codes: &dyn Fn(&str) -> CodeSpan, class_list: &[&str]) -> Chat<'a> {
     let parse = |text| {
         let codes = codes(text);
@@ -134,9 +134,9 @@ fn unmarked<'a>(line: &Line, rest: &'a str) -> (Vec<&'a str>, usize) {
     (words, length)
 }
 
-/// The names that settle where an unmarked name ends.
+/// The known names, used to find where a name ends when the format does not delimit it.
 struct Names {
-    /// The keys of the class list, or else of the names that are unambiguous somewhere in the text.
+    /// The normalized names from the class list or, without one, the names that are unambiguous somewhere in the text.
     known: BTreeSet<String>,
     is_class_list: bool,
 }
@@ -199,7 +199,7 @@ impl Names {
     }
 }
 
-/// In a list, a code has a name on its own line, or is in a block of bare codes directly under a name.
+/// The sender of each line of a list: the name on the same line, or the name directly above a block of bare codes.
 fn list_senders(lines: &[Line], names: &Names) -> Vec<Option<String>> {
     let mut heading = None;
     let sender = |line: &Line| {
@@ -228,7 +228,7 @@ fn is_name_line(text: &str) -> bool {
     names::looks_like_name(text) && !text.trim_start().starts_with(char::is_lowercase)
 }
 
-/// In a chat, a message continues until the next header. Whatever may be an unrecognized header ends it too.
+/// The sender of each line of a chat. A message continues until the next header, or a line that may be an unrecognized header.
 fn chat_senders(lines: &[Line], main: Format, names: &Names) -> Vec<Option<String>> {
     let has_odd_quotes = |text: &str| text.matches('"').count() % 2 == 1;
     let opens_quote = |text: &str| text.starts_with('"') && has_odd_quotes(text);
@@ -287,7 +287,7 @@ fn chat_senders(lines: &[Line], main: Format, names: &Names) -> Vec<Option<Strin
                 if other.is_some() || may_be_sender {
                     sender = None;
                 }
-                // Some programs show the message that is answered after its sender's name.
+                // Some programs show the message being replied to after its sender's name.
                 is_own = !is_quotation(line.text) && !line.text.trim_start().starts_with('@');
             }
             _ => sender = None,

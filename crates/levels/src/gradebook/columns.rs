@@ -29,7 +29,7 @@ pub enum Role {
 /// How many rows of titles may precede the header.
 const MAX_TITLE_ROWS: usize = 5;
 
-/// What a heading says. Of two headings for one role, the earlier variant wins.
+/// The meaning of a column heading. If two headings compete for one role, the earlier variant wins.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Heading {
     StudentId,
@@ -152,8 +152,8 @@ impl<'a> Values<'a> {
     }
 }
 
-/// The role of each column, from the headings if they name a student, and otherwise from the values. The flag says that the
-/// headings leave no doubt.
+/// The role of each column, from the headings if they identify a student, and otherwise from the values. The `bool` is true
+/// if the headings are unambiguous.
 pub(super) fn roles(header: Option<&Record>, rows: &[Record], width: usize) -> (Vec<Role>, bool) {
     let columns: Vec<Values> = (0..width).map(|column| Values::of(rows, column)).collect();
     let named = header.map(|header| by_heading(header, &columns));
@@ -203,7 +203,7 @@ fn by_heading(header: &Record, columns: &[Values]) -> (Vec<Role>, bool) {
 
 fn by_values(columns: &[Values], rows: usize) -> Vec<Role> {
     let mut roles = vec![Role::Other; columns.len()];
-    // Of several candidates, such as a section and a name, the one that tells most rows apart; then the leftmost.
+    // Among several candidates, such as a section and a name, pick the one with the most distinct values, then the leftmost.
     let best = |candidates: &mut dyn DoubleEndedIterator<Item = usize>| {
         candidates.rev().max_by_key(|it| columns[*it].distinct())
     };

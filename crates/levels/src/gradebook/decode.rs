@@ -47,7 +47,7 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
     char::decode_utf16(units).map(|it| it.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
 }
 
-/// A file that was cut inside a character is still UTF-8.
+/// Tolerates invalid bytes up to 10% of the non-ASCII ones, so a file truncated inside a character still counts as UTF-8.
 fn is_utf8(bytes: &[u8]) -> bool {
     let invalid: usize = bytes.utf8_chunks().map(|chunk| chunk.invalid().len()).sum();
     invalid * 10 <= bytes.iter().filter(|it| !it.is_ascii()).count()
@@ -55,7 +55,7 @@ fn is_utf8(bytes: &[u8]) -> bool {
 
 /// Windows-874 is Unicode's Thai block at an offset, and a few punctuation marks.
 fn windows874(bytes: &[u8]) -> Option<String> {
-    // Thai letters come in runs. The accented letters of a Western code page are single, and would be misread.
+    // Thai characters come in runs. Accented characters in a Western code page appear singly, and would be misread as Thai.
     let runs = bytes.split(u8::is_ascii).filter(|run| !run.is_empty());
     if runs.clone().filter(|run| run.len() < 3).count() * 2 > runs.count() {
         return None;

@@ -1,4 +1,4 @@
-//! Finds the pairs of rows that may or may not be one student, and applies the teacher's answer to each.
+//! Finds "doubts", the pairs of rows that may be the same student, and applies the teacher's answer to each.
 
 use super::names::{id_key, key};
 use super::students::{self, Identity, Student};
@@ -6,7 +6,7 @@ use super::{Options, Submission};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Of many rows with one name, ID or address, each is paired with only this many of the first.
+/// When many rows share a name, ID or email address, each is paired with at most this many of the earliest.
 const MAX_PAIRED: usize = 6;
 
 /// Why it is uncertain whether two rows are one student.
@@ -15,13 +15,13 @@ const MAX_PAIRED: usize = 6;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum DoubtKind {
-    /// A spreadsheet's row has a hand-in of somebody else, or the same hand-in as another row.
+    /// A spreadsheet row contains another student's hand-in, or the same hand-in as another row.
     OtherRow,
-    /// They have one ID and clearly different names. They count as one student.
+    /// The rows have the same ID but clearly different names. They count as one student.
     SameId,
-    /// They have one email address and different names or IDs. They count as one student unless the IDs differ.
+    /// The rows have the same email address but different names or IDs. They count as one student unless the IDs differ.
     SameEmail,
-    /// They have one name, and one of them has neither an ID nor an address, or an ID that only a hand-in gives.
+    /// The rows have the same name, and one of them has no email address and no ID, or only an ID from a hand-in.
     SameName,
 }
 
@@ -30,20 +30,20 @@ pub enum DoubtKind {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Doubt {
-    /// Why.
+    /// Why the rows may be the same student.
     pub kind: DoubtKind,
     /// The ID and name of each row, and the first line of the input that has it; 0 for the class list.
     pub rows: Vec<(String, u32)>,
-    /// Identifies it in [`Options::answers`], also after rows are added to the input.
+    /// Identifies this doubt in [`Options::answers`]. It stays the same when rows are added to the input.
     pub key: String,
 }
 
 type Pair = (DoubtKind, [usize; 2]);
 
-/// Which students have been joined, and which must stay apart.
+/// A union-find over students, with the pairs that must not be merged.
 struct Merges<'a> {
     students: &'a [Student],
-    /// Each student points to one with whom they are merged, or to themselves.
+    /// Each student's parent in the union-find. A root is its own parent.
     parents: Vec<usize>,
     /// The ID of each root: its own, or else that of a student who was merged into it.
     ids: Vec<String>,
@@ -76,7 +76,7 @@ impl Merges<'_> {
         !one.is_empty() && !other.is_empty() && one != other
     }
 
-    /// Whether a row without an ID has been merged with one student, and so cannot be another too.
+    /// Whether merging would join two different IDs through a row that has no ID of its own.
     fn would_bridge_ids(&self, pair: [usize; 2]) -> bool {
         self.have_different_ids(pair) && pair.iter().any(|it| self.students[*it].identity.id.is_empty())
     }
@@ -91,8 +91,8 @@ impl Merges<'_> {
     }
 }
 
-/// Lists the doubts, merges the students who are one, and marks those of the unanswered doubts. `disagreements` are pairs
-/// of submissions: a row, and a hand-in in it.
+/// Returns the doubts, merges the rows that are the same student, and flags the students in unanswered doubts. Each of
+/// `disagreements` is a pair of submission indexes: a spreadsheet row, and a hand-in in that row.
 pub(super) fn resolve(
     submissions: &[Submission],
     disagreements: &[[usize; 2]],
@@ -124,7 +124,7 @@ pub(super) fn resolve(
     doubts
 }
 
-/// Returns the student into whom each is merged, and those whom a doubt still concerns.
+/// Returns the student that each student is merged into, and the students who are still in an unresolved doubt.
 fn settle(pairs: &[Pair], answers: &[Option<bool>], students: &[Student]) -> (Vec<usize>, Vec<usize>) {
     let with =
         |wanted| pairs.iter().zip(answers).filter(move |(_, it)| **it == wanted).map(|(pair, _)| *pair);
@@ -137,14 +137,14 @@ fn settle(pairs: &[Pair], answers: &[Option<bool>], students: &[Student]) -> (Ve
     let mut open = Vec::new();
     for (_, pair) in with(Some(true)) {
         if merges.would_bridge_ids(pair) || merges.are_kept_apart(pair) {
-            // It contradicts another answer.
+            // This answer contradicts another one.
             open.extend(pair);
         } else {
             merges.merge(pair);
         }
     }
     let mut unsettled: Vec<Pair> = with(None).collect();
-    // Other answers can imply this one.
+    // Drop the unanswered doubts that other answers already decide.
     unsettled.retain(|&(kind, pair)| {
         let has_lost_its_id = kind == DoubtKind::SameId && merges.have_different_ids(pair);
         !(merges.are_merged(pair)
@@ -169,7 +169,7 @@ fn describe(
     owners: &[Option<usize>],
 ) -> Vec<Doubt> {
     let mut lines = vec![0; students.len()];
-    // A student's first submission is the same after late rows have added fields to the student.
+    // Build the key from a student's first submission, which does not change when later rows add fields to the student.
     let mut keys = vec![String::new(); students.len()];
     for (submission, owner) in submissions.iter().zip(owners).rev() {
         let (Some(owner), Some(Identity { id, name, email, place })) = (*owner, &submission.identity) else {

@@ -1,4 +1,4 @@
-//! Takes the hand-ins out of the lines and rows that have them, and makes each a submission of its student.
+//! Extracts hand-ins from chat lines and spreadsheet rows, and turns each into a submission by the student it names.
 
 use super::names::{differ_clearly, id_key, key};
 use super::students::Identity;
@@ -15,25 +15,26 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct BrokenHandIn {
     /// The line of the input, from 1.
     pub line: u32,
-    /// The name in it. That of a damaged line may be wrong or empty.
+    /// The student's name in the hand-in. It may be wrong or empty if the line is damaged.
     pub name: String,
     /// How many of its lines are missing; 0 if this line is damaged.
     pub missing_lines: usize,
 }
 
-/// Also returns pairs of submissions: a spreadsheet's row, and a hand-in in it. They may have different students.
+/// Moves each hand-in into its own submission. Returns the broken hand-ins, and pairs of submission indexes (a spreadsheet
+/// row, and a hand-in in that row) that may belong to different students.
 pub(super) fn extract(
     submissions: &mut Vec<Submission>,
     is_sheet: bool,
 ) -> (Vec<BrokenHandIn>, Vec<[usize; 2]>) {
     let mut found: Vec<(u32, Found)> = Vec::new();
-    // The row in which each line of a spreadsheet is.
+    // Maps an input line number to the spreadsheet row that contains it.
     let mut rows = BTreeMap::new();
     for (row, submission) in submissions.iter_mut().enumerate() {
         let before = found.len();
         found.extend(submission.codes.extract_if(.., |(_, it)| it.kind.is_hand_in()));
         submission.has_hand_in = found.len() > before;
-        // A guessed name says nothing against a hand-in, and gets no row for having passed one on.
+        // A guessed sender never overrides the name in a hand-in, and gets no gradebook row just for forwarding one.
         let has_id = is_sheet && submission.identity.as_ref().is_some_and(|it| !it.id.is_empty());
         if !submission.is_guessed || has_id {
             rows.extend(found[before..].iter().map(|(line, _)| (*line, row)));
@@ -59,7 +60,7 @@ pub(super) fn extract(
             let identity = row.and_then(|row| submissions[row].identity.clone());
             let submission =
                 submission(&hand_in, identity.unwrap_or_default(), codes.clone(), missing_lines > 0);
-            // The row would otherwise be another student.
+            // Copy the ID to the row, which would otherwise count as a separate student.
             if let Some(row) = row.and_then(|row| submissions[row].identity.as_mut())
                 && let Some(own) = &submission.identity
             {
@@ -78,7 +79,7 @@ pub(super) fn extract(
     (broken, disagreements)
 }
 
-/// The damaged lines, except previews: those that start an intact line.
+/// The damaged lines, except chat previews, which are prefixes of an intact line.
 fn damaged(found: &[(u32, Found)]) -> Vec<BrokenHandIn> {
     let payload = |it: &Found| it.text[hand_in::MARK.len()..].trim_end_matches('.').to_owned();
     let of_kind = |kind| found.iter().filter(move |(_, it)| it.kind == kind);
@@ -93,7 +94,7 @@ fn damaged(found: &[(u32, Found)]) -> Vec<BrokenHandIn> {
     of_kind(Kind::DamagedHandIn).filter(|(_, it)| !is_preview(payload(it))).map(describe).collect()
 }
 
-/// Whether a hand-in is by the student of a row that has it. One without an ID always is.
+/// Whether a hand-in belongs to the student of the row that contains it. Always true for a hand-in without an ID.
 fn agrees(Part { name, id, .. }: &Part, row: &Identity) -> bool {
     match (id.is_empty(), row.student_id()) {
         (true, _) => true,
@@ -102,7 +103,7 @@ fn agrees(Part { name, id, .. }: &Part, row: &Identity) -> bool {
     }
 }
 
-/// `identity` is that of the hand-in's own row, if it has one. The hand-in supplies what that lacks.
+/// Builds a hand-in's submission. `identity` comes from its spreadsheet row, if any; the hand-in fills in the empty fields.
 fn submission(
     hand_in: &HandIn,
     mut identity: Identity,
@@ -115,7 +116,7 @@ fn submission(
             field.clone_from(value);
         }
     }
-    // A room alone does not tell apart two students with one name.
+    // A room alone does not distinguish two students with the same name.
     if identity.id.is_empty() {
         identity.place = format!("{} {batch}", identity.place);
     }

@@ -8,7 +8,7 @@ const TIME_WORDS: &str = "am pm a.m p.m at today yesterday น เวลา ว�
     mon tue wed thu fri sat sun monday tuesday wednesday thursday friday saturday sunday \
     จ อ พ พฤ ศ ส อา วันจันทร์ วันอังคาร วันพุธ วันพฤหัสบดี วันศุกร์ วันเสาร์ วันอาทิตย์";
 
-/// What a line is, without regard to its neighbors.
+/// The classification of a line, made without looking at its neighbors.
 pub(super) enum Header<'a> {
     /// It starts a message. `sender` is `None` for a system message.
     Message { format: Format, sender: Option<String>, text: &'a str },
@@ -49,8 +49,8 @@ fn is_time_word(word: &str) -> bool {
 const MONTHS: &str = "jan feb mar apr may jun jul aug sep sept oct nov dec january february march april june july \
     august september october november december ม.ค ก.พ มี.ค เม.ย พ.ค มิ.ย ก.ค ส.ค ก.ย ต.ค พ.ย ธ.ค";
 
-/// Whether a text is a time with a date in words, such as `Dec 23rd at 10:32`. May and June are also names, so this is
-/// asked only of what a separator sets apart from the name.
+/// Whether a text is a time with a date in words, such as `Dec 23rd at 10:32`. May and June are also names, so call this
+/// only on text that a separator divides from the name.
 fn is_long_stamp(text: &str) -> bool {
     let is_part = |word: &str| {
         let day = bare(word).trim_end_matches(['s', 't', 'n', 'd', 'r', 'h']);
@@ -77,8 +77,8 @@ pub(super) fn starts_with_time(cell: &str) -> bool {
         .is_some_and(|word| is_clock(word) || (is_date(word) && word.len() <= 11))
 }
 
-/// Splits off the dates and times at the start of a line. Of the words, only those that follow a clock belong to them,
-/// because Sun and Mon are also names.
+/// Splits off the timestamp at the start of a line. It includes a word only after the time, such as `AM`, because weekdays
+/// such as Sun and Mon are also names.
 fn split_stamp(line: &str) -> Option<(&str, &str)> {
     if let Some((stamp, rest)) = line.strip_prefix('[').and_then(|it| it.split_once(']')) {
         return is_stamp(stamp).then_some((stamp, rest));
@@ -118,7 +118,7 @@ fn message<'a>(format: Format, sender: &str, text: &'a str) -> Header<'a> {
     Header::Message { format, sender: names::marked(sender), text }
 }
 
-/// `code` is the offset of the line's first code.
+/// Classifies a line. `code` is the byte offset of the line's first code.
 pub(super) fn read(line: &str, code: Option<usize>) -> Header<'_> {
     if code.is_none() && is_stamp(line) {
         return Header::Time;
@@ -191,7 +191,7 @@ fn before_stamp(line: &str) -> Header<'_> {
     if let Some(sender) = zoom_sender(name).or(name.strip_suffix(" to Everyone")) {
         return message(Format::Zoom, sender, "");
     }
-    // "See you at 10:30" has the same form. It ends the message, since it may be a name after all.
+    // "See you at 10:30" has the same form. It gets no sender but still ends the message, since it could be a header.
     let is_sentence = line.contains(" at ") && !line.contains("day at ");
     let name = name.trim_end_matches([' ', ',', '-', '–', '•']);
     message(Format::SenderAbove, if names::may_be_name(name) && !is_sentence { name } else { "" }, "")

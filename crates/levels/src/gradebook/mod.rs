@@ -1,4 +1,4 @@
-//! The gradebook: a class's spreadsheet or chat in, one row per student and one column per exercise out.
+//! The gradebook: turns a class's spreadsheet or chat into a table with one row per student and one column per exercise.
 //!
 //! [`Gradebook::read`] finds every code and its owner. The caller replays [`Gradebook::codes`], each with the exercise
 //! set that it names, and [`Gradebook::grade`] turns the verdicts into a [`Table`].
@@ -42,13 +42,13 @@ use students::{Identity, Student};
 /// The largest input, in bytes.
 pub const MAX_BYTES: usize = 10_000_000;
 
-/// The most lines of an input.
+/// The maximum number of lines in an input.
 pub const MAX_LINES: usize = 200_000;
 
-/// The most students of an input.
+/// The maximum number of students in an input.
 pub const MAX_STUDENTS: usize = 5_000;
 
-/// The most characters of a line that are shown.
+/// The maximum number of characters shown from a line.
 const MAX_EXCERPT: usize = 160;
 
 /// Why an input was not read. No part of it is graded.
@@ -107,11 +107,11 @@ pub struct Options {
     pub roles: Vec<Role>,
     /// For a chat, the students' names as it shows them, one per line. May be empty.
     pub class_list: String,
-    /// The indexes of the [doubts](Table::doubts) whose rows are one student.
+    /// The indexes of the [doubts](Table::doubts) whose two rows the teacher confirmed to be the same student.
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<usize>>", optional))]
     pub merged: Vec<usize>,
-    /// The [key](Doubt::key) of each doubt that the teacher has settled, and whether its rows are one student.
+    /// The [key](Doubt::key) of each doubt that the teacher has answered, and whether its rows are the same student.
     #[serde(default)]
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<(String, bool)>>", optional))]
     pub answers: Vec<(String, bool)>,
@@ -139,9 +139,9 @@ pub struct Reading {
 pub struct SheetColumn {
     /// Empty without a header row.
     pub heading: String,
-    /// Its first value.
+    /// The column's first non-empty value.
     pub example: String,
-    /// What it was read as.
+    /// The column's detected or chosen role.
     pub role: Role,
 }
 
@@ -152,17 +152,17 @@ struct Submission {
     identity: Option<Identity>,
     /// Whether the owner was inferred from the layout.
     is_guessed: bool,
-    /// Whether it is or had a hand-in.
+    /// Whether this is a hand-in, or contained one that was extracted.
     has_hand_in: bool,
     is_hand_in: bool,
     /// Whether it is a hand-in that lacks some of its lines.
     is_incomplete: bool,
-    /// The name in a hand-in, where its row of a spreadsheet has another.
+    /// The name in a hand-in, if it differs from the name in its spreadsheet row.
     other_name: Option<String>,
     line: u32,
     /// The start of its text.
     source: String,
-    /// Each with its own line, since a cell can have several.
+    /// The codes, each with its own line number, since a cell can span several lines.
     codes: Vec<(u32, Found)>,
 }
 

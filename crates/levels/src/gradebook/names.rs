@@ -1,11 +1,11 @@
-//! Tells a person's name from message text, in formats that do not mark where a name ends.
+//! Distinguishes a person's name from message text, in formats that do not mark where a name ends.
 //!
 //! These are heuristics, so they lean towards "not a name": an unattributed code is listed, but a wrong name is a wrong grade.
 
-/// The longest name, in bytes. Thai takes three for a character.
+/// The maximum length of a name, in bytes. A Thai character takes three.
 const MAX_NAME: usize = 240;
 
-/// The most words of a name: a title, and first, middle and last names.
+/// The maximum number of words in a name, enough for a title and first, middle and last names.
 pub(super) const MAX_WORDS: usize = 5;
 
 const ENGLISH_WORDS: &str = "about above absent add added after afternoon again all also am and another answer answers are \
@@ -46,12 +46,12 @@ pub(super) fn tidy(name: &str) -> String {
     name.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// What two spellings of one name have in common.
+/// Normalizes a name for comparison: lowercase, with single spaces.
 pub(super) fn key(name: &str) -> String {
     tidy(name).to_lowercase()
 }
 
-/// What two spellings of one ID have in common. A spreadsheet drops leading zeros, and a Thai keyboard has its own digits.
+/// Normalizes an ID for comparison. Drops leading zeros, as spreadsheets do, and converts Thai digits to ASCII.
 pub(super) fn id_key(id: &str) -> String {
     let ascii =
         |it: char| u32::from(it).checked_sub('๐'.into()).and_then(|digit| char::from_digit(digit, 10));
@@ -71,7 +71,7 @@ fn bare_words(name: &str) -> Vec<String> {
     words
 }
 
-/// Whether neither name is whole words of the other. Anan may be Anan Lee, but is not Ananda.
+/// Whether neither name appears as whole words in the other. Anan may be Anan Lee, but is not Ananda.
 pub(super) fn differ_clearly(one: &str, other: &str) -> bool {
     let is_within = |part: &[String], whole: &[String]| {
         let part = part.concat();
@@ -88,7 +88,7 @@ pub(super) fn differ_clearly(one: &str, other: &str) -> bool {
     !is_within(&one, &other) && !is_within(&other, &one)
 }
 
-/// A name in a place that the format reserves for it.
+/// Tidies a name from a position that the format reserves for names; `None` if it is empty or too long.
 pub(super) fn marked(name: &str) -> Option<String> {
     Some(tidy(name)).filter(|name| !name.is_empty() && name.len() <= MAX_NAME)
 }
@@ -112,7 +112,7 @@ pub(super) fn is_message_word(word: &str) -> bool {
     }
 }
 
-/// Whether a short text has a letter, and neither a sentence's punctuation nor a word that messages use.
+/// Whether a text is short, has an alphabetic character, and has neither sentence punctuation nor a word typical of messages.
 pub(super) fn may_be_name(text: &str) -> bool {
     text.len() <= MAX_NAME
         && text.contains(is_letter)
@@ -135,7 +135,7 @@ pub(super) fn name_length(words: &[&str]) -> usize {
     1 + words.iter().skip(1).take_while(continues).count()
 }
 
-/// Whether a whole text, which nothing marks as a name, is written like one.
+/// Whether a whole text looks like a name. Stricter than `may_be_name`, for text that the format does not mark as a name.
 pub(super) fn looks_like_name(text: &str) -> bool {
     if !may_be_name(text) {
         return false;

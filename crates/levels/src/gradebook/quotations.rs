@@ -1,4 +1,4 @@
-//! Signs that a chat's line repeats somebody else's message, whatever the program's layout.
+//! Detects chat lines that may quote another person's message, in any chat program's layout.
 
 use super::headers::Header;
 use super::names::{self, MAX_WORDS};
@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 /// The words of a text in lowercase, without punctuation or emoji.
 pub(super) fn words_of(text: &str) -> Vec<String> {
-    // Neither a code nor an address mentions anybody.
+    // Skip codes and URLs (three or more dots), whose parts are not mentions.
     let pieces = text.split_whitespace().filter(|it| it.matches('.').count() < 3);
     let words = pieces.flat_map(|piece| piece.split(|it: char| !it.is_alphanumeric() && !names::is_thai(it)));
     words.filter(|word| !word.is_empty()).map(str::to_lowercase).collect()
@@ -28,7 +28,7 @@ pub(super) fn names_another(message: &str, own: &str, everyone: &BTreeSet<String
     false
 }
 
-/// For each line, given with its sender: whether its header follows another with no message between them, as a quoted message's does.
+/// For each line, whether its header directly follows another header with no message in between, which suggests a quotation.
 pub(super) fn nested<'a>(
     lines: impl Iterator<Item = (&'a str, &'a Header<'a>, Option<&'a str>)>,
 ) -> Vec<bool> {

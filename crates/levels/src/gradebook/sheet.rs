@@ -5,10 +5,10 @@ use super::students::Identity;
 use super::{Format, Options, SheetColumn, Submission, excerpt, names};
 use crate::finder;
 
-/// The columns that can identify a student. Codes are found in any further ones too.
+/// Only this many leading columns can identify a student. Codes are found in later columns too.
 const MAX_COLUMNS: usize = 200;
 
-/// The rows from which the delimiter is detected.
+/// The number of rows sampled to detect the delimiter.
 const SAMPLE_ROWS: usize = 50;
 
 const DELIMITERS: [(u8, Format); 3] =
@@ -87,7 +87,7 @@ pub(super) fn delimiter_by_header(text: &str) -> Option<(u8, Format)> {
     })
 }
 
-/// Whether nearly every row with a code has it in a cell of its own: all but one in `tolerance`.
+/// Whether nearly every row with a code also has a cell without one. One row in `tolerance` may be an exception.
 fn is_tabular(records: &[Record], tolerance: usize) -> bool {
     let coded = records.iter().filter(|record| record.has_code());
     let is_split = |record: &&Record| record.cells.iter().any(|cell| !cell.has_code);
@@ -98,7 +98,7 @@ fn is_tabular(records: &[Record], tolerance: usize) -> bool {
 pub(super) fn delimiter_by_values(text: &str) -> Option<(u8, Format)> {
     DELIMITERS.into_iter().find(|(delimiter, _)| {
         let sample = sample(text, *delimiter);
-        // A list may have a comma in some lines, but hardly a tab.
+        // A plain list may have commas in some lines, but rarely tabs.
         let is_list = |record: &Record| {
             record.texts().next().is_some_and(|it| it.contains(": ") && *delimiter != b'\t')
         };
@@ -154,7 +154,7 @@ pub(super) fn read(text: &str, (delimiter, format): (u8, Format), options: &Opti
     }
 }
 
-/// `is_marked` says that a heading or the teacher chose the name column, so that any text in it is a name.
+/// The student that a row identifies. If `is_marked`, a heading or the teacher chose the name column, so any text in it is a name.
 fn identity(row: &Record, roles: &[Role], is_marked: bool) -> Option<Identity> {
     let cells = |role| row.cells.iter().zip(roles).filter(move |(_, it)| **it == role).map(|(cell, _)| cell);
     let text = |role| {

@@ -1,12 +1,12 @@
 //! Groups the submissions that certainly have one author: by ID, then by email address, then by name.
 //!
-//! Clearly different names under one ID or address form separate groups here. `doubts` joins them again, unless the teacher objects.
+//! Clearly different names with the same ID or address form separate groups here. `doubts` merges them unless the teacher objects.
 
 use super::Submission;
 use super::names::{self, id_key, key};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many authors with one ID or address a name is compared with.
+/// The maximum number of students with the same ID or email address that a name is compared with.
 const MAX_COMPARED: usize = 16;
 
 /// What a row, a message or a hand-in says about its author. Any field may be empty.
@@ -15,7 +15,7 @@ pub(super) struct Identity {
     pub(super) id: String,
     pub(super) name: String,
     pub(super) email: String,
-    /// What tells apart students with one name and no ID: a room and a seat, or a hand-in's batch.
+    /// Distinguishes students with the same name and no ID: a room and a seat, or a hand-in's batch ID.
     pub(super) place: String,
 }
 
@@ -33,7 +33,7 @@ impl Identity {
         if self.id == self.place { "" } else { &self.id }
     }
 
-    /// Each field that it has and that can identify a student, best first.
+    /// The lookup keys from the non-empty fields, most reliable first.
     fn keys(&self) -> impl Iterator<Item = Key> {
         let Identity { id, name, email, place } = self;
         let keys = [
@@ -50,7 +50,7 @@ impl Identity {
 enum Key {
     Id(String),
     Email(String),
-    /// A name and its place.
+    /// A name and its [`Identity::place`].
     Place(String, String),
     Name(String),
 }
@@ -76,7 +76,7 @@ pub(super) struct Student {
 }
 
 impl Student {
-    /// Takes over the fields that it lacks, and notes another name.
+    /// Fills in this student's empty fields from another identity, and records its name if that differs.
     pub(super) fn add(&mut self, Identity { id, name, email, .. }: &Identity) {
         let own = &mut self.identity;
         for (field, value) in [(&mut own.id, id), (&mut own.name, name), (&mut own.email, email)] {
@@ -94,7 +94,7 @@ impl Student {
     }
 }
 
-/// The students among `candidates`, who all have the key `best`, that an author can be. Only the first two matter.
+/// The `candidates` that may be this author. All of them have the key `best`. Returns at most two, enough to show ambiguity.
 fn matching(best: &Key, author: &Identity, candidates: &BTreeSet<usize>, students: &[Student]) -> Vec<usize> {
     let fits = |student: &usize| {
         let known = &students[*student].identity;
@@ -105,7 +105,7 @@ fn matching(best: &Key, author: &Identity, candidates: &BTreeSet<usize>, student
             Key::Place(..) | Key::Name(_) => true,
         }
     };
-    // Those with one ID are one student unless the teacher objects, so any of them will do.
+    // Students with the same ID are merged unless the teacher objects, so the first match is enough.
     let wanted = if matches!(best, Key::Id(_)) { 1 } else { 2 };
     candidates.iter().copied().take(MAX_COMPARED).filter(fits).take(wanted).collect()
 }
@@ -146,7 +146,7 @@ pub(super) fn group(submissions: &[Submission]) -> (Vec<Student>, Vec<Option<usi
     (students, owners)
 }
 
-/// Puts the students in order of first appearance, and drops those who own nothing.
+/// Sorts the students by first appearance, and drops those without a submission.
 pub(super) fn in_order(students: &mut Vec<Student>, owners: &mut [Option<usize>]) {
     let mut places = vec![0; students.len()];
     let mut waiting: Vec<_> = students.drain(..).map(Some).collect();

@@ -147,7 +147,7 @@ pub struct StudentRow {
     pub problems: usize,
     /// The lines whose owner was guessed, and without which the student would have fewer passes.
     pub guessed_lines: Vec<u32>,
-    /// Whether it has a doubt that is not settled, or an incomplete hand-in.
+    /// Whether the student is in an unresolved [`Doubt`], or has an incomplete hand-in.
     pub is_in_doubt: bool,
 }
 
@@ -170,7 +170,7 @@ pub struct Problem {
     pub code: String,
 }
 
-/// A line or a row whose codes count for nobody.
+/// A line or a row whose codes are not credited to any student.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -181,7 +181,7 @@ pub struct Unattributed {
     pub text: String,
     /// How many codes it has.
     pub codes: usize,
-    /// Whether it names an owner, who matches more than one student.
+    /// Whether the line names an owner, but the name matches more than one student.
     pub is_ambiguous: bool,
 }
 

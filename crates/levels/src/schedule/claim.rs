@@ -1,7 +1,7 @@
 //! A timer claim that the learner assembles, written `POLL~ORDER~EFFECT~ATTEMPTS`, and the runs that test it.
 
 use super::grade::End;
-use super::played::ringing;
+use super::played::timer_outcome;
 use schedule::timers::{
     Claim, First, Link, Run, ScreenView, Session, Timers, Variant, Verdict, Views as _, cells,
 };
@@ -16,7 +16,7 @@ pub(super) const READY_MADE: [&str; 6] = [
     "lease",
 ];
 
-/// A claim strategy that was assembled from four choices. No link names it, so it has its own screens.
+/// A timer claim strategy assembled from four choices. It cannot be written as a link, so this type builds its screens.
 ///
 /// ```
 /// use levels::schedule::ClaimDesign;
@@ -64,7 +64,7 @@ impl ClaimDesign {
 
     pub(super) fn worst_end(self) -> Option<End> {
         let (_, run) = self.worst_run()?;
-        Some(End { end: ringing(run.verdict), length: run.length, link: String::new() })
+        Some(End { end: timer_outcome(run.verdict), length: run.length, link: String::new() })
     }
 
     /// The shortest run to the first failure, in the order in which the exercise explains them: a lost timer, a duplicate,

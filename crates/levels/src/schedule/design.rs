@@ -24,7 +24,7 @@ impl<'a> Design<'a> {
             "reconcile" => Recovery::Reconcile,
             _ => return None,
         };
-        // A ready-made design is not an answer.
+        // The learner must assemble a design, so the name of a predefined one is rejected.
         let variant = Workflow::read_rules(rules).ok().filter(|_| Workflow::named(rules).is_none())?;
         Some(Design { rules, variant, recovery })
     }

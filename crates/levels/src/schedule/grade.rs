@@ -1,9 +1,9 @@
-//! Grading: a run is replayed; of a chosen variant every run of the lab's matrix is tried.
+//! Grades a scheduler exercise: replays one run, or model-checks the chosen variant under each of the lab's fault models.
 
 use super::claim::{ClaimDesign, READY_MADE};
 use super::design::Design;
 use super::level::{Goal, Kind, Lab, Level};
-use super::played::{Played, workflow_ends};
+use super::played::{SchedulerLab, workflow_ends};
 use crate::code::Graded;
 use crate::exercise::{Assessment, Criteria, Exercise};
 use crate::level::Submission;
@@ -14,53 +14,53 @@ use schedule::timers::Timers;
 use schedule::workflow::{self, Workflow};
 use serde::Serialize;
 
-/// The shortest run to an end.
+/// The shortest run to one outcome.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct End {
-    /// How it ends, as a code.
+    /// The outcome's code.
     #[cfg_attr(feature = "types", ts(type = "EndName"))]
     pub end: &'static str,
-    /// How many actions it has.
+    /// The number of actions in the run.
     pub length: u32,
-    /// The link that plays it; empty for a [`ClaimDesign`], which has no links.
+    /// The link that replays the run; empty for a [`ClaimDesign`], which has no links.
     pub link: String,
 }
 
-/// How a submission stands to a level.
+/// The result of grading a submission.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Grade {
-    /// Whether it solves the level.
+    /// Whether the submission solves the exercise.
     pub passed: bool,
-    /// Of each goal whether it is met.
+    /// For each goal, whether it is met.
     pub goals: Vec<bool>,
-    /// Actions of the run; 1 where another variant was chosen.
+    /// The number of actions in the run. When choosing a variant: 0 for the first, 1 for any other.
     pub used: u32,
-    /// Why it counts for nothing, if it does.
+    /// Why the submission was rejected without grading, if it was.
     pub outside: Option<Outside>,
-    /// The explanation that a wrong way deserves.
+    /// The key of the explanation for a wrong answer.
     pub distractor: Option<String>,
-    /// The shortest run to each end of which there should be none.
+    /// The counterexamples: the shortest run to each outcome that a [`Goal::Avoids`] forbids.
     pub broken: Vec<End>,
 }
 
-/// What a submission shows once it was replayed.
+/// The result of replaying a submission.
 pub struct Replay {
     variant: String,
     letters: Vec<char>,
-    standing: &'static str,
+    outcome: &'static str,
     ends: Vec<End>,
 }
 
 impl Replay {
-    fn of<M: Played>(level: &Level, submission: &Submission) -> Option<Self> {
+    fn of<M: SchedulerLab>(level: &Level, submission: &Submission) -> Option<Self> {
         let lab = M::named(&submission.said)?;
         let actions = steps::read::<M>(&submission.steps)?;
         Some(Replay {
             variant: submission.said.clone(),
-            letters: actions.iter().filter_map(steps::letter::<M>).collect(),
-            standing: lab.standing(&steps::go(&lab, &actions)?),
+            letters: actions.iter().filter_map(steps::action_code::<M>).collect(),
+            outcome: lab.outcome(&steps::replay(&lab, &actions)?),
             ends: if level.kind == Kind::Choose { lab.ends() } else { Vec::new() },
         })
     }
@@ -72,7 +72,7 @@ impl Replay {
             Lab::Workflow => workflow_ends(Design::read(design)?.runs()),
             Lab::Clocks => return None,
         };
-        Some(Replay { variant: submission.said.clone(), letters: Vec::new(), standing: "open", ends })
+        Some(Replay { variant: submission.said.clone(), letters: Vec::new(), outcome: "open", ends })
     }
 }
 
@@ -102,9 +102,9 @@ impl Exercise for Level {
     }
 
     fn meets(&self, replay: &Replay, goal: &Goal) -> bool {
-        let Replay { variant, letters, standing, ends } = replay;
+        let Replay { variant, letters, outcome, ends } = replay;
         match goal {
-            Goal::Ends(end) => standing == end,
+            Goal::Ends(end) => outcome == end,
             Goal::Never(letter) => !letters.contains(letter),
             Goal::Avoids(bad) => {
                 !ends.is_empty() && !ends.iter().any(|it| bad.iter().any(|end| it.end == end))
@@ -141,9 +141,9 @@ impl Level {
     pub fn grade(&self, submission: &Submission) -> Grade {
         let Assessment { passed, goals, used, outside, distractor, replay } = self.assess(submission);
         let is_avoided = |it: &End| {
-            let speaks =
+            let forbids =
                 |goal: &Goal| matches!(goal, Goal::Avoids(ends) if ends.iter().any(|end| it.end == end));
-            self.goal.iter().any(speaks)
+            self.goal.iter().any(forbids)
         };
         let broken = replay.into_iter().flat_map(|replay| replay.ends).filter(is_avoided).collect();
         Grade { passed, goals, used, outside, distractor, broken }

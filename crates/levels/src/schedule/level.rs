@@ -1,4 +1,4 @@
-//! A level on timers, clocks or workflows: its lab, the variants, what may happen, and the goals.
+//! The definition of a timer, clock or workflow exercise: its lab, the variants on offer, and the goals.
 
 use super::design::Design;
 use crate::level::{Distractor, Submission};
@@ -9,74 +9,74 @@ use schedule::timers::Timers;
 use schedule::workflow::Workflow;
 use serde::{Deserialize, Serialize};
 
-/// The lab that it is played in.
+/// The lab in which an exercise runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Lab {
-    /// Rows that workers claim.
+    /// Timers stored as database rows that workers claim.
     Timers,
-    /// Writers whose clocks drift.
+    /// Concurrent writers with clock skew.
     Clocks,
-    /// A loan, by cron or by a history.
+    /// A loan workflow, run by cron jobs or by durable execution.
     Workflow,
 }
 
-/// What a learner does in a level.
+/// The learner's task in an exercise.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
-    /// Leads the lab to an end.
+    /// Step the lab to a given outcome.
     Run,
-    /// Chooses the variant in which no run ends badly.
+    /// Choose or assemble a variant in which no run has a forbidden outcome.
     Choose,
 }
 
-/// Something that must be true of a submission.
+/// A condition that a submission must meet.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Goal {
-    /// The run stands so at its end.
+    /// The run ends with this outcome.
     Ends(#[cfg_attr(feature = "types", ts(type = "EndName"))] String),
-    /// No action of this letter was taken.
+    /// The run contains no action with this one-character code.
     Never(char),
-    /// No run of the lab's matrix ends so.
+    /// No run under any of the lab's fault models ends with one of these outcomes.
     Avoids(#[cfg_attr(feature = "types", ts(type = "Array<EndName>"))] Vec<String>),
     /// The variant, or one part of an assembled design, is one of these.
     Chosen(Vec<String>),
 }
 
-/// A level as its file in `web/levels/schedule/` says it; `web/levels/README.md` documents each member.
+/// An exercise as its file in `web/levels/schedule/` defines it; `web/levels/README.md` documents each field.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
 pub struct Level {
-    /// Counts up whenever a code of before may no longer be right.
+    /// Incremented when existing completion codes may no longer be correct.
     pub version: u32,
-    /// Where it is played.
+    /// The lab in which the exercise runs.
     pub lab: Lab,
-    /// What is done.
+    /// The learner's task.
     pub kind: Kind,
-    /// The variants that may be chosen, by name; it begins with the first. If that is an assembled workflow design
-    /// (`CLAIM~UPDATE~KEYS~RECOVERY`), any other combination of parts may be chosen.
+    /// The names of the variants to choose from. The exercise starts with the first. If that is an assembled design, such as
+    /// `CLAIM~UPDATE~KEYS~RECOVERY`, any other combination of parts may be chosen.
     pub variants: Vec<String>,
-    /// What must be true; all of it.
+    /// The goals, all of which must be met.
     pub goal: Vec<Goal>,
-    /// The fewest actions that reach it; 1 where a variant is chosen.
+    /// The fewest actions that solve the exercise; 1 if the task is to choose a variant.
     pub par: u32,
-    /// How many hints there are.
+    /// The number of hints.
     pub hints: u32,
-    /// Wrong ways, each with an explanation of its own.
+    /// Wrong answers, each with its own explanation.
     pub distractors: Vec<Distractor<Goal>>,
-    /// One right way: the steps of a run, and in `said` the variant.
+    /// A reference solution: the run in `steps`, and the variant in `said`.
     pub solution: Submission,
 }
 
-/// What was done at the moment that a link names.
+/// Builds a submission from a link's actions up to the current position. `name` extracts the variant's name from the link's rules.
 fn done<M: Linked>(link: &str, name: impl Fn(&M::Rules) -> &'static str) -> Option<Submission> {
-    let Link { actions, rules, .. } = steps::done::<M>(link)?;
+    let Link { actions, rules, .. } = steps::read_link_to_position::<M>(link)?;
     let said = rules.as_ref().map(name).unwrap_or_default().to_owned();
     Some(Submission { steps: steps::write::<M>(&actions)?, said })
 }
@@ -87,8 +87,8 @@ impl Level {
         self.variants.first().is_some_and(|first| first.contains('~'))
     }
 
-    /// What was done at the moment that a link names, and in which variant; none when the link says nothing. A link without a
-    /// variant is of the lab's first.
+    /// Builds a submission from a link's variant and its actions up to the current position. Returns `None` for an invalid link.
+    /// A link without a variant gets the exercise's first variant.
     pub fn done(&self, link: &str) -> Option<Submission> {
         let submission = match self.lab {
             Lab::Timers => done::<Timers>(link, |variant| variant.name),
@@ -100,7 +100,7 @@ impl Level {
         Some(if is_named { submission } else { Submission { said: first(), ..submission } })
     }
 
-    /// The link to a variant of its lab, before anything was done.
+    /// The link to the initial state of a variant in the exercise's lab.
     pub fn start(&self, variant: &str) -> String {
         let lab = match self.lab {
             Lab::Timers => Timers::LAB,

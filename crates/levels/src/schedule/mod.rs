@@ -1,4 +1,4 @@
-//! Levels on timers, clocks and workflows: lead a run to an end, or choose the variant in which no run ends badly.
+//! Timer, clock and workflow exercises: step a run to a given outcome, or choose a variant in which no run fails.
 //!
 //! ```
 //! let level: levels::schedule::Level = serde_json::from_str(r#"{

@@ -1,24 +1,24 @@
-//! What a level needs from a lab: a variant by name, the state of a run, and every possible end.
+//! The interface that exercises need from a scheduler lab: a variant by name, a run's outcome, and all reachable outcomes.
 
 use super::grade::End;
 use machine::Linked;
 use schedule::{clocks, timers, workflow};
 
-/// A lab whose runs can be levels.
-pub(super) trait Played: Linked {
-    /// The lab of a variant.
+/// A scheduler lab that exercises can run in.
+pub(super) trait SchedulerLab: Linked {
+    /// Builds the lab for the variant with this name.
     fn named(name: &str) -> Option<Self>
     where
         Self: Sized;
 
-    /// How a run stands, as a code.
-    fn standing(&self, state: &Self::State) -> &'static str;
+    /// The code of the run's outcome in this state.
+    fn outcome(&self, state: &Self::State) -> &'static str;
 
-    /// The shortest run to each end that some run of the lab's matrix comes to.
+    /// The shortest run to each outcome that is reachable under any of the lab's fault models.
     fn ends(&self) -> Vec<End>;
 }
 
-/// Keeps the shortest run to each end.
+/// Keeps the shortest run to each outcome.
 fn shortest(runs: impl Iterator<Item = End>) -> Vec<End> {
     let mut ends: Vec<End> = Vec::new();
     for run in runs {
@@ -31,7 +31,7 @@ fn shortest(runs: impl Iterator<Item = End>) -> Vec<End> {
     ends
 }
 
-fn fate(fate: Option<clocks::Fate>) -> &'static str {
+fn clock_outcome(fate: Option<clocks::Fate>) -> &'static str {
     match fate {
         None | Some(clocks::Fate::Sent) => "open",
         Some(clocks::Fate::Current) => "current",
@@ -43,23 +43,27 @@ fn fate(fate: Option<clocks::Fate>) -> &'static str {
     }
 }
 
-impl Played for clocks::Clocks {
+impl SchedulerLab for clocks::Clocks {
     fn named(name: &str) -> Option<Self> {
-        // By the rules of the first version, by which codes that people keep were made.
+        // Use the clock rules of link version 1, because existing completion codes were made with them.
         clocks::Clocks::named(name, 2)?.of_version(1)
     }
 
-    fn standing(&self, state: &clocks::State) -> &'static str {
-        fate(state.worst())
+    fn outcome(&self, state: &clocks::State) -> &'static str {
+        clock_outcome(state.worst())
     }
 
     fn ends(&self) -> Vec<End> {
         let runs = clocks::cells(*self.policy()).into_iter().flat_map(|cell| cell.runs);
-        shortest(runs.map(|run| End { end: fate(Some(run.fate)), length: run.length, link: run.link }))
+        shortest(runs.map(|run| End {
+            end: clock_outcome(Some(run.fate)),
+            length: run.length,
+            link: run.link,
+        }))
     }
 }
 
-pub(super) fn ringing(verdict: timers::Verdict) -> &'static str {
+pub(super) fn timer_outcome(verdict: timers::Verdict) -> &'static str {
     match verdict {
         timers::Verdict::Once => "once",
         timers::Verdict::Absorbed => "absorbed",
@@ -70,22 +74,22 @@ pub(super) fn ringing(verdict: timers::Verdict) -> &'static str {
     }
 }
 
-impl Played for timers::Timers {
+impl SchedulerLab for timers::Timers {
     fn named(name: &str) -> Option<Self> {
         timers::Timers::named(name)
     }
 
-    fn standing(&self, state: &timers::State) -> &'static str {
-        ringing(self.verdict(state))
+    fn outcome(&self, state: &timers::State) -> &'static str {
+        timer_outcome(self.verdict(state))
     }
 
     fn ends(&self) -> Vec<End> {
         let runs = timers::cells(&self.variant).into_iter().flat_map(|cell| cell.found.runs);
-        shortest(runs.map(|run| End { end: ringing(run.verdict), length: run.length, link: run.link }))
+        shortest(runs.map(|run| End { end: timer_outcome(run.verdict), length: run.length, link: run.link }))
     }
 }
 
-fn process(verdict: workflow::Verdict) -> &'static str {
+fn workflow_outcome(verdict: workflow::Verdict) -> &'static str {
     match verdict {
         workflow::Verdict::Running => "open",
         workflow::Verdict::DoneOnce => "done_once",
@@ -96,13 +100,13 @@ fn process(verdict: workflow::Verdict) -> &'static str {
     }
 }
 
-impl Played for workflow::Workflow {
+impl SchedulerLab for workflow::Workflow {
     fn named(name: &str) -> Option<Self> {
         workflow::Workflow::named(name)
     }
 
-    fn standing(&self, state: &workflow::State) -> &'static str {
-        process(self.verdict(state))
+    fn outcome(&self, state: &workflow::State) -> &'static str {
+        workflow_outcome(self.verdict(state))
     }
 
     fn ends(&self) -> Vec<End> {
@@ -112,5 +116,5 @@ impl Played for workflow::Workflow {
 
 /// The shortest of these runs to each verdict.
 pub(super) fn workflow_ends(runs: impl Iterator<Item = workflow::Run>) -> Vec<End> {
-    shortest(runs.map(|run| End { end: process(run.verdict), length: run.length, link: run.link }))
+    shortest(runs.map(|run| End { end: workflow_outcome(run.verdict), length: run.length, link: run.link }))
 }

@@ -1,4 +1,4 @@
-//! Grading: a life is replayed, every run is tried under the chosen rules, or marks are compared with where a letter can come.
+//! Grades a 3D view exercise: replays a run, model-checks the chosen rules, or compares marked cells with the reachable ones.
 
 use super::level::{Goal, Kind, Level};
 use crate::code::Graded;
@@ -13,23 +13,23 @@ use lifecycle::{
 use machine::{Bounds, Check, Ended};
 use serde::Serialize;
 
-/// How a submission stands to a level.
+/// The result of grading a submission.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Grade {
-    /// Whether it solves the level.
+    /// Whether the submission solves the exercise.
     pub passed: bool,
-    /// Of each goal whether it is met.
+    /// For each goal, whether it is met.
     pub goals: Vec<bool>,
-    /// Actions of the run, gates that are off, or rows with a mark.
+    /// The number of actions, disabled gates or marked rows, depending on the exercise's kind.
     pub used: u32,
-    /// Why it counts for nothing, if it does.
+    /// Why the submission was rejected without grading, if it was.
     pub outside: Option<Outside>,
-    /// The explanation that a wrong way deserves.
+    /// The key of the explanation for a wrong answer.
     pub distractor: Option<String>,
 }
 
-/// What a submission shows once it was replayed.
+/// The result of replaying a submission.
 #[derive(Default)]
 pub struct Replay {
     used: usize,
@@ -42,13 +42,13 @@ pub struct Replay {
     beyond: bool,
 }
 
-/// The walls that have gates to take out.
-const SWITCHED: [Checkpoint; 2] = [Checkpoint::Redrive, Checkpoint::Consume];
+/// The checkpoints whose gates can be turned off.
+const SWITCHABLE: [Checkpoint; 2] = [Checkpoint::Redrive, Checkpoint::Consume];
 
 impl Replay {
-    /// Leads a letter by these steps.
-    fn led(level: &Level, steps: &str) -> Result<Self, Outside> {
-        let mut session = begun(level)?;
+    /// Replays these steps from the exercise's start.
+    fn from_steps(level: &Level, steps: &str) -> Result<Self, Outside> {
+        let mut session = start_session(level)?;
         let actions = crate::steps::read::<Lifecycle>(steps).ok_or(Outside::NotReplayed)?;
         let mut replay = Replay { used: actions.len(), ..Replay::default() };
         for action in &actions {
@@ -57,7 +57,7 @@ impl Replay {
             }
             let before = session.history().here();
             let answer = session.act(action).map_err(|_| Outside::NotReplayed)?.answer;
-            // What changes nothing is no way to anywhere.
+            // An action that changes nothing is not a valid step.
             if session.history().here() == before {
                 return Err(Outside::NotReplayed);
             }
@@ -74,23 +74,23 @@ impl Replay {
         Ok(replay)
     }
 
-    /// Tries every run under these rules.
-    fn switched(said: &str) -> Result<Self, Outside> {
+    /// Runs the model checker under these rules.
+    fn from_rules(said: &str) -> Result<Self, Outside> {
         let rules = Rules::read(said).map_err(|_| Outside::NotReplayed)?;
         let gates = |at: Checkpoint| at.gates().iter().filter(move |gate| rules.off(at).has(**gate));
         let only_gates =
             Rules { redrive_off: rules.redrive_off, consume_off: rules.consume_off, ..Rules::default() };
-        // A schema that nobody reads, an approval or a state is no place of a wall.
+        // Only these gates can be turned off in the 3D view.
         let is_known = |gate: &Gate| {
             matches!(gate, Gate::Age | Gate::Body | Gate::Identity | Gate::KnownEffect | Gate::Remediation)
         };
         if rules != only_gates
             || rules.policy != Policy::default()
-            || !SWITCHED.into_iter().flat_map(gates).all(is_known)
+            || !SWITCHABLE.into_iter().flat_map(gates).all(is_known)
         {
             return Err(Outside::NotAllowed);
         }
-        let off = SWITCHED.into_iter().flat_map(|at| gates(at).map(move |_| at)).collect::<Vec<_>>();
+        let off = SWITCHABLE.into_iter().flat_map(|at| gates(at).map(move |_| at)).collect::<Vec<_>>();
         let model = Adversary::new(rules).map_err(|_| Outside::NotAllowed)?;
         let mut check = Check::new(model, Bounds::default());
         while check.run(u64::MAX) == Ended::Paused {}
@@ -98,9 +98,9 @@ impl Replay {
         Ok(Replay { used: off.len(), off, breaks, ..Replay::default() })
     }
 
-    /// Compares marks with the places of the last wall that the letter can come to. A mark is a bit: two digits for each row.
-    fn painted(level: &Level, said: &str) -> Result<Self, Outside> {
-        let reach = begun(level)?.reach(Checkpoint::Consume).ok_or(Outside::NotReplayed)?;
+    /// Compares the marked cells with the reachable cells of the last checkpoint. Each row is two hex digits, with one bit per cell.
+    fn from_marks(level: &Level, said: &str) -> Result<Self, Outside> {
+        let reach = start_session(level)?.reach(Checkpoint::Consume).ok_or(Outside::NotReplayed)?;
         let rows = reach.chunks(Lane::ALL.len()).collect::<Vec<_>>();
         let digits = said.chars().map(|digit| digit.to_digit(16)).collect::<Option<Vec<_>>>();
         let digits = digits.filter(|digits| digits.len() == rows.len() * 2).ok_or(Outside::NotReplayed)?;
@@ -118,8 +118,8 @@ impl Replay {
     }
 }
 
-/// A session at the level's start.
-fn begun(level: &Level) -> Result<Session, Outside> {
+/// A session at the exercise's start.
+fn start_session(level: &Level) -> Result<Session, Outside> {
     let mut session = Session::new(Lifecycle::course());
     for action in level.begun().ok_or(Outside::NotReplayed)? {
         session.act(&action).map_err(|_| Outside::NotReplayed)?;
@@ -127,7 +127,7 @@ fn begun(level: &Level) -> Result<Session, Outside> {
     Ok(session)
 }
 
-/// What can be done at the walls: the letter is sent, and the world turns.
+/// Whether the 3D view offers this action. It cannot set the clock, the body, a candidate body or the state to a given value.
 fn is_allowed(action: &Action) -> bool {
     match action {
         Action::ReceiveOnce | Action::ReceiveCycle | Action::Redrive | Action::Consume => true,
@@ -151,9 +151,9 @@ impl Exercise for Level {
     fn replay(&self, submission: &Submission) -> Result<Replay, Outside> {
         match self.kind {
             Kind::Lead if !submission.said.is_empty() => Err(Outside::NotAllowed),
-            Kind::Lead => Replay::led(self, &submission.steps),
-            Kind::Switch => Replay::switched(&submission.said),
-            Kind::Paint => Replay::painted(self, &submission.said),
+            Kind::Lead => Replay::from_steps(self, &submission.steps),
+            Kind::Switch => Replay::from_rules(&submission.said),
+            Kind::Paint => Replay::from_marks(self, &submission.said),
         }
     }
 
@@ -164,9 +164,8 @@ impl Exercise for Level {
             Goal::Breaks => replay.breaks,
             Goal::Off(most) => (1..=*most as usize).contains(&replay.off.len()),
             Goal::OffAt(at) => replay.off.contains(at),
-            Goal::Exact if self.kind == Kind::Lead => {
-                Replay::led(self, &self.solution.steps).is_ok_and(|solution| solution.reason == replay.reason)
-            }
+            Goal::Exact if self.kind == Kind::Lead => Replay::from_steps(self, &self.solution.steps)
+                .is_ok_and(|solution| solution.reason == replay.reason),
             Goal::Exact => !replay.misses && !replay.beyond,
             Goal::Misses => replay.misses,
             Goal::Beyond => replay.beyond,

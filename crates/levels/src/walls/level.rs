@@ -1,4 +1,4 @@
-//! A level on the three walls: where the letter begins, what is done, and the goals.
+//! The definition of a 3D view exercise: the starting state, the task, and the goals.
 
 use crate::level::{Distractor, Submission};
 use crate::steps;
@@ -6,83 +6,82 @@ use lifecycle::{Action, Checkpoint, Lifecycle, Link};
 use machine::Linked as _;
 use serde::{Deserialize, Serialize};
 
-/// What a learner does in a level.
+/// The learner's task in an exercise.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
-    /// Leads the letter, and moves the world around it.
+    /// Move the message through the checkpoints, changing the gates' inputs along the way.
     Lead,
-    /// Takes gates out of the walls; then every run is tried.
+    /// Turn gates off. The model checker then explores every run.
     Switch,
-    /// Marks the places of the last wall that the letter can still come to.
+    /// Mark the cells of the last checkpoint that the message can still reach.
     Paint,
 }
 
-/// Something that must be true of a submission.
+/// A condition that a submission must meet.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Goal {
-    /// The letter got through this wall.
+    /// The message passed this checkpoint.
     Passes(Checkpoint),
-    /// This wall holds it in the end.
+    /// The message ends up held at this checkpoint.
     Held(Checkpoint),
-    /// In some run something bad succeeds.
+    /// Some run violates an invariant.
     Breaks,
-    /// At most so many gates are off.
+    /// At least one gate is off, and at most this many.
     Off(u32),
-    /// A gate of this wall is off.
+    /// A gate of this checkpoint is off.
     OffAt(Checkpoint),
-    /// Every place that the letter can come to is marked, and no other. In a [`Kind::Lead`] exercise: the hold reason
-    /// is that of the solution.
+    /// Exactly the reachable cells are marked. In a [`Kind::Lead`] exercise: the hold reason is the same as in the solution.
     Exact,
-    /// A place that it can come to is not marked.
+    /// A reachable cell is not marked.
     Misses,
-    /// A place that it cannot come to is marked.
+    /// An unreachable cell is marked.
     Beyond,
 }
 
-/// A level as its file in `web/levels/walls/` says it; `web/levels/README.md` documents each member.
+/// An exercise as its file in `web/levels/walls/` defines it; `web/levels/README.md` documents each field.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
 pub struct Level {
-    /// Counts up whenever a code of before may no longer be right.
+    /// Incremented when existing completion codes may no longer be correct.
     pub version: u32,
-    /// What is done.
+    /// The learner's task.
     pub kind: Kind,
-    /// What has happened already, as a link writes it.
+    /// The actions that have run before the learner starts, in link syntax.
     pub start: String,
-    /// What must be true; all of it.
+    /// The goals, all of which must be met.
     pub goal: Vec<Goal>,
-    /// The fewest actions, gates or rows that reach it.
+    /// The fewest actions, disabled gates or marked rows that solve the exercise.
     pub par: u32,
-    /// How many hints there are.
+    /// The number of hints.
     pub hints: u32,
-    /// Wrong ways, each with an explanation of its own.
+    /// Wrong answers, each with its own explanation.
     pub distractors: Vec<Distractor<Goal>>,
-    /// One right way: the steps after the start; or in `said` the rules, or the marked places.
+    /// A reference solution: the actions after the start in `steps`, or the rules or marked cells in `said`.
     pub solution: Submission,
 }
 
 impl Level {
-    /// What has happened before the learner begins; none when the file says no steps.
+    /// The actions that have run before the learner starts; `None` if `start` cannot be parsed.
     pub(super) fn begun(&self) -> Option<Vec<Action>> {
         steps::read::<Lifecycle>(&self.start)
     }
 
-    /// What was done at the moment that a link names: the steps after the start, and the rules where they are not the
-    /// course's. None when the link says nothing, or leads not through the start.
+    /// Builds a submission from a link: its steps from the exercise's start to the current position, and its rules, if it has any.
+    /// Returns `None` if the link is invalid or, in a [`Kind::Lead`] exercise, does not begin with the starting steps.
     pub fn done(&self, link: &str) -> Option<Submission> {
-        let Link { actions, rules, .. } = steps::done::<Lifecycle>(link)?;
+        let Link { actions, rules, .. } = steps::read_link_to_position::<Lifecycle>(link)?;
         let mut said = String::new();
         if let Some(rules) = rules {
             Lifecycle::push_rules(&rules, &mut said);
         }
         let steps = match self.kind {
             Kind::Lead => steps::write::<Lifecycle>(actions.strip_prefix(self.begun()?.as_slice())?)?,
-            // What is judged are the rules, or what was marked, however the letter was led meanwhile.
+            // Only the rules or the marks are graded, not the actions that the learner tried.
             Kind::Switch | Kind::Paint => String::new(),
         };
         Some(Submission { steps, said })

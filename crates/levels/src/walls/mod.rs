@@ -1,4 +1,4 @@
-//! Levels on the three walls: lead a letter, take out a gate, or say where a letter can still come to.
+//! 3D view exercises: move a message through the three checkpoints ("walls"), turn off a gate, or mark the reachable cells.
 //!
 //! ```
 //! let level: levels::walls::Level = serde_json::from_str(r#"{

@@ -1,7 +1,8 @@
-//! Every level of the crash points in `web/levels/crash`: its solution, its wrong ways, its words, and that no shorter way exists.
+//! Tests every exercise in `web/levels/crash`: its solution, its wrong answers, its text, and that par is minimal.
 
 use crate::level_files::{
-    self, Worded, solutions_solve_at_par, submission, words_are_whole, wrong_ways_are_explained,
+    self, ExpectedText, assert_solutions_pass_at_par, assert_text_is_complete,
+    assert_wrong_answers_are_explained, submission,
 };
 use delivery::{Action, Delivery, Link, State, strategies};
 use levels::crash::{Goal, Kind, Level};
@@ -18,30 +19,30 @@ fn the_set_keeps_its_twelve_exercises() {
 }
 
 #[test]
-fn each_solution_solves_its_level_at_par() {
-    solutions_solve_at_par(&all());
+fn each_solution_passes_at_par() {
+    assert_solutions_pass_at_par(&all());
 }
 
 #[test]
-fn each_wrong_way_fails_and_hears_its_own_explanation() {
-    wrong_ways_are_explained(&all());
+fn each_wrong_answer_fails_with_its_own_explanation() {
+    assert_wrong_answers_are_explained(&all());
 }
 
-fn worded((name, level): &(String, Level)) -> Worded<'_> {
-    Worded::new(name, level.hints, &level.distractors, &[("reasons", &level.reasons)])
+fn expected_text((name, level): &(String, Level)) -> ExpectedText<'_> {
+    ExpectedText::new(name, level.hints, &level.distractors, &[("reasons", &level.reasons)])
 }
 
 #[test]
-fn every_level_has_its_words_in_both_languages_and_none_is_left_over() {
-    words_are_whole("crash", &all().iter().map(worded).collect::<Vec<_>>());
+fn every_exercise_has_text_in_both_languages_and_no_text_is_unused() {
+    assert_text_is_complete("crash", &all().iter().map(expected_text).collect::<Vec<_>>());
 }
 
-/// Every run of so few actions that solves a level; a goal over the actions is judged by the grade itself.
+/// Searches breadth-first for a passing run with fewer actions than par, and returns its link.
 fn shorter_run(level: &Level) -> Option<String> {
     for name in &level.strategies {
         let lab = Delivery::named(name).unwrap();
         let marks = level.goal.iter().filter(|goal| matches!(goal, Goal::Takes(_) | Goal::Never(_))).count();
-        assert!(marks <= 1, "say here how the runs that were met are told apart");
+        assert!(marks <= 1, "extend the visited-state key to cover several action goals");
         let mut front: Vec<(State, Vec<Action>)> = vec![(lab.initial(), Vec::new())];
         let mut met: Vec<State> = vec![lab.initial()];
         for _ in 1..level.par {
@@ -69,7 +70,7 @@ fn shorter_run(level: &Level) -> Option<String> {
     None
 }
 
-/// Every order of fewer steps, of the letters that the level gives.
+/// Every step order that starts with `f`, is shorter than par, and uses only the exercise's allowed steps.
 fn orders(level: &Level) -> Vec<String> {
     let mut all = vec!["f".to_owned()];
     let mut last = all.clone();
@@ -82,7 +83,7 @@ fn orders(level: &Level) -> Vec<String> {
 }
 
 #[test]
-fn par_is_the_least_that_any_way_needs() {
+fn no_solution_is_shorter_than_par() {
     for (name, level) in all() {
         match level.kind {
             Kind::Run => assert_eq!(shorter_run(&level), None, "{name}"),
@@ -93,7 +94,7 @@ fn par_is_the_least_that_any_way_needs() {
                     .iter()
                     .map(|order| (said(order), level.grade(&submission("", &said(order)))))
                     .collect();
-                // An agent's run takes most of its steps once: fewer orders are any.
+                // An agent may use most steps only once, so many of the generated orders are invalid.
                 let tried = grades.iter().filter(|(_, grade)| grade.outside.is_none()).count();
                 assert!(tried > 40, "{name}: {tried}");
                 for (said, grade) in grades {
@@ -105,7 +106,7 @@ fn par_is_the_least_that_any_way_needs() {
 }
 
 #[test]
-fn each_strategy_of_a_choice_is_right_or_hears_why_it_is_not() {
+fn each_offered_strategy_passes_or_gets_an_explanation() {
     for (name, level) in all().into_iter().filter(|(_, it)| it.kind == Kind::Mend && it.order.is_empty()) {
         for strategy in &level.strategies {
             for reason in &level.reasons {
@@ -117,7 +118,7 @@ fn each_strategy_of_a_choice_is_right_or_hears_why_it_is_not() {
 }
 
 #[test]
-fn only_what_a_level_allows_counts() {
+fn disallowed_and_invalid_submissions_are_rejected() {
     let level = all().into_iter().find(|(name, _)| name == "second-time").unwrap().1;
     for (steps, said) in
         [("s2~r0", "at-least-once"), ("s2~x~s2", "at-most-once"), ("", "at-least-once_fa_"), ("", "gone")]
@@ -132,21 +133,21 @@ fn only_what_a_level_allows_counts() {
 }
 
 #[test]
-fn what_was_done_is_read_from_the_moment_that_a_link_names() {
+fn a_submission_is_read_from_a_link_up_to_its_position() {
     let all = all();
     let level = |wanted: &str| &all.iter().find(|(name, _)| name == wanted).unwrap().1;
     let done = level("second-time").done("1.delivery.s2~x~s2.3..at-least-once");
     assert_eq!(done, Some(submission("s2~x", "at-least-once")));
-    // Without rules a link is of the lab's first strategy.
+    // A link without rules uses the lab's first strategy.
     assert_eq!(level("second-time").done("1.delivery.s"), Some(submission("s", strategies()[0].name)));
-    // A consumer that is put right is judged whatever was played with it.
+    // When the task is to fix a consumer, the link's actions are ignored.
     let done = level("two-crashes").done("1.delivery.s2~x...at-least-once_fbrack_");
     assert_eq!(done, Some(submission("", "at-least-once_fbrack_")));
     assert_eq!(level("second-time").done("1.lifecycle.c"), None);
 }
 
 #[test]
-fn a_code_is_replayed_like_those_of_the_other_levels() {
+fn the_roster_verifies_codes_of_crash_exercises() {
     let all = all();
     let find = |wanted: &str| all.iter().find(|(name, _)| name == wanted).map(|(_, level)| level);
     let (name, level) = &all[0];

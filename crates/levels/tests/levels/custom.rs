@@ -1,4 +1,4 @@
-//! An author's exercise: what is refused and at which field, and which codes count for it.
+//! Custom exercises: which are rejected and at which field, and which completion codes they accept.
 
 use crate::level_files::{all, submission, web};
 use levels::custom::{CustomExercise, MAX_BYTES};
@@ -169,7 +169,7 @@ fn an_exercise_that_the_page_cannot_solve_is_refused() {
     }
 }
 
-/// The field and the code. The page must have a sentence for the code.
+/// The field and the code of the load error. Also asserts that the page has a message for the code.
 fn refusal(source: &[u8]) -> String {
     let error = CustomExercise::load(source).map(|exercise| exercise.id().to_owned()).unwrap_err();
     let words = include_str!("../../../../web/src/exercises/dlq/custom/words.en.ts");
@@ -178,7 +178,7 @@ fn refusal(source: &[u8]) -> String {
 }
 
 #[test]
-fn input_that_is_no_exercise_is_refused() {
+fn malformed_or_oversized_input_is_rejected() {
     assert_eq!(refusal(b"[]"), " not_object");
     assert_eq!(refusal(b"\xff"), " not_json");
     assert_eq!(refusal(&vec![b'['; MAX_BYTES]), " not_json");

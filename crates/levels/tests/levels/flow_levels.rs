@@ -1,7 +1,8 @@
-//! Every level of the flows in `web/levels/flow`: its solution, its wrong ways, its words, and that nothing of the solution is spare.
+//! Tests every exercise in `web/levels/flow`: its solution, its wrong answers, its text, and that its solution is minimal.
 
 use crate::level_files::{
-    self, Worded, solutions_solve_at_par, submission, words_are_whole, wrong_ways_are_explained,
+    self, ExpectedText, assert_solutions_pass_at_par, assert_text_is_complete,
+    assert_wrong_answers_are_explained, submission,
 };
 use levels::flow::{Goal, Kind, Level, Outside};
 use levels::{Code, Submission, Verdict};
@@ -11,7 +12,7 @@ fn all() -> Vec<(String, Level)> {
 }
 
 #[test]
-fn there_are_eight_levels_or_more_and_none_is_solved_before_it_begins() {
+fn there_are_at_least_eight_exercises_and_none_starts_solved() {
     assert!(all().len() >= 8);
     for (name, level) in all() {
         let nothing = submission("", &"o".repeat(level.jobs.len()));
@@ -22,24 +23,24 @@ fn there_are_eight_levels_or_more_and_none_is_solved_before_it_begins() {
 }
 
 #[test]
-fn each_solution_solves_its_level_at_par_in_every_seed() {
+fn each_solution_passes_at_par_with_other_seeds_too() {
     let mut all = all();
-    solutions_solve_at_par(&all);
+    assert_solutions_pass_at_par(&all);
     for (name, level) in &mut all {
         assert!(level.kind == Kind::Choose || level.seeds.len() >= 3, "{name}");
-        // No luck: seeds that the level does not name are as good.
+        // The solution must also pass with other seeds, so it does not depend on luck.
         level.seeds = (21..=25).collect();
     }
-    solutions_solve_at_par(&all);
+    assert_solutions_pass_at_par(&all);
 }
 
 #[test]
-fn each_wrong_way_fails_and_hears_its_own_explanation() {
-    wrong_ways_are_explained(&all());
+fn each_wrong_answer_fails_with_its_own_explanation() {
+    assert_wrong_answers_are_explained(&all());
 }
 
 #[test]
-fn nothing_of_a_solution_can_be_left_out() {
+fn every_step_and_setting_of_a_solution_is_needed() {
     for (name, level) in all().into_iter().filter(|(_, level)| level.kind == Kind::Run) {
         let Submission { steps, said } = &level.solution;
         let without = |text: &str, place: usize| {
@@ -64,16 +65,16 @@ fn subjects(level: &Level) -> Vec<String> {
 }
 
 #[test]
-fn every_level_has_its_words_in_both_languages_and_none_is_left_over() {
+fn every_exercise_has_text_in_both_languages_and_no_text_is_unused() {
     let all: Vec<_> = all().into_iter().map(|(name, level)| (name, subjects(&level), level)).collect();
-    let worded = all.iter().map(|(name, subjects, level)| {
-        Worded::new(name, level.hints, &level.distractors, &[("jobs", subjects)])
+    let expected_text = all.iter().map(|(name, subjects, level)| {
+        ExpectedText::new(name, level.hints, &level.distractors, &[("jobs", subjects)])
     });
-    words_are_whole("flow", &worded.collect::<Vec<_>>());
+    assert_text_is_complete("flow", &expected_text.collect::<Vec<_>>());
 }
 
 #[test]
-fn only_what_a_level_allows_counts() {
+fn disallowed_and_invalid_submissions_are_rejected() {
     let level = all().into_iter().find(|(name, _)| name == "drain-in-an-hour").unwrap().1;
     for (steps, said, why) in [
         ("w7200000-17", "", Outside::NotAllowed),
@@ -95,7 +96,7 @@ fn only_what_a_level_allows_counts() {
 }
 
 #[test]
-fn what_was_done_is_read_from_the_moment_that_a_link_names() {
+fn a_submission_is_read_from_a_link_up_to_its_position() {
     for (name, level) in all().into_iter().filter(|(_, level)| level.kind == Kind::Run) {
         let start = level.start().unwrap();
         assert_eq!(level.done(&start), Some(submission("", "")), "{name}: {start}");
@@ -107,7 +108,7 @@ fn what_was_done_is_read_from_the_moment_that_a_link_names() {
 }
 
 #[test]
-fn a_code_whose_turns_do_not_solve_the_level_is_wrong() {
+fn a_code_whose_interventions_fail_the_goals_is_wrong() {
     let (name, level) = all().remove(7);
     let wrong = Code { level: name, version: level.version, submission: submission("a60000", "") };
     assert_eq!(wrong.verdict(Some(&level)), Verdict::Wrong);
@@ -183,7 +184,7 @@ fn poison_needs_a_retry_queue_and_enough_attempts_for_transient_failures() {
 }
 
 #[test]
-fn a_lone_dead_letter_needs_a_threshold_of_zero_and_a_response_that_a_person_can_give() {
+fn a_single_dead_letter_needs_a_zero_threshold_and_a_realistic_response_time() {
     const MINUTE: u32 = 60_000;
     const HOUR: u32 = 60 * MINUTE;
     let level = named("somebody-looks");

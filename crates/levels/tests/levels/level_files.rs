@@ -1,4 +1,4 @@
-//! What the tests of every kind of level share: the files as they stand, and their words.
+//! Helpers shared by the tests of all exercise types: loads the exercise files, and checks their solutions and text.
 #![expect(
     clippy::disallowed_methods,
     reason = "the levels are read where they stand, so that a new file is tested too"
@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// Starts the key of feedback that the page shows as guidance, not as a mistake.
+/// The key prefix of feedback that the page shows as guidance, not as a mistake.
 pub(crate) const GUIDANCE: &str = "next:";
 
 pub(crate) fn web(place: &str) -> PathBuf {
@@ -18,7 +18,7 @@ pub(crate) fn web(place: &str) -> PathBuf {
     folders.find(|folder| folder.is_dir()).unwrap().join(place)
 }
 
-/// Every level of a folder of `web/levels` by its name: the file's, without the number that orders it.
+/// Loads every exercise in a folder of `web/levels`, with its name: the file name without the leading number.
 pub(crate) fn all<Level: DeserializeOwned>(folder: &str) -> Vec<(String, Level)> {
     let entries = std::fs::read_dir(web("levels").join(folder)).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
@@ -39,8 +39,8 @@ pub(crate) fn submission(steps: &str, said: &str) -> Submission {
     Submission { steps: steps.to_owned(), said: said.to_owned() }
 }
 
-/// Each solution solves its level with the least that has to be used, and gives a code that anyone can replay.
-pub(crate) fn solutions_solve_at_par<Level: Exercise>(levels: &[(String, Level)]) {
+/// Asserts that each reference solution passes at par, and that its completion code verifies.
+pub(crate) fn assert_solutions_pass_at_par<Level: Exercise>(levels: &[(String, Level)]) {
     for (name, level) in levels {
         let criteria = level.criteria();
         let assessment = level.assess(criteria.solution);
@@ -52,8 +52,8 @@ pub(crate) fn solutions_solve_at_par<Level: Exercise>(levels: &[(String, Level)]
     }
 }
 
-/// Each wrong way fails and hears its own explanation.
-pub(crate) fn wrong_ways_are_explained<Level: Exercise>(levels: &[(String, Level)]) {
+/// Asserts that each distractor's example fails and gets that distractor's explanation.
+pub(crate) fn assert_wrong_answers_are_explained<Level: Exercise>(levels: &[(String, Level)]) {
     for (name, level) in levels {
         let distractors = level.criteria().distractors;
         assert!(!distractors.is_empty(), "{name}");
@@ -65,15 +65,15 @@ pub(crate) fn wrong_ways_are_explained<Level: Exercise>(levels: &[(String, Level
     }
 }
 
-/// What a level's words must have: so many hints, and an explanation or a name for each key of these members.
-pub(crate) struct Worded<'a> {
+/// The text that an exercise must have: the number of hints, and the keys of each JSON object such as `wrong`.
+pub(crate) struct ExpectedText<'a> {
     name: &'a str,
     hints: u32,
     keys: Vec<(&'a str, BTreeSet<&'a str>)>,
 }
 
-impl<'a> Worded<'a> {
-    /// `more` are members beside the wrong ways, each with the names that it explains.
+impl<'a> ExpectedText<'a> {
+    /// `more` lists the JSON objects other than `wrong`, each with the keys that it must have.
     pub(crate) fn new<Goal>(
         name: &'a str,
         hints: u32,
@@ -82,25 +82,25 @@ impl<'a> Worded<'a> {
     ) -> Self {
         let mut keys = vec![("wrong", wrong.iter().map(|it| it.key.trim_start_matches(GUIDANCE)).collect())];
         keys.extend(more.iter().map(|(member, names)| (*member, names.iter().map(String::as_str).collect())));
-        Worded { name, hints, keys }
+        ExpectedText { name, hints, keys }
     }
 }
 
-/// Each level has its words in both languages, and no words are left over; `lab` is the folder with the words.
-pub(crate) fn words_are_whole(lab: &str, levels: &[Worded]) {
+/// Asserts that each exercise has its text in both languages, and that no text is unused. `lab` is the text's folder.
+pub(crate) fn assert_text_is_complete(lab: &str, levels: &[ExpectedText]) {
     let filled = |value: &serde_json::Value| value.as_str().is_some_and(|text| !text.trim().is_empty());
     for language in ["en", "th"] {
         let path = web("src/exercises").join(lab).join(format!("stories.{language}.json"));
         let texts: serde_json::Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
         let texts = texts.as_object().unwrap();
-        for Worded { name, hints, keys } in levels {
+        for ExpectedText { name, hints, keys } in levels {
             let words = texts.get(*name).unwrap_or_else(|| panic!("{language}: {name}"));
             for key in ["title", "story", "done"] {
                 assert!(filled(&words[key]), "{language}: {name}.{key}");
             }
-            let told = words["hints"].as_array().unwrap();
-            assert_eq!(told.len(), *hints as usize, "{language}: {name}.hints");
-            assert!(told.iter().all(filled), "{language}: {name}.hints");
+            let hint_texts = words["hints"].as_array().unwrap();
+            assert_eq!(hint_texts.len(), *hints as usize, "{language}: {name}.hints");
+            assert!(hint_texts.iter().all(filled), "{language}: {name}.hints");
             for (member, keys) in keys {
                 let words =
                     words[*member].as_object().unwrap_or_else(|| panic!("{language}: {name}.{member}"));
@@ -112,6 +112,6 @@ pub(crate) fn words_are_whole(lab: &str, levels: &[Worded]) {
                 );
             }
         }
-        assert_eq!(texts.len(), levels.len(), "{language}: a level that is gone");
+        assert_eq!(texts.len(), levels.len(), "{language}: text for an exercise that does not exist");
     }
 }

@@ -1,8 +1,9 @@
-//! Every level of `web/levels`: its start, its solution, its wrong ways, its words, and that no shorter way exists.
-//! And completion codes: right ones, altered ones, those of other versions.
+//! Tests every lifecycle exercise in `web/levels`: its start, its solution, its wrong answers, its text, and that par is minimal.
+//! Also tests completion codes: correct ones, altered ones, and those of other versions.
 
 use crate::level_files::{
-    self, Worded, solutions_solve_at_par, submission, words_are_whole, wrong_ways_are_explained,
+    self, ExpectedText, assert_solutions_pass_at_par, assert_text_is_complete,
+    assert_wrong_answers_are_explained, submission,
 };
 use levels::{
     Code, CodeFault, Control, Goal, Kind, Level, NoteForm, RubricName, Submission, Taken, Verdict,
@@ -16,7 +17,7 @@ use machine::{Bounds, Check, Ended, Machine as _, Model, Transition};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-/// Every level by its name.
+/// Every lifecycle exercise, with its name.
 fn all() -> Vec<(String, Level)> {
     level_files::all("")
 }
@@ -30,37 +31,37 @@ fn steps(steps: &str) -> Submission {
 }
 
 #[test]
-fn there_are_ten_levels_or_more_and_a_broken_file_is_named_with_its_line() {
+fn there_are_at_least_ten_exercises_and_a_parse_error_has_its_line() {
     assert!(all().len() >= 10);
     let error = serde_json::from_str::<Level>("{\n  \"version\": 1,\n  \"kinds\": \"play\"\n}").unwrap_err();
     assert_eq!(error.line(), 3);
 }
 
 #[test]
-fn each_solution_solves_its_level_at_par() {
-    solutions_solve_at_par(&all());
+fn each_solution_passes_at_par() {
+    assert_solutions_pass_at_par(&all());
 }
 
 #[test]
-fn each_wrong_way_fails_and_hears_its_own_explanation() {
-    wrong_ways_are_explained(&all());
+fn each_wrong_answer_fails_with_its_own_explanation() {
+    assert_wrong_answers_are_explained(&all());
 }
 
-fn worded((name, level): &(String, Level)) -> Worded<'_> {
-    Worded::new(name, level.hints, &level.distractors, &[])
+fn expected_text((name, level): &(String, Level)) -> ExpectedText<'_> {
+    ExpectedText::new(name, level.hints, &level.distractors, &[])
 }
 
 #[test]
-fn every_level_has_its_words_in_both_languages_and_none_is_left_over() {
-    words_are_whole("dlq", &all().iter().map(worded).collect::<Vec<_>>());
+fn every_exercise_has_text_in_both_languages_and_no_text_is_unused() {
+    assert_text_is_complete("dlq", &all().iter().map(expected_text).collect::<Vec<_>>());
 }
 
-/// A level as a model: what a learner may do with the allowed controls, as far as a gate or a handler can tell apart.
+/// An exercise as a model for the model checker. Its actions are the allowed controls, with every value that affects an outcome.
 struct Play {
     level: Level,
     lab: Lifecycle,
     actions: Vec<Action>,
-    /// Each lab that was met, with the goals that some action on the way showed.
+    /// Each visited state, with a flag per goal for whether an action on the path matched the goal's pattern.
     known: RefCell<Known>,
 }
 
@@ -83,7 +84,7 @@ impl Play {
     }
 
     fn number(&self, mut world: World, seen: Vec<bool>) -> u64 {
-        // How it was judged is shown, and nothing depends on it.
+        // The recorded gate evaluations are only for display, so they must not distinguish states.
         world.redrive_trial = None;
         world.consume_trial = None;
         let known = &mut *self.known.borrow_mut();
@@ -95,7 +96,7 @@ impl Play {
     }
 
     fn solved(&self, world: &World, seen: &[bool]) -> bool {
-        // A prediction is not an action: whoever does it right predicts it right.
+        // Predictions are not actions, so the search assumes that they are correct.
         let met = |(goal, seen): (&Goal, &bool)| *goal == Goal::Predicted || goal.met(*seen, world);
         self.level.goal.iter().zip(seen).all(met)
     }
@@ -125,20 +126,20 @@ impl Model for Play {
     fn step(&self, state: &u64, action: u16) -> Option<Transition<u64>> {
         let action = &self.actions[usize::from(action)];
         let (before, mut seen) = self.known.borrow().all[usize::try_from(*state).unwrap()].clone();
-        let told = self.lab.apply(&before, action);
-        if told.state == before {
+        let outcome = self.lab.apply(&before, action);
+        if outcome.state == before {
             return None;
         }
-        let taken = Taken { action: action.clone(), answer: told.answer, before };
+        let taken = Taken { action: action.clone(), answer: outcome.answer, before };
         for (seen, goal) in seen.iter_mut().zip(&self.level.goal) {
             *seen |= goal.sees(&taken, &self.lab.rules);
         }
-        let marks = u64::from(self.solved(&told.state, &seen));
-        Some(Transition { to: self.number(told.state, seen), marks, edge: None })
+        let marks = u64::from(self.solved(&outcome.state, &seen));
+        Some(Transition { to: self.number(outcome.state, seen), marks, edge: None })
     }
 }
 
-/// What the allowed controls can be turned to. Ticks a little before, at and after each that a rule or a goal names.
+/// The actions that the allowed controls offer. The clock covers ticks 0 to 13, one past the course's TTL.
 fn actions(level: &Level) -> Vec<Action> {
     let turns = |control: &Control| -> Vec<Fixture> {
         match control {
@@ -182,9 +183,9 @@ fn actions(level: &Level) -> Vec<Action> {
 }
 
 #[test]
-fn par_is_the_fewest_actions_that_any_way_needs() {
+fn no_solution_is_shorter_than_par() {
     for (name, level) in all().iter().filter(|(_, level)| matches!(level.kind, Kind::Play | Kind::Note)) {
-        // Hold is no action of the machine. The search uses a refused redrive instead: one step, for the same reason.
+        // Hold is not a state machine action. The search uses a refused redrive instead, which is one step with the same reason.
         let mut searched = level.clone();
         for goal in &mut searched.goal {
             if let Goal::Ends(outcome) = goal {
@@ -197,10 +198,10 @@ fn par_is_the_fewest_actions_that_any_way_needs() {
         let mut check = Check::new(Play::new(&searched), Bounds { depth: level.par, ..Bounds::default() });
         let ended = check.run(u64::MAX);
         assert!(matches!(ended, Ended::Done | Ended::Deep), "{name}");
-        let witness = check.first(0).unwrap_or_else(|| panic!("{name}: no way within par"));
+        let witness = check.first(0).unwrap_or_else(|| panic!("{name}: no solution within par"));
         let path = check.path(witness);
-        assert_eq!(path.len(), level.par as usize, "{name}: a shorter way exists");
-        // The way found is one that the grading accepts, played from the level's start.
+        assert_eq!(path.len(), level.par as usize, "{name}: a shorter solution exists");
+        // Grading must accept the path that the search found.
         let actions: Vec<_> =
             path.iter().map(|action| check.model().actions[usize::from(*action)].clone()).collect();
         let link = Link::to(actions).write().unwrap();
@@ -214,20 +215,20 @@ fn par_is_the_fewest_actions_that_any_way_needs() {
 }
 
 #[test]
-fn no_fewer_switches_mend_the_rules() {
+fn the_rules_cannot_be_fixed_with_fewer_toggles_than_par() {
     for (name, level) in all().iter().filter(|(_, level)| level.kind == Kind::Rules) {
         let start = level.start.rules.as_deref().unwrap();
         let fewer = variants(start, level.par - 1);
         assert!(fewer.len() > 10, "{name}");
         for said in fewer {
             let grade = level.grade(&Submission { steps: String::new(), said: said.clone() }, None);
-            assert!(!grade.passed, "{name}: {said} mends it with {} switches", grade.used);
+            assert!(!grade.passed, "{name}: {said} fixes it with {} switches", grade.used);
             assert!(grade.outside.is_some() || !grade.broken.is_empty(), "{name}: {said}");
         }
     }
 }
 
-/// Rules that differ from these in at most so many gates.
+/// Every set of rules that differs from `rules` in at most `most` gates.
 fn variants(rules: &str, most: u32) -> Vec<String> {
     let rules = Rules::read(rules).unwrap();
     let bits = |set: lifecycle::GateSet, gates: &[lifecycle::Gate]| -> u32 {
@@ -248,25 +249,25 @@ fn variants(rules: &str, most: u32) -> Vec<String> {
 }
 
 #[test]
-fn what_was_done_is_read_from_the_moment_that_a_link_names() {
+fn a_submission_is_read_from_a_link_up_to_its_position() {
     let level = level("last-tick");
     let of = |link: &str| level.steps_of(&format!("1.lifecycle.{link}"));
     assert_eq!(of("c~s1-2~a~f").as_deref(), Some(""));
-    // The branch ahead of the moment was not gone, or was left again.
+    // Actions after the link's position were undone, so they do not count.
     assert_eq!(of("c~s1-2~a~f~n11~d~t~k.6").as_deref(), Some("n11~d"));
     assert_eq!(of("c~s1-2~a~f~t~t~d..p").as_deref(), Some("t2~d"));
-    // Before the start, beside it, or nowhere.
+    // A position before the start, different starting steps, and an invalid link.
     for elsewhere in ["c~s1-2~a~f~d.3", "c~s1-2~f~a~d", "c~~"] {
         assert_eq!(of(elsewhere), None, "{elsewhere}");
     }
 }
 
 #[test]
-fn only_what_a_level_allows_counts() {
+fn disallowed_and_invalid_submissions_are_rejected() {
     let level = level("first-contact");
     let grade = level.grade(&steps("s1-2~c"), None);
     assert_eq!(grade.outside, Some(levels::Outside::NotAllowed(Control::Supported)));
-    // A way that cannot be gone from the start counts for nothing, and says so.
+    // Steps that cannot be replayed from the start are rejected.
     for broken in ["c~c", "zz", "c.1", "<script>"] {
         assert_eq!(level.grade(&steps(broken), None).outside, Some(levels::Outside::NotReplayed), "{broken}");
     }
@@ -344,7 +345,7 @@ fn right_note() -> NoteForm {
 }
 
 #[test]
-fn a_note_has_each_field_tied_to_the_record_and_no_value_of_the_body() {
+fn a_note_must_match_the_record_and_leak_no_body_value() {
     let level = level("hold-note");
     assert!(level.grade(&level.solution, Some(&right_note())).passed);
     let missed = |change: fn(&mut NoteForm)| {
@@ -373,7 +374,7 @@ fn code(name: &str, level: &Level) -> Code {
 }
 
 #[test]
-fn each_level_has_a_short_code_that_anyone_can_replay() {
+fn each_exercise_has_a_short_code_that_verifies() {
     for (name, level) in all() {
         let code = code(&name, &level);
         let text = code.write();
@@ -390,7 +391,7 @@ fn each_level_has_a_short_code_that_anyone_can_replay() {
 }
 
 #[test]
-fn ten_thousand_damaged_codes_are_never_taken_for_another_solution() {
+fn randomly_damaged_codes_never_parse() {
     let levels = all();
     let texts: Vec<String> = levels.iter().map(|(name, level)| code(name, level).write()).collect();
     let mut seed = 0x2545_F491_4F6C_DD1D_u64;
@@ -428,8 +429,8 @@ fn ten_thousand_damaged_codes_are_never_taken_for_another_solution() {
 }
 
 #[test]
-fn a_code_made_anew_for_other_actions_is_right_only_when_they_solve_the_level() {
-    // Whoever can make the last part can make a code; what counts is what its actions do.
+fn a_code_with_a_valid_checksum_passes_only_if_its_steps_do() {
+    // Anyone can compute a valid checksum, so the verdict must come from the replay.
     let level = level("last-tick");
     let remade = |steps: &str| {
         let submission = Submission { steps: steps.to_owned(), said: String::new() };
@@ -442,7 +443,7 @@ fn a_code_made_anew_for_other_actions_is_right_only_when_they_solve_the_level() 
 }
 
 #[test]
-fn a_class_list_tells_right_wrong_altered_old_and_unknown_apart_and_keeps_every_line() {
+fn the_roster_reports_a_verdict_for_every_non_empty_line() {
     let levels = all();
     let find = |name: &str| levels.iter().find(|(it, _)| it == name).map(|(_, level)| level);
     let first = find("first-contact").unwrap();
@@ -456,9 +457,10 @@ fn a_class_list_tells_right_wrong_altered_old_and_unknown_apart_and_keeps_every_
         Code { level: "gone".into(), ..right }.write(),
     );
     let rows = roster(&text, &find);
-    let told: Vec<_> = rows.iter().map(|row| (row.line, row.name.as_str(), row.verdict, row.used)).collect();
+    let reported: Vec<_> =
+        rows.iter().map(|row| (row.line, row.name.as_str(), row.verdict, row.used)).collect();
     assert_eq!(
-        told,
+        reported,
         [
             (1, "Malee", Verdict::Right, Some(1)),
             (3, "Anan", Verdict::Wrong, None),
@@ -474,7 +476,7 @@ fn a_class_list_tells_right_wrong_altered_old_and_unknown_apart_and_keeps_every_
 }
 
 #[test]
-fn the_trace_of_a_level_is_as_long_as_its_questions() {
+fn a_trace_solution_predicts_every_outcome_of_the_trace() {
     for (name, level) in all().iter().filter(|(_, level)| level.kind == Kind::Trace) {
         let lab = level.lab().unwrap();
         let mut session = Session::new(lab);

@@ -1,7 +1,8 @@
 //! The messaging pattern exercises: their solutions, their explanations and their text.
 
 use crate::level_files::{
-    Worded, all, solutions_solve_at_par, submission, words_are_whole, wrong_ways_are_explained,
+    ExpectedText, all, assert_solutions_pass_at_par, assert_text_is_complete,
+    assert_wrong_answers_are_explained, submission,
 };
 use levels::patterns::PatternExercise;
 use patterns::Design;
@@ -13,11 +14,11 @@ fn exercises() -> Vec<(String, PatternExercise)> {
 #[test]
 fn each_exercise_has_a_solution_explanations_and_text() {
     let exercises = exercises();
-    solutions_solve_at_par(&exercises);
-    wrong_ways_are_explained(&exercises);
+    assert_solutions_pass_at_par(&exercises);
+    assert_wrong_answers_are_explained(&exercises);
     let text: Vec<_> =
-        exercises.iter().map(|(name, it)| Worded::new(name, it.hints, &it.distractors, &[])).collect();
-    words_are_whole("patterns", &text);
+        exercises.iter().map(|(name, it)| ExpectedText::new(name, it.hints, &it.distractors, &[])).collect();
+    assert_text_is_complete("patterns", &text);
 }
 
 #[test]

@@ -18,7 +18,7 @@ fn codes(poll: &Poll) -> Vec<String> {
     poll.view().choices.into_iter().map(|choice| choice.code).collect()
 }
 
-/// Counts a chat in which `{A}` and `{B}` stand for the codes of the first two choices.
+/// Counts a chat after replacing `{A}` and `{B}` with the codes of the first two choices.
 fn count(poll: &Poll, chat: &str) -> PollResult {
     let codes = codes(poll);
     poll.result(&chat.replace("{A}", &codes[0]).replace("{B}", &codes[1]))
@@ -152,7 +152,7 @@ fn links_carry_the_note_and_the_scenario_but_codes_do_not_depend_on_the_note() {
 }
 
 #[test]
-fn a_link_that_opens_no_poll_says_why() {
+fn an_invalid_poll_link_reports_its_fault() {
     for (link, fault) in [
         ("count1.redrive.1.delivery.s2...run-again", LinkFault::OtherLab),
         ("ask2.w..crash.2.delivery.s2.abcd", LinkFault::OtherLab),

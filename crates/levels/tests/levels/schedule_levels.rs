@@ -1,7 +1,8 @@
-//! Every level of timers, clocks and workflows in `web/levels/schedule`: its solution, its wrong ways, its words, and that no shorter way exists.
+//! Tests every exercise in `web/levels/schedule`: its solution, its wrong answers, its text, and that par is minimal.
 
 use crate::level_files::{
-    self, Worded, solutions_solve_at_par, submission, words_are_whole, wrong_ways_are_explained,
+    self, ExpectedText, assert_solutions_pass_at_par, assert_text_is_complete,
+    assert_wrong_answers_are_explained, submission,
 };
 use levels::schedule::{ClaimDesign, Goal, Kind, Level, Outside};
 use levels::{Code, Verdict};
@@ -14,7 +15,7 @@ fn all() -> Vec<(String, Level)> {
 }
 
 #[test]
-fn there_are_eight_levels_or_more_and_none_is_solved_before_it_begins() {
+fn there_are_at_least_eight_exercises_and_none_starts_solved() {
     assert!(all().len() >= 8);
     for (name, level) in all() {
         let grade = level.grade(&submission("", &level.variants[0]));
@@ -24,19 +25,19 @@ fn there_are_eight_levels_or_more_and_none_is_solved_before_it_begins() {
 }
 
 #[test]
-fn each_solution_solves_its_level_at_par() {
-    solutions_solve_at_par(&all());
+fn each_solution_passes_at_par() {
+    assert_solutions_pass_at_par(&all());
     for (name, level) in all() {
         assert_eq!(level.grade(&level.solution).broken, [], "{name}");
     }
 }
 
 #[test]
-fn each_wrong_way_fails_and_hears_its_own_explanation() {
-    wrong_ways_are_explained(&all());
+fn each_wrong_answer_fails_with_its_own_explanation() {
+    assert_wrong_answers_are_explained(&all());
     for (name, level) in all() {
         for distractor in &level.distractors {
-            // Who chose wrongly is shown a run that says so.
+            // A wrong choice of variant comes with a counterexample.
             let is_shown = !level.grade(&distractor.example).broken.is_empty();
             assert_eq!(level.kind == Kind::Choose, is_shown, "{name}: {}", distractor.key);
         }
@@ -44,7 +45,7 @@ fn each_wrong_way_fails_and_hears_its_own_explanation() {
 }
 
 #[test]
-fn par_is_the_length_of_the_shortest_run_that_the_lab_knows() {
+fn par_is_the_length_of_the_model_checkers_shortest_run() {
     for (name, level) in all().into_iter().filter(|(_, level)| level.kind == Kind::Run) {
         let [Goal::Ends(end), ..] = level.goal.as_slice() else { panic!("{name}: one end") };
         let every =
@@ -55,7 +56,7 @@ fn par_is_the_length_of_the_shortest_run_that_the_lab_knows() {
 }
 
 #[test]
-fn each_variant_of_a_choice_is_right_or_hears_why_it_is_not() {
+fn each_offered_variant_passes_or_gets_an_explanation() {
     for (name, level) in all().into_iter().filter(|(_, level)| level.kind == Kind::Choose) {
         for variant in &level.variants {
             let grade = level.grade(&submission("", variant));
@@ -91,7 +92,7 @@ fn the_finale_needs_every_safeguard_and_explains_each_other_design() {
 }
 
 #[test]
-fn one_claim_of_24_is_safe_and_each_other_shows_the_failure_that_it_is_told() {
+fn one_of_24_claim_designs_is_safe_and_each_counterexample_matches_its_explanation() {
     use schedule::timers::Verdict::{Doubled, Silent};
     let level = named(CLAIM);
     let mut safe = Vec::new();
@@ -100,9 +101,9 @@ fn one_claim_of_24_is_safe_and_each_other_shows_the_failure_that_it_is_told() {
             for guards in ["plain~unlimited", "plain~capped", "unique~unlimited", "unique~capped"] {
                 let design = format!("{poll}~{order}~{guards}");
                 let grade = level.grade(&submission("", &design));
-                let told = grade.distractor.map(|key| if key == "too-short" { Doubled } else { Silent });
+                let explained = grade.distractor.map(|key| if key == "too-short" { Doubled } else { Silent });
                 let shown = ClaimDesign::read(&design).unwrap().counterexample();
-                assert_eq!(shown.map(|screen| screen.view.verdict), told, "{design}");
+                assert_eq!(shown.map(|screen| screen.view.verdict), explained, "{design}");
                 safe.extend(grade.passed.then_some(design));
             }
         }
@@ -134,7 +135,7 @@ fn codes_of_version_1_are_graded_by_its_rules() {
 }
 
 #[test]
-fn every_claim_of_the_course_names_tests_that_are_there() {
+fn every_scheduler_claim_names_existing_tests() {
     let (_, table) = include_str!("../../../../tests/CLAIMS.md").split_once("## Schedulers").unwrap();
     let tests = [
         include_str!("../../../schedule/tests/schedule/periodic.rs"),
@@ -155,17 +156,17 @@ fn every_claim_of_the_course_names_tests_that_are_there() {
     }
 }
 
-fn worded((name, level): &(String, Level)) -> Worded<'_> {
-    Worded::new(name, level.hints, &level.distractors, &[])
+fn expected_text((name, level): &(String, Level)) -> ExpectedText<'_> {
+    ExpectedText::new(name, level.hints, &level.distractors, &[])
 }
 
 #[test]
-fn every_level_has_its_words_in_both_languages_and_none_is_left_over() {
-    words_are_whole("schedule", &all().iter().map(worded).collect::<Vec<_>>());
+fn every_exercise_has_text_in_both_languages_and_no_text_is_unused() {
+    assert_text_is_complete("schedule", &all().iter().map(expected_text).collect::<Vec<_>>());
 }
 
 #[test]
-fn only_what_can_be_done_in_the_levels_own_lab_counts() {
+fn disallowed_and_invalid_submissions_are_rejected() {
     let level = named("never-rings");
     for (steps, said, why) in [
         ("p0~s0~x0", "lease", Outside::NotAllowed),
@@ -179,7 +180,7 @@ fn only_what_can_be_done_in_the_levels_own_lab_counts() {
 }
 
 #[test]
-fn what_was_done_is_read_from_the_moment_that_a_link_names() {
+fn a_submission_is_read_from_a_link_up_to_its_position() {
     // The parts of an assembled design are chosen outside the lab, so its link does not hold them.
     for (name, level) in all().into_iter().filter(|(name, _)| name != FINALE && name != CLAIM) {
         let start = level.start(&level.variants[0]);

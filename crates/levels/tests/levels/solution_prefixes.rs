@@ -1,4 +1,4 @@
-//! In all five exercise sets, a learner who is partway through a correct solution is never told that it is wrong.
+//! In five exercise sets, no prefix of a correct solution is reported as a mistake.
 
 use crate::level_files::{GUIDANCE, all, submission};
 use levels::{Exercise, Submission, crash, walls};
@@ -9,7 +9,7 @@ fn parts(text: &str) -> Vec<&str> {
     text.split('~').filter(|part| !part.is_empty()).collect()
 }
 
-/// From the empty prefix to the whole.
+/// Every prefix, from empty to complete, joined with `~`.
 fn prefixes(parts: &[&str]) -> Vec<String> {
     (0..=parts.len()).map(|length| parts[..length].join("~")).collect()
 }

@@ -1,7 +1,8 @@
-//! Every level of the three walls in `web/levels/walls`: its solution, its wrong ways, its words, and that no shorter way exists.
+//! Tests every 3D view exercise in `web/levels/walls`: its solution, its wrong answers, its text, and shorter solutions.
 
 use crate::level_files::{
-    self, Worded, solutions_solve_at_par, submission, words_are_whole, wrong_ways_are_explained,
+    self, ExpectedText, assert_solutions_pass_at_par, assert_text_is_complete,
+    assert_wrong_answers_are_explained, submission,
 };
 use levels::walls::{Level, Outside};
 
@@ -19,26 +20,26 @@ fn the_set_keeps_its_three_exercises() {
 }
 
 #[test]
-fn each_solution_solves_its_level_at_par() {
-    solutions_solve_at_par(&all());
+fn each_solution_passes_at_par() {
+    assert_solutions_pass_at_par(&all());
 }
 
 #[test]
-fn each_wrong_way_fails_and_hears_its_own_explanation() {
-    wrong_ways_are_explained(&all());
+fn each_wrong_answer_fails_with_its_own_explanation() {
+    assert_wrong_answers_are_explained(&all());
 }
 
 #[test]
-fn every_level_has_its_words_in_both_languages_and_none_is_left_over() {
-    words_are_whole("view-3d", &all().iter().map(worded).collect::<Vec<_>>());
+fn every_exercise_has_text_in_both_languages_and_no_text_is_unused() {
+    assert_text_is_complete("view-3d", &all().iter().map(expected_text).collect::<Vec<_>>());
 }
 
-fn worded((name, level): &(String, Level)) -> Worded<'_> {
-    Worded::new(name, level.hints, &level.distractors, &[])
+fn expected_text((name, level): &(String, Level)) -> ExpectedText<'_> {
+    ExpectedText::new(name, level.hints, &level.distractors, &[])
 }
 
 #[test]
-fn no_shorter_life_is_let_through_by_the_second_wall_and_held_by_the_third() {
+fn no_two_step_run_passes_redrive_and_is_held_at_consume() {
     let level = level("yes-then-no");
     let moves = ["d", "k", "t", "u", "v", "x", "y", "i", "j", "s", "s1", "s1-2", "a", "w", "f", "g"];
     for one in moves {
@@ -50,7 +51,7 @@ fn no_shorter_life_is_let_through_by_the_second_wall_and_held_by_the_third() {
 }
 
 #[test]
-fn only_a_gate_of_the_last_wall_lets_something_bad_through_alone() {
+fn turning_off_one_gate_is_unsafe_only_at_the_last_checkpoint() {
     let level = level("one-gate-out");
     for gate in [3, 4, 5, 6, 7] {
         let grade = level.grade(&submission("", &format!("p3-1-12~r{gate}")));
@@ -62,7 +63,7 @@ fn only_a_gate_of_the_last_wall_lets_something_bad_through_alone() {
 }
 
 #[test]
-fn only_what_a_level_allows_counts() {
+fn disallowed_and_invalid_submissions_are_rejected() {
     let lead = level("yes-then-no");
     for (steps, said) in [("qhel", ""), ("n5", ""), ("d~u~k", "p3-1-12~f1")] {
         assert_eq!(lead.grade(&submission(steps, said)).outside, Some(Outside::NotAllowed), "{steps} {said}");
@@ -81,7 +82,7 @@ fn only_what_a_level_allows_counts() {
 }
 
 #[test]
-fn what_was_done_is_read_from_the_moment_that_a_link_names() {
+fn a_submission_is_read_from_a_link_up_to_its_position() {
     let lead = level("yes-then-no");
     assert_eq!(lead.done("1.lifecycle.c~t3~s1-2~a~f~d~u~k.9"), Some(submission("d~u", "")));
     assert_eq!(lead.done("1.lifecycle.c~t3"), None);

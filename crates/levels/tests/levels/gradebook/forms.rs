@@ -60,7 +60,7 @@ fn form(seed: u64, has_typos: bool) -> (String, Vec<BTreeSet<String>>) {
 }
 
 #[test]
-fn nobody_gains_or_loses_a_code_without_a_flag_and_correct_ids_need_no_step() {
+fn misattributed_codes_are_always_flagged_and_correct_ids_never_are() {
     let mut flagged = 0;
     for (seed, has_typos) in (0..30).flat_map(|seed| [(seed, false), (seed, true)]) {
         let (text, truth) = form(seed, has_typos);
@@ -80,7 +80,7 @@ fn nobody_gains_or_loses_a_code_without_a_flag_and_correct_ids_need_no_step() {
 }
 
 #[test]
-fn one_id_is_flagged_unless_one_name_is_whole_words_of_the_other() {
+fn a_shared_id_is_flagged_unless_one_name_contains_the_other_as_whole_words() {
     let is_flagged = |(one, other): (&str, &str)| {
         answered(&format!("ID,Name,Code\n01,{one},{FIRST}\n01,{other},{SECOND}"), &[]).students[0].is_in_doubt
     };
@@ -102,7 +102,7 @@ fn an_ordinary_form_has_one_row_for_each_id() {
 }
 
 #[test]
-fn each_pair_with_one_nickname_is_settled_alone_and_a_late_line_changes_no_answer() {
+fn nickname_doubts_are_answered_separately_and_answers_survive_new_lines() {
     let chat = include_str!("../../../../../tests/grades/line.txt");
     let doubts = answered(chat, &[]).doubts;
     let key = |lines: [u32; 2]| {
@@ -120,7 +120,7 @@ fn each_pair_with_one_nickname_is_settled_alone_and_a_late_line_changes_no_answe
 }
 
 #[test]
-fn no_answers_join_two_ids_through_a_name() {
+fn answers_cannot_merge_two_ids_through_a_shared_name() {
     let nameless = hand_in::write("Ploy", "", SECOND, 1).unwrap().join("");
     let text = format!("ID,Name,Code\n01,Ploy,{FIRST}\n02,Ploy,{FIRST}\n,,{nameless}");
     let answers: Vec<_> = answered(&text, &[]).doubts.into_iter().map(|doubt| (doubt.key, true)).collect();

@@ -1,4 +1,4 @@
-//! Generates a class, what each student hands in, and the text that the teacher receives. It uses nothing of the reader.
+//! Generates a class, each student's work, and the text that the teacher receives. It shares no code with the gradebook's parser.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -75,7 +75,7 @@ pub(crate) struct Work {
 
 pub(crate) struct Class {
     pub(crate) text: String,
-    /// By ID and name.
+    /// The expected work of each student, keyed by ID and name.
     pub(crate) truth: BTreeMap<(String, String), Work>,
     /// The codes that were sent without a name.
     pub(crate) anonymous: usize,
@@ -189,14 +189,14 @@ impl Writer<'_> {
     }
 }
 
-/// A class of at most 400 students, who hand in some of `codes`, which must all be right.
+/// Generates a class of at most 400 students, who hand in some of `codes`. All of `codes` must be correct.
 pub(crate) fn class(seed: u64, size: usize, medium: Medium, is_thai: bool, codes: &[String]) -> Class {
     let language = usize::from(!is_thai);
     let mut writer = Writer { random: Random(seed), medium, language, codes };
     let offset = writer.random.below(400);
     let nth = |list: [&'static str; 2], index: usize| list[language].split(' ').nth(index % 20).unwrap();
     let student = |number: usize| {
-        // In a sheet, the first two students have one name. 7 and 400 are coprime, so all other names differ.
+        // In a sheet, the first two students have the same name. 7 and 400 are coprime, so all other names differ.
         let index = (offset + 7 * if writer.is_sheet() { number.max(1) } else { number }) % 400;
         Student {
             id: format!("0{}", 650_000 + number),

@@ -1,4 +1,4 @@
-//! Grades a text with the lifecycle exercises, as the Teach page does, and compares the table with a class's truth.
+//! Grades a text with the lifecycle exercises, as the Teach page does, and compares the table with the expected results.
 
 use super::generator::{Class, Work};
 use levels::gradebook::{Catalog, Gradebook, Mark, Options, Table};
@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 pub(crate) struct Course(pub(crate) Vec<(String, Level)>);
 
 impl Course {
-    /// A right code of each exercise.
+    /// A correct code for each exercise.
     pub(crate) fn codes(&self) -> Vec<String> {
         let code = |(name, level): &(String, Level)| {
             Code { level: name.clone(), version: level.version, submission: level.solution.clone() }.write()

@@ -1,4 +1,4 @@
-//! The gradebook: generated classes against their truth, and the inputs that tempt a reader to guess.
+//! Tests the gradebook on generated classes with known results, and on ambiguous inputs where it must not guess.
 
 mod forms;
 mod generator;
@@ -108,7 +108,7 @@ fn a_code_does_not_inherit_the_wrong_sender() {
 }
 
 #[test]
-fn students_are_told_apart_by_id_then_email_then_name() {
+fn students_are_identified_by_id_then_email_then_name() {
     assert_all(&[
         (
             "ID,Name,Code\n01,Malee,<A>\n02,Malee,<B>\n,Malee,<A>\n03,Anan,",
@@ -166,7 +166,7 @@ fn a_line_that_may_quote_another_sender_counts_for_nobody() {
 }
 
 #[test]
-fn a_title_is_no_name_and_a_seat_is_an_id_only_with_its_room() {
+fn a_title_is_not_a_name_and_a_seat_is_an_id_only_with_its_room() {
     assert_all(&[
         ("Name title,First name,Last name,Code\nMr,Anan,Lee,<A>\nMr,Krit,Lee,<B>", "Anan Lee=1, Krit Lee=1"),
         ("คำนำหน้าชื่อนักเรียน,ชื่อ,นามสกุล,โค้ด\nด.ช.,กฤต,ใจดี,<A>\nด.ช.,มานะ,ใจดี,<B>", "กฤต ใจดี=1, มานะ ใจดี=1"),
@@ -180,7 +180,7 @@ fn a_title_is_no_name_and_a_seat_is_an_id_only_with_its_room() {
 }
 
 #[test]
-fn a_total_is_marked_while_it_rests_on_a_guessed_owner() {
+fn a_total_is_flagged_if_it_depends_on_a_guessed_owner() {
     let course = course();
     let guessed = |text: &str| course.grade(&with_codes(text)).students.remove(0).guessed_lines;
     let hand_in = levels::hand_in::write("Malee", "", FIRST, 0).unwrap().remove(0);
